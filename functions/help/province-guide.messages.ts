@@ -61,8 +61,8 @@ const vi = (page = nameProvincePages("vi"), button = nameProvinceButtons("vi")) 
       Xem và sửa khối ở trang ${page.blocs}.`,
     "Đăng ký thi đua": lines`
       Người quản trị mở ${page.newCampaign}, bấm ${button.launch}. Cán bộ của mỗi đơn vị nhận một thư.
-      Đơn vị nộp bản giấy: mở đơn vị ở trang ${page.units}, chọn nhập giao ước giấy, rồi bấm ${button.savePledge}.
-      Xem ai đã ký ở trang ${page.campaigns}. Hết hạn, người quản trị chọn ${button.admitLate} ở đó.`,
+      Đơn vị nộp bản giấy: chọn đơn vị chưa giao ước ở trang ${page.campaigns}, nhập rồi bấm ${button.savePledge}.
+      Hết hạn, người quản trị chọn ${button.admitLate} ở đó.`,
     "Mở đợt xét": lines`
       Ở trang ${page.province}, chọn ngày, các hình thức khen thưởng và số cờ của mỗi khối.
       Bấm ${button.season.act}. Đơn vị tự nộp hồ sơ, hoặc gửi hồ sơ giấy để ông/bà nhập.`,
@@ -128,8 +128,8 @@ const en = (page = nameProvincePages("en"), button = nameProvinceButtons("en")) 
       Check and edit the blocs at ${page.blocs}.`,
     Pledges: lines`
       The administrator opens ${page.newCampaign} and presses ${button.launch}. Each unit’s officer gets one email.
-      For a pledge on paper, open the unit at ${page.units}, choose its paper pledge and press ${button.savePledge}.
-      See who has signed at ${page.campaigns}. After the deadline, the administrator chooses ${button.admitLate} there.`,
+      For a pledge on paper, choose the unit among those yet to pledge at ${page.campaigns}, and press ${button.savePledge}.
+      After the deadline, the administrator chooses ${button.admitLate} there.`,
     "Open the season": lines`
       At ${page.province}, choose the dates, the awards and each bloc’s number of flags.
       Press ${button.season.act}. Units submit their dossiers, or send papers for you to enter.`,

@@ -6,7 +6,13 @@ import { seasonOpenedMail } from "./edit/season-changes.mails.ts";
 
 /** Tells each officer of a province's active units its season's dates, once. Idempotent. */
 export async function announceSeason(
-  { clock, hasher, mailer, publicUrl, registrySheets }: Pick<Deps, "clock" | "hasher" | "mailer" | "publicUrl" | "registrySheets">,
+  {
+    clock,
+    hasher,
+    mailer,
+    publicUrl,
+    registrySheets,
+  }: Pick<Deps, "clock" | "hasher" | "mailer" | "publicUrl" | "registrySheets">,
   season: Season,
   alliance: Organisation,
 ): Promise<void> {
@@ -15,5 +21,7 @@ export async function announceSeason(
   const id = `season-opened-${hasher(season.id).slice(0, 16)}`;
   const url = `${publicUrl}${routes.home()}`;
   const lastDay = { seasonId: season.id, closes: season.closes };
-  await mailer.send(...officers.map((to) => ({ ...seasonOpenedMail(id, { season, office: alliance.name, to, url }), lastDay })));
+  await mailer.send(
+    ...officers.map((to) => ({ ...seasonOpenedMail(id, { season, office: alliance.name, to, url }), lastDay })),
+  );
 }

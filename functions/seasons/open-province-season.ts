@@ -19,7 +19,18 @@ import { findSeasonId } from "./season-id.ts";
 import { seasonMessages } from "./season.messages.ts";
 import { seasonLogFacts } from "./season.rules.ts";
 
-const dependencies = [providers.awardRegister, providers.clock, providers.hasher, providers.mailer, providers.nominations, providers.publicUrl, providers.registry, providers.registrySheets, providers.sessions, providers.submissions];
+const dependencies = [
+  providers.awardRegister,
+  providers.clock,
+  providers.hasher,
+  providers.mailer,
+  providers.nominations,
+  providers.publicUrl,
+  providers.registry,
+  providers.registrySheets,
+  providers.sessions,
+  providers.submissions,
+];
 
 /** Lists a province's own seasons for its reviewer, who can open another. With `?season=`, shows that one. */
 export function openProvinceSeason(deps: DepsFrom<typeof dependencies>, request: AuthorisedRequest): Promise<Reply> {

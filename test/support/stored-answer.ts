@@ -79,6 +79,11 @@ export async function storeAnsweredSubmission(
       award === undefined ? [] : { entry, award: award === "refused" ? undefined : award },
     ),
   });
-  await applyAnswer(deps, await deps.submissions.save({ ...sent, answeredEntries: answer.outcomes.length }, [], answer), answer, startWriteBudget(deps));
+  await applyAnswer(
+    deps,
+    await deps.submissions.save({ ...sent, answeredEntries: answer.outcomes.length }, [], answer),
+    answer,
+    startWriteBudget(deps),
+  );
   return answer;
 }

@@ -124,7 +124,9 @@ export const dynamoWorkTable = (TableName: string) => {
     query: parsePage<TableQuery>(runQuery),
 
     /** Counts the items that match a query, and the items scanned. The count of an index may lag. */
-    count: async (request: IndexQuery | TableQuery): Promise<{ readonly matched: number; readonly scanned: number }> => {
+    count: async (
+      request: IndexQuery | TableQuery,
+    ): Promise<{ readonly matched: number; readonly scanned: number }> => {
       let [matched, scanned] = [0, 0];
       let cursor: string | undefined;
       do {

@@ -96,7 +96,9 @@ export const RegisteredPage = (props: Props) => {
       ) : (
         <AlliancesTable {...props} year={year} {...view} />
       )}
-      {view.alliance && view.unpledged && <UnpledgedUnits {...props} year={year} alliance={view.alliance} {...view.unpledged} />}
+      {view.alliance && view.unpledged && (
+        <UnpledgedUnits {...props} year={year} alliance={view.alliance} {...view.unpledged} />
+      )}
       {findDeskSeat(pageContext.viewer) && (
         <ul>
           <li>
@@ -202,7 +204,13 @@ const UnitsTable = ({ year, alliance, pledges, next }: UnitsTableProps) => {
   );
 };
 
-const UnpledgedUnits = ({ year, today, alliance, items, next }: SectionProps & Unpledged & { readonly alliance: Organisation }) => {
+const UnpledgedUnits = ({
+  year,
+  today,
+  alliance,
+  items,
+  next,
+}: SectionProps & Unpledged & { readonly alliance: Organisation }) => {
   const { language, viewer, ownAlliance } = usePageContext();
   const { title, none, enter } = registeredMessages[language].unpledged;
   const mayEnter = today <= year.until && findViewerSeat(viewer, ["reviewer"], alliance.id) !== undefined;

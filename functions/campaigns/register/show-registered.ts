@@ -36,7 +36,9 @@ export async function showRegistered(
     const cursor = query.get("after") ?? undefined;
     const [{ items, next }, unpledged] = await Promise.all([
       deps.registry.listPledgesByAlliance(year, alliance.id, cursor),
-      isInForce(alliance, props.today) ? listUnpledged(deps, year, alliance, query.get("unpledged") ?? undefined) : undefined,
+      isInForce(alliance, props.today)
+        ? listUnpledged(deps, year, alliance, query.get("unpledged") ?? undefined)
+        : undefined,
     ]);
     const pledges = items.toSorted((a, b) => compareUnitNames(a.name, b.name));
     return htmlReply(pageContext, RegisteredPage, { ...props, view: { alliance, pledges, next, unpledged } });
@@ -76,11 +78,14 @@ const loadAllianceRows = async (
   const candidateIds = [...clusters.flatMap(({ members }) => members), ...sums.map(({ allianceId }) => allianceId)];
   const ids = onlyIds ?? [...new Set(candidateIds)];
   const [alliances, own] = await Promise.all([registry.findOrganisations(ids), registry.findPledges(year, ids)]);
-  return alliances.toSorted(compareAlliances).map((alliance) => ({
-    alliance,
-    own: own.find(({ organisationId }) => organisationId === alliance.id),
-    pledged: sums.find(({ allianceId }) => allianceId === alliance.id)?.pledged ?? 0,
-  })).filter((row) => row.own !== undefined || row.pledged > 0 || !hasEndedBefore(row.alliance, year));
+  return alliances
+    .toSorted(compareAlliances)
+    .map((alliance) => ({
+      alliance,
+      own: own.find(({ organisationId }) => organisationId === alliance.id),
+      pledged: sums.find(({ allianceId }) => allianceId === alliance.id)?.pledged ?? 0,
+    }))
+    .filter((row) => row.own !== undefined || row.pledged > 0 || !hasEndedBefore(row.alliance, year));
 };
 
 export const handler = page({

@@ -69,9 +69,7 @@ export async function listDecisions(
     nextWaiting: waiting.next,
     seasons,
     season,
-    signed: (seasonPage?.items ?? [])
-      .filter(({ state }) => state === "published")
-      .sort(compareLatestFirst),
+    signed: (seasonPage?.items ?? []).filter(({ state }) => state === "published").sort(compareLatestFirst),
     cancelled: (seasonPage?.items ?? []).filter(({ state }) => state === "cancelled"),
     earlierHref:
       season && seasonPage?.next !== undefined

@@ -33,7 +33,10 @@ export const ForecastPage = ({ season, year, late, nameOf }: Props) => {
   const topHoldersCount = topHolders.reduce((sum, entry) => sum + entry.late, 0);
   return (
     <Layout title={messages.title} width="board">
-      <PageHead title={messages.title} caption={season?.name ?? (year === undefined ? undefined : seasonMessages[language].title(year))} />
+      <PageHead
+        title={messages.title}
+        caption={season?.name ?? (year === undefined ? undefined : seasonMessages[language].title(year))}
+      />
       {late === undefined ? (
         <p>{messages.unknown}</p>
       ) : (
@@ -82,7 +85,9 @@ export const ForecastPage = ({ season, year, late, nameOf }: Props) => {
         </>
       )}
       <div class="acts">
-        <a href={season ? seasonPath(season) : routes.deskSeason() + (year === undefined ? "" : `?year=${year}`)}>{messages.back}</a>
+        <a href={season ? seasonPath(season) : routes.deskSeason() + (year === undefined ? "" : `?year=${year}`)}>
+          {messages.back}
+        </a>
       </div>
     </Layout>
   );

@@ -57,6 +57,9 @@ export const Timeline = ({
   const { all, labelled } = placeMilestones(season, axis);
   const dots = all.filter(({ kind }) => kind === "due");
   const start = axis(season.opens);
+  // Within the intake, a whole line could strike through the last day's label.
+  const isOpen = season.opens <= today && today <= season.closes;
+  const todayParts = isOpen ? [0, 19].map((y) => ({ y, height: 5 })) : [{ height: 24 }];
   const description = [
     `${messages.intake} ${formatShortDate(season.opens)} – ${formatShortDate(season.closes)}`,
     ...dots.map(({ day }) => `${messages.due} ${formatShortDate(day)}`),
@@ -71,7 +74,9 @@ export const Timeline = ({
         height="2"
       />
       <rect class="as-span" x={`${start}%`} y="2" width={`${axis(season.closes) - start || 1}%`} height="20" rx="4" />
-      <rect class="as-ink" x={`${axis(today)}%`} width="2" height="24" />
+      {todayParts.map((part) => (
+        <rect class="as-ink" x={`${axis(today)}%`} width="2" {...part} />
+      ))}
       {dots.map(({ x }) => (
         <circle class="as-open" cx={`${x}%`} cy="12" r="8" />
       ))}

@@ -64,7 +64,8 @@ export function selectYearSeasons(
   return {
     year,
     listed,
-    isPast: year < thisYear && listed.every((season) => season.year !== year || isSeasonFinished(season, counts, today)),
+    isPast:
+      year < thisYear && listed.every((season) => season.year !== year || isSeasonFinished(season, counts, today)),
   };
 }
 

@@ -91,7 +91,10 @@ export const YearPage = (props: Props) => {
           <div class="card">
             <StepList
               id="preparation"
-              steps={[...preparation, { title: report.title(year), hint: report.hint, href: findReportPath(year, today) }]}
+              steps={[
+                ...preparation,
+                { title: report.title(year), hint: report.hint, href: findReportPath(year, today) },
+              ]}
               isAcross
             />
           </div>
@@ -100,7 +103,9 @@ export const YearPage = (props: Props) => {
       {total.nominated > 0 && <Overview {...props} />}
       {total.open > 0 && (
         <div class="acts">
-          <a href={`${routes.deskSeason()}?forecast=yes${props.isYearAsked ? `&year=${year}` : ""}`}>{messages.late.title}</a>
+          <a href={`${routes.deskSeason()}?forecast=yes${props.isYearAsked ? `&year=${year}` : ""}`}>
+            {messages.late.title}
+          </a>
         </div>
       )}
     </Layout>
@@ -123,7 +128,11 @@ const Seasons = ({ picture: { seasons }, papers, seasonCount, nextSeasons, today
                 <a class="task-title" href={seasonPath(season)}>
                   {season.name}
                 </a>
-                <SeasonState season={season} today={today} awaited={countAwaitedEntries(papers.filter(({ seasonId }) => seasonId === season.id))} />
+                <SeasonState
+                  season={season}
+                  today={today}
+                  awaited={countAwaitedEntries(papers.filter(({ seasonId }) => seasonId === season.id))}
+                />
               </div>
               <Timeline season={season} axis={axis} today={today} />
             </li>
@@ -174,7 +183,11 @@ const FurtherLinks = ({ year, otherYears, picture, campaignYearId }: Props) => {
   // The decisions' page shows one season at a time.
   const decided = own.find(({ awarded }) => awarded > 0) ?? own[0];
   const linkIn = (path: string, title: string, parameter: string, id: string | undefined) =>
-    id === undefined ? <a href={path}>{messages.ofOtherYears(title)}</a> : <a href={`${path}?${parameter}=${id}`}>{title}</a>;
+    id === undefined ? (
+      <a href={path}>{messages.ofOtherYears(title)}</a>
+    ) : (
+      <a href={`${path}?${parameter}=${id}`}>{title}</a>
+    );
   return (
     <div class="acts links">
       <a href={`${routes.sessions()}?year=${year}`}>{nav.sessions}</a>
@@ -204,7 +217,12 @@ const Overview = ({ picture, year, allOpen }: Props) => {
     return `${routes.desk()}?${new URLSearchParams({ ...filter, ...scope }).toString()}`;
   };
   const piles: Pile[] = [
-    ...buildPipeline(counts, language, (stage) => linkBoard({ stage }, counts.filter((count) => toFilterStage(count) === stage))),
+    ...buildPipeline(counts, language, (stage) =>
+      linkBoard(
+        { stage },
+        counts.filter((count) => toFilterStage(count) === stage),
+      ),
+    ),
     { title: messages.states.awarded, href: awardsPath({ year }), runs: [["awarded", total.awarded]] },
     { title: messages.states.notAwarded, href: undefined, runs: [["not-awarded", total.notAwarded]] },
   ];

@@ -96,7 +96,9 @@ export const progressMessages = defineMessages({
     amending: "Có quyết định đính chính, sửa đổi hoặc thu hồi chưa ban hành",
     answer: {
       title: "Ghi kết quả của cấp khen thưởng",
-      hint: "Khi có quyết định, ghi số, ngày và từng tên được khen.", awaited: (count: number) => `${count} đề nghị chờ kết quả` },
+      hint: "Khi có quyết định, ghi số, ngày và từng tên được khen.",
+      awaited: (count: number) => `${count} đề nghị chờ kết quả`,
+    },
     print: { title: "In bằng", hint: "Mỗi quyết định đã ban hành có một tệp bằng để in." },
     report: { title: (year: number) => `Báo cáo năm ${year}`, hint: "Có bản Word và bảng Excel." },
     papers: { title: "Văn bản đã ký", none: "Chưa có văn bản nào." },
@@ -204,7 +206,11 @@ export const progressMessages = defineMessages({
     },
     published: (day) => `published until ${day}, after which the vote can be opened`,
     amending: "A correction, change or revocation is not yet issued",
-    answer: { title: "Record the grantor’s answer", hint: "Enter its number, its date and each awardee.", awaited: (count) => `${count} ${count === 1 ? "proposal awaits" : "proposals await"} an answer` },
+    answer: {
+      title: "Record the grantor’s answer",
+      hint: "Enter its number, its date and each awardee.",
+      awaited: (count) => `${count} ${count === 1 ? "proposal awaits" : "proposals await"} an answer`,
+    },
     print: { title: "Print the certificates", hint: "Each issued decision has one file of them." },
     report: { title: (year) => `The report for ${year}`, hint: "As a Word file or a spreadsheet." },
     papers: { title: "Signed papers", none: "There is no signed paper yet." },

@@ -14,7 +14,11 @@ import { routes } from "#schemas/routes/routes.ts";
 import { seasonPath } from "#schemas/routes/season-path.ts";
 import { yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { isCountBlocked, sumCounts } from "#schemas/rules/open-counts.rules.ts";
-import { awaitsAnswer, countAwaitedEntries, type ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
+import {
+  awaitsAnswer,
+  countAwaitedEntries,
+  type ProvinceSubmission,
+} from "#schemas/submissions/province-submission.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
 import { listYearEndLinks } from "../year-end.rules.ts";
 import { progressMessages } from "./progress.messages.ts";
@@ -76,8 +80,13 @@ export function buildSeasonSteps(facts: SeasonFacts): SeasonSteps {
 
 const countAwarded = ({ totals, granted }: SeasonFacts): number => (totals?.awarded ?? 0) + granted;
 
-export const mayOpenPapers = ({ season, viewer }: { readonly season: Season; readonly viewer: Viewer | undefined }): boolean =>
-  season.allianceId !== undefined || findDeskSeat(viewer) !== undefined;
+export const mayOpenPapers = ({
+  season,
+  viewer,
+}: {
+  readonly season: Season;
+  readonly viewer: Viewer | undefined;
+}): boolean => season.allianceId !== undefined || findDeskSeat(viewer) !== undefined;
 
 const toSignPath = ({ season }: SeasonFacts): string => `${routes.toSign()}?season=${season.id}`;
 
@@ -212,7 +221,10 @@ function findStageButton(stage: Stop, facts: SeasonFacts): StepButton | undefine
     case "appraisal":
       return { text: buttons.review, href: routes.openTask(), fields: { task: "review", season: season.id, stage } };
     case "cluster-vote":
-      return { text: buttons.open, href: findStageHref(stage, facts) ?? `${routes.newSession()}?season=${season.id}&body=cluster` };
+      return {
+        text: buttons.open,
+        href: findStageHref(stage, facts) ?? `${routes.newSession()}?season=${season.id}&body=cluster`,
+      };
     case "council-vote":
       return { text: buttons.vote, href: `${routes.newSession()}?season=${season.id}&body=council` };
     case "decision":
@@ -230,7 +242,8 @@ function listLastSteps(facts: SeasonFacts): Step[] {
   const { print, report } = progressMessages[language];
   const kinds = season.awards.filter(isAwardCode).map(getSubmissionKind);
   const answering = kinds.includes("proposal") ? [buildAnswerStep(facts)] : [];
-  if (season.allianceId !== undefined) return [...answering, ...listYearEndLinks(season.allianceId, [season], language)];
+  if (season.allianceId !== undefined)
+    return [...answering, ...listYearEndLinks(season.allianceId, [season], language)];
   const mayPrint = totals?.awarded && findDeskSeat(viewer);
   return [
     ...answering,

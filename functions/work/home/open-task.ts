@@ -96,7 +96,9 @@ async function findSeasonReviews(
   if (seasonId === undefined || !isStage(stage) || getStageRule(stage).kind !== "review") return undefined;
   const { items, next } = await deps.nominations.listByStage(seasonId, stage, { limit: reviewsPerRead, cursor });
   const own = items
-    .filter((one) => one.holder && findViewerSeat(viewer, [one.holder.role], one.holder.organisationId) && !isBlocked(one))
+    .filter(
+      (one) => one.holder && findViewerSeat(viewer, [one.holder.role], one.holder.organisationId) && !isBlocked(one),
+    )
     .toSorted((a, b) => (a.due ?? "").localeCompare(b.due ?? ""));
   for (const first of own) {
     await refreshRecusals(deps, await deps.nominations.findMany([first.id]));

@@ -109,18 +109,31 @@ describe("a paper pledge", () => {
 });
 
 describe("a province's list of pledges", () => {
-  const show = async (query = "", who = "lan") => parse(parsePage(await showRegistered(deps, visitProvince(who, { query }))).html);
+  const show = async (query = "", who = "lan") =>
+    parse(parsePage(await showRegistered(deps, visitProvince(who, { query }))).html);
   const listUnpledged = async (...visit: Parameters<typeof show>) =>
     (await show(...visit)).querySelectorAll("#unpledged ~ ul a").map((link) => link.getAttribute("href"));
 
   it("links each active unit without a pledge to its paper form", async () => {
-    const ended = { id: "htx-cu", name: "HTX Cũ", kind: "cooperative", province: "Kon Tum", from: "2010-01-01", until: "2020-01-01" };
+    const ended = {
+      id: "htx-cu",
+      name: "HTX Cũ",
+      kind: "cooperative",
+      province: "Kon Tum",
+      from: "2010-01-01",
+      until: "2020-01-01",
+    };
     await deps.importRegistryFile(RegistryFile.parse({ organisations: [ended] }));
     const year = await launch();
-    await registerUnit(deps, visitProvince("lan", { params: { campaign: year.id, unit: "htx-khac" }, form: paperForm }));
+    await registerUnit(
+      deps,
+      visitProvince("lan", { params: { campaign: year.id, unit: "htx-khac" }, form: paperForm }),
+    );
     const units = ["htx-kon-tum", "htx-po-ko"];
     expect(await listUnpledged()).toEqual(units.map((id) => `/campaigns/${year.id}/units/${id}`));
-    expect(await listUnpledged("alliance=lm-kon-tum", "admin")).toEqual(units.map((id) => `/registry/organisations/${id}`));
+    expect(await listUnpledged("alliance=lm-kon-tum", "admin")).toEqual(
+      units.map((id) => `/registry/organisations/${id}`),
+    );
   });
 
   it.each([

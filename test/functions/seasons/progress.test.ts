@@ -137,7 +137,14 @@ describe("a national season", () => {
     deps.setNow(afterIntake);
     const finished = await open(adHoc);
     expect(readNext(finished)).toEqual(["1 hồ sơ được khen thưởng", "/awards?year=2022"]);
-    expect(Object.values(readSteps(finished))).toEqual(["Đã xong", "Đã xong", "Đã xong", "Đã xong", undefined, undefined]);
+    expect(Object.values(readSteps(finished))).toEqual([
+      "Đã xong",
+      "Đã xong",
+      "Đã xong",
+      "Đã xong",
+      undefined,
+      undefined,
+    ]);
     const reasons = { reason: "Kê khai gian dối.", basis: "Điều 96", askedBy: "Thanh tra" };
     await startAmendment(deps, {
       id: anId("d", 99),
@@ -201,7 +208,9 @@ describe("a national season", () => {
     const first = await open(adHoc);
     const second = await open(first.querySelector("#decisions a[rel=next]")?.getAttribute("href") ?? "");
     const titles = [first, second].flatMap((page) => page.querySelectorAll("#decisions .task-title"));
-    expect(titles.map(({ text }) => Number(/\d+/u.exec(text)?.[0] ?? 0))).toEqual([0, 1, 12, 11, 10, 9, 8, 7, 6, 5, 4, 3, 2, 1]);
+    expect(titles.map(({ text }) => Number(/\d+/u.exec(text)?.[0] ?? 0))).toEqual([
+      0, 1, 12, 11, 10, 9, 8, 7, 6, 5, 4, 3, 2, 1,
+    ]);
     expect(second.querySelector("#decisions a[rel=next]")).toBeNull();
   });
 
@@ -209,7 +218,12 @@ describe("a national season", () => {
     await award(await deps.nominate());
     const page = await open(adHoc);
     expect(page.querySelector(".lead")?.text).toContain("Đang nhận hồ sơ. Đã khen thưởng 1 lượt");
-    expect(page.querySelectorAll(".steps a").slice(-2).map((link) => [link.text, link.getAttribute("href")])).toEqual([
+    expect(
+      page
+        .querySelectorAll(".steps a")
+        .slice(-2)
+        .map((link) => [link.text, link.getAttribute("href")]),
+    ).toEqual([
       ["In bằng", "/decisions?season=dot-xuat#signed"],
       ["Báo cáo năm 2022", "/reports/results?year=2022"],
     ]);
@@ -236,12 +250,20 @@ describe("a national season", () => {
     const season = { ...sampleRegistry.seasons[1], awards: ["MERIT_PM"] };
     await deps.importRegistryFile(RegistryFile.parse({ seasons: [season] }));
     const entry = { name: "Lê An", kind: "individual", unit: "htx-po-ko", award: "MERIT_PM" } as const;
-    const paper = { number: 1, allianceId: nationalAllianceId, seasonId: "dot-xuat", year: 2022, answeredOn: "2022-11-10" };
+    const paper = {
+      number: 1,
+      allianceId: nationalAllianceId,
+      seasonId: "dot-xuat",
+      year: 2022,
+      answeredOn: "2022-11-10",
+    };
     await storeAnsweredSubmission(deps, paper, [entry, entry, entry, { ...entry, answer: "refused" }]);
     const next = { ...season, id: "sau", year: 2023, opens: "2023-01-01", closes: "2023-03-01" };
     await deps.importRegistryFile(RegistryFile.parse({ seasons: [next] }));
     deps.setNow(afterIntake);
-    const row = (await open("/desk/season")).querySelectorAll(".seasons li").find(({ text }) => text.includes("3 đề nghị"));
+    const row = (await open("/desk/season"))
+      .querySelectorAll(".seasons li")
+      .find(({ text }) => text.includes("3 đề nghị"));
     expect(row?.querySelector(".tag")?.text).toBe("Chờ kết quả");
     expect(readNext(await open(adHoc))).toEqual(["3 đề nghị chờ kết quả", `/submissions/${anId("t", 1)}`]);
     expect(listLinks(await open(adHoc, signedInAs("chu-tich"))).join()).not.toContain("/submissions");
@@ -317,7 +339,11 @@ describe("a province's season", () => {
 
   it("counts a list of giấy khen as its result, without one that was withdrawn", async () => {
     await addSeason();
-    const answer = await storeAnsweredSubmission(deps, { ...paper, number: 1, kind: "decision" }, [commended, commended, commended]);
+    const answer = await storeAnsweredSubmission(deps, { ...paper, number: 1, kind: "decision" }, [
+      commended,
+      commended,
+      commended,
+    ]);
     const mistake = (await deps.earlierAwards.find(answer.outcomes[0]!.granted!.earlierAwardId))!;
     await deps.earlierAwards.save({ ...mistake, state: "withdrawn" });
     deps.setNow(afterIntake);
@@ -334,7 +360,11 @@ describe("a province's season", () => {
       if (one.id === "lm-gia-lai") return { ...one, predecessors: ["lm-kon-tum"] };
       return one.province === "Kon Tum" ? { ...one, province: "Gia Lai" } : one;
     });
-    await deps.importRegistryFile({ ...sampleRegistry, organisations, seasons: [aProvincialSeason({ allianceId: "lm-gia-lai" })] });
+    await deps.importRegistryFile({
+      ...sampleRegistry,
+      organisations,
+      seasons: [aProvincialSeason({ allianceId: "lm-gia-lai" })],
+    });
     const page = await open(path, signedInAs("binh"));
     expect(listLinks(page)).toContain(`/submissions/${anId("t", 1)}`);
     expect(page.text).toContain("Đã khen thưởng 1 lượt");

@@ -68,7 +68,9 @@ it("opens one season for a form that is sent twice, in the province's list only"
 it("gives the province's officers a card, and no email on the national system", async () => {
   await post({});
   const listCards = async (who: string) =>
-    (await loadTasks(deps, signedInAs(who))).rows.filter(({ kind }) => kind === "season").map(({ subject }) => subject.id);
+    (await loadTasks(deps, signedInAs(who))).rows
+      .filter(({ kind }) => kind === "season")
+      .map(({ subject }) => subject.id);
   expect(await listCards("hoa")).toEqual([id]);
   await post({ name: "Của Gia Lai" }, undefined, "binh");
   expect(await listCards("hoa")).toEqual([id]);

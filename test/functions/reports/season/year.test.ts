@@ -74,7 +74,13 @@ it("gives a season its dates or its fullest stage as its state, until it has fin
 });
 
 it("pages through a year of many seasons, and says that its figures are the page's", async () => {
-  await addSeasons(...Array.from({ length: 12 }, (_, number) => ({ id: `dot-${number}`, name: `Đợt ${number}`, awards: ["MERIT_CHAIR", "MERIT_PM"] })));
+  await addSeasons(
+    ...Array.from({ length: 12 }, (_, number) => ({
+      id: `dot-${number}`,
+      name: `Đợt ${number}`,
+      awards: ["MERIT_CHAIR", "MERIT_PM"],
+    })),
+  );
   const first = await open();
   const next = first.querySelector("a[rel=next]")?.getAttribute("href")?.split("?")[1];
   expect(new Set([...(await listSeasons()), ...(await listSeasons(next))]).size).toBe(14);
