@@ -11,6 +11,7 @@ import {
   xmlDeclaration,
 } from "../office/office-parts.ts";
 import { packZip } from "../office/pack-zip.ts";
+import { estimateRowHeight, layoutSheet, portraitWidth } from "./sheet-layout.ts";
 
 /**
  * Renders an `.xlsx` file. No cell is a formula or can become one when edited or exported. Rows are
@@ -67,51 +68,58 @@ const findHeaderRow = ({ notes }: Sheet): number => (notes.length === 0 ? 1 : no
  * Cell style indexes. Text uses the `@` format so that editing a cell does not reinterpret it, for
  * example as a month-first date.
  */
-const [numberStyle, textStyle, headerStyle, dateStyle] = [0, 1, 2, 3];
+const [noteStyle, numberStyle, textStyle, headerStyle, dateStyle] = [1, 2, 3, 4, 5];
 /** Text that is longer than its column would be cut off on paper. */
-const wrapped = `<alignment wrapText="1"/>`;
-const styles = `${xmlDeclaration}<styleSheet xmlns="${spreadsheetNamespace}"><numFmts count="1"><numFmt numFmtId="164" formatCode="dd/mm/yyyy"/></numFmts><fonts count="2"><font><sz val="11"/><name val="Calibri"/></font><font><b/><sz val="11"/><name val="Calibri"/></font></fonts><fills count="2"><fill><patternFill patternType="none"/></fill><fill><patternFill patternType="gray125"/></fill></fills><borders count="1"><border/></borders><cellStyleXfs count="1"><xf/></cellStyleXfs><cellXfs count="4"><xf/><xf numFmtId="49" applyNumberFormat="1" applyAlignment="1">${wrapped}</xf><xf numFmtId="49" fontId="1" applyNumberFormat="1" applyFont="1" applyAlignment="1">${wrapped}</xf><xf numFmtId="164" applyNumberFormat="1"/></cellXfs></styleSheet>`;
+const wrapped = `applyAlignment="1"><alignment vertical="top" wrapText="1"/>`;
+const ruled = `borderId="1" applyBorder="1"`;
+const cellFormats = [
+  `numFmtId="49"`,
+  `numFmtId="0" ${ruled}`,
+  `numFmtId="49" ${ruled}`,
+  `numFmtId="49" ${ruled} fontId="1" applyFont="1"`,
+  `numFmtId="164" ${ruled}`,
+].map((format) => `<xf xfId="0" ${format} applyNumberFormat="1" ${wrapped}</xf>`);
+/** Column widths count this font's digits, and every office program has it or one of the same metrics. */
+const font = `<sz val="11"/><name val="Times New Roman"/>`;
+const rules = ["left", "right", "top", "bottom"].map((side) => `<${side} style="thin"/>`).join("");
+const styles = `${xmlDeclaration}<styleSheet xmlns="${spreadsheetNamespace}"><numFmts count="1"><numFmt numFmtId="164" formatCode="dd/mm/yyyy"/></numFmts><fonts count="2"><font>${font}</font><font><b/>${font}</font></fonts><fills count="2"><fill><patternFill patternType="none"/></fill><fill><patternFill patternType="gray125"/></fill></fills><borders count="2"><border/><border>${rules}</border></borders><cellStyleXfs count="1"><xf numFmtId="0" fontId="0" fillId="0" borderId="0"/></cellStyleXfs><cellXfs count="6"><xf xfId="0"/>${cellFormats.join("")}</cellXfs><cellStyles count="1"><cellStyle name="Normal" xfId="0" builtinId="0"/></cellStyles></styleSheet>`;
 
 const rowsPerChunk = 200;
-const lineHeightPoints = 15;
-/** In characters, like every column width. */
-const portraitWidth = 95;
 const defaultColumnWidth = 9;
 
 const renderSheetChunks = function* (sheet: Sheet): Generator<string> {
   const { notes, columns, rows, choices } = sheet;
   const headerRow = findHeaderRow(sheet);
-  const widths = columns.map((title, index) => computeColumnWidth(title, rows, index));
+  const { widths, orientation, scalePercent } = layoutSheet(sheet);
   // Notes span the table, and at least a portrait page.
   const spareColumns = Math.max(0, Math.ceil((portraitWidth - sum(widths)) / defaultColumnWidth) - 1);
   const noteWidth = sum(widths) + spareColumns * defaultColumnWidth;
   const pane = `<pane ySplit="${headerRow}" topLeftCell="A${headerRow + 1}" activePane="bottomLeft" state="frozen"/>`;
-  yield `${xmlDeclaration}<worksheet xmlns="${spreadsheetNamespace}"><sheetPr><pageSetUpPr fitToPage="1"/></sheetPr><sheetViews><sheetView workbookViewId="0">${pane}</sheetView></sheetViews><cols>`;
+  yield `${xmlDeclaration}<worksheet xmlns="${spreadsheetNamespace}"><sheetPr><pageSetUpPr fitToPage="${scalePercent === undefined ? 1 : 0}"/></sheetPr><sheetViews><sheetView workbookViewId="0">${pane}</sheetView></sheetViews><cols>`;
   yield widths
     .map((width, index) => {
-      const style = choices ? ` style="${textStyle}"` : "";
+      const style = choices ? ` style="${noteStyle}"` : "";
       return `<col min="${index + 1}" max="${index + 1}" width="${width}" customWidth="1"${style}/>`;
     })
     .join("");
   yield "</cols><sheetData>";
   let number = 0;
-  const row = (cells: Sheet["rows"][number], style = textStyle, attributes = ""): string => {
+  const row = (cells: Sheet["rows"][number], style: number, cellWidths = widths): string => {
     number += 1;
-    return `<row r="${number}"${attributes}>${cells.map((cell, index) => renderCell(cell, `${columnName(index)}${number}`, style)).join("")}</row>`;
-  };
-  // A row with merged cells does not grow by itself.
-  for (const note of notes)
-    yield row(
-      [note],
-      textStyle,
-      ` ht="${Math.ceil((note.length + 1) / noteWidth) * lineHeightPoints}" customHeight="1"`,
+    // LibreOffice prints rows as high as the file says. Excel would shrink a merged row to one line.
+    const height = ` ht="${estimateRowHeight(cells, cellWidths)}"${style === noteStyle ? ' customHeight="1"' : ""}`;
+    const rendered = Array.from({ length: Math.max(cells.length, cellWidths.length) }, (_, index) =>
+      renderCell(cells[index] ?? null, `${columnName(index)}${number}`, style),
     );
-  if (notes.length > 0) yield row([]);
+    return `<row r="${number}"${height}>${rendered.join("")}</row>`;
+  };
+  for (const note of notes) yield row([note], noteStyle, [noteWidth]);
+  if (notes.length > 0) yield row([], textStyle, []);
   yield row(columns, headerStyle);
   for (let index = 0; index < rows.length; index += rowsPerChunk)
     yield rows
       .slice(index, index + rowsPerChunk)
-      .map((cells) => row(cells))
+      .map((cells) => row(cells, textStyle))
       .join("");
   yield "</sheetData>";
   const lastColumn = columnName(columns.length + spareColumns - 1);
@@ -124,13 +132,13 @@ const renderSheetChunks = function* (sheet: Sheet): Generator<string> {
     });
     yield `<dataValidations count="${choices.length}">${elements.join("")}</dataValidations>`;
   }
-  // A4, one page wide, and as many pages long as it takes.
-  const orientation = sum(widths) > portraitWidth ? "landscape" : "portrait";
-  yield `<pageMargins left="0.4" right="0.4" top="0.6" bottom="0.6" header="0.3" footer="0.3"/><pageSetup paperSize="9" orientation="${orientation}" fitToWidth="1" fitToHeight="0"/></worksheet>`;
+  const scale = scalePercent === undefined ? `fitToWidth="1" fitToHeight="0"` : `scale="${scalePercent}"`;
+  yield `<pageMargins left="0.4" right="0.4" top="0.6" bottom="0.6" header="0.3" footer="0.3"/><pageSetup paperSize="9" orientation="${orientation}" ${scale}/><headerFooter><oddFooter>&amp;C&amp;"Times New Roman,Regular"&amp;11&amp;P/&amp;N</oddFooter></headerFooter></worksheet>`;
 };
 
 const renderCell = (cell: SheetCell | SheetDay, address: string, style: number | undefined): string => {
-  if (cell === null) return "";
+  // An empty cell is only there for its rules. Without an address, thousands compress to nothing.
+  if (cell === null) return `<c s="${style}"/>`;
   if (typeof cell === "object")
     return `<c r="${address}" s="${dateStyle}"><v>${Date.parse(cell.day) / 86_400_000 + daysBefore1970}</v></c>`;
   if (typeof cell === "number") return `<c r="${address}" s="${numberStyle}"><v>${cell}</v></c>`;
@@ -142,15 +150,3 @@ const renderCell = (cell: SheetCell | SheetDay, address: string, style: number |
 const daysBefore1970 = 25_569;
 
 const toValidSheetName = (name: string): string => name.replace(/[\\/?*[\]:]/g, " ").slice(0, 31);
-
-const maxColumnWidth = 60;
-const minColumnWidth = 8;
-const dateLength = "12/10/2026".length;
-
-const computeColumnWidth = (title: string, rows: Sheet["rows"], index: number): number => {
-  const longest = rows.reduce((length, row) => Math.max(length, displayLength(row[index] ?? "")), title.length);
-  return Math.min(maxColumnWidth, Math.max(minColumnWidth, longest + 2));
-};
-
-const displayLength = (cell: string | number | SheetDay): number =>
-  typeof cell === "object" ? dateLength : String(cell).length;

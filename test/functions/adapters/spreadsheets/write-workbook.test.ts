@@ -3,6 +3,7 @@ import { unzipSync, strFromU8 } from "fflate";
 import { describe, expect, it } from "vitest";
 import { writeWorkbook } from "#functions/adapters/spreadsheets/write-workbook.ts";
 import type { Sheet } from "#schemas/documents/workbook.ts";
+import { findPrintProblems } from "#test/support/printed-workbook.ts";
 
 const formulaInjections = [
   '=HYPERLINK("https://example.com","Bấm vào đây")',
@@ -50,6 +51,30 @@ describe("a workbook read back by an independent library", () => {
     const [first, second] = [1, 2].map((number) => strFromU8(unzipSync(bytes)[`xl/worksheets/sheet${number}.xml`]!));
     expect(first).toMatch(/fitToPage="1".*ySplit="4" topLeftCell="A5".*"landscape" fitToWidth="1" fitToHeight="0"/u);
     expect(second).toMatch(/fitToPage="1".*ySplit="1" topLeftCell="A2".*"portrait" fitToWidth="1" fitToHeight="0"/u);
+  });
+
+  it.each([1, 2, 4, 8, 13, 17, 30, 60])("prints %i columns legibly, whatever they hold", async (count) => {
+    const cells = ["x".repeat(300), 1_250_000_000, { day: "2022-10-03" }, null];
+    const fill = <Cell>(cell: Cell) => Array.from({ length: count }, () => cell);
+    const sheets = cells.flatMap((cell, index) =>
+      ["Số", "Tiêu đề dài ".repeat(9)].map((title) => ({
+        name: `${index} ${title.length}`,
+        notes: ["Năm 2022"],
+        columns: fill(title),
+        rows: [fill(cell), [cell]],
+      })),
+    );
+    expect(findPrintProblems(await writeWorkbook({ sheets }))).toEqual([]);
+  });
+
+  it.each([
+    ["HTX Sâm", 15],
+    ["Một\nHai\nBa", 45],
+    ["thành tích ".repeat(14), 45],
+    ["THÀNH TÍCH ".repeat(14), 60],
+  ])("makes the row of %j %i points high", async (text, points) => {
+    const { bytes } = await writeAndRead([[text, 1]]);
+    expect(read(bytes, { cellStyles: true }).Sheets["Luân phiên  1 2 "]?.["!rows"]?.[3]?.hpt).toBe(points);
   });
 
   it("stores dates as sortable numbers formatted dd/mm/yyyy", async () => {
