@@ -31,6 +31,7 @@ export const spreadsheetMessages = defineMessages({
       "other-award": "Hàng này thuộc hình thức khen thưởng khác với hình thức đã chọn. Chuyển sang một danh sách riêng",
       ditto: "Ghi lại đầy đủ nội dung thay cho “như trên”, vì mỗi hàng được dùng riêng",
       "other-name": "Tên này không có trong họ và tên ở cùng hàng. Ghi đủ họ và tên, hoặc sửa ô này",
+      "two-names": "Ô này và ô bên trái chung một tiêu đề, mà mục đó chỉ nhận một tên. Giữ cột cần lấy, xóa cột kia",
       "other-order": "Bảng bên dưới xếp cột khác bảng đầu. Xếp các cột giống nhau, hoặc gửi thành tệp riêng",
       error: "Ô này báo lỗi của Excel. Sửa công thức, gõ thẳng giá trị, hoặc xóa ô",
       uncalculated: "Ô này có công thức nhưng chưa có kết quả. Mở tệp bằng Excel, bật “Enable Editing”, rồi lưu lại",
@@ -93,6 +94,7 @@ export const spreadsheetMessages = defineMessages({
       "other-award": "This row is for another award than the one chosen. Move it to a list of its own",
       ditto: "Write the text out instead of “ditto”, because each row is used on its own",
       "other-name": "This given name is not part of the full name in its row. Complete the name or correct this cell",
+      "two-names": "This cell and the one to its left share a heading that takes one name. Keep one column, and delete the other",
       "other-order":
         "The table below orders its columns differently. Use the first table’s order, or send it as another file",
       error: "This cell shows an Excel error. Correct the formula, type the value, or clear the cell",

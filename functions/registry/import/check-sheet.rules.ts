@@ -94,7 +94,7 @@ function validateCells(row: SheetRow, context: SheetContext, report: ReportError
   if (before && row.kind !== "" && kind !== before.kind) report("kind", "kind-fixed");
   if (before && row.province !== "" && province !== before.province) report("province", "province-fixed");
   if (row.id === "" && !kind && row.kind !== "") report("kind", "kind");
-  else if (row.id === "" && !kind && row.name !== "") report("name", "name-only");
+  else if (row.id === "" && row.name !== "" && (!kind || isDoubtful(row, province, context))) report("name", "name-only");
   if (row.id === "" && !province) report("province", "province");
   const name = row.name === "" ? (before?.name ?? "") : row.name;
   if (name.length < 3 || name.length > 200) report("name", "name");
@@ -108,6 +108,10 @@ function validateCells(row: SheetRow, context: SheetContext, report: ReportError
   if (row.until !== "" && parseSheetDate(row.until) === undefined) report("until", "until");
   return { name, kind: kind ?? "cooperative", province: province ?? row.province };
 }
+
+/** A registered name is a unit, whatever its row looks like. */
+const isDoubtful = (row: SheetRow, province: string | undefined, { doubtfulRows, byName }: SheetContext): boolean =>
+  doubtfulRows.has(row) && !byName.has(nameKey(province ?? "", row.name));
 
 type RowResult = {
   /** Absent if the whole row is skipped. */

@@ -1,7 +1,10 @@
 import { formatPhone, readPhone } from "#functions/platform/forms/typed-values.rules.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { type Group, stripGroupNumber } from "#functions/platform/pure/tables/groups.ts";
+import type { LocalDate } from "#schemas/primitives.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
+import { successorsOn } from "#schemas/rules/registry/successors.rules.ts";
+import { isInForce } from "#schemas/values/dates.ts";
 import { normaliseForSearch, normaliseProvince, normaliseUnitName } from "#schemas/values/normalise-text.ts";
 import type { InvalidSheetCell, SheetRow } from "./read-sheet.rules.ts";
 
@@ -35,9 +38,15 @@ export function readKindFromName(name: string): Organisation["kind"] | undefined
 export function findMisplacedRows(
   rows: readonly SheetRow[],
   homeProvince: string | undefined,
-  provinces: readonly string[],
+  alliances: readonly Organisation[],
+  today: LocalDate,
 ): InvalidSheetCell[] {
-  const provinceGroups = findProvinceGroups(rows, provinces);
+  const successors = successorsOn(alliances, today);
+  const provinceGroups = findProvinceGroups(rows, {
+    home: homeProvince,
+    current: alliances.filter((alliance) => isInForce(alliance, today)),
+    mergedElsewhere: alliances.filter(({ id }) => (successors.get(id)?.province ?? homeProvince) !== homeProvince),
+  });
   let above = "";
   return rows.flatMap((row) => {
     above = row.province || above;
@@ -49,26 +58,51 @@ export function findMisplacedRows(
   });
 }
 
+type Provinces = { readonly home: string | undefined } & Readonly<
+  Record<"current" | "mergedElsewhere", readonly Organisation[]>
+>;
+
 /**
  * Finds the headings that name a province. "Thành phố Pleiku" and "Tỉnh Kon Tum (cũ)" are places within one.
- * Communes share names such as "Hòa Bình", so a bare name counts only if most headings beside it name provinces too.
+ * Communes share names such as "Hòa Bình", so a bare name counts only beside the form's own province, or
+ * if most places beside it are provinces too. It never counts if an address below it calls it a commune.
  */
-function findProvinceGroups(rows: readonly SheetRow[], provinces: readonly string[]): ReadonlySet<Group> {
-  const known = new Set(provinces.map(normaliseProvince));
-  const namesProvince = ({ text }: Group): boolean =>
-    (known.has(normaliseProvince(stripGroupNumber(text))) || (/^tỉnh /iu.test(text) && !isProvincialLevel(text))) &&
-    !/cũ\)?:?$/iu.test(text);
+function findProvinceGroups(rows: readonly SheetRow[], { home, current, mergedElsewhere }: Provinces): Set<Group> {
+  const withoutCount = ({ text }: Group): string => stripGroupNumber(text.replace(/:.*/u, ""));
+  const nameOf = (group: Group): string => normaliseProvince(withoutCount(group));
+  const toNames = (alliances: readonly Organisation[]) => new Set(alliances.map((one) => normaliseProvince(one.province)));
+  const [known, former] = [toNames(current), toNames(mergedElsewhere)];
   const hasRank = ({ text }: Group): boolean => /^(?:tinh |thanh pho |t\.?p)/u.test(normaliseForSearch(text));
   const byDepth: Set<Group>[] = [];
-  for (const { groups } of rows)
-    for (const [depth, group] of groups.entries()) (byDepth[depth] ??= new Set()).add(group);
+  // A heading's first row stands for the rest.
+  const communes = new Set<Group>();
+  for (const { groups, place } of rows)
+    for (const [depth, group] of groups.entries()) {
+      const siblings = (byDepth[depth] ??= new Set());
+      if (!siblings.has(group) && namesCommune(place, withoutCount(group))) communes.add(group);
+      siblings.add(group);
+    }
   return new Set(
     byDepth.flatMap((siblings) => {
-      const named = [...siblings].filter(namesProvince);
-      return named.length > Math.max(1, siblings.size / 2) ? named : named.filter(hasRank);
+      const places = [...siblings].filter((group) => hasRank(group) || !readKindFromName(withoutCount(group)));
+      const hasHome = places.some((group) => nameOf(group) === normaliseProvince(home ?? ""));
+      const named = places.filter(
+        (group) =>
+          (known.has(nameOf(group)) ||
+            (hasHome && former.has(nameOf(group))) ||
+            (/^tỉnh /iu.test(group.text) && !isProvincialLevel(group.text))) &&
+          !/cũ\)?:?$/iu.test(group.text),
+      );
+      const areProvinces = hasHome || named.length > places.length / 2;
+      return named.filter((group) => hasRank(group) || (areProvinces && !communes.has(group)));
     }),
   );
 }
+
+const namesCommune = (address: string, name: string): boolean =>
+  ["xã", "phường", "thị trấn", "huyện"].some((rank) =>
+    normaliseForSearch(address).includes(normaliseForSearch(`${rank} ${name}`)),
+  );
 
 /** In "Tỉnh quản lý" the word means a level of government. A province's name would have capitals. */
 const isProvincialLevel = (heading: string): boolean =>

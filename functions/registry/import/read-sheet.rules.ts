@@ -77,13 +77,15 @@ export type InvalidSheetCell = {
 /** Raw text of one row of the cooperatives spreadsheet. `at` returns a column's cell address. */
 export type SheetRow = Readonly<Record<SheetColumn, string>> & {
   readonly at: (column: SheetColumn) => string;
+  /** Its text in the column that numbers the rows. */
+  readonly serial: string;
   /** The group headings that it stands under, outermost first. */
   readonly groups: readonly Group[];
 };
 
 /** Reads the records of the cooperatives spreadsheet as single lines of text. */
 export const readSheetRows = (rows: readonly SheetDataRow<SheetColumn>[]): SheetRow[] =>
-  rows.map(({ text, cell, at, groups }) => {
+  rows.map(({ text, cell, at, serial, groups }) => {
     const read = (column: SheetColumn): string => toLine(text(column));
     // People list several officers on separate lines of one cell. The lookbehind keeps a long run of
     // spaces from being scanned again at each of them.
@@ -103,6 +105,7 @@ export const readSheetRows = (rows: readonly SheetDataRow<SheetColumn>[]): Sheet
       representative: readPersonName(dropNone(read("representative"))).name,
       phone: dropNone(read("phone")).replaceAll(numberResidue, ""),
       at,
+      serial,
       groups,
     };
   });

@@ -8,6 +8,7 @@ import {
   toSearchWords,
 } from "#schemas/values/normalise-text.ts";
 import { editableOrganisationKinds } from "../organisations/organisation.rules.ts";
+import { findDoubtfulRows } from "./doubtful-rows.rules.ts";
 import { hasOnlyName } from "./office-list.rules.ts";
 import type { SheetRow } from "./read-sheet.rules.ts";
 import { trackRowsAbove } from "./rows-above.rules.ts";
@@ -99,6 +100,7 @@ export function buildSheetContext(rows: readonly SheetRow[], known: RegistrySnap
     ),
     idsInSheet: new Set(rows.map(({ id }) => id)),
     hasFullRows: rows.some((row) => !hasOnlyName(row)),
+    doubtfulRows: findDoubtfulRows(rows),
     idsSeen: new Set<string>(),
     listRowsAbove: trackRowsAbove(),
     numbersSeen: new Set<string>(),

@@ -56,7 +56,7 @@ export const sheetMessages = defineMessages({
       name: "Ghi tên đơn vị, từ 3 đến 200 ký tự",
       "name-alliance":
         "Bảng hợp tác xã không thêm hay sửa được Liên minh; xóa hàng này. Cán bộ của Liên minh do người quản trị ghi",
-      "name-only": "Hàng này chỉ có một tên. Nếu là đơn vị, ghi thêm địa chỉ hoặc chữ HTX; nếu là tiêu đề, xóa hàng",
+      "name-only": "Hàng này chỉ có một tên. Nếu là đơn vị, ghi thêm địa chỉ; nếu là tiêu đề hoặc hàng tổng, xóa hàng",
       representative: "Họ tên dài quá 120 ký tự",
       phone: "Số điện thoại dài quá 60 ký tự",
       "name-taken":
@@ -168,7 +168,7 @@ export const sheetMessages = defineMessages({
       "name-alliance":
         "A list of cooperatives cannot add or change an alliance; delete this row. An administrator enters an alliance’s staff",
       "name-only":
-        "This row has only a name. For a unit, add its address or the word HTX; for a heading, delete the row",
+        "This row has only a name. For a unit, add its address; for a heading or a total, delete the row",
       representative: "The name is longer than 120 characters",
       phone: "The phone number is longer than 60 characters",
       "name-taken":

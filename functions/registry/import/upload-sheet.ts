@@ -8,7 +8,7 @@ import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import { seeOther, htmlReply, xlsxReply, type Reply } from "#functions/platform/reply.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { toLocalDate, formatShortDate, isInForce } from "#schemas/values/dates.ts";
+import { toLocalDate, formatShortDate } from "#schemas/values/dates.ts";
 import { loadManagedProvinces } from "../organisations/managed-provinces.ts";
 import { cooperativesTable } from "./cooperatives-table.rules.ts";
 import { buildCooperativesWorkbook } from "./list-workbook.rules.ts";
@@ -81,12 +81,7 @@ export async function uploadSheet(
   const rows = readSheetRows(table.rows);
   if (homeProvince === undefined && rows.every(({ id, province }) => id + province === ""))
     return refuse({ lacksProvince: true });
-  const current = alliances.filter((alliance) => isInForce(alliance, toLocalDate(deps.clock.now())));
-  const wrong = findMisplacedRows(
-    rows,
-    homeProvince,
-    current.map(({ province }) => province),
-  );
+  const wrong = findMisplacedRows(rows, homeProvince, alliances, toLocalDate(deps.clock.now()));
   const result =
     wrong.length > 0
       ? { wrong, questions: [] }

@@ -20,6 +20,7 @@ export const isFilled = (cell: TableCell | undefined): boolean => typeof cell ==
  * Why a cell has no usable value. `ditto`: it only points to the row above. `other-name`: it is not
  * part of the full name beside it. `other-order`: its row heads a second table with other columns.
  * `shifted`: its row has more cells than the header. `collective`, `other-award`: its row contradicts the form.
+ * `two-names`: it and the cell before it share a merged heading, but are not parts of one name.
  */
 export type CellProblem =
   | "collective"
@@ -30,6 +31,7 @@ export type CellProblem =
   | "other-name"
   | "other-order"
   | "shifted"
+  | "two-names"
   | "uncalculated";
 
 const errorValue =

@@ -1,5 +1,5 @@
 import type { TableCell } from "#schemas/documents/table.ts";
-import { normaliseForMatch } from "#schemas/values/normalise-text.ts";
+import { normaliseForMatch, normaliseForSearch } from "#schemas/values/normalise-text.ts";
 import { cellText, columnName, isFilled } from "./cells.ts";
 import { createMatcher, type Header, type HeaderSpec } from "./find-header.ts";
 import type { ResolvedRow } from "./merged-rows.ts";
@@ -66,6 +66,34 @@ export const findNameParts = <Column extends string>(
 const containsWords = (name: TableCell | undefined, words: TableCell | undefined): boolean =>
   `${normaliseForMatch(cellText(name))} `.includes(` ${normaliseForMatch(cellText(words))} `);
 
+const formOfAddress = /^(?:ông|bà|ong|ba|anh|chị|đ\/c)\.?$/iu;
+/** `Tên`, but not `Họ và tên`. */
+const givenNameLabel = /(?<!ho,? |ho va )\bten(?: goi| rieng)?$/u;
+const capitalisedWords = /^\p{Lu}\S*(?:\s+\p{Lu}\S*)+$/u;
+
+/** Finds the cells that a merged heading would join to a name, although they may be another person or fact. */
+export const findSecondNames = <Column extends string>(
+  records: readonly ResolvedRow[],
+  { spec, header: { indexes, labels } }: TableLayout<Column>,
+): ProblemCell[] =>
+  [...indexes].flatMap(([column, parts]) => {
+    if (!spec.headings[column].isOneName || parts.length < 2) return [];
+    const subheadings = new Set(parts.map((index) => labels[index] ?? ""));
+    if (subheadings.size > 1 && givenNameLabel.test(normaliseForSearch([...subheadings].at(-1) ?? ""))) return [];
+    return records.flatMap(({ number, cells }): ProblemCell[] => {
+      const [first, second] = parts
+        .map((index) => ({ cell: `${columnName(index)}${number}`, found: cellText(cells[index]) }))
+        .filter(({ found }) => found !== "" && !formOfAddress.test(found));
+      if (!first || !second) return [];
+      // Without subheadings, "Nguyễn Thị" and "Thu Hà" are one name.
+      const areWhole =
+        [first, second].every(({ found }) => capitalisedWords.test(found)) && second.found.split(/\s+/u).length > 2;
+      return subheadings.size > 1 || areWhole ? [{ ...second, problem: "two-names" }] : [];
+    });
+  });
+
+export const isSerialLabel = (label: string): boolean => /^(?:s?tt|số tt|số thứ tự)$/iu.test(label);
+
 /** Returns the sheet columns that hold values but are not read, except row numbering. */
 export const findUnreadColumns = <Column extends string>(
   records: readonly ResolvedRow[],
@@ -76,6 +104,6 @@ export const findUnreadColumns = <Column extends string>(
   for (const { cells } of records) for (const [index, cell] of cells.entries()) if (isFilled(cell)) filled.add(index);
   const read = new Set([...indexes.values()].flat());
   return [...filled]
-    .filter((index) => !read.has(index) && !/^(?:s?tt|số tt|số thứ tự)$/iu.test(labels[index] ?? ""))
+    .filter((index) => !read.has(index) && !isSerialLabel(labels[index] ?? ""))
     .toSorted((one, other) => one - other);
 };

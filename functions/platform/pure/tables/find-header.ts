@@ -13,6 +13,10 @@ type Headings = {
   readonly last?: readonly string[];
   /** Goes between the parts; a space by default. */
   readonly separator?: string;
+  /** Headings that usually mean something else. One counts if no other heading names the column. */
+  readonly fallbacks?: readonly string[];
+  /** It holds one name, so a heading that is merged over two names must not join them. */
+  readonly isOneName?: true;
 };
 
 export type HeaderSpec<Column extends string> = {
@@ -121,8 +125,8 @@ const continuesHeader = <Column>(
   const cells = below.flatMap((text, index) => {
     if (text === "") return [];
     const above = stackAt(lines, index);
-    // Headings are compared by their letters, so a number would complete any of them.
-    const completes = /^\p{L}/u.test(text) && match([...above, text].join(" ")) !== undefined;
+    // Headings are compared by their Latin letters, so any other text would complete each of them.
+    const completes = /^\p{Script=Latin}/u.test(text) && match([...above, text].join(" ")) !== undefined;
     const isHeading = completes || match(text) !== undefined;
     const isData = !isHeading && !text.startsWith("(") && above.some((part) => match(part));
     return [{ isHeading, isData }];
@@ -137,6 +141,7 @@ const assignColumns = <Column extends string>(
 ): Omit<Header<Column>, "rows"> => {
   const width = Math.max(...lines.map(({ length }) => length));
   const stacks = Array.from({ length: width }, (_, index) => stackAt(lines, index));
+  const labels = stacks.map((stack) => stack.join(" "));
   const matches = stacks.flatMap((stack, index) => {
     const found = [stack.join(" "), ...stack.toReversed()].map(match).find(Boolean);
     return found ? [{ ...found, index, hidden: isHiddenColumn(table, index) }] : [];
@@ -155,12 +160,22 @@ const assignColumns = <Column extends string>(
     const isComplete = title.length > 0 && !spec.headings[column].first;
     if (whole.length > 0) indexes.set(column, isComplete ? whole : [...whole, ...last]);
     else if (first.length > 0 && last.length > 0) indexes.set(column, [...first, ...last]);
+    else {
+      const [only, other] = findFallbacks(labels, spec.headings[column]).filter((at) => !isHiddenColumn(table, at));
+      if (only !== undefined && other === undefined) indexes.set(column, [only]);
+    }
   }
   return {
-    labels: stacks.map((stack) => stack.join(" ")),
+    labels,
     indexes,
     ambiguous,
     missing: spec.needed.filter((column) => !indexes.has(column)),
     hidden: matches.filter(({ hidden }) => hidden).map(({ column, index }) => [column, index]),
   };
 };
+
+function findFallbacks(labels: readonly string[], { fallbacks }: Headings): number[] {
+  if (!fallbacks) return [];
+  const keys = new Set(fallbacks.map(headingKey));
+  return labels.flatMap((label, index) => (keys.has(headingKey(label.slice(0, maxHeadingChars))) ? index : []));
+}

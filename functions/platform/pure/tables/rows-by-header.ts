@@ -1,7 +1,7 @@
 import type { Table, TableCell, TableNote, UnreadableFile } from "#schemas/documents/table.ts";
 import { convertLegacyFont, detectLegacyFont } from "#schemas/values/legacy-fonts.ts";
 import { cellText, columnName, isFilled } from "./cells.ts";
-import { findNameParts, findUnreadColumns, type TableLayout } from "./columns.ts";
+import { findNameParts, findSecondNames, findUnreadColumns, isSerialLabel, type TableLayout } from "./columns.ts";
 import { findRecords, mayHeadGroup, type RowShape } from "./data-rows.ts";
 import { findPlaceholders, findSplitRows } from "./doubtful-cells.ts";
 import { explainHeader } from "./explain-header.ts";
@@ -34,6 +34,8 @@ export type SheetDataRow<Column extends string> = {
   readonly cell: (column: Column) => TableCell | undefined;
   /** Returns a cell's address, such as `B7`, or only the row number if the column is missing. */
   readonly at: (column: Column) => string;
+  /** Its text in the column that numbers the rows, if there is one. */
+  readonly serial: string;
   /** The group headings that it stands under, outermost first. They may change what it means. */
   readonly groups: readonly Group[];
   /** Lists its visible cells in the columns that are not read. */
@@ -80,6 +82,7 @@ export const readRowsByHeader = <Column extends string>(
   const converted: TableNote["examples"] = [];
   const unread = findUnreadColumns(records, header, indexes);
   const visibleUnread = unread.filter((index) => !isHidden(index));
+  const serialIndex = header.labels.findIndex(isSerialLabel);
   let groups: readonly Group[] = findFirstGroups(table, header.rows[0]?.number ?? 0);
   let followsRecord = false;
   const rows = body.flatMap((row, index): SheetDataRow<Column>[] => {
@@ -94,7 +97,7 @@ export const readRowsByHeader = <Column extends string>(
       visibleUnread
         .filter((at) => isFilled(row.cells[at]))
         .map((at) => ({ heading: header.labels[at] ?? "", text: convertLegacyFont(cellText(row.cells[at])) }));
-    return [{ ...toDataRow(row, { spec, indexes, converted }), groups, listUnread }];
+    return [{ ...toDataRow(row, { spec, indexes, converted }), serial: cellText(row.cells[serialIndex]), groups, listUnread }];
   });
   const describeColumn = (index: number) => ({
     at: columnName(index),
@@ -127,6 +130,7 @@ export const readRowsByHeader = <Column extends string>(
   const cells = [
     ...repeated.problems,
     ...name.problems,
+    ...findSecondNames(records, layout),
     ...(table.delimited ? findShiftedRows(records, header) : []),
     ...findProblemCells(records, indexes, spec.key),
   ];
@@ -178,7 +182,7 @@ const toDataRow = <Column extends string>(
     /** Receives the cells that were converted from a legacy font. */
     readonly converted: TableNote["examples"];
   },
-): Omit<SheetDataRow<Column>, "groups" | "listUnread"> => {
+): Omit<SheetDataRow<Column>, "groups" | "listUnread" | "serial"> => {
   const { spec, indexes, converted } = context;
   const at = (column: Column): string => {
     const [index] = indexes.get(column) ?? [];

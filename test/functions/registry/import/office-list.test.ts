@@ -188,3 +188,86 @@ it("keeps a unit's contact when a form lacks its fields, and removes it when the
   expect(await correct({ place: "xã Mới" })).toEqual(["xã Mới", "Trần Thị Mai", "0987 654 321"]);
   expect(await correct({ representative: "", phone: "" })).toEqual([undefined, undefined, undefined]);
 });
+
+const short = "STT;Tên HTX;Địa chỉ";
+const [orange, ferry] = ["HTX Cam Sành;xã Ia Sao", "HTX Bến Đò;xã Ia Sao"];
+
+it.each([
+  ["headings and a total", `${short}\n;HTX nông nghiệp\n1;${orange}\n;HTX vận tải\n2;${ferry}\n;Tổng số HTX toàn tỉnh: 2`, ["B2", "B4", "B6"]],
+  ["a heading in a list without numbers", `Tên HTX;Địa chỉ\n${orange}\nHTX Vận tải;\n${ferry}`, ["A3"]],
+  ["headings that look like names", `${short}\n;HTX Nông Nghiệp\n1;${orange}\n;HTX huyện Sa Thầy\n2;${ferry}`, ["B2", "B4"]],
+  ["numbered headings", `${short}\n1;HTX nông nghiệp\n1.1;${orange}\n2;HTX VẬN TẢI\n2.1;${ferry}`, ["B2", "B4"]],
+  ["a heading and a total with counts", `${short}\n1;${orange}\n;HTX vận tải;1\n2;${ferry}\n3;Tổng số HTX;2 đơn vị`, ["B3", "B5"]],
+  ["a total below names alone", "Tên HTX\nHTX Cam Sành\nHTX Bến Đò\nSố HTX toàn tỉnh: 2", ["A4"]],
+])("names the cells of %s", async (_name, text, cells) => {
+  const { status, page } = await lists.upload("lan", Buffer.from(text));
+  expect([status, page.match(/(?<=>)[AB]\d(?=<)/gu)]).toEqual([422, cells]);
+});
+
+it.each([
+  ["names alone", "Tên HTX\nHTX Cam Sành\nHTX vận tải\nHTX BẾN ĐÒ"],
+  ["names of which the first is in another script", "Tên HTX\n金龍茶\nHTX Cam Sành\nHTX Bến Đò"],
+  ["a numbered bare name", `${short}\n1;${orange}\n2;HTX rau sạch\n3;${ferry}`],
+  ["a bare name that was inserted", `${short}\n1;${orange}\n;HTX Rạng Đông\n2;${ferry}`],
+  ["a bare name without numbers", `Tên HTX;Địa chỉ\nHTX Sâm;\n${orange}\n${ferry}`],
+  ["a bare name among capitals", `Tên HTX;Địa chỉ\n${orange}\nHTX RẠNG ĐÔNG;\n${ferry}`.toUpperCase()],
+  ["a bare name that ends its group", `${short}\nI;Nông nghiệp\n1;${orange}\n2;HTX rau sạch\nII;Vận tải\n1;${ferry}`],
+  ["a commune with a province's name", `${short}\nI;Gia Lai\n1;HTX Sâm;xã Gia Lai\nII;Kon Tum\n1;${orange}\n2;${ferry}`],
+])("loads three units without a question from %s", async (_name, text) => {
+  await load(text);
+  expect(await lists.download("lan")).toHaveLength(6);
+});
+
+it("asks nothing about a bare name that is registered", async () => {
+  await load("Tên HTX\nHTX vận tải");
+  await load(`Tên HTX;Địa chỉ\n${orange}\nHTX vận tải;\n${ferry}`);
+  expect(await lists.download("lan")).toHaveLength(6);
+});
+
+it.each([
+  ["its own and two kinds", ["Gia Lai", "Kon Tum", "Liên hiệp HTX", "Quỹ tín dụng"]],
+  ["its own and sectors", ["Gia Lai", "Kon Tum", "Vận tải", "Xây dựng", "Khác"]],
+  ["a kind", ["Gia Lai", "Liên hiệp HTX"]],
+])("refuses the unit under another province's heading beside %s", async (_name, headings) => {
+  const groups = headings.map((text, index) => `${"ABCDE"[index]};${text}\n1;HTX Số ${index};xã Ia Sao`);
+  const { status, page } = await lists.upload("lan", Buffer.from([short, ...groups].join("\n")));
+  expect([status, page.match(/phía trên ghi một tỉnh khác/gu)?.length]).toEqual([422, 1]);
+  expect(page).toMatch(/>3<.{0,200}Gia Lai/u);
+});
+
+/** A workbook whose heading "Người đại diện" is merged over columns B and C. */
+function withMergedHeading(subheadings: readonly string[], cells: readonly string[]): Buffer {
+  const rows = [["Tên HTX", "Người đại diện"], ["", ...subheadings], ["HTX Sâm", ...cells]];
+  const sheet = { ...utils.aoa_to_sheet(rows), "!merges": ["A1:A2", "B1:C1"].map(utils.decode_range) };
+  return write(utils.book_new(sheet), { type: "buffer", bookType: "xlsx" }) as Buffer;
+}
+
+it.each([
+  [["Chủ tịch HĐQT", "Giám đốc"], ["Y Lụa", "A Blong"]],
+  [["Họ và tên", "Chức vụ"], ["Lê Thị Mai", "Giám đốc"]],
+  [["Chức vụ", "Họ và tên"], ["Giám đốc", "Lê Thị Mai"]],
+  [[], ["Võ Văn Chủ", "Lê Thị Mai"]],
+])("does not join the columns %j with %j", async (subheadings, cells) => {
+  const { status, page } = await lists.upload("lan", withMergedHeading(subheadings, cells));
+  expect(status).toBe(422);
+  expect(page).toMatch(/C3.{0,300}chung một tiêu đề/u);
+});
+
+it.each([
+  [["Họ đệm", "Tên"], ["Lê Thị", "Thu Mai"]],
+  [["Ông/Bà", "Họ và tên"], ["Bà", "Lê Thị Thu Mai"]],
+  [["Chủ tịch HĐQT", "Giám đốc"], ["", "Lê Thị Thu Mai"]],
+  [[], ["Lê Thị", "Thu Mai"]],
+])("reads one representative from the columns %j with %j", async (subheadings, cells) => {
+  await load(withMergedHeading(subheadings, cells));
+  expect(await readNewUnits()).toMatchObject([{ representative: "Lê Thị Thu Mai" }]);
+});
+
+it.each([
+  ["Tên HTX/Quỹ TDND;Giám đốc;Email", "HTX Sâm;Y Lụa;lua@sam.example"],
+  ["Tên hợp tác xã, liên hiệp HTX, quỹ tín dụng;Họ và tên giám đốc;Email", "HTX Sâm;Y Lụa;lua@sam.example"],
+  ["Tên HTX;Giám đốc;Đại diện;Email", "HTX Sâm;A Blong;Y Lụa;lua@sam.example"],
+])("reads the headings %s", async (headings, row) => {
+  await load(`${headings}\n${row}`);
+  expect(await readNewUnits()).toMatchObject([{ name: "HTX Sâm", representative: "Y Lụa", officers: "Y Lụa" }]);
+});

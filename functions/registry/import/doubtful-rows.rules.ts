@@ -1,0 +1,47 @@
+import type { SheetRow } from "./read-sheet.rules.ts";
+
+const totalStart = /^t[ổo]ng (?:s[ốo]|c[ộo]ng(?! ty)|htx|h[ợo]p t[áa]c)(?!\p{L})/iu;
+const trailingCount = /[:=] ?\d/u;
+
+/** "HTX Sâm" and "HTX Số 2" name one unit. "HTX vận tải" and "HTX Vận tải" may name a sector. */
+const hasProperName = ({ name }: SheetRow): boolean =>
+  /\p{Lu}\p{Ll}+ \p{Lu}\p{Ll}| (?:\p{Lu}\p{Ll}|\d)\S*$/u.test(name);
+
+/** A heading or a total may have a count beside it. */
+const isBare = (row: SheetRow): boolean =>
+  [row.id, row.kind, row.province, row.until, row.officers, row.emails, row.bloc].join("") === "" &&
+  [row.number, row.place, row.representative, row.phone].every((text) => /^\d{0,4}$/u.test(text));
+
+const isNumbered = (row: SheetRow | undefined): boolean => /^\d/u.test(row?.serial ?? "");
+
+/** A row is outside the numbering if it has no number, or if the next row starts to count below it. */
+function leavesNumbering(row: SheetRow, neighbour: SheetRow | undefined, next: SheetRow | undefined): boolean {
+  if (!isNumbered(row)) return isNumbered(neighbour);
+  if (!next || next.groups !== row.groups) return false;
+  return next.serial === "1" || next.serial.replace(",", ".") === `${row.serial.replace(/\.$/u, "")}.1`;
+}
+
+/**
+ * Finds the rows that could be a heading or a total as well as a unit. A bare name alone is no ground,
+ * because offices list units of which they know nothing more. It must also differ from the other rows.
+ */
+export function findDoubtfulRows(rows: readonly SheetRow[]): ReadonlySet<SheetRow> {
+  const fullRows = rows.filter((row) => !isBare(row));
+  // Capitals tell nothing in a list that is typed in one case.
+  const models = fullRows.length > 0 ? fullRows : rows.filter(isNumbered);
+  const usesCapitals = models.filter(hasProperName).length > models.length / 2;
+  const startsWithHeading = rows[0] !== undefined && isBare(rows[0]) && leavesNumbering(rows[0], rows[1], rows[1]);
+  return new Set(
+    rows.filter((row, index) => {
+      if (totalStart.test(row.name)) return true;
+      if (!isBare(row)) return false;
+      const next = rows[index + 1];
+      const isOutside = leavesNumbering(row, next ?? rows[index - 1], next);
+      return (
+        trailingCount.test(row.name) ||
+        (usesCapitals && !hasProperName(row) && (isOutside || !isNumbered(row))) ||
+        (startsWithHeading && isOutside && next !== undefined)
+      );
+    }),
+  );
+}
