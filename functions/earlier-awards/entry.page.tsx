@@ -71,8 +71,14 @@ export const EntryPage = (props: Props) => {
           { label: messages.state, value: <EntryStateTag entry={entry} /> },
           ...(corrects
             ? [
-                { label: correcting.before, value: formatLine(corrects.before.name, corrects.before.award, language) },
-                { label: correcting.after, value: formatLine(entry.nominee, corrects.award, language) },
+                {
+                  label: correcting.before,
+                  value: formatLine(corrects.before.name, corrects.before.award, language, corrects.before.paper),
+                },
+                {
+                  label: correcting.after,
+                  value: formatLine(entry.nominee, corrects.award, language, corrects.before.paper && entry),
+                },
               ]
             : []),
           {

@@ -112,7 +112,7 @@ const vi = (page = nameProvincePages("vi"), button = nameProvinceButtons("vi")) 
       Chưa gửi tờ trình thì mở hồ sơ, bấm ${button.reconsider}. Hồ sơ đã được khối chọn thì cần người thứ hai đồng ý mới không khen thưởng được.
       Soạn lại ở trang ${page.submissions}: tờ trình mới thay bản chưa gửi.`,
     "Ghi sai khen thưởng đã được tặng": lines`
-      Sai tên, sai hình thức, hoặc được khen mà ghi là không: mở văn bản ở trang ${page.submissions}, chọn ${button.answer.correct}, sửa rồi bấm ${button.entry.send}. Người thứ hai xác nhận. Các tệp PDF, kể cả giấy khen, vẫn ghi như cũ.
+      Sai tên, hình thức, số hay ngày của văn bản trả lời, hoặc được khen mà ghi là không: mở văn bản ở trang ${page.submissions}, chọn ${button.answer.correct}, sửa rồi bấm ${button.entry.send}. Người thứ hai xác nhận. Sau đó in lại được giấy khen; văn bản đã ký vẫn như cũ.
       Không được khen mà ghi là được khen: mở dòng đó ở trang ${page.awards}, chọn ${button.entry.withdraw}.`,
   },
 });
@@ -179,7 +179,7 @@ const en = (page = nameProvincePages("en"), button = nameProvinceButtons("en")) 
       Until the submission is sent, open the dossier and press ${button.reconsider}. Refusing a bloc’s winner needs a second person.
       Prepare it again at ${page.submissions}. The new one replaces the unsent one.`,
     "A granted award was recorded wrongly": lines`
-      For a wrong name or award, or a winner recorded as refused, open the paper at ${page.submissions}, choose ${button.answer.correct} and then ${button.entry.send}. A second person confirms. The PDFs, letters included, stay as they were.
+      For a wrong name or award, an answer’s wrong number or date, or a winner recorded as refused, open the paper at ${page.submissions}, choose ${button.answer.correct} and then ${button.entry.send}. A second person confirms. The certificate can then be printed again; signed papers stay as they were.
       If somebody was recorded as a winner by mistake, open that line at ${page.awards} and choose ${button.entry.withdraw}.`,
   },
 });

@@ -22,7 +22,14 @@ import type {
   SignedCopyArchive,
   SignedCopyInspector,
 } from "./decisions.ts";
-import type { ArchivePacker, DocxRenderer, PdfRenderer, SpreadsheetReader, WorkbookRenderer } from "./documents.ts";
+import type {
+  ArchivePacker,
+  DocxRenderer,
+  DrawnContentReader,
+  PdfRenderer,
+  SpreadsheetReader,
+  WorkbookRenderer,
+} from "./documents.ts";
 import type {
   DossierFileStore,
   DownloadSigner,
@@ -125,6 +132,7 @@ export type Deps = {
   readonly extractDecisionData: DecisionDataReader;
   readonly opinionEncryptor: TranscriptionEncryptor;
   readonly readClaimedDocument: ClaimedDocumentReader;
+  readonly readDrawnContent: DrawnContentReader;
   readonly readSignature: SignatureReader;
   readonly readTable: SpreadsheetReader;
   readonly readWordText: WordTextReader;

@@ -1,9 +1,17 @@
+import type { PrintedCertificates } from "#schemas/documents/certificate-document.ts";
+import type { DecisionDocument } from "#schemas/documents/document.ts";
+import type { SubmissionDocument } from "#schemas/documents/submission-document.ts";
 import type { Table, UnreadableFile } from "#schemas/documents/table.ts";
 import type { WordDocument } from "#schemas/documents/word-document.ts";
 import type { Workbook } from "#schemas/documents/workbook.ts";
 
 /** Renders a document as a PDF. Deterministic: the same data gives the same bytes. */
 export type PdfRenderer<Content> = (content: Content) => Promise<Uint8Array>;
+
+export type DrawnContent = DecisionDocument | PrintedCertificates | SubmissionDocument;
+
+/** Reads the content that a PDF was drawn from. It is not validated, so check the file's hash first. */
+export type DrawnContentReader = (pdf: Uint8Array) => DrawnContent | undefined;
 
 /** Renders an `.xlsx` workbook. Text is never written as a formula. */
 export type WorkbookRenderer = (workbook: Workbook) => Promise<Uint8Array>;

@@ -10,7 +10,7 @@ import { Notice } from "#functions/platform/components/notice.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { isPaperAward } from "#schemas/catalogue/awards.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { awardStanding } from "#schemas/rules/award-standing.rules.ts";
+import { awardStanding, citeGrantorAnswer } from "#schemas/rules/award-standing.rules.ts";
 import type { NominationView } from "./status.rules.ts";
 import { traceMessages } from "./trace/trace.messages.ts";
 
@@ -41,7 +41,8 @@ export const DispatchActions = ({ nomination, holders }: NominationView) => {
 /** Renders to whom a nomination was sent, and then what they answered. */
 export const Proposed = ({ nomination, is }: NominationView) => {
   const { language } = usePageContext();
-  const { provinceSubmission: submission, grantorAnswer: answer, voidedGrantId } = nomination;
+  const { provinceSubmission: submission, voidedGrantId } = nomination;
+  const answer = citeGrantorAnswer(nomination);
   const { grantedNext, notGrantedNext, voidedNext, voidedWhy } = submissionFactMessages[language];
   if (answer && voidedGrantId !== undefined)
     return (

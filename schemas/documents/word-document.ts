@@ -1,22 +1,27 @@
+import type { LocalDate } from "../primitives.ts";
 import type { SheetCell } from "./workbook.ts";
 
 export type WordParagraph = {
+  /** Bold words before the text, such as `Điều 1.`. */
+  readonly lead?: string;
   readonly text: string;
   /** `gap` is a highlighted placeholder for the editor to fill in. */
-  readonly as: "title" | "heading" | "text" | "gap";
+  readonly as: "title" | "heading" | "text" | "centred" | "italic" | "gap";
 };
 
-/** A Word table with a caption and an optional totals row. Numbers are right-aligned. */
+/** A Word table with a caption, which may be empty, and an optional totals row. Numbers are right-aligned. */
 export type WordTable = {
   readonly caption: string;
   readonly columns: readonly string[];
+  /** Relative column widths. By default they follow the content. */
+  readonly shares?: readonly number[];
   readonly rows: readonly (readonly SheetCell[])[];
   readonly total?: readonly SheetCell[];
 };
 
 /**
  * An administrative document as an editable Word file, laid out per Nghị định 30/2020/NĐ-CP,
- * appendix I. The number, day and month are left blank until it is issued.
+ * appendix I.
  */
 export type WordDocument = {
   /** The issuing body, one entry per line. */
@@ -25,12 +30,19 @@ export type WordDocument = {
   readonly code: string;
   readonly place: string;
   readonly year: number;
+  /** Without these, the number, day and month are left blank. */
+  readonly number?: string;
+  readonly date?: LocalDate;
   /** The document type, such as `BÁO CÁO`. The lines of `subject` are printed below it. */
   readonly kind: string;
   readonly subject: readonly string[];
   readonly body: readonly WordParagraph[];
   readonly recipients: readonly string[];
   readonly signature: readonly string[];
+  /** The name below the space for the signature. */
+  readonly signer?: string;
+  /** The title of the appendix, and the line that names its document. */
+  readonly appendixHeading?: { readonly title: string; readonly reference: string };
   /** Tables on separate pages after the signature. */
   readonly appendix: readonly WordTable[];
 };

@@ -3,6 +3,7 @@ import { AwardCodeSchema, NomineeKindSchema } from "../catalogue-codes.ts";
 import { DossierFile } from "../files/dossier.ts";
 import { Id, Instant, LocalDate, NonEmptyString, NonNegativeInt, Slug } from "../primitives.ts";
 import { Person } from "../registry/registry.ts";
+import { NumberAndDate } from "../submissions/submission-reference.ts";
 
 const Act = z.object({ by: Person, at: Instant, reason: NonEmptyString.optional() });
 
@@ -40,8 +41,13 @@ export const EarlierAward = z.object({
       line: NonNegativeInt,
       /** The code for the answer and the dossier, which for an award on paper differs from `award`. */
       award: AwardCodeSchema,
-      /** The line as it stood. A refused one had no award and no entry. */
-      before: z.object({ name: NonEmptyString, award: AwardCodeSchema.optional(), entryId: Id.optional() }),
+      /** The line as it stood. A refused one had no award and no entry. `paper` is set if it is corrected. */
+      before: z.object({
+        name: NonEmptyString,
+        award: AwardCodeSchema.optional(),
+        entryId: Id.optional(),
+        paper: NumberAndDate.optional(),
+      }),
     })
     .optional(),
   /** The confirmed correction that took its place. */

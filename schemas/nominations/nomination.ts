@@ -13,7 +13,7 @@ import {
   NonEmptyString,
 } from "../primitives.ts";
 import { Seat, Account } from "../registry/registry.ts";
-import { GrantorAnswer, SubmissionReference } from "../submissions/submission-reference.ts";
+import { GrantorAnswer, NumberAndDate, SubmissionReference } from "../submissions/submission-reference.ts";
 import { WaitHistory } from "../values/wait.ts";
 import { AchievementReportInput } from "./achievement-report.ts";
 import { AssistedWriting } from "./assisted-writing.ts";
@@ -195,10 +195,11 @@ export const Nomination = z.object({
   /** The latest amendment of its award. */
   amended: z.object({ act: AmendingAct, number: z.string(), date: LocalDate }).optional(),
   /**
-   * The name and award as an amendment or a province's confirmed correction last gave them. No hash
-   * covers this copy, so `verify` recomputes it. Read it through `awardStanding`.
+   * The name and award as an amendment or a province's confirmed correction last gave them, and
+   * the `paper` if it differs from `grantorAnswer`. No hash covers this copy, so `verify` recomputes
+   * it. Read it through `awardStanding`.
    */
-  correction: z.object({ name: NonEmptyString, award: AwardCodeSchema }).optional(),
+  correction: z.object({ name: NonEmptyString, award: AwardCodeSchema, paper: NumberAndDate.optional() }).optional(),
   /** How many times its workflow was started. Set if an execution failed. */
   runs: PositiveInt.optional(),
   createdAt: Instant,

@@ -4,6 +4,7 @@ import type { Nomination } from "../nominations/nomination.ts";
 import type { LocalDate } from "../primitives.ts";
 import { type ListedEntry, nationalProvince } from "../registry/register-row.ts";
 import type { Organisation, PastAward } from "../registry/registry.ts";
+import type { SubmissionCitation } from "../submissions/submission-reference.ts";
 import { proposedAward } from "./registry/cluster.rules.ts";
 
 /** The paper that granted or refused an award. A registry file's citation is all in `number`. */
@@ -50,17 +51,23 @@ export function awardStanding(dossier: StandingFields): AwardStanding<DossierAwa
   const { nominee, ending, correctedName, correction, grantorAnswer, decisionNumber } = dossier;
   // The desk's correction of a typo replaces the submitted name once the award is made.
   const decidedName = ending === "decided" ? correctedName : undefined;
-  const answer = grantorAnswer && {
-    number: grantorAnswer.number,
-    date: grantorAnswer.date,
-    issuer: grantorAnswer.issuer,
-  };
   return {
     state: dossierAwardState(dossier),
     name: correction?.name ?? decidedName ?? nominee.name,
     award: correction?.award ?? grantorAnswer?.award ?? proposedAward(dossier),
-    paper: ending === "decided" && decisionNumber !== undefined ? { number: decisionNumber } : answer,
+    paper:
+      ending === "decided" && decisionNumber !== undefined ? { number: decisionNumber } : citeGrantorAnswer(dossier),
   };
+}
+
+/** The grantor's paper, with any correction of its number or date. */
+export function citeGrantorAnswer({
+  grantorAnswer,
+  correction,
+}: Pick<Nomination, "correction" | "grantorAnswer">): SubmissionCitation | undefined {
+  if (!grantorAnswer) return undefined;
+  const { number, date } = correction?.paper ?? grantorAnswer;
+  return { number, date, issuer: grantorAnswer.issuer };
 }
 
 function dossierAwardState(dossier: StandingFields): DossierAwardState {

@@ -5,6 +5,7 @@ import { Actor } from "../nominations/event.ts";
 import { Id, Instant, LocalDate, NonEmptyString, NonNegativeInt, PositiveInt, Slug } from "../primitives.ts";
 import { Person } from "../registry/registry.ts";
 import type { ProvinceSubmission } from "./province-submission.ts";
+import { isSamePaper, type NumberAndDate } from "./submission-reference.ts";
 
 const Outcome = z.object({
   /** The index in the submission's `entries`. */
@@ -45,6 +46,14 @@ export const mapAnsweredLines = (answers: readonly SubmissionAnswer[]): Readonly
       .toSorted((a, b) => (a.revision ?? 0) - (b.revision ?? 0))
       .flatMap((answer) => answer.outcomes.map((outcome) => [outcome.entry, { ...outcome, answer }] as const)),
   );
+
+/** An answer's number and date as they stand: the corrected ones, once all its granted lines agree on them. */
+export function citeAnswer(answer: SubmissionAnswer, lines: ReadonlyMap<number, AnsweredLine>): NumberAndDate {
+  const [first = answer, ...others] = answer.outcomes.flatMap(({ entry, granted }) =>
+    granted ? (lines.get(entry)?.answer ?? []) : [],
+  );
+  return others.every((other) => isSamePaper(first, other)) ? first : answer;
+}
 
 /** Lists the earlier awards that an answer creates, each with its nomination if it has one. */
 export const listGrantedEntries = (

@@ -13,6 +13,15 @@ export const SubmissionCitation = z.object({
 });
 export type SubmissionCitation = z.infer<typeof SubmissionCitation>;
 
+export const NumberAndDate = SubmissionCitation.pick({ number: true, date: true });
+export type NumberAndDate = z.infer<typeof NumberAndDate>;
+
+export const isSamePaper = (a: NumberAndDate, b: NumberAndDate): boolean => a.number === b.number && a.date === b.date;
+
+/** The `paper` field for a correction: one paper's number and date, unless the other has the same. */
+export const paperIfDifferent = ({ number, date }: NumberAndDate, other: NumberAndDate | undefined) =>
+  other && !isSamePaper({ number, date }, other) ? { paper: { number, date } } : {};
+
 /** What a signer's certificate says about itself. Nothing here is confirmed by a trusted issuer. */
 export const CertificateClaims = z.object({
   name: z.string(),

@@ -1,7 +1,7 @@
 import PDFKit from "pdfkit";
-import { formatDocumentDate, withEndPunctuation, formatNumberLine } from "#functions/adapters/pdf/decree-parts.ts";
 import type { DecisionDocument } from "#schemas/documents/document.ts";
 import { nationalHeading } from "#schemas/documents/national-heading.ts";
+import { formatDocumentDate, withEndPunctuation, formatNumberLine } from "#schemas/rules/paper-wording.rules.ts";
 import { pdfkitFace as face } from "./pdfkit-face.ts";
 import { renderAppendixWithPdfkit } from "./pdfkit-list.ts";
 

@@ -1,5 +1,5 @@
-import { buildAppendixTable, formatAppendixReference } from "#functions/adapters/pdf/draw-decision.ts";
 import type { Appendix, DecisionDocument } from "#schemas/documents/document.ts";
+import { buildAppendixTable, formatAppendixReference } from "#schemas/rules/paper-wording.rules.ts";
 import { pdfkitFace as face } from "./pdfkit-face.ts";
 
 type Margins = Readonly<Record<"top" | "bottom" | "left" | "right", number>>;

@@ -16,12 +16,15 @@ export function findPrintProblems(bytes: Uint8Array): string[] {
       const widths = [...xml.matchAll(/<col [^>]*width="(\d+)"/gu)].map(([, width]) => Number(width));
       const tableWidth = widths.reduce((sum, width) => sum + (width * fontSize) / 2, 0);
       const pageWidth = printableWidths[xml.includes('"landscape"') ? "landscape" : "portrait"];
-      const scale = xml.includes('fitToPage="1"') ? pageWidth / tableWidth : Number(/ scale="(\d+)"/u.exec(xml)?.[1]) / 100;
+      const scale = xml.includes('fitToPage="1"')
+        ? pageWidth / tableWidth
+        : Number(/ scale="(\d+)"/u.exec(xml)?.[1]) / 100;
       const headerRow = Number(/ySplit="(\d+)"/u.exec(xml)?.[1]);
       const rows = xml.split("<row ").slice(headerRow);
       const isRuled = (row: string) =>
-        [...row.matchAll(/<c [^>]*s="(\d+)"/gu)].filter(([, style]) => /borderId="1".*wrapText="1"/u.test(formats[Number(style)]!))
-          .length >= widths.length;
+        [...row.matchAll(/<c [^>]*s="(\d+)"/gu)].filter(([, style]) =>
+          /borderId="1".*wrapText="1"/u.test(formats[Number(style)]!),
+        ).length >= widths.length;
       return [
         !xml.includes('paperSize="9"') && "is not on A4",
         !(fontSize * scale >= 7) && "prints below 7 points",

@@ -49,7 +49,11 @@ import { lockedIssuedIndex, lockedNumberRegister } from "#functions/adapters/s3/
 import type { LockedMarks } from "#functions/adapters/s3/s3-locked-marks.ts";
 import { sendWebhook } from "#functions/adapters/send-webhook.ts";
 import { withCurrentAddress } from "#functions/adapters/ses/current-address.ts";
-import { readClaimedDocument, readDecisionData } from "#functions/adapters/signature/read-decision-data.ts";
+import {
+  readClaimedDocument,
+  readDecisionData,
+  readDrawnContent,
+} from "#functions/adapters/signature/read-decision-data.ts";
 import { systemRandom } from "#functions/adapters/system.ts";
 import { webauthnPasskeys } from "#functions/adapters/webauthn-passkeys.ts";
 import { once } from "#functions/platform/request-cache.ts";
@@ -104,6 +108,7 @@ export const storedFixture = async (registry: RegistryFile = sampleRegistry, int
     }),
     issued: lockedIssuedIndex(texts),
     readClaimedDocument,
+    readDrawnContent,
     participationLog: { add: () => Promise.resolve(), listVoterIds: () => Promise.resolve([]) },
     pause: () => Promise.resolve(),
     ...pdfAdapters,

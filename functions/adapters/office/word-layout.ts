@@ -69,13 +69,16 @@ export const documentStyles: IStylesOptions = {
   ],
 };
 
-/** Builds a paragraph with its line breaks, and without the characters that XML forbids. */
+/** Builds a paragraph with its line breaks, after any `children`, and without the characters that XML forbids. */
 export const textParagraph = (text: string, layout: IParagraphOptions = {}, run: IRunOptions = {}): Paragraph =>
   new Paragraph({
     ...layout,
-    children: stripInvalidXmlChars(text)
-      .split("\n")
-      .map((line, index) => new TextRun({ ...run, text: line, ...(index > 0 && { break: 1 }) })),
+    children: [
+      ...(layout.children ?? []),
+      ...stripInvalidXmlChars(text)
+        .split("\n")
+        .map((line, index) => new TextRun({ ...run, text: line, ...(index > 0 && { break: 1 }) })),
+    ],
   });
 
 /** Builds a horizontal line centred in a column. Both lengths are in twips. */

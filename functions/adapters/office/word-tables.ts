@@ -43,6 +43,7 @@ export const buildDataTable = (table: WordTable): Table => {
   return new Table({
     width: { size: textWidth, type: "dxa" },
     columnWidths: widths,
+    margins: { left: mm(1.5), right: mm(1.5) },
     layout: "fixed",
     rows: [
       buildRow(columns, "header"),
@@ -53,12 +54,14 @@ export const buildDataTable = (table: WordTable): Table => {
 };
 
 /** Numeric columns are narrow; text columns share the rest by their longest cell. */
-const computeColumnWidths = ({ columns, rows }: WordTable, isNumeric: readonly boolean[]): number[] => {
-  const shares = columns.map((title, column) => {
-    if (isNumeric[column] === true) return 0;
-    const lengths = [title, ...rows.map((row) => row[column])].map((cell) => String(cell ?? "").length);
-    return Math.min(40, Math.max(16, ...lengths));
-  });
+const computeColumnWidths = ({ columns, rows, shares: given }: WordTable, isNumeric: readonly boolean[]): number[] => {
+  const shares =
+    given ??
+    columns.map((title, column) => {
+      if (isNumeric[column] === true) return 0;
+      const lengths = [title, ...rows.map((row) => row[column])].map((cell) => String(cell ?? "").length);
+      return Math.min(40, Math.max(16, ...lengths));
+    });
   const totalShares = shares.reduce((sum, share) => sum + share, 0);
   const remaining = textWidth - numberColumnWidth * isNumeric.filter(Boolean).length;
   return shares.map((share) => (share === 0 ? numberColumnWidth : Math.floor((remaining * share) / totalShares)));

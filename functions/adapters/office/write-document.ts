@@ -1,5 +1,7 @@
 import { Document, Header, Packer, PageNumber, Paragraph, type Table, TextRun } from "docx";
-import type { WordDocument, WordParagraph, WordTable } from "#schemas/documents/word-document.ts";
+import type { WordDocument, WordParagraph } from "#schemas/documents/word-document.ts";
+import { punctuateList } from "#schemas/rules/paper-wording.rules.ts";
+import { formatOfficialDate } from "#schemas/values/dates.ts";
 import { stripInvalidXmlChars } from "./office-parts.ts";
 import {
   centred,
@@ -35,10 +37,11 @@ export const writeDocument = (document: WordDocument): Promise<Uint8Array> => {
             textParagraph(document.kind, { ...centred, spacing: { before: 360 } }, { bold: true }),
             ...document.subject.map((line) => textParagraph(line, centred, { bold: true })),
             horizontalRule(mm(50), textWidth),
-            ...document.body.map(buildBodyParagraph),
-            textParagraph(""),
+            // The signature must not be on a page without any body text.
+            ...document.body.map((one, index) => buildBodyParagraph(one, index === document.body.length - 1)),
+            textParagraph("", { keepNext: true }),
             buildSignatureBlock(document),
-            ...buildAppendix(document.appendix),
+            ...buildAppendix(document),
           ],
         },
       ],
@@ -46,55 +49,71 @@ export const writeDocument = (document: WordDocument): Promise<Uint8Array> => {
   );
 };
 
-const paragraphStyles = {
-  title: "Heading1",
-  heading: "Heading2",
-  text: "BodyText",
-  gap: "BodyText",
+const paragraphFormats = {
+  title: [{ style: "Heading1" }, {}],
+  heading: [{ style: "Heading2" }, {}],
+  text: [{ style: "BodyText" }, {}],
+  centred: [{ ...centred, spacing: { before: 120, after: 240 } }, {}],
+  italic: [{ style: "BodyText" }, { italics: true }],
+  gap: [{ style: "BodyText" }, { highlight: "yellow" }],
 } as const;
 
-const buildBodyParagraph = ({ text, as }: WordParagraph): Paragraph =>
-  textParagraph(text, { style: paragraphStyles[as] }, as === "gap" ? { highlight: "yellow" } : {});
+const buildBodyParagraph = ({ lead, text, as }: WordParagraph, keepNext: boolean): Paragraph => {
+  const [layout, run] = paragraphFormats[as];
+  const children = lead === undefined ? [] : [new TextRun({ text: lead, bold: true })];
+  return textParagraph(text, { ...layout, children, ...(keepNext && { keepNext }) }, run);
+};
 
-const buildLetterhead = ({ issuer, code, place, year }: WordDocument): Table => {
+const buildLetterhead = ({ issuer, code, place, year, number = " ".repeat(7), date }: WordDocument): Table => {
   const leftWidth = mm(62);
+  const day = date === undefined ? `ngày       tháng       năm ${year}` : formatOfficialDate(date);
   const heading = { bold: true, ...fontSize(13) };
   return buildTwoColumns(
     leftWidth,
     [
       ...issuer.map((line) => textParagraph(line, centred, heading)),
       horizontalRule(mm(22), leftWidth),
-      textParagraph(`Số:        /${code}`, centred, fontSize(13)),
+      textParagraph(`Số: ${number}/${code}`, centred, fontSize(13)),
     ],
     [
       textParagraph("CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM", centred, heading),
       textParagraph("Độc lập - Tự do - Hạnh phúc", centred, { bold: true }),
       horizontalRule(mm(64), textWidth - leftWidth),
-      textParagraph(`${place}, ngày       tháng       năm ${year}`, centred, { italics: true }),
+      textParagraph(`${place}, ${day}`, centred, { italics: true }),
     ],
   );
 };
 
-const buildSignatureBlock = ({ recipients, signature }: WordDocument): Table =>
+const buildSignatureBlock = ({ recipients, signature, signer }: WordDocument): Table =>
   buildTwoColumns(
     Math.round(textWidth / 2),
     [
       textParagraph("Nơi nhận:", {}, { bold: true, italics: true, ...fontSize(12) }),
-      ...recipients.map((recipient, index) =>
-        textParagraph(`- ${recipient}${index === recipients.length - 1 ? "." : ";"}`, {}, fontSize(11)),
-      ),
+      ...punctuateList(recipients).map((recipient) => textParagraph(`- ${recipient}`, {}, fontSize(11))),
     ],
-    signature.map((line) => textParagraph(line, centred, { bold: true })),
+    [
+      ...signature.map((line) => textParagraph(line, centred, { bold: true })),
+      ...(signer === undefined
+        ? []
+        : [textParagraph(signer, { ...centred, spacing: { before: mm(28) } }, { bold: true })]),
+    ],
   );
 
 /** Always ends with a paragraph, which Word requires after a table. */
-const buildAppendix = (tables: readonly WordTable[]): (Paragraph | Table)[] =>
+const buildAppendix = ({ appendix: tables, appendixHeading: heading }: WordDocument): (Paragraph | Table)[] =>
   tables.length === 0
     ? [textParagraph("")]
     : [
         textParagraph("PHỤ LỤC", { style: "Heading1", pageBreakBefore: true }),
+        ...(heading
+          ? [
+              textParagraph(heading.title, centred, { bold: true }),
+              textParagraph(`(${heading.reference})`, centred, { italics: true }),
+              horizontalRule(mm(50), textWidth),
+            ]
+          : []),
         ...tables.flatMap((table) => [
-          textParagraph(table.caption, { style: "Heading2" }),
+          ...(table.caption === "" ? [] : [textParagraph(table.caption, { style: "Heading2" })]),
           buildDataTable(table),
           textParagraph(""),
         ]),

@@ -1,8 +1,6 @@
 import type { DecisionDocument, SignatureBlock } from "#schemas/documents/document.ts";
 import { nationalHeading } from "#schemas/documents/national-heading.ts";
-import type { DecisionNumber, LocalDate } from "#schemas/primitives.ts";
-import { padDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
-import { formatOfficialDate } from "#schemas/values/dates.ts";
+import { formatDocumentDate, formatNumberLine, punctuateList } from "#schemas/rules/paper-wording.rules.ts";
 import { type HorizontalSpan, fullWidth, fontSizes } from "./drawing/measures.ts";
 import type { StructureTag } from "./file/tag.ts";
 import { sideBySide, keepWithNext, type LayoutBlock } from "./layout/layout-block.ts";
@@ -76,11 +74,9 @@ export const layoutRecipients = (recipients: readonly string[], box: HorizontalS
   const list: StructureTag = { role: "L" };
   return [
     ...layoutText([{ text: "Nơi nhận:", style: "boldItalic", size: 12 }], box),
-    ...recipients.flatMap((text, index) => {
-      const mark = index === recipients.length - 1 ? "." : ";";
+    ...punctuateList(recipients).flatMap((text) => {
       const tag: StructureTag = { role: "LBody", parent: { role: "LI", parent: list } };
-      const line = `- ${withEndPunctuation(text, mark)}`;
-      return layoutText([{ text: line, style: "regular", size: 11 }], box, { tag });
+      return layoutText([{ text: `- ${text}`, style: "regular", size: 11 }], box, { tag });
     }),
   ];
 };
@@ -100,19 +96,3 @@ export const layoutSignatureColumn = (
   const before = [above, instead].filter((text) => text !== undefined);
   return [...before.flatMap(line), ...line(title), signatureSpace, ...line(name)];
 };
-
-/** Formats the document number line, such as `Số: 05/QĐ-LMHTXVN`. */
-export const formatNumberLine = (number: DecisionNumber | null, code: string): string =>
-  `Số: ${formatDocumentNumber(number)}/${code}`;
-
-/** Formats a document number with at least two digits, or as a blank to fill in if it is null. */
-export const formatDocumentNumber = (number: DecisionNumber | null): string =>
-  number === null ? "\u00a0".repeat(8) : padDecisionNumber(number);
-
-/** A draft has no date yet, and gets blanks to fill in. */
-export const formatDocumentDate = (date: LocalDate | null): string =>
-  date === null ? "ngày ….. tháng ….. năm 20….." : formatOfficialDate(date);
-
-/** Replaces a line's trailing punctuation with the given mark. */
-export const withEndPunctuation = (text: string, mark: ";" | "." | "./."): string =>
-  `${text.replace(/[\s.;,/]+$/u, "")}${mark}`;

@@ -1,7 +1,8 @@
 import type { CertificateHolder, PrintedCertificates } from "#schemas/documents/certificate-document.ts";
 import { nationalHeading } from "#schemas/documents/national-heading.ts";
+import { formatDocumentNumber } from "#schemas/rules/paper-wording.rules.ts";
 import { formatOfficialDate } from "#schemas/values/dates.ts";
-import { formatDocumentNumber, layoutSignatureColumn } from "./decree-parts.ts";
+import { layoutSignatureColumn } from "./decree-parts.ts";
 import { certificateColours, drawCertificateBorder, certificateTextInset } from "./drawing/certificate-border.ts";
 import { type HorizontalSpan, mm, a4Portrait, type PageSize } from "./drawing/measures.ts";
 import type { Pen } from "./drawing/pen.ts";

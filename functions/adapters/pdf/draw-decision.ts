@@ -1,16 +1,14 @@
 import { signingCapacities } from "#schemas/catalogue/documents/signing-capacities.ts";
-import type { Appendix, Article, DecisionDocument, PrintedAwardee } from "#schemas/documents/document.ts";
-import { type BodyStyle, tighterStyles, usualStyle } from "./decision-styles.ts";
+import type { Appendix, DecisionDocument } from "#schemas/documents/document.ts";
 import {
-  formatDocumentDate,
-  withEndPunctuation,
-  layoutLetterhead,
-  formatDocumentNumber,
+  buildAppendixTable,
+  formatAppendixReference,
+  formatArticles,
   formatNumberLine,
-  layoutTitle,
-  layoutRecipients,
-  layoutSignatureColumn,
-} from "./decree-parts.ts";
+  punctuateList,
+} from "#schemas/rules/paper-wording.rules.ts";
+import { type BodyStyle, tighterStyles, usualStyle } from "./decision-styles.ts";
+import { layoutLetterhead, layoutTitle, layoutRecipients, layoutSignatureColumn } from "./decree-parts.ts";
 import { fullWidth, mm } from "./drawing/measures.ts";
 import { type PdfBuilder, createPdfBuilder, type SealImages } from "./file/pdf-builder.ts";
 import type { StructureTag } from "./file/tag.ts";
@@ -18,7 +16,6 @@ import { drawPages, paginate } from "./layout/draw-pages.ts";
 import { sideBySide, keepWithNext, type LayoutBlock, spacer } from "./layout/layout-block.ts";
 import { layoutTable } from "./layout/table.ts";
 import { layoutParagraph, layoutUnderline, type TextBlockOptions, layoutText } from "./layout/text-block.ts";
-import type { TextRun } from "./layout/typeset.ts";
 import { layoutSealArea } from "./seal-area.ts";
 import { layoutVerificationBlock } from "./verification-block.ts";
 
@@ -100,9 +97,10 @@ const layoutBody = (content: Body, { size, paragraph, gap }: BodyStyle): LayoutB
       }),
     );
 
-  const articles = content.articles.flatMap((article, index) =>
-    buildArticleRuns(article, index + 1, index === content.articles.length - 1, size).map((runs) =>
-      layoutParagraph(runs, paragraph),
+  const articles = formatArticles(content.articles).map(({ lead, text }) =>
+    layoutParagraph(
+      [...(lead === undefined ? [] : [{ text: lead, style: "bold", size } as const]), { text, style: "regular", size }],
+      paragraph,
     ),
   );
   const before = articles.slice(0, -1).flat();
@@ -111,10 +109,7 @@ const layoutBody = (content: Body, { size, paragraph, gap }: BodyStyle): LayoutB
   return [
     ...layoutTitle("QUYẾT ĐỊNH", content.subject, size, gap),
     ...centred(content.authority, { role: "P" }),
-    ...content.bases.flatMap((basis, index) => {
-      const mark = index === content.bases.length - 1 ? "." : ";";
-      return layoutParagraph([{ text: withEndPunctuation(basis, mark), style: "italic", size }], paragraph);
-    }),
+    ...punctuateList(content.bases).flatMap((text) => layoutParagraph([{ text, style: "italic", size }], paragraph)),
     ...centred("QUYẾT ĐỊNH:", { role: "H2" }),
     ...before,
     // The signature must not be on a page without any body text.
@@ -123,70 +118,8 @@ const layoutBody = (content: Body, { size, paragraph, gap }: BodyStyle): LayoutB
   ];
 };
 
-/**
- * Builds the text runs for each paragraph of one article (`Điều`), including its list of awardees.
- */
-const buildArticleRuns = (article: Article, order: number, isLast: boolean, size: number): TextRun[][] => {
-  const listed = article.awardees ?? [];
-  const texts = [
-    ...article.paragraphs,
-    ...listed.map((awardee, index) =>
-      withEndPunctuation(`${index + 1}. ${formatAwardee(awardee)}`, index === listed.length - 1 ? "." : ";"),
-    ),
-  ];
-  return texts.map((text, index) => {
-    const ended = isLast && index === texts.length - 1 ? withEndPunctuation(text, "./.") : text;
-    const body: TextRun = { text: index === 0 ? ` ${ended}` : ended, style: "regular", size };
-    return index === 0 ? [{ text: `Điều ${order}.`, style: "bold", size }, body] : [body];
-  });
-};
-
-const formatAwardee = ({ name, kind, place, merit, note }: PrintedAwardee) => {
-  const awardee = [name, kind, place, note].filter((part) => part !== undefined).join(", ");
-  return merit === undefined ? awardee : `${awardee}. Thành tích: ${merit}`;
-};
-
-const fields = ["name", "kind", "place", "merit", "note"] as const satisfies readonly (keyof PrintedAwardee)[];
-
-const defaultColumnTitles = {
-  name: "Họ và tên / Tên tập thể",
-  kind: "Chức vụ",
-  place: "Đơn vị, địa phương",
-  merit: "Thành tích",
-  note: "Ghi chú",
-} as const;
-
-const columnShares = { name: 6, kind: 4, place: 6.5, merit: 8, note: 3.5 } as const;
-
-/**
- * Builds the columns and rows of the awardee table in a decision's appendix. Rows are numbered from
- * 01.
- */
-export const buildAppendixTable = ({ columns, rows }: Pick<Appendix, "columns" | "rows">) => {
-  const shown = fields.filter((field) => field === "name" || rows.some((row) => row[field] !== undefined));
-  return {
-    columns: [
-      { title: "TT", share: shown.includes("merit") ? 1.8 : 1.2, align: "centre" } as const,
-      ...shown.map((field) => ({
-        title: columns?.[field] ?? defaultColumnTitles[field],
-        share: columnShares[field],
-      })),
-    ],
-    rows: rows.map((row, index) => [String(index + 1).padStart(2, "0"), ...shown.map((field) => row[field] ?? "")]),
-  };
-};
-
-type Head = Pick<DecisionDocument, "number" | "code" | "date">;
-
-/** Formats the line that names the decision to which an appendix belongs. */
-export const formatAppendixReference = (
-  { number, code, date }: Head,
-  { decidedBy }: Pick<Appendix, "decidedBy">,
-): string =>
-  `Kèm theo Quyết định số ${formatDocumentNumber(number)}/${code} ${formatDocumentDate(date)} của ${decidedBy}`;
-
 /** Lays out the appendix: its heading, the reference to the decision, and the awardee table. */
-const layoutAppendix = (content: Head, appendix: Appendix): LayoutBlock[] => {
+const layoutAppendix = (content: DecisionDocument, appendix: Appendix): LayoutBlock[] => {
   const heading: StructureTag = { role: "H1" };
   const centred = (text: string, style: "bold" | "italic", options: TextBlockOptions) =>
     layoutText([{ text, style, size: 14 }], fullWidth, { align: "centre", ...options });

@@ -1,11 +1,6 @@
 import type { LetterDocument, LetterSection } from "#schemas/documents/letter-document.ts";
-import {
-  withEndPunctuation,
-  layoutLetterhead,
-  layoutTitle,
-  layoutRecipients,
-  layoutSignatureColumn,
-} from "./decree-parts.ts";
+import { withEndPunctuation } from "#schemas/rules/paper-wording.rules.ts";
+import { layoutLetterhead, layoutTitle, layoutRecipients, layoutSignatureColumn } from "./decree-parts.ts";
 import { fullWidth, type HorizontalSpan, mm } from "./drawing/measures.ts";
 import { createPdfBuilder } from "./file/pdf-builder.ts";
 import { drawPages, paginate, signedByHand } from "./layout/draw-pages.ts";

@@ -1,12 +1,6 @@
 import type { MinutesDocument, MinutesRound } from "#schemas/documents/minutes-document.ts";
-import {
-  withEndPunctuation,
-  layoutLetterhead,
-  formatNumberLine,
-  layoutTitle,
-  layoutRecipients,
-  layoutSignatureColumn,
-} from "./decree-parts.ts";
+import { withEndPunctuation, formatNumberLine } from "#schemas/rules/paper-wording.rules.ts";
+import { layoutLetterhead, layoutTitle, layoutRecipients, layoutSignatureColumn } from "./decree-parts.ts";
 import { fullWidth, mm } from "./drawing/measures.ts";
 import { createPdfBuilder } from "./file/pdf-builder.ts";
 import { drawPages, paginate, signedByHand } from "./layout/draw-pages.ts";

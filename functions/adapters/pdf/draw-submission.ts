@@ -1,12 +1,12 @@
 import type { SubmissionDocument } from "#schemas/documents/submission-document.ts";
 import {
+  buildSubmissionRows,
+  closeBody,
   formatDocumentNumber,
-  layoutLetterhead,
-  layoutRecipients,
-  layoutSignatureColumn,
-  layoutTitle,
-  withEndPunctuation,
-} from "./decree-parts.ts";
+  punctuateList,
+  submissionColumns,
+} from "#schemas/rules/paper-wording.rules.ts";
+import { layoutLetterhead, layoutRecipients, layoutSignatureColumn, layoutTitle } from "./decree-parts.ts";
 import { fullWidth, mm } from "./drawing/measures.ts";
 import { createPdfBuilder } from "./file/pdf-builder.ts";
 import type { StructureTag } from "./file/tag.ts";
@@ -37,10 +37,7 @@ export const drawSubmission = async (content: SubmissionDocument): Promise<Uint8
 };
 
 const layoutBody = ({ subject, address, bases, paragraphs }: SubmissionDocument): LayoutBlock[] => {
-  const prose = paragraphs.flatMap((text, index) => {
-    const ended = index === paragraphs.length - 1 ? withEndPunctuation(text, "./.") : text;
-    return layoutParagraph([{ text: ended, style: "regular", size }]);
-  });
+  const prose = closeBody(paragraphs).flatMap((text) => layoutParagraph([{ text, style: "regular", size }]));
   return [
     ...layoutTitle("TỜ TRÌNH", subject, size),
     ...keepWithNext(
@@ -50,10 +47,7 @@ const layoutBody = ({ subject, address, bases, paragraphs }: SubmissionDocument)
       }),
     ),
     spacer(6),
-    ...bases.flatMap((basis, index) => {
-      const text = withEndPunctuation(basis, index === bases.length - 1 ? "." : ";");
-      return layoutParagraph([{ text, style: "italic", size }]);
-    }),
+    ...punctuateList(bases).flatMap((text) => layoutParagraph([{ text, style: "italic", size }])),
     // The signature must not be on a page without any body text.
     ...prose.slice(0, -2),
     ...keepWithNext(prose.slice(-2)),
@@ -71,13 +65,6 @@ const layoutClosing = ({ recipients, signature }: SubmissionDocument): LayoutBlo
   gap: 14,
   keep: true,
 });
-
-const columns = [
-  { title: "TT", share: 1.5, align: "centre" },
-  { title: "Tên tập thể, cá nhân", share: 6 },
-  { title: "Chức vụ, đơn vị, địa phương", share: 5.5 },
-  { title: "Thành tích", share: 8 },
-] as const;
 
 const layoutAppendix = (appendix: SubmissionDocument["appendix"]): LayoutBlock[] => {
   const tag: StructureTag = { role: "H1" };
@@ -101,12 +88,7 @@ const layoutAppendix = (appendix: SubmissionDocument["appendix"]): LayoutBlock[]
         }),
         spacer(6),
       ]),
-      ...layoutTable(
-        columns,
-        rows.map(({ name, unit, merit }, index) => [String(index + 1).padStart(2, "0"), name, unit, merit]),
-        fullWidth,
-        size,
-      ),
+      ...layoutTable(submissionColumns, buildSubmissionRows(rows), fullWidth, size),
     ]),
   ];
 };

@@ -4,11 +4,17 @@ import { readSetting } from "#functions/platform/setting.ts";
 import { buildQrCode } from "../pdf/drawing/qr-code.ts";
 import { s3DecisionArchive } from "../s3/s3-decision-archive.ts";
 import { kmsKeyFingerprintLoader, kmsSigner } from "../signature/kms-signer.ts";
-import { readDecisionData, readClaimedDocument as readClaimed } from "../signature/read-decision-data.ts";
+import {
+  readDecisionData,
+  readClaimedDocument as readClaimed,
+  readDrawnContent as readDrawn,
+} from "../signature/read-decision-data.ts";
 import { s3SealFilesLoader } from "../signature/s3-seal.ts";
 
 /** Provides the function that reads what a PDF says about itself. */
 export const readClaimedDocument = provide("readClaimedDocument", () => readClaimed);
+
+export const readDrawnContent = provide("readDrawnContent", () => readDrawn);
 
 export const drawCode = provide("drawCode", () => buildQrCode);
 

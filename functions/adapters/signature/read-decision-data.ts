@@ -1,5 +1,7 @@
+import * as z from "zod";
 import { reportHandledError } from "#functions/platform/report-failure.ts";
 import type { ClaimedDocumentReader, DecisionDataReader } from "#functions/ports/decisions.ts";
+import type { DrawnContent, DrawnContentReader } from "#functions/ports/documents.ts";
 import { IssuedDocument } from "#schemas/decision.ts";
 import { describeDocumentData } from "#schemas/rules/decisions/produced-document.rules.ts";
 import { createInspectionBudget, defaultInspectionLimits } from "../inspection/inspection-budget.ts";
@@ -15,6 +17,10 @@ export const readDecisionData: DecisionDataReader = (pdf) => IssuedDocument.safe
 
 /** Describes any PDF of this system from its embedded data. */
 export const readClaimedDocument: ClaimedDocumentReader = (pdf) => describeDocumentData(readEmbeddedJson(pdf));
+
+/** The schemas of these documents limit lengths that drawing does not, so they would refuse some stored papers. */
+export const readDrawnContent: DrawnContentReader = (pdf) =>
+  z.custom<DrawnContent>((data) => typeof data === "object").safeParse(readEmbeddedJson(pdf)).data;
 
 const readEmbeddedJson = (pdf: Uint8Array): unknown => {
   try {

@@ -57,7 +57,9 @@ const capitalWidth = 1.45;
 /** Returns a height in points that shows all of a row's wrapped text. */
 export function estimateRowHeight(cells: Sheet["rows"][number], widths: readonly number[]): number {
   const lines = cells.map((cell, index) =>
-    typeof cell === "string" ? sum(cell.split("\n").map((text) => countLines(text, (widths[index] ?? minColumnWidth) - 0.5))) : 1,
+    typeof cell === "string"
+      ? sum(cell.split("\n").map((text) => countLines(text, (widths[index] ?? minColumnWidth) - 0.5)))
+      : 1,
   );
   return Math.min(maxRowPoints, Math.max(1, ...lines) * lineHeightPoints);
 }

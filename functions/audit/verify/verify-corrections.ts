@@ -5,6 +5,7 @@ import { grantedAs } from "#schemas/catalogue/awards.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Id } from "#schemas/primitives.ts";
 import { findCorrection } from "#schemas/rules/decisions/corrected-names.rules.ts";
+import { paperIfDifferent } from "#schemas/submissions/submission-reference.ts";
 import { formatNominationLabel, type NominationRecord } from "../checks/check-nominations.rules.ts";
 import { listDifferences } from "../checks/differences.rules.ts";
 import { tryRead } from "./read-records.ts";
@@ -49,7 +50,7 @@ async function loadAmendedCorrection(
 /** A line's first outcome is the grantor's answer, and each further one is a correction. */
 async function loadAnswerCorrection(
   { earlierAwards, submissions }: CorrectionDeps,
-  { id, nominee }: Nomination,
+  { id, nominee, grantorAnswer }: Nomination,
   submissionId: Id,
 ): Promise<Correction> {
   const [submission, answers] = await Promise.all([
@@ -64,5 +65,7 @@ async function loadAnswerCorrection(
   const [entry] = await earlierAwards.findMany([
     { id: granted.earlierAwardId, organisationId: nominee.organisationId },
   ]);
-  return entry?.award === grantedAs(granted.award) ? { name: entry.nominee, award: granted.award } : undefined;
+  return entry?.award === grantedAs(granted.award)
+    ? { name: entry.nominee, award: granted.award, ...paperIfDifferent(entry, grantorAnswer) }
+    : undefined;
 }

@@ -11,6 +11,7 @@ import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import type { Actor } from "#schemas/nominations/event.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { mapAnsweredLines, type SubmissionAnswer } from "#schemas/submissions/submission-answer.ts";
+import { paperIfDifferent } from "#schemas/submissions/submission-reference.ts";
 import { findNextInLine } from "../confirm-together.ts";
 
 type ConfirmDeps = Pick<Deps, "clock" | "earlierAwards" | "nominations" | "publicUrl" | "registry" | "submissions">;
@@ -77,12 +78,13 @@ async function buildDossierChange(
   deps: ConfirmDeps,
   before: Nomination,
   answer: SubmissionAnswer,
-  correction: NonNullable<Nomination["correction"]>,
+  correction: Omit<NonNullable<Nomination["correction"]>, "paper">,
   { formerName, reason }: Readonly<Record<"formerName" | "reason", string>>,
 ): Promise<NominationChange> {
   const { at, as: actor } = answer.recorded;
   const { voidedGrantId: _voidedGrantId, ...kept } = before;
-  const after = { ...kept, correction, updatedAt: at };
+  const paper = paperIfDifferent(answer, before.grantorAnswer);
+  const after = { ...kept, correction: { ...correction, ...paper }, updatedAt: at };
   // The store of earlier awards writes it, in the transaction of the correction.
   checkEdit({ before, after });
   const facts = {

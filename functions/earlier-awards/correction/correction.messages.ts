@@ -3,7 +3,7 @@ import { defineMessages } from "#functions/platform/messages/catalogue.ts";
 export const correctionMessages = defineMessages({
   vi: {
     title: "Đính chính khen thưởng đã ghi nhận",
-    lead: "Ghi đúng tên và hình thức khen thưởng. Kết quả chỉ thay đổi sau khi người thứ hai xác nhận.",
+    lead: "Sửa mục đã ghi sai. Mỗi tên được đính chính riêng. Kết quả chỉ thay đổi sau khi người thứ hai xác nhận.",
     paper: "Văn bản",
     before: "Trước khi đính chính",
     after: "Đính chính thành",
@@ -11,17 +11,18 @@ export const correctionMessages = defineMessages({
     name: "Tên đúng",
     award: "Hình thức khen thưởng đúng",
     reason: "Lý do đính chính",
-    unchanged: "Tên và hình thức chưa khác với kết quả đã ghi nhận. Xin sửa ít nhất một mục",
+    unchanged: "Nội dung chưa khác với kết quả đã ghi nhận. Xin sửa ít nhất một mục",
     alreadyOpen: "Tên này đã có một đính chính chưa xử lý xong, nên nội dung vừa ghi chưa được lưu",
     openIt: "Xem đính chính đó",
     act: "Tiếp tục",
-    start: "Đính chính tên hoặc hình thức khen thưởng",
-    withdrawHint: "Chỉ rút khi tên này không được khen thưởng. Nếu ghi sai tên hoặc hình thức, xin đính chính.",
+    start: "Đính chính nội dung đã ghi nhận",
+    withdrawHint:
+      "Chỉ rút khi tên này không được khen thưởng. Nếu ghi sai tên, hình thức, số hoặc ngày, xin đính chính.",
     replaced: "Đã được thay bằng bản đính chính",
   },
   en: {
     title: "Correct a recorded award",
-    lead: "Enter the right name and award. Nothing changes until a second person confirms it.",
+    lead: "Change what was recorded wrongly. Each name is corrected separately. Nothing changes until a second person confirms it.",
     paper: "Paper",
     before: "Before the correction",
     after: "Corrected to",
@@ -29,12 +30,13 @@ export const correctionMessages = defineMessages({
     name: "Right name",
     award: "Right award",
     reason: "Reason for the correction",
-    unchanged: "The name and the award are as recorded. Change at least one",
+    unchanged: "Everything is as recorded. Change at least one field",
     alreadyOpen: "This name already has an open correction, so yours was not saved",
     openIt: "Open that correction",
     act: "Continue",
-    start: "Correct the name or the award",
-    withdrawHint: "Withdraw it only if the award was not granted. If the name or award is wrong, correct it instead.",
+    start: "Correct what was recorded",
+    withdrawHint:
+      "Withdraw it only if the award was not granted. If the name, award, number or date is wrong, correct it instead.",
     replaced: "Replaced by a correction",
   },
 });

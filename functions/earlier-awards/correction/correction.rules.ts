@@ -1,13 +1,27 @@
-import { listOtherAwards } from "#functions/nominations/province-submission/answers/answer-form.rules.ts";
+import { listOtherAwards, paperFields } from "#functions/nominations/province-submission/answers/answer-form.rules.ts";
+import { answerMessages } from "#functions/nominations/province-submission/answers/answers.messages.ts";
 import { field } from "#functions/platform/forms/field.rules.ts";
 import { defineForm } from "#functions/platform/forms/form.rules.ts";
 import { type AwardCode, getAward } from "#schemas/catalogue/awards.ts";
-import type { Language } from "#schemas/primitives.ts";
+import type { Language, LocalDate } from "#schemas/primitives.ts";
 import type { ProvinceSubmission, SubmissionEntry } from "#schemas/submissions/province-submission.ts";
+import type { AnsweredLine } from "#schemas/submissions/submission-answer.ts";
+import type { NumberAndDate } from "#schemas/submissions/submission-reference.ts";
+import { formatShortDate } from "#schemas/values/dates.ts";
 import { correctionMessages } from "./correction.messages.ts";
 
-/** A grantor may give another award than the proposed one. An alliance's own decision has only one. */
-export function correctionForm(language: Language, { kind }: ProvinceSubmission, listed: SubmissionEntry) {
+/**
+ * A grantor may give another award than the proposed one. An alliance's own decision has only one, and
+ * its number is printed on it. A refused line keeps its citation, because every correction grants.
+ */
+export function correctionForm(
+  language: Language,
+  { submission, listed, line }: { submission: ProvinceSubmission; listed: SubmissionEntry; line: AnsweredLine },
+  today: LocalDate,
+) {
+  const { kind } = submission;
+  const paper = paperFields(language, submission, today);
+  const asksPaper = kind === "proposal" && line.granted !== undefined;
   const messages = correctionMessages[language];
   const codes = [...(listed.award ? [listed.award] : []), ...(kind === "proposal" ? listOtherAwards(listed) : [])];
   return defineForm(language, {
@@ -19,9 +33,18 @@ export function correctionForm(language: Language, { kind }: ProvinceSubmission,
       label: messages.award,
       options: codes.map((value) => ({ value, label: getAward(value).name[language] })),
     }),
+    number: field.when(asksPaper, field.ifAbsent(line.answer.number, paper.number)),
+    date: field.when(asksPaper, field.ifAbsent(line.answer.date, paper.date)),
     reason: field.prose({ label: messages.reason, maxChars: 500, rows: 3 }),
   });
 }
 
-export const formatLine = (name: string, award: AwardCode | undefined, language: Language): string =>
-  `${name}: ${award ? getAward(award).name[language] : correctionMessages[language].notGranted}`;
+export function formatLine(
+  name: string,
+  award: AwardCode | undefined,
+  language: Language,
+  paper?: NumberAndDate,
+): string {
+  const line = `${name}: ${award ? getAward(award).name[language] : correctionMessages[language].notGranted}`;
+  return paper ? `${line}. ${answerMessages[language].answer(paper.number, formatShortDate(paper.date))}` : line;
+}

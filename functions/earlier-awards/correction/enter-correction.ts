@@ -17,6 +17,8 @@ import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import { correctionPath } from "#schemas/routes/correction-path.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { mapAnsweredLines } from "#schemas/submissions/submission-answer.ts";
+import { isSamePaper, paperIfDifferent } from "#schemas/submissions/submission-reference.ts";
+import { toLocalDate } from "#schemas/values/dates.ts";
 import { earlierAwardMessages } from "../earlier-awards.messages.ts";
 import { findRecordedDuplicate, loadUnitAccess } from "../load-entries.ts";
 import { correctionMessages } from "./correction.messages.ts";
@@ -39,19 +41,35 @@ export function enterCorrection(deps: CorrectionDeps, request: CorrectionRequest
     const open = earlier.find(isOpenEntry);
     if (open && method === "GET") return seeOther(routes.earlierAward(open.id));
     const old = entries.find(({ id }) => id === line.granted?.earlierAwardId);
+    const { answer } = line;
     const messages = correctionMessages[language];
     return serveForm(request, {
-      form: correctionForm(language, submission, listed),
-      defaults: { name: line.name, award: line.granted?.award ?? listed.award },
+      form: correctionForm(language, { submission, listed, line }, toLocalDate(deps.clock.now())),
+      defaults: {
+        name: line.name,
+        award: line.granted?.award ?? listed.award,
+        number: answer.number,
+        date: answer.date,
+      },
       render: (form) => CorrectionPage({ unit, submission, line, form, openId: open?.id }),
-      save: async ({ name, award, reason }) => {
-        if (open?.nominee === name && open.corrects?.award === award && open.entered.reason === reason)
-          return routes.earlierAward(open.id);
+      save: async ({ name, award, reason, number = answer.number, date = answer.date }) => {
+        const isRepeated = open?.nominee === name && open.corrects?.award === award && open.entered.reason === reason;
+        if (isRepeated && isSamePaper(open, { number, date })) return routes.earlierAward(open.id);
         if (open) return { errors: { name: messages.alreadyOpen }, status: 409 };
-        if (old && !isVoided(old) && name === line.name && award === line.granted?.award)
+        if (
+          old &&
+          !isVoided(old) &&
+          name === line.name &&
+          award === line.granted?.award &&
+          isSamePaper(answer, { number, date })
+        )
           return { errors: { name: messages.unchanged } };
-        const { number, date, issuer, scan } = line.answer;
-        const before = { name: line.name, ...(old && { award: line.granted?.award, entryId: old.id }) };
+        const { issuer, scan } = answer;
+        const before = {
+          name: line.name,
+          ...(old && { award: line.granted?.award, entryId: old.id }),
+          ...paperIfDifferent(answer, { number, date }),
+        };
         const entry: EarlierAward = {
           // Two corrections that are entered at once get one id, so only one is saved.
           id: `e-${deps.hasher(`correction ${submission.id} ${line.entry} ${earlier.length}`).slice(0, 16)}`,

@@ -6,6 +6,7 @@ import type { Nomination, Nominee } from "#schemas/nominations/nomination.ts";
 import type { PastAward } from "#schemas/registry/registry.ts";
 import { type AwardClaim, buildAwardClaim, listClaimants } from "#schemas/rules/award-claims.rules.ts";
 import { organisationLineage, selectNamesakeAwards, selectNomineeAwards } from "#schemas/rules/award-history.rules.ts";
+import { citeGrantorAnswer } from "#schemas/rules/award-standing.rules.ts";
 import { isSamePosition } from "#schemas/rules/registry/namesakes.rules.ts";
 import type { Rival } from "./duplicates.rules.ts";
 import type { UnitAwards } from "./past-awards.ts";
@@ -73,8 +74,9 @@ export async function findRivals(
 /** Starts the `Rival.id` of an award on record: under the nominee's own mark, or under another. */
 type RecordKind = "award" | "namesake";
 
-const findGrantNumber = ({ decisionNumber, grantorAnswer }: Nomination): string | undefined =>
-  decisionNumber ?? (grantorAnswer?.award && grantorAnswer.number);
+const findGrantNumber = (dossier: Nomination): string | undefined =>
+  dossier.decisionNumber ??
+  ((dossier.correction ?? dossier.grantorAnswer)?.award && citeGrantorAnswer(dossier)?.number);
 
 /** Once the nomination has been decided, the award on record is its own. */
 function findLifeAward(nomination: Nomination, awards: readonly PastAward[], kind: RecordKind): Rival | undefined {

@@ -94,6 +94,14 @@ export const DrawnSubmissionPage = (props: DrawnProps) => {
           {messages.drawn}
         </ButtonLink>
       </p>
+      <p>
+        <ButtonLink href={`${pagePathname(pageContext)}?file=word`} kind="secondary">
+          {messages.word}
+        </ButtonLink>
+      </p>
+      <p class="hint">
+        {messages.wordSigning} {messages.wordLimits}
+      </p>
       <CertificatesLink {...props} />
       <p>
         <a href={redrawUrl(props)}>{messages.redraw}</a>
@@ -104,6 +112,7 @@ export const DrawnSubmissionPage = (props: DrawnProps) => {
       <h2>{messages.send}</h2>
       <Form form={form}>
         <FormFields form={form} />
+        <p>{messages.wordLimits}</p>
         <p>{messages.consequence}</p>
         {props.through === "mailed-link" && <p class="hint">{messages.notASignature}</p>}
         <div class="acts">

@@ -18,13 +18,14 @@ import { uploadReturnQuery, type UploadStatus } from "../documents/files.rules.t
 import { discardUpload, loadUploadStatus } from "../documents/pending/pending-uploads.ts";
 import { followSubmission } from "./answers/follow-submission.ts";
 import { loadUnsignedBallots } from "./draw/load-bloc-rankings.ts";
+import { downloadWordPaper, type RedrawDeps, reprintCertificate } from "./draw/redraw-paper.ts";
 import { findConflict, type FinishDeps, finishIssue } from "./finish-issue.ts";
 import { DrawnSubmissionPage } from "./issue-submission.page.tsx";
 import { pinUploads, type SubmissionPart, submissionSlots, uploadsOfPart } from "./province-submission.rules.ts";
 import { loadOwnSubmission, type SenderRequest } from "./sender.ts";
 import { type IssueProblem, issueForm, preventsIssue } from "./submission-forms.rules.ts";
 
-type IssueDeps = FinishDeps & Pick<Deps, "checkSignedCopy" | "files" | "sessions" | "uploadInbox">;
+type IssueDeps = FinishDeps & RedrawDeps & Pick<Deps, "checkSignedCopy" | "files" | "sessions" | "uploadInbox">;
 
 /**
  * Handles one submission: shows it, opens one of its files (`?file=`), removes an upload (`remove`),
@@ -37,7 +38,11 @@ export function issueSubmission(deps: IssueDeps, request: SenderRequest): Promis
     const files = await deps.submissions.listFiles(submission.id);
     const self = seeOther(pagePathname(pageContext));
     if (method === "GET" && query.has("file")) {
-      const file = await findFile(deps, submission, files, query.get("file") ?? "");
+      const name = query.get("file") ?? "";
+      if (name === "word") return downloadWordPaper(deps, submission);
+      const line = /^certificate-(\d+)$/u.exec(name)?.[1];
+      if (line !== undefined) return reprintCertificate(deps, submission, Number(line));
+      const file = await findFile(deps, submission, files, name);
       if (!file) throw new NotFound("The submission has no such file");
       return seeOther(await deps.files.createViewUrl(file));
     }

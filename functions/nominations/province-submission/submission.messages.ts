@@ -66,8 +66,12 @@ const submissionMessages = defineMessages({
     issue: {
       download: "1. Tải tờ trình về và trình ký",
       downloadLead:
-        "Ký số ngay trên tệp này bằng phần mềm ký số của Liên minh; hoặc in ra, ký, đóng dấu rồi chụp hoặc quét.",
+        "Ký số ngay trên tệp PDF bằng phần mềm ký số của Liên minh; hoặc in ra, ký, đóng dấu rồi chụp hoặc quét.",
       drawn: "Tải tờ trình và danh sách (PDF)",
+      word: "Tải bản Word để sửa lời văn",
+      wordSigning: "Bản Word cần in ra, ký tay, rồi chụp hoặc quét.",
+      wordLimits:
+        "Trong bản Word có thể sửa lời văn, nơi nhận, mức thưởng. Nếu đổi tên, hình thức khen thưởng, số hoặc ngày, xin soạn lại ở đây, vì hệ thống ghi nhận theo tệp PDF.",
       certificates: "Tải các giấy khen để in (PDF)",
       signedCopy: "Bản đã ký",
       discard: "Bỏ bản này",
@@ -179,8 +183,12 @@ const submissionMessages = defineMessages({
     issue: {
       download: "1. Download it and have it signed",
       downloadLead:
-        "Sign this very file with your signing software; or print, sign and seal it, then photograph or scan it.",
+        "Sign the PDF itself with your signing software; or print, sign and seal it, then photograph or scan it.",
       drawn: "Download the submission and its list (PDF)",
+      word: "Download it in Word to edit the wording",
+      wordSigning: "Print the Word file, sign it by hand, and photograph or scan it.",
+      wordLimits:
+        "In Word you may change the wording, recipients or prize. To change a name, an award, the number or the date, draw the paper again here, because the system records what the PDF says.",
       certificates: "Download the certificates to print (PDF)",
       signedCopy: "The signed document",
       discard: "Discard this paper",

@@ -94,7 +94,8 @@ export const spreadsheetMessages = defineMessages({
       "other-award": "This row is for another award than the one chosen. Move it to a list of its own",
       ditto: "Write the text out instead of “ditto”, because each row is used on its own",
       "other-name": "This given name is not part of the full name in its row. Complete the name or correct this cell",
-      "two-names": "This cell and the one to its left share a heading that takes one name. Keep one column, and delete the other",
+      "two-names":
+        "This cell and the one to its left share a heading that takes one name. Keep one column, and delete the other",
       "other-order":
         "The table below orders its columns differently. Use the first table’s order, or send it as another file",
       error: "This cell shows an Excel error. Correct the formula, type the value, or clear the cell",

@@ -94,7 +94,8 @@ function validateCells(row: SheetRow, context: SheetContext, report: ReportError
   if (before && row.kind !== "" && kind !== before.kind) report("kind", "kind-fixed");
   if (before && row.province !== "" && province !== before.province) report("province", "province-fixed");
   if (row.id === "" && !kind && row.kind !== "") report("kind", "kind");
-  else if (row.id === "" && row.name !== "" && (!kind || isDoubtful(row, province, context))) report("name", "name-only");
+  else if (row.id === "" && row.name !== "" && (!kind || isDoubtful(row, province, context)))
+    report("name", "name-only");
   if (row.id === "" && !province) report("province", "province");
   const name = row.name === "" ? (before?.name ?? "") : row.name;
   if (name.length < 3 || name.length > 200) report("name", "name");

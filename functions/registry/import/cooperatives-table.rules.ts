@@ -44,13 +44,9 @@ export const cooperativesTable: TableSpec<SheetColumn> = {
     representative: {
       title: heads.representative,
       aliases: ["Người đại diện theo pháp luật", "Người đại diện pháp luật", "Họ tên người đại diện", "Đại diện"],
-      fallbacks: ["Giám đốc", "Chủ tịch HĐQT", "Chủ tịch Hội đồng quản trị", "Chủ tịch HĐQT/Giám đốc"].flatMap((post) => [
-        post,
-        `${post} HTX`,
-        `${post} họ tên`,
-        `Họ tên ${post}`,
-        `Tên ${post}`,
-      ]),
+      fallbacks: ["Giám đốc", "Chủ tịch HĐQT", "Chủ tịch Hội đồng quản trị", "Chủ tịch HĐQT/Giám đốc"].flatMap(
+        (post) => [post, `${post} HTX`, `${post} họ tên`, `Họ tên ${post}`, `Tên ${post}`],
+      ),
       isOneName: true,
     },
     phone: {

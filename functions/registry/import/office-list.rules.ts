@@ -70,7 +70,8 @@ type Provinces = { readonly home: string | undefined } & Readonly<
 function findProvinceGroups(rows: readonly SheetRow[], { home, current, mergedElsewhere }: Provinces): Set<Group> {
   const withoutCount = ({ text }: Group): string => stripGroupNumber(text.replace(/:.*/u, ""));
   const nameOf = (group: Group): string => normaliseProvince(withoutCount(group));
-  const toNames = (alliances: readonly Organisation[]) => new Set(alliances.map((one) => normaliseProvince(one.province)));
+  const toNames = (alliances: readonly Organisation[]) =>
+    new Set(alliances.map((one) => normaliseProvince(one.province)));
   const [known, former] = [toNames(current), toNames(mergedElsewhere)];
   const hasRank = ({ text }: Group): boolean => /^(?:tinh |thanh pho |t\.?p)/u.test(normaliseForSearch(text));
   const byDepth: Set<Group>[] = [];

@@ -167,8 +167,7 @@ export const sheetMessages = defineMessages({
       name: "Enter a name of 3 to 200 characters",
       "name-alliance":
         "A list of cooperatives cannot add or change an alliance; delete this row. An administrator enters an alliance’s staff",
-      "name-only":
-        "This row has only a name. For a unit, add its address; for a heading or a total, delete the row",
+      "name-only": "This row has only a name. For a unit, add its address; for a heading or a total, delete the row",
       representative: "The name is longer than 120 characters",
       phone: "The phone number is longer than 60 characters",
       "name-taken":

@@ -61,7 +61,7 @@ export function describeDossier({ nomination, season, versions, files, events, n
     province: nomination.province,
     ending,
     state: ending ? formatCurrentEnding(nomination, "vi") : exportMessages.vi.open,
-    decision: nomination.decisionNumber ?? nomination.grantorAnswer?.number,
+    decision: nomination.decisionNumber ?? standing.paper?.number,
     papers: links.map(({ title, path }) => ({ title, file: `../../../${path}` })),
     versions: versions.map((version) => ({
       number: version.number,

@@ -6,7 +6,12 @@ import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Season } from "#schemas/registry/registry.ts";
 import { asOf } from "#schemas/rules/registry/former-facts.rules.ts";
 import type { ProvinceSubmission, SubmissionFile } from "#schemas/submissions/province-submission.ts";
-import { listGrantedEntries, type SubmissionAnswer } from "#schemas/submissions/submission-answer.ts";
+import {
+  citeAnswer,
+  listGrantedEntries,
+  mapAnsweredLines,
+  type SubmissionAnswer,
+} from "#schemas/submissions/submission-answer.ts";
 import { buildAwardRow, buildWorkbookRow, type ExportedAward } from "./awards.rules.ts";
 import { buildPaperEntries, buildUnitRow, type PaperLink, toName, toPaper } from "./entries.rules.ts";
 import { type ExportContext, type ExportDeps, listIssuerIds } from "./export-context.ts";
@@ -37,8 +42,10 @@ export async function exportSubmission(
   ];
 }
 
-const formatAnswerTitle = ({ number, outcomes, revision }: SubmissionAnswer): string =>
-  revision === undefined ? messages.papers.answer(number) : messages.papers.correction(outcomes[0]?.name ?? "");
+const formatAnswerTitle = (answer: SubmissionAnswer, answers: readonly SubmissionAnswer[]): string =>
+  answer.revision === undefined
+    ? messages.papers.answer(citeAnswer(answer, mapAnsweredLines(answers)).number)
+    : messages.papers.correction(answer.outcomes[0]?.name ?? "");
 
 async function listPapers(deps: ExportDeps, season: Season, submission: ProvinceSubmission) {
   const { id, issue, number, date, issuer, kind } = submission;
@@ -50,13 +57,13 @@ async function listPapers(deps: ExportDeps, season: Season, submission: Province
   return {
     signed: toPages(messages.papers.signedCopy, kind === "decision" ? "quyet-dinh" : "to-trinh", issue?.signed),
     minutes: toPages(messages.papers.councilMinutes, "bien-ban-hoi-dong", issue?.minutes),
-    answers: (await deps.submissions.listAnswers(id)).map((answer, index) => ({
+    answers: (await deps.submissions.listAnswers(id)).map((answer, index, all) => ({
       answer,
       // A commendation's signed copy is also its first answer.
       scan:
         kind === "decision" && answer.revision === undefined
           ? []
-          : toPages(formatAnswerTitle(answer), `tra-loi-${index + 1}`, currentFiles(answer.scan)),
+          : toPages(formatAnswerTitle(answer, all), `tra-loi-${index + 1}`, currentFiles(answer.scan)),
     })),
   };
 }

@@ -14,8 +14,10 @@ import type { RegisterRow } from "#schemas/registry/register-row.ts";
 import type { Organisation, RoleName } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { organisationLineage } from "#schemas/rules/award-history.rules.ts";
+import { citeGrantorAnswer } from "#schemas/rules/award-standing.rules.ts";
 import { parseDecisionNumber, yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { successorsOn } from "#schemas/rules/registry/successors.rules.ts";
+import { isSamePaper } from "#schemas/submissions/submission-reference.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { toSearchWords } from "#schemas/values/normalise-text.ts";
 import { seatKey } from "#schemas/work/obligation.ts";
@@ -171,12 +173,12 @@ async function searchNames(deps: SearchDeps, viewer: Viewer, text: string): Prom
   };
 }
 
-const isGrantOf = (row: RegisterRow, { nominee, grantorAnswer }: ListedNomination): boolean =>
-  "issuer" in row &&
-  row.organisationId === nominee.organisationId &&
-  row.namesake === nominee.namesake &&
-  row.number === grantorAnswer?.number &&
-  row.date === grantorAnswer.date;
+function isGrantOf(row: RegisterRow, dossier: ListedNomination): boolean {
+  const { organisationId, namesake } = dossier.nominee;
+  const paper = citeGrantorAnswer(dossier);
+  if (!("issuer" in row) || !paper) return false;
+  return row.organisationId === organisationId && row.namesake === namesake && isSamePaper(row, paper);
+}
 
 type SearchScope = {
   readonly search: NameSearch;

@@ -3,7 +3,7 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { dynamoAwardRegister } from "#functions/adapters/dynamodb/awards/dynamo-award-register.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
-import { writeDocument } from "#functions/adapters/office/write-document.ts";
+import { readDrawnContent } from "#functions/adapters/signature/read-decision-data.ts";
 import { checkEarlierAwards } from "#functions/audit/checks/check-entries.rules.ts";
 import { verifyCorrections } from "#functions/audit/verify/verify-corrections.ts";
 import { answerEntry } from "#functions/earlier-awards/answer-entry.ts";
@@ -36,7 +36,7 @@ type Fields = Record<string, string>;
 let deps: SubmissionFixture;
 beforeEach(async () => {
   const awardRegister = dynamoAwardRegister(dynamoWorkTable(localConfig.tables.work));
-  deps = Object.assign(await submissionFixture(), { awardRegister, makeDocument: writeDocument });
+  deps = Object.assign(await submissionFixture(), { awardRegister });
 });
 afterEach(() => deps.close());
 
@@ -75,8 +75,8 @@ const listEntryIds = async (paperId: string) =>
   (await deps.submissions.listAnswers(paperId))[0]!.outcomes.flatMap(({ granted }) => granted?.earlierAwardId ?? []);
 
 /** Signs a list whose first name should be "Lê Ân". Its entries wait. */
-async function commendTwo(): Promise<string> {
-  const lines = ["Lê Ánh", "Lê Bảy"].map((name) => `${name}; HTX Pô Kô; Kế toán`).join("\n");
+async function commendTwo(names = ["Lê Ánh", "Lê Bảy"]): Promise<string> {
+  const lines = names.map((name) => `${name}; HTX Pô Kô; Kế toán`).join("\n");
   const fields = { number: "1", date: "10/10/2022", signer: "Trần Bình", signsAs: "own", lines };
   const { headers } = await deps.request("lan", `?commend=${aProvincialSeason().id}`, { fields });
   const id = headers!["location"]!.split("/").at(-1)!;
@@ -244,4 +244,131 @@ it("lets the unit neither send, withdraw nor alter a correction", async () => {
   for (const fields of [{ action: "send" }, { action: "withdraw" }, { remove }])
     expect((await withoutWrites(deps, () => answerEntry(deps, aRequest("hoa", "", { id }, fields)))).status).toBe(409);
   expect((await readEntry("hoa", id)).forms).toEqual([]);
+});
+
+const line = { name: "Lê Ánh", award: "MERIT_PROVINCE", reason };
+
+/** Answers a proposal on the 10th, and sends a correction of its paper two days later. */
+async function sendPaperCorrection(paper: Fields) {
+  const paperId = await answerProposal("granted");
+  deps.setNow("2022-10-12T03:00:00.000Z");
+  const { headers } = await openForm("lan", paperId, { ...line, ...paper });
+  const id = headers!["location"]!.split("/").at(-1)!;
+  await act("lan", id, "send");
+  return { paperId, id };
+}
+
+it("cites a corrected number and date in the dossier, paper, register, search, report and export", async () => {
+  const { paperId, id } = await sendPaperCorrection({ number: "641/QĐ", date: "11/10/2022" });
+  expect((await readEntry("desk", id)).text).toMatch(/số 6\/QĐ ngày 10\/10\/2022[^]*số 641\/QĐ ngày 11\/10\/2022/u);
+  expect(await readRegister()).not.toContain("641/QĐ");
+  await act("desk", id, "confirm");
+
+  const files = await exportStored(deps, { year: 2022 });
+  const exported = ["ho-so", "khen-thuong", "tep"].map((table) => JSON.stringify(readTable(files, table)));
+  const paper = parsePage(await deps.request("lan", paperId)).text;
+  for (const text of [paper, await readRegister(), (await readReport()).join("|"), ...exported])
+    expect(new Set(text.match(/\d+\/QĐ/gu))).toEqual(new Set(["641/QĐ"]));
+  // The dossier's history goes on to tell what was first recorded.
+  expect(/\d+\/QĐ ngày [\d/]+/u.exec((await readDossier()).text)?.[0]).toBe("641/QĐ ngày 11/10/2022");
+  const found = await search("Lê Ánh");
+  expect(found.links).toContainEqual(expect.objectContaining({ href: `/nominations/${nominationId}` }));
+  // The award is not listed a second time beside its dossier.
+  expect(found.text).not.toContain("/QĐ");
+  expect(await listDifferences()).toEqual([]);
+});
+
+it("keeps a corrected number through a later form without that field, and verifies the dossier's copy", async () => {
+  const { paperId, id } = await sendPaperCorrection({ number: "641/QĐ" });
+  await act("desk", id, "confirm");
+  await correct(paperId, "Lê Ân", "MERIT_PROVINCE");
+  const before = (await deps.nominations.find(nominationId))!;
+  expect(before.correction).toMatchObject({ name: "Lê Ân", paper: { number: "641/QĐ", date: "2022-10-10" } });
+  expect(await listDifferences()).toEqual([]);
+  const correction = { ...before.correction!, paper: { number: "642/QĐ", date: "2022-10-10" } };
+  await deps.nominations.save({ before, after: { ...before, correction }, events: [] });
+  expect(await listDifferences()).toEqual([expect.stringContaining("642/QĐ")]);
+});
+
+it("tells a repeated correction of a number from another one", async () => {
+  const { paperId } = await sendPaperCorrection({ number: "641/QĐ" });
+  const post = async (number: string) => (await openForm("lan", paperId, { ...line, number })).status;
+  expect([await post("641/QĐ"), await post("642/QĐ")]).toEqual([303, 409]);
+});
+
+it.each([{ number: "QĐ" }, { date: "09/10/2022" }, { date: "11/10/2022" }, { number: "6/QĐ", date: "10/10/2022" }])(
+  "refuses the paper %j, which is invalid or unchanged",
+  async (paper) => {
+    const paperId = await answerProposal("granted");
+    expect((await withoutWrites(deps, () => openForm("lan", paperId, { ...line, ...paper }))).status).toBe(422);
+  },
+);
+
+it("keeps the number of a giấy khen decision", async () => {
+  const fields = { name: "Lê Ân", award: "COMMENDATION", reason, number: "99" };
+  const { headers } = await openForm("lan", await commendTwo(), fields);
+  expect((await deps.earlierAwards.find(headers!["location"]!.split("/").at(-1)!))?.number).toMatch(/^01\//u);
+});
+
+it.each([
+  ["Bà Lê Ánh", "Lê Văn Ánh", "Bà Lê Văn Ánh"],
+  ["Ông Lê Văn Ánh", "Lê Ân", "Ông Lê Ân"],
+  ["Lê Văn Anh", "Lê Vân Anh", "Ông (Bà) Lê Vân Anh"],
+])("prints the giấy khen of %s again for %s", async (listed, corrected, printed) => {
+  const paperId = await commendTwo([listed, "Lê Bảy"]);
+  await correct(paperId, corrected, "COMMENDATION");
+  const { links } = parsePage(await deps.request("lan", paperId));
+  const href = links.find(({ text }) => text.startsWith("In lại giấy khen"))!.href;
+  const { body } = await deps.request("lan", paperId + href.slice(href.indexOf("?")));
+  expect(readDrawnContent(body as Uint8Array)).toMatchObject({
+    number: 1,
+    holders: [{ name: printed, about: expect.stringContaining("Kế toán, HTX Pô Kô") }],
+  });
+});
+
+it("prints no giấy khen for a line that is uncorrected, missing or withdrawn", async () => {
+  const paperId = await commendTwo();
+  await act("desk", await correct(paperId, "Lê Ân", "COMMENDATION"), "withdraw");
+  expect(parsePage(await deps.request("lan", paperId)).text).not.toContain("In lại giấy khen");
+  for (const index of [0, 1, 2])
+    await expect(deps.request("lan", `${paperId}?file=certificate-${index}`)).rejects.toMatchObject({
+      name: "NotFound",
+    });
+});
+
+it("frees a mistyped number for the paper that really bears it", async () => {
+  const ids = [nominationId, anId("n", 2)];
+  const saved = await Promise.all(
+    ["Lê Ánh", "Lê Bảy"].map((name, index) => {
+      const nominee = { kind: "individual", name, organisationId: "htx-po-ko" } as const;
+      return deps.saveAtDispatch({ id: ids[index]!, nominee, award: "MERIT_PROVINCE" });
+    }),
+  );
+  const heading = Object.entries({
+    number: "1",
+    date: "10/10/2022",
+    signer: "Trần Bình",
+    signsAs: "own",
+    addressee: "Tỉnh",
+  });
+  const query = `?alliance=${saved[0]!.allianceId}&season=${saved[0]!.seasonId}&kind=proposal`;
+  const fields = [...heading, ...ids.map((id): [string, string] => ["listed", id])];
+  const paperId = (await deps.request("lan", query, { fields })).headers!["location"]!.split("/").at(-1)!;
+  await deps.uploadScan(paperId, "submission-letter");
+  await deps.request("lan", paperId, { fields: { how: "scan" } });
+  const record = async (granted: string) => {
+    const answer = { number: "614/QĐ", date: "10/10/2022", issuer: "Tỉnh", granted };
+    return (await deps.request("lan", paperId, { fields: answer })).status;
+  };
+  await deps.uploadScan(paperId, "evidence");
+  await record(ids[0]!);
+  await deps.uploadScan(paperId, "evidence");
+  expect(await record(ids[1]!)).toBe(422);
+
+  const { headers } = await openForm("lan", paperId, { ...line, number: "641/QĐ" });
+  const id = headers!["location"]!.split("/").at(-1)!;
+  await act("lan", id, "send");
+  await act("desk", id, "confirm");
+  expect(await record(ids[1]!)).toBe(303);
+  expect(parsePage(await deps.request("lan", paperId)).text).toMatch(/số 614\/QĐ[^]*Lê Bảy: Bằng khen/u);
 });

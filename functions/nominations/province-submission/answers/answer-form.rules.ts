@@ -5,7 +5,7 @@ import { type AwardCode, awardCodes, getAward, shortAwardName, isPaperAward } fr
 import type { Language, LocalDate } from "#schemas/primitives.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import type { ProvinceSubmission, SubmissionEntry } from "#schemas/submissions/province-submission.ts";
-import type { SubmissionAnswer } from "#schemas/submissions/submission-answer.ts";
+import type { NumberAndDate } from "#schemas/submissions/submission-reference.ts";
 import { normaliseForSearch } from "#schemas/values/normalise-text.ts";
 import { getSubmissionKind } from "../province-submission.rules.ts";
 import { answerMessages } from "./answers.messages.ts";
@@ -17,6 +17,22 @@ export const otherAwardField = (key: string) => `award-${key}` as const;
 
 /** An entry, by its index, and the award that it was granted. Without `award` it was refused. */
 export type Outcome = { readonly entry: number; readonly award: AwardCode | undefined };
+
+/** The number and date of a grantor's paper. */
+export function paperFields(language: Language, submission: ProvinceSubmission, today: LocalDate) {
+  const messages = answerMessages[language];
+  return {
+    number: field.line({
+      label: messages.number,
+      hint: messages.numberHint,
+      error: messages.numberError,
+      maxChars: 60,
+      width: "medium",
+      schema: { safeParse: (text) => ({ success: /\d/u.test(text) }) },
+    }),
+    date: field.date({ label: messages.date, min: submission.date, max: today }),
+  };
+}
 
 /** The form that records one answering document. It accepts every entry, answered or not. */
 export function answerForm(language: Language, submission: ProvinceSubmission, today: LocalDate) {
@@ -52,15 +68,7 @@ export function answerForm(language: Language, submission: ProvinceSubmission, t
     );
   }
   const facts = {
-    number: field.line({
-      label: messages.number,
-      hint: messages.numberHint,
-      error: messages.numberError,
-      maxChars: 60,
-      width: "medium",
-      schema: { safeParse: (text) => ({ success: /\d/u.test(text) }) },
-    }),
-    date: field.date({ label: messages.date, min: submission.date, max: today }),
+    ...paperFields(language, submission, today),
     issuer: field.line({ label: messages.issuer, maxChars: 200 }),
     granted: names(messages.granted, messages.grantedHint),
     refused: names(messages.refused),
@@ -98,11 +106,9 @@ export const listOutcomes = ({ entries }: ProvinceSubmission, values: AnswerValu
     return values.refused.includes(key) ? [{ entry: index, award: undefined }] : [];
   });
 
-type Numbered = Pick<SubmissionAnswer, "date" | "number">;
-
 /** `0614/qd-ubnd` is `614/QĐ-UBND`. Numbers start again each year. */
-export function hasSameNumber(answer: Numbered, other: Numbered): boolean {
-  const toKey = ({ number, date }: Numbered) =>
+export function hasSameNumber(answer: NumberAndDate, other: NumberAndDate): boolean {
+  const toKey = ({ number, date }: NumberAndDate) =>
     `${date.slice(0, 4)} ${normaliseForSearch(number).replaceAll(/^\D*0*|\s/gu, "")}`;
   return toKey(answer) === toKey(other);
 }

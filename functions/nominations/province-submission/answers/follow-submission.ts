@@ -7,7 +7,12 @@ import { isStateAward } from "#schemas/catalogue/awards.ts";
 import { isVoided } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import type { DossierFile } from "#schemas/files/dossier.ts";
 import { awaitsAnswer, type ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
-import { listGrantedEntries, type SubmissionAnswer } from "#schemas/submissions/submission-answer.ts";
+import {
+  citeAnswer,
+  listGrantedEntries,
+  mapAnsweredLines,
+  type SubmissionAnswer,
+} from "#schemas/submissions/submission-answer.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { uploadReturnQuery } from "../../documents/files.rules.ts";
 import { loadUploadStatus } from "../../documents/pending/pending-uploads.ts";
@@ -83,7 +88,8 @@ export async function followSubmission(
   if (!form.values) return show({ form }, form.status);
   const { number, date, issuer } = form.values;
   const outcomes = listOutcomes(submission, form.values);
-  const sameNumber = answers.find((answer) => hasSameNumber(answer, { number, date }));
+  const lines = mapAnsweredLines(answers);
+  const sameNumber = answers.find((answer) => hasSameNumber(citeAnswer(answer, lines), { number, date }));
   if (sameNumber?.date === date && hasOutcomes(sameNumber, outcomes)) return seeOther(path);
   const answered = answers
     .flatMap((answer) => answer.outcomes)

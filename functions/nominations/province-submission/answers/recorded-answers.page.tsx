@@ -7,14 +7,19 @@ import { getAward } from "#schemas/catalogue/awards.ts";
 import { correctionPath } from "#schemas/routes/correction-path.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import type { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
-import { mapAnsweredLines, type SubmissionAnswer } from "#schemas/submissions/submission-answer.ts";
+import { citeAnswer, mapAnsweredLines, type SubmissionAnswer } from "#schemas/submissions/submission-answer.ts";
+import { isSamePaper, type NumberAndDate } from "#schemas/submissions/submission-reference.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
 import { answerMessages } from "./answers.messages.ts";
 
-type Props = { readonly submission: ProvinceSubmission; readonly answers: readonly SubmissionAnswer[] };
+type Props = {
+  readonly submission: ProvinceSubmission;
+  readonly answers: readonly SubmissionAnswer[];
+  readonly voided: readonly { readonly id: string }[];
+};
 
 /** Renders what a paper granted and refused, as it stands after corrections. */
-export const RecordedAnswers = ({ submission, answers }: Props) => {
+export const RecordedAnswers = ({ submission, answers, voided }: Props) => {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = answerMessages[language];
@@ -22,6 +27,7 @@ export const RecordedAnswers = ({ submission, answers }: Props) => {
   const current = mapAnsweredLines(answers);
   const describe = ({ name, granted }: SubmissionAnswer["outcomes"][number]) =>
     `${name}: ${granted ? getAward(granted.award).name[language] : messages.notGranted}`;
+  const cite = ({ number, date }: NumberAndDate) => messages.answer(number, formatShortDate(date));
   const corrected = [...current.values()].filter(({ answer }) => answer.revision !== undefined);
   return (
     <section aria-labelledby="answers">
@@ -34,6 +40,16 @@ export const RecordedAnswers = ({ submission, answers }: Props) => {
               <li>
                 <a href={routes.earlierAward(line.granted?.earlierAwardId ?? "")}>{describe(line)}</a> (
                 {messages.printedAs(submission.entries[line.entry]?.name ?? "")})
+                {isProposal && `. ${cite(line.answer)}`}
+                {submission.certificateSheets && !voided.some(({ id }) => id === line.granted?.earlierAwardId) && (
+                  <>
+                    {". "}
+                    <a href={`${pagePathname(pageContext)}?file=certificate-${line.entry}`}>
+                      {messages.reprint}
+                      <span class="hidden"> – {line.name}</span>
+                    </a>
+                  </>
+                )}
               </li>
             ))}
           </ul>
@@ -42,14 +58,13 @@ export const RecordedAnswers = ({ submission, answers }: Props) => {
       )}
       {answers
         .filter(({ revision }) => revision === undefined)
-        .map(({ number, date, issuer, scan, outcomes, recorded, state }) => {
+        .map((answer) => {
+          const { issuer, scan, outcomes, recorded, state } = answer;
+          const paper = citeAnswer(answer, current);
           const lines = outcomes.flatMap(({ entry }) => current.get(entry) ?? []);
           const grantedCount = lines.filter(({ granted }) => granted).length;
           return (
-            <Fold
-              title={messages.answer(number, formatShortDate(date))}
-              result={messages.summary(grantedCount, lines.length - grantedCount)}
-            >
+            <Fold title={cite(paper)} result={messages.summary(grantedCount, lines.length - grantedCount)}>
               <p>{messages.recordedBy(issuer, recorded.by.name)}</p>
               {isProposal && (
                 <FileList>
@@ -61,7 +76,7 @@ export const RecordedAnswers = ({ submission, answers }: Props) => {
               <ol>
                 {lines.map((line) => (
                   <li>
-                    {describe(line)}{" "}
+                    {describe(line)} {!isSamePaper(line.answer, paper) && `(${cite(line.answer)}) `}
                     {state === "recorded" && (
                       <a href={correctionPath(submission, line.entry)}>
                         {messages.correct}

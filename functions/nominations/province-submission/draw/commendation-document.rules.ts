@@ -1,5 +1,5 @@
 import { provincialDecisionCode } from "#schemas/catalogue/documents/letter-templates.ts";
-import type { PrintedCertificates } from "#schemas/documents/certificate-document.ts";
+import type { CertificateHolder, PrintedCertificates } from "#schemas/documents/certificate-document.ts";
 import type { Article, DecisionDocument } from "#schemas/documents/document.ts";
 import { upperFirst } from "#schemas/values/letter-case.ts";
 import { normaliseMerit } from "../../achievement-report/merit.rules.ts";
@@ -45,7 +45,7 @@ export function buildCommendationDocuments(facts: SubmissionFacts): {
   const isAnnexed = lines.length > maxInlineAwardees;
   const rows = lines.map(({ name, unit, merit }) => ({
     name,
-    place: isAnnexed ? upperFirst(unit) : unit,
+    ...(unit !== "" && { place: isAnnexed ? upperFirst(unit) : unit }),
     ...(hasOwnMerits && { merit }),
   }));
   const grant = `Tặng Giấy khen của ${decidedBy} cho ${formatAwardeeCount(nominations)}${hasOwnMerits ? "" : ` ${merits}`}`;
@@ -91,12 +91,25 @@ export function buildCommendationDocuments(facts: SubmissionFacts): {
         ...certificateMessages,
         title: certificateMessages.title(headline.award, formatSubmissionNumber({ kind: "decision", number })),
       },
-      holders: lines.map(({ nominee, name, unit, merit }) => ({
-        name: addressHolder(name, nominee),
-        about: upperFirst(unit),
+      holders: lines.map(({ nominee, bareName, unit, merit }) => ({
+        name: addressHolder(bareName, nominee),
+        ...(unit !== "" && { about: upperFirst(unit) }),
         merit,
         rollNumber: blankRollNumber,
       })),
     },
+  };
+}
+
+/** Keeps a typed `Ông` or `Bà`. One that was inferred from the mistyped name is inferred again. */
+export function renameHolder(
+  holder: CertificateHolder,
+  { listed, inDecision, corrected }: { listed: string; inDecision: string | undefined; corrected: string },
+): CertificateHolder {
+  const person = { kind: "individual" } as const;
+  const wasInferred = holder.name !== inDecision && holder.name === addressHolder(listed, person);
+  return {
+    ...holder,
+    name: wasInferred ? addressHolder(corrected, person) : holder.name.replace(listed, () => corrected),
   };
 }

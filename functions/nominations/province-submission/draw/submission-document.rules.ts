@@ -13,9 +13,10 @@ import type { SubmissionCitation } from "#schemas/submissions/submission-referen
 import { formatOfficialDate, formatShortDate } from "#schemas/values/dates.ts";
 import { upperFirst } from "#schemas/values/letter-case.ts";
 import { compareNominees, compareUnitNames } from "#schemas/values/name-order.ts";
-import { completeAddress, formatLocality } from "#schemas/values/province-name.ts";
+import { completeAddress, formatLocality, namesLocality } from "#schemas/values/province-name.ts";
 import { normaliseMerit } from "../../achievement-report/merit.rules.ts";
 import { formatSubmissionCitation, standardLegalBases, stateLegalBases } from "../../letters/bases.rules.ts";
+import { addressHolder } from "../../letters/certificate.rules.ts";
 import { formatAwardeeCount, formatAwardeeKinds, formatGrantPhrase, formatMerits } from "../../letters/grant.rules.ts";
 import { letterMessages } from "../../letters/letter.messages.ts";
 import { formatSubmissionNumber, getSubmissionCode } from "../province-submission.rules.ts";
@@ -178,16 +179,11 @@ function withRanking(merit: string, { ranking }: Listed): string {
 export const buildRow = ({ nominee, award, merit }: Listed, { organisations, alliance, season }: SubmissionFacts) => {
   const unit = organisations.find(({ id }) => id === nominee.organisationId);
   const { name, position } = nameNominee(nominee, unit);
-  const parts = [
-    position,
-    nameWorkplace({ name, position }, unit),
-    // The national Alliance proposes units of every province.
-    alliance.id === nationalAllianceId
-      ? (unit?.place ?? alliance.province)
-      : completeAddress(unit?.place, formatLocality(alliance)),
-  ];
+  const parts = [position, nameWorkplace({ name, position }, unit), formatAddress(unit, alliance)];
   return {
-    name,
+    // Only a certificate infers a form of address.
+    name: nominee.salutation ? addressHolder(name, nominee) : name,
+    bareName: name,
     unit: parts.filter(Boolean).join(", "),
     merit:
       (merit && replaceFormerNames(merit, unit)) ??
@@ -196,3 +192,11 @@ export const buildRow = ({ nominee, award, merit }: Listed, { organisations, all
       ),
   };
 };
+
+function formatAddress(unit: SubmissionFacts["organisations"][number] | undefined, alliance: Alliance) {
+  // The national Alliance proposes units of every province.
+  if (alliance.id === nationalAllianceId) return unit?.place ?? alliance.province;
+  if (unit?.name === alliance.name) return undefined;
+  const locality = formatLocality(alliance);
+  return unit && namesLocality(unit.name, locality) ? unit.place : completeAddress(unit?.place, locality);
+}

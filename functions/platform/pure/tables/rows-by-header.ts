@@ -97,7 +97,9 @@ export const readRowsByHeader = <Column extends string>(
       visibleUnread
         .filter((at) => isFilled(row.cells[at]))
         .map((at) => ({ heading: header.labels[at] ?? "", text: convertLegacyFont(cellText(row.cells[at])) }));
-    return [{ ...toDataRow(row, { spec, indexes, converted }), serial: cellText(row.cells[serialIndex]), groups, listUnread }];
+    return [
+      { ...toDataRow(row, { spec, indexes, converted }), serial: cellText(row.cells[serialIndex]), groups, listUnread },
+    ];
   });
   const describeColumn = (index: number) => ({
     at: columnName(index),

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { formatDocumentDate, withEndPunctuation, formatNumberLine } from "#functions/adapters/pdf/decree-parts.ts";
+import { formatDocumentDate, withEndPunctuation, formatNumberLine } from "#schemas/rules/paper-wording.rules.ts";
 
 describe("number, date and punctuation formatting in documents", () => {
   it.each([

@@ -25,40 +25,45 @@ const sha256 = (bytes: Uint8Array) => createHash("sha256").update(bytes).digest(
 /** Serves the submission pages on the embedded table, with Kon Tum's own season and files in memory. */
 export async function submissionFixture() {
   const objects = new Map<string, Uint8Array>();
-  const adapters: Pick<Deps, "drawSubmission" | "files" | "makeWorkbook" | "packFiles" | "readTable"> = {
-    files: {
-      ...filesInMemory(),
-      save: (ownerId, fileId, bytes) => {
-        const key = `dossiers/${ownerId}/${fileId}`;
-        objects.set(key, bytes);
-        return Promise.resolve({ key, versionId: "v1" });
+  const adapters: Pick<Deps, "drawSubmission" | "files" | "makeDocument" | "makeWorkbook" | "packFiles" | "readTable"> =
+    {
+      files: {
+        ...filesInMemory(),
+        save: (ownerId, fileId, bytes) => {
+          const key = `dossiers/${ownerId}/${fileId}`;
+          objects.set(key, bytes);
+          return Promise.resolve({ key, versionId: "v1" });
+        },
+        download: (key) => Promise.resolve({ bytes: objects.get(key)!, name: "", declaredType: "" }),
+        computeHash: ({ key }) => Promise.resolve(sha256(objects.get(key)!)),
       },
-      download: (key) => Promise.resolve({ bytes: objects.get(key)!, name: "", declaredType: "" }),
-      computeHash: ({ key }) => Promise.resolve(sha256(objects.get(key)!)),
-    },
-    drawSubmission: async (content) =>
-      (await import("#functions/adapters/pdf/draw-submission.ts")).drawSubmission(content),
-    makeWorkbook: writeWorkbook,
-    packFiles: (entries) => Promise.resolve(packFiles(entries)),
-    readTable: readSpreadsheet,
-  };
+      drawSubmission: async (content) =>
+        (await import("#functions/adapters/pdf/draw-submission.ts")).drawSubmission(content),
+      makeDocument: async (content) =>
+        (await import("#functions/adapters/office/write-document.ts")).writeDocument(content),
+      makeWorkbook: writeWorkbook,
+      packFiles: (entries) => Promise.resolve(packFiles(entries)),
+      readTable: readSpreadsheet,
+    };
   const deps = Object.assign(await storedFixture(provincialRegistry), adapters);
   const storeFile = (ownerId: string, slot: Slot, bytes: Uint8Array) => {
     const file = anAcceptedFile(ownerId, slot, { sha256: sha256(bytes), type: "png" });
     objects.set(file.key, bytes);
     return file;
   };
-  /** `address` is a submission's id, or the list's query string. */
+  /** `address` is a submission's id with any query string, or the list's query string. */
   const request = (person: string | Viewer, address: string, posted?: Posted) => {
     const form = new URLSearchParams(posted?.fields);
     const bytes = posted?.file;
+    const [id = "", query] = address.split("?");
     return submitSignedIn(
       deps,
       aSignedInRequest(typeof person === "string" ? signedInAs(person) : person, {
         method: posted ? "POST" : "GET",
         path: "/submissions",
         form,
-        ...(address.startsWith("t-") ? { params: { id: address } } : { query: new URLSearchParams(address) }),
+        ...(id.startsWith("t-") && { params: { id } }),
+        query: new URLSearchParams(id.startsWith("t-") ? query : address),
         ...(bytes && {
           readUpload: () => Promise.resolve({ outcome: "read", bytes, fields: form }),
         }),

@@ -193,11 +193,23 @@ const short = "STT;Tên HTX;Địa chỉ";
 const [orange, ferry] = ["HTX Cam Sành;xã Ia Sao", "HTX Bến Đò;xã Ia Sao"];
 
 it.each([
-  ["headings and a total", `${short}\n;HTX nông nghiệp\n1;${orange}\n;HTX vận tải\n2;${ferry}\n;Tổng số HTX toàn tỉnh: 2`, ["B2", "B4", "B6"]],
+  [
+    "headings and a total",
+    `${short}\n;HTX nông nghiệp\n1;${orange}\n;HTX vận tải\n2;${ferry}\n;Tổng số HTX toàn tỉnh: 2`,
+    ["B2", "B4", "B6"],
+  ],
   ["a heading in a list without numbers", `Tên HTX;Địa chỉ\n${orange}\nHTX Vận tải;\n${ferry}`, ["A3"]],
-  ["headings that look like names", `${short}\n;HTX Nông Nghiệp\n1;${orange}\n;HTX huyện Sa Thầy\n2;${ferry}`, ["B2", "B4"]],
+  [
+    "headings that look like names",
+    `${short}\n;HTX Nông Nghiệp\n1;${orange}\n;HTX huyện Sa Thầy\n2;${ferry}`,
+    ["B2", "B4"],
+  ],
   ["numbered headings", `${short}\n1;HTX nông nghiệp\n1.1;${orange}\n2;HTX VẬN TẢI\n2.1;${ferry}`, ["B2", "B4"]],
-  ["a heading and a total with counts", `${short}\n1;${orange}\n;HTX vận tải;1\n2;${ferry}\n3;Tổng số HTX;2 đơn vị`, ["B3", "B5"]],
+  [
+    "a heading and a total with counts",
+    `${short}\n1;${orange}\n;HTX vận tải;1\n2;${ferry}\n3;Tổng số HTX;2 đơn vị`,
+    ["B3", "B5"],
+  ],
   ["a total below names alone", "Tên HTX\nHTX Cam Sành\nHTX Bến Đò\nSố HTX toàn tỉnh: 2", ["A4"]],
 ])("names the cells of %s", async (_name, text, cells) => {
   const { status, page } = await lists.upload("lan", Buffer.from(text));
@@ -212,7 +224,10 @@ it.each([
   ["a bare name without numbers", `Tên HTX;Địa chỉ\nHTX Sâm;\n${orange}\n${ferry}`],
   ["a bare name among capitals", `Tên HTX;Địa chỉ\n${orange}\nHTX RẠNG ĐÔNG;\n${ferry}`.toUpperCase()],
   ["a bare name that ends its group", `${short}\nI;Nông nghiệp\n1;${orange}\n2;HTX rau sạch\nII;Vận tải\n1;${ferry}`],
-  ["a commune with a province's name", `${short}\nI;Gia Lai\n1;HTX Sâm;xã Gia Lai\nII;Kon Tum\n1;${orange}\n2;${ferry}`],
+  [
+    "a commune with a province's name",
+    `${short}\nI;Gia Lai\n1;HTX Sâm;xã Gia Lai\nII;Kon Tum\n1;${orange}\n2;${ferry}`,
+  ],
 ])("loads three units without a question from %s", async (_name, text) => {
   await load(text);
   expect(await lists.download("lan")).toHaveLength(6);
@@ -237,15 +252,31 @@ it.each([
 
 /** A workbook whose heading "Người đại diện" is merged over columns B and C. */
 function withMergedHeading(subheadings: readonly string[], cells: readonly string[]): Buffer {
-  const rows = [["Tên HTX", "Người đại diện"], ["", ...subheadings], ["HTX Sâm", ...cells]];
-  const sheet = { ...utils.aoa_to_sheet(rows), "!merges": ["A1:A2", "B1:C1"].map(utils.decode_range) };
+  const rows = [
+    ["Tên HTX", "Người đại diện"],
+    ["", ...subheadings],
+    ["HTX Sâm", ...cells],
+  ];
+  const sheet = {
+    ...utils.aoa_to_sheet(rows),
+    "!merges": ["A1:A2", "B1:C1"].map((range) => utils.decode_range(range)),
+  };
   return write(utils.book_new(sheet), { type: "buffer", bookType: "xlsx" }) as Buffer;
 }
 
 it.each([
-  [["Chủ tịch HĐQT", "Giám đốc"], ["Y Lụa", "A Blong"]],
-  [["Họ và tên", "Chức vụ"], ["Lê Thị Mai", "Giám đốc"]],
-  [["Chức vụ", "Họ và tên"], ["Giám đốc", "Lê Thị Mai"]],
+  [
+    ["Chủ tịch HĐQT", "Giám đốc"],
+    ["Y Lụa", "A Blong"],
+  ],
+  [
+    ["Họ và tên", "Chức vụ"],
+    ["Lê Thị Mai", "Giám đốc"],
+  ],
+  [
+    ["Chức vụ", "Họ và tên"],
+    ["Giám đốc", "Lê Thị Mai"],
+  ],
   [[], ["Võ Văn Chủ", "Lê Thị Mai"]],
 ])("does not join the columns %j with %j", async (subheadings, cells) => {
   const { status, page } = await lists.upload("lan", withMergedHeading(subheadings, cells));
@@ -254,9 +285,18 @@ it.each([
 });
 
 it.each([
-  [["Họ đệm", "Tên"], ["Lê Thị", "Thu Mai"]],
-  [["Ông/Bà", "Họ và tên"], ["Bà", "Lê Thị Thu Mai"]],
-  [["Chủ tịch HĐQT", "Giám đốc"], ["", "Lê Thị Thu Mai"]],
+  [
+    ["Họ đệm", "Tên"],
+    ["Lê Thị", "Thu Mai"],
+  ],
+  [
+    ["Ông/Bà", "Họ và tên"],
+    ["Bà", "Lê Thị Thu Mai"],
+  ],
+  [
+    ["Chủ tịch HĐQT", "Giám đốc"],
+    ["", "Lê Thị Thu Mai"],
+  ],
   [[], ["Lê Thị", "Thu Mai"]],
 ])("reads one representative from the columns %j with %j", async (subheadings, cells) => {
   await load(withMergedHeading(subheadings, cells));

@@ -1,0 +1,50 @@
+import { Altered, NotFound } from "#functions/platform/pure/errors.ts";
+import { docxReply, pdfReply, type Reply } from "#functions/platform/reply.ts";
+import type { Deps } from "#functions/ports/deps.ts";
+import { isVoided } from "#schemas/earlier-awards/earlier-award.rules.ts";
+import type { ProvinceSubmission, SubmissionFile } from "#schemas/submissions/province-submission.ts";
+import { mapAnsweredLines } from "#schemas/submissions/submission-answer.ts";
+import { renameHolder } from "./commendation-document.rules.ts";
+import { buildWordPaper } from "./word-paper.rules.ts";
+
+export type RedrawDeps = Pick<
+  Deps,
+  "drawCertificates" | "earlierAwards" | "files" | "makeDocument" | "readDrawnContent" | "submissions"
+>;
+
+/** Offers a paper in Word until it is recorded. */
+export async function downloadWordPaper(deps: RedrawDeps, submission: ProvinceSubmission): Promise<Reply> {
+  const { id, state, drawn } = submission;
+  if (state !== "drawn") throw new NotFound(`Submission ${id} can no longer be edited`);
+  const content = await loadContent(deps, drawn);
+  if ("holders" in content) throw new Altered(`The paper of submission ${id} holds certificates`);
+  return docxReply(await deps.makeDocument(buildWordPaper(submission, content)), drawn.name.replace(/pdf$/u, "docx"));
+}
+
+/** Draws the certificate of one line again, under the name that a confirmed correction gave it. */
+export async function reprintCertificate(
+  deps: RedrawDeps,
+  { id, number, entries, drawn, certificateSheets }: ProvinceSubmission,
+  index: number,
+): Promise<Reply> {
+  const line = mapAnsweredLines(await deps.submissions.listAnswers(id)).get(index);
+  const grant = line?.granted && (await deps.earlierAwards.find(line.granted.earlierAwardId));
+  const listed = entries[index];
+  if (!certificateSheets || !listed || !grant?.corrects || isVoided(grant))
+    throw new NotFound(`Line ${index} of submission ${id} has no corrected certificate`);
+  const [sheets, decision] = await Promise.all([loadContent(deps, certificateSheets), loadContent(deps, drawn)]);
+  if (!("holders" in sheets && "articles" in decision)) throw new Altered(`Submission ${id} holds other papers`);
+  const rows = decision.appendix?.rows ?? decision.articles[0]?.awardees;
+  const names = { listed: listed.name, inDecision: rows?.[index]?.name, corrected: grant.nominee };
+  const holders = sheets.holders.slice(index, index + 1).map((holder) => renameHolder(holder, names));
+  return pdfReply(await deps.drawCertificates({ ...sheets, holders }), `giay-khen-${number}-${index + 1}.pdf`);
+}
+
+/** The PDF's own content is read, because the registry and the wording may have changed since it was drawn. */
+async function loadContent({ files, readDrawnContent }: RedrawDeps, file: SubmissionFile) {
+  const stored = await files.download(file.key, file.versionId);
+  const isIntact = typeof stored === "object" && (await files.computeHash(file)) === file.sha256;
+  const content = isIntact ? readDrawnContent(stored.bytes) : undefined;
+  if (!content) throw new Altered(`The drawn file ${file.key} cannot be read`);
+  return content;
+}
