@@ -37,6 +37,8 @@ const liveCacheSeconds = 60;
 /** A caller sends so many emails at once, and leaves those that do not fit into its time to `SendMail`. */
 const callerBatchSize = 5;
 const callerBudgetMs = 5_000;
+/** With a slow mail server a caller stops sooner, so that its page answers within ten seconds. */
+const callerLimitMs = 8_000;
 
 /**
  * How long an email without a link is retried. One with a link is retried until the link expires.
@@ -141,9 +143,10 @@ export const sesMailer = (
         return waiting !== undefined && attempt(record, () => deliver(waiting, at));
       });
       results.push(...(await Promise.all(batch)));
+      const nowMs = Date.parse(clock.now());
+      const spentMs = nowMs - Date.parse(startedAt);
       // The next batch may take as long as this one.
-      const nextEndMs = 2 * Date.parse(clock.now()) - batchStartMs;
-      if (nextEndMs - Date.parse(startedAt) > callerBudgetMs) break;
+      if (spentMs > callerBudgetMs || spentMs + (nowMs - batchStartMs) > callerLimitMs) break;
     }
     return due.length === 0 && results.every(Boolean);
   };

@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, expect, it } from "vitest";
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { nameStandIn } from "#functions/registry/seats/stand-in/name-stand-in.ts";
 import { registryFormDriver } from "#test/functions/registry/registry-forms.ts";
 import { seatChangeDriver } from "#test/functions/registry/seat-change-fixture.ts";
@@ -43,6 +43,13 @@ it("gives the stand-in the seat on the chosen dates only, once", async () => {
   expect(deps.tokens(id)).toHaveLength(1);
   const further = { name: "Y Khác", email: "khac@kontum.example", from: "2022-10-14" };
   expect((await post(id, further)).status).toBe(422);
+});
+
+it("saves and queues its email once after a double click", async () => {
+  const sendQueued = vi.spyOn(deps.mailer, "sendQueued");
+  const replies = await Promise.all([post("lan"), post("lan")]);
+  expect(replies.map(({ status }) => status)).toEqual([303, 303]);
+  expect(sendQueued.mock.calls.flat().filter(({ kind }) => kind === "seat-changed")).toHaveLength(1);
 });
 
 it.each([
