@@ -48,11 +48,13 @@ export async function showPendingSignatures(
   }
   const now = deps.clock.now();
   const seasonId = Slug.safeParse(query.get("season")).data;
-  const [{ items, next }, { undelivered }, season] = await Promise.all([
+  const [{ items, next }, { undelivered }, asked] = await Promise.all([
     deps.decisions.listUnfinishedPage(decisionsPerPage, query.get("after") ?? undefined),
     deps.mailRecords.listLatestUndelivered(now),
     seasonId === undefined ? undefined : deps.registry.findSeason(seasonId),
   ]);
+  // A province's own season is hidden from the chairman.
+  const season = asked?.allianceId === undefined ? asked : undefined;
   const waiting = items.filter((one) => one.state === "waiting" && (!season || one.seasonId === season.id));
   return htmlReply(pageContext, PendingSignaturesPage, {
     email: viewer.person.email,

@@ -4,7 +4,7 @@ import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import { nationalProvince } from "#schemas/registry/register-row.ts";
 import type { Season } from "#schemas/registry/registry.ts";
 import { hasPapers } from "./progress.rules.ts";
-import type { SeasonFacts } from "./season-steps.rules.ts";
+import type { SeasonFacts } from "./step.rules.ts";
 
 /** Loads a season's signed papers, also those of merged alliances, and counts what they were granted. */
 export async function loadSeasonPapers(

@@ -6,8 +6,9 @@ import { toLocalDate } from "#schemas/values/dates.ts";
 import { loadSeasonPapers } from "./load-season-papers.ts";
 import { loadSeasonPreparation } from "./preparation.ts";
 import { isSeasonFinished } from "./progress.rules.ts";
-import { buildSeasonSteps, type SeasonFacts } from "./season-steps.rules.ts";
+import { buildSeasonSteps } from "./season-steps.rules.ts";
 import type { SeasonView } from "./season-view.page.tsx";
+import type { SeasonFacts } from "./step.rules.ts";
 
 /** The length of the lists of votes and of decisions. */
 export const recordsPerPage = 10;

@@ -21,7 +21,8 @@ import { formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
 import type { SessionSummary } from "#schemas/votes/session.ts";
 import { progressMessages } from "./progress.messages.ts";
 import { hasPapers } from "./progress.rules.ts";
-import { mayOpenPapers, type SeasonSteps } from "./season-steps.rules.ts";
+import type { SeasonSteps } from "./season-steps.rules.ts";
+import { mayOpenPapers } from "./step-links.rules.ts";
 import { StepList } from "./step-list.page.tsx";
 
 export type SeasonView = SeasonSteps & {
@@ -103,7 +104,7 @@ const Papers = ({ season, papers }: SeasonView) => {
     const settled = submission.kind === "proposal" && submission.state === "issued" ? states.answered : states.sent;
     const standing = awaited > 0 ? messages.answer.awaited(awaited) : settled;
     return {
-      href: mayOpenPapers({ season, viewer }) ? routes.submission(submission.id) : undefined,
+      href: mayOpenPapers(season, viewer) ? routes.submission(submission.id) : undefined,
       title: titleOf({ submission }),
       hint: [submission.addressee, dossiers(submission.entries.length), standing].filter(Boolean).join(" · "),
     };

@@ -1,5 +1,25 @@
 import type { MarkRuns } from "#functions/platform/pure/marks.ts";
-import type { StepState } from "./progress.rules.ts";
+import type { Decision } from "#schemas/decision.ts";
+import type { Language, LocalDate } from "#schemas/primitives.ts";
+import type { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
+import type { SeasonProgress, StepState } from "./progress.rules.ts";
+
+export type SeasonFacts = SeasonProgress & {
+  readonly language: Language;
+  readonly preparation: readonly Step[];
+  /** Its signed submissions and giấy khen decisions, latest first. */
+  readonly papers: readonly ProvinceSubmission[];
+  /** The awards that were granted by those papers, or in answer to them. */
+  readonly granted: number;
+  /** The rest is known only of a national season. Its totals omit State awards. */
+  readonly totals?: Readonly<Record<"awarded" | "notAwarded", number>>;
+  /** An amending decision of the season that is not yet published. */
+  readonly amendment?: Pick<Decision, "id" | "state"> | undefined;
+  /** Set while the public may still object, so that the council's vote cannot be opened. */
+  readonly publishedUntil?: LocalDate | undefined;
+  /** Set if a reminder would reach somebody who holds one of the season's late dossiers. */
+  readonly reminder?: StepButton | undefined;
+};
 
 /** A link, or with `fields` a form that posts them. */
 export type StepButton = {
