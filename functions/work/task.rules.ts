@@ -97,7 +97,10 @@ export const findResponsibleSeat = ({ responsible }: Work): Seat | undefined =>
 /** Groups tasks into rows. Urgent work comes first, then stalled work, oldest first; the rest is by deadline. */
 export function groupTasks(tasks: readonly Task[], now: Instant): TaskRow[] {
   // Several lists can hold one record.
-  const unique = Map.groupBy(tasks, ({ kind, subject, href }) => `${kind} ${subject.id} ${href}`);
+  const unique = Map.groupBy(
+    appointInsteadOfStandIn(tasks),
+    ({ kind, subject, href }) => `${kind} ${subject.id} ${href}`,
+  );
   const sorted = [...unique.values()]
     .flatMap((same) => {
       // Only the copy from the sweep's escalation knows that a seat was skipped.
@@ -115,6 +118,15 @@ export function groupTasks(tasks: readonly Task[], now: Instant): TaskRow[] {
       hasMore: row.some(({ hasMore }) => hasMore),
     })),
   );
+}
+
+/** A stand-in covers an absence. If the signer's seat is empty, its vacancy takes that task's place and urgency. */
+function appointInsteadOfStandIn(tasks: readonly Task[]): Task[] {
+  const vacancy = tasks.find(({ subject }) => subject.vacantRole === "chairman");
+  const standIn = vacancy && tasks.find(({ kind }) => kind === "standIn");
+  if (!standIn) return [...tasks];
+  const others = tasks.filter((task) => task !== vacancy && task.kind !== "standIn");
+  return [{ ...vacancy, deadline: standIn.deadline }, ...others];
 }
 
 function urgencyKey({ deadline, stalledSince, isOptional, isUrgent }: Task, now: Instant): string {

@@ -96,6 +96,9 @@ export const administratorSeat: Seat = {
 /** A seat as a string, for maps and forms. */
 export const seatKey = ({ role, organisationId }: Seat): string => `${role}@${organisationId}`;
 
+export const appointPath = ({ organisationId, role }: Seat): string =>
+  `${routes.registryOrganisationPeople(organisationId)}?role=${role}`;
+
 /** The form that names a stand-in, with the seat chosen. */
 export const standInPath = (seat: Seat): string => `${routes.standIn()}?seat=${seatKey(seat)}`;
 

@@ -1,7 +1,6 @@
 import type { Deps } from "#functions/ports/deps.ts";
-import { routes } from "#schemas/routes/routes.ts";
 import { areIndependent } from "#schemas/rules/registry/independence.rules.ts";
-import { administratorSeat } from "#schemas/work/obligation.ts";
+import { administratorSeat, appointPath } from "#schemas/work/obligation.ts";
 import type { Work } from "../kinds.rules.ts";
 import { loadAsked } from "../load-asked.ts";
 import { findResponsibleSeat } from "../task.rules.ts";
@@ -23,7 +22,7 @@ export async function findAppointmentWork(
     deps.registry.findPeople(nomination?.blocMeeting?.authorIds ?? []),
   ]);
   if (responsible.some(({ person }) => authors.every((one) => areIndependent(one, person, since)))) return undefined;
-  const href = `${routes.registryOrganisationPeople(seat.organisationId)}?role=${seat.role}`;
+  const href = appointPath(seat);
   return {
     kind: "secondPerson",
     subject,

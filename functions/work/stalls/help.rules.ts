@@ -13,7 +13,7 @@ import { routes } from "#schemas/routes/routes.ts";
 import { hasNoReminderLeft } from "#schemas/rules/deadline.rules.ts";
 import { isProvincial } from "#schemas/rules/provincial.rules.ts";
 import { isInForce, toLocalDate } from "#schemas/values/dates.ts";
-import { type ReminderRefusal, standInPath } from "#schemas/work/obligation.ts";
+import { appointPath, type ReminderRefusal, standInPath } from "#schemas/work/obligation.ts";
 import type { Work } from "../kinds.rules.ts";
 import { findResponsibleSeat, isLate, listRequests } from "../task.rules.ts";
 import type { DossierWait } from "./stall.rules.ts";
@@ -118,9 +118,6 @@ function listVoterRemedies({ wait: { vote }, stall, isAdministrator, now }: Help
     ...note,
   ];
 }
-
-const appointPath = ({ organisationId, role }: Seat): string =>
-  `${routes.registryOrganisationPeople(organisationId)}?role=${role}`;
 
 /** Lists the corrections of the registry that remove a cause. They help all that the seat holds. */
 export function listRegistryRemedies(

@@ -74,6 +74,17 @@ describe("an overdue signature", () => {
     const form = parsePage(await nameStandIn(deps, aSignedInRequest(signedInAs("admin"), { query })));
     expect(form.html).toMatch(/value="chairman@lien-minh-htx-viet-nam"[^>]* (checked|selected)/u);
   });
+
+  it("leads the administrator to the appointment if the chairman's seat is empty", async () => {
+    await happen({ act: "sign" }, { act: "leave", personId: "chu-tich" }, wait(15), wait(7));
+    const appointment = "/registry/organisations/lien-minh-htx-viet-nam/people?role=chairman";
+    const hrefs = (await deps.home("admin")).links.map(({ href }) => href);
+    expect(hrefs).toContain(appointment);
+    expect(hrefs.filter((href) => href.startsWith("/stand-in?"))).toEqual([]);
+    const query = new URLSearchParams({ seat: "chairman@lien-minh-htx-viet-nam" });
+    const emailed = await nameStandIn(deps, aSignedInRequest(signedInAs("admin"), { query }));
+    expect(emailed.headers?.["location"]).toBe(appointment);
+  });
 });
 
 describe("a province's submission", () => {

@@ -2,7 +2,7 @@ import type { Instant } from "#schemas/primitives.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { isInForce, toLocalDate } from "#schemas/values/dates.ts";
-import { administratorSeat, type Obligation, type RequiredRole } from "#schemas/work/obligation.ts";
+import { administratorSeat, appointPath, type Obligation, type RequiredRole } from "#schemas/work/obligation.ts";
 import type { WorkRecords } from "#schemas/work/work-records.ts";
 
 const requiredRoles = ({ kind }: Organisation): readonly RequiredRole[] => {
@@ -28,7 +28,7 @@ export function vacancyWork(
           ...request,
           kind: "vacancy" as const,
           subject: { id: `${role}@${id}`, name, vacantRole: role },
-          href: `${routes.registryOrganisationPeople(id)}?role=${role}`,
+          href: appointPath({ role, organisationId: id }),
         }));
     });
 }

@@ -5,15 +5,15 @@ import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
-import type { Reply } from "#functions/platform/reply.ts";
+import { type Reply, seeOther } from "#functions/platform/reply.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Language, LocalDate } from "#schemas/primitives.ts";
 import type { Person } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { mayBeSamePerson } from "#schemas/rules/registry/same-person.rules.ts";
 import { isDecidingRole } from "#schemas/rules/registry/seat-log.rules.ts";
-import { toLocalDate } from "#schemas/values/dates.ts";
-import { seatKey } from "#schemas/work/obligation.ts";
+import { isInForce, toLocalDate } from "#schemas/values/dates.ts";
+import { appointPath, seatKey } from "#schemas/work/obligation.ts";
 import { assertUnchanged } from "../../assert-unchanged.ts";
 import { findOrBuildPerson } from "../../people/find-or-build-person.ts";
 import { registryMessages } from "../../registry.messages.ts";
@@ -53,6 +53,9 @@ export async function nameStandIn(deps: StandInDeps, request: SignedInRequest): 
   const today = toLocalDate(deps.clock.now());
   const seats = listCoveredSeats(viewer.seats);
   const described = await mapInBatches(seats, (seat) => describeSeat(deps, seat, language, today));
+  // An email may ask for a stand-in for a seat that nobody holds.
+  const vacant = described.find((seat) => seat.isVacant && seatKey(seat) === query.get("seat"));
+  if (vacant && request.method === "GET") return seeOther(appointPath(vacant));
   const props = {
     hasSeats: seats.length > 0,
     needsApproval: seats.some(({ role }) => isDecidingRole(role)),
@@ -89,7 +92,8 @@ const describeSeat = async ({ registry }: StandInDeps, seat: CoveredSeat, langua
     const name = people.find(({ id }) => id === personId)?.name ?? personId;
     return `${name} (${label}): ${standInRow({ from, until }, language).value}`;
   });
-  return { ...seat, label, standIns };
+  const isVacant = !allTerms.some((term) => term.role === seat.role && isInForce(term, today));
+  return { ...seat, label, standIns, isVacant };
 };
 
 type StandInInput = Omit<Person, "id"> & { readonly from: LocalDate; readonly until: LocalDate };
