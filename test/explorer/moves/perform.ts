@@ -9,6 +9,7 @@ import { completeDossier, nominate } from "./dossiers.ts";
 import { openHome, pressButton, sendsEmail, standingKinds } from "./home.ts";
 import { filePaper, replacePaper } from "./papers.ts";
 import type { Play } from "./play.ts";
+import { followRemedies } from "./remedies.ts";
 import type { Intent, Move } from "./step.ts";
 import { wait } from "./wait.ts";
 import { walk } from "./walk.ts";
@@ -30,6 +31,8 @@ export async function perform(play: Play, move: Exclude<Move, MoveOf<"finish">>)
       return;
     case "submit":
       return completeDossier(play, move.nomination, true);
+    case "remedy":
+      return followRemedies(play, move.who, move.nomination);
     case "submit-at-closing":
       return submitAtClosing(play, move.unit);
     case "send-tab":

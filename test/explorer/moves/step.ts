@@ -45,6 +45,7 @@ const Action = z.discriminatedUnion("move", [
     writer: Who.optional(),
   }),
   z.object({ move: z.literal("submit"), nomination: z.string() }),
+  z.object({ move: z.literal("remedy"), who: Who, nomination: z.string() }),
   z.object({ move: z.literal("submit-at-closing"), unit: z.string() }),
   z.object({ move: z.literal("send-tab"), tab: z.string() }),
   z.object({ move: z.literal("wait"), hours: z.number().positive().max(2400) }),

@@ -3,6 +3,7 @@ import { checkFinished, hasNoBlocLeft, listUnfinished, listWithoutBloc } from ".
 import { watchLapses } from "../invariants/lapses.ts";
 import { checkOpenQuestions } from "../invariants/requests.ts";
 import { openHome, standingKinds } from "../moves/home.ts";
+import { isStalled } from "../moves/remedies.ts";
 import type { Move } from "../moves/step.ts";
 import { currentRoles, seatHolders, successorOf } from "../world/directory.ts";
 import { needsLink } from "../world/routes.ts";
@@ -46,6 +47,7 @@ export async function* planFinish(world: World, chooser: Chooser): AsyncGenerato
     if (listUnfinished(world).length === 0) break;
     const before = describe();
     yield* doTasks(world, { chooser, round, idleRounds }, ballots);
+    if (idleRounds > 0 && idleRounds % 2 === 0) yield* remedyStalls(world);
     // Some people have no account, and so no home page.
     const accounts = new Set([...seatHolders(world).map(({ email }) => email), world.setbacks.gone?.email]);
     for (const { to, subject, links } of world.emails.slice(readCount)) {
@@ -100,6 +102,19 @@ async function* doTasks(
       yield { ...task, ...(goal !== undefined && { goal }), ...(kind === "hold" && { toward: listHoldPaths(world) }) };
     }
   }
+}
+
+/** Once the tasks bring no progress, the desk and an administrator open each stalled dossier. */
+function* remedyStalls(world: World): Generator<Move> {
+  const present = currentRoles(world).filter(({ personId }) => personId !== world.setbacks.gone?.id);
+  const people = ["administrator", "desk"].flatMap((wanted) => present.find(({ role }) => role === wanted) ?? []);
+  // One remedy helps all that wait for the same seat for the same reason.
+  const causes = Map.groupBy(
+    world.records.all("stall").flatMap(({ stall }) => (stall && isStalled({ world }, stall.nominationId) ? stall : [])),
+    ({ kind, nominationId }) => JSON.stringify([kind, world.records.find("nomination", nominationId)?.holder]),
+  );
+  for (const [first] of causes.values())
+    for (const { personId } of people) yield { move: "remedy", who: personId, nomination: first!.nominationId };
 }
 
 /** A dutiful person avoids the refusal, but it is the task's remedy once a cluster has no flag left. */
