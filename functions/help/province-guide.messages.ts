@@ -70,7 +70,7 @@ const vi = (page = nameProvincePages("vi"), button = nameProvinceButtons("vi")) 
       Ở trang ${page.home}, bấm ${button.openReview} hoặc ${button.beginReviews}. Ông/bà có ${reviewDays} ngày làm việc.
       Chọn ý kiến rồi bấm ${button.review.approve.act}. Hồ sơ đề nghị cờ của Ủy ban nhân dân cần có điểm.`,
     "Khối bình xét": lines`
-      Ở trang ${page.blocs}, khối trưởng hoặc ông/bà chọn ${button.bloc.vote} để bỏ phiếu kín qua thư.
+      Khi đã đủ hồ sơ, ở trang ${page.blocs}, khối trưởng hoặc ông/bà chọn ${button.bloc.vote} để bỏ phiếu kín qua thư.
       Khối đã họp thì chọn ${button.bloc.meeting}, ghi thứ hạng và tải biên bản lên. Người thứ hai xác nhận từ trang ${page.home}.`,
     "Tặng giấy khen": lines`
       Ở trang ${page.province}, chọn ${button.commend}. Dán danh sách hoặc gửi bảng tính; không cần hồ sơ.
@@ -137,7 +137,7 @@ const en = (page = nameProvincePages("en"), button = nameProvinceButtons("en")) 
       At ${page.home}, press ${button.openReview} or ${button.beginReviews}. You have ${reviewDays} working days.
       Choose your answer and press ${button.review.approve.act}. A dossier for the People’s Committee’s flag needs a score.`,
     "Blocs vote": lines`
-      At ${page.blocs}, you or the bloc’s leader choose ${button.bloc.vote} for a secret ballot by email.
+      Once all dossiers are in, at ${page.blocs}, you or the bloc’s leader choose ${button.bloc.vote} for a secret ballot by email.
       After a meeting, choose ${button.bloc.meeting}, enter the ranks and upload the minutes. A second person confirms from ${page.home}.`,
     "Grant letters of commendation": lines`
       At ${page.province}, choose ${button.commend}. Paste the names or upload a spreadsheet. No dossier is needed.

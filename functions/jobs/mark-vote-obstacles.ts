@@ -19,16 +19,16 @@ type Obstacles = ReadonlyMap<Id, WaitHistory["voteObstacle"]>;
 
 /**
  * Returns a function that stores on a nomination why the form that opens its vote would refuse it,
- * and returns it as stored. A bloc has no obstacles, because it can always decide in a meeting.
+ * and returns it as stored. A bloc can only lack a place, because it can always decide in a meeting.
  */
 export function createVoteObstacleMarker(
   deps: ObstacleDeps,
 ): (dossier: DossierRecord<Nomination>) => Promise<Nomination> {
   const byVote = new Map<string, Promise<Obstacles>>();
   return async ({ nomination, season, vote }) => {
-    if (!season || season.allianceId !== undefined || lacksCluster(nomination)) return nomination;
-    if (!vote || vote.session) return nomination;
+    if (!season || !vote || vote.session || lacksCluster(nomination)) return nomination;
     const { cluster } = vote;
+    if (!cluster && season.allianceId !== undefined) return nomination;
     const key = `${season.id} ${cluster?.id}`;
     const body: SessionBody = cluster ? { kind: "cluster", cluster } : { kind: "council" };
     const obstacles = byVote.get(key) ?? findObstacles(deps, season, body);
@@ -42,19 +42,22 @@ export function createVoteObstacleMarker(
 
 async function findObstacles(deps: ObstacleDeps, season: Season, body: SessionBody): Promise<Obstacles> {
   const waiting = await loadWaitingListWithHistory(deps, season, body);
-  const { eligible, ineligible, electorate, rules } = await checkSessionEligibility(deps, season, body, waiting, {
+  const { ineligible, electorate, rules } = await checkSessionEligibility(deps, season, body, waiting, {
     day: toLocalDate(deps.clock.now()),
     selectedIds: waiting.nominations.map(({ id }) => id),
   });
   const obstacles = new Map<Id, WaitHistory["voteObstacle"]>();
   // Pages see for themselves that a body is too small, and so see an appointment at once.
-  if (electorate.length < sessionRules.minVotersForSecrecy) return obstacles;
-  for (const { nomination, why } of ineligible)
-    if (why.kind === "not-secret" || why.kind === "out-of-reach") obstacles.set(nomination.id, "recusals");
-  // A vote in another season may yet leave its places free.
-  if (waiting.ofYear.earlier.some(isSessionUnfinished)) return obstacles;
-  for (const candidate of eligible)
+  if (season.allianceId === undefined && electorate.length >= sessionRules.minVotersForSecrecy)
+    for (const { nomination, why } of ineligible)
+      if (why.kind === "not-secret" || why.kind === "out-of-reach") obstacles.set(nomination.id, "recusals");
+  // A vote in another season, or a meeting that is sent back, may yet leave its places free.
+  const { earlier, meetings } = waiting.ofYear;
+  if (earlier.some(isSessionUnfinished) || meetings.some(({ confirmed }) => !confirmed)) return obstacles;
+  for (const { id, award, nominee } of waiting.nominations) {
+    const candidate = { award, name: nominee.name, organisationId: nominee.organisationId };
     if (validatePlaces(withFlagPlaces({ season, body, waiting }, [candidate], rules), season))
-      obstacles.set(candidate.nominationId, "places");
+      obstacles.set(id, "places");
+  }
   return obstacles;
 }

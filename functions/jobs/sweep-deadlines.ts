@@ -28,6 +28,7 @@ import type { SessionSummary } from "#schemas/votes/session.ts";
 import { seatKey, deskSeat, type Party } from "#schemas/work/obligation.ts";
 import type { DossierRecord } from "#schemas/work/work-records.ts";
 import { refreshQueuedMail } from "./email/refresh-queued-mail.ts";
+import { followIntake, notifyLateArrival } from "./follow-intake.ts";
 import { createVoteObstacleMarker } from "./mark-vote-obstacles.ts";
 import { applyAllianceMergers, type ApplyMergers } from "./mergers/apply-mergers.ts";
 import { createClusterReassigner } from "./mergers/reassign-to-cluster.ts";
@@ -146,13 +147,14 @@ async function scanNominations(
   const recount = await attempt("Load counters", () => deps.waitingCounts.beginRecount(deps.clock.now()));
   const reconcile = async (
     state: NominationWorkflowState,
-    dossier: DossierRecord | undefined,
+    dossier: DossierRecord<Nomination> | undefined,
   ): Promise<ReconcileOutcome> => {
     const outcome = await reconcileNomination(deps, state);
     if (outcome !== "sound") return outcome;
     const party = await reassignToCluster(state);
     if (party) findings.news.set(seatKey(party), { party, times: [deps.clock.now()] });
     else if (dossier) await followUpDossier(deps, findings, dossier);
+    if (dossier) await notifyLateArrival(deps, dossier);
     return outcome;
   };
   await deps.nominations.sweep(async (batch, position) => {
@@ -167,9 +169,10 @@ async function scanNominations(
       if (!isOnBallot && contextOf && !mayBeOutdated(one, contextOf(one))) return one;
       return (await attempt("Refresh concerns", () => refreshConcerns(deps, [one]), one.id))?.[0] ?? one;
     });
+    const moveDeadline = async (one: Nomination) => followIntake(deps, await moveFromDayOff(deps, one));
     const moved = await mapInBatches(
       noted,
-      async (one) => (await attempt("Move from day off", () => moveFromDayOff(deps, one), one.id)) ?? one,
+      async (one) => (await attempt("Move deadline", () => moveDeadline(one), one.id)) ?? one,
     );
     const loaded = await loadWorkflowStates(deps, moved, hasWorkflowFailed ?? (() => false));
     const unmarked = await attempt("Load waiting work", () =>

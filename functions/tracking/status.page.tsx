@@ -12,6 +12,7 @@ import { Fold } from "#functions/platform/components/fold.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
 import { StateTag } from "#functions/platform/components/state-tag.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
+import { MissedVoteNotice } from "#functions/votes/session/early/early-vote.page.tsx";
 import { slots } from "#schemas/catalogue/documents/slots.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { awardStanding } from "#schemas/rules/award-standing.rules.ts";
@@ -99,6 +100,7 @@ const Returned = (view: NominationView) => {
   const returnedOn = formatLongDate(toLocalDate(nomination.since), language);
   return (
     <>
+      {trace?.missedVote && <MissedVoteNotice {...trace.missedVote} />}
       {(!is.owner || is.desk) && <TraceSection {...view} />}
       <section aria-labelledby="returned">
         <h2 id="returned">
@@ -138,6 +140,7 @@ const InStage = (view: NominationView) => {
     is.owner && !hasQuestionToAnswer(view) && !isFrozen(nomination) && view.trace?.stall?.kind !== "places";
   return (
     <>
+      {view.trace?.missedVote && <MissedVoteNotice {...view.trace.missedVote} />}
       {hasNothingToDo && <h2>{messages.ownerRests}</h2>}
       {nomination.visit === 0 && holder && <p>{messages.movingTo(holder.organisationName)}</p>}
       {hasNothingToDo && (

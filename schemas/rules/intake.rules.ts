@@ -1,4 +1,7 @@
-import type { LocalDate } from "../primitives.ts";
+import { getAward } from "../catalogue/awards.ts";
+import { getStageRule } from "../catalogue/stages.ts";
+import type { Nomination } from "../nominations/nomination.ts";
+import type { Instant, LocalDate } from "../primitives.ts";
 import type { Season } from "../registry/registry.ts";
 import { endOfDay, toLocalDate } from "../values/dates.ts";
 import { dueAfterWorkingDays } from "../values/working-days.ts";
@@ -9,3 +12,23 @@ export const workingDaysToTypePapers = 10;
 /** Returns the last day on which a new dossier can enter a season. */
 export const endOfIntake = ({ allianceId, closes }: Pick<Season, "allianceId" | "closes">): LocalDate =>
   allianceId === undefined ? closes : toLocalDate(dueAfterWorkingDays(endOfDay(closes), workingDaysToTypePapers));
+
+export const isIntakeOpen = (season: Pick<Season, "allianceId" | "closes">, now: Instant): boolean =>
+  toLocalDate(now) <= endOfIntake(season);
+
+/** A better dossier may come until intake ends, so the time to hold a cluster's or bloc's vote begins then. */
+export function clusterVoteDue(season: Pick<Season, "allianceId" | "closes">, askedAt: Instant): Instant {
+  const start = isIntakeOpen(season, askedAt) ? endOfDay(endOfIntake(season)) : askedAt;
+  return dueAfterWorkingDays(start, getStageRule("cluster-vote").workingDays);
+}
+
+/** Whether a submitted dossier asks for a limited place, and its cluster or bloc has yet to decide on it. */
+export const competesForPlace = ({
+  award,
+  state,
+  route,
+  current,
+}: Pick<Nomination, "award" | "current" | "route" | "state">): boolean =>
+  (state === "in-stage" || state === "returned") &&
+  getAward(award).perCluster &&
+  route.slice(current).some(({ name }) => name === "cluster-vote");

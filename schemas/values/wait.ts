@@ -14,6 +14,7 @@ export const DeadlineExtension = z.object({
     "external-signing",
     "vote-undecided",
     "day-off",
+    "intake",
   ]),
   /** The working days of a block that this extension gives back. Reports do not count them. */
   heldDays: PositiveInt.optional(),
@@ -21,8 +22,8 @@ export const DeadlineExtension = z.object({
 export type DeadlineExtension = z.infer<typeof DeadlineExtension>;
 
 /**
- * Why a nomination cannot be put to a national vote: the body has too few members, too many of them
- * are recused from it, or its cluster has no place left. Only earlier releases stored `campaign`.
+ * Why a nomination cannot be put to a vote: the body has too few members, too many of them
+ * are recused from it, or its cluster or bloc has no place left. Only earlier releases stored `campaign`.
  */
 export const VoteObstacle = z.enum(["campaign", "voters", "recusals", "places"]);
 export type VoteObstacle = z.infer<typeof VoteObstacle>;
@@ -46,7 +47,7 @@ export type WaitHistory = z.infer<typeof WaitHistory>;
 
 /** Whether an extension only gives the same holder more time for the same step. */
 export const isMoreTime = ({ reason }: Pick<DeadlineExtension, "reason">): boolean =>
-  reason === "hold-lifted" || reason === "day-off";
+  reason === "hold-lifted" || reason === "day-off" || reason === "intake";
 
 /** Whether the deadline in force is that of a decision which the office signs. */
 export const awaitsSignedCopy = (wait: Pick<WaitHistory, "extensions"> | undefined): boolean =>

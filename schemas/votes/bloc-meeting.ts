@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { AwardCodeSchema } from "../catalogue-codes.ts";
 import { Id, Instant, LocalDate, NonEmptyString, NonNegativeInt, PositiveInt, Slug } from "../primitives.ts";
+import { EarlyVote } from "./early-vote.ts";
 import { VoteRule } from "./vote-rule.ts";
 
 const ByPerson = z.object({ personId: Slug, name: NonEmptyString, at: Instant });
@@ -54,6 +55,7 @@ export const BlocMeeting = z.object({
     .optional(),
   /** Nominees that the form gave a result for, although they could not be considered. */
   ignored: z.array(z.object({ nominationId: Id, name: NonEmptyString })).optional(),
+  early: EarlyVote.optional(),
   /** Everyone who entered or sent the result. None of them may confirm it. */
   authorIds: z.array(Slug),
   sent: ByPerson.optional(),

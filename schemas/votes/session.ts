@@ -8,6 +8,7 @@ import { ClusterVotes } from "../nominations/nomination.ts";
 import { Digest, Id, Instant, Slug, NonNegativeInt, PositiveInt, NonEmptyString } from "../primitives.ts";
 import { PastAward, RoleName } from "../registry/registry.ts";
 import { VoteChoice } from "./ballot-answer.ts";
+import { EarlyVote } from "./early-vote.ts";
 import { Meeting, MeetingCorrection } from "./meeting.ts";
 import {
   SessionCancellation,
@@ -188,6 +189,8 @@ export const SessionSummary = z.object({
   flagPlaces: NonNegativeInt.optional(),
   /** A bloc's places after the flags. Only with these can `flagPlaces` be 0. */
   meritPlaces: PositiveInt.optional(),
+  /** The nominations on a list with limited places. Absent before data format 11. */
+  listedIds: z.array(Id).optional(),
   openedBy: Slug,
   /** How many times its workflow was started. Set if an execution failed. */
   runs: PositiveInt.optional(),
@@ -229,6 +232,7 @@ export const Session = SessionSummary.extend({
   /** How `flagPlaces` is split, if the cluster's rule splits it. */
   placesByKind: PlacesByKind.optional(),
   keptBack: DeferredNominees.optional(),
+  early: EarlyVote.optional(),
   /** If set, this session cannot also be cancelled after ballots are cast. */
   cancelledBefore: z.array(EarlierCancellation).optional(),
   extensions: z.array(RoundExtension).optional(),

@@ -2,7 +2,7 @@ import type { AwardCode } from "../catalogue/awards.ts";
 import { nationalAllianceId } from "../catalogue/national-alliance.ts";
 import type { Amendment } from "../decision.ts";
 import type { ListedNomination } from "../nominations/nomination.ts";
-import type { Instant } from "../primitives.ts";
+import type { Instant, LocalDate } from "../primitives.ts";
 import type { Seat, Person, PersonRole } from "../registry/registry.ts";
 import { routes } from "../routes/routes.ts";
 import type { DeadlineFacts } from "../rules/deadline.rules.ts";
@@ -70,6 +70,8 @@ export type Obligation<Kind extends string = string> = Request<Kind> & {
   readonly isStage?: boolean | undefined;
   /** It may rightly be left undone, so it is never late and is listed last. */
   readonly isOptional?: boolean | undefined;
+  /** Set for a vote that can wait, because dossiers may come until this day. */
+  readonly intakeEnds?: LocalDate | undefined;
   /** An open vote or a whole decision waits for it, so it is listed first. */
   readonly isUrgent?: boolean | undefined;
   /** When a dossier stalled because of this work, if that was before the deadline. */

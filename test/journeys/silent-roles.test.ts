@@ -125,6 +125,10 @@ describe("roles that stay silent, in order", { shuffle: false }, () => {
   it("lets the desk open a silent cluster leader's vote, and reminds every voter alike", async () => {
     const path = `/sessions/new?season=${flagSeason}&body=cluster`;
     expect((await (await signedInBrowser(host.url, demoUsers.desk)).open(path)).status).toBe(403);
+    const desk = await signedInBrowser(host.url, demoUsers.desk);
+    const seasonPath = `/registry/seasons/${flagSeason}`;
+    const closing = { closes: inDays(0), reason: "Đã nhận đủ hồ sơ." };
+    expect((await desk.send(await desk.open(seasonPath), postsTo(seasonPath), closing)).status).toBe(200);
     await host.advanceTime(36 * day);
     expect(await count(leader, "Mở phiên bỏ phiếu")).toBe(1 + maxReminders);
     expect(await count(demoUsers.desk, "thay cụm trưởng")).toBe(1);

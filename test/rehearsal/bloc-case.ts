@@ -56,6 +56,7 @@ export async function playBlocMeeting(host: SeasonHost): Promise<string> {
   const draft = await submit(url, officer, findPath(await leader.open("/blocs"), "/meetings/new"), {
     date: "01/09/2022",
     present: "5",
+    consent: "yes",
     [`rank-${id}`]: "2",
   });
   const scan = { ...picture, fileName: "bien-ban.png" };

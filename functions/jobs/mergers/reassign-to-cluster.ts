@@ -8,6 +8,7 @@ import { getStageRule } from "#schemas/catalogue/stages.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Cluster, Seat } from "#schemas/registry/registry.ts";
 import { extendDeadline } from "#schemas/rules/deadline.rules.ts";
+import { clusterVoteDue } from "#schemas/rules/intake.rules.ts";
 import { isProvincial } from "#schemas/rules/provincial.rules.ts";
 import { clusterSeat, overseerSeat } from "#schemas/rules/registry/cluster.rules.ts";
 import { isInForce, toLocalDate } from "#schemas/values/dates.ts";
@@ -18,7 +19,8 @@ import { seatKey } from "#schemas/work/obligation.ts";
 /**
  * Creates a function that reassigns a nomination awaiting a cluster vote to the cluster's current
  * leader. This is needed when a nomination predates its year's clusters or the leader changes.
- * Nominations in a running vote are skipped. The function returns the new holder, or undefined if
+ * One for which its bloc has no place left goes to the reviewer. Those in a running vote are skipped.
+ * The function returns the new holder, or undefined if
  * nothing changed.
  */
 export const createClusterReassigner = (
@@ -36,18 +38,23 @@ export const createClusterReassigner = (
     if (isFrozen(nomination) || isCoveredBySession(unfinished, nomination, stage.stage)) return undefined;
     const owner = isProvincial(nomination) ? nomination : {};
     const led = clusterSeat(await cachedClusters(nomination.seasonId), nomination, owner);
-    const next = (await isBlocLeaderGone(deps, led.holder)) ? { ...led, holder: overseerSeat(owner) } : led;
+    const lacksPlace = isProvincial(nomination) && nomination.wait?.voteObstacle === "places";
+    const next =
+      lacksPlace || (await isBlocLeaderGone(deps, led.holder)) ? { ...led, holder: overseerSeat(owner) } : led;
     const hasOtherBloc = isProvincial(nomination) && next.clusterId !== nomination.clusterId;
     const isInPlace = seatKey(next.holder) === seatKey(stage.holder) || isWithReviewer(nomination);
     if (nomination.blocMeeting || (isInPlace && !hasOtherBloc)) return undefined;
     const at = deps.clock.now();
-    const due = dueAfterWorkingDays(at, getStageRule(stage.stage).workingDays);
+    const season =
+      next.clusterId === undefined || lacksPlace ? undefined : await deps.registry.findSeason(nomination.seasonId);
+    const due = season ? clusterVoteDue(season, at) : dueAfterWorkingDays(at, getStageRule(stage.stage).workingDays);
     const { clusterId: _clusterId, ...extended } = extendDeadline(nomination, {
       to: due,
       at,
       reason: "reassigned",
     });
-    const after = { ...extended, ...next, updatedAt: at };
+    const wait = { ...extended.wait, ...(lacksPlace && !hasOtherBloc && ({ voteObstacle: "places" } as const)) };
+    const after = { ...extended, ...next, wait, updatedAt: at };
     const updatedStage = { ...stage, holder: next.holder, due };
     const facts = {
       stage: stage.stage,

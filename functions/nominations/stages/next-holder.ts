@@ -4,6 +4,7 @@ import { getStageRule, type StageName } from "#schemas/catalogue/stages.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import type { Seat } from "#schemas/registry/registry.ts";
+import { clusterVoteDue } from "#schemas/rules/intake.rules.ts";
 import { dispatchSeat } from "#schemas/rules/provincial.rules.ts";
 import { clusterSeat } from "#schemas/rules/registry/cluster.rules.ts";
 import { toLocalDate, endOfDay } from "#schemas/values/dates.ts";
@@ -26,21 +27,23 @@ export async function determineNextHolder(
   stage: StageName,
 ): Promise<HolderAssignment> {
   const returningSeat = await findReturningSeat(deps, nomination, stage);
-  return {
-    ...(returningSeat ? { holder: returningSeat } : await findDefaultHolder(deps, nomination, stage)),
-    due: dueAfterWorkingDays(await findClockStart(deps, nomination, stage), getStageRule(stage).workingDays),
-  };
+  const assignment: Omit<HolderAssignment, "due"> = returningSeat
+    ? { holder: returningSeat }
+    : await findDefaultHolder(deps, nomination, stage);
+  return { ...assignment, due: await findDue(deps, { ...nomination, clusterId: assignment.clusterId }, stage) };
 }
 
-/** One submission lists a season's nominees, so it is not late while the season is still open. */
-const findClockStart = async (
+/** One vote or submission lists a season's nominees, so it is not late while more may come. */
+const findDue = async (
   { clock, registry }: Pick<Deps, "clock" | "registry">,
-  { seasonId }: Nomination,
+  { seasonId, clusterId }: Nomination,
   stage: StageName,
 ): Promise<Instant> => {
   const now = clock.now();
-  const season = stage === "dispatch" ? await registry.findSeason(seasonId) : undefined;
-  return season && endOfDay(season.closes) > now ? endOfDay(season.closes) : now;
+  const season = stage === "dispatch" || clusterId !== undefined ? await registry.findSeason(seasonId) : undefined;
+  if (season && stage === "cluster-vote") return clusterVoteDue(season, now);
+  const start = season && endOfDay(season.closes) > now ? endOfDay(season.closes) : now;
+  return dueAfterWorkingDays(start, getStageRule(stage).workingDays);
 };
 
 /**

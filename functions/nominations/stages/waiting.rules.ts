@@ -157,6 +157,12 @@ export const isStageReassigned = (link: Link, { holder }: StageRecord) => isDiff
 const isDifferentSeat = (link: Link, holder: Nomination["holder"]) =>
   holder?.role !== link.role || holder.organisationId !== link.organisationId;
 
+/** For a session that covers the nomination's stage. Without `listedIds`, only a late arrival is known to be missing. */
+export const isOnList = (
+  { listedIds, calledAt, opensAt }: SessionSummary,
+  { id, since }: Pick<Nomination, "id" | "since">,
+): boolean => listedIds?.includes(id) ?? since <= (calledAt ?? opensAt);
+
 /** The closing time of the open vote that a nomination waits for. Pages show it instead of the stage's due date. */
 export function findVoteClosing(
   nomination: ListedNomination,
@@ -164,10 +170,6 @@ export function findVoteClosing(
   now: Instant,
 ): Instant | undefined {
   const stage = nomination.state === "in-stage" ? nomination.route[nomination.current] : undefined;
-  // A nomination that arrived after the list was fixed waits for the next vote.
-  const open = sessions.filter(
-    ({ state, closesAt, calledAt, opensAt }) =>
-      state === "open" && closesAt > now && nomination.since <= (calledAt ?? opensAt),
-  );
+  const open = sessions.filter((one) => one.state === "open" && one.closesAt > now && isOnList(one, nomination));
   return stage && open.find((session) => isCoveredBySession([session], nomination, stage.name))?.closesAt;
 }

@@ -6,6 +6,7 @@ import { getStageRule } from "#schemas/catalogue/stages.ts";
 import type { Decision } from "#schemas/decision.ts";
 import type { Language } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { endOfIntake } from "#schemas/rules/intake.rules.ts";
 import { isCountBlocked, sumCounts } from "#schemas/rules/open-counts.rules.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
 import { listYearEndLinks } from "../year-end.rules.ts";
@@ -105,6 +106,10 @@ function buildStageStep(stage: Stop, facts: SeasonFacts): Step {
             button: findStageButton(stage, facts),
           },
   };
+  if (stage === "cluster-vote" && facts.today <= endOfIntake(season) && step.state !== "late") {
+    const hint = `${describeWaiting(here, language)}, ${messages.voteCanWait(formatShortDate(endOfIntake(season)))}.`;
+    return { ...step, state: "running", hint, next: undefined };
+  }
   if (stage !== "council-vote" || facts.publishedUntil === undefined) return step;
   const wait = messages.published(formatShortDate(facts.publishedUntil));
   return { ...step, state: "running", hint: `, ${wait}.`, next: undefined };

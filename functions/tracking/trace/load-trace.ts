@@ -1,7 +1,8 @@
-import { findVoteClosing } from "#functions/nominations/stages/waiting.rules.ts";
+import { findVoteClosing, isOnList } from "#functions/nominations/stages/waiting.rules.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { findDeskSeat, findViewerSeat, canContactHolder } from "#functions/platform/pure/permissions.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { loadMissedVote } from "#functions/votes/session/early/left-out.ts";
 import { listHelpActions } from "#functions/work/stalls/help.rules.ts";
 import { findQueueHead, loadWaits, type WaitDeps } from "#functions/work/stalls/load-waits.ts";
 import { detectStall, findCurrentStall } from "#functions/work/stalls/stall.rules.ts";
@@ -27,7 +28,7 @@ export async function loadTrace(
   // The counters tell whether another name blocks its decision.
   const counts = nomination.decisionId === undefined ? undefined : await deps.nominations.countOpen();
   const pendingMails = isDesk ? deps.mailRecords.listLatestUndelivered(now) : undefined;
-  const [status, [loaded], mails, recorded, queueHead] = await Promise.all([
+  const [status, [loaded], mails, recorded, queueHead, missedVote] = await Promise.all([
     pendingStatus,
     loadWaits(deps, [nomination], {
       undelivered: pendingMails?.then(({ undelivered }) => undelivered),
@@ -37,6 +38,7 @@ export async function loadTrace(
     pendingMails,
     isDesk ? deps.stalls.findMany([id]) : [],
     isDesk && holder?.role === "cluster-voter" ? findQueueHead(deps, nomination) : undefined,
+    loadMissedVote(deps, nomination),
   ]);
   if (!loaded) return undefined;
   const wait = {
@@ -57,19 +59,21 @@ export async function loadTrace(
     href: routes.openTask(),
     fields: { task: "dossier", subject: id },
   } as const;
-  const closesAt = vote?.session && findVoteClosing(nomination, [vote.session], now);
+  const session = vote?.session && isOnList(vote.session, nomination) ? vote.session : undefined;
+  const closesAt = session && findVoteClosing(nomination, [session], now);
   const deadline = closesAt === undefined ? work?.deadline : { due: closesAt };
   return {
     work,
     people: listContacts(viewer, status),
     since: work?.since ?? nomination.since,
-    deadline: work?.blockedBy === "hold" ? undefined : deadline,
+    deadline: work?.blockedBy === "hold" || (work?.blockedBy === "session" && !session) ? undefined : deadline,
     remindedAt:
       work?.kind === "sign"
         ? decision?.remindedAt
         : status.events.findLast(({ kind, at }) => kind === "reminded" && at >= nomination.since)?.at,
     stall,
-    session: vote?.session,
+    session,
+    missedVote,
     actions: mayReview ? [review, ...help.filter(({ name }) => name !== "own")] : help,
   };
 }

@@ -25,12 +25,13 @@ export type Trace = {
   /** Undefined between stages. */
   readonly work: Work | undefined;
   readonly since: Instant;
-  /** Undefined while the nomination is on hold. */
+  /** Undefined while the nomination is on hold, or waits for the end of a vote that it is not in. */
   readonly deadline: Deadline | undefined;
   /** When the desk last sent a reminder by hand. */
   readonly remindedAt: Instant | undefined;
   readonly stall: Stall | undefined;
   readonly session: Pick<SessionSummary, "closesAt" | "id" | "state"> | undefined;
+  readonly missedVote: Pick<SessionSummary, "closesAt"> | undefined;
   /** Empty unless the viewer is on the desk, or holds the review. */
   readonly actions: readonly HelpAction[];
 };

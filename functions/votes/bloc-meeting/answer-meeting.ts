@@ -196,7 +196,10 @@ async function send(
   // As when a ballot opens, because the list above comes from an index.
   if ((await refreshConcerns(deps, await loadWaitingNominees(deps, meeting))).some(isBlocked))
     return refuse("outdated");
-  return deps.sessions.saveMeeting({ ...meeting, state: "waiting", authorIds, sent }, { opened: choices });
+  return deps.sessions.saveMeeting(
+    { ...meeting, state: "waiting", early: choices.early, authorIds, sent },
+    { opened: choices },
+  );
 }
 
 async function show(

@@ -6,12 +6,15 @@ import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { loadPeopleWho } from "#functions/work/load-people-who.ts";
+import { getStageRule } from "#schemas/catalogue/stages.ts";
 import type { Cluster, Person, Seat } from "#schemas/registry/registry.ts";
 import { leaderSeat, memberSeat, overseerSeat } from "#schemas/rules/registry/cluster.rules.ts";
 import { formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
+import { dueAfterWorkingDays } from "#schemas/values/working-days.ts";
 import type { BlocMeeting } from "#schemas/votes/bloc-meeting.ts";
 import { resultAward } from "../results/results.rules.ts";
 import { blocVoteMessages } from "../session/bloc-votes.messages.ts";
+import { notifyLeftOut } from "../session/early/left-out.ts";
 import { findOrganiserSeat } from "../session/session-body.rules.ts";
 import { buildMeetingResultMail, buildMeetingReturnedMail } from "./bloc-meeting.mails.ts";
 import { describeEntry } from "./bloc-meeting.rules.ts";
@@ -65,6 +68,7 @@ export async function applyMeeting(deps: ApplyDeps, meeting: BlocMeeting, { bloc
   );
   const people = new Map([...organisers, ...officers.flat()].map((person) => [person.id, person]));
   await deps.mailer.send(...[...people.values()].map((to) => buildMeetingResultMail(facts, to)));
+  await notifyLeftOut(deps, meeting);
   await deps.sessions.saveMeeting({ ...meeting, state: "confirmed" });
 }
 
@@ -87,13 +91,15 @@ const moveNomination = (
     const reason = `${blocVoteMessages.vi.meetingTitle(formatShortDate(date))}: ${isSent ? "chờ xác nhận" : "cần sửa"}`;
     // Those who read the nomination do not get the addresses.
     const accounts = authors.map((one) => ({ id: one.id, name: one.name, ties: one.ties ?? [] }));
+    // Only the vote waits for the end of intake, not its confirmation.
+    const confirmBy = dueAfterWorkingDays(deps.clock.now(), getStageRule(stage.stage).workingDays);
     const { event, ...change } = applyReassignment(
       {
         ...nomination,
         clusterId: bloc.id,
         ...(isSent && { blocMeeting: { id, authorIds, authors: accounts } }),
       },
-      stage,
+      isSent && confirmBy < stage.due ? { ...stage, due: confirmBy } : stage,
       holder,
       { actor: { kind: "system" }, at: deps.clock.now(), reason },
     );

@@ -18,6 +18,7 @@ import { formatDateTime, formatLongDate } from "#schemas/values/dates.ts";
 import type { BlocMeeting } from "#schemas/votes/bloc-meeting.ts";
 import { MinutesFiles } from "../minutes/minutes-files.page.tsx";
 import { blocsPath, newMeetingPath } from "../session/bloc-paths.rules.ts";
+import { EarlyVoteNotice } from "../session/early/early-vote.page.tsx";
 import { type MeetingObstacle, blocMeetingMessages } from "./bloc-meeting.messages.ts";
 import { describeEntry, meetingAnswerForms } from "./bloc-meeting.rules.ts";
 import { describeCount } from "./conference-form.rules.ts";
@@ -75,6 +76,7 @@ export const BlocMeetingPage = (props: MeetingPageProps) => {
           <p class="as-typed">{departure.reason}</p>
         </Notice>
       )}
+      <EarlyVoteNotice early={meeting.early} />
       <SummaryList
         rows={[
           { label: messages.state, value: messages.states[state] },

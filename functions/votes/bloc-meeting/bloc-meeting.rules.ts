@@ -6,8 +6,10 @@ import { Id, type Language, type LocalDate } from "#schemas/primitives.ts";
 import type { Season } from "#schemas/registry/registry.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
 import type { BlocMeeting } from "#schemas/votes/bloc-meeting.ts";
+import type { EarlyVote } from "#schemas/votes/early-vote.ts";
 import { resultAward } from "../results/results.rules.ts";
 import { requiredQuorum } from "../results/thresholds.rules.ts";
+import { earlyVoteMessages } from "../session/early/early-vote.messages.ts";
 import type { BlocPlaces } from "../session/places.rules.ts";
 import { blocMeetingMessages } from "./bloc-meeting.messages.ts";
 import {
@@ -30,6 +32,7 @@ export type MeetingChoices = {
   readonly proposals: MeetingProposals;
   readonly places: BlocPlaces;
   readonly today: LocalDate;
+  readonly early?: EarlyVote | undefined;
   readonly conference?: ConferenceChoices | undefined;
 };
 
@@ -107,6 +110,7 @@ export const blocMeetingForm = (language: Language, choices: MeetingChoices) => 
         field.prose({ label: messages.departure, hint: messages.departureHint, minChars: 5, maxChars: 1000, rows: 3 }),
       ),
     ),
+    ...(choices.early && { consent: field.consent({ label: earlyVoteMessages[language].consent }) }),
   };
   return defineForm<Fields>(language, fields, (values) => {
     const rankErrors = nominees.map((nominee) => {
@@ -115,7 +119,7 @@ export const blocMeetingForm = (language: Language, choices: MeetingChoices) => 
       const isTwice = typeof rank === "string" && rank !== notProposed && first !== nominee;
       return [fieldName(nominee), isTwice && messages.rankTwice(rank, first.name)] as const;
     });
-    const isComplete = Object.keys(fields).every((name) => name in values);
+    const isComplete = Object.keys(fields).every((name) => name === "consent" || name in values);
     if (!isComplete) return Object.fromEntries(rankErrors);
     const result = toMeetingResult(values, choices);
     const repeatErrors = listRepeatedRanks(result, choices.proposals).map(

@@ -12,6 +12,7 @@ import { nameNominee } from "#schemas/rules/registry/nominee-name.rules.ts";
 import { isInForce, toLocalDate } from "#schemas/values/dates.ts";
 import { compareUnitNames } from "#schemas/values/name-order.ts";
 import { mustRepeatBallot } from "../session/cancellation.rules.ts";
+import { loadEarlyVote } from "../session/early/load-early-vote.ts";
 import { loadEarlierProposals } from "../session/open/earlier-proposals.ts";
 import { findNomineeExclusion, type IneligibleNomination, listIneligible } from "../session/open/eligibility.rules.ts";
 import { remainingBlocPlaces } from "../session/places.rules.ts";
@@ -64,8 +65,10 @@ export async function loadMeetingChoices(
   const listed = waiting.nominations.filter((one) => !ineligible.some(({ nomination }) => nomination === one));
   const nomineeUnits = await deps.registry.findOrganisations(listed.map(({ nominee }) => nominee.organisationId));
   const places = remainingBlocPlaces(season, waiting.ofYear);
+  const vote = { season, cluster: bloc, listedIds: listed.map(({ id }) => id), elsewhere: waiting.elsewhere };
   return {
     season,
+    early: places.flags + places.merits > 0 && listed.length > 0 ? await loadEarlyVote(deps, vote) : undefined,
     members: members.length,
     conference: isCluster
       ? {

@@ -5,7 +5,9 @@ import { usePageContext } from "#functions/platform/components/use-page-context.
 import { FormFields, FormProblems } from "#functions/platform/forms/form.page.tsx";
 import type { FormState } from "#functions/platform/forms/form.rules.ts";
 import type { Cluster, Season } from "#schemas/registry/registry.ts";
+import type { EarlyVote } from "#schemas/votes/early-vote.ts";
 import { blocsPath, newBlocSessionPath, newMeetingPath } from "../session/bloc-paths.rules.ts";
+import { EarlyVoteNotice } from "../session/early/early-vote.page.tsx";
 import type { IneligibleNomination } from "../session/open/eligibility.rules.ts";
 import { IneligibleNominationList } from "../session/open/open-session.page.tsx";
 import { type MeetingObstacle, blocMeetingMessages } from "./bloc-meeting.messages.ts";
@@ -14,12 +16,13 @@ type Props = {
   readonly season: Season;
   readonly bloc: Cluster;
   readonly ineligible: readonly IneligibleNomination[];
+  readonly early: EarlyVote | undefined;
   readonly nominees?: readonly NomineeConcerns[];
   readonly form?: FormState;
   readonly obstacle?: MeetingObstacle;
 };
 
-export const RecordMeetingPage = ({ season, bloc, ineligible, nominees = [], form, obstacle }: Props) => {
+export const RecordMeetingPage = ({ season, bloc, ineligible, early, nominees = [], form, obstacle }: Props) => {
   const { language } = usePageContext();
   const messages = blocMeetingMessages[language];
   return (
@@ -36,6 +39,7 @@ export const RecordMeetingPage = ({ season, bloc, ineligible, nominees = [], for
           <a href={newBlocSessionPath(season, bloc)}>{messages.ballotInstead}</a>
         </p>
       )}
+      {form && <EarlyVoteNotice early={early} />}
       <ListedConcerns nominees={nominees} />
       <IneligibleNominationList ineligible={ineligible} />
       {form && (

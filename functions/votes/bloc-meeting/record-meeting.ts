@@ -40,7 +40,7 @@ export function recordMeeting(deps: DepsFrom<typeof dependencies>, request: Sign
       hasConfirmer(deps, bloc, authorIds),
     ]);
     if (draft && draft.state !== "draft") return seeOther(routes.meeting(id));
-    const props = { season, bloc, ineligible: choices.ineligible };
+    const props = { season, bloc, ineligible: choices.ineligible, early: choices.early };
     const obstacle =
       (choices.nominees.length === 0 && "empty") ||
       (choices.needsBallot && "cancelled") ||
@@ -69,6 +69,7 @@ export function recordMeeting(deps: DepsFrom<typeof dependencies>, request: Sign
           ...(draft ?? blank),
           ...toMeetingResult(values, choices),
           ignored: ignored.length > 0 ? ignored : undefined,
+          early: choices.early,
           authorIds,
         });
         return routes.meeting(id);

@@ -12,6 +12,7 @@ import type { Session } from "#schemas/votes/session.ts";
 import { summarizeOpinions } from "../opinion/opinion-summary.rules.ts";
 import { finalResults, findFinalTie } from "../results/results.rules.ts";
 import { blocVoteMessages } from "../session/bloc-votes.messages.ts";
+import { describeEarlyVote } from "../session/early/early-vote.messages.ts";
 import { withCorrectedMeeting } from "../session/meeting.rules.ts";
 import { describeBlocTie } from "./minutes-bloc.rules.ts";
 import { buildMinutesSubject, describeAttendance, describeVenue, officialTitle } from "./minutes-meeting.rules.ts";
@@ -122,7 +123,7 @@ const buildLegalBases = (
 };
 
 const buildOpening = ({ session, names }: MinutesFacts): string[] => {
-  const { opensAt, extensions = [], closedEarly, results, cancelledBefore = [], keptBack } = session;
+  const { opensAt, extensions = [], closedEarly, results, cancelledBefore = [], keptBack, early } = session;
   return [
     messages.times(formatOfficialDateTime(opensAt), formatOfficialDateTime(actualClosingTime(session))),
     ...describeVenue(session),
@@ -151,6 +152,7 @@ const buildOpening = ({ session, names }: MinutesFacts): string[] => {
       ),
     ),
     ...(keptBack ? [messages.keptBack(keptBack.nominees.map(({ name }) => name).join("; "), keptBack.reason)] : []),
+    ...(early ? describeEarlyVote(early, "vi") : []),
     ...buildMinutesHandovers(session),
   ];
 };

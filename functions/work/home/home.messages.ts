@@ -10,6 +10,8 @@ export const taskMessages = defineMessages({
     passedOn: "Chuyển đến ông/bà vì nơi giữ trước không trả lời.",
     unheld: "Chuyển đến ông/bà vì nơi phụ trách không có ai khác được làm việc này.",
     standIn: (until: string) => `Ông/bà đang làm thay một người vắng mặt, đến hết ${until}.`,
+    duringIntake: (day: string) => `Chưa cần làm ngay: đợt xét còn nhận hồ sơ đến hết ngày ${day}.`,
+    allowMorePlaces: "Tăng số suất của đợt xét",
     refuseWithoutBloc: (name: string) => `Nếu không xếp được vào khối nào: không khen thưởng ${name}`,
     secondPerson:
       "Hiện không ai được giải quyết việc này, vì ai cũng liên quan đến hồ sơ hoặc người đã ghi; chờ thêm cũng không thay đổi. Hãy giao vai trò cho một người nữa. Nếu chính ông/bà đã ghi, cũng có thể rút lại để người khác ghi.",
@@ -67,6 +69,8 @@ export const taskMessages = defineMessages({
     passedOn: "Passed to you because its holder did not answer.",
     unheld: "Passed to you because the office in charge has nobody else who may do it.",
     standIn: (until) => `You are standing in for someone until ${until}.`,
+    duringIntake: (day) => `This can wait: the season takes dossiers until the end of ${day}.`,
+    allowMorePlaces: "Allow more places in the season",
     refuseWithoutBloc: (name) => `If no bloc can take it: refuse ${name}`,
     secondPerson:
       "Nobody may decide this, because nobody is independent of its nominee and its author, and waiting will not change that. Appoint one more person. If you are the author, you can also withdraw it and let someone else enter it.",

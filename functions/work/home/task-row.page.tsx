@@ -34,6 +34,7 @@ export const TaskListItem = (props: Props) => {
     rowSubjects(task, language),
     task.kind === "ballot" ? messages.voted : "",
     task.kind === "secondPerson" ? messages.secondPerson : "",
+    task.intakeEnds === undefined ? "" : messages.duringIntake(formatShortDate(task.intakeEnds)),
     task.isPassedOn ? messages.passedOn : "",
     task.tasks.some(({ isUnheld }) => isUnheld) ? messages.unheld : "",
   ].filter((note) => note !== "");
@@ -43,6 +44,11 @@ export const TaskListItem = (props: Props) => {
         <h2>{rowTitle(task, language)}</h2>
         {notes.length > 0 && <p>{notes.join(" ")}</p>}
         {task.kind === "bloc" && <AwardRefusalLinks task={task} />}
+        {task.kind === "noPlace" && task.nomination && (
+          <p>
+            <a href={routes.registrySeason(task.nomination.seasonId)}>{messages.allowMorePlaces}</a>
+          </p>
+        )}
         {task.contacts?.map(({ name, phone, email }) => (
           <p>
             {name}: {phone === undefined ? <a href={`mailto:${email}`}>{email}</a> : <PhoneLink phone={phone} />}

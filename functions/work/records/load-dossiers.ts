@@ -1,5 +1,5 @@
 import { isInReview, votingScopes } from "#functions/nominations/stages/desk-actions.rules.ts";
-import { isCoveredBySession, type SessionScope } from "#functions/nominations/stages/waiting.rules.ts";
+import { isCoveredBySession, isOnList, type SessionScope } from "#functions/nominations/stages/waiting.rules.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { Decision } from "#schemas/decision.ts";
@@ -35,7 +35,7 @@ export async function loadDossiers<Item extends ListedNomination>(
 ): Promise<DossierRecord<Item>[]> {
   const seasons = new Map<string, Promise<Season | undefined>>();
   const decisions = new Map<string, Promise<Decision | undefined>>();
-  const votes = new Map<string, Promise<VoteConditions | undefined>>();
+  const votes = new Map<string, Promise<BodyConditions | undefined>>();
   const findSeason = (id: string) =>
     loadOnce(seasons, id, async () => findById(known.seasons, id) ?? deps.registry.findSeason(id));
   const findDecision = (id: string) =>
@@ -45,7 +45,7 @@ export async function loadDossiers<Item extends ListedNomination>(
     if (state === "closed" || waitsForAnswer(nomination)) return { nomination };
     const [scope] = votingScopes(nomination);
     const pendingSeason = findSeason(seasonId);
-    const [season, owner, vote, decision] = await Promise.all([
+    const [season, owner, body, decision] = await Promise.all([
       pendingSeason,
       state === "draft" ? deps.registry.findOrganisation(ownerId) : undefined,
       scope &&
@@ -55,6 +55,8 @@ export async function loadDossiers<Item extends ListedNomination>(
       decisionId === undefined ? undefined : findDecision(decisionId),
     ]);
     const isBlocked = decision && isDecisionBlocked(decision, known.counts ?? []);
+    const session = body?.sessions.find((one) => isOnList(one, nomination)) ?? body?.sessions[0];
+    const vote = body && { cluster: body.cluster, seats: body.seats, session };
     return { nomination, season, owner, vote, decision, isDecisionBlocked: isBlocked };
   });
   const [stages, dossiers] = await Promise.all([
@@ -81,6 +83,8 @@ function loadOnce<Value>(loaded: Map<string, Value>, key: string, load: () => Va
   return value;
 }
 
+type BodyConditions = Omit<VoteConditions, "session"> & { readonly sessions: readonly SessionSummary[] };
+
 type VoteInput = {
   readonly nomination: ListedNomination;
   readonly scope: Omit<SessionScope, "state">;
@@ -91,7 +95,7 @@ async function loadVoteConditions(
   { registry, sessions }: DossierDeps,
   { nomination, scope, pendingSeason }: VoteInput,
   known: KnownRecords,
-): Promise<VoteConditions | undefined> {
+): Promise<BodyConditions | undefined> {
   const { body, clusterId } = scope;
   const findCluster = async (year: number) =>
     clusterId === undefined ? undefined : registry.findCluster(clusterId, year);
@@ -109,6 +113,5 @@ async function loadVoteConditions(
     loadVoters(),
   ]);
   const stage = body === "cluster" ? "cluster-vote" : "council-vote";
-  const session = running.find((one) => isCoveredBySession([one], nomination, stage));
-  return voters && { ...voters, session };
+  return voters && { ...voters, sessions: running.filter((one) => isCoveredBySession([one], nomination, stage)) };
 }

@@ -197,7 +197,12 @@ export function offerStandIn(seat: Seat, isAdministrator: boolean): HelpAction[]
 
 /** Whether the desk's reminder applies to a kind of stage. A signature has one of its own. */
 export const isRemindable = (work: Work | undefined): work is Work =>
-  work !== undefined && !work.blockedBy && work.kind !== "sign" && !isSigningWork(work) && work.kind !== "decision";
+  work !== undefined &&
+  !work.blockedBy &&
+  !work.isOptional &&
+  work.kind !== "sign" &&
+  !isSigningWork(work) &&
+  work.kind !== "decision";
 
 /** Says why the desk cannot remind a stage's holders now. */
 export function findReminderRefusal(

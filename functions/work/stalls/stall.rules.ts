@@ -129,6 +129,7 @@ export function detectStall(wait: DossierWait, now: Instant): Stall | undefined 
   // The person who wrote a dossier for a unit can act without the unit's officers.
   if (holders.length === 0 && work.responsible.length === 1) return buildStall(nomination, "vacant", since);
   if (isVoteObstacle(work.blockedBy)) return buildStall(nomination, work.blockedBy, since);
+  if (work.kind === "noPlace") return buildStall(nomination, "places", since);
   if (areAllRecused(wait)) return buildStall(nomination, "recused", since);
   if (work.blockedBy === "session" && recorded?.kind === "short") return recorded;
   const [first] = unreached.toSorted((a, b) => a.since.localeCompare(b.since));
@@ -149,6 +150,8 @@ export function detectStallToRecord(wait: DossierWait, now: Instant): Stall | un
   const { nomination } = wait;
   const stall = detectStall(wait, now);
   const isForAdministrators = isProvincial(nomination) || nomination.wait?.passedOn?.to === "administrator";
+  // A bloc without a place is its reviewer's task.
+  if (stall?.kind === "places" && isProvincial(nomination)) return undefined;
   return stall?.kind === "overdue" && !isForAdministrators ? undefined : stall;
 }
 

@@ -27,6 +27,7 @@ export const stallMessages = defineMessages({
       begun: () => "Đang làm dở, chưa hoàn thành",
       asked: (names) => (names === "" ? "Đang chờ đơn vị trả lời câu hỏi" : `Đang chờ ý kiến của ${names}`),
     } satisfies Record<Exclude<StallKind, "overdue">, StallReasonMessage>,
+    noPlaceInBloc: "Năm nay khối không còn suất cho hồ sơ này. Liên minh HTX tỉnh sẽ kết thúc hồ sơ, hoặc tăng số suất",
     delays: {
       revision: "Đơn vị chưa nộp lại hồ sơ",
       province: "Tỉnh chưa thẩm định",
@@ -101,6 +102,8 @@ export const stallMessages = defineMessages({
       begun: () => "Started but not finished",
       asked: (names) => (names === "" ? "Awaiting an answer from the unit" : `Awaiting the opinion of ${names}`),
     },
+    noPlaceInBloc:
+      "The bloc has no place left for it this year. The provincial alliance will end it, or allow more places",
     delays: {
       revision: "The unit has not resubmitted",
       province: "The province has not appraised",
@@ -168,6 +171,7 @@ export const formatStallReason = (
 ): string => {
   const messages = stallMessages[language];
   if (kind === "overdue") return describeDelay(nomination, language);
+  if (kind === "places" && isProvincial(nomination)) return messages.noPlaceInBloc;
   return why === undefined ? messages.kinds[kind](names.join(", ")) : messages.undecided[why];
 };
 

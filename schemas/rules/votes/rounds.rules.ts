@@ -95,7 +95,10 @@ export const freePlacesInRound = (session: SessionPlaces, round: number): number
  * Sets `placeKind` on each flag nominee: `alliance` if it is one of the given alliances, otherwise
  * `cooperative`.
  */
-export const withPlaceKinds = (candidates: readonly Candidate[], allianceIds: readonly string[]): Candidate[] =>
+export const withPlaceKinds = <Item extends Pick<Candidate, "award" | "organisationId" | "placeKind">>(
+  candidates: readonly Item[],
+  allianceIds: readonly string[],
+): Item[] =>
   candidates.map((candidate) =>
     hasLimitedPlaces(candidate)
       ? {

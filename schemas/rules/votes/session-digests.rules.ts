@@ -48,6 +48,7 @@ export const sessionOpeningDigest = (session: Session, sha256: (text: string) =>
       allianceId: session.allianceId,
       meritPlaces: session.meritPlaces,
       unrepresentedCount: session.unrepresentedCount,
+      early: session.early,
     }),
   );
 };

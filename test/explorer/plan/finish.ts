@@ -95,9 +95,13 @@ async function* doTasks(
       if (kind === "decision") yield* planAwardRefusal(world, task);
       if (kind === "stalled") yield* endWithoutFlag(world, task);
       if ((kind === "stalled" || kind === "overdue") && idleRounds > 2) yield* endWithoutCluster(world, task);
+      if (kind === "noPlace") {
+        yield { ...task, goal: "/desk/nominations/{id}/refuse", sending: "once" };
+        continue;
+      }
       if (kind === "bloc") yield* endWithoutBloc(world, person.id);
       if (kind === "earlierAward" && idleRounds > 0) yield { ...task, ...refusingEntry };
-      // A bloc without enough voters or places can only meet.
+      // A bloc without enough voters can only meet.
       const goal = kind === "blocSession" && round % 2 === 1 ? "/meetings/new" : goals[kind];
       yield { ...task, ...(goal !== undefined && { goal }), ...(kind === "hold" && { toward: listHoldPaths(world) }) };
     }

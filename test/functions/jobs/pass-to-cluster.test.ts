@@ -48,9 +48,13 @@ it("holds a nomination without a cluster at the desk, and forwards it once the c
   expect((await loadWaitingListWithHistory(deps, season!, body)).nominations).toHaveLength(1);
   await sweepDeadlines(deps);
   await sweepDeadlines(deps);
-  expect(dailyDigests().slice(1)).toEqual([["an-lam-dong", "Mở phiên bỏ phiếu"]]);
+  expect(dailyDigests()).toHaveLength(1);
   const holder = { role: "cluster-voter", organisationId: "lm-lam-dong" };
   expect(await deps.nomination(1)).toMatchObject({ holder, clusterId: "tay-nguyen" });
   expect(await deps.stage(1)).toMatchObject({ holder });
   for (const one of await pages()) expect(one).not.toContain("chưa thuộc cụm thi đua");
+
+  deps.setNow("2023-01-03T03:00:00.000Z");
+  await sweepDeadlines(deps);
+  expect(dailyDigests().slice(1)).toEqual([["an-lam-dong", "Mở phiên bỏ phiếu"]]);
 });

@@ -30,7 +30,9 @@ async function vote(host: Host, organiser: string, members: readonly string[]) {
   const browser = await signedInBrowser(host.url, organiser);
   const task = await pollUntil("the task", async () => linkTo(await browser.open("/"), "/sessions/new"));
   const preview = accepted(await browser.send(await browser.open(task), ({ fields }) => fields.has("id")));
-  const opened = accepted(await browser.send(preview, ({ fields }) => fields.has("id"), { step: "open" }));
+  const opened = accepted(
+    await browser.send(preview, ({ fields }) => fields.has("id"), { step: "open", consent: "yes" }),
+  );
   for (const member of members)
     await castByMail(
       host.url,

@@ -47,6 +47,7 @@ export async function seedBlocs(host: SeasonHost, name: string) {
   const recorded = await submitAs(host, officer, `${routes.newMeeting()}?season=${season}&cluster=${meeting}`, {
     date: "03/10/2022",
     present: "4",
+    consent: "yes",
     [`rank-${ranked}`]: "1",
   });
   const meetingId = new URL(recorded.url).pathname.split("/").at(-1)!;

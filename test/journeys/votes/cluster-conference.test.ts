@@ -28,6 +28,7 @@ async function recordConference(host: SeasonHost) {
   });
   const draft = await leader.send(form, ({ fields }) => fields.has("date"), {
     date: "10/10/2022",
+    consent: "yes",
     attendees: ["kon-tum", "gia-lai", "dak-lak", "dak-nong", "lam-dong"].map((name) => `lien-minh-htx-${name}`),
     ...Object.fromEntries(results),
   });

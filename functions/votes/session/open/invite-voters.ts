@@ -18,6 +18,7 @@ import { transferSeatVotes, notifySuccessor } from "../../seats/hand-over-seats.
 import { seatHandoverMailId } from "../../seats/seats.mails.ts";
 import { findDeputyObstacle } from "../../seats/seats.rules.ts";
 import { updateSeating, loadMandates, loadRoundElectorate } from "../../seats/seats.ts";
+import { notifyLeftOut } from "../early/left-out.ts";
 import { loadActingOpener, loadOverseerSeat } from "../find-session.ts";
 import { logDowntimeExtension } from "../manage/extend-for-downtime.ts";
 import { loadSeatedNoticeRecipients, loadSeatedMembers } from "../seated-members.ts";
@@ -65,6 +66,7 @@ export async function inviteVoters(
   // Notify deferred nominations now if places are limited, since none may be left after the
   // result. For other awards, the announcement is early enough.
   if (opened.flagPlaces !== undefined) await notifyDeferredNominations(deps, opened);
+  if (round === 1) await notifyLeftOut(deps, opened);
   const number = opened.extensions?.length ?? 0;
   const extension = opened.extensions?.at(-1);
   if (extension?.round === round) {

@@ -1,6 +1,6 @@
 import type { Season } from "#schemas/registry/registry.ts";
 import { hasLimitedPlaces, withPlaceKinds } from "#schemas/rules/votes/rounds.rules.ts";
-import type { Session } from "#schemas/votes/session.ts";
+import type { Candidate, Session } from "#schemas/votes/session.ts";
 import { type PlaceHolders, remainingBlocPlaces, remainingFlagPlaces } from "../places.rules.ts";
 import type { SessionBody } from "../session-body.rules.ts";
 import type { SessionFormError } from "./session-form.rules.ts";
@@ -11,7 +11,11 @@ type PlacesInput = {
   readonly waiting: { readonly ofYear: PlaceHolders };
 };
 
-type PlacedList = Pick<Session, "candidates" | "flagPlaces" | "meritPlaces" | "placesByKind">;
+type Nominee = Pick<Candidate, "award" | "name" | "organisationId" | "placeKind">;
+
+type PlacedList<Item extends Nominee = Nominee> = Pick<Session, "flagPlaces" | "meritPlaces" | "placesByKind"> & {
+  readonly candidates: Item[];
+};
 
 /** A nominee for whom no place is left could only lose, so it is not put to a vote. */
 export const validatePlaces = (
@@ -33,11 +37,11 @@ export const validatePlaces = (
  * Adds the remaining flag places to the session's list. Council sessions and lists without flags
  * have no quota.
  */
-export const withFlagPlaces = (
+export const withFlagPlaces = <Item extends Nominee>(
   { season, body, waiting }: PlacesInput,
-  candidates: Session["candidates"],
+  candidates: Item[],
   rules: NonNullable<Session["rules"]>,
-): PlacedList => {
+): PlacedList<Item> => {
   const flag = candidates.find(hasLimitedPlaces);
   if (body.kind === "council" || !flag) return { candidates };
   if (season.allianceId !== undefined) {

@@ -6,6 +6,7 @@ import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { abridgeNames } from "#functions/platform/messages/long-list.messages.ts";
 import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
+import { type Consent, readConsent } from "#functions/platform/pure/consent.ts";
 import { Forbidden, IllegalMove, InvalidInput, NotFound } from "#functions/platform/pure/errors.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
@@ -114,10 +115,10 @@ export async function openSessionRoute(
         openedBy: viewer.person.id,
         form: toSessionForm(values),
       };
-      if (step !== "open") {
+      if (step !== "open" || readConsent(form) === "missing") {
         const prepared = await prepareSession(deps, opening);
         return prepared.outcome === "prepared"
-          ? showPreview(deps, context, opening.form, prepared)
+          ? showPreview(deps, context, opening.form, prepared, step === "open" ? "missing" : "asked")
           : refuse(prepared.errors);
       }
       const result = await openSession(deps, opening);
@@ -150,23 +151,30 @@ const showPreview = async (
   { request, season, body }: FormContext,
   form: SessionForm,
   { session, list }: Extract<PrepareSessionResult, { outcome: "prepared" }>,
+  consent: Consent,
 ): Promise<Reply> =>
-  htmlReply(request.pageContext, PreviewSessionPage, {
-    session,
-    form,
-    ineligible: list.ineligible,
-    lacksPrize:
-      body.kind === "council" &&
-      lacksConfirmedPrize(
-        session.candidates,
-        toLocalDate(session.closesAt),
-        buildLegalRegister(await registry.listLegalChanges()),
-      ),
-    seasonName: season.name,
-    keptBack: list.eligible
-      .filter(({ nominationId }) => !form.nominations.includes(nominationId))
-      .map(({ name }) => name),
-  });
+  htmlReply(
+    request.pageContext,
+    PreviewSessionPage,
+    {
+      session,
+      form,
+      consent: session.early ? consent : "not-asked",
+      ineligible: list.ineligible,
+      lacksPrize:
+        body.kind === "council" &&
+        lacksConfirmedPrize(
+          session.candidates,
+          toLocalDate(session.closesAt),
+          buildLegalRegister(await registry.listLegalChanges()),
+        ),
+      seasonName: season.name,
+      keptBack: list.eligible
+        .filter(({ nominationId }) => !form.nominations.includes(nominationId))
+        .map(({ name }) => name),
+    },
+    consent === "missing" ? 422 : 200,
+  );
 
 const bodyDisplayName = ({ request, body }: FormContext): string =>
   body.kind === "council" ? voteMessages[request.pageContext.language].council : body.cluster.name;

@@ -7,10 +7,12 @@ import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { sessionRules } from "#schemas/catalogue/votes/session-rules.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { Instant } from "#schemas/primitives.ts";
+import type { Season } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { endOfIntake, isIntakeOpen } from "#schemas/rules/intake.rules.ts";
 import { isProvincial } from "#schemas/rules/provincial.rules.ts";
 import { lacksCluster } from "#schemas/rules/registry/cluster.rules.ts";
-import { isInForce, toLocalDate } from "#schemas/values/dates.ts";
+import { endOfDay, isInForce, toLocalDate } from "#schemas/values/dates.ts";
 import { type WaitReason, deskSeat, type Obligation } from "#schemas/work/obligation.ts";
 import type { DossierRecord, VoteConditions } from "#schemas/work/work-records.ts";
 import { mayConfirmMeeting } from "../../bloc-meeting/confirmer.rules.ts";
@@ -24,6 +26,7 @@ type OpeningKind =
   | "cluster"
   | "clusterSession"
   | "councilSession"
+  | "noPlace"
   | "sessionForLeader"
   | "takeOver";
 
@@ -54,9 +57,12 @@ export function voteOpeningWork(dossier: DossierRecord, now: Instant): Obligatio
   }
   if (season.allianceId !== undefined) {
     const { cluster: bloc } = vote;
-    return bloc
-      ? [{ ...own, kind: "blocSession", ...at(newBlocSessionPath(season, bloc), bloc.name) }]
-      : [{ ...own, kind: "bloc", ...at(blocsPath(season), season.name), stalledSince: since }];
+    if (!bloc) return [{ ...own, kind: "bloc", ...at(blocsPath(season), season.name), stalledSince: since }];
+    if (wait?.voteObstacle === "places" && !own.blockedBy)
+      return [{ ...own, kind: "noPlace", ...at(routes.deskNominationRefuse(nomination.id), bloc.name) }];
+    return [
+      awaitIntake({ ...own, kind: "blocSession", ...at(newBlocSessionPath(season, bloc), bloc.name) }, season, now),
+    ];
   }
   const path = `${routes.newSession()}?season=${season.id}&body=`;
   if (stageName === "council-vote")
@@ -72,17 +78,30 @@ export function voteOpeningWork(dossier: DossierRecord, now: Instant): Obligatio
     digest: "always",
     ...at(`${path}cluster&cluster=${clusterId}`, `${cluster?.name ?? clusterId}: ${season.name}`),
   } as const;
-  return [
-    {
-      ...opening,
-      kind: "clusterSession",
-      ...at(`${path}cluster`, season.name),
-      takesOver: [desk, ...opening.takesOver],
-      mayAct: (viewer) => listOpenableBodies(viewer, cluster ? [cluster] : []).length > 0,
-      // The reminders are now the desk's. The leader can still open the vote.
-      digest: wait?.passedOn ? "never" : "always",
-    },
-  ];
+  const work: Obligation<OpeningKind> = {
+    ...opening,
+    kind: "clusterSession",
+    ...at(`${path}cluster`, season.name),
+    takesOver: [desk, ...opening.takesOver],
+    mayAct: (viewer) => listOpenableBodies(viewer, cluster ? [cluster] : []).length > 0,
+    // The reminders are now the desk's. The leader can still open the vote.
+    digest: wait?.passedOn ? "never" : "always",
+  };
+  return [awaitIntake(work, season, now)];
+}
+
+/** The vote may be held during intake, but nobody is urged to. The task is news once intake has ended. */
+function awaitIntake(work: Obligation<OpeningKind>, season: Season, now: Instant): Obligation<OpeningKind> {
+  const intakeEnds = endOfIntake(season);
+  if (isIntakeOpen(season, now)) {
+    const takesOver = work.takesOver?.map((successor) => ({ ...successor, digest: "never" as const }));
+    return { ...work, intakeEnds, isOptional: true, digest: "never", takesOver, stalledSince: undefined };
+  }
+  const { deadline } = work;
+  const askedAt = endOfDay(intakeEnds);
+  return deadline && (deadline.askedAt ?? work.since) < askedAt
+    ? { ...work, deadline: { ...deadline, askedAt } }
+    : work;
 }
 
 function findVoteWaitReason(
@@ -103,5 +122,6 @@ function findVoteWaitReason(
         : seat.role === "council-member" || seat.role === "council-chair"),
   );
   const count = new Set(voters.map(({ personId }) => personId)).size;
-  return count < sessionRules.minVotersForSecrecy ? "voters" : nomination.wait?.voteObstacle;
+  const obstacle = nomination.wait?.voteObstacle;
+  return count < sessionRules.minVotersForSecrecy && obstacle !== "places" ? "voters" : obstacle;
 }

@@ -5,6 +5,7 @@ import type { Season } from "#schemas/registry/registry.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import { addSeconds, toLocalDate, secondsBetween } from "#schemas/values/dates.ts";
 import type { Session } from "#schemas/votes/session.ts";
+import { loadEarlyVote } from "../early/load-early-vote.ts";
 import { toMeeting, validateAttendees } from "../meeting-form.rules.ts";
 import type { SessionBody } from "../session-body.rules.ts";
 import type { WaitingListWithHistory } from "../session-nominations.ts";
@@ -67,6 +68,11 @@ export async function prepareSession(
   if (noPlaces) return { outcome: "refused", errors: [noPlaces] };
   const { opensAt, closesAt, agenda, form } = parsed;
   const regulations = list.regulations.filter(({ awards }) => candidates.some(({ award }) => awards.includes(award)));
+  const listedIds = candidates.map(({ nominationId }) => nominationId);
+  const hasPlaces = body.kind === "cluster" && placed.flagPlaces !== undefined;
+  const early =
+    hasPlaces &&
+    (await loadEarlyVote(deps, { season, cluster: body.cluster, listedIds, elsewhere: waiting.elsewhere }));
   const session: Session = {
     id: input.id,
     body: body.kind,
@@ -96,6 +102,8 @@ export async function prepareSession(
     })),
     ...(list.unrepresented.length > 0 && { unrepresentedCount: list.unrepresented.length }),
     ...placed,
+    ...(hasPlaces && { listedIds }),
+    ...(early && { early }),
     opensAt,
     ...(opensAt > now && { calledAt: now }),
     closesAt,

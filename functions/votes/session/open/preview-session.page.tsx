@@ -5,10 +5,13 @@ import { BulletList } from "#functions/platform/components/bullet-list.tsx";
 import { DataTable } from "#functions/platform/components/data-table.tsx";
 import { FoldedList } from "#functions/platform/components/folded-list.tsx";
 import { ConfirmStep } from "#functions/platform/components/forms/confirm-step.tsx";
+import { ConsentField, consentErrors } from "#functions/platform/components/forms/consent.tsx";
+import { ErrorSummary } from "#functions/platform/components/forms/field.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { SummaryList } from "#functions/platform/components/summary-list.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { abridgeNames } from "#functions/platform/messages/long-list.messages.ts";
+import type { Consent } from "#functions/platform/pure/consent.ts";
 import { shortAwardName } from "#schemas/catalogue/awards.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
@@ -20,6 +23,8 @@ import { sessionRule } from "../applicable-rule.rules.ts";
 import { blocVoteMessages } from "../bloc-votes.messages.ts";
 import { DayOffNotice } from "../day-off-notice.page.tsx";
 import { describeVoteRule } from "../describe-rule.rules.ts";
+import { earlyVoteMessages } from "../early/early-vote.messages.ts";
+import { EarlyVoteNotice } from "../early/early-vote.page.tsx";
 import { describeMeeting } from "../meeting.rules.ts";
 import { sessionMessages } from "../sessions.messages.ts";
 import { voteMessages } from "../votes.messages.ts";
@@ -35,6 +40,7 @@ type Props = {
   /** The council's choice goes to the chairman without the desk, so this is the time to tell it. */
   readonly lacksPrize: boolean;
   readonly form: SessionForm;
+  readonly consent: Consent;
   /** Names of the eligible nominees that were not selected. */
   readonly keptBack: readonly string[];
   readonly ineligible: readonly {
@@ -53,6 +59,7 @@ export const PreviewSessionPage = (props: Props) => {
   const messages = openingMessages[language].preview;
   return (
     <Layout title={messages.title}>
+      <ErrorSummary errors={consentErrors(props.consent, language)} />
       <PageHead title={messages.title} caption={seasonName} lead={messages.lead} />
       {props.lacksPrize && <UnconfirmedPrizeNotice />}
       <DayOffNotice closesAt={session.closesAt} />
@@ -77,6 +84,7 @@ export const PreviewSessionPage = (props: Props) => {
       )}
       <IneligibleNominationList ineligible={ineligible} />
       <CountingRules session={session} />
+      <EarlyVoteNotice early={session.early} />
       <ConfirmOpening {...props} />
     </Layout>
   );
@@ -131,7 +139,7 @@ const InvitedVoters = ({ session }: Pick<Props, "session">) => {
   );
 };
 
-const ConfirmOpening = ({ session, form }: Props) => {
+const ConfirmOpening = ({ session, form, consent }: Props) => {
   const { language, path } = usePageContext();
   const messages = openingMessages[language].preview;
   return (
@@ -145,6 +153,7 @@ const ConfirmOpening = ({ session, form }: Props) => {
       }}
     >
       <p>{messages.then}</p>
+      <ConsentField label={earlyVoteMessages[language].consent} consent={consent} />
     </ConfirmStep>
   );
 };

@@ -66,6 +66,7 @@ export async function recordMeeting(
   const draft = await leader.send(form, hasField("present"), {
     date,
     present: String(present),
+    consent: "yes",
     ...Object.fromEntries(ranking.map((id, index) => [`rank-${id}`, String(index + 1)])),
   });
   const minutes = await createSampleScan("Biên bản họp khối");

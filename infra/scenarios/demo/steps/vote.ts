@@ -52,7 +52,7 @@ export const openSession = async (baseUrl: string, plan: SessionPlan): Promise<s
     ...(plan.choose && { nominations, keptReason: "Xét ở phiên sau" }),
   });
   if (preview.status >= 400) throw new Error(`Previewing session ${id} failed: ${preview.text}`);
-  const confirmed = { step: "open" };
+  const confirmed = { step: "open", consent: "yes" };
   const opened = await opener.send(preview, ({ fields }) => fields.has("id"), confirmed);
   if (opened.status >= 400) throw new Error(`Opening session ${id} failed: ${opened.text}`);
   return id;

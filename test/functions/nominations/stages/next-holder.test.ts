@@ -80,7 +80,7 @@ const holderAfterReturn = async (returned: Partial<StageRecord>) => {
 describe("the next holder of a nomination", () => {
   it.each<[StageName, Seat, string]>([
     ["province-review", reviewerOf("lm-kon-tum"), "2022-10-10"],
-    ["cluster-vote", { role: "cluster-voter", organisationId: "lm-gia-lai" }, "2022-10-31"],
+    ["cluster-vote", { role: "cluster-voter", organisationId: "lm-gia-lai" }, "2023-01-13"],
     ["appraisal", { role: "desk", organisationId: nationalAllianceId }, "2022-10-31"],
     ["council-vote", { role: "desk", organisationId: nationalAllianceId }, "2022-10-31"],
     ["decision", { role: "chairman", organisationId: nationalAllianceId }, "2022-10-17"],

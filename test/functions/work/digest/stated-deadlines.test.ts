@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { sendDailyDigestNow, sendDailyDigestToHolders } from "#functions/work/digest/send-daily-digest.ts";
-import { signedInAs } from "#test/support/sample-registry.ts";
+import { RegistryFile } from "#schemas/registry/registry-file.ts";
+import { sampleRegistry, signedInAs } from "#test/support/sample-registry.ts";
 import { runWorkSource } from "#test/support/work-sources.ts";
 import { homeFixture } from "../home/home-fixture.ts";
 
@@ -19,6 +20,9 @@ it.each([
   ["province-review", "lan"],
   ["cluster-vote", "an-lam-dong"],
 ] as const)("the digest states the deadline of a %s, and calls it missed", async (stage, holder) => {
+  await deps.importRegistryFile(
+    RegistryFile.parse({ seasons: [{ ...sampleRegistry.seasons[0], closes: "2022-09-20" }] }),
+  );
   await deps.waitAt(1, stage);
   expect(await digestSubject(holder)).toMatch(/[,–] hạn 20[/]10[/]2022/u);
   deps.setNow("2022-10-21T03:00:00.000Z");

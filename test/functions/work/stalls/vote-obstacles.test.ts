@@ -118,6 +118,7 @@ it("a nomination that comes after the cluster's last flag stalls until there is 
 
 it("a leader who cannot open the vote is not reported as silent", async () => {
   await setMembers(3);
+  await load({ seasons: [{ ...sampleRegistry.seasons[0], closes: "2022-09-20" }] });
   const { id } = await deps.nominate(1, "lam-dong", inCluster);
   deps.setNow("2022-11-20T03:00:00.000Z");
   await sweepDeadlines(deps);

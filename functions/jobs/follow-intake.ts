@@ -1,0 +1,52 @@
+import { buildMailsForOfficers } from "#functions/nominations/dossier/recipients.ts";
+import { saveEdit } from "#functions/nominations/lifecycle/save-nomination.ts";
+import { isOnList } from "#functions/nominations/stages/waiting.rules.ts";
+import type { Deps } from "#functions/ports/deps.ts";
+import { buildLeftOutMail } from "#functions/votes/session/open/deferred.mails.ts";
+import { sendNewMails } from "#functions/work/reminders/send-new-mails.ts";
+import type { Nomination } from "#schemas/nominations/nomination.ts";
+import type { Instant } from "#schemas/primitives.ts";
+import type { Season } from "#schemas/registry/registry.ts";
+import { extendDeadline } from "#schemas/rules/deadline.rules.ts";
+import { clusterVoteDue, isIntakeOpen } from "#schemas/rules/intake.rules.ts";
+import { awaitsVote } from "#schemas/rules/registry/cluster.rules.ts";
+import type { DossierRecord } from "#schemas/work/work-records.ts";
+
+/** Keeps the deadline of a cluster's or bloc's vote behind the end of intake, when the season's last day moves. Idempotent. */
+export async function followIntake(
+  deps: Pick<Deps, "clock" | "nominations" | "registry">,
+  before: Nomination,
+): Promise<Nomination> {
+  const { id, visit, seasonId, clusterId, route, current, wait } = before;
+  const awaitsLeader = clusterId !== undefined && !before.blocMeeting && wait?.voteObstacle !== "places";
+  if (!awaitsVote(before) || route[current]?.name !== "cluster-vote" || !awaitsLeader) return before;
+  const season = await deps.registry.findSeason(seasonId);
+  const [at, to] = [deps.clock.now(), season && findNewDue(before, season)];
+  if (to === undefined || to < at) return before;
+  const stage = await deps.nominations.findStage(id, visit);
+  if (!stage || stage.answer) return before;
+  const after = extendDeadline(before, { to, at, reason: "intake" });
+  return saveEdit(deps, { before, after, events: [], stage: { ...stage, due: to } });
+}
+
+/** A shortened season still leaves the leader all working days since the change. */
+function findNewDue({ since, due, wait }: Nomination, season: Season): Instant | undefined {
+  if (due === undefined) return undefined;
+  const earliest = clusterVoteDue(season, since);
+  if (due < earliest) return isIntakeOpen(season, since) ? earliest : undefined;
+  const { rescheduledAt = since } = season;
+  const askedAt = wait?.extensions?.findLast(({ reason }) => reason !== "intake")?.at ?? since;
+  const latest = clusterVoteDue(season, rescheduledAt);
+  return rescheduledAt > askedAt && latest < due ? latest : undefined;
+}
+
+/** Emails, once, the officers of a dossier that came after a running vote's list was fixed. */
+export async function notifyLateArrival(
+  deps: Pick<Deps, "clock" | "mailer" | "mailRecords" | "publicUrl" | "registry">,
+  { nomination, vote }: DossierRecord<Nomination>,
+): Promise<void> {
+  const session = vote?.session;
+  if (session?.state !== "open" || session.flagPlaces === undefined) return;
+  if (nomination.blocMeeting || isOnList(session, nomination)) return;
+  await sendNewMails(deps, await buildMailsForOfficers(deps, nomination, (facts) => buildLeftOutMail(facts, session)));
+}

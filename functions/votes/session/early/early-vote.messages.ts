@@ -1,0 +1,33 @@
+import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import type { Language } from "#schemas/primitives.ts";
+import { formatShortDate } from "#schemas/values/dates.ts";
+import type { EarlyVote } from "#schemas/votes/early-vote.ts";
+
+export const earlyVoteMessages = defineMessages({
+  vi: {
+    title: "Bình xét khi chưa đủ hồ sơ",
+    intakeEnds: (day: string) => `Đợt xét nhận hồ sơ đến hết ngày ${day}.`,
+    rivals: (names: string) => `Hồ sơ đã nộp mà không có trong lần bình xét này: ${names}.`,
+    consent: "Tôi biết rằng các hồ sơ không có trong lần bình xét này có thể không còn suất",
+    notInVote: (closes: string) => `Hồ sơ này không có trong phiên bỏ phiếu đóng lúc ${closes}.`,
+    notInMeeting: (day: string) => `Hồ sơ này không có trong kết quả cuộc họp bình xét ngày ${day}.`,
+    remainingOnly: "Hồ sơ chỉ có thể được chọn nếu sau đó vẫn còn suất.",
+  },
+  en: {
+    title: "Not every dossier is in this vote",
+    intakeEnds: (day) => `The season takes dossiers until the end of ${day}.`,
+    rivals: (names) => `Submitted, but not in this vote: ${names}.`,
+    consent: "I understand that dossiers which are not in this vote may find no place left",
+    notInVote: (closes) => `This dossier is not in the vote that closes on ${closes}.`,
+    notInMeeting: (day) => `This dossier is not in the result of the meeting of ${day}.`,
+    remainingOnly: "It can win only a place that remains.",
+  },
+});
+
+export function describeEarlyVote({ intakeEnds, rivals }: EarlyVote, language: Language): string[] {
+  const messages = earlyVoteMessages[language];
+  return [
+    ...(intakeEnds === undefined ? [] : [messages.intakeEnds(formatShortDate(intakeEnds))]),
+    ...(rivals.length === 0 ? [] : [messages.rivals(rivals.map(({ name }) => name).join("; "))]),
+  ];
+}

@@ -1,0 +1,28 @@
+import { Notice } from "#functions/platform/components/notice.tsx";
+import { usePageContext } from "#functions/platform/components/use-page-context.ts";
+import type { Instant } from "#schemas/primitives.ts";
+import { formatDateTime } from "#schemas/values/dates.ts";
+import type { EarlyVote } from "#schemas/votes/early-vote.ts";
+import { describeEarlyVote, earlyVoteMessages } from "./early-vote.messages.ts";
+
+export const EarlyVoteNotice = ({ early }: { readonly early: EarlyVote | undefined }) => {
+  const { language } = usePageContext();
+  if (!early) return null;
+  return (
+    <Notice kind="warning" title={earlyVoteMessages[language].title}>
+      {describeEarlyVote(early, language).map((sentence) => (
+        <p>{sentence}</p>
+      ))}
+    </Notice>
+  );
+};
+
+export const MissedVoteNotice = ({ closesAt }: { readonly closesAt: Instant }) => {
+  const { language } = usePageContext();
+  const messages = earlyVoteMessages[language];
+  return (
+    <Notice kind="warning" title={messages.notInVote(formatDateTime(closesAt, language))}>
+      <p>{messages.remainingOnly}</p>
+    </Notice>
+  );
+};
