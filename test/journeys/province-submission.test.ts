@@ -22,6 +22,7 @@ import {
 } from "#infra/scenarios/demo/steps/submission.ts";
 import { openSession } from "#infra/scenarios/demo/steps/vote.ts";
 import { renderPages } from "#test/functions/adapters/pdf/render-pages.ts";
+import { listParagraphs } from "#test/functions/reports/results/results-fixture.ts";
 import { aSealPicture, aSignaturePicture } from "#test/support/a-picture.ts";
 import { signAsProvince } from "#test/support/a-submission.ts";
 import { createSubmittedNomination, type TestNomination } from "./create-nomination.ts";
@@ -107,6 +108,15 @@ describe("a province's submission, in order", { shuffle: false }, () => {
     expect(text).toContain("cho 02 cá nhân");
     expect(text).toContain("Siu Hai");
     expect(text).not.toMatch(/Siu Muộn|TS\./u);
+  });
+
+  it("offers the submission in Word, which the verification page recognises", async () => {
+    const bytes = await reviewer.download(hrefOf(page, "?file=word"));
+    expect(listParagraphs({ status: 200, body: bytes })).toContain("Số: 07/TTr-LMHTX");
+    const visitor = createBrowser(season.url);
+    const form = (await visitor.open("/verify")).forms.find(({ multipart }) => multipart)!;
+    const file = { fileName: "to-trinh.docx", mediaType: "application/octet-stream", bytes };
+    expect((await visitor.upload(form, file)).text).toContain("văn bản Word");
   });
 
   it("hides a submission from another province, a cooperative and the desk", async () => {
