@@ -2,10 +2,10 @@ import { pastAwardTitle } from "#functions/nominations/eligibility/past-awards.r
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { findAllianceManagerSeat, findDeskSeat, findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import { listAwardNames } from "#schemas/catalogue/award-names.ts";
-import { getAward, isAwardCode, grantedAwardCodes } from "#schemas/catalogue/awards.ts";
+import { grantedAwardCodes } from "#schemas/catalogue/awards.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
-import type { Organisation, PastAward, PersonRole } from "#schemas/registry/registry.ts";
+import type { Organisation, PersonRole } from "#schemas/registry/registry.ts";
 import { areIndependent } from "#schemas/rules/registry/independence.rules.ts";
 import { type Case, isOwnDeskCase, type Judge } from "#schemas/rules/registry/own-case.rules.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
@@ -64,25 +64,6 @@ export const resolveAwardName = (name: string): string => {
   const toKey = (text: string): string => slugify(text).replaceAll("y", "i");
   return grantedAwardCodes.find((code) => listAwardNames(code).some((known) => toKey(known) === toKey(name))) ?? name;
 };
-
-/**
- * Finds the same award in the nominee's history. A title or flag is granted once a year and a medal
- * once; a certificate may be granted again for another merit, by another decision.
- */
-export const findDuplicateAward = (entry: EarlierAward, history: readonly PastAward[]): PastAward | undefined => {
-  const rule = isAwardCode(entry.award) ? getAward(entry.award) : undefined;
-  return history.find((past) => {
-    if (past.entry && [entry.id, entry.corrects?.before.entryId].includes(past.entry.id)) return false;
-    if (slugify(past.award) !== slugify(entry.award)) return false;
-    const { citation } = past;
-    const hasSameNumber = citation === undefined || leadingNumber(citation) === leadingNumber(entry.number);
-    if (hasSameNumber && citation?.endsWith(entry.date) === true) return true;
-    if (rule?.once === true) return past.revokedBy === undefined || hasSameNumber;
-    return past.year === entry.year && (hasSameNumber || (rule?.pledged === true && past.revokedBy === undefined));
-  });
-};
-
-const leadingNumber = (text: string): number => Number(/\d+/u.exec(text)?.[0]);
 
 export const summariseEntry = (entry: EarlierAward, unit: Organisation): string =>
   `${entry.nominee}${entry.nomineeKind === "individual" ? `, ${unit.name}` : ""}: ${pastAwardTitle(entry, "vi")} năm ${entry.year}, Quyết định số ${entry.number} ngày ${formatShortDate(entry.date)} của ${entry.issuer}`;

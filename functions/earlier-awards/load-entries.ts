@@ -1,5 +1,5 @@
 import { findResponsibleAlliance } from "#functions/campaigns/home-alliance.ts";
-import { loadPastAwards } from "#functions/nominations/eligibility/past-awards.ts";
+import { loadUnitAwards } from "#functions/nominations/eligibility/past-awards.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
@@ -9,8 +9,9 @@ import { isOpenEntry, toPastAward } from "#schemas/earlier-awards/earlier-award.
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import { Id, Slug } from "#schemas/primitives.ts";
 import type { Organisation, PastAward, PersonRole } from "#schemas/registry/registry.ts";
-import { organisationLineage, selectNomineeAwards } from "#schemas/rules/award-history.rules.ts";
-import { findDuplicateAward, findEntrySeat, type UnitScope } from "./earlier-award.rules.ts";
+import { organisationLineage } from "#schemas/rules/award-history.rules.ts";
+import { findSameAward, selectOwnAwards } from "#schemas/rules/same-award.rules.ts";
+import { findEntrySeat, type UnitScope } from "./earlier-award.rules.ts";
 
 type EntryDeps = Pick<Deps, "clock" | "earlierAwards" | "registry">;
 
@@ -78,9 +79,9 @@ export async function findRecordedDuplicate(
     namesake: entry.namesake,
     organisationId: entry.organisationId,
   };
-  const open = others.filter(isOpenEntry).map(toPastAward);
-  return findDuplicateAward(entry, [
-    ...(await loadPastAwards(deps, nominee)),
-    ...selectNomineeAwards(nominee, open, []),
-  ]);
+  const { awards, names } = await loadUnitAwards(deps, nominee);
+  const records = [...awards, ...others.filter(isOpenEntry).map(toPastAward)].filter(
+    (past) => !past.entry || ![entry.id, entry.corrects?.before.entryId].includes(past.entry.id),
+  );
+  return findSameAward(toPastAward(entry), selectOwnAwards(nominee, records, names));
 }

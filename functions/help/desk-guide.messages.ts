@@ -50,6 +50,7 @@ const vi = (page = namePages("vi"), button = nameButtons("vi")) => ({
       Có kết luận thì chọn ${button.hold.lift} và ghi kết quả, kể cả khi có vi phạm.
       Có ý kiến phản đối thì làm mục ${button.stall.objection} trong ${consultRules.objectionWorkingDays} ngày làm việc.
       Có hồ sơ trùng thì làm mục ${button.duplicate} trong ${duplicateWorkingDays} ngày làm việc.
+      Hồ sơ của chính mình thì để đồng nghiệp giải quyết.
       Xác nhận khen thưởng cũ ở trang ${page.earlierAwards}; trước đó, chúng chưa được tính.`,
     "Tổ chức Hội đồng bỏ phiếu": lines`
       Chờ hết những ngày công khai danh sách, nếu có. Bước này có ${councilDays} ngày làm việc.
@@ -148,6 +149,7 @@ const en = (page = namePages("en"), button = nameButtons("en")) => ({
       Once there is a finding, choose ${button.hold.lift} and record it, even if it is a violation.
       For an objection, finish ${button.stall.objection} within ${consultRules.objectionWorkingDays} working days.
       For a duplicate, finish ${button.duplicate} within ${duplicateWorkingDays} working days.
+      Leave your own case to a colleague.
       Confirm older awards on ${page.earlierAwards}. Until then they do not count.`,
     "Hold the council’s vote": lines`
       Wait for the nominees’ publication to end, if there is one. This step has ${councilDays} working days.

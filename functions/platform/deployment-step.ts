@@ -49,6 +49,13 @@ type Outcome = { readonly PhysicalResourceId: string } & (
 /** CloudFormation accepts a response of at most 4,096 bytes. */
 const maxReasonLength = 800;
 
+const maxListedItems = 3;
+
+const cutLongList = (_key: string, value: unknown): unknown =>
+  Array.isArray(value) && JSON.stringify(value).length > maxReasonLength && value.length > maxListedItems
+    ? [value.slice(0, maxListedItems), `and ${value.length - maxListedItems} more`].flat()
+    : value;
+
 const responseTimeoutMs = 15_000;
 
 /**
@@ -105,7 +112,7 @@ async function runCustomResource(
     if (!planned) return { Status: "SUCCESS", PhysicalResourceId };
     return {
       Status: "SUCCESS",
-      Data: { Result: JSON.stringify(await run(planned.input)) },
+      Data: { Result: JSON.stringify(await run(planned.input), cutLongList) },
       PhysicalResourceId: planned.replacesResource === true ? `${LogicalResourceId}-${RequestId}` : PhysicalResourceId,
     };
   } catch (error) {

@@ -37,6 +37,8 @@ const rival = {
   reference: z.string().optional(),
   position: z.string().optional(),
   year: z.int().optional(),
+  /** The award on record is granted once a year, not once in a life. */
+  isYearly: z.literal(true).optional(),
 };
 const awards = z.array(PastAward.pick({ award: true, year: true, revokedBy: true }));
 
@@ -60,6 +62,8 @@ export const Concern = z.discriminatedUnion("kind", [
   z.object({ kind: z.literal("request"), isAnswered: z.boolean() }),
   z.object({ kind: z.literal("namesake"), ...rival }),
   z.object({ kind: z.literal("same-award"), year: z.int() }),
+  /** The titles that would earn the award have already earned it in `year`. */
+  z.object({ kind: z.literal("reused-titles"), year: z.int() }),
   z.object({ kind: z.literal("revocation"), awards }),
   z.object({ kind: z.literal("unit-ended"), until: LocalDate }),
   /** `doubts` holds the first of `count`. */

@@ -78,7 +78,7 @@ export const EventKind = z.enum([
   /** Somebody proposed to refuse a dossier, and that proposal ended without approval. */
   "refusal-proposed",
   "refusal-dropped",
-  /** The desk found that a rival dossier or award is about another person of the same name. */
+  /** The desk found that a rival dossier or award is about another person of the same name, or is another award. */
   "told-apart",
   "mail-bounced",
   "vote-extended",

@@ -29,7 +29,7 @@ export type AwardStanding<State, Award> = {
  */
 export type DossierAwardState = "awaited" | "held" | "refused" | "revoked" | "voided";
 
-export type RowAwardState = "held" | "revoked" | "unconfirmed";
+export type RowAwardState = "held" | "revoked" | "unconfirmed" | "withdrawn";
 
 export type StandingFields = Pick<
   Nomination,
@@ -81,9 +81,14 @@ function dossierAwardState(dossier: StandingFields): DossierAwardState {
   return (correction ?? grantorAnswer).award === undefined ? "refused" : "held";
 }
 
-/** A draft, a mistake and a declaration that nobody has checked are not in the register. */
-export const isListedEntry = ({ state, source }: Pick<EarlierAward, "source" | "state">): boolean =>
-  state === "confirmed" || (state === "waiting" && source !== undefined);
+/**
+ * A draft, a mistake and a declaration that nobody has checked are not in the register. A paper's confirmed grant
+ * stays after its withdrawal, which one person can do, unless a correction has taken its place.
+ */
+export function isListedEntry({ state, source, answered, replacedBy }: EarlierAward): boolean {
+  const wasGranted = state === "withdrawn" && answered !== undefined && replacedBy === undefined;
+  return state === "confirmed" || (source !== undefined && (state === "waiting" || wasGranted));
+}
 
 /** The province under which the register lists a unit's awards. */
 export const getRegisterProvince = (unit: Pick<Organisation, "kind" | "province"> | undefined): string =>
@@ -95,7 +100,7 @@ export function awardRowStanding(row: ListedEntry | PastAward): AwardStanding<Ro
   if ("issuer" in row) {
     const { state, number, date, issuer } = row;
     return {
-      state: state === "confirmed" ? "held" : "unconfirmed",
+      state: state === "confirmed" ? "held" : state === "withdrawn" ? state : "unconfirmed",
       name: nominee,
       award,
       paper: { number, date, issuer },

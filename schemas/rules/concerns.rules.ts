@@ -25,6 +25,7 @@ const effects: Readonly<Record<ConcernKind, ConcernEffect>> = {
   request: "own-answer",
   namesake: "own-answer",
   "same-award": "own-answer",
+  "reused-titles": "own-answer",
   revocation: "own-answer",
   "unit-ended": "own-answer",
   figure: "own-answer",

@@ -1,6 +1,7 @@
 import * as z from "zod";
 import { StageOutcome, NominationEnding } from "../nominations/nomination.ts";
 import { Id, NonNegativeInt, PositiveInt, NonEmptyString } from "../primitives.ts";
+import { PastAward } from "../registry/registry.ts";
 
 const nominationId = Id;
 const taskToken = NonEmptyString;
@@ -109,6 +110,8 @@ export const LoadedRegistryCounts = z.object({
   organisations: z.int(),
   people: z.int(),
   seasons: z.int(),
+  /** The file's awards that are already on record, and were left out. */
+  skippedAwards: z.array(PastAward).optional(),
   /** Present if a first administrator was named. `not-sent` is repeated by the next load. */
   firstAdministratorEmail: z.enum(["sent", "not-sent", "not-needed"]).optional(),
   /** Why the named person was not appointed, and what to do instead. */

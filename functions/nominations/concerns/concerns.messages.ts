@@ -33,12 +33,13 @@ export const concernMessages = defineMessages({
       request: "có đề nghị bổ sung",
       namesake: "trùng tên",
       "same-award": "đã được tặng hình thức này trong năm",
+      "reused-titles": "có danh hiệu đã dùng để xét lần trước",
       revocation: "từng bị thu hồi khen thưởng",
       "unit-ended": "thuộc đơn vị đã ngừng hoạt động",
       figure: "có số liệu cần xem lại",
       unchecked: "chưa được đối chiếu",
       citation: "có văn bản viện dẫn cần xem lại",
-      "told-apart": "đã xác nhận là người khác",
+      "told-apart": "đã xác nhận không trùng",
       "earlier-awards": "đã từng được khen thưởng",
       "no-submission": "chưa có tờ trình của tỉnh",
       "legal-condition": "chưa thấy đủ điều kiện theo Luật",
@@ -48,12 +49,16 @@ export const concernMessages = defineMessages({
     since: (day: string) => `Từ ngày ${day}.`,
     until: (day: string) => `Hoạt động đến hết ngày ${day}.`,
     year: (year: number) => `Năm ${year}.`,
-    grantedIn: (year: number) => `Đã được tặng năm ${year}; hình thức này chỉ tặng một lần.`,
+    grantedIn: (year: number, isYearly: boolean) =>
+      `Đã được tặng năm ${year}; hình thức này ${isYearly ? "mỗi năm " : ""}chỉ tặng một lần.`,
+    reused: (year: number) => `Ba năm Chiến sĩ thi đua cơ sở này có năm đã được tính khi tặng danh hiệu năm ${year}.`,
+    recordedIn: (year: number) => `Hình thức này đã được ghi năm ${year} cho đối tượng cùng tên ở đơn vị này.`,
     other: (reference: string) => `Mã hồ sơ kia: ${reference}.`,
     otherPerson: (position: string) => `Đơn vị này còn đề nghị một người cùng họ tên, là ${position}.`,
     namesakeIn: (year: number) => `Một người cùng họ tên ở đơn vị này đã được tặng hình thức này năm ${year}.`,
     unconfirmed: "Ban Tổ chức cán bộ chưa xác nhận là hai người khác nhau.",
-    toldApart: (grounds: string) => `Ban Tổ chức cán bộ xác nhận là hai người khác nhau: “${grounds}”`,
+    toldApart: (grounds: string) =>
+      `Ban Tổ chức cán bộ xác nhận là hai khen thưởng hoặc hai người khác nhau: “${grounds}”`,
     openOther: "Mở hồ sơ kia",
     offices: (count: number) => `${count} cơ quan được hỏi có ý kiến không thống nhất; xin đọc trong hồ sơ.`,
     answered: "Đơn vị đã trả lời.",
@@ -94,12 +99,13 @@ export const concernMessages = defineMessages({
       request: "with a request from the council",
       namesake: "with a namesake",
       "same-award": "already given this award for the year",
+      "reused-titles": "with titles that have already counted",
       revocation: "with a revoked award",
       "unit-ended": "of a unit that has ended",
       figure: "with a doubtful figure",
       unchecked: "not checked yet",
       citation: "with a doubtful citation",
-      "told-apart": "confirmed as another person",
+      "told-apart": "confirmed as no duplicate",
       "earlier-awards": "with earlier awards",
       "no-submission": "without the province’s submission",
       "legal-condition": "with a legal condition not on record",
@@ -109,12 +115,14 @@ export const concernMessages = defineMessages({
     since: (day) => `Since ${day}.`,
     until: (day) => `Its last day was ${day}.`,
     year: (year) => `For ${year}.`,
-    grantedIn: (year) => `Received it in ${year}, and it is granted only once.`,
+    grantedIn: (year, isYearly) => `Received it in ${year}, and it is granted only once${isYearly ? " a year" : ""}.`,
+    reused: (year) => `Some or all of the three yearly titles already counted for this title in ${year}.`,
+    recordedIn: (year) => `This award is on record for ${year} under the same name in this unit.`,
     other: (reference) => `The other dossier is ${reference}.`,
     otherPerson: (position) => `This unit has also nominated a person of this name, whose position is ${position}.`,
     namesakeIn: (year) => `A person of this name in this unit received this award in ${year}.`,
     unconfirmed: "The desk has not confirmed that they are two people.",
-    toldApart: (grounds) => `The desk found that they are two people: “${grounds}”`,
+    toldApart: (grounds) => `The desk found that they are two awards or two people: “${grounds}”`,
     openOther: "Open the other dossier",
     offices: (count) => `${count} of the offices consulted raised a concern. Please read it in the dossier.`,
     answered: "The unit has answered.",
@@ -147,14 +155,16 @@ export function formatConcernDetails(concern: Concern, language: Language): stri
     case "hold":
       return [messages.since(formatShortDate(toLocalDate(concern.since)))];
     case "duplicate":
-      return concern.year === undefined ? formatOtherDossier(concern, language) : [messages.grantedIn(concern.year)];
+      return concern.year === undefined
+        ? formatOtherDossier(concern, language)
+        : [messages.grantedIn(concern.year, concern.isYearly === true)];
     case "namesake":
       return [
         ...(concern.year === undefined ? formatOtherDossier(concern, language) : [messages.namesakeIn(concern.year)]),
         messages.unconfirmed,
       ];
     case "told-apart":
-      return [...concern.years.map(messages.namesakeIn), ...concern.grounds.map(messages.toldApart)];
+      return [...concern.years.map(messages.recordedIn), ...concern.grounds.map(messages.toldApart)];
     case "objection":
       if (concern.answer !== undefined) return [messages.finding(concern.answer)];
       if (concern.findings.includes("founded")) return [messages.readFinding];
@@ -165,6 +175,8 @@ export function formatConcernDetails(concern: Concern, language: Language): stri
       return [concern.isAnswered ? messages.answered : messages.unanswered];
     case "same-award":
       return [messages.year(concern.year)];
+    case "reused-titles":
+      return [messages.reused(concern.year)];
     case "revocation":
       return formatRevocations(concern.awards, language);
     case "earlier-awards":

@@ -8,6 +8,7 @@ import { canonicalJson } from "#schemas/values/audit-chain.ts";
 import type { Doubt } from "../achievement-report/doubts.rules.ts";
 import { readFinding } from "../dossier/objections.rules.ts";
 import type { Rival } from "../eligibility/duplicates.rules.ts";
+import { findReusingYear } from "../eligibility/eligibility.rules.ts";
 import { isCouncilRequest } from "../questions/council-requests.rules.ts";
 import { extractQuestions } from "../questions/questions.rules.ts";
 
@@ -66,7 +67,7 @@ export function mayBeOutdated(nomination: Nomination, context: UnitContext): boo
   const { noted, nominee, distinctFrom } = nomination;
   if (!noted || distinctFrom || nominee.namesake !== undefined || context.unit?.predecessors[0]) return true;
   return (
-    noted.some(({ kind }) => kind === "unchecked" || kind === "duplicate" || kind === "namesake") ||
+    noted.some(({ kind }) => ["unchecked", "duplicate", "namesake", "same-award"].includes(kind)) ||
     canonicalJson(noted.filter(isAboutUnit)) !== canonicalJson(sortConcerns(listUnitConcerns(nomination, context)))
   );
 }
@@ -84,8 +85,10 @@ export function listAwardConcerns(history: History, award: AwardCode, year: numb
     revokedBy === undefined ? [] : { award: past.award, year: past.year, revokedBy },
   );
   const same = standing.find((past) => past.award === grantedAs(award) && past.year === year);
+  const reusing = year === undefined ? undefined : findReusingYear(award, standing, year);
   const concerns: (Concern | false)[] = [
     same !== undefined && { kind: "same-award", year: same.year },
+    reusing !== undefined && { kind: "reused-titles", year: reusing },
     revoked.length > 0 && { kind: "revocation", awards: revoked },
     standing.length > 0 && { kind: "earlier-awards", awards: standing },
   ];
@@ -101,7 +104,7 @@ export function listRivalConcerns(duplicate: Rival | undefined, namesake: Rival 
 }
 
 function describeRival(rival: Rival) {
-  if (!("dossier" in rival)) return { year: rival.year };
+  if (!("dossier" in rival)) return { year: rival.year, ...(rival.isYearly && { isYearly: rival.isYearly }) };
   const { id, reference, nominee } = rival.dossier;
   return { otherId: id, ...(reference && { reference }), ...(nominee.position && { position: nominee.position }) };
 }

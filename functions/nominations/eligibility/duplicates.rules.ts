@@ -4,8 +4,8 @@ import { isSameName, normaliseUnitForMatch } from "#schemas/values/normalise-tex
 
 export type DossierRival = { readonly id: string; readonly dossier: Nomination };
 
-/** Another dossier within the award's scope, or an award for life that is on record for a year. */
-export type Rival = DossierRival | { readonly id: string; readonly year: number };
+/** Another dossier within the award's scope, or the same award on record for a year. */
+export type Rival = DossierRival | { readonly id: string; readonly year: number; readonly isYearly?: true };
 
 /** The dossier that keeps another from being submitted. */
 export type FirstDossier = {

@@ -110,25 +110,42 @@ export const certificateObstacles = (
   return conflicting === undefined ? [] : [{ kind: "merit-put-forward", award: conflicting }];
 };
 
+type History = readonly Pick<PastAward, "award" | "year">[];
+
 /**
- * Returns the years in which a prerequisite award is missing. A season covers its own year or the
- * one before, and that year's title may be granted at the same time, so the consecutive run may end
- * in any of the last three years.
+ * Lists the runs of years in which a prerequisite award may be held, the most complete first. A season covers its own
+ * year or the one before, and that year's title may be granted at the same time, so a run may end in any of the last
+ * three years.
  */
-const findMissingYears = (
-  follows: Award["follows"],
-  validAwards: readonly PastAward[],
-  season: number,
-): readonly NominationObstacle[] => {
-  if (!follows) return [];
-  const { award } = follows;
+function listRuns({ award, years }: NonNullable<Award["follows"]>, validAwards: History, season: number) {
   const awardedYears = new Set(validAwards.flatMap((past) => (past.award === award ? [past.year] : [])));
-  const [fewest = []] = [season - 1, season, season - 2]
-    .map((end) => Array.from({ length: follows.years }, (_, index) => end - follows.years + 1 + index))
-    .map((run) => run.filter((year) => !awardedYears.has(year)))
-    .toSorted((a, b) => a.length - b.length);
-  return fewest.length === 0 ? [] : [{ kind: "years-missing", award, years: fewest }];
-};
+  return [season - 1, season, season - 2]
+    .map((end) => Array.from({ length: years }, (_, index) => end - years + 1 + index))
+    .map((run) => ({ run, missing: run.filter((year) => !awardedYears.has(year)) }))
+    .toSorted((a, b) => a.missing.length - b.missing.length);
+}
+
+function findMissingYears(
+  follows: Award["follows"],
+  validAwards: History,
+  season: number,
+): readonly NominationObstacle[] {
+  if (!follows) return [];
+  const years = listRuns(follows, validAwards, season)[0]?.missing ?? [];
+  return years.length === 0 ? [] : [{ kind: "years-missing", award: follows.award, years }];
+}
+
+/** Returns the year of another grant of an award, if it rests on some of the titles that this one needs. */
+export function findReusingYear(award: AwardCode, validAwards: History, season: number): number | undefined {
+  const { follows } = getAward(award);
+  if (!follows) return undefined;
+  const complete = listRuns(follows, validAwards, season).filter(({ missing }) => missing.length === 0);
+  return validAwards.find((past) => {
+    if (past.award !== award || past.year === season || complete.length === 0) return false;
+    const used = listRuns(follows, validAwards, past.year)[0]?.run ?? [];
+    return complete.every(({ run }) => run.some((year) => used.includes(year)));
+  })?.year;
+}
 
 export const offersAward = ({ awards, removed }: Pick<Season, "awards" | "removed">, award: string): boolean =>
   !removed && awards.includes(award);

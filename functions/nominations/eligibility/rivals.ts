@@ -3,11 +3,12 @@ import type { Deps } from "#functions/ports/deps.ts";
 import { loadLineages } from "#functions/work/load-lineages.ts";
 import { getAward, grantedAs } from "#schemas/catalogue/awards.ts";
 import type { Nomination, Nominee } from "#schemas/nominations/nomination.ts";
-import type { PastAward } from "#schemas/registry/registry.ts";
-import { type AwardClaim, buildAwardClaim, listClaimants } from "#schemas/rules/award-claims.rules.ts";
+import type { PastAward, Season } from "#schemas/registry/registry.ts";
+import { type AwardClaim, awardScope, buildAwardClaim, listClaimants } from "#schemas/rules/award-claims.rules.ts";
 import { organisationLineage, selectNamesakeAwards, selectNomineeAwards } from "#schemas/rules/award-history.rules.ts";
 import { citeGrantorAnswer } from "#schemas/rules/award-standing.rules.ts";
 import { isSamePosition } from "#schemas/rules/registry/namesakes.rules.ts";
+import { findSameAward, selectOwnAwards } from "#schemas/rules/same-award.rules.ts";
 import type { Rival } from "./duplicates.rules.ts";
 import type { UnitAwards } from "./past-awards.ts";
 
@@ -34,7 +35,7 @@ export async function findRivals(
   stage: UnitAwards | "submitting",
 ): Promise<Rivals> {
   const { id, nominee, distinctFrom = [] } = nomination;
-  const { own, alike, inherited } = await loadClaims(deps, nomination);
+  const { season, own, alike, inherited } = await loadClaims(deps, nomination);
   const isUnmarked = nominee.kind === "individual" && nominee.namesake === undefined;
   // An author can still mark a namesake. Once two dossiers are in, only their positions tell them apart.
   const isSamePerson = (other: Nomination) =>
@@ -59,14 +60,14 @@ export async function findRivals(
     [...new Set(listClaimants(nomination).flatMap((claimant) => select(claimant, awards, names)))].filter(
       (past) => !isToldApart(past, kind),
     );
-  const history = selectUnderEachName("award", selectNomineeAwards);
-  const ofNamesakes = selectUnderEachName("namesake", selectNamesakeAwards);
-  const duplicate = open.find(({ isDuplicate }) => isDuplicate) ?? findLifeAward(nomination, history, "award");
+  const findRecorded = (kind: RecordKind, select: typeof selectNomineeAwards) =>
+    findRecordedRival(nomination, season, selectUnderEachName(kind, select), kind);
+  const duplicate = open.find(({ isDuplicate }) => isDuplicate) ?? findRecorded("award", selectOwnAwards);
   const wanted = own.rival && isUnmarked ? alike : own;
   return {
     duplicate,
-    namesake: open.find(({ isDuplicate }) => !isDuplicate) ?? findLifeAward(nomination, ofNamesakes, "namesake"),
-    history,
+    namesake: open.find(({ isDuplicate }) => !isDuplicate) ?? findRecorded("namesake", selectNamesakeAwards),
+    history: selectUnderEachName("award", selectNomineeAwards),
     freeClaim: !duplicate && wanted?.isFree ? wanted.claim : undefined,
   };
 }
@@ -79,11 +80,22 @@ const findGrantNumber = (dossier: Nomination): string | undefined =>
   ((dossier.correction ?? dossier.grantorAnswer)?.award && citeGrantorAnswer(dossier)?.number);
 
 /** Once the nomination has been decided, the award on record is its own. */
-function findLifeAward(nomination: Nomination, awards: readonly PastAward[], kind: RecordKind): Rival | undefined {
-  const { award } = nomination;
-  if (!getAward(award).once || findGrantNumber(nomination) !== undefined) return undefined;
-  const found = awards.find((past) => past.award === grantedAs(award) && past.revokedBy === undefined);
-  return found && { id: `${kind}-${found.year}`, year: found.year };
+function findRecordedRival(
+  nomination: Nomination,
+  season: Season,
+  awards: readonly PastAward[],
+  kind: RecordKind,
+): Rival | undefined {
+  const award = grantedAs(nomination.award);
+  const scope = awardScope(award, season);
+  if (scope === "season" || findGrantNumber(nomination) !== undefined) return undefined;
+  // A flag decided here may be a thematic one. An annual one holds its claim.
+  const standing = awards.filter(
+    ({ revokedBy, decidedHere, dossier }) =>
+      revokedBy === undefined && dossier?.id !== nomination.id && !(decidedHere && getAward(award).perCluster),
+  );
+  const found = findSameAward({ award, year: season.year }, standing);
+  return found && { id: `${kind}-${found.year}`, year: found.year, ...(scope === "year" && { isYearly: true }) };
 }
 
 /**
@@ -112,5 +124,5 @@ async function loadClaims({ nominations, registry }: RivalDeps, nomination: Nomi
     nominee.kind === "individual" ? load({ namesake: namesake === undefined ? position : undefined }) : undefined,
     Promise.all(predecessors.map((predecessor) => load({ organisationId: predecessor.id }))),
   ]);
-  return { own, alike, inherited };
+  return { season, own, alike, inherited };
 }

@@ -1,6 +1,7 @@
 import * as z from "zod";
 import * as providers from "#functions/adapters/providers.ts";
 import { hasSignedIn } from "#functions/auth/start-web-session.ts";
+import { loadAwardsByUnit } from "#functions/nominations/eligibility/past-awards.ts";
 import { deploymentStep } from "#functions/platform/deployment-step.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { step } from "#functions/platform/step.ts";
@@ -14,6 +15,7 @@ import { addSeconds, toLocalDate, isInForce } from "#schemas/values/dates.ts";
 import { findOrBuildPerson } from "../people/find-or-build-person.ts";
 import { cleanRegistryFile } from "./clean-registry-file.ts";
 import { firstAdministratorMail } from "./first-administrator.mails.ts";
+import { placeAwards } from "./place-awards.rules.ts";
 
 /**
  * A registry data file, plus the email address of the first administrator if there has never been
@@ -43,12 +45,19 @@ export async function loadRegistry(
   deps: LoadRegistryDeps,
   { firstAdministrator: email, ...file }: z.output<typeof LoadRegistryInput>,
 ): Promise<LoadedRegistryCounts> {
-  await deps.importRegistryFile(await cleanRegistryFile(deps, file));
+  const cleaned = cleanRegistryFile(file);
+  const rowsByUnit = Map.groupBy(cleaned.pastAwards, ({ organisationId }) => organisationId);
+  const placements = [...(await loadAwardsByUnit(deps, [...rowsByUnit.keys()]))].map(([id, { awards, names }]) =>
+    placeAwards(rowsByUnit.get(id) ?? [], awards, names),
+  );
+  const skippedAwards = placements.flatMap(({ skipped }) => skipped);
+  await deps.importRegistryFile({ ...cleaned, pastAwards: placements.flatMap(({ placed }) => placed) });
   if (file.people.length > 0) await refreshVoterChanges(deps, await deps.sessions.listUnfinished());
   return {
     organisations: file.organisations.length,
     people: file.people.length,
     seasons: file.seasons.length,
+    ...(skippedAwards.length > 0 && { skippedAwards }),
     ...(email !== undefined && (await appointFirstAdministrator(deps, email))),
   };
 }

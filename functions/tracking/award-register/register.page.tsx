@@ -124,7 +124,7 @@ function Line(line: RegisterLine) {
         {paperFacts && <span class="facts"> {paperFacts}</span>}
       </td>
       <td data-label={columns.note}>
-        {state !== "held" && <StateTag shape={state === "revoked" ? "cross" : "half"} text={states[state]} />}
+        {state !== "held" && <StateTag shape={state === "unconfirmed" ? "half" : "cross"} text={states[state]} />}
         {revokedBy !== undefined && <span class="facts"> {formatRevokedBy(revokedBy)}</span>}
       </td>
     </tr>

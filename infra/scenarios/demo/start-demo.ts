@@ -87,7 +87,8 @@ const loadRegistryFile = async (host: Host, path: string) => {
   const markerPath = registryMarkerPath(host.folder, basename(dirname(dirname(path))));
   if (readTextFile(markerPath) === digest) return;
   try {
-    await host.invoke("LoadRegistry", parseJsonFile(file));
+    const { skippedAwards } = LoadedRegistryCounts.parse(await host.invoke("LoadRegistry", parseJsonFile(file)));
+    if (skippedAwards) console.error(`suy-ton: left out ${skippedAwards.length} awards of ${path} that are on record`);
   } catch (error) {
     const isInvalidInput = error instanceof Error && ["InvalidInput", "SyntaxError"].includes(error.name);
     throw isInvalidInput ? new StartFailure(`${path} does not fit: ${error.message}`) : error;

@@ -17,6 +17,8 @@ import { searchDossiers } from "#functions/tracking/search/search-dossiers.ts";
 import { showDossier } from "#functions/tracking/show-dossier.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
 import type { AwardCode } from "#schemas/catalogue/awards.ts";
+import type { Nominee } from "#schemas/nominations/nomination.ts";
+import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import {
   type SubmissionFixture,
   submissionFixture,
@@ -86,8 +88,11 @@ async function commendTwo(names = ["Lê Ánh", "Lê Bảy"]): Promise<string> {
 }
 
 /** Records the grantor's answer to a dossier of "Lê Ánh". */
-async function answerProposal(outcome: "granted" | "refused", award: AwardCode = "MERIT_PROVINCE"): Promise<string> {
-  const nominee = { kind: "individual", name: "Lê Ánh", organisationId: "htx-po-ko" } as const;
+async function answerProposal(
+  outcome: "granted" | "refused",
+  award: AwardCode = "MERIT_PROVINCE",
+  nominee: Nominee = { kind: "individual", name: "Lê Ánh", organisationId: "htx-po-ko" },
+): Promise<string> {
   const nomination = await deps.saveAtDispatch({ id: nominationId, nominee, award });
   const id = await deps.drawProposal("lan", nomination, { number: "1", addressee: "Chủ tịch tỉnh" });
   await deps.request("lan", id, { fields: { how: "scan" } });
@@ -175,6 +180,34 @@ it("changes nothing before the second person has seen both versions", async () =
   expect(nomination.correction).toBeUndefined();
   expect((await loadRegistryAwardLines(deps, nomination)).entered).toEqual([]);
   expect(await readRegister()).not.toContain("Thủ tướng");
+});
+
+it("stops a correction that would give a unit a second flag for the year", async () => {
+  const nominee = { kind: "collective", name: "HTX Pô Kô", organisationId: "htx-po-ko" } as const;
+  const paperId = await answerProposal("refused", "FLAG_PROVINCE", nominee);
+  const flag = { organisationId: "htx-po-ko", award: "FLAG_PROVINCE", nominee: nominee.name, citation: "9/QĐ" };
+  await deps.importRegistryFile(RegistryFile.parse({ pastAwards: [{ ...flag, year: 2022 }] }));
+  const fields = { name: nominee.name, award: "FLAG_PROVINCE", reason };
+  expect((await withoutWrites(deps, () => openForm("lan", paperId, fields))).status).toBe(422);
+});
+
+it("keeps a withdrawn commendation in the register and the search, marked, until a correction restores it", async () => {
+  const paperId = await commendTwo();
+  const [, id = ""] = await listEntryIds(paperId);
+  await act("desk", id, "confirm");
+  await act("lan", id, "withdraw");
+  expect(await readRegister()).toMatch(/Lê Bảy.*Đã rút/u);
+  const found = await search("Lê Bảy");
+  expect(found.text).toContain("Đã rút");
+  expect(found.links).toContainEqual(expect.objectContaining({ href: `/earlier-awards/${id}` }));
+  expect((await readEntry("lan", id)).text).toContain(reason);
+  expect((await readReport()).join("|")).not.toContain("Lê Bảy");
+
+  const { headers } = await openForm("lan", paperId, { name: "Lê Bảy", award: "COMMENDATION", reason }, "1");
+  const correctionId = headers!["location"]!.split("/").at(-1)!;
+  await act("lan", correctionId, "send");
+  await act("desk", correctionId, "confirm");
+  expect((await readRegister()).match(/Lê Bảy|Đã rút/gu)).toEqual(["Lê Bảy"]);
 });
 
 it("restores a voided grant, and voids it again only for the correction's own withdrawal", async () => {

@@ -17,14 +17,17 @@ import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import { formatDateTime } from "#schemas/values/dates.ts";
 import { duplicateMessages } from "./duplicate.messages.ts";
 
-export const duplicateForm = (language: Language, { kind }: Nominee) => {
+export const duplicateForm = (language: Language, { kind }: Nominee, rival: Rival | undefined) => {
   const messages = duplicateMessages[language];
+  // A registry file's row cannot be withdrawn, so even a collective can be told apart from an award on record.
+  const isDossier = rival !== undefined && "dossier" in rival;
+  const label = isDossier ? messages.anotherPerson : messages.anotherAward;
   return defineForm(language, {
     act: field.choice({
       label: messages.act,
       options: [
         { value: "close", label: messages.close },
-        ...(kind === "individual" ? [{ value: "another-person", label: messages.anotherPerson }] : []),
+        ...(kind === "individual" || !isDossier ? [{ value: "another-person", label }] : []),
       ],
     }),
     reason: field.prose({ label: messages.reason, hint: messages.reasonHint, minChars: 5, maxChars: 500, rows: 3 }),

@@ -25,7 +25,7 @@ import { duplicateForm, ResolveDuplicatePage, StandingFindingPage } from "./reso
 
 type ResolveDeps = DepsFrom<typeof awardRefusalDependencies>;
 
-/** Lets the desk close a duplicate, or record that its rival is about another person. Idempotent. */
+/** Lets the desk close a duplicate, or record that its rival is about another person or award. Idempotent. */
 export function resolveDuplicate(deps: ResolveDeps, request: AuthorisedRequest<{ id: string }>): Promise<Reply> {
   return retryOnConflict(() => serveDuplicateForm(deps, request));
 }
@@ -42,7 +42,7 @@ async function serveDuplicateForm(deps: ResolveDeps, request: AuthorisedRequest<
   const refuser = findAwardRefusalSeat(viewer, nomination) ?? seat;
   const needsSecondPerson = !mayEndAlone(nomination, refuser.role);
   return serveForm(request, {
-    form: duplicateForm(language, nomination.nominee),
+    form: duplicateForm(language, nomination.nominee, rival),
     render: (form) => ResolveDuplicatePage({ nomination, rival, needsSecondPerson, form }),
     save: async ({ act, reason }, form) => {
       const shown = request.form.get("rival") ?? "";

@@ -66,6 +66,14 @@ const causes: Record<Exclude<ConcernKind, "signer-conflict" | "unprintable">, Ca
   request: { after: ask(buildRequestFacts(anId("s", 1), "2022-10-16T10:00:00.000Z")), says: "Đơn vị chưa trả lời" },
   namesake: { before: nominateNamesake, says: "là Thủ quỹ. Mã hồ sơ kia: 22-0001" },
   "same-award": { after: record({ award: "MERIT_CHAIR", year: 2022 }), says: "trong năm" },
+  "reused-titles": {
+    fields: { award: "FIGHTER_SECTOR" },
+    after: async () => {
+      for (const year of [2018, 2019, 2020]) await record({ award: "FIGHTER_BASE", year })();
+      await record({ award: "FIGHTER_SECTOR", year: 2020 })();
+    },
+    says: "khi tặng danh hiệu năm 2020",
+  },
   revocation: { before: record({ revokedBy: "9/QĐ" }), says: "thu hồi theo Quyết định số 9/QĐ" },
   "unit-ended": { ...ofUnit({ until: "2022-09-30" }), says: "đến hết ngày 30/09/2022" },
   figure: { fields: { achievements: "Có lãi trong năm 20210." }, says: "20210" },

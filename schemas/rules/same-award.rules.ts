@@ -1,0 +1,50 @@
+import { getAward, isAwardCode } from "../catalogue/awards.ts";
+import type { PastAward } from "../registry/registry.ts";
+import { normaliseUnitForMatch, slugify } from "../values/normalise-text.ts";
+import { selectNomineeAwards } from "./award-history.rules.ts";
+import { parseCitation } from "./award-standing.rules.ts";
+import { isSamePosition } from "./registry/namesakes.rules.ts";
+
+type AwardRecord = Pick<PastAward, "award" | "citation" | "revokedBy" | "year">;
+
+/**
+ * Finds a record's award among those that `selectOwnAwards` returns for its nominee. Two records are one award
+ * if they cite one paper, or if both stand and the award is granted once in a life or once for that year.
+ */
+export function findSameAward<Past extends AwardRecord>(record: AwardRecord, own: readonly Past[]): Past | undefined {
+  const { once, pledged, perCluster } = isAwardCode(record.award) ? getAward(record.award) : noLimit;
+  const excludes = (past: AwardRecord) =>
+    (past.revokedBy ?? record.revokedBy) === undefined &&
+    (once || ((pledged || perCluster) && past.year === record.year));
+  const alike = own.filter((past) => slugify(past.award) === slugify(record.award));
+  return alike.find((past) => citeOnePaper(past, record)) ?? alike.find(excludes);
+}
+
+const noLimit = { once: false, pledged: false, perCluster: false };
+
+/** People cite a paper in their own words, so only its number and its year or date are compared. */
+function citeOnePaper(a: AwardRecord, b: AwardRecord): boolean {
+  if (a.citation === undefined || b.citation === undefined)
+    return a.year === b.year && [a, b].some((one) => (one.citation ?? one.revokedBy) === undefined);
+  const [first, second] = [parseCitation(a.citation), parseCitation(b.citation)];
+  const numberIn = (text: string) => /[1-9]\d*/u.exec(text)?.[0] ?? text;
+  const isSameDay = first.date !== undefined && first.date === second.date;
+  return numberIn(first.number) === numberIn(second.number) && (a.year === b.year || isSameDay);
+}
+
+/**
+ * Narrows `selectNomineeAwards`, which gives a collective the awards of all its unit's teams. A unit's flag may be
+ * recorded under any wording of its name.
+ */
+export const selectOwnAwards: typeof selectNomineeAwards = (nominee, awards, names) => {
+  const unitNames = names.map(normaliseUnitForMatch);
+  const toTeam = (name: string) => (unitNames.includes(normaliseUnitForMatch(name)) ? "" : normaliseUnitForMatch(name));
+  return selectNomineeAwards(nominee, awards, names).filter((past) => {
+    if (nominee.kind === "individual") return true;
+    const [team, other] = [toTeam(nominee.name), toTeam(past.correctedTo ?? past.nominee)];
+    const isFlag = isAwardCode(past.award) && getAward(past.award).perCluster;
+    return (
+      isSamePosition(past.namesake, nominee.namesake) && (team === other || (isFlag && [team, other].includes("")))
+    );
+  });
+};
