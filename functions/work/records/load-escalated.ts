@@ -1,8 +1,7 @@
-import { groupObjections } from "#functions/objections/answer/objection-work.rules.ts";
-import type { Objection } from "#schemas/nominations/objection.ts";
 import type { Escalation } from "#schemas/work/escalation.ts";
 import { listWork, type Work } from "../kinds.rules.ts";
 import type { ListedWork } from "../task.rules.ts";
+import { loadObjectionWork } from "./load-blocked-work.ts";
 import { loadDossiers, type KnownRecords } from "./load-dossiers.ts";
 import { maxRows } from "./query-lists.ts";
 import { findAppointmentWork } from "./unassignable-work.ts";
@@ -76,15 +75,6 @@ async function loadWork(
       return record ? listWork(type, { ...record, allianceId }, now) : [];
     }
   }
-}
-
-export async function loadObjectionWork({ clock, nominations }: WorkDeps, open: readonly Objection[]): Promise<Work[]> {
-  const lists = groupObjections(open);
-  const found = await nominations.findMany(lists.map(([first]) => first.nominationId));
-  return lists.flatMap((objections) => {
-    const nomination = found.find(({ id }) => id === objections[0].nominationId);
-    return listWork("objection", { objections, nomination }, clock.now());
-  });
 }
 
 /** One name at a time stands for a list, so the escalation passes to the name that waits now. */

@@ -1,5 +1,4 @@
 import { blockedDecisionWork } from "#functions/decisions/sign/signature-work.rules.ts";
-import { duplicateWork, freezeWork } from "#functions/nominations/concerns/block-work.rules.ts";
 import { isInReview } from "#functions/nominations/stages/desk-actions.rules.ts";
 import { loadJudge } from "#functions/nominations/stages/recusals.ts";
 import { missedDraftDays } from "#functions/nominations/submit/submit-work.rules.ts";
@@ -28,9 +27,10 @@ import { findProvinceSilence, silentProvinceWork } from "../stalls/silent-provin
 import { overdueWork, stallWork } from "../stalls/stall-work.rules.ts";
 import { findCurrentStall } from "../stalls/stall.rules.ts";
 import { findResponsibleSeat, groupTasks, type ListedWork, markCut, type TaskRow, toTask } from "../task.rules.ts";
+import { loadBlockedWork, loadObjectionWork } from "./load-blocked-work.ts";
 import { addContacts } from "./load-contacts.ts";
 import { loadDossiers } from "./load-dossiers.ts";
-import { loadEscalatedWork, loadObjectionWork } from "./load-escalated.ts";
+import { loadEscalatedWork } from "./load-escalated.ts";
 import { loadLinkedWork } from "./load-linked-work.ts";
 import {
   loadInheritedSubmissionWork,
@@ -62,13 +62,12 @@ export type TaskOverview = {
  */
 export async function loadTasks(deps: WorkDeps, viewer: Viewer): Promise<TaskOverview> {
   const now = deps.clock.now();
-  const lists = await queryLists(deps, viewer);
+  const [lists, judge] = await Promise.all([queryLists(deps, viewer), loadJudge(deps, viewer)]);
   const pendingOrganisations = deps.registry.findOrganisations(
     viewer.seats.map(({ organisationId }) => organisationId),
   );
-  const [judge, objected, organisations, appraised, ...work] = await Promise.all([
-    loadJudge(deps, viewer),
-    loadObjectionWork(deps, lists.objections.items),
+  const [objected, organisations, appraised, ...work] = await Promise.all([
+    loadObjectionWork(deps, lists.objections.items, judge),
     pendingOrganisations,
     deps.nominations.findMany([...new Set(lists.appraised.flatMap(({ ids }) => ids))]),
     loadDossierWork(deps, lists),
@@ -162,20 +161,6 @@ async function loadDossierWork(deps: WorkDeps, { dossiers, known }: PersonLists)
     );
   });
   return (await Promise.all(perList)).flat();
-}
-
-/** Duplicates come first, so that long freezes cannot push them off the page. */
-async function loadBlockedWork(deps: WorkDeps, viewer: Viewer, { counts, known }: PersonLists): Promise<ListedWork[]> {
-  if (!findDeskSeat(viewer)) return [];
-  const ids = counts
-    .toSorted((a, b) => Number(b.mark === "duplicate") - Number(a.mark === "duplicate"))
-    .flatMap(({ blockedId }) => blockedId ?? []);
-  const found = await deps.nominations.findMany([...new Set(ids)].slice(0, maxRows.blocked));
-  const work = found.flatMap((nomination) => {
-    const dossier = { nomination, decision: known.decisions.find(({ id }) => id === nomination.decisionId) };
-    return [...duplicateWork(dossier, deps.clock.now()), ...freezeWork(dossier)];
-  });
-  return markCut(work, ids.length > maxRows.blocked);
 }
 
 async function loadOverdueWork(deps: WorkDeps, viewer: Viewer, { counts, known }: PersonLists): Promise<ListedWork[]> {

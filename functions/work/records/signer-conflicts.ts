@@ -6,7 +6,7 @@ import type { Awardee, Decision } from "#schemas/decision.ts";
 import type { Actor } from "#schemas/nominations/event.ts";
 import type { Person } from "#schemas/registry/registry.ts";
 import { areOnePerson } from "#schemas/rules/registry/independence.rules.ts";
-import { isOwnCase, type Judge } from "#schemas/rules/registry/own-case.rules.ts";
+import { isOwnCase, type Judge, mayBeOwnCase } from "#schemas/rules/registry/own-case.rules.ts";
 
 /**
  * Returns the awardees for whom a signer has a conflict of interest: the signer's own cases, and
@@ -49,16 +49,14 @@ export async function findConflictingAwardees(
 }
 
 /** An awardee names neither its nominating unit nor its alliance, so its nomination is read where they could matter. */
-export async function listOwnCaseIds(
+async function listOwnCaseIds(
   { nominations }: Pick<Deps, "nominations">,
   awardees: readonly Awardee[],
   judge: Judge,
 ): Promise<string[]> {
-  const seats = [judge, ...(judge.standsInFor ?? [])].flatMap((one) => one.seats);
-  const ownerIds = [...new Set(seats.map(({ organisationId }) => organisationId))];
   const possible = awardees
     .map(({ nominationId, nominee, respelled }) => ({ nominationId, nominee, correctedName: respelled?.line.name }))
-    .filter((one) => ownerIds.some((ownerId) => isOwnCase({ ...one, ownerId, allianceId: nationalAllianceId }, judge)));
+    .filter((one) => mayBeOwnCase([one.nominee.name, one.correctedName], judge));
   const found = possible.length > 0 ? await nominations.findMany(possible.map((one) => one.nominationId)) : [];
   const byId = new Map(found.map((one) => [one.id, one]));
   return possible.flatMap(({ nominationId, ...named }) => {

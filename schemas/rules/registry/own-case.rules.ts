@@ -40,9 +40,20 @@ function isNominee({ nominee, correctedName, allianceId }: Case, { person, seats
   return (
     nominee.kind === "individual" &&
     seats.some(({ organisationId }) => unitIds.includes(organisationId)) &&
-    [nominee.name, correctedName].some((name) => name && mayBeSameSpelling(stripTitles(name), stripTitles(person.name)))
+    bearsName(person, [nominee.name, correctedName])
   );
 }
+
+const bearsName = (person: Person, names: readonly (string | undefined)[]): boolean =>
+  names.some((name) => name !== undefined && mayBeSameSpelling(stripTitles(name), stripTitles(person.name)));
+
+/** Whether the nomination of somebody with these names must be read to rule out a person's own case. */
+export const mayBeOwnCase = (names: readonly (string | undefined)[], judge: Judge): boolean =>
+  [judge, ...(judge.standsInFor ?? [])].some(
+    ({ person, seats }) =>
+      seats.some(({ role, organisationId }) => role === "officer" || organisationId !== nationalAllianceId) ||
+      bearsName(person, names),
+  );
 
 /** The ids of those who named a stand-in. The chairman is left out, because no other deputy may be there to sign. */
 export const listPrincipalIds = (seats: readonly PersonRole[]): string[] =>

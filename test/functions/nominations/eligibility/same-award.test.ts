@@ -176,7 +176,8 @@ describe("on record", () => {
     await deps.nominateAt("appraisal", { award: "TEAM_ADV", nominee, seasonId: "nam-2022" });
     expect(isDuplicate(await deps.find())).toBe(true);
     expect(textOf(await deps.pages.dossier())).toContain("mỗi năm chỉ tặng một lần");
-    for (const _ of ["once", "again"]) expect((await deps.resolve("award-2022", "Sổ ghi nhầm năm")).status).toBe(303);
+    const clear = async () => (await deps.resolve("award-2022", "Sổ ghi nhầm năm")).status;
+    expect([await clear(), await clear()]).toEqual([303, 303]);
     await refreshUnitConcerns(deps, [nominee.organisationId]);
     expect(isDuplicate(await deps.find())).toBe(false);
   });

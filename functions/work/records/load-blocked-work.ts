@@ -1,0 +1,39 @@
+import { duplicateWork, freezeWork } from "#functions/nominations/concerns/block-work.rules.ts";
+import { groupObjections } from "#functions/objections/answer/objection-work.rules.ts";
+import type { Viewer } from "#functions/platform/pure/page-context.ts";
+import { findDeskSeat } from "#functions/platform/pure/permissions.ts";
+import type { Objection } from "#schemas/nominations/objection.ts";
+import { type Judge, mayBeOwnCase } from "#schemas/rules/registry/own-case.rules.ts";
+import { listWork, type Work } from "../kinds.rules.ts";
+import { type ListedWork, markCut } from "../task.rules.ts";
+import { maxRows, type PersonLists } from "./query-lists.ts";
+import type { WorkDeps } from "./work-deps.ts";
+
+/** Duplicates come first, so that long freezes cannot push them off the page. */
+export async function loadBlockedWork(
+  deps: WorkDeps,
+  viewer: Viewer,
+  { counts, known }: PersonLists,
+): Promise<ListedWork[]> {
+  if (!findDeskSeat(viewer)) return [];
+  const ids = counts
+    .toSorted((a, b) => Number(b.mark === "duplicate") - Number(a.mark === "duplicate"))
+    .flatMap(({ blockedId }) => blockedId ?? []);
+  const found = await deps.nominations.findMany([...new Set(ids)].slice(0, maxRows.blocked));
+  const work = found.flatMap((nomination) => {
+    const dossier = { nomination, decision: known.decisions.find(({ id }) => id === nomination.decisionId) };
+    return [...duplicateWork(dossier, deps.clock.now()), ...freezeWork(dossier)];
+  });
+  return markCut(work, ids.length > maxRows.blocked);
+}
+
+/** For one person's tasks, it reads only the nominations that may be their own case. */
+export async function loadObjectionWork(deps: WorkDeps, open: readonly Objection[], judge?: Judge): Promise<Work[]> {
+  const lists = groupObjections(open);
+  const needed = lists.filter(([first]) => !judge || mayBeOwnCase([first.nominee], judge));
+  const found = await deps.nominations.findMany(needed.map(([first]) => first.nominationId));
+  return lists.flatMap((objections) => {
+    const nomination = found.find(({ id }) => id === objections[0].nominationId);
+    return listWork("objection", { objections, nomination }, deps.clock.now());
+  });
+}
