@@ -56,14 +56,14 @@ const minutesOf = async ({ id }: PlayedSession, who: string) => {
 const leader = demoUsers.voters["Gia Lai"];
 
 describe("a cluster of five with a tie at the last place", () => {
-  it("fills one place in round one and two in round two, closing once everyone has voted", async () => {
+  it("fills its places in round two, which only ranks, closing once everyone has voted", async () => {
     const text = await pageOf(cluster, leader);
     for (const line of [
-      /Công bằng Pô Kô\s+[\d–]\s+4\s+0\s+0\s+0\s+1\s+0\s+3\/4\s+Được chọn/,
-      /Liên minh HTX tỉnh Đắk Lắk\s+[\d–]\s+3\s+0\s+0\s+0\s+2\s+0\s+2\/3\s+Được chọn/,
-      /đan len Quý Anh\s+[\d–]\s+3\s+0\s+0\s+0\s+2\s+0\s+2\/3\s+Được chọn/,
+      /Công bằng Pô Kô\s+[\d–]\s+4\s+0\s+0\s+0\s+1\s+0\s+1\/4\s+Được chọn/,
+      /Liên minh HTX tỉnh Đắk Lắk\s+[\d–]\s+3\s+0\s+0\s+0\s+2\s+0\s+1\/3\s+Được chọn/,
+      /đan len Quý Anh\s+[\d–]\s+3\s+0\s+0\s+0\s+2\s+0\s+1\/3\s+Được chọn/,
       /Thuận An\s+[\d–]\s+0\s+4\s+0\s+0\s+1\s+0\s+3\/4\s+Không được chọn/,
-      /Diên Hồng\s+[\d–]\s+2\s+1\s+0\s+0\s+2\s+0\s+2\/3\s+Không được chọn. Đủ phiếu \(2\/3\)/,
+      /Diên Hồng\s+[\d–]\s+2\s+1\s+0\s+0\s+2\s+0\s+1\/3\s+Không được chọn. Đủ phiếu \(2\/3\)/,
     ]) {
       expect(text).toMatch(line);
     }
@@ -75,8 +75,9 @@ describe("a cluster of five with a tie at the last place", () => {
     const text = await minutesOf(cluster, leader);
     expect(text).toContain("Số vòng bỏ phiếu: 02");
     expect(text).toMatch(/Vòng 1 .*Vào vòng hai; hạng \d.*Vòng 2 /);
-    expect(text).toMatch(/Diên Hồng, Gia Lai 3 0 0 0 0 02\/03 .*Diên Hồng, Gia Lai 2 1 0 0 0 02\/03/);
+    expect(text).toMatch(/Diên Hồng, Gia Lai 3 0 0 0 0 02\/03 .*Diên Hồng, Gia Lai 2 1 0 0 0 01\/03/);
     expect(text).toContain("xét trên 04 thành viên: cần 03 phiếu đồng ý");
+    expect(text).toContain("từ vòng 2, chỉ để xếp hạng: cần 01 phiếu đồng ý");
   });
 });
 

@@ -38,12 +38,13 @@ export const describeThresholds = (session: Session): string[] => {
  * source.
  */
 const describeAwardThreshold = (session: Session, award: AwardCode): string[] => {
-  const { passing, citation, unconfirmed } = sessionRule(session, award, toLocalDate(session.opensAt));
+  const { passing, citation, unconfirmed, ranking } = sessionRule(session, award, toLocalDate(session.opensAt));
   const confirmed = citation !== undefined && unconfirmed === undefined;
-  const numbers = session.results
-    .flatMap(({ candidates }) => candidates)
-    .filter((item) => item.award === award && item.basis > 0)
-    .map(({ needed, basis }) => messages.needed(needed, basis));
+  const numbers = session.results.flatMap(({ round, candidates }) =>
+    candidates
+      .filter((item) => item.award === award && item.basis > 0)
+      .map(({ needed, basis }) => (round > 1 && ranking ? messages.neededToRank : messages.needed(needed, basis))),
+  );
   const parts = [...(confirmed ? [`${formatShare(passing)}${messages.by(citation)}`] : []), ...new Set(numbers)];
   return parts.length === 0 ? [] : [`${awardNameOn(award, toLocalDate(session.opensAt))}: ${parts.join("; ")}.`];
 };

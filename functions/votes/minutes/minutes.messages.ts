@@ -96,6 +96,7 @@ export const minutesMessages = {
   majority: "trên một nửa tổng số thành viên",
   by: (citation: string) => `, theo ${citation}`,
   needed: (needed: number, basis: number) => `xét trên ${pad(basis)} thành viên: cần ${pad(needed)} phiếu đồng ý`,
+  neededToRank: "từ vòng 2, chỉ để xếp hạng: cần 01 phiếu đồng ý",
 
   round: (round: number) => `Vòng ${round}`,
   why: {

@@ -90,9 +90,8 @@ const agreeToAll: ChoicePicker = () => "agree";
 
 /**
  * Plays a cluster vote of five voters for three places. Each voter is recused from their own
- * province's nominee, and three from one more where they hold an office. One nominee gets four
- * votes and three tie on three for the two remaining places. In round two, one of those loses a
- * vote.
+ * province's nominee, and three from one more where they hold an office. Four nominees meet no
+ * dissent, and so tie. In round two, one of those loses a vote.
  */
 export const playCluster = async (season: SeasonHost): Promise<PlayedSession> => {
   const title = "Bình xét Cờ thi đua của Cụm năm 2022";

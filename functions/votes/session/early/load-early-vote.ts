@@ -5,7 +5,8 @@ import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { Id } from "#schemas/primitives.ts";
 import type { Cluster, Season } from "#schemas/registry/registry.ts";
 import { competesForPlace, endOfIntake, isIntakeOpen } from "#schemas/rules/intake.rules.ts";
-import { competesIn, memberSeat } from "#schemas/rules/registry/cluster.rules.ts";
+import { competesIn, memberSeat, overseerSeat } from "#schemas/rules/registry/cluster.rules.ts";
+import { hasLimitedPlaces } from "#schemas/rules/votes/rounds.rules.ts";
 import { compareUnitNames } from "#schemas/values/name-order.ts";
 import type { EarlyVote } from "#schemas/votes/early-vote.ts";
 import type { WaitingList } from "../session-nominations.ts";
@@ -29,15 +30,10 @@ export async function loadEarlyVote(
     listAll((cursor) => nominations.listByStage(season.id, "province-review", { cursor })),
     listAtVote(cluster.id),
     listAtVote(),
-    // A province's returned dossiers are indexed only under their units.
-    season.allianceId === undefined
-      ? listAll(nominations.listReturned)
-      : mapInBatches(cluster.members, (id) =>
-          listAll((cursor) => nominations.listByHolder(memberSeat(cluster, id), cursor)),
-        ),
+    listReturned(nominations, season, cluster),
   ]);
   const inVote = new Set([...listedIds, ...elsewhere.map(({ nomination }) => nomination.id)]);
-  const rivals = [...new Map(lists.flat(2).map((one) => [one.id, one])).values()]
+  const rivals = [...new Map(lists.flat().map((one) => [one.id, one])).values()]
     .filter(
       (one) => one.seasonId === season.id && competesForPlace(one) && competesIn(cluster, one) && !inVote.has(one.id),
     )
@@ -45,6 +41,23 @@ export async function loadEarlyVote(
     .toSorted((a, b) => compareUnitNames(a.name, b.name));
   if (isIntakeOpen(season, clock.now())) return { intakeEnds: endOfIntake(season), rivals };
   return rivals.length > 0 ? { rivals } : undefined;
+}
+
+/** A province's returned dossiers are indexed only under their units, so the counters say whether to ask each. */
+async function listReturned(
+  nominations: Deps["nominations"],
+  season: Season,
+  cluster: Cluster,
+): Promise<ListedNomination[]> {
+  if (season.allianceId === undefined) return listAll(nominations.listReturned);
+  const counts = await nominations.countOpen([overseerSeat(cluster)]);
+  const hasReturned = counts.some(
+    ({ seasonId, awaited, award }) => seasonId === season.id && awaited === "revision" && hasLimitedPlaces({ award }),
+  );
+  const lists = await mapInBatches(hasReturned ? cluster.members : [], (id) =>
+    listAll((cursor) => nominations.listByHolder(memberSeat(cluster, id), cursor)),
+  );
+  return lists.flat();
 }
 
 async function listAll(listPage: (cursor?: string) => Promise<Page<ListedNomination>>): Promise<ListedNomination[]> {
