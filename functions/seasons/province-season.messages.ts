@@ -6,6 +6,13 @@ export const defaultSeasonName = (province: string, year: number): string => `Kh
 
 export const provinceSeasonMessages = defineMessages({
   vi: {
+    officeDrafts: {
+      title: "Hồ sơ Liên minh đang lập giúp, chưa nộp",
+      lead: "Khi người lập vắng hoặc đã thôi việc, mở hồ sơ để nhận làm tiếp.",
+      nominee: "Đối tượng",
+      award: "Hình thức",
+      writer: "Người lập",
+    },
     title: "Đợt xét của tỉnh",
     lead: "Tỉnh tự mở đợt xét để tặng giấy khen và đề nghị Ủy ban nhân dân tỉnh, Nhà nước khen thưởng. Chỉ các đơn vị trong tỉnh thấy đợt này.",
     seasons: "Các đợt đã mở",
@@ -29,6 +36,13 @@ export const provinceSeasonMessages = defineMessages({
     },
   },
   en: {
+    officeDrafts: {
+      title: "Drafts that the alliance is writing for units",
+      lead: "If a writer is away or has left, open the draft to take it over.",
+      nominee: "Nominee",
+      award: "Award",
+      writer: "Writer",
+    },
     title: "The province’s seasons",
     lead: "A province opens its own season to grant letters of commendation and to propose awards to its People’s Committee and the State. Only its own units see the season.",
     seasons: "Seasons so far",

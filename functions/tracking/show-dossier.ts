@@ -1,3 +1,4 @@
+import { lacksAppraiser } from "#functions/nominations/achievement-report/assisted-writing/load-office.ts";
 import * as providers from "#functions/adapters/providers.ts";
 import { loadCertificates } from "#functions/decisions/certificates/load-certificates.ts";
 import { findIndependentWriter } from "#functions/nominations/achievement-report/assisted-writing/find-writer.ts";
@@ -8,7 +9,7 @@ import { loadReadableNomination } from "#functions/nominations/dossier/find-nomi
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
-import { findDeskSeat, findOwnerSeat, findViewerSeat, findWriterSeat } from "#functions/platform/pure/permissions.ts";
+import { findDeskSeat, findNextWriterSeat, findOwnerSeat, findViewerSeat, findWriterSeat } from "#functions/platform/pure/permissions.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { loadRemindersFromQuery } from "#functions/work/stalls/reminded-today.ts";
 import { withAwaitedSeat } from "#functions/work/stalls/stall.rules.ts";
@@ -60,6 +61,7 @@ export async function showDossier(
     loadDossierConcerns(deps, stored),
   ]);
   const writer = !isOfficer && findWriterSeat(viewer, nomination) !== undefined;
+  const mayTakeOver = isEditable(stored) && !status.ownerEnded && !writer && findNextWriterSeat(viewer, stored);
   const ownAwardees = (decision?.awardees ?? []).filter(
     ({ nominee }) => isOfficer && nominee.organisationId === stored.nominee.organisationId,
   );
@@ -80,6 +82,9 @@ export async function showDossier(
       desk,
       reviewer: findViewerSeat(viewer, ["reviewer"], nomination.allianceId) !== undefined,
     },
+    takeOver: mayTakeOver
+      ? { lacksAppraiser: stored.current === 0 && (await lacksAppraiser(deps, stored.allianceId, viewer.person)) }
+      : undefined,
     notice: parseNotice(query.get("said")),
     remindedBefore: desk ? await loadRemindersFromQuery(deps, query) : undefined,
   };
@@ -110,6 +115,7 @@ const noticeCodes: readonly NominationNotice[] = [
   "nobody",
   "declared",
   "compared",
+  "takenOver",
   "undeclared",
   "headAsked",
   "confirmed",

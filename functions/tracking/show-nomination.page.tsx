@@ -1,3 +1,4 @@
+import { TakeOverCard } from "./take-over.page.tsx";
 import { currentAwardeeLines } from "#functions/decisions/document/awardee-lines.rules.ts";
 import { spellingMessages } from "#functions/decisions/document/spelling.messages.ts";
 import { ConcernNotice } from "#functions/nominations/concerns/concerns.page.tsx";
@@ -98,6 +99,7 @@ export const ShowNominationPage = (view: Props) => {
       <div class="dossier">
         <div>
           {(hasTasks || (view.comparers && !view.ownerEnded)) && <FactConfirmationSection {...view} />}
+          <TakeOverCard {...view} />
           <ConcernNotice concerns={view.concerns} />
           <SummaryCard
             award={nomination.award}

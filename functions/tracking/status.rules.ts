@@ -90,6 +90,7 @@ export type NominationNotice =
   | "nobody"
   | "declared"
   | "compared"
+  | "takenOver"
   | "undeclared"
   | "headAsked"
   | "confirmed";
@@ -114,6 +115,8 @@ export type NominationView = NominationStatus & {
         readonly hasOthers: boolean;
       }
     | undefined;
+  /** Set if the viewer may take it over from its writer. */
+  readonly takeOver?: { readonly lacksAppraiser: boolean } | undefined;
   readonly notice: NominationNotice | undefined;
   /** Reminders already sent today to the people whom the desk just tried to remind. */
   readonly remindedBefore: readonly MailRecord[] | undefined;

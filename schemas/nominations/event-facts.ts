@@ -31,6 +31,8 @@ export type EventFacts = {
   "scores-checked": { score: string };
   "facts-confirmed": { facts: string; onPaper?: string };
   "facts-disputed": { facts: string; reason?: string };
+  /** `formerWriter` is a person's id. */
+  "writer-changed": { formerWriter: string };
   "report-asked": { head: string };
   "report-confirmed": { head: string };
   "report-returned": { reason: string };

@@ -26,6 +26,8 @@ export const EventKind = z.enum([
   /** The cooperative's officer confirmed or disputed a dossier written on its behalf. */
   "facts-confirmed",
   "facts-disputed",
+  /** Somebody else in the province's office took over a dossier written for a unit. */
+  "writer-changed",
   /** The head of the unit was asked to confirm its documents, and confirmed or returned them. */
   "report-asked",
   "report-confirmed",

@@ -69,6 +69,8 @@ export async function paperOffice() {
     },
     declare: async (who: Viewer) =>
       askToConfirm(deps, visit(who, { onPaper: (await listFacts()).map(({ digest }) => digest).join("") })),
+    takeOver: async (who: Viewer, from?: string) =>
+      parsePage(await askToConfirm(deps, visit(who, { takeOver: from ?? (await show(who)).hidden("takeOver") }))),
     submit: async (who: Viewer) => {
       const reply = await submitNomination(deps, visit(who, { seen: String((await read()).version) }));
       if ((await read()).state === "in-stage") await openStage(deps, await next());

@@ -79,6 +79,14 @@ export const nominationMessages = defineMessages({
         "no-scan": "Trước hết, tải lên bản chụp tờ trình có chữ ký của đơn vị (ảnh hoặc PDF).",
         disputed: "Đơn vị đã báo có mục chưa đúng. Xin sửa mục đó trước.",
       },
+      takeOver: {
+        title: (name: string) => `Người lập hồ sơ: ${name}`,
+        offer: "Nếu người này vắng hoặc đã thôi việc, ông/bà nhận làm tiếp được. Từ đó ông/bà sửa, nộp và nhận thư về hồ sơ thay người này.",
+        thenNoAppraisal: "Ông/bà sẽ không được thẩm định hồ sơ này.",
+        thenNoComparison: "Một người khác sẽ phải đối chiếu với hồ sơ giấy.",
+        onlyReviewer: "Tỉnh không còn ai khác để thẩm định. Nên để quản trị viên nhận làm tiếp, hoặc đề nghị cử thêm người thẩm định.",
+        act: "Nhận làm tiếp hồ sơ này",
+      },
       affiliated:
         "Ông/bà không xác nhận được hồ sơ này, vì tài khoản của ông/bà có liên quan tới người lập giúp (chẳng hạn người đó đã sửa địa chỉ thư của ông/bà). Hãy nhờ cán bộ khác của đơn vị xác nhận, hoặc rút đề nghị này và tự lập hồ sơ mới.",
     },
@@ -89,6 +97,7 @@ export const nominationMessages = defineMessages({
       },
       withdrawn: { title: "Đã rút đề nghị", next: "Mọi đường dẫn đã gửi đi không còn hiệu lực." },
       declared: { title: "Đã xác nhận theo hồ sơ giấy", next: "Hồ sơ chưa được nộp. Xin kiểm tra rồi nộp." },
+      takenOver: { title: "Ông/bà là người lập hồ sơ này", next: "Xin kiểm tra nội dung và giấy tờ trước khi nộp." },
       compared: { title: "Đã ghi nhận việc đối chiếu", next: "Xin báo người lập nộp lại hồ sơ." },
       undeclared: {
         title: "Chưa xác nhận được",
@@ -201,6 +210,14 @@ export const nominationMessages = defineMessages({
         "no-scan": "First upload a scan of the unit’s signed submission letter, as a picture or PDF.",
         disputed: "The unit has disputed a part. Correct it first.",
       },
+      takeOver: {
+        title: (name) => `Written by ${name}`,
+        offer: "If this person is away or has left, you can take over. You then edit and submit the dossier, and get its emails, in their place.",
+        thenNoAppraisal: "You will not be allowed to appraise it.",
+        thenNoComparison: "Somebody else will have to compare it with the papers.",
+        onlyReviewer: "Nobody else in the province could appraise it. Let an administrator take it over, or ask for another reviewer.",
+        act: "Take over this dossier",
+      },
       affiliated:
         "You cannot confirm this dossier, because your account is affiliated with its writer, who may have changed your address. Ask another officer of the unit to confirm it, or withdraw it and write a new one yourself.",
     },
@@ -214,6 +231,7 @@ export const nominationMessages = defineMessages({
         title: "Confirmed from the papers",
         next: "The dossier is not submitted yet. Check it, then submit it.",
       },
+      takenOver: { title: "You are now this dossier’s writer", next: "Check its text and documents before you submit it." },
       compared: { title: "Your comparison was recorded", next: "Tell the writer to submit the dossier again." },
       undeclared: {
         title: "Nothing was confirmed",

@@ -1,9 +1,10 @@
+import type { NominationEvent, Participant } from "#schemas/nominations/event.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { StageName } from "#schemas/catalogue/stages.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { StageRecord } from "#schemas/nominations/stage.ts";
 import type { Person, Seat, SeatHolder } from "#schemas/registry/registry.ts";
-import { listParticipants } from "#schemas/rules/history-summary.rules.ts";
+import { listParticipants, mayHaveEvent } from "#schemas/rules/history-summary.rules.ts";
 import { type Case, isOwnDeskCase, type Judge, listPrincipalIds } from "#schemas/rules/registry/own-case.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { isRecused } from "./recusal.rules.ts";
@@ -51,7 +52,7 @@ export async function loadRecusalCheck(
 ): Promise<(person: Person) => boolean> {
   if (!hasRecusals(stage)) return () => false;
   const today = toLocalDate(clock.now());
-  const participants = nomination.participants ?? listParticipants(await nominations.listEvents(nomination.id));
+  const participants = await loadParticipants({ nominations }, nomination);
   const organisationIds = new Set([nomination.nominee.organisationId, nomination.ownerId, nomination.allianceId]);
   const [participating, ...perOrganisation] = await Promise.all([
     registry.findPeople(participants.map(({ personId }) => personId)),
@@ -61,6 +62,21 @@ export async function loadRecusalCheck(
   const seats = holders.map(({ role }) => role);
   const people = [...participating, ...holders.map(({ person }) => person)];
   return (person) => isRecused({ nomination, stage, seats, participants, people }, person);
+}
+
+/** A former writer's edits do not recuse her, or two reviewers who had both edited a dossier could not finish it. */
+async function loadParticipants(
+  { nominations }: Pick<Deps, "nominations">,
+  nomination: Nomination,
+): Promise<readonly Participant[]> {
+  const { id, participants, writing } = nomination;
+  if (participants && !mayHaveEvent(nomination, ["writer-changed"])) return participants;
+  const events = await nominations.listEvents(id);
+  const formerIds = new Set(events.map(({ facts }) => facts.formerWriter));
+  const isFormerEdit = ({ kind, actor }: NominationEvent) =>
+    actor.kind === "person" && formerIds.has(actor.personId) && actor.role !== "officer" && kind !== "stage-approved";
+  const others = listParticipants(events.filter((event) => !isFormerEdit(event)));
+  return writing ? [...others, { personId: writing.personId }] : others;
 }
 
 export async function isRecusedFromRefusing(

@@ -1,3 +1,4 @@
+import { lacksAppraiser } from "../achievement-report/assisted-writing/load-office.ts";
 import * as providers from "#functions/adapters/providers.ts";
 import { findPledgeObstacles } from "#functions/campaigns/find-pledge.ts";
 import { findResponsibleAlliance } from "#functions/campaigns/home-alliance.ts";
@@ -13,9 +14,8 @@ import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { getAward, isAwardCode, type AwardCode } from "#schemas/catalogue/awards.ts";
 import { Id } from "#schemas/primitives.ts";
-import { type Organisation, type PersonRole, type Season, type Person } from "#schemas/registry/registry.ts";
+import { type Organisation, type PersonRole, type Season } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { areOnePerson } from "#schemas/rules/registry/independence.rules.ts";
 import { isListedOrganisation } from "#schemas/rules/registry/join-status.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { findSharedCompetenceObstacle } from "../eligibility/competence.rules.ts";
@@ -104,24 +104,12 @@ const showForm = async (
       unpledged: await Promise.all(organisations.map((owner) => findPledgeObstacles(deps, { season, award, owner }))),
       ...(await loadGroupFacts(deps, season, award, organisations[0])),
       unit,
-      lacksAppraiser: unit !== undefined && (await lacksAppraiser(deps, season, viewer.person)),
+      lacksAppraiser: unit !== undefined && (await lacksAppraiser(deps, season.allianceId, viewer.person)),
       form: form ?? startForm(pageContext.language, organisations).blank({ who: "unit" }),
       id,
     },
     form ? 422 : 200,
   );
-};
-
-/** The writer is recused, so a province's own season needs another reviewer. */
-const lacksAppraiser = async (
-  { clock, registry }: DepsFrom<typeof dependencies>,
-  { allianceId }: Season,
-  writer: Person,
-): Promise<boolean> => {
-  if (allianceId === undefined) return false;
-  const seat = { role: "reviewer", organisationId: allianceId } as const;
-  const reviewers = await registry.listSeatHolders(seat, toLocalDate(clock.now()));
-  return reviewers.every(({ person }) => areOnePerson(person, writer));
 };
 
 /** Loads whether a unit's bloc or cluster has a scoring scale, and whether its flags are given. */

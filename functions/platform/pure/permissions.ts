@@ -1,3 +1,4 @@
+import { isOfficeDossier } from "#schemas/rules/provincial.rules.ts";
 import { isPaperDossier } from "#schemas/nominations/assisted-writing.ts";
 import type { Actor } from "#schemas/nominations/event.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
@@ -35,6 +36,15 @@ export const findPaperWriterSeat = (
   viewer: Viewer | undefined,
   nomination: Pick<Nomination, "allianceId" | "writing">,
 ) => (isPaperDossier(nomination) ? findWriterSeat(viewer, nomination) : undefined);
+
+/** Returns the seat in which the viewer may take over what a colleague writes. The unit's officers can edit it anyway. */
+export const findNextWriterSeat = (
+  viewer: Viewer | undefined,
+  nomination: Pick<Nomination, "allianceId" | "award" | "ownerId" | "writing">,
+) =>
+  isOfficeDossier(nomination) && !findOwnerSeat(viewer, nomination)
+    ? findAllianceManagerSeat(viewer, nomination.allianceId)
+    : undefined;
 
 /**
  * Returns the seat that lets the viewer manage a provincial alliance's cooperatives: its reviewer,

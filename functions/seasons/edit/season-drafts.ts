@@ -9,7 +9,7 @@ import { newLastDayMail } from "./season-changes.mails.ts";
 
 type DraftDeps = Pick<Deps, "clock" | "hasher" | "mailer" | "nominations" | "publicUrl" | "registry">;
 
-async function listDrafts(
+export async function listDrafts(
   deps: Pick<Deps, "nominations">,
   season: Season,
   cursor?: string,

@@ -1,3 +1,4 @@
+import { OfficeDraftList, type OfficeDrafts } from "./office-drafts.page.tsx";
 import { DataTable } from "#functions/platform/components/data-table.tsx";
 import { PageLinks } from "#functions/platform/components/page-links.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
@@ -16,11 +17,12 @@ import { SeasonLayout, type SeasonView } from "./season-view.page.tsx";
 type Props = {
   readonly view: SeasonView;
   readonly allianceId: string;
+  readonly officeDrafts: OfficeDrafts;
   readonly dossiers: readonly Nomination[];
   readonly nextDossiers: string | undefined;
 };
 
-export const ProvinceSeasonPage = ({ view, allianceId, dossiers, nextDossiers }: Props) => {
+export const ProvinceSeasonPage = ({ view, allianceId, officeDrafts, dossiers, nextDossiers }: Props) => {
   const { language } = usePageContext();
   const { list } = progressMessages[language];
   const toRow = (dossier: Nomination) => {
@@ -38,6 +40,7 @@ export const ProvinceSeasonPage = ({ view, allianceId, dossiers, nextDossiers }:
       parent={{ href: provinceSeasonsPath(allianceId), text: provinceSeasonMessages[language].title }}
       edits={[{ href: routes.provinceSeason(view.season.id), text: registryMessages[language].seasons.changeDates }]}
     >
+      <OfficeDraftList {...officeDrafts} />
       <h2 id="dossiers">{list.title}</h2>
       <DataTable
         caption={list.title}

@@ -1,3 +1,4 @@
+import { listDrafts } from "../edit/season-drafts.ts";
 import type { SignedInRequest } from "#functions/platform/page.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
@@ -29,9 +30,12 @@ export async function showProvinceSeason(
     blocIds.map((clusterId) => ({ seasonId: season.id, body: "cluster", clusterId })),
   );
   const counts = open.map((count) => toHeldCount(count, { sessions, decisions: [], now: deps.clock.now() }));
+  const drafts = (await listDrafts(deps, season)).filter(({ writing }) => writing);
+  const writers = await deps.registry.findPeople([...new Set(drafts.flatMap(({ writing }) => writing?.personId ?? []))]);
   return htmlReply(pageContext, ProvinceSeasonPage, {
     view: await loadSeasonView(deps, request, season, { counts }),
     allianceId: seat.organisationId,
+    officeDrafts: { drafts, writers },
     dossiers: dossiers.items,
     nextDossiers: dossiers.next,
   });

@@ -124,12 +124,13 @@ const eventTitle = ({ kind, facts }: NominationEvent, language: Language): strin
 
 const eventLines = (
   { kind, facts }: NominationEvent,
-  { organisations, award }: TimelineNames,
+  { organisations, people, award }: TimelineNames,
   language: Language,
 ): string[] => {
   const messages = timelineMessages[language];
   const { stage, organisation, due, slot, name, reason, refusal, version, formerName, number } = facts;
   const organisationName = organisations.find(({ id }) => id === organisation)?.name;
+  const formerWriter = people.find(({ id }) => id === facts.formerWriter);
   const verdict = parseOfficeVerdict(facts["verdict"]);
   const lines = [
     slot !== undefined && isSlot(slot) && name !== undefined ? messages.file(slots[slot][language], name) : undefined,
@@ -156,6 +157,7 @@ const eventLines = (
     facts["answerCitation"],
     facts["through"] === "mailed-link" ? submissionFactMessages[language].throughLink : undefined,
     facts["office"],
+    formerWriter && messages.formerWriter(formerWriter.name),
     verdict && officeMessages[language].verdicts[verdict],
     facts["question"] ?? facts["answer"],
     refusal === undefined ? undefined : messages.reason(describeFileRefusal(refusal, language).why),

@@ -194,6 +194,7 @@ const unitActivityKinds: readonly EventKind[] = [
   "file-removed",
   "file-moved",
   "file-turned",
+  "writer-changed",
   "scored",
   "question-answered",
   "report-asked",

@@ -1,3 +1,4 @@
+import { takeOverDossier } from "./take-over.ts";
 import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { page, type SignedInRequest } from "#functions/platform/page.ts";
@@ -31,7 +32,8 @@ type ConfirmationDeps = DepsFrom<typeof dependencies>;
 
 /**
  * Handles confirmation of a dossier written on a cooperative's behalf. The writer's POST emails
- * each officer a confirmation link, or declares it a copy of signed papers; a signed-in officer gets the confirmation page itself.
+ * each officer a confirmation link, and a signed-in officer gets the confirmation page itself. The
+ * province's office also posts here to declare it a copy of signed papers, or to take it over.
  */
 export async function askToConfirm(deps: ConfirmationDeps, request: SignedInRequest<{ id: string }>): Promise<Reply> {
   const { viewer, params, method, form } = request;
@@ -40,6 +42,8 @@ export async function askToConfirm(deps: ConfirmationDeps, request: SignedInRequ
       viewer,
       seen: form.get("onPaper"),
     });
+  if (method === "POST" && form.has("takeOver"))
+    return takeOverDossier(deps, await loadReadableNomination(deps, viewer, params.id), { viewer, seenWriterId: form.get("takeOver") });
   const { nomination, seat } = await loadNominationForAuthor(deps, viewer, params.id);
   if (!nomination.writing) throw new NotFound(`Nomination ${nomination.id} was not written on a cooperative's behalf`);
   const nominationUrl = routes.nomination(nomination.id);

@@ -1,6 +1,6 @@
 import type { Deps } from "#functions/ports/deps.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
-import type { SeatHolder } from "#schemas/registry/registry.ts";
+import type { Person, SeatHolder } from "#schemas/registry/registry.ts";
 import { areOnePerson } from "#schemas/rules/registry/independence.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { administratorSeat, deskSeat } from "#schemas/work/obligation.ts";
@@ -19,4 +19,16 @@ export async function loadComparers(
   ]);
   const barred = [...(writer ? [writer] : []), ...unitHolders.map(({ person }) => person)];
   return office.flat().filter(({ person }) => !barred.some((one) => areOnePerson(one, person)));
+}
+
+/** The writer is recused, so a province's own season needs another reviewer. */
+export async function lacksAppraiser(
+  { clock, registry }: Pick<Deps, "clock" | "registry">,
+  allianceId: string | undefined,
+  writer: Person,
+): Promise<boolean> {
+  if (allianceId === undefined) return false;
+  const seat = { role: "reviewer", organisationId: allianceId } as const;
+  const reviewers = await registry.listSeatHolders(seat, toLocalDate(clock.now()));
+  return reviewers.every(({ person }) => areOnePerson(person, writer));
 }
