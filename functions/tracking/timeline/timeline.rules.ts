@@ -114,10 +114,12 @@ const actorName = ({ actor }: NominationEvent, names: TimelineNames, language: L
   return [person, organisationName].filter((part) => part !== undefined).join(", ");
 };
 
-const eventTitle = ({ kind, facts }: NominationEvent, language: Language): string => {
+const eventTitle = ({ kind, facts, actor }: NominationEvent, language: Language): string => {
   const messages = timelineMessages[language];
   if (kind === "facts-confirmed" && facts["onPaper"] !== undefined)
     return writingMessages[language][facts["onPaper"] === "compared" ? "compared" : "declared"];
+  if ((kind === "question-answered" || kind === "scored") && actor.kind === "person" && actor.role !== "officer")
+    return messages.forUnit[kind];
   const paper = kind === "submission-issued" && SubmissionKind.safeParse(facts["kind"]).data;
   return paper ? messages.sent[paper] : messages.events[kind];
 };

@@ -24,6 +24,11 @@ function readConfirmation({ kind, before, after }: Change): Confirmation | undef
       authors: [after.writing.personId],
       by: after.participants?.find(({ approved }) => approved === after.route[0]?.name)?.personId,
     };
+  if (kind === "nomination" && before?.state === "returned" && after.state === "in-stage" && after.current > 0) {
+    const declared = Object.values(after.writing?.checked ?? {}).find(({ onPaper }) => onPaper);
+    if (declared)
+      return { what: `the changed paper dossier ${after.id}`, authors: [after.writing?.personId], by: declared.personId };
+  }
   if (kind === "meeting" && after.confirmed && !before?.confirmed)
     return {
       what: `the meeting record ${after.id}`,

@@ -50,21 +50,33 @@ export async function nominate(play: Play, move: Extract<Move, { move: "nominate
   return id;
 }
 
-/** A reviewer finishes what she wrote in her province's season, unless she has left. Then the unit's officer does. */
-function findPaperWriter(world: World, { writing, allianceId, seasonId, award }: Nomination) {
+/** Lists the ids of those who may write or compare a paper dossier. */
+function listOffice(world: World, { writing, allianceId, seasonId, award }: Nomination): string[] {
   const isOwnSeason = world.records.find("season", seasonId)?.allianceId !== undefined;
-  const isReviewer = currentRoles(world).some(
-    ({ personId, role, organisationId }) =>
-      personId === writing?.personId && role === "reviewer" && organisationId === allianceId,
-  );
-  return isOwnSeason && isReviewer && award !== "COMMENDATION" ? findPerson(world, writing?.personId) : undefined;
+  if (!writing || !isOwnSeason || award === "COMMENDATION") return [];
+  return currentRoles(world)
+    .filter(({ role, organisationId }) => ["administrator", "desk"].includes(role) || (role === "reviewer" && organisationId === allianceId))
+    .map(({ personId }) => personId);
+}
+
+/** Declares a copy of the signed papers, if the person's page offers that. */
+async function declareCopy(play: Play, id: string, personId: string) {
+  const person = findPerson(play.world, personId);
+  const browser = person && (await play.world.browsers.signIn(person));
+  const page = await browser?.open(`/nominations/${id}`);
+  const seen = page?.main.querySelector("[name=onPaper]")?.getAttribute("value");
+  if (!browser || !page || !seen) return;
+  const fields = { onPaper: [seen] };
+  await walk(play, browser, page, { goal: "/nominations/{id}/confirm", fields, isDutiful: true, sending: "once" });
 }
 
 /** Scores a draft or a returned dossier, uploads what it lacks and, if asked to, submits it. */
 export async function completeDossier(play: Play, id: string, isSubmitted: boolean) {
   const { world } = play;
   const nomination = world.records.find("nomination", id);
-  const writer = nomination && findPaperWriter(world, nomination);
+  const office = nomination ? listOffice(world, nomination) : [];
+  // If the writer has left, the unit's officer finishes the dossier.
+  const writer = findPerson(world, office.find((personId) => personId === nomination?.writing?.personId));
   const officer = writer ?? findPerson(world, `officer@${nomination?.ownerId}`);
   const browser = officer && (await world.browsers.signIn(officer));
   if (!nomination || !browser || !["draft", "returned"].includes(nomination.state)) return;
@@ -92,10 +104,13 @@ export async function completeDossier(play: Play, id: string, isSubmitted: boole
   if (!isSubmitted) return;
   const which = state === "returned" ? "again" : "first";
   const confirmFacts = async () => {
+    if (writer) {
+      for (const personId of nomination.current > 0 ? office : [writer.id]) await declareCopy(play, id, personId);
+      return;
+    }
     const page = await browser.open(`/nominations/${id}`);
-    if (!page.main.querySelector(writer ? "[name=onPaper]" : "a[href$=confirm]")) return;
-    const fields = writer ? { onPaper: [page.main.querySelector("[name=onPaper]")!.getAttribute("value")!] } : {};
-    await walk(play, browser, page, { goal: "/nominations/{id}/confirm", fields, isDutiful: true, sending: "once" });
+    if (!page.main.querySelector("a[href$=confirm]")) return;
+    await walk(play, browser, page, { goal: "/nominations/{id}/confirm", isDutiful: true, sending: "once" });
   };
   const submit = async () => {
     if (nomination.writing) await confirmFacts();

@@ -42,6 +42,18 @@ export const ofRecords: Disturbances = {
         send(`officer@${nomination.ownerId}`, `/nominations/${nomination.id}/withdraw`),
       ],
   ],
+  "take over a paper dossier": [
+    6,
+    ({ chooser, nomination, isProvincial, reviewer }) =>
+      isProvincial &&
+      nomination?.writing &&
+      ["draft", "returned"].includes(nomination.state) && [
+        visit(chooser.pick("next writer", [reviewer, administrator]), `/nominations/${nomination.id}`, {
+          goal: "/nominations/{id}/confirm",
+          fields: { takeOver: [nomination.writing.personId] },
+        }),
+      ],
+  ],
   "nominate again": [8, ({ nomination }) => nomination && [nominateAgain(nomination, nomination.seasonId)]],
   "nominate in another season": [
     8,

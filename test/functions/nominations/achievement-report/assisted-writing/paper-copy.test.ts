@@ -172,6 +172,7 @@ describe("a submitted paper dossier", () => {
     expect((await show()).links.map(({ href }) => href)).toContain(`/nominations/${id}/questions`);
     await handleQuestionsPage(deps, visit("lan", { params, form: { to: "1", "answer-1": "Là 2 tỷ." } }));
     expect(deps.mails.at(-1)).toMatchObject({ kind: "question-answered", to: { personId: "mai" } });
+    expect((await show()).text).toContain("Người lập hồ sơ trả lời thay đơn vị");
   });
 });
 
