@@ -1,7 +1,7 @@
-import { lacksAppraiser } from "#functions/nominations/achievement-report/assisted-writing/load-office.ts";
 import * as providers from "#functions/adapters/providers.ts";
 import { loadCertificates } from "#functions/decisions/certificates/load-certificates.ts";
 import { findIndependentWriter } from "#functions/nominations/achievement-report/assisted-writing/find-writer.ts";
+import { lacksAppraiser } from "#functions/nominations/achievement-report/assisted-writing/load-office.ts";
 import { loadDossierConcerns } from "#functions/nominations/concerns/load-concerns.ts";
 import { loadUploadStatus } from "#functions/nominations/documents/pending/pending-uploads.ts";
 import { isEditable } from "#functions/nominations/dossier/editing.rules.ts";
@@ -9,7 +9,13 @@ import { loadReadableNomination } from "#functions/nominations/dossier/find-nomi
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
-import { findDeskSeat, findNextWriterSeat, findOwnerSeat, findViewerSeat, findWriterSeat } from "#functions/platform/pure/permissions.ts";
+import {
+  findDeskSeat,
+  findNextWriterSeat,
+  findOwnerSeat,
+  findViewerSeat,
+  findWriterSeat,
+} from "#functions/platform/pure/permissions.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { loadRemindersFromQuery } from "#functions/work/stalls/reminded-today.ts";
 import { withAwaitedSeat } from "#functions/work/stalls/stall.rules.ts";

@@ -1,4 +1,3 @@
-import { TakeOverCard } from "./take-over.page.tsx";
 import { currentAwardeeLines } from "#functions/decisions/document/awardee-lines.rules.ts";
 import { spellingMessages } from "#functions/decisions/document/spelling.messages.ts";
 import { ConcernNotice } from "#functions/nominations/concerns/concerns.page.tsx";
@@ -43,6 +42,7 @@ import { DocumentsCard, NominationFacts } from "./nomination-facts.page.tsx";
 import { QuestionsSection, OpenQuestionNotice } from "./questions/questions-section.page.tsx";
 import { ActionNotice, StatusSummary } from "./status.page.tsx";
 import type { NominationView } from "./status.rules.ts";
+import { TakeOverCard } from "./take-over.page.tsx";
 import { HistoryCard } from "./timeline/history.page.tsx";
 import { DossierTrack } from "./track.page.tsx";
 import { FactConfirmationSection } from "./written-facts.page.tsx";

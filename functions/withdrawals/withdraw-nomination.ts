@@ -32,8 +32,8 @@ export async function withdrawNomination(
   { viewer, params, method, pageContext }: SignedInRequest<{ id: string }>,
 ): Promise<Reply> {
   const { nomination, seat } = await loadNominationForAuthor(deps, viewer, params.id);
-  if (seat.role !== "officer" && nomination.state !== "closed" && !mayWriterWithdraw(nomination, seat.role)) {
-    const obstacle = isPaperDossier(nomination) && seat.role === "reviewer" ? "voted" : "submitted";
+  if (seat.role !== "officer" && nomination.state !== "closed" && !mayWriterWithdraw(nomination, seat)) {
+    const obstacle = isPaperDossier(nomination) ? "voted" : "submitted";
     const status = obstacle === "voted" && method === "GET" ? 200 : 409;
     return htmlReply(pageContext, WithdrawNominationPage, { nomination, obstacle }, status);
   }

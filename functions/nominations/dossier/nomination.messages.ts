@@ -81,10 +81,12 @@ export const nominationMessages = defineMessages({
       },
       takeOver: {
         title: (name: string) => `Người lập hồ sơ: ${name}`,
-        offer: "Nếu người này vắng hoặc đã thôi việc, ông/bà nhận làm tiếp được. Từ đó ông/bà sửa, nộp và nhận thư về hồ sơ thay người này.",
+        offer:
+          "Nếu người này vắng hoặc đã thôi việc, ông/bà nhận làm tiếp được. Từ đó ông/bà sửa, nộp và nhận thư về hồ sơ thay người này.",
         thenNoAppraisal: "Ông/bà sẽ không được thẩm định hồ sơ này.",
         thenNoComparison: "Một người khác sẽ phải đối chiếu với hồ sơ giấy.",
-        onlyReviewer: "Tỉnh không còn ai khác để thẩm định. Nên để quản trị viên nhận làm tiếp, hoặc đề nghị cử thêm người thẩm định.",
+        onlyReviewer:
+          "Tỉnh không còn ai khác để thẩm định. Nên để quản trị viên nhận làm tiếp, hoặc đề nghị cử thêm người thẩm định.",
         act: "Nhận làm tiếp hồ sơ này",
       },
       affiliated:
@@ -212,10 +214,12 @@ export const nominationMessages = defineMessages({
       },
       takeOver: {
         title: (name) => `Written by ${name}`,
-        offer: "If this person is away or has left, you can take over. You then edit and submit the dossier, and get its emails, in their place.",
+        offer:
+          "If this person is away or has left, you can take over. You then edit and submit the dossier, and get its emails, in their place.",
         thenNoAppraisal: "You will not be allowed to appraise it.",
         thenNoComparison: "Somebody else will have to compare it with the papers.",
-        onlyReviewer: "Nobody else in the province could appraise it. Let an administrator take it over, or ask for another reviewer.",
+        onlyReviewer:
+          "Nobody else in the province could appraise it. Let an administrator take it over, or ask for another reviewer.",
         act: "Take over this dossier",
       },
       affiliated:
@@ -231,7 +235,10 @@ export const nominationMessages = defineMessages({
         title: "Confirmed from the papers",
         next: "The dossier is not submitted yet. Check it, then submit it.",
       },
-      takenOver: { title: "You are now this dossier’s writer", next: "Check its text and documents before you submit it." },
+      takenOver: {
+        title: "You are now this dossier’s writer",
+        next: "Check its text and documents before you submit it.",
+      },
       compared: { title: "Your comparison was recorded", next: "Tell the writer to submit the dossier again." },
       undeclared: {
         title: "Nothing was confirmed",

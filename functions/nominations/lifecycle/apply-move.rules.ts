@@ -50,7 +50,13 @@ function checkMove({ move, before, stage, actor }: MoveInput): void {
   const phase = findPhase(before, stage);
   if (!from.includes(phase)) throw new IllegalMove(`Nomination ${before.id} is ${phase}, and cannot ${move.name}`);
   const hasAuthority = "authority" in move && move.authority !== undefined;
-  if (isGuarded && stage && actor.kind === "person" && !hasAuthority && !mayEndAlone(before, actor.role))
+  if (
+    isGuarded &&
+    stage &&
+    actor.kind === "person" &&
+    !hasAuthority &&
+    !mayEndAlone(before, actor.role, actor.personId)
+  )
     throw new Forbidden(`One person may not end nomination ${before.id}`);
 }
 

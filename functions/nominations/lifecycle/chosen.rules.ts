@@ -21,10 +21,18 @@ export const isChosen = ({ route, current }: Progress): boolean =>
 export const isProtectedByVote = (nomination: Progress): boolean =>
   isChosen(nomination) && nomination.route[nomination.current]?.name !== "appraisal";
 
-/** Whether one person in this role may reject or withdraw a dossier. Whether they may act on it at all is not checked. */
-export function mayEndAlone(nomination: Pick<Nomination, "allianceId" | "award"> & Progress, role: string): boolean {
+/**
+ * Whether one person in this role may reject or withdraw a dossier. Whether they may act on it at all is not checked.
+ * With `personId`, the dossier's writer counts as a reviewer.
+ */
+export function mayEndAlone(
+  nomination: Pick<Nomination, "allianceId" | "award" | "writing"> & Progress,
+  role: string,
+  personId?: string,
+): boolean {
   if (role === "officer") return !isChosen(nomination);
-  return !isProtectedByVote(nomination) && (role === "reviewer" || !isProvincial(nomination));
+  const isWriter = personId !== undefined && personId === nomination.writing?.personId;
+  return !isProtectedByVote(nomination) && (role === "reviewer" || isWriter || !isProvincial(nomination));
 }
 
 /**

@@ -39,7 +39,7 @@ type Props = {
   readonly press?: SubmitAttemptNotice;
   /** The page asks whether to discard the list. */
   readonly isDiscarding?: boolean;
-  /** What would stop another list in place of a discarded one. */
+  /** What stops its drafts, or would stop another list in place of a discarded one. */
   readonly obstacles?: readonly NominationObstacle[];
   /** The nominations created from the list; absent before they are drafted. */
   readonly created?: readonly Nomination[];
@@ -125,7 +125,7 @@ type CreatedProps = Props & { readonly created: readonly Nomination[]; readonly 
 
 const CreatedNominationsPage = (props: CreatedProps) => {
   const { language } = usePageContext();
-  const { list, created, over } = props;
+  const { list, created, over, obstacles = [] } = props;
   const messages = bySheetMessages[language];
   const isSubmitted = list.state === "submitted";
   const left = created.filter(({ state }) => state === "draft").length;
@@ -143,8 +143,15 @@ const CreatedNominationsPage = (props: CreatedProps) => {
       {refused.map((file) => (
         <FileRefusalNotice uploadUrl={filesUrl} file={file} />
       ))}
-      <PageHead title={title} caption={over} lead={isPressed ? undefined : lead} />
-      {!isSubmitted && left > 0 && <SubmitStep {...props} left={left} />}
+      <PageHead title={title} caption={over} lead={isPressed || obstacles.length > 0 ? undefined : lead} />
+      {obstacles.length > 0 && (
+        <Notice kind="warning" title={messages.stopped}>
+          {obstacles.map((obstacle) => (
+            <p>{formatObstacle(obstacle, language)}</p>
+          ))}
+        </Notice>
+      )}
+      {!isSubmitted && left > 0 && obstacles.length === 0 && <SubmitStep {...props} left={left} />}
       {isSubmitted && left > 0 && (
         <Notice kind="warning" title={messages.left(left)}>
           <p>{messages.leftNext}</p>

@@ -57,7 +57,10 @@ export async function nominatePeople(deps: PageDeps, request: SignedInRequest<{ 
     submitUrl: routes.peopleList(list.id),
   };
   const isDiscarding = query.has("discard");
-  const obstacles = isDiscarding || list.state === "discarded" ? await loadPeopleListObstacles(deps, target) : [];
+  const isDiscard = isDiscarding || list.state === "discarded";
+  const pressedAt = !isDiscard && press.status?.counts ? press.status.pressedAt : now;
+  const needsObstacles = isDiscard || members.some(({ state }) => state === "draft");
+  const obstacles = needsObstacles ? await loadPeopleListObstacles(deps, target, pressedAt) : [];
   return htmlReply(
     pageContext,
     NominatePeoplePage,
@@ -96,9 +99,8 @@ async function changeList(
   const pressed = earlier?.counts
     ? { press: backdateSubmitAttempt(fresh, earlier.pressedAt, list.press) }
     : { press: fresh, rowDigests: await loadRowDigests(deps, job) };
-  if (pending.length === 0) return save({ ...pressed, state: "submitted", done: 0 });
   const obstacles = await loadPeopleListObstacles(deps, purpose, pressed.press.at);
-  return obstacles.length === 0 && save(pressed);
+  return obstacles.length === 0 && save(pending.length === 0 ? { ...pressed, state: "submitted", done: 0 } : pressed);
 }
 
 async function loadRowDigests(

@@ -85,6 +85,7 @@ export const bySheetMessages = defineMessages({
     again: "Gửi bảng khác",
     staleTitle: "Có thay đổi từ lúc kiểm tra danh sách",
     staleNext: "Chưa có hồ sơ nào được lập. Hãy gửi lại tệp để xem ô nào cần sửa.",
+    stopped: "Danh sách này hiện không nộp được",
     writing: "Đang làm hồ sơ",
     writingNext: (done: number, all: number) =>
       `Xong ${done} trên ${all} người. Trang này tự mở lại cho đến khi xong. Nếu ông/bà đóng trang, hãy mở lại để làm tiếp; không có gì bị làm hai lần.`,
@@ -151,6 +152,7 @@ export const bySheetMessages = defineMessages({
     again: "Send another sheet",
     staleTitle: "Something has changed since the list was checked",
     staleNext: "No dossier was created. Send the file again to see which cells need correcting.",
+    stopped: "This list cannot be submitted now",
     writing: "Working on the dossiers",
     writingNext: (done, all) =>
       `${done} of ${all} people are done. This page reloads until all are done. If you close it, open it again to continue; nothing is done twice.`,

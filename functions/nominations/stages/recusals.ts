@@ -1,6 +1,6 @@
-import type { NominationEvent, Participant } from "#schemas/nominations/event.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { StageName } from "#schemas/catalogue/stages.ts";
+import type { NominationEvent, Participant } from "#schemas/nominations/event.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { StageRecord } from "#schemas/nominations/stage.ts";
 import type { Person, Seat, SeatHolder } from "#schemas/registry/registry.ts";

@@ -1,4 +1,3 @@
-import { lacksAppraiser } from "../achievement-report/assisted-writing/load-office.ts";
 import * as providers from "#functions/adapters/providers.ts";
 import { findPledgeObstacles } from "#functions/campaigns/find-pledge.ts";
 import { findResponsibleAlliance } from "#functions/campaigns/home-alliance.ts";
@@ -18,6 +17,7 @@ import { type Organisation, type PersonRole, type Season } from "#schemas/regist
 import { routes } from "#schemas/routes/routes.ts";
 import { isListedOrganisation } from "#schemas/rules/registry/join-status.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
+import { lacksAppraiser } from "../achievement-report/assisted-writing/load-office.ts";
 import { findSharedCompetenceObstacle } from "../eligibility/competence.rules.ts";
 import { findFullGroup } from "../eligibility/flag-places.ts";
 import { requireOfferedOwners } from "../eligibility/offered-awards.ts";

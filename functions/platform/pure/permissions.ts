@@ -1,8 +1,8 @@
-import { isOfficeDossier } from "#schemas/rules/provincial.rules.ts";
 import { isPaperDossier } from "#schemas/nominations/assisted-writing.ts";
 import type { Actor } from "#schemas/nominations/event.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { PersonRole, RoleName } from "#schemas/registry/registry.ts";
+import { isOfficeDossier } from "#schemas/rules/provincial.rules.ts";
 import type { Viewer } from "./page-context.ts";
 
 /** Returns the viewer's seat with one of the given roles, optionally at one organisation. */

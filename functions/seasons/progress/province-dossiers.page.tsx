@@ -1,4 +1,3 @@
-import { OfficeDraftList, type OfficeDrafts } from "./office-drafts.page.tsx";
 import { DataTable } from "#functions/platform/components/data-table.tsx";
 import { PageLinks } from "#functions/platform/components/page-links.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
@@ -10,6 +9,7 @@ import { awardStanding } from "#schemas/rules/award-standing.rules.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import { provinceSeasonMessages } from "../province-season.messages.ts";
 import { provinceSeasonsPath } from "../province-season.page.tsx";
+import { OfficeDraftList, type OfficeDrafts } from "./office-drafts.page.tsx";
 import { progressMessages } from "./progress.messages.ts";
 import { titleStage } from "./season-steps.rules.ts";
 import { SeasonLayout, type SeasonView } from "./season-view.page.tsx";

@@ -1,4 +1,3 @@
-import { listDrafts } from "../edit/season-drafts.ts";
 import type { SignedInRequest } from "#functions/platform/page.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
@@ -6,6 +5,7 @@ import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { toHeldCount } from "#functions/work/stalls/held-counts.rules.ts";
 import { Id, Slug } from "#schemas/primitives.ts";
+import { listDrafts } from "../edit/season-drafts.ts";
 import { loadSeasonView } from "./load-season-view.ts";
 import { ProvinceSeasonPage } from "./province-dossiers.page.tsx";
 
@@ -31,7 +31,9 @@ export async function showProvinceSeason(
   );
   const counts = open.map((count) => toHeldCount(count, { sessions, decisions: [], now: deps.clock.now() }));
   const drafts = (await listDrafts(deps, season)).filter(({ writing }) => writing);
-  const writers = await deps.registry.findPeople([...new Set(drafts.flatMap(({ writing }) => writing?.personId ?? []))]);
+  const writers = await deps.registry.findPeople([
+    ...new Set(drafts.flatMap(({ writing }) => writing?.personId ?? [])),
+  ]);
   return htmlReply(pageContext, ProvinceSeasonPage, {
     view: await loadSeasonView(deps, request, season, { counts }),
     allianceId: seat.organisationId,

@@ -62,7 +62,10 @@ export const timelineMessages = defineMessages({
       revoked: "Thu hồi khen thưởng",
       closed: "Kết thúc",
     },
-    forUnit: { "question-answered": "Người lập hồ sơ trả lời thay đơn vị", scored: "Người lập hồ sơ nhập điểm tự chấm của đơn vị" },
+    forUnit: {
+      "question-answered": "Người lập hồ sơ trả lời thay đơn vị",
+      scored: "Người lập hồ sơ nhập điểm tự chấm của đơn vị",
+    },
     system: "tự động",
     stage: (title: string) => `Bước: ${title}`,
     with: (organisation: string) => `Ở: ${organisation}`,
@@ -151,7 +154,10 @@ export const timelineMessages = defineMessages({
       revoked: "Award revoked",
       closed: "Ended",
     },
-    forUnit: { "question-answered": "The writer answered for the unit", scored: "The writer entered the unit’s own scores" },
+    forUnit: {
+      "question-answered": "The writer answered for the unit",
+      scored: "The writer entered the unit’s own scores",
+    },
     system: "automatic",
     stage: (title: string) => `Stage: ${title}`,
     with: (organisation: string) => `With: ${organisation}`,

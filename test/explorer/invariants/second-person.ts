@@ -27,7 +27,11 @@ function readConfirmation({ kind, before, after }: Change): Confirmation | undef
   if (kind === "nomination" && before?.state === "returned" && after.state === "in-stage" && after.current > 0) {
     const declared = Object.values(after.writing?.checked ?? {}).find(({ onPaper }) => onPaper);
     if (declared)
-      return { what: `the changed paper dossier ${after.id}`, authors: [after.writing?.personId], by: declared.personId };
+      return {
+        what: `the changed paper dossier ${after.id}`,
+        authors: [after.writing?.personId],
+        by: declared.personId,
+      };
   }
   if (kind === "meeting" && after.confirmed && !before?.confirmed)
     return {

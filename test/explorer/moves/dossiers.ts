@@ -55,7 +55,10 @@ function listOffice(world: World, { writing, allianceId, seasonId, award }: Nomi
   const isOwnSeason = world.records.find("season", seasonId)?.allianceId !== undefined;
   if (!writing || !isOwnSeason || award === "COMMENDATION") return [];
   return currentRoles(world)
-    .filter(({ role, organisationId }) => ["administrator", "desk"].includes(role) || (role === "reviewer" && organisationId === allianceId))
+    .filter(
+      ({ role, organisationId }) =>
+        ["administrator", "desk"].includes(role) || (role === "reviewer" && organisationId === allianceId),
+    )
     .map(({ personId }) => personId);
 }
 
@@ -76,7 +79,10 @@ export async function completeDossier(play: Play, id: string, isSubmitted: boole
   const nomination = world.records.find("nomination", id);
   const office = nomination ? listOffice(world, nomination) : [];
   // If the writer has left, the unit's officer finishes the dossier.
-  const writer = findPerson(world, office.find((personId) => personId === nomination?.writing?.personId));
+  const writer = findPerson(
+    world,
+    office.find((personId) => personId === nomination?.writing?.personId),
+  );
   const officer = writer ?? findPerson(world, `officer@${nomination?.ownerId}`);
   const browser = officer && (await world.browsers.signIn(officer));
   if (!nomination || !browser || !["draft", "returned"].includes(nomination.state)) return;

@@ -1,4 +1,3 @@
-import { takeOverDossier } from "./take-over.ts";
 import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { page, type SignedInRequest } from "#functions/platform/page.ts";
@@ -18,6 +17,7 @@ import { handleFactConfirmation } from "./check-facts.ts";
 import { factsAskedMail } from "./confirm.mails.ts";
 import { mayConfirmFacts } from "./confirmer.rules.ts";
 import { declarePaperCopy } from "./declare-paper-copy.ts";
+import { takeOverDossier } from "./take-over.ts";
 
 const dependencies = [
   providers.clock,
@@ -43,7 +43,10 @@ export async function askToConfirm(deps: ConfirmationDeps, request: SignedInRequ
       seen: form.get("onPaper"),
     });
   if (method === "POST" && form.has("takeOver"))
-    return takeOverDossier(deps, await loadReadableNomination(deps, viewer, params.id), { viewer, seenWriterId: form.get("takeOver") });
+    return takeOverDossier(deps, await loadReadableNomination(deps, viewer, params.id), {
+      viewer,
+      seenWriterId: form.get("takeOver"),
+    });
   const { nomination, seat } = await loadNominationForAuthor(deps, viewer, params.id);
   if (!nomination.writing) throw new NotFound(`Nomination ${nomination.id} was not written on a cooperative's behalf`);
   const nominationUrl = routes.nomination(nomination.id);

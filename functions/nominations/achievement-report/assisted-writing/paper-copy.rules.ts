@@ -2,6 +2,7 @@ import { getAward } from "#schemas/catalogue/awards.ts";
 import type { DossierFile } from "#schemas/files/dossier.ts";
 import { isPaperDossier } from "#schemas/nominations/assisted-writing.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
+import type { PersonRole } from "#schemas/registry/registry.ts";
 import { isProvincial } from "#schemas/rules/provincial.rules.ts";
 import { awaitsVote } from "#schemas/rules/registry/cluster.rules.ts";
 import { currentFiles } from "../../documents/file-order.rules.ts";
@@ -29,6 +30,6 @@ export const joinFactDigests = (facts: readonly ConfirmableFact[]): string =>
   facts.map(({ digest }) => digest).join("");
 
 /** A writer discards any draft, and withdraws a paper dossier unless that would decide a vote or undo one. */
-export const mayWriterWithdraw = (nomination: Nomination, role: string): boolean =>
+export const mayWriterWithdraw = (nomination: Nomination, { role, personId }: PersonRole): boolean =>
   nomination.state === "draft" ||
-  (isPaperDossier(nomination) && !awaitsVote(nomination) && mayEndAlone(nomination, role));
+  (isPaperDossier(nomination) && !awaitsVote(nomination) && mayEndAlone(nomination, role, personId));

@@ -19,7 +19,8 @@ export async function takeOverDossier(
   const personId = viewer.person.id;
   const { nomination } = await changeDraft(deps, id, (latest) => {
     const seat = findNextWriterSeat(viewer, latest);
-    if (!seat) throw new Forbidden(`Only the province's office may take over nomination ${id}, and only if it wrote it`);
+    if (!seat)
+      throw new Forbidden(`Only the province's office may take over nomination ${id}, and only if it wrote it`);
     const { writing } = latest;
     if (writing?.personId !== seenWriterId || seenWriterId === personId) return Promise.resolve(undefined);
     const at = deps.clock.now();
@@ -28,5 +29,7 @@ export async function takeOverDossier(
       events: [{ kind: "writer-changed", at, actor: actorFromSeat(seat), facts: { formerWriter: writing.personId } }],
     });
   });
-  return seeOther(`${routes.nomination(id)}?said=${nomination.writing?.personId === personId ? "takenOver" : "changed"}`);
+  return seeOther(
+    `${routes.nomination(id)}?said=${nomination.writing?.personId === personId ? "takenOver" : "changed"}`,
+  );
 }

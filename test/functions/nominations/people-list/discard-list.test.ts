@@ -4,6 +4,7 @@ import { afterEach, beforeEach, expect, it } from "vitest";
 import { nominatePeople } from "#functions/nominations/people-list/nominate-people.ts";
 import { closeNomination } from "#functions/nominations/stages/close-nomination.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
+import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { stageRecordFor } from "#test/support/a-nomination.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { parsePage } from "#test/support/page-reader.ts";
@@ -83,4 +84,16 @@ it("withdraws a row at its first review, and names in one notice those that are 
   await closeNomination(deps, { nominationId: first!.id, outcome: { outcome: "withdrawn" } });
   expect(notices()).toHaveLength(1);
   for (const { nominee } of kept) expect(notices()[0]?.text).toContain(nominee.name);
+});
+
+it("says why a list for an award that its season dropped cannot be submitted, and offers only to discard it", async () => {
+  const path = await createDrafts();
+  const [draft] = await deps.nominations.listAllByOwner("htx-po-ko");
+  const season = (await deps.registry.findSeason(draft!.seasonId))!;
+  const awards = season.awards.filter((award) => award !== draft!.award);
+  await deps.importRegistryFile(RegistryFile.parse({ seasons: [{ ...season, awards }] }));
+  const { text, links } = await lists.request("hoa", path);
+  expect(text).toContain("Đợt xét này không xét hình thức khen thưởng đã chọn");
+  expect(links.map(({ href }) => href)).not.toContain(`${path}/files`);
+  expect(links.map(({ href }) => href)).toContain(`${path}?discard`);
 });

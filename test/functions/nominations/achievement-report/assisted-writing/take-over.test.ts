@@ -2,6 +2,7 @@
 
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { showProvinceSeason } from "#functions/seasons/progress/show-province-season.ts";
+import { withdrawNomination } from "#functions/withdrawals/withdraw-nomination.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { isSummaryTrue } from "#schemas/rules/history-summary.rules.ts";
 import { aProvincialSeason } from "#test/support/a-provincial-season.ts";
@@ -95,6 +96,13 @@ it("warns the only reviewer that nobody could then appraise", async () => {
   expect((await office.show(lan)).text).not.toContain("không còn ai khác để thẩm định");
   await office.deps.importRegistryFile(maiHasLeft);
   expect((await office.show(lan)).text).toContain("không còn ai khác để thẩm định");
+});
+
+it("lets an administrator withdraw the paper dossier that she submitted", async () => {
+  await office.write(admin);
+  await finish(admin);
+  expect((await withdrawNomination(office.deps, office.visit(admin, {}))).status).toBe(303);
+  expect((await office.read()).ending).toBe("withdrawn");
 });
 
 it("lists the office's drafts on the season's page, with their writers", async () => {
