@@ -361,7 +361,7 @@ describe("a list whose submission outlasts the closing day", () => {
     expect(listMails("not-submitted").map(({ text }) => text)).toEqual([expect.stringContaining(path)]);
     expect((await deps.peopleLists.find(listId))?.press?.stoppedAt).toBe(deps.clock.now());
     await press();
-    expect((await open()).headings[0]).toBe("Đã nộp 0 hồ sơ");
+    expect((await open()).text).toMatch(/hiện không nộp được.*đã hết hạn nhận hồ sơ/su);
     expect(listMails("submitted")).toEqual([]);
   });
 
