@@ -92,10 +92,15 @@ const vi = (page = nameProvincePages("vi"), button = nameProvinceButtons("vi")) 
     "Nhập một hồ sơ giấy": lines`
       Mở đơn vị ở trang ${page.units}, bấm ${button.unit.write} và chọn hình thức khen thưởng.
       Tải lên bản chụp các giấy tờ, trong đó có tờ trình đã ký của đơn vị, và ghi thành tích.
-      Ở cuối trang hồ sơ, bấm ${button.dossier.writing.paper.declare}, rồi nộp.`,
+      Ở cuối trang hồ sơ, bấm ${button.dossier.writing.paper.declare}, rồi nộp. Hồ sơ giấy đến kịp hạn thì còn nhập được trong mười ngày làm việc sau hạn.`,
     "Ai thẩm định hồ sơ giấy": lines`
       Một người thẩm định khác đối chiếu nội dung với bản chụp. Người nhập trả lời câu hỏi thay đơn vị.
       Tỉnh chỉ có một người thẩm định thì cứ nộp cho kịp hạn. Người quản trị mở Liên minh tỉnh ở trang ${page.units}, bấm ${button.unit.appoint}.`,
+    "Người nhập vắng hoặc thôi việc": lines`
+      Mở hồ sơ từ trang của đợt xét, hoặc tìm theo tên đơn vị, rồi bấm ${button.dossier.writing.takeOver.act}. Hồ sơ đã nộp thì trả lại trước.
+      Người nhận làm tiếp không được thẩm định. Nếu chỉ còn một người thẩm định, hãy để người quản trị nhận.`,
+    "Sửa hồ sơ đã thẩm định": lines`
+      Trả lại hồ sơ rồi sửa; tên chỉ sửa được lỗi chính tả. Một người khác người nhập mở hồ sơ, bấm ${button.dossier.writing.paper.compare}. Người nhập nộp lại.`,
     "Đơn vị xin lại hồ sơ": lines`
       Người nhập mở hồ sơ ở trang ${page.dossiers}, chọn ${button.dossier.withdraw}.
       Hồ sơ đang chờ khối bình xét thì chờ kết quả. Hồ sơ đã được chọn thì chọn ${button.hold.refuse}, và cần người thứ hai đồng ý.`,
@@ -159,10 +164,15 @@ const en = (page = nameProvincePages("en"), button = nameProvinceButtons("en")) 
     "Enter a paper dossier": lines`
       Open the unit at ${page.units}, press ${button.unit.write} and choose the award.
       Upload scans of the papers, including the unit’s signed submission letter, and enter the achievements.
-      At the end of the dossier’s page, press ${button.dossier.writing.paper.declare}, and submit it.`,
+      At the end of the dossier’s page, press ${button.dossier.writing.paper.declare}, and submit it. Papers that came in time can be entered for ten working days after the last day.`,
     "Who reviews it": lines`
       Another reviewer compares the text with the scans. The writer answers questions for the unit.
       If there is only one reviewer, submit it in time anyway. The administrator opens the alliance at ${page.units} and presses ${button.unit.appoint}.`,
+    "Its writer is away or has left": lines`
+      Open it from the season’s page, or search for its unit, and press ${button.dossier.writing.takeOver.act}. Return a submitted one first.
+      The new writer may not review it. If only one reviewer is left, let the administrator take it.`,
+    "Change it after its review": lines`
+      Return it and correct it; the name allows only a typo. Somebody other than its writer opens it and presses ${button.dossier.writing.paper.compare}. The writer submits it again.`,
     "The unit takes it back": lines`
       Its writer opens it at ${page.dossiers} and chooses ${button.dossier.withdraw}.
       If it awaits its bloc’s vote, wait for the result. If it has won, choose ${button.hold.refuse}, which a second person approves.`,

@@ -1,3 +1,4 @@
+import { findLastDay } from "#functions/nominations/achievement-report/assisted-writing/paper-copy.rules.ts";
 import { buildMailsForOfficers } from "#functions/nominations/dossier/recipients.ts";
 import { loadSubmitAttemptStatus } from "#functions/nominations/eligibility/submit-obstacles.ts";
 import { saveEdit } from "#functions/nominations/lifecycle/save-nomination.ts";
@@ -82,7 +83,7 @@ async function buildStopMails(
 ): Promise<Mail[]> {
   const end = graceEndsAt(deps.clock.now());
   const season = await deps.registry.findSeason(nomination.seasonId);
-  const needsGrace = nomination.state !== "returned" && season !== undefined && season.closes < toLocalDate(end);
+  const needsGrace = nomination.state !== "returned" && season !== undefined && findLastDay(season, nomination.award, nomination.writing !== undefined) < toLocalDate(end);
   return buildMailsForOfficers(deps, nomination, (context) =>
     stoppedAttemptMail(context, { ...stop, graceEndsAt: needsGrace ? end : undefined }),
   );

@@ -1,3 +1,4 @@
+import { findLastDay } from "#functions/nominations/achievement-report/assisted-writing/paper-copy.rules.ts";
 import { findSignedPledge, findPledgeObstacles } from "#functions/campaigns/find-pledge.ts";
 import { loadComparers } from "#functions/nominations/achievement-report/assisted-writing/load-office.ts";
 import { listConfirmableFacts } from "#functions/nominations/achievement-report/writing.rules.ts";
@@ -101,13 +102,14 @@ export async function loadStatusOf(
   const press = isEditable(nomination)
     ? judgeDossierSubmitAttempt(deps.hasher, pressed, { files, events }, now)
     : undefined;
-  const isSeasonClosed = state === "draft" && season.closes < toLocalDate(now);
+  const lastDay = findLastDay(season, award, nomination.writing !== undefined);
+  const isSeasonClosed = state === "draft" && lastDay < toLocalDate(now);
   return {
     nomination,
     season,
     hasMissedSeason:
       (state === "draft" && !offersAward(season, award)) ||
-      (isSeasonClosed && !(press?.counts && toLocalDate(press.pressedAt) <= season.closes)),
+      (isSeasonClosed && !(press?.counts && toLocalDate(press.pressedAt) <= lastDay)),
     press: press && {
       status: press,
       isSeasonClosed,

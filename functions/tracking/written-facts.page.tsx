@@ -1,6 +1,9 @@
+import { formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
 import {
   acceptsPaperCopy,
   findPaperObstacle,
+  isDeclared,
+  isTypedLate,
   joinFactDigests,
 } from "#functions/nominations/achievement-report/assisted-writing/paper-copy.rules.ts";
 import { writingMessages } from "#functions/nominations/achievement-report/writing.messages.ts";
@@ -28,8 +31,11 @@ export const FactConfirmationSection = (view: NominationView) => {
   const { language } = usePageContext();
   const messages = nominationMessages[language].writing;
   const confirmUrl = routes.nominationConfirm(nomination.id);
-  const hasUnconfirmed = facts.some(({ state }) => state !== "confirmed");
-  const isPaper = isPaperDossier(nomination);
+  // After the last day, only the writer's declaration counts.
+  const isLate = isTypedLate(view.season, nomination, toLocalDate(view.now));
+  const isOpen = facts.some((fact) => (isLate ? !isDeclared(fact) : fact.state !== "confirmed"));
+  const hasUnconfirmed = isOpen && !isLate;
+  const isPaper = isLate || isPaperDossier(nomination);
   if (facts.length === 0) return null;
   return (
     <section aria-labelledby="written">
@@ -53,12 +59,13 @@ export const FactConfirmationSection = (view: NominationView) => {
           <Button kind="secondary">{messages.ask}</Button>
         </form>
       )}
-      {hasUnconfirmed && acceptsPaperCopy(nomination) && <PaperDeclaration {...view} />}
+      {isOpen && acceptsPaperCopy(nomination) && <PaperDeclaration {...view} isLate={isLate} />}
     </section>
   );
 };
 
-const PaperDeclaration = ({ nomination, facts, files, comparers, is }: NominationView) => {
+const PaperDeclaration = (props: NominationView & { readonly isLate: boolean }) => {
+  const { nomination, season, facts, files, comparers, is, isLate } = props;
   const { language, viewer } = usePageContext();
   const messages = nominationMessages[language].writing.paper;
   const mayDeclare = comparers?.some(({ person }) => person.id === viewer?.person.id) ?? is.writer;
@@ -77,7 +84,7 @@ const PaperDeclaration = ({ nomination, facts, files, comparers, is }: Nominatio
   const obstacle = findPaperObstacle(facts, files);
   return (
     <>
-      {!isPaperDossier(nomination) && <h3>{messages.title}</h3>}
+      {!isLate && !isPaperDossier(nomination) && <h3>{messages.title}</h3>}
       <p>
         {comparers ? `${messages.mustCompare} ${messages.compareHow}` : messages.offer}{" "}
         {obstacle && <strong>{messages[obstacle]}</strong>}
@@ -86,7 +93,7 @@ const PaperDeclaration = ({ nomination, facts, files, comparers, is }: Nominatio
         <form method="post" action={routes.nominationConfirm(nomination.id)}>
           <CsrfField />
           <input type="hidden" name="onPaper" value={joinFactDigests(facts)} />
-          <Button kind="secondary">{comparers ? messages.compare : messages.declare}</Button>
+          <Button kind="secondary">{comparers ? messages.compare : isLate ? messages.declareLate(formatShortDate(season.closes)) : messages.declare}</Button>
         </form>
       )}
     </>

@@ -1,7 +1,7 @@
 import * as z from "zod";
 import { SlotSchema } from "../catalogue-codes.ts";
 import { SubmittedScores } from "../nominations/scores.ts";
-import { Digest, Id, Instant, NonNegativeInt, PositiveInt } from "../primitives.ts";
+import { Digest, Id, Instant, LocalDate, NonNegativeInt, PositiveInt } from "../primitives.ts";
 
 export const FileType = z.enum(["pdf", "docx", "jpeg", "png", "heic", "webp"]);
 export type FileType = z.infer<typeof FileType>;
@@ -112,7 +112,9 @@ export const DossierVersion = z.object({
    * Who wrote it for the cooperative and who confirmed each part. Absent if the cooperative wrote
    * it.
    */
-  written: z.object({ by: z.string(), confirmedBy: z.string(), onPaper: z.literal(true).optional() }).optional(),
+  written: z.object({ by: z.string(), confirmedBy: z.string(), onPaper: z.literal(true).optional(),
+/** The season's last day, if the papers were declared after it. */
+papersCameBy: LocalDate.optional() }).optional(),
   /** The unit's self-assessment against its cluster's scale. */
   scores: SubmittedScores.optional(),
   /** In reading order. */

@@ -29,7 +29,7 @@ export type EventFacts = {
   "name-corrected": { formerName: string; name: string };
   scored: { score: string };
   "scores-checked": { score: string };
-  "facts-confirmed": { facts: string; onPaper?: string };
+  "facts-confirmed": { facts: string; onPaper?: string; papersCameBy?: string };
   "facts-disputed": { facts: string; reason?: string };
   /** `formerWriter` is a person's id. */
   "writer-changed": { formerWriter: string };

@@ -1,3 +1,4 @@
+import type { Season } from "#schemas/registry/registry.ts";
 import { askToConfirm } from "#functions/nominations/achievement-report/assisted-writing/ask-to-confirm.ts";
 import { describeNomination } from "#functions/nominations/achievement-report/describe-nomination.ts";
 import { listConfirmableFacts } from "#functions/nominations/achievement-report/writing.rules.ts";
@@ -24,9 +25,9 @@ import { signedInAs } from "./sample-registry.ts";
 export const [lan, mai, admin] = [signedInAs("lan"), secondReviewer, signedInAs("admin")];
 
 /** Kon Tum's office, in which Lan and Mai review, with the steps of one paper dossier. */
-export async function paperOffice() {
+export async function paperOffice(season: Partial<Season> = {}) {
   const deps = await deskFixture(provincialRegistry);
-  await deps.importRegistryFile(secondReviewerFile);
+  await deps.importRegistryFile({ ...secondReviewerFile, seasons: [aProvincialSeason(season)] });
   const id = anId("n", 1);
   const visit = (who: Viewer, form?: Record<string, string>) => visitProvince(who, { params: { id }, form });
   const read = () => deps.nomination(1);

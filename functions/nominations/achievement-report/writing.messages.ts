@@ -1,3 +1,4 @@
+import { formatShortDate } from "#schemas/values/dates.ts";
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
 import type { DossierVersion } from "#schemas/files/dossier.ts";
 import type { Language } from "#schemas/primitives.ts";
@@ -13,6 +14,13 @@ export const writingMessages = defineMessages({
     },
     declared: "Người lập xác nhận đã nhập đúng theo hồ sơ giấy",
     compared: "Một người khác đã đối chiếu với hồ sơ giấy",
+    late: {
+      title: (closes: string) => `Đợt xét đã hết hạn nhận hồ sơ ngày ${closes}`,
+      next: (lastDay: string) => `Hồ sơ giấy đến kịp hạn đó thì Liên minh vẫn nhập và nộp được đến hết ${lastDay}, nếu người lập xác nhận đã nhập đúng theo hồ sơ giấy.`,
+      label: "Nhập sau hạn",
+      check: "Xin kiểm tra ngày đến của hồ sơ giấy.",
+    },
+    cameBy: (closes: string) => `Người lập xác nhận hồ sơ giấy đến chậm nhất ngày ${closes}.`,
     label: "Người lập hồ sơ",
     written: (by: string, confirmedBy: string) => `${by} lập giúp hợp tác xã. ${confirmedBy} đã xác nhận từng mục.`,
     copied: (by: string) =>
@@ -27,6 +35,13 @@ export const writingMessages = defineMessages({
     },
     declared: "Its writer declared it a copy of the signed papers",
     compared: "A second person compared it with the signed papers",
+    late: {
+      title: (closes) => `The season closed on ${closes}`,
+      next: (lastDay) => `The alliance can enter and submit papers that came by then until the end of ${lastDay}, if the writer declares a true copy.`,
+      label: "Entered after the last day",
+      check: "Please check when they arrived.",
+    },
+    cameBy: (closes) => `The writer declared that the papers came by ${closes}.`,
     label: "Written by",
     written: (by: string, confirmedBy: string) => `${by}, for the cooperative. ${confirmedBy} confirmed each part.`,
     copied: (by: string) =>
@@ -43,6 +58,8 @@ export const writtenByRows = (
   language: Language,
 ): readonly { readonly label: string; readonly value: string }[] => {
   const messages = writingMessages[language];
+  const cameBy = dossier?.written?.papersCameBy;
+  const late = cameBy && `${messages.cameBy(formatShortDate(cameBy))} ${messages.late.check}`;
   return dossier?.written
     ? [
         {
@@ -51,6 +68,7 @@ export const writtenByRows = (
             ? messages.copied(dossier.written.by)
             : messages.written(dossier.written.by, dossier.written.confirmedBy),
         },
+        ...(late ? [{ label: messages.late.label, value: late }] : []),
       ]
     : [];
 };

@@ -17,6 +17,7 @@ export type ConfirmableFact = {
   /** Id of the person who confirmed or disputed it. */
   readonly by?: string;
   readonly wrong?: string | undefined;
+  readonly onPaper?: true | undefined;
 };
 
 /**
@@ -54,8 +55,8 @@ const isDeclarationValid = (
 
 const factStatus = (name: FactName, digest: string, answer: CheckedFact | undefined): ConfirmableFact => {
   if (answer?.digest !== digest) return { name, digest, state: "open" };
-  const { personId: by, wrong } = answer;
-  return { name, digest, by, wrong, state: wrong === undefined ? "confirmed" : "wrong" };
+  const { personId: by, wrong, onPaper } = answer;
+  return { name, digest, by, wrong, onPaper, state: wrong === undefined ? "confirmed" : "wrong" };
 };
 
 const factContent = (

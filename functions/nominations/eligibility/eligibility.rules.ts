@@ -50,6 +50,8 @@ export type EligibilityInput = {
   readonly pastAwards: readonly PastAward[] | undefined;
   /** Awards for which the nominee has already been submitted this season. */
   readonly submittedAwards?: readonly AwardCode[];
+  /** What `findLastDay` gives, if that may be after the season closes. */
+  readonly lastDay?: LocalDate;
 };
 
 /**
@@ -69,14 +71,14 @@ export const unitObstacles = ({ until }: Pick<Organisation, "until">, day: Local
  * Returns the reasons why a season accepts no nominations on a day, whatever the award or nominee.
  */
 export const seasonObstacles = (
-  { season, campaign }: Pick<EligibilityInput, "season" | "campaign">,
+  { season, campaign, lastDay = season.closes }: Pick<EligibilityInput, "season" | "campaign" | "lastDay">,
   day: LocalDate,
 ): readonly NominationObstacle[] => {
   const until = campaign?.until;
   return [
     ...(season.removed ? [{ kind: "award-not-offered" } as const] : []),
     ...(day < season.opens ? [{ kind: "season-not-open", opens: season.opens } as const] : []),
-    ...(day > season.closes ? [{ kind: "season-closed", closes: season.closes } as const] : []),
+    ...(day > lastDay ? [{ kind: "season-closed", closes: season.closes } as const] : []),
     ...(season.allianceId !== undefined || (campaign !== undefined && isInForce(campaign, day))
       ? []
       : [{ kind: "campaign-not-in-force", ...(until !== undefined && { until }) } as const]),

@@ -33,6 +33,7 @@ export const startMessages = defineMessages({
     keptUnpledged: "Hồ sơ này được giữ nguyên, nhưng chỉ nộp được khi đơn vị đã ký giao ước.",
     none: "Hiện không có đợt xét nào đang nhận hồ sơ",
     noneNext: "Khi có đợt mới, Liên minh HTX tỉnh sẽ thông báo. Hồ sơ cũ của ông/bà vẫn còn trong danh sách.",
+    noneToWrite: "Muốn nhập thêm hồ sơ, người thẩm định của tỉnh mở đợt xét mới hoặc gia hạn đợt đã có.",
     forKinds: {
       collective: "Cho tập thể",
       individual: "Cho cá nhân",
@@ -103,6 +104,7 @@ export const startMessages = defineMessages({
     keptUnpledged: "This dossier is kept, but can only be submitted once the pledge is signed.",
     none: "No season is accepting nominations at present",
     noneNext: "The provincial alliance will tell you of a new one. Your earlier dossiers are still in the list.",
+    noneToWrite: "To enter more dossiers, the province’s reviewer opens a season or extends one.",
     forKinds: {
       collective: "For collectives",
       individual: "For individuals",
@@ -157,7 +159,7 @@ const obstacleMessages = defineMessages({
   vi: {
     notOpen: (day: string) => `Đợt xét này chưa mở; nhận hồ sơ từ ${day}.`,
     closed: (day: string) =>
-      `Đợt xét này đã hết hạn nhận hồ sơ ngày ${day}. Hãy chọn đợt khác hoặc hỏi Liên minh HTX tỉnh.`,
+      `Đợt xét này đã hết hạn nhận hồ sơ ngày ${day}. Hãy chọn đợt khác, hoặc chờ đợt này được gia hạn.`,
     campaign: "Phong trào thi đua của đợt này không còn hiệu lực, nên không đề nghị khen thưởng được.",
     campaignSince: (day: string) =>
       `Phong trào thi đua của đợt này đã hết hiệu lực ngày ${day}, nên không đề nghị khen thưởng được.`,
@@ -192,7 +194,7 @@ const obstacleMessages = defineMessages({
   },
   en: {
     notOpen: (day: string) => `This season is not open yet; it accepts nominations from ${day}.`,
-    closed: (day: string) => `This season closed on ${day}. Choose another, or ask the provincial alliance.`,
+    closed: (day: string) => `This season closed on ${day}. Choose another, or wait until it is extended.`,
     campaign: "This season’s campaign is not in force, so no one can be nominated.",
     campaignSince: (day: string) => `This season’s campaign ended on ${day}, so no one can be nominated.`,
     notOffered: "This season does not consider the chosen award.",

@@ -1,3 +1,4 @@
+import { findLastDay, isDeclared, isTypedLate } from "../achievement-report/assisted-writing/paper-copy.rules.ts";
 import { findPledgeObstacles } from "#functions/campaigns/find-pledge.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import type { Deps } from "#functions/ports/deps.ts";
@@ -7,7 +8,7 @@ import type { Instant } from "#schemas/primitives.ts";
 import { mayHaveEvent } from "#schemas/rules/history-summary.rules.ts";
 import { isListedOrganisation } from "#schemas/rules/registry/join-status.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
-import { listConfirmableFacts } from "../achievement-report/writing.rules.ts";
+import { type ConfirmableFact, listConfirmableFacts } from "../achievement-report/writing.rules.ts";
 import { buildChecklist, findDossierGaps, type DossierGap } from "../dossier/checklist.rules.ts";
 import { loadIndexedNominations, loadOtherDossiers, findFirstDossier } from "../dossier/season-nominations.ts";
 import { loadScoringScale } from "../scores/scoring-scale.ts";
@@ -35,11 +36,12 @@ export const loadSubmitObstacles = async (
     loadScoringScale({ registry }, nomination),
   ]);
   const gaps = findDossierGaps(buildChecklist({ nomination, files, scale }));
-  const unconfirmedFacts = listConfirmableFacts(nomination, files, hasher)
-    .filter(({ state }) => state !== "confirmed")
-    .map(({ name }) => name);
-  const unconfirmed =
-    unconfirmedFacts.length > 0 ? [{ kind: "facts-unconfirmed", facts: unconfirmedFacts } as const] : [];
+  const facts = listConfirmableFacts(nomination, files, hasher);
+  const requireFacts = (isDone: (fact: ConfirmableFact) => boolean) => {
+    const open = facts.filter((fact) => !isDone(fact)).map(({ name }) => name);
+    return open.length > 0 ? [{ kind: "facts-unconfirmed", facts: open } as const] : [];
+  };
+  const unconfirmed = requireFacts(({ state }) => state === "confirmed");
   const { award, nominee, state } = nomination;
   if (state !== "draft" && state !== "returned") return { gaps, obstacles: unconfirmed };
   const { season, owner } = await loadSeasonAndOwner(registry, nomination);
@@ -65,16 +67,17 @@ export const loadSubmitObstacles = async (
   const day = toLocalDate(clock.now());
   const pressedAt = press?.counts ? press.pressedAt : undefined;
   const pressDay = pressedAt === undefined ? day : toLocalDate(pressedAt);
+  const lastDay = findLastDay(season, award, nomination.writing !== undefined);
   const { province, joining } = owner;
   const refused = joining?.answer?.given === "refused";
   return {
     gaps,
     obstacles: [
-      ...unconfirmed,
+      ...(isTypedLate(season, nomination, pressDay) ? requireFacts(isDeclared) : unconfirmed),
       ...duplicate,
       ...(isListedOrganisation(owner) ? [] : [{ kind: "unit-unconfirmed", province, refused } as const]),
       ...unitObstacles(owner, day),
-      ...checkEligibility({ season, campaign, award, nominee, pastAwards, submittedAwards }, pressDay),
+      ...checkEligibility({ season, campaign, award, nominee, pastAwards, submittedAwards, lastDay }, pressDay),
       ...findRevokedAwardLines(nomination, pastAwards),
       ...unpledged,
     ],

@@ -50,7 +50,7 @@ export const ChooseAwardPage = (props: Props) => {
       />
       {seasons.every(({ obstacles }) => obstacles.length > 0) && (
         <Notice kind="info" title={messages.none}>
-          <p>{messages.noneNext}</p>
+          <p>{unit === undefined ? messages.noneNext : messages.noneToWrite}</p>
         </Notice>
       )}
       <UnpledgedNotice obstacles={seasons.flatMap(({ unpledged }) => unpledged)} canRegister={unit === undefined} />

@@ -1,3 +1,4 @@
+import { findLastDay } from "../achievement-report/assisted-writing/paper-copy.rules.ts";
 import { findPledgeObstacles } from "#functions/campaigns/find-pledge.ts";
 import type { SignedInRequest } from "#functions/platform/page.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
@@ -27,7 +28,7 @@ export const chooseAward = async (
     today: toLocalDate(deps.clock.now()),
   });
 
-/** Loads the seasons that have not closed, each with the awards that the user's organisations are offered. */
+/** Loads the seasons that still take a draft, each with the awards that the user's organisations are offered. */
 export const loadOfferedSeasons = async (
   deps: Pick<Deps, "clock" | "registry">,
   seats: readonly PersonRole[],
@@ -48,11 +49,11 @@ export const loadOfferedSeasons = async (
   allianceIds.delete(nationalAllianceId);
   const provincial = await mapInBatches([...allianceIds], (id) => registry.listSeasons(id));
   const seasons = [...provincial.flat(), ...national]
-    .filter(({ closes }) => closes >= day)
     .map((season) => ({
       ...season,
       awards: season.awards
         .filter(isAwardCode)
+        .filter((award) => day <= findLastDay(season, award, unit !== undefined))
         .filter((award) => owners.some((owner) => isOfferedTo(season, award, owner))),
     }))
     .filter(({ awards }) => awards.length > 0);
@@ -63,7 +64,8 @@ export const loadOfferedSeasons = async (
   return {
     blockedBy,
     seasons: await mapInBatches(seasons, async (season) => {
-      const obstacles = seasonObstacles({ season, campaign: campaignOf(season) }, day);
+      // The awards that are left all take a draft today.
+      const obstacles = seasonObstacles({ season, campaign: campaignOf(season), lastDay: day }, day);
       const isOpen = obstacles.length === 0;
       return {
         season,

@@ -1,3 +1,4 @@
+import { findLastDay } from "../achievement-report/assisted-writing/paper-copy.rules.ts";
 import { findPledgeObstacles } from "#functions/campaigns/find-pledge.ts";
 import { findResponsibleAlliance } from "#functions/campaigns/home-alliance.ts";
 import { StaleWrite } from "#functions/platform/pure/errors.ts";
@@ -116,10 +117,12 @@ async function tryToCreateDraft(deps: DraftDeps, input: DraftInput, isRetry: boo
       .map((other) => other.award),
     ...(isGuessed && isMeritCertificate(award) ? listAwardsMatchedByName(nominee, seasonNominations) : []),
   ];
+  const isAssisted = seat.organisationId !== owner.id;
+  const lastDay = findLastDay(season, award, isAssisted);
   const obstacles = [
     ...unitObstacles(owner, day),
     ...competenceObstacles({ ...input, legalChanges }, day),
-    ...checkEligibility({ season, campaign, award, nominee, pastAwards, submittedAwards }, day),
+    ...checkEligibility({ season, campaign, award, nominee, pastAwards, submittedAwards, lastDay }, day),
     ...pledgeProblems,
   ];
   if (obstacles.length > 0) return { outcome: "refused", obstacles, marks };
@@ -136,7 +139,7 @@ async function tryToCreateDraft(deps: DraftDeps, input: DraftInput, isRetry: boo
       ownerId: owner.id,
       ...home,
       earlierAwards: formatPastAwards([...pastAwards, ...entered]),
-      ...(seat.organisationId !== owner.id && {
+      ...(isAssisted && {
         writing: { personId: seat.personId, checked: {} },
       }),
     },

@@ -1,3 +1,5 @@
+import type { LocalDate } from "#schemas/primitives.ts";
+import { LateTypingNotice } from "../achievement-report/assisted-writing/late-typing.page.tsx";
 import type { MissingPledgeObstacle } from "#functions/campaigns/pledge.rules.ts";
 import { BulletList } from "#functions/platform/components/bullet-list.tsx";
 import { EarlierAwardsLink } from "#functions/platform/components/earlier-awards-link.tsx";
@@ -42,6 +44,7 @@ type Props = {
   readonly fullGroup: FullGroup | undefined;
   /** Id of the cooperative on whose behalf the user writes. */
   readonly unit: string | undefined;
+  readonly today: LocalDate;
   readonly lacksAppraiser: boolean;
   readonly form: StateOf<typeof startForm>;
   readonly id: string;
@@ -79,7 +82,8 @@ export const StartNominationPage = (props: Props) => {
         lead={messages.nomineeLead}
       />
       <NoFlagNotice group={props.fullGroup} />
-      {unit !== undefined && (
+      {unit !== undefined && <LateTypingNotice season={season} award={award} today={props.today} />}
+      {unit !== undefined && props.today <= season.closes && (
         <p>
           {acceptsPaperCopy({ award, allianceId: season.allianceId ?? nationalAllianceId })
             ? messages.byPaperOrEmail

@@ -104,6 +104,7 @@ const showForm = async (
       unpledged: await Promise.all(organisations.map((owner) => findPledgeObstacles(deps, { season, award, owner }))),
       ...(await loadGroupFacts(deps, season, award, organisations[0])),
       unit,
+      today: toLocalDate(deps.clock.now()),
       lacksAppraiser: unit !== undefined && (await lacksAppraiser(deps, season.allianceId, viewer.person)),
       form: form ?? startForm(pageContext.language, organisations).blank({ who: "unit" }),
       id,

@@ -1,3 +1,4 @@
+import type { Season } from "#schemas/registry/registry.ts";
 import { findResponsibleAlliance } from "#functions/campaigns/home-alliance.ts";
 import { NotFound, StaleWrite } from "#functions/platform/pure/errors.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
@@ -169,7 +170,7 @@ const saveSubmission = async (
   // The holder is set now, so that there always is one. The workflow confirms it when it opens the stage.
   const next = await determineNextHolder(deps, submitted, stage);
   const edited = { ...submitted, ...(await assignScoreChecker(deps, submitted, stage)), ...next };
-  const written = await loadAuthorship(deps, nomination);
+  const written = await loadAuthorship(deps, nomination, season);
   const dossier = buildDossierVersion({ nomination: edited, files, written, at }, hasher);
   try {
     const saved = await saveMove(deps, {
@@ -194,8 +195,9 @@ const saveSubmission = async (
 
 /** Loads the names of who wrote a dossier on its cooperative's behalf and who confirmed it. */
 const loadAuthorship = async (
-  { registry }: Pick<Deps, "registry">,
-  { writing, allianceId }: Nomination,
+  { nominations, registry }: Pick<Deps, "nominations" | "registry">,
+  { id: nominationId, writing, allianceId, dossierVersion }: Nomination,
+  { closes }: Season,
 ): Promise<DossierVersion["written"]> => {
   if (!writing) return undefined;
   const ids = new Set(Object.values(writing.checked).map(({ personId }) => personId));
@@ -205,10 +207,16 @@ const loadAuthorship = async (
     ...[...ids].map((id) => registry.findPerson(id)),
   ]);
   const names = officers.flatMap((officer) => (officer ? [officer.name] : []));
+  // A returned dossier is declared again after the last day, although it was in time.
+  const papersCameBy =
+    dossierVersion > 0
+      ? (await nominations.findDossier(nominationId, dossierVersion))?.written?.papersCameBy
+      : Object.values(writing.checked).some(({ at, onPaper }) => onPaper && closes < toLocalDate(at)) && closes;
   return {
     by: [writer?.name, alliance?.name].filter(Boolean).join(", "),
     confirmedBy: names.join(", "),
     ...(isPaperDossier({ writing }) && { onPaper: true }),
+    ...(papersCameBy && { papersCameBy }),
   };
 };
 

@@ -1,3 +1,4 @@
+import { findLastDay } from "../achievement-report/assisted-writing/paper-copy.rules.ts";
 import * as providers from "#functions/adapters/providers.ts";
 import { inject } from "#functions/platform/inject.ts";
 import { page, type SignedInRequest } from "#functions/platform/page.ts";
@@ -104,7 +105,7 @@ const showSummary = async (
       ),
       next: { holderName: body?.name ?? holder.organisationId, due },
       press: judgeDossierSubmitAttempt(deps.hasher, nomination, { files, events }, deps.clock.now()),
-      isSeasonClosed: nomination.state === "draft" && season.closes < toLocalDate(deps.clock.now()),
+      isSeasonClosed: nomination.state === "draft" && findLastDay(season, nomination.award, nomination.writing !== undefined) < toLocalDate(deps.clock.now()),
       seen: digestSeen(deps.hasher, nomination, { files, events, pending: uploadStatus.pending }),
       changed: failure === "changed-meanwhile" && obstacles.obstacles.length === 0,
     },

@@ -1,13 +1,14 @@
+import { findLastDay } from "../achievement-report/assisted-writing/paper-copy.rules.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import { isWaiting } from "#schemas/nominations/submit-attempt.ts";
 import type { Instant } from "#schemas/primitives.ts";
-import type { Seat } from "#schemas/registry/registry.ts";
+import type { Season, Seat } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { draftDeadline } from "#schemas/rules/deadline.rules.ts";
 import { isAppraisedOfficeDossier, isOfficeDossier } from "#schemas/rules/provincial.rules.ts";
-import { addSeconds } from "#schemas/values/dates.ts";
+import { addSeconds, endOfDay } from "#schemas/values/dates.ts";
 import { deskSeat, type Obligation } from "#schemas/work/obligation.ts";
 import type { DossierRecord } from "#schemas/work/work-records.ts";
 import { aboutNomination, aboutStage, askAuthors, hasOwnerEnded } from "../dossier/dossier-work.rules.ts";
@@ -58,6 +59,12 @@ export function revisionWork(
     : [revision];
 }
 
+/** Until when a draft may still be submitted after its season has closed: typed from paper, or after a timely attempt. */
+export function findLateSubmitEnd(nomination: ListedNomination, season: Season, now: Instant): Instant | undefined {
+  const end = endOfDay(findLastDay(season, nomination.award, nomination.writing !== undefined));
+  return endOfDay(season.closes) < now && now <= end ? end : findGraceEnd(nomination, end, now);
+}
+
 /** A draft is due when its season closes. If a finished one misses that, its organiser may extend it. */
 export function draftWork(
   dossier: DossierRecord,
@@ -70,7 +77,7 @@ export function draftWork(
   const deadline = draftDeadline(nomination, season, now);
   if (addSeconds(deadline.due, missedDraftDays * 86_400) < now) return [];
   const draft = { ...aboutNomination(nomination), deadline, digest: "never" } as const;
-  const graceEnd = findGraceEnd(nomination, deadline.due, now);
+  const graceEnd = findLateSubmitEnd(nomination, season, now);
   if (!deadline.isOverdue || graceEnd !== undefined)
     return [
       {

@@ -1,3 +1,4 @@
+import { LateTypingNotice } from "#functions/nominations/achievement-report/assisted-writing/late-typing.page.tsx";
 import { meritMessages } from "#functions/nominations/achievement-report/merit.messages.ts";
 import { hasOnlyMeritLine } from "#functions/nominations/achievement-report/merit.rules.ts";
 import { ReceivedNotice } from "#functions/nominations/documents/collect-files.page.tsx";
@@ -32,7 +33,7 @@ import { slots } from "#schemas/catalogue/documents/slots.ts";
 import type { DossierFile } from "#schemas/files/dossier.ts";
 import type { NominationSummary } from "#schemas/nominations/nomination.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { formatLongDate } from "#schemas/values/dates.ts";
+import { formatLongDate, toLocalDate } from "#schemas/values/dates.ts";
 import { NominationFacts } from "../nomination-facts.page.tsx";
 import { ActionNotice, MissedSeasonNotice } from "../status.page.tsx";
 import { FactConfirmationSection } from "../written-facts.page.tsx";
@@ -59,6 +60,7 @@ export const DraftPage = (props: Props) => {
   const required = checklist.slots.filter((entry) => entry.required).toSorted(reportFirst);
   const missing = required.find(({ filled, state }) => state === "fix" || (!filled && state !== "asked"));
   const isReturned = nomination.state === "returned";
+  const today = toLocalDate(props.now);
   const isPressed = willBeSubmitted(props.press?.status);
   // A notice at the top then has the page's one primary button, or says that nothing can be done.
   const isBlocked = isPressed || hasMissedSeason || props.unpledged.length > 0;
@@ -74,7 +76,7 @@ export const DraftPage = (props: Props) => {
         title={nomination.nominee.name}
         caption={withReference(`${shortAwardName(nomination.award)[language]} · ${season.name}`, nomination, language)}
         lead={
-          isPressed || hasMissedSeason || props.press?.isSeasonClosed
+          isPressed || hasMissedSeason || (!isReturned && season.closes < today)
             ? undefined
             : isReturned
               ? messages.returnedLead
@@ -82,6 +84,7 @@ export const DraftPage = (props: Props) => {
         }
       />
       {hasMissedSeason && <MissedSeasonNotice {...props} />}
+      {nomination.writing && !isReturned && !hasMissedSeason && <LateTypingNotice season={season} award={nomination.award} today={today} />}
       <DuplicateNotice kind="warning" nominee={nomination.nominee} first={props.first} />
       <NamesakeNotice other={props.namesake} />
       <NoFlagNotice group={props.fullGroup} />

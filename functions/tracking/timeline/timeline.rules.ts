@@ -159,6 +159,7 @@ const eventLines = (
     facts["answerCitation"],
     facts["through"] === "mailed-link" ? submissionFactMessages[language].throughLink : undefined,
     facts["office"],
+    facts.papersCameBy && writingMessages[language].cameBy(formatShortDate(facts.papersCameBy)),
     formerWriter && messages.formerWriter(formerWriter.name),
     verdict && officeMessages[language].verdicts[verdict],
     facts["question"] ?? facts["answer"],

@@ -5,7 +5,7 @@ import { isUnsigned } from "#functions/decisions/external/signing.rules.ts";
 import { hasBlockedAwardee } from "#functions/decisions/record/listed-nominations.ts";
 import { alignSignatureDeadline } from "#functions/decisions/sign/align-signature-deadline.ts";
 import { confirmationWork } from "#functions/nominations/achievement-report/head-confirmation/confirmation-work.rules.ts";
-import { findGraceEnd } from "#functions/nominations/submit/timely-attempt.rules.ts";
+import { findLateSubmitEnd } from "#functions/nominations/submit/submit-work.rules.ts";
 import { groupObjections } from "#functions/objections/answer/objection-work.rules.ts";
 import { completeUnitJoin } from "#functions/registry/join/complete-unit-join.ts";
 import { loadJoinRecord } from "#functions/registry/join/join-approval.ts";
@@ -180,7 +180,7 @@ async function followUpDrafts(deps: ReminderDeps, { findings, attemptEach, isOut
         await deps.nominations.findMany(page.items.map(({ id }) => id)),
       );
       const counts = await attemptEach("Remind of draft", drafts, async (nomination) => {
-        if (nomination.state !== "draft" || findGraceEnd(nomination, due, now) !== undefined) return 0;
+        if (nomination.state !== "draft" || findLateSubmitEnd(nomination, season, now) !== undefined) return 0;
         const owner = await deps.registry.findOrganisation(nomination.ownerId);
         const wasFinished = due < now && (await loadDraftProgress(deps, nomination)) !== "incomplete";
         if (wasFinished) missedIds.push(nomination.id);

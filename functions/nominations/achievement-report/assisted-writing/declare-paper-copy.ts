@@ -1,3 +1,4 @@
+import { toLocalDate } from "#schemas/values/dates.ts";
 import { Forbidden } from "#functions/platform/pure/errors.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { actorFromSeat, findWriterSeat } from "#functions/platform/pure/permissions.ts";
@@ -11,7 +12,7 @@ import { changeDraft } from "../../dossier/change-draft.ts";
 import { digestText } from "../../submit/timely-attempt.rules.ts";
 import { listConfirmableFacts } from "../writing.rules.ts";
 import { loadComparers } from "./load-office.ts";
-import { acceptsPaperCopy, findPaperObstacle, joinFactDigests } from "./paper-copy.rules.ts";
+import { acceptsPaperCopy, findPaperObstacle, isDeclared, isTypedLate, joinFactDigests } from "./paper-copy.rules.ts";
 
 /** Confirms every fact in the viewer's name, as a copy of the unit's signed papers. A repeat writes nothing. */
 export async function declarePaperCopy(
@@ -30,7 +31,7 @@ export async function declarePaperCopy(
     if (!seat) throw new Forbidden(`Nomination ${id} is declared by its writer, and after appraisal by somebody else`);
     const files = await deps.nominations.listFiles(id);
     const facts = listConfirmableFacts(latest, files, deps.hasher);
-    if (!latest.writing || facts.every(({ state }) => state === "confirmed")) return undefined;
+    if (!latest.writing || facts.every(isDeclared)) return undefined;
     if (findPaperObstacle(facts, files) || joinFactDigests(facts) !== seen) {
       said = "undeclared";
       return undefined;
@@ -39,7 +40,9 @@ export async function declarePaperCopy(
     const text = isComparison && { textDigest: digestText(deps.hasher, latest) };
     const answer = { personId: seat.personId, at, onPaper: true, ...text } as const;
     const checked = Object.fromEntries(facts.map(({ name, digest }) => [name, { digest, ...answer }]));
-    const recorded = { facts: FactName.options.join(" "), onPaper: isComparison ? "compared" : "yes" };
+    const season = await deps.registry.findSeason(latest.seasonId);
+    const late = season && isTypedLate(season, latest, toLocalDate(at)) && { papersCameBy: season.closes };
+    const recorded = { facts: FactName.options.join(" "), onPaper: isComparison ? "compared" : "yes", ...late };
     return {
       after: { ...latest, writing: { ...latest.writing, checked }, updatedAt: at },
       events: [{ kind: "facts-confirmed", at, actor: actorFromSeat(seat), facts: recorded }],

@@ -1,8 +1,10 @@
-import { getAward } from "#schemas/catalogue/awards.ts";
+import type { LocalDate } from "#schemas/primitives.ts";
+import { endOfIntake } from "#schemas/rules/intake.rules.ts";
+import { type AwardCode, getAward } from "#schemas/catalogue/awards.ts";
 import type { DossierFile } from "#schemas/files/dossier.ts";
 import { isPaperDossier } from "#schemas/nominations/assisted-writing.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
-import type { PersonRole } from "#schemas/registry/registry.ts";
+import type { PersonRole, Season } from "#schemas/registry/registry.ts";
 import { isProvincial } from "#schemas/rules/provincial.rules.ts";
 import { awaitsVote } from "#schemas/rules/registry/cluster.rules.ts";
 import { currentFiles } from "../../documents/file-order.rules.ts";
@@ -12,6 +14,21 @@ import type { ConfirmableFact } from "../writing.rules.ts";
 /** Only a province's own season accepts a copy of signed papers. Giấy khen needs none, and is granted by list. */
 export const acceptsPaperCopy = (nomination: Pick<Nomination, "allianceId" | "award">): boolean =>
   isProvincial(nomination) && getAward(nomination.award).required.includes("submission-letter");
+
+/** Returns the last day to start or submit a draft. The province's office has longer to type what came on paper. */
+export function findLastDay(season: Pick<Season, "allianceId" | "closes">, award: AwardCode, isAssisted: boolean): LocalDate {
+  const { allianceId, closes } = season;
+  return isAssisted && allianceId !== undefined && acceptsPaperCopy({ allianceId, award }) ? endOfIntake(season) : closes;
+}
+
+/** Whether only a declaration that its papers came in time lets a draft be submitted on this day. */
+export const isTypedLate = (
+  season: Pick<Season, "allianceId" | "closes">,
+  { award, state, writing }: Pick<Nomination, "award" | "state" | "writing">,
+  day: LocalDate,
+): boolean => state === "draft" && season.closes < day && day <= findLastDay(season, award, writing !== undefined);
+
+export const isDeclared = ({ state, onPaper }: ConfirmableFact): boolean => state === "confirmed" && onPaper === true;
 
 /** Returns why nobody can declare the dossier a copy of the unit's signed papers. */
 export function findPaperObstacle(
