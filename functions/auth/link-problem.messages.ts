@@ -30,7 +30,7 @@ export const linkProblemMessages = defineMessages({
       },
       "own-matter": {
         title: "Ông/bà không thẩm định hồ sơ này",
-        next: "Ông/bà là người của đơn vị đề nghị hoặc được đề nghị, đã lập hồ sơ, hoặc đã cho ý kiến về hồ sơ ở bước trước, nên người khác phải thẩm định. Người cùng vai trò được hỏi thay; nếu không có ai, Ban Tổ chức cán bộ chuyển nơi khác thẩm định. Ông/bà không cần làm gì thêm.",
+        next: "Ông/bà là người của đơn vị đề nghị hoặc được đề nghị, đã lập hồ sơ, hoặc đã cho ý kiến về hồ sơ ở bước trước, nên người khác phải thẩm định. Người cùng vai trò được hỏi thay; nếu không có ai, hồ sơ chờ được giao cho người khác. Ông/bà không cần làm gì thêm.",
       },
       withdrawn: {
         title: "Hồ sơ này đã được rút",
@@ -94,7 +94,7 @@ export const linkProblemMessages = defineMessages({
       },
       "own-matter": {
         title: "You cannot review this nomination",
-        next: "You belong to the nominating or nominated unit, wrote the dossier, or reviewed it at an earlier stage. Another holder of the role will review it or, if there is none, a person assigned by the appraisal desk. There is nothing left for you to do.",
+        next: "You belong to the nominating or nominated unit, wrote the dossier, or reviewed it at an earlier stage. Another holder of the role will review it or, if there is none, somebody who is assigned to it. There is nothing left for you to do.",
       },
       withdrawn: {
         title: "This nomination was withdrawn",

@@ -14,7 +14,7 @@ const messages = {
     subject: (year: number, until: string, unit: string) => `Đăng ký thi đua năm ${year}, hạn ${until}: ${unit}`,
     again: "Nhắc: ",
     intro:
-      "Liên minh Hợp tác xã Việt Nam đã mở đăng ký thi đua. Xin mở đường dẫn, chọn danh hiệu phấn đấu, ghi vài chỉ tiêu và ký giao ước thi đua của đơn vị. Làm trên điện thoại được, không cần tài khoản.",
+      "Đăng ký thi đua đã được mở. Xin mở đường dẫn, chọn danh hiệu phấn đấu, ghi vài chỉ tiêu và ký giao ước thi đua của đơn vị. Làm trên điện thoại được, không cần tài khoản.",
     button: "Đăng ký và ký giao ước",
     change: "Đến hết hạn, ông/bà sửa lại được bằng chính đường dẫn này.",
     ifUnsigned:

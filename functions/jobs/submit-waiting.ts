@@ -83,7 +83,10 @@ async function buildStopMails(
 ): Promise<Mail[]> {
   const end = graceEndsAt(deps.clock.now());
   const season = await deps.registry.findSeason(nomination.seasonId);
-  const needsGrace = nomination.state !== "returned" && season !== undefined && findLastDay(season, nomination.award, nomination.writing !== undefined) < toLocalDate(end);
+  const needsGrace =
+    nomination.state !== "returned" &&
+    season !== undefined &&
+    findLastDay(season, nomination.award, nomination.writing !== undefined) < toLocalDate(end);
   return buildMailsForOfficers(deps, nomination, (context) =>
     stoppedAttemptMail(context, { ...stop, graceEndsAt: needsGrace ? end : undefined }),
   );

@@ -1,6 +1,6 @@
-import { findLastDay } from "#functions/nominations/achievement-report/assisted-writing/paper-copy.rules.ts";
 import { findSignedPledge, findPledgeObstacles } from "#functions/campaigns/find-pledge.ts";
 import { loadComparers } from "#functions/nominations/achievement-report/assisted-writing/load-office.ts";
+import { findLastDay } from "#functions/nominations/achievement-report/assisted-writing/paper-copy.rules.ts";
 import { listConfirmableFacts } from "#functions/nominations/achievement-report/writing.rules.ts";
 import { buildChecklist, textEditedAt } from "#functions/nominations/dossier/checklist.rules.ts";
 import { isEditable } from "#functions/nominations/dossier/editing.rules.ts";

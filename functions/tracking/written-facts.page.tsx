@@ -1,4 +1,3 @@
-import { formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
 import {
   acceptsPaperCopy,
   findPaperObstacle,
@@ -15,6 +14,7 @@ import { type TaskListItem, TaskList } from "#functions/platform/components/task
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { isPaperDossier } from "#schemas/nominations/assisted-writing.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
 import type { NominationView } from "./status.rules.ts";
 
 const states = { open: "waiting", confirmed: "done", wrong: "fix" } as const satisfies Record<
@@ -93,7 +93,13 @@ const PaperDeclaration = (props: NominationView & { readonly isLate: boolean }) 
         <form method="post" action={routes.nominationConfirm(nomination.id)}>
           <CsrfField />
           <input type="hidden" name="onPaper" value={joinFactDigests(facts)} />
-          <Button kind="secondary">{comparers ? messages.compare : isLate ? messages.declareLate(formatShortDate(season.closes)) : messages.declare}</Button>
+          <Button kind="secondary">
+            {comparers
+              ? messages.compare
+              : isLate
+                ? messages.declareLate(formatShortDate(season.closes))
+                : messages.declare}
+          </Button>
         </form>
       )}
     </>

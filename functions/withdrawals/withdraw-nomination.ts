@@ -1,6 +1,9 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { findActiveDecision } from "#functions/decisions/record/listed-nominations.ts";
-import { findLastDay, mayWriterWithdraw } from "#functions/nominations/achievement-report/assisted-writing/paper-copy.rules.ts";
+import {
+  findLastDay,
+  mayWriterWithdraw,
+} from "#functions/nominations/achievement-report/assisted-writing/paper-copy.rules.ts";
 import { loadNominationForAuthor } from "#functions/nominations/dossier/find-nomination.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { page, type SignedInRequest } from "#functions/platform/page.ts";
@@ -44,7 +47,9 @@ export async function withdrawNomination(
       const isTooLate = isSigned(await findActiveDecision(deps, nomination));
       const obstacle = isTooLate ? "signed" : allowedFrom === undefined ? undefined : "chosen";
       const season = await deps.registry.findSeason(nomination.seasonId);
-      const isSeasonClosed = season !== undefined && findLastDay(season, nomination.award, seat.role !== "officer") < toLocalDate(deps.clock.now());
+      const isSeasonClosed =
+        season !== undefined &&
+        findLastDay(season, nomination.award, seat.role !== "officer") < toLocalDate(deps.clock.now());
       const props = { nomination, obstacle, allowedFrom, isSeasonClosed } as const;
       return htmlReply(pageContext, WithdrawNominationPage, props, isTooLate ? 409 : 200);
     }

@@ -112,9 +112,15 @@ export const DossierVersion = z.object({
    * Who wrote it for the cooperative and who confirmed each part. Absent if the cooperative wrote
    * it.
    */
-  written: z.object({ by: z.string(), confirmedBy: z.string(), onPaper: z.literal(true).optional(),
-/** The season's last day, if the papers were declared after it. */
-papersCameBy: LocalDate.optional() }).optional(),
+  written: z
+    .object({
+      by: z.string(),
+      confirmedBy: z.string(),
+      onPaper: z.literal(true).optional(),
+      /** The season's last day, if the papers were declared after it. */
+      papersCameBy: LocalDate.optional(),
+    })
+    .optional(),
   /** The unit's self-assessment against its cluster's scale. */
   scores: SubmittedScores.optional(),
   /** In reading order. */

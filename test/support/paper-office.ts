@@ -1,4 +1,3 @@
-import type { Season } from "#schemas/registry/registry.ts";
 import { askToConfirm } from "#functions/nominations/achievement-report/assisted-writing/ask-to-confirm.ts";
 import { describeNomination } from "#functions/nominations/achievement-report/describe-nomination.ts";
 import { listConfirmableFacts } from "#functions/nominations/achievement-report/writing.rules.ts";
@@ -13,6 +12,7 @@ import { showDossier } from "#functions/tracking/show-dossier.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import { getAward } from "#schemas/catalogue/awards.ts";
 import type { StageOutcome } from "#schemas/nominations/nomination.ts";
+import type { Season } from "#schemas/registry/registry.ts";
 import { anAcceptedFile } from "./a-nomination.ts";
 import { aProvincialSeason, provincialRegistry } from "./a-provincial-season.ts";
 import { anId } from "./a-session.ts";

@@ -1,7 +1,7 @@
-import { formatShortDate } from "#schemas/values/dates.ts";
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
 import type { DossierVersion } from "#schemas/files/dossier.ts";
 import type { Language } from "#schemas/primitives.ts";
+import { formatShortDate } from "#schemas/values/dates.ts";
 
 /** Messages shared by all pages that show a dossier written on a cooperative's behalf. */
 export const writingMessages = defineMessages({
@@ -16,7 +16,8 @@ export const writingMessages = defineMessages({
     compared: "Một người khác đã đối chiếu với hồ sơ giấy",
     late: {
       title: (closes: string) => `Đợt xét đã hết hạn nhận hồ sơ ngày ${closes}`,
-      next: (lastDay: string) => `Hồ sơ giấy đến kịp hạn đó thì Liên minh vẫn nhập và nộp được đến hết ${lastDay}, nếu người lập xác nhận đã nhập đúng theo hồ sơ giấy.`,
+      next: (lastDay: string) =>
+        `Hồ sơ giấy đến kịp hạn đó thì Liên minh vẫn nhập và nộp được đến hết ${lastDay}, nếu người lập xác nhận đã nhập đúng theo hồ sơ giấy.`,
       label: "Nhập sau hạn",
       check: "Xin kiểm tra ngày đến của hồ sơ giấy.",
     },
@@ -37,7 +38,8 @@ export const writingMessages = defineMessages({
     compared: "A second person compared it with the signed papers",
     late: {
       title: (closes) => `The season closed on ${closes}`,
-      next: (lastDay) => `The alliance can enter and submit papers that came by then until the end of ${lastDay}, if the writer declares a true copy.`,
+      next: (lastDay) =>
+        `The alliance can enter and submit papers that came by then until the end of ${lastDay}, if the writer declares a true copy.`,
       label: "Entered after the last day",
       check: "Please check when they arrived.",
     },

@@ -5,7 +5,7 @@ import { type BlockFields, findBlock } from "#schemas/rules/blocks.rules.ts";
 export const freezeMessages = defineMessages({
   vi: {
     mark: "Tạm dừng xét",
-    duplicate: "Bị trùng, chờ Ban Tổ chức cán bộ xử lý",
+    duplicate: "Bị trùng, chờ xử lý",
     kinds: {
       complaint: "Đơn thư khiếu nại, tố cáo",
       inspection: "Thanh tra, kiểm tra",
@@ -23,14 +23,15 @@ export const freezeMessages = defineMessages({
       owner: (day: string) => [
         `Từ ${day}, hồ sơ tạm dừng ở bước hiện tại, vì có một việc liên quan cần được làm rõ trước. Quy định yêu cầu như vậy với mọi đề nghị; đây không phải là kết luận về đơn vị hay cá nhân được đề nghị.`,
         "Hồ sơ và mọi kết quả đã có vẫn giữ nguyên. Ông/bà không cần làm gì; khi hồ sơ được xét tiếp, hệ thống gửi thư báo. Ông/bà vẫn có thể rút đề nghị.",
-        "Cần hỏi, xin gọi Ban Tổ chức cán bộ theo số điện thoại ở cuối trang.",
+        "Cần hỏi, xin gọi số điện thoại ở cuối trang.",
       ],
       ownerReturned: "Hồ sơ đang chờ bổ sung vẫn sửa và nộp lại được; hạn nộp không bị tính quá.",
       others: (day: string) => [
         `Từ ${day}, hồ sơ tạm dừng ở bước hiện tại: chưa được đồng ý, chưa đưa vào phiên bỏ phiếu, chưa đưa vào quyết định.`,
-        "Cần hỏi, hoặc biết thêm điều gì có liên quan, xin gọi Ban Tổ chức cán bộ theo số điện thoại ở cuối trang.",
+        "Cần hỏi, hoặc biết thêm điều gì có liên quan, xin gọi số điện thoại ở cuối trang.",
       ],
-      desk: (name: string, at: string) => `${name} đánh dấu lúc ${at}. Chỉ Ban Tổ chức cán bộ thấy những điều sau.`,
+      desk: (name: string, at: string) =>
+        `${name} đánh dấu lúc ${at}. Chỉ người có quyền tạm dừng hồ sơ thấy những điều sau.`,
     },
     kind: "Việc cần làm rõ",
     paper: "Văn bản làm căn cứ",
@@ -57,7 +58,7 @@ export const freezeMessages = defineMessages({
   },
   en: {
     mark: "On hold",
-    duplicate: "Duplicate, waiting for the desk",
+    duplicate: "Duplicate, to be resolved",
     kinds: {
       complaint: "Complaint",
       inspection: "Inspection",
@@ -75,14 +76,15 @@ export const freezeMessages = defineMessages({
       owner: (day: string) => [
         `The nomination has been on hold at its current stage since ${day}, because a related matter has to be cleared up first. The rules require this for every nomination; it is not a finding against anyone.`,
         "The dossier and all results so far are kept. There is nothing for you to do; you will get an email when it resumes. You may still withdraw the nomination.",
-        "Questions? Please call the appraisal desk at the number at the end of this page.",
+        "Questions? Please call the number at the end of this page.",
       ],
       ownerReturned: "A returned dossier can still be corrected and submitted again; it does not become overdue.",
       others: (day: string) => [
         `The nomination has been on hold at its current stage since ${day}: it cannot be approved, put to a vote or included in a decision.`,
-        "If you have questions or know more, please call the appraisal desk at the number at the end of this page.",
+        "If you have questions or know more, please call the number at the end of this page.",
       ],
-      desk: (name: string, at: string) => `Put on hold by ${name} at ${at}. Only the desk sees what follows.`,
+      desk: (name: string, at: string) =>
+        `Put on hold by ${name} at ${at}. Only those who may put it on hold see what follows.`,
     },
     kind: "What has to be cleared up",
     paper: "Supporting document",

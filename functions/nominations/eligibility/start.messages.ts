@@ -78,7 +78,7 @@ export const startMessages = defineMessages({
     nameMissing: "Điền tên, như sẽ in trên bằng. Ví dụ: Nguyễn Thị Hoa",
     positionMissing: "Điền chức vụ và nơi làm việc. Ví dụ: Giám đốc HTX nông nghiệp Pô Kô",
     noAlliance: (province: string) =>
-      `Danh bạ chưa có Liên minh HTX của ${province}, nên chưa biết gửi hồ sơ tới đâu. Hãy báo Ban Tổ chức cán bộ.`,
+      `Danh bạ chưa có Liên minh HTX của ${province}, nên chưa biết gửi hồ sơ tới đâu. Hãy báo người quản trị.`,
   },
   en: {
     title: "New nomination",
@@ -151,7 +151,7 @@ export const startMessages = defineMessages({
     nameMissing: "Enter the name as it should be printed. For example: Nguyễn Thị Hoa",
     positionMissing: "Enter the position and workplace. For example: Director of the Pô Kô cooperative",
     noAlliance: (province: string) =>
-      `The registry has no alliance for ${province}, so the dossier cannot be routed. Please tell the appraisal desk.`,
+      `The registry has no alliance for ${province}, so the dossier cannot be routed. Please tell an administrator.`,
   },
 });
 
@@ -176,7 +176,7 @@ const obstacleMessages = defineMessages({
     meritPutForward: (award: string) =>
       `Trong đợt này đã có đề nghị ${award} cho cùng đối tượng; mỗi thành tích chỉ được tặng một bằng khen. Muốn đổi hình thức, hãy rút đề nghị kia trước; nếu đã được tặng thì bằng khen đó phải được thu hồi.`,
     ended: (day: string) =>
-      `Theo danh bạ, đơn vị này chỉ hoạt động đến ${day}, nên không đề nghị khen thưởng được nữa. Nếu có đơn vị kế thừa, hãy lập đề nghị thay mặt đơn vị đó. Nếu danh bạ ghi sai, hãy báo Liên minh hợp tác xã tỉnh hoặc Ban Tổ chức cán bộ. Hồ sơ đã lập được giữ nguyên.`,
+      `Theo danh bạ, đơn vị này chỉ hoạt động đến ${day}, nên không đề nghị khen thưởng được nữa. Nếu có đơn vị kế thừa, hãy lập đề nghị thay mặt đơn vị đó. Nếu danh bạ ghi sai, hãy báo Liên minh hợp tác xã tỉnh hoặc người quản trị. Hồ sơ đã lập được giữ nguyên.`,
     unconfirmed: (province: string) =>
       `Liên minh hợp tác xã ${province} chưa xác nhận hợp tác xã của ông/bà. Hồ sơ được giữ nguyên; khi có trả lời, ông/bà nhận được thư và nộp được ngay.`,
     factsUnconfirmed: (facts: string) =>
@@ -186,7 +186,7 @@ const obstacleMessages = defineMessages({
     notPledgedLate: (year: number) =>
       `Đơn vị được đăng ký thi đua năm ${year} muộn nhưng chưa ký giao ước. Mở “Hồ sơ của tôi” rồi bấm “Đăng ký thi đua”; ký xong thì đề nghị được ngay.`,
     neverPledged: (year: number, until: string) =>
-      `Đơn vị không ký giao ước thi đua năm ${year}, và hạn đăng ký đã hết ngày ${until}, nên không được đề nghị xét tặng cờ và danh hiệu thi đua của năm. Nếu có lý do chính đáng, xin gọi Ban Tổ chức cán bộ để được đăng ký muộn. Bằng khen, Kỷ niệm chương vẫn đề nghị được.`,
+      `Đơn vị không ký giao ước thi đua năm ${year}, và hạn đăng ký đã hết ngày ${until}, nên không được đề nghị xét tặng cờ và danh hiệu thi đua của năm. Nếu có lý do chính đáng, xin gọi số điện thoại ở cuối trang để được đăng ký muộn. Bằng khen, Kỷ niệm chương vẫn đề nghị được.`,
     awardRevoked: (line: string, decision: string) =>
       `“${line}” đã bị thu hồi theo Quyết định số ${decision}. Hãy bỏ dòng này ở phần “Tên và khen thưởng đã có” của nội dung đề nghị, rồi nộp.`,
     unitRefused:
@@ -210,7 +210,7 @@ const obstacleMessages = defineMessages({
     meritPutForward: (award: string) =>
       `This nominee has already been nominated for ${award} this season, and one achievement earns only one certificate. To change the award, withdraw the other nomination first or, if it was granted, have it revoked.`,
     ended: (day: string) =>
-      `According to the registry, this organisation existed until ${day}, so it can no longer nominate. If another organisation took its place, nominate on behalf of that one. If the registry is wrong, tell your provincial cooperative alliance or the appraisal desk. Existing dossiers are kept.`,
+      `According to the registry, this organisation existed until ${day}, so it can no longer nominate. If another organisation took its place, nominate on behalf of that one. If the registry is wrong, tell your provincial cooperative alliance or an administrator. Existing dossiers are kept.`,
     unconfirmed: (province: string) =>
       `The cooperative alliance of ${province} has not confirmed your cooperative yet. Your dossier is saved; you will get an email as soon as you can submit it.`,
     factsUnconfirmed: (facts: string) =>
@@ -220,7 +220,7 @@ const obstacleMessages = defineMessages({
     notPledgedLate: (year: number) =>
       `Your unit may register late for ${year} and has not signed the pledge. Open “My nominations” and press “Register”; then you can nominate at once.`,
     neverPledged: (year: number, until: string) =>
-      `Your unit did not sign the pledge for ${year}, and registration ended on ${until}, so it cannot nominate for the flag or a title of the year. If there is a good reason, phone the appraisal desk, which can admit it late. Certificates of merit and the medal are open to you.`,
+      `Your unit did not sign the pledge for ${year}, and registration ended on ${until}, so it cannot nominate for the flag or a title of the year. If there is a good reason, call the number at the end of this page to be admitted late. Certificates of merit and the medal are open to you.`,
     awardRevoked: (line, decision) =>
       `“${line}” was revoked by decision ${decision}. Please remove this line from the earlier awards, then submit.`,
     unitRefused:

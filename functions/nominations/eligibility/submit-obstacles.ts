@@ -1,4 +1,3 @@
-import { findLastDay, isDeclared, isTypedLate } from "../achievement-report/assisted-writing/paper-copy.rules.ts";
 import { findPledgeObstacles } from "#functions/campaigns/find-pledge.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import type { Deps } from "#functions/ports/deps.ts";
@@ -8,6 +7,7 @@ import type { Instant } from "#schemas/primitives.ts";
 import { mayHaveEvent } from "#schemas/rules/history-summary.rules.ts";
 import { isListedOrganisation } from "#schemas/rules/registry/join-status.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
+import { findLastDay, isDeclared, isTypedLate } from "../achievement-report/assisted-writing/paper-copy.rules.ts";
 import { type ConfirmableFact, listConfirmableFacts } from "../achievement-report/writing.rules.ts";
 import { buildChecklist, findDossierGaps, type DossierGap } from "../dossier/checklist.rules.ts";
 import { loadIndexedNominations, loadOtherDossiers, findFirstDossier } from "../dossier/season-nominations.ts";

@@ -11,7 +11,7 @@ export const warningMessages = defineMessages({
     useFirst: "Hãy dùng hồ sơ đã có, hoặc rút hồ sơ đó nếu chưa có kết quả.",
     recordAnswer: "Hồ sơ đó đã được trình. Nếu không được tặng, Liên minh tỉnh phải ghi nhận văn bản trả lời trước đã.",
     ofPredecessor: (reference: string) =>
-      `Đó là hồ sơ ${reference} của đơn vị trước khi sáp nhập. Xin hỏi Ban Tổ chức cán bộ về hồ sơ này.`,
+      `Đó là hồ sơ ${reference} của đơn vị trước khi sáp nhập. Cần hỏi về hồ sơ này, xin gọi số điện thoại ở cuối trang.`,
     namesake: "Nếu đây là người khác trùng tên, hãy bỏ hồ sơ này, lập đề nghị mới và đánh dấu là người trùng tên.",
     sameName: (person: string) => `Đã có hồ sơ của người cùng tên: ${person}`,
     sameNameNext: "Hai hồ sơ được tính là của hai người khác nhau. Nếu là một người, xin chỉ nộp một hồ sơ.",
@@ -32,7 +32,7 @@ export const warningMessages = defineMessages({
     useFirst: "Use the existing one, or withdraw it if it has no result yet.",
     recordAnswer: "That one was sent to the grantor. If it was refused, the province must first record that answer.",
     ofPredecessor: (reference) =>
-      `It is dossier ${reference} of a unit that has merged into yours. Ask the appraisal desk about it.`,
+      `It is dossier ${reference} of a unit that has merged into yours. To ask about it, call the number at the end of this page.`,
     namesake:
       "If this is another person of the same name, discard this dossier, start a new one and mark them as a namesake.",
     sameName: (person) => `A person of this name already has a dossier: ${person}`,

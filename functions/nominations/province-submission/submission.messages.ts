@@ -58,7 +58,7 @@ const submissionMessages = defineMessages({
         `${name} có hai hồ sơ cho cùng một hình thức khen thưởng trong đợt này. Hãy bỏ chọn hồ sơ thừa và báo đơn vị rút hồ sơ đó`,
       tooMany: (max: number) => `Một tờ trình có tối đa ${max} hồ sơ. Xin đưa số còn lại vào tờ trình bổ sung`,
       unprintable: (name: string) =>
-        `Hồ sơ “${name}” có ký tự không in được trong tên, chức vụ hoặc câu thành tích. Xin bỏ chọn hồ sơ này và báo Ban Tổ chức cán bộ`,
+        `Hồ sơ “${name}” có ký tự không in được trong tên, chức vụ hoặc câu thành tích. Xin bỏ chọn hồ sơ này và báo người quản trị`,
       unprintableText: (characters: string, text: string) =>
         `Không in được ký tự ${characters} trong “${text}”. Xin báo quản trị viên sửa trong danh bạ, hoặc bỏ chọn hồ sơ có liên quan`,
       act: "Soạn tờ trình",
@@ -175,7 +175,7 @@ const submissionMessages = defineMessages({
         `${name} has two dossiers for the same award in this season. Untick the second, and ask the unit to withdraw it`,
       tooMany: (max) => `A submission holds ${max} dossiers. Put the rest into a supplement`,
       unprintable: (name) =>
-        `The name, position or merit line of “${name}” has a character that cannot be printed. Untick it and tell the appraisal desk`,
+        `The name, position or merit line of “${name}” has a character that cannot be printed. Untick it and tell an administrator`,
       unprintableText: (characters, text) =>
         `${characters} in “${text}” cannot be printed. Ask an administrator to correct the registry, or untick the dossier concerned`,
       act: "Draw the submission",

@@ -77,12 +77,12 @@ export const reviewMessages = defineMessages({
           next === undefined
             ? "Hồ sơ đã qua các bước xét. Ông/bà không cần làm gì thêm."
             : `Hồ sơ đã chuyển sang bước “${next}”. Ông/bà không cần làm gì thêm.`,
-        returned: "Đơn vị đề nghị đã được gửi thư để bổ sung. Khi có bản mới, ông/bà sẽ nhận thư mới.",
-        rejected: "Đơn vị đề nghị đã được gửi thư kèm lý do. Ông/bà không cần làm gì thêm.",
+        returned: "Người lập hồ sơ đã được gửi thư để bổ sung. Khi có bản mới, ông/bà sẽ nhận thư mới.",
+        rejected: "Người lập hồ sơ đã được gửi thư kèm lý do. Ông/bà không cần làm gì thêm.",
         "not-chosen": "Ông/bà không cần làm gì thêm.",
       },
     },
-    duplicate: "Hồ sơ trùng với một hồ sơ khác nên chưa đồng ý được. Ban Tổ chức cán bộ xử lý hồ sơ trùng.",
+    duplicate: "Hồ sơ trùng với một hồ sơ khác nên chưa đồng ý được. Xin chờ hồ sơ trùng được xử lý.",
     frozen: {
       lead: "Vẫn có thể trả lại để bổ sung. Hồ sơ không bị tính quá hạn trong thời gian này.",
       noAct: "Hồ sơ đang tạm dừng xét nên chưa đồng ý được. Khi hồ sơ được xét tiếp, ông/bà nhận thư có đường dẫn mới.",
@@ -168,12 +168,13 @@ export const reviewMessages = defineMessages({
           next === undefined
             ? "The nomination has passed every stage. There is nothing left for you to do."
             : `The nomination has moved on to “${next}”. There is nothing left for you to do.`,
-        returned: "The nominating unit has been emailed. You will get another email when there is a new version.",
-        rejected: "The nominating unit has been emailed the reason. There is nothing left to do.",
+        returned: "Its writer has been emailed. You will get another email when there is a new version.",
+        rejected: "Its writer has been emailed the reason. There is nothing left to do.",
         "not-chosen": "There is nothing left for you to do.",
       },
     },
-    duplicate: "This dossier duplicates another, so it cannot be approved. The desk resolves duplicates.",
+    duplicate:
+      "This dossier duplicates another, so it cannot be approved. Please wait until the duplicate is resolved.",
     frozen: {
       lead: "You may still return it. It does not become overdue in the meantime.",
       noAct:

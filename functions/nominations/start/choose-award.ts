@@ -1,4 +1,3 @@
-import { findLastDay } from "../achievement-report/assisted-writing/paper-copy.rules.ts";
 import { findPledgeObstacles } from "#functions/campaigns/find-pledge.ts";
 import type { SignedInRequest } from "#functions/platform/page.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
@@ -10,6 +9,7 @@ import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { Campaign, Organisation, PersonRole, Season } from "#schemas/registry/registry.ts";
 import { isOfferedTo } from "#schemas/rules/provincial.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
+import { findLastDay } from "../achievement-report/assisted-writing/paper-copy.rules.ts";
 import { findSharedCompetenceObstacle } from "../eligibility/competence.rules.ts";
 import { type NominationObstacle, seasonObstacles, unitObstacles } from "../eligibility/eligibility.rules.ts";
 import { placeOwners } from "../eligibility/offered-awards.ts";

@@ -1,4 +1,3 @@
-import { findLastDay } from "../achievement-report/assisted-writing/paper-copy.rules.ts";
 import { findPledgeObstacles } from "#functions/campaigns/find-pledge.ts";
 import { findResponsibleAlliance } from "#functions/campaigns/home-alliance.ts";
 import { StaleWrite } from "#functions/platform/pure/errors.ts";
@@ -14,6 +13,7 @@ import { selectNomineeAwards } from "#schemas/rules/award-history.rules.ts";
 import { isSameNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { isSameName } from "#schemas/values/normalise-text.ts";
+import { findLastDay } from "../achievement-report/assisted-writing/paper-copy.rules.ts";
 import {
   buildNameClaim,
   loadIndexedNominations,

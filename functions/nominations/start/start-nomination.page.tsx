@@ -1,5 +1,3 @@
-import type { LocalDate } from "#schemas/primitives.ts";
-import { LateTypingNotice } from "../achievement-report/assisted-writing/late-typing.page.tsx";
 import type { MissingPledgeObstacle } from "#functions/campaigns/pledge.rules.ts";
 import { BulletList } from "#functions/platform/components/bullet-list.tsx";
 import { EarlierAwardsLink } from "#functions/platform/components/earlier-awards-link.tsx";
@@ -15,9 +13,11 @@ import type { StateOf } from "#functions/platform/forms/form.rules.ts";
 import { getAward, type AwardCode, needsOnlyMerit } from "#schemas/catalogue/awards.ts";
 import { slots } from "#schemas/catalogue/documents/slots.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
+import type { LocalDate } from "#schemas/primitives.ts";
 import type { Organisation, Season } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { formatLongDate } from "#schemas/values/dates.ts";
+import { LateTypingNotice } from "../achievement-report/assisted-writing/late-typing.page.tsx";
 import { acceptsPaperCopy } from "../achievement-report/assisted-writing/paper-copy.rules.ts";
 import { UnpledgedNotice } from "../dossier/view/unpledged.page.tsx";
 import type { CompetenceObstacle } from "../eligibility/competence.rules.ts";

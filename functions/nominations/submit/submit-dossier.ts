@@ -1,4 +1,3 @@
-import type { Season } from "#schemas/registry/registry.ts";
 import { findResponsibleAlliance } from "#functions/campaigns/home-alliance.ts";
 import { NotFound, StaleWrite } from "#functions/platform/pure/errors.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
@@ -10,6 +9,7 @@ import { isPaperDossier } from "#schemas/nominations/assisted-writing.ts";
 import type { NominationSummary, Nomination } from "#schemas/nominations/nomination.ts";
 import type { SubmitAttempt } from "#schemas/nominations/submit-attempt.ts";
 import type { Id } from "#schemas/primitives.ts";
+import type { Season } from "#schemas/registry/registry.ts";
 import { buildAwardClaim } from "#schemas/rules/award-claims.rules.ts";
 import { mayHaveEvent } from "#schemas/rules/history-summary.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";

@@ -1,4 +1,3 @@
-import { findLastDay } from "../achievement-report/assisted-writing/paper-copy.rules.ts";
 import * as providers from "#functions/adapters/providers.ts";
 import { inject } from "#functions/platform/inject.ts";
 import { page, type SignedInRequest } from "#functions/platform/page.ts";
@@ -10,6 +9,7 @@ import { getReportOutline } from "#schemas/catalogue/documents/outlines.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
+import { findLastDay } from "../achievement-report/assisted-writing/paper-copy.rules.ts";
 import { findDoubts } from "../achievement-report/doubts.rules.ts";
 import { loadUploadStatus } from "../documents/pending/pending-uploads.ts";
 import { buildChecklist, textEditedAt } from "../dossier/checklist.rules.ts";
@@ -105,7 +105,9 @@ const showSummary = async (
       ),
       next: { holderName: body?.name ?? holder.organisationId, due },
       press: judgeDossierSubmitAttempt(deps.hasher, nomination, { files, events }, deps.clock.now()),
-      isSeasonClosed: nomination.state === "draft" && findLastDay(season, nomination.award, nomination.writing !== undefined) < toLocalDate(deps.clock.now()),
+      isSeasonClosed:
+        nomination.state === "draft" &&
+        findLastDay(season, nomination.award, nomination.writing !== undefined) < toLocalDate(deps.clock.now()),
       seen: digestSeen(deps.hasher, nomination, { files, events, pending: uploadStatus.pending }),
       changed: failure === "changed-meanwhile" && obstacles.obstacles.length === 0,
     },

@@ -1,4 +1,3 @@
-import { findLastDay } from "../achievement-report/assisted-writing/paper-copy.rules.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
@@ -11,6 +10,7 @@ import { isAppraisedOfficeDossier, isOfficeDossier } from "#schemas/rules/provin
 import { addSeconds, endOfDay } from "#schemas/values/dates.ts";
 import { deskSeat, type Obligation } from "#schemas/work/obligation.ts";
 import type { DossierRecord } from "#schemas/work/work-records.ts";
+import { findLastDay } from "../achievement-report/assisted-writing/paper-copy.rules.ts";
 import { aboutNomination, aboutStage, askAuthors, hasOwnerEnded } from "../dossier/dossier-work.rules.ts";
 import { offersAward } from "../eligibility/eligibility.rules.ts";
 import { findGraceEnd } from "./timely-attempt.rules.ts";

@@ -18,7 +18,7 @@ const messages = {
   asked: {
     subject: (deadline: string, unit: string) => `Cần xác nhận, ${deadline}: ${unit} muốn dùng Suy Tôn`,
     body: "Hợp tác xã dưới đây chưa có trong danh bạ và tự đăng ký để nộp hồ sơ khen thưởng. Ông/bà được hỏi vì đang phụ trách tỉnh này. Địa chỉ thư của người đăng ký đã được kiểm tra; những điều còn lại do người đó tự khai, xin đối chiếu hoặc gọi điện hỏi.",
-    late: "Đơn này đã quá hạn trả lời, nên Ban Tổ chức cán bộ cũng được hỏi.",
+    late: "Đơn này đã quá hạn trả lời, nên người có quyền xác nhận thay cũng được hỏi.",
     button: "Xem và trả lời",
     silence:
       "Ông/bà có thể sửa tên, mã số, địa chỉ trước khi xác nhận, hoặc từ chối và ghi lý do. Trong lúc chờ, hợp tác xã soạn được hồ sơ nhưng chưa nộp được.",

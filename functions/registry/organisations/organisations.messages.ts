@@ -31,7 +31,7 @@ export const organisationMessages = defineMessages({
     registrationNumberHint: "Như trên giấy chứng nhận đăng ký, ví dụ: 5900 123 456.",
     joinRequests: "Đang chờ xác nhận",
     joinRequestsLead:
-      "Những hợp tác xã này tự đăng ký. Họ soạn được hồ sơ, nhưng chưa nộp được cho tới khi ông/bà hoặc Ban Tổ chức cán bộ trả lời.",
+      "Những hợp tác xã này tự đăng ký. Họ soạn được hồ sơ, nhưng chưa nộp được cho tới khi đơn được chấp nhận.",
     newerRequests: "Những đơn vị đăng ký sau đó",
     oldestRequests: "Về những đơn vị chờ lâu nhất",
     applicant: "Người đăng ký",
@@ -128,7 +128,7 @@ export const organisationMessages = defineMessages({
     registrationNumberHint: "As on the registration certificate, for example 5900 123 456.",
     joinRequests: "Waiting to be confirmed",
     joinRequestsLead:
-      "These cooperatives have asked to join. They can draft nominations but cannot submit them until you or the desk answer.",
+      "These cooperatives have asked to join. They can draft nominations but cannot submit them until their request is accepted.",
     newerRequests: "Newer requests",
     oldestRequests: "Back to the oldest requests",
     applicant: "Applicant",

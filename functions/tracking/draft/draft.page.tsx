@@ -84,7 +84,9 @@ export const DraftPage = (props: Props) => {
         }
       />
       {hasMissedSeason && <MissedSeasonNotice {...props} />}
-      {nomination.writing && !isReturned && !hasMissedSeason && <LateTypingNotice season={season} award={nomination.award} today={today} />}
+      {nomination.writing && !isReturned && !hasMissedSeason && (
+        <LateTypingNotice season={season} award={nomination.award} today={today} />
+      )}
       <DuplicateNotice kind="warning" nominee={nomination.nominee} first={props.first} />
       <NamesakeNotice other={props.namesake} />
       <NoFlagNotice group={props.fullGroup} />

@@ -1,3 +1,4 @@
+import { writingMessages } from "#functions/nominations/achievement-report/writing.messages.ts";
 import { freezeMessages } from "#functions/nominations/eligibility/freeze.messages.ts";
 import { activeFreeze } from "#functions/nominations/eligibility/freeze.rules.ts";
 import { findAwardRefusalSeat, isRefusable } from "#functions/nominations/stages/desk-actions.rules.ts";
@@ -29,6 +30,8 @@ export const TraceSection = (view: NominationView) => {
   const messages = traceMessages[language];
   const { people, since, remindedAt, deadline, stall, session, actions } = trace;
   const stage = nomination.route[nomination.current];
+  const writer =
+    nomination.state === "returned" && view.names.people.find(({ id }) => id === nomination.writing?.personId);
   const meetingId = nomination.clusterVotes?.meetingId;
   const offersAwardRefusal =
     findAwardRefusalSeat(viewer, nomination) !== undefined &&
@@ -47,10 +50,11 @@ export const TraceSection = (view: NominationView) => {
       value: (
         <>
           {holder?.organisationName}
-          {people.length === 0 ? <div>{messages.nobody}</div> : people.map(renderContact)}
+          {people.length === 0 && !writer ? <div>{messages.nobody}</div> : people.map(renderContact)}
         </>
       ),
     },
+    ...(writer ? [{ label: writingMessages[language].label, value: writer.name }] : []),
     { label: messages.since, value: formatLongDate(toLocalDate(since), language) },
     ...(deadline ? deadlineRows(deadline, now, language) : []),
     ...(remindedAt === undefined ? [] : [{ label: messages.reminded, value: shortDay(remindedAt) }]),
@@ -143,7 +147,9 @@ const takeOverRows = ({ passedOn, passesOn, isOverdue }: Deadline, now: Instant,
     return [{ label: messages.passedOn, value }];
   }
   if (!isOverdue || !passesOn || passesOn.at < now) return [];
-  const { to, at } = passesOn;
+  // A province's own server has no desk, so the sweep asks an administrator.
+  const { at } = passesOn;
+  const to = passesOn.to === "desk" && usePageContext().ownAlliance ? "administrator" : passesOn.to;
   return to === "desk" || to === "administrator"
     ? [{ label: messages.ifSilent, value: messages.passesOn(messages.fallbacks[to], shortDay(at)) }]
     : [];

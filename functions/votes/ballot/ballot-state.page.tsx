@@ -1,7 +1,7 @@
 import { linkProblemMessages } from "#functions/auth/link-problem.messages.ts";
 import { Button } from "#functions/platform/components/forms/button.tsx";
 import { CsrfField } from "#functions/platform/components/forms/field.tsx";
-import { HelpLine } from "#functions/platform/components/help-line.tsx";
+import { Contact, HelpLine } from "#functions/platform/components/help-line.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { LinkList } from "#functions/platform/components/link-list.tsx";
 import { Notice, type NoticeKind } from "#functions/platform/components/notice.tsx";
@@ -119,8 +119,13 @@ export const BallotStatePage = (props: Props) => {
       {namesContact(status) && (
         <p>
           {messages.whenWrong}{" "}
-          {contact ? contactMessages.contact(contact.name, contact.organisation) : contactMessages.contactDesk}{" "}
-          <HelpLine line={pageContext.helpLine} />
+          {contact ? (
+            <>
+              {contactMessages.contact(contact.name, contact.organisation)} <HelpLine line={pageContext.helpLine} />
+            </>
+          ) : (
+            <Contact national={contactMessages.contactDesk} />
+          )}
         </p>
       )}
       <LinkList

@@ -151,7 +151,7 @@ export const manualReminderMail = ({ id, to, publicUrl, now }: Addressed, waitin
     subject: `Nhắc, ${summarise(waiting, now)}`.slice(0, 200),
     ...renderMailBody([
       paragraph(`Kính gửi ông/bà ${to.name},`),
-      paragraph("Ban Tổ chức cán bộ nhắc ông/bà về hồ sơ dưới đây, đang chờ ông/bà."),
+      paragraph("Xin nhắc ông/bà về hồ sơ dưới đây, đang chờ ông/bà."),
       ...buildListBlocks("", waiting),
       reviews.length > 0 ? listButton(publicUrl) : signedInButton(publicUrl + commonPath(waiting)),
       paragraph(`${reviews.length === 0 ? "" : personalLinkNote}Khi ông/bà chưa làm, hồ sơ được giữ nguyên.`),

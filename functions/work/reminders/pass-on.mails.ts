@@ -116,7 +116,7 @@ export const joinPassedOnMail = (id: string, unit: string, to: Person): Mail => 
   ...renderMailBody([
     paragraph(`Kính gửi ông/bà ${to.name},`),
     paragraph(
-      `Liên minh HTX tỉnh chưa trả lời đơn đăng ký của ${unit} đúng hạn, nên Ban Tổ chức cán bộ đã được đề nghị xác nhận thay. Ông/bà không cần làm gì thêm.`,
+      `Liên minh HTX tỉnh chưa trả lời đơn đăng ký của ${unit} đúng hạn, nên một người khác đã được đề nghị xác nhận thay. Ông/bà không cần làm gì thêm.`,
     ),
   ]),
   about: [],

@@ -29,7 +29,7 @@ export const stallMessages = defineMessages({
     } satisfies Record<Exclude<StallKind, "overdue">, StallReasonMessage>,
     noPlaceInBloc: "Năm nay khối không còn suất cho hồ sơ này. Liên minh HTX tỉnh sẽ kết thúc hồ sơ, hoặc tăng số suất",
     delays: {
-      revision: "Đơn vị chưa nộp lại hồ sơ",
+      revision: "Hồ sơ chưa được nộp lại",
       province: "Tỉnh chưa thẩm định",
       appraisal: "Ban Tổ chức cán bộ chưa thẩm định",
       cluster: "Cụm chưa mở phiên bỏ phiếu",
@@ -105,7 +105,7 @@ export const stallMessages = defineMessages({
     noPlaceInBloc:
       "The bloc has no place left for it this year. The provincial alliance will end it, or allow more places",
     delays: {
-      revision: "The unit has not resubmitted",
+      revision: "It has not been resubmitted",
       province: "The province has not appraised",
       appraisal: "The national desk has not appraised",
       cluster: "The cluster has not opened its vote",

@@ -45,7 +45,7 @@ describe("the search", () => {
 
   it("says whom to phone about a draft", async () => {
     const page = await search("22-0003");
-    expect(page.text).toMatch(/Y Hoa.*0987.654.321.*22-0003.*Đơn vị chưa nộp/);
+    expect(page.text).toMatch(/Y Hoa.*0987.654.321.*22-0003.*Chưa nộp/);
   });
 
   it.each(["HTX Pô Kô", "hop tac xa po ko", "y hoa"])("lists every dossier of the unit for “%s”", async (q) => {

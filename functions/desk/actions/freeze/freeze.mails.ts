@@ -83,7 +83,7 @@ const messages = {
     ],
     ownerReturned: "Hồ sơ đang chờ bổ sung vẫn sửa và nộp lại được; hạn nộp không bị tính quá.",
     holder:
-      "Ban Tổ chức cán bộ tạm dừng xét hồ sơ dưới đây, đang ở chỗ ông/bà. Hồ sơ không bị tính quá hạn và hệ thống không nhắc trong thời gian này.",
+      "Hồ sơ dưới đây, đang ở chỗ ông/bà, được tạm dừng xét. Hồ sơ không bị tính quá hạn và hệ thống không nhắc trong thời gian này.",
     byStageKind: {
       review:
         "Trong thời gian đó ông/bà chưa chọn được “Đồng ý”, nhưng vẫn chọn được “Trả lại” trong danh sách chờ ý kiến.",

@@ -23,7 +23,7 @@ export const freezeFormMessages = defineMessages({
       lift: "Ví dụ: Thanh tra tỉnh kết luận không có vi phạm, Thông báo ngày 03/11/2022.",
     },
     secret:
-      "Loại việc, văn bản và ghi chú chỉ Ban Tổ chức cán bộ đọc được. Đơn vị đề nghị, người thẩm định và thành viên bỏ phiếu chỉ biết hồ sơ đang tạm dừng, từ ngày nào.",
+      "Loại việc, văn bản và ghi chú chỉ người có quyền tạm dừng hồ sơ đọc được. Đơn vị đề nghị, người thẩm định và thành viên bỏ phiếu chỉ biết hồ sơ đang tạm dừng, từ ngày nào.",
     errors: {
       kind: "Chọn việc cần làm rõ",
       paper: "Ghi văn bản làm căn cứ, ví dụ: Công văn số 21/BC-LM ngày 05/8/2022",
@@ -73,7 +73,7 @@ export const freezeFormMessages = defineMessages({
       lift: "For example: the inspectorate found nothing wrong, notice of 03/11/2022.",
     },
     secret:
-      "Only the desk can see the kind, the document and the note. Nominators, reviewers and voters see only that the nomination is on hold, and since when.",
+      "Only those who may put a dossier on hold can see the kind, the document and the note. Nominators, reviewers and voters see only that the nomination is on hold, and since when.",
     errors: {
       kind: "Choose what has to be cleared up",
       paper: "Enter the document, for example: Công văn số 21/BC-LM ngày 05/8/2022",

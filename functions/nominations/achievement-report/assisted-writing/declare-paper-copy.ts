@@ -1,4 +1,3 @@
-import { toLocalDate } from "#schemas/values/dates.ts";
 import { Forbidden } from "#functions/platform/pure/errors.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { actorFromSeat, findWriterSeat } from "#functions/platform/pure/permissions.ts";
@@ -8,6 +7,7 @@ import { FactName } from "#schemas/nominations/assisted-writing.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { isAppraisedOfficeDossier } from "#schemas/rules/provincial.rules.ts";
+import { toLocalDate } from "#schemas/values/dates.ts";
 import { changeDraft } from "../../dossier/change-draft.ts";
 import { digestText } from "../../submit/timely-attempt.rules.ts";
 import { listConfirmableFacts } from "../writing.rules.ts";

@@ -1,10 +1,10 @@
-import type { LocalDate } from "#schemas/primitives.ts";
-import { endOfIntake } from "#schemas/rules/intake.rules.ts";
 import { type AwardCode, getAward } from "#schemas/catalogue/awards.ts";
 import type { DossierFile } from "#schemas/files/dossier.ts";
 import { isPaperDossier } from "#schemas/nominations/assisted-writing.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
+import type { LocalDate } from "#schemas/primitives.ts";
 import type { PersonRole, Season } from "#schemas/registry/registry.ts";
+import { endOfIntake } from "#schemas/rules/intake.rules.ts";
 import { isProvincial } from "#schemas/rules/provincial.rules.ts";
 import { awaitsVote } from "#schemas/rules/registry/cluster.rules.ts";
 import { currentFiles } from "../../documents/file-order.rules.ts";
@@ -16,9 +16,15 @@ export const acceptsPaperCopy = (nomination: Pick<Nomination, "allianceId" | "aw
   isProvincial(nomination) && getAward(nomination.award).required.includes("submission-letter");
 
 /** Returns the last day to start or submit a draft. The province's office has longer to type what came on paper. */
-export function findLastDay(season: Pick<Season, "allianceId" | "closes">, award: AwardCode, isAssisted: boolean): LocalDate {
+export function findLastDay(
+  season: Pick<Season, "allianceId" | "closes">,
+  award: AwardCode,
+  isAssisted: boolean,
+): LocalDate {
   const { allianceId, closes } = season;
-  return isAssisted && allianceId !== undefined && acceptsPaperCopy({ allianceId, award }) ? endOfIntake(season) : closes;
+  return isAssisted && allianceId !== undefined && acceptsPaperCopy({ allianceId, award })
+    ? endOfIntake(season)
+    : closes;
 }
 
 /** Whether only a declaration that its papers came in time lets a draft be submitted on this day. */

@@ -3,7 +3,7 @@ import { defineMessages } from "#functions/platform/messages/catalogue.ts";
 export const resubmissionMessages = defineMessages({
   vi: {
     title: (changed: number) =>
-      changed === 0 ? "Đơn vị nộp lại mà không sửa gì" : `Đơn vị đã sửa ${changed} mục và nộp lại`,
+      changed === 0 ? "Hồ sơ nộp lại mà không sửa gì" : `Hồ sơ đã sửa ${changed} mục và nộp lại`,
     returnedAt: (stage: string) => `Trả lại ở bước: ${stage}`,
     asked: (part: string) => `Yêu cầu · ${part}`,
     notAsked: "Không có yêu cầu về phần này",

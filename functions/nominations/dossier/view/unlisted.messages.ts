@@ -9,7 +9,7 @@ export const unlistedMessages = defineMessages({
     who: (province: string, since: string, due: string) =>
       `Liên minh hợp tác xã ${province} đã nhận đơn ngày ${since}, dự kiến trả lời chậm nhất vào ${due}. Ông/bà nhận được thư ngay khi có trả lời.`,
     missed: (province: string, since: string, due: string) =>
-      `Liên minh hợp tác xã ${province} nhận đơn ngày ${since} và đã quá hạn trả lời ${due}. Nay Liên minh Hợp tác xã Việt Nam cũng xác nhận thay được. Cần gấp, xin gọi Liên minh tỉnh.`,
+      `Liên minh hợp tác xã ${province} nhận đơn ngày ${since} và đã quá hạn trả lời ${due}. Nay một người khác cũng được đề nghị xác nhận thay. Cần gấp, xin gọi Liên minh tỉnh.`,
     meanwhile: "Trong lúc chờ, ông/bà soạn hồ sơ và gửi giấy tờ được; nộp được sau khi xác nhận.",
     refused: (unit: string) => `${unit} chưa được xác nhận`,
     why: (by: string, reason: string) => `${by} trả lời: ${reason}`,
@@ -22,7 +22,7 @@ export const unlistedMessages = defineMessages({
     who: (province: string, since: string, due: string) =>
       `The cooperative alliance of ${province} received your request on ${since}, and usually answers by ${due}. You will get an email as soon as it does.`,
     missed: (province: string, since: string, due: string) =>
-      `The cooperative alliance of ${province} received your request on ${since} and missed its deadline of ${due}. The Vietnam Cooperative Alliance can now confirm it instead. If it is urgent, phone the provincial alliance.`,
+      `The cooperative alliance of ${province} received your request on ${since} and missed its deadline of ${due}. Somebody else has now been asked to confirm it. If it is urgent, phone the provincial alliance.`,
     meanwhile:
       "In the meantime you can draft a dossier and upload documents; you can submit once the unit is confirmed.",
     refused: (unit: string) => `${unit} was not confirmed`,

@@ -37,9 +37,8 @@ export const endRoleMessages = defineMessages({
     draftsLeft: "Nếu không có cán bộ mới làm tiếp trước hạn, các hồ sơ này không được xét.",
     draftsPassOn: "Cán bộ còn lại của đơn vị làm tiếp được các hồ sơ này.",
     heldNext: {
-      officer: "Ban Tổ chức cán bộ sẽ thấy các hồ sơ này vướng. Nếu không ai nộp lại, hồ sơ đóng vì quá hạn.",
-      reviewer:
-        "Ban Tổ chức cán bộ sẽ thấy các hồ sơ này vướng và chuyển được nơi khác thẩm định. Quá hạn lâu, hồ sơ tự chuyển về Ban.",
+      officer: "Các hồ sơ này sẽ được báo là vướng. Nếu không ai nộp lại, hồ sơ đóng vì quá hạn.",
+      reviewer: "Các hồ sơ này sẽ được báo là vướng, cho đến khi có người thẩm định mới hoặc được chuyển nơi khác.",
       "cluster-voter": "Ban Tổ chức cán bộ sẽ thấy các hồ sơ này vướng. Quá hạn lâu, Ban được mở phiên thay.",
       desk: "Các hồ sơ này sẽ hiện ở trang việc của người quản trị.",
       chairman: "Các hồ sơ này chờ cho đến khi có người ký, và hiện ở trang việc của người quản trị.",
@@ -94,8 +93,8 @@ export const endRoleMessages = defineMessages({
     draftsLeft: "They miss their season unless a new officer finishes them in time.",
     draftsPassOn: "The unit’s other officers can finish them.",
     heldNext: {
-      officer: "The desk will see them as stalled. They lapse unless someone resubmits them.",
-      reviewer: "The desk will see them as stalled and can reassign them. Once well overdue, they move to the desk.",
+      officer: "They will be reported as stalled. They lapse unless someone resubmits them.",
+      reviewer: "They will be reported as stalled until there is a new reviewer or they are reassigned.",
       "cluster-voter": "The desk will see them as stalled. Once they are well overdue, it may open the vote.",
       desk: "They will appear among the administrators’ tasks.",
       chairman: "They wait until there is a signer, and appear among the administrators’ tasks.",

@@ -74,7 +74,7 @@ export const openingMessages = defineMessages({
     why: {
       frozen: (day: string) =>
         `Đang tạm dừng xét từ ${day}, vì có việc liên quan chưa kết luận; khi được xét tiếp thì vào phiên sau.`,
-      duplicate: "Trùng với một hồ sơ khác của cùng đối tượng. Ban Tổ chức cán bộ xử lý ở trang của hồ sơ.",
+      duplicate: "Trùng với một hồ sơ khác của cùng đối tượng. Việc này được xử lý ở trang của hồ sơ.",
       published: (day: string) => `Đang được công khai để lấy ý kiến đến hết ngày ${day}; mở phiên sau ngày đó.`,
       "on-another-list": (title: string) => `Đang ở trong danh sách của phiên khác: ${title}.`,
       "not-secret": (mayVote: number, least: number) =>
@@ -208,7 +208,7 @@ export const openingMessages = defineMessages({
     why: {
       frozen: (day: string) =>
         `On hold since ${day}, because a related matter is unresolved. It can go on a later list once the hold is lifted.`,
-      duplicate: "It duplicates another dossier of the nominee. The desk resolves this on the dossier’s page.",
+      duplicate: "It duplicates another dossier of the nominee. This is resolved on the dossier’s page.",
       published: (day: string) =>
         `Published for public objections until the end of ${day}. Open the session after that.`,
       "on-another-list": (title: string) => `On the list of another session: ${title}.`,

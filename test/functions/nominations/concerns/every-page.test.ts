@@ -63,7 +63,7 @@ const causes: Record<Exclude<ConcernKind, "signer-conflict" | "unprintable">, Ca
   objection: { after: () => deps.upholdObjection(), says: "Phản đối có cơ sở" },
   office: { after: () => deps.change({ against: 2 }), says: "2 cơ quan được hỏi" },
   question: { after: ask({}), says: "Có câu hỏi chưa được trả lời" },
-  request: { after: ask(buildRequestFacts(anId("s", 1), "2022-10-16T10:00:00.000Z")), says: "Đơn vị chưa trả lời" },
+  request: { after: ask(buildRequestFacts(anId("s", 1), "2022-10-16T10:00:00.000Z")), says: "Chưa có trả lời" },
   namesake: { before: nominateNamesake, says: "là Thủ quỹ. Mã hồ sơ kia: 22-0001" },
   "same-award": { after: record({ award: "MERIT_CHAIR", year: 2022 }), says: "trong năm" },
   "reused-titles": {

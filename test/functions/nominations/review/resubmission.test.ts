@@ -68,7 +68,7 @@ it("begins a resubmitted dossier with each request beside its change", async () 
     [anAcceptedFile(anId("n", 1), "evidence", photo)],
   );
   expect(await readChanges(1)).toEqual([
-    "Đơn vị đã sửa 2 mục và nộp lại",
+    "Hồ sơ đã sửa 2 mục và nộp lại",
     expect.stringMatching(/“Sai số liệu.”.*Doanh thu tăng Trước: 20 Nay: 25 %/),
     expect.stringMatching(/“Thiếu chữ ký.” Phần này không thay đổi/),
     expect.stringMatching(/Không có yêu cầu.*Đã thêm tệp anh.png/),
@@ -80,7 +80,7 @@ it("shows the latest request after a second return, and says when nothing change
   await returnAndResubmit(2, [{ reason: "Lần một." }], {});
   await returnAndResubmit(2, [{ reason: "Lần hai." }], {});
   expect(await readChanges(2)).toEqual([
-    "Đơn vị nộp lại mà không sửa gì",
+    "Hồ sơ nộp lại mà không sửa gì",
     expect.stringMatching(/“Lần hai.” Phần này không thay đổi/),
   ]);
 });

@@ -26,15 +26,18 @@ afterEach(() => office.deps.close());
 const readForAppraiser = async (version: number) =>
   JSON.stringify(writtenByRows(await office.deps.nominations.findDossier(office.id, version), "vi"));
 
-it.each([nextMorning, tenthEvening])("takes papers that are typed at %s, and asks the appraiser to check their day", async (now) => {
-  office.deps.setNow(now);
-  await office.write(lan);
-  expect(await office.listTasks(lan)).toEqual(["draft"]);
-  expect((await office.show(lan)).text).toMatch(/nộp được đến hết 29\/11\/2022.*đến chậm nhất ngày 15\/11\/2022/su);
-  await office.declare(lan);
-  expect((await office.submit(lan)).status).toBe(303);
-  expect(await readForAppraiser(1)).toContain("đến chậm nhất ngày 15/11/2022. Xin kiểm tra");
-});
+it.each([nextMorning, tenthEvening])(
+  "takes papers that are typed at %s, and asks the appraiser to check their day",
+  async (now) => {
+    office.deps.setNow(now);
+    await office.write(lan);
+    expect(await office.listTasks(lan)).toEqual(["draft"]);
+    expect((await office.show(lan)).text).toMatch(/nộp được đến hết 29\/11\/2022.*đến chậm nhất ngày 15\/11\/2022/su);
+    await office.declare(lan);
+    expect((await office.submit(lan)).status).toBe(303);
+    expect(await readForAppraiser(1)).toContain("đến chậm nhất ngày 15/11/2022. Xin kiểm tra");
+  },
+);
 
 it("neither starts nor submits one after the tenth working day", async () => {
   await office.write(lan);
@@ -48,7 +51,9 @@ it("neither starts nor submits one after the tenth working day", async () => {
 it("offers the office only the awards that take a paper dossier, and an officer none", async () => {
   office.deps.setNow(nextMorning);
   const listOffers = async (who = lan, query = "") =>
-    parsePage(await startNomination(office.deps, visitProvince(who, { query }))).links.map(({ href }) => href).join(" ");
+    parsePage(await startNomination(office.deps, visitProvince(who, { query })))
+      .links.map(({ href }) => href)
+      .join(" ");
   expect(await listOffers(lan, "unit=htx-po-ko")).toContain("award=MERIT_PROVINCE");
   expect(await listOffers(lan, "unit=htx-po-ko")).not.toContain("award=COMMENDATION");
   expect(await listOffers(hoa)).not.toContain("award=MERIT_PROVINCE");
@@ -57,13 +62,18 @@ it("offers the office only the awards that take a paper dossier, and an officer 
 it("refuses an officer's own draft, and giấy khen", async () => {
   office.deps.setNow(nextMorning);
   const form = { id: office.id, season: aProvincialSeason().id, award: "MERIT_PROVINCE", who: "unit" };
-  expect((await withoutWrites(office.deps, () => startNomination(office.deps, office.visit(hoa, form)))).status).toBe(422);
+  expect((await withoutWrites(office.deps, () => startNomination(office.deps, office.visit(hoa, form)))).status).toBe(
+    422,
+  );
   expect((await withoutWrites(office.deps, () => office.start(lan, { award: "COMMENDATION" }))).status).toBe(422);
 });
 
 it("needs the writer's declaration although the unit's officer has confirmed everything", async () => {
   await office.write(lan, { unit: "htx-po-ko" });
-  const answers = (await office.listFacts()).flatMap(({ name, digest }): [string, string][] => [[name, "right"], [`${name}-seen`, digest]]);
+  const answers = (await office.listFacts()).flatMap(({ name, digest }): [string, string][] => [
+    [name, "right"],
+    [`${name}-seen`, digest],
+  ]);
   await askToConfirm(office.deps, office.visit(hoa, Object.fromEntries(answers)));
   office.deps.setNow(nextMorning);
   expect((await office.submit(lan)).status).toBe(422);

@@ -1,6 +1,7 @@
 // @module-tag full
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { freezeNomination } from "#functions/desk/actions/freeze/freeze-nomination.ts";
 import { sendDailyDigestToHolders } from "#functions/work/digest/send-daily-digest.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
@@ -42,6 +43,14 @@ describe("a returned paper dossier", () => {
     expect(reminded.map(({ to }) => to.personId).toSorted()).toEqual(["lan", "mai"]);
   });
 
+  it("names its writer, and not a vacant seat, as holding it", async () => {
+    await submitAs();
+    await office.giveBack(mai);
+    const { text } = await office.show(admin);
+    expect(text).toMatch(/Người lập hồ sơ\s*Y Lan/u);
+    expect(text).not.toMatch(/Chưa có ai giữ|Chờ đơn vị/u);
+  });
+
   it("is declared again by its writer before appraisal, and by nobody else", async () => {
     await submitAs();
     await office.giveBack(mai);
@@ -50,6 +59,25 @@ describe("a returned paper dossier", () => {
     await office.declare(lan);
     expect((await office.submit(lan)).status).toBe(303);
   });
+});
+
+it("names no national office on a province's dossier that is on hold", async () => {
+  await submitAs();
+  await freezeNomination(
+    office.deps,
+    office.visit(admin, {
+      shown: String((await office.read()).eventCount),
+      act: "freeze",
+      kind: "complaint",
+      paper: "Đơn số 1",
+      note: "Đang xác minh",
+    }),
+  );
+  for (const who of [lan, mai, admin]) {
+    const { text } = await office.show(who);
+    expect([text.includes("Hồ sơ đang tạm dừng xét"), text.includes("Ban Tổ chức")]).toEqual([true, false]);
+  }
+  expect(office.deps.mails.filter(({ text }) => text.includes("Ban Tổ chức cán bộ tạm dừng"))).toEqual([]);
 });
 
 describe("an appraised paper dossier that its writer returns", () => {
