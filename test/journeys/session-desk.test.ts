@@ -71,7 +71,7 @@ it("the desk previews, opens, sends reminders for, extends and cancels a session
   expect(cast1.status).toBe(303);
   const waiting = await ballotOf(second);
 
-  expect((await act(session, "remind")).text).toContain("Đã gửi thư nhắc");
+  expect((await act(session, "remind")).text).toContain("Thư nhắc đang được gửi");
   // Every member gets the reminder, so that the outbox does not show who has voted.
   for (const member of [first, second])
     expect((await subjectsTo(member))[0]).toMatch(/^Nhắc bỏ phiếu, hạn 05\/10\/2022/);
