@@ -130,7 +130,7 @@ const Returned = (view: NominationView) => {
 
 const InStage = (view: NominationView) => {
   const { language } = usePageContext();
-  const { nomination, season, holder, is } = view;
+  const { nomination, season, holder, is, trace } = view;
   const messages = nominationMessages[language];
   // To its unit, the stage at which a dossier waits is still to come.
   const coming = nomination.route
@@ -154,6 +154,12 @@ const InStage = (view: NominationView) => {
         </Fold>
       ) : (
         <TraceSection {...view} />
+      )}
+      {trace?.mailAt !== undefined && (
+        <p>
+          {traceMessages[language].mailAt(formatLongDate(toLocalDate(trace.mailAt), language))}{" "}
+          {trace.actions.some(({ name }) => name === "remind") && traceMessages[language].remindNow}
+        </p>
       )}
       {lacksCluster(nomination) && (
         <Notice kind="info" title={messages.noCluster(season.year)}>

@@ -56,8 +56,10 @@ export const runHost = async (): Promise<void> => {
     const serverMode = await loadServerMode(dataDir, port);
     const clockStart = serverMode || process.env["DEMO"] === "0" ? {} : { clockStart: demoStartMs };
     starting = startHost({ dataDir, port, serverMode, onFatalError, ...clockStart });
-    const host = await starting;
-    const demo = host.demo ? await announceDemo(host) : undefined;
+    // Loaded meanwhile, so that the host never answers a visitor without the tour.
+    const [host] = await Promise.all([starting, "clockStart" in clockStart && loadTour()]);
+    const played = Promise.withResolvers<void>();
+    const demo = host.demo ? await openDemo(host, played.promise) : undefined;
     await loadBaseRegistry(host);
     if (host.demo) {
       await loadDemoRegistry(host);
@@ -66,30 +68,29 @@ export const runHost = async (): Promise<void> => {
     await appointAdministrator(host, process.env["ADMIN_EMAIL"]);
     // Seed before printing `ready`, so that the first page shows data.
     if (demo) await finishDemo(host, demo, () => isShuttingDown);
+    played.resolve();
     const lines = [`ready ${host.url}`, serverMode ? `site  ${serverMode.publicUrl}` : `mail  ${host.url}/_local/mail`];
-    // The tour reads the local mailbox, which an external SES endpoint replaces.
-    if (host.demo && host.mailbox) {
-      const { createTour } = await import("#infra/scenarios/tour/tour.ts");
-      host.extend(createTour(host));
-      lines.push(`tour  ${host.url}/_local/tour`);
-    }
+    if (host.demo && host.mailbox) lines.push(`tour  ${host.url}/_local/tour`);
     console.log(lines.join("\n"));
   } catch (error) {
     onFatalError(error);
   }
 };
 
-/** Returns the demonstration that is still to be played, and says where to watch it. */
-async function announceDemo(host: Host): Promise<UnfinishedDemo | undefined> {
-  const { findUnfinishedDemo } = await import("#infra/scenarios/demo/scenarios.ts");
-  const { createWaitingPage } = await import("#infra/scenarios/tour/waiting-page.ts");
+const loadTour = () =>
+  Promise.all([import("#infra/scenarios/demo/scenarios.ts"), import("#infra/scenarios/tour/tour.ts")]);
+
+/** Serves the tour. Returns the demonstration that is still to be played, and says where to watch it. */
+async function openDemo(host: Host, played: Promise<void>): Promise<UnfinishedDemo | undefined> {
+  const [{ findUnfinishedDemo }, { createTour }] = await loadTour();
   const demo = await findUnfinishedDemo(host);
+  // The tour reads the local mailbox, which an external SES endpoint replaces.
+  if (host.mailbox) host.extend(createTour(host, demo && { listScenes: demo.listScenes, played }));
   if (!demo) return undefined;
   if (!host.mailbox) {
     console.error("suy-ton: the demonstration is not played, because its people cannot read an external SES's emails");
     return undefined;
   }
-  host.extend(createWaitingPage(demo));
   // On stderr, because callers wait for `ready` as the first line of stdout.
   const doing = demo.wasBegun ? "continuing the unfinished demonstration" : "playing the demonstration, once";
   console.error(`suy-ton: open ${host.url} now; ${doing}`);

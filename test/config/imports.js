@@ -151,9 +151,9 @@ export default {
     ),
     allowOnly(
       "hosts-import-only-the-manifest",
-      "infra/ bundles and runs the functions, and never imports them.",
+      "infra/ bundles and runs the functions, and imports only their manifest and the addresses of their assets.",
       "^infra/",
-      ["^infra/", "^functions/manifest\\.ts$", "^workflows/", "^schemas/", "node_modules/", nodeBuiltins],
+      ["^infra/", "^functions/(manifest|platform/assets/paths)\\.ts$", "^workflows/", "^schemas/", "node_modules/", nodeBuiltins],
     ),
     forbid(
       "hosts-are-independent",

@@ -117,7 +117,7 @@ export const verifyMessages = defineMessages({
     numberWrong: "The number could not be read. Type it like 178 or 178/QĐ-LMHTXVN.",
     yearWrong: "The year is not valid. Enter four digits, for example 2019.",
     title: (number: string) => `Decision ${number}`,
-    real: "This decision is real",
+    real: "This decision was issued by the Vietnam Cooperative Alliance",
     realBody: (date: string, signer: string) => `Issued on ${date}, signed by ${signer}.`,
     approvedBody: (date: string, signer: string) => `Issued on ${date}, approved by ${signer}.`,
     doubtful: "The Alliance approved the text below, but compare it with the signed file",
@@ -132,7 +132,7 @@ export const verifyMessages = defineMessages({
         next: "Its archived file is missing or does not match the Alliance's digital signature, so no details are shown. Please tell the Organisation and Personnel Board of the Vietnam Cooperative Alliance.",
       },
       unread: {
-        title: "The signed file is real, but its list cannot be compared by the system",
+        title: "The signed file is intact, but its list cannot be compared by the system",
         next: "This decision was issued by an earlier version that did not embed its data in the file, and the system's record now differs from the file. Open the decision below: only the signed file is authoritative.",
       },
       contradicted: {
@@ -180,9 +180,9 @@ export const verifyMessages = defineMessages({
     },
     changedTitles: {
       "in-force": "",
-      amended: "This decision is real and was amended",
-      "partly-revoked": "This decision is real but was revoked in part",
-      revoked: "This decision is real but was revoked",
+      amended: "This decision was issued, and later amended",
+      "partly-revoked": "This decision was issued, and later revoked in part",
+      revoked: "This decision was issued, and later revoked",
     },
     amends: {
       correct: "This decision corrects",

@@ -80,7 +80,7 @@ export const concernMessages = defineMessages({
     checked:
       "The system checked objections, questions, duplicates, earlier awards, figures, citations, submissions, and each unit’s name and address.",
     marked: (count, total) => `Points to note on ${count} of ${total} nominees`,
-    noneMarked: "No nominee stands out",
+    noneMarked: "No warnings about any nominee",
     noComplaints: "There are no complaints.",
     shared: (total, mark) => `All ${total} dossiers: ${mark}.`,
     findings: { upheld: "objection upheld", dismissed: "objection dismissed" },

@@ -3,10 +3,13 @@ import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { findDeskSeat, findViewerSeat, canContactHolder } from "#functions/platform/pure/permissions.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { loadMissedVote } from "#functions/votes/session/early/left-out.ts";
+import { findNextDigestTime } from "#functions/work/digest/send-daily-digest.ts";
+import type { Work } from "#functions/work/kinds.rules.ts";
 import { listHelpActions } from "#functions/work/stalls/help.rules.ts";
 import { findQueueHead, loadWaits, type WaitDeps } from "#functions/work/stalls/load-waits.ts";
 import { detectStall, findCurrentStall } from "#functions/work/stalls/stall.rules.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
+import type { Instant } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import type { NominationStatus } from "../status.rules.ts";
 import type { HolderContact, Trace } from "./trace.rules.ts";
@@ -53,7 +56,8 @@ export async function loadTrace(
   const returnTo = routes.nomination(id);
   const viewerId = viewer.person.id;
   const help = isDesk ? listHelpActions({ wait, stall, queueHead, isAdministrator, viewerId, returnTo, now }) : [];
-  const mayReview = work?.kind === "review" && wait.eligible.some((person) => person.id === viewerId);
+  const isHolder = wait.eligible.some((person) => person.id === viewerId);
+  const mayReview = work?.kind === "review" && isHolder;
   const review = {
     name: "review",
     href: routes.openTask(),
@@ -62,21 +66,33 @@ export async function loadTrace(
   const session = vote?.session && isOnList(vote.session, nomination) ? vote.session : undefined;
   const closesAt = session && findVoteClosing(nomination, [session], now);
   const deadline = closesAt === undefined ? work?.deadline : { due: closesAt };
+  const remindedAt =
+    work?.kind === "sign"
+      ? decision?.remindedAt
+      : status.events.findLast(({ kind, at }) => kind === "reminded" && at >= nomination.since)?.at;
+  // The page that follows a submission may open before the workflow has opened the review.
+  const isOpening = !work && state === "in-stage" && holder?.role === "reviewer";
+  const askedAt = isOpening ? nomination.since : work && findAskedTime(work);
   return {
     work,
     people: listContacts(viewer, status),
     since: work?.since ?? nomination.since,
     deadline: work?.blockedBy === "hold" || (work?.blockedBy === "session" && !session) ? undefined : deadline,
-    remindedAt:
-      work?.kind === "sign"
-        ? decision?.remindedAt
-        : status.events.findLast(({ kind, at }) => kind === "reminded" && at >= nomination.since)?.at,
+    remindedAt,
+    mailAt:
+      askedAt === undefined || isHolder || (remindedAt ?? "") >= askedAt
+        ? undefined
+        : await findNextDigestTime(deps, isOpening ? status.holders : wait.eligible, askedAt),
     stall,
     session,
     missedVote,
     actions: mayReview ? [review, ...help.filter(({ name }) => name !== "own")] : help,
   };
 }
+
+/** Undefined unless the holder learns of the work from the daily digest. */
+const findAskedTime = ({ blockedBy, digest = "always", deadline, since }: Work): Instant | undefined =>
+  blockedBy || digest !== "always" ? undefined : (deadline?.askedAt ?? since);
 
 const listContacts = (
   viewer: Viewer,

@@ -29,6 +29,8 @@ export type Trace = {
   readonly deadline: Deadline | undefined;
   /** When the desk last sent a reminder by hand. */
   readonly remindedAt: Instant | undefined;
+  /** When the daily digest will tell the holder, if nothing has yet. */
+  readonly mailAt: Instant | undefined;
   readonly stall: Stall | undefined;
   readonly session: Pick<SessionSummary, "closesAt" | "id" | "state"> | undefined;
   readonly missedVote: Pick<SessionSummary, "closesAt"> | undefined;

@@ -2,8 +2,8 @@ import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import type { Person, Seat } from "#schemas/registry/registry.ts";
-import { addSeconds, toLocalDate } from "#schemas/values/dates.ts";
-import { isWorkingHour } from "#schemas/values/working-days.ts";
+import { addSeconds, endOfDay, toLocalDate } from "#schemas/values/dates.ts";
+import { isWorkingHour, nextWorkingTime } from "#schemas/values/working-days.ts";
 import type { Party } from "#schemas/work/obligation.ts";
 import { listHolderIds } from "../list-holder-ids.ts";
 import { loadTasks } from "../records/load-tasks.ts";
@@ -88,6 +88,22 @@ async function sendDailyDigestsOnce(
     },
   );
   return results.filter(Boolean).length;
+}
+
+/** Returns when the first of these people will be told of news from `since`. Undefined once one has been. */
+export async function findNextDigestTime(
+  { clock, mailRecords }: Pick<Deps, "clock" | "mailRecords">,
+  people: readonly Person[],
+  since: Instant,
+): Promise<Instant | undefined> {
+  const first = nextWorkingTime(since);
+  if (people.length === 0) return undefined;
+  if (first > clock.now()) return first;
+  const day = toLocalDate(first);
+  const next = nextWorkingTime(endOfDay(day));
+  if (next <= clock.now()) return undefined;
+  const digests = await mailRecords.findMany(people.map(({ id }) => dailyDigestId(id, day)));
+  return digests.length === people.length && digests.every((last) => isNews(since, last)) ? next : undefined;
 }
 
 /**

@@ -29,7 +29,7 @@ export const NewAwards = ({ awards, isCut, caption, isFirst }: Props) => {
     <div class="ceremony">
       <div>
         <p class="over">{`${congratulations} ${caption}`}</p>
-        <Heading>{isCut ? messages.some : messages.title(formatAwardeeCount(awards, language))}</Heading>
+        <Heading>{isCut ? messages.some : messages.title(formatAwardeeCount(awards, language), awards.length)}</Heading>
         {isCut && (
           <p class="lead">
             {taskMessages[language].sentCut} <a href={routes.nominations()}>{taskMessages[language].sentMore}</a>

@@ -4,6 +4,7 @@ const vi = {
   languageName: "Tiếng Việt",
   locale: "vi-VN",
   trial: "Chỉ có trên máy chạy thử, không thuộc hệ thống thật.",
+  links: { mail: "Hộp thư", people: "Đổi người", clock: "Đồng hồ" },
   index: {
     title: "Máy chạy thử",
     tour: ["Tham quan", "Theo một đề nghị đến quyết định có dấu"],
@@ -16,11 +17,6 @@ const vi = {
     forwardOnly: "Đồng hồ chỉ chạy tới. Việc đến hạn trong khoảng đó được làm ngay, theo thứ tự.",
     advance: (duration: string) => `Cho đồng hồ chạy thêm ${duration}`,
     durations: { PT1H: "1 giờ", P1D: "1 ngày", P3D: "3 ngày", P30D: "30 ngày" },
-  },
-  waiting: {
-    title: "Đang chuẩn bị bản trình diễn",
-    lead: "Những người dùng mẫu đang lập, nộp và xét hồ sơ. Việc này chỉ diễn ra ở lần khởi động đầu. Khi xong, trang này tự mở phần tham quan.",
-    progress: (done: number, all: number) => `Đã xong ${done} trong ${all} bước`,
   },
   figures: {
     title: "Số liệu và báo động",
@@ -37,7 +33,14 @@ const vi = {
   people: {
     title: "Chọn người để đăng nhập thử",
     lead: "Không cần mã. Khi dùng thật, mỗi người nhận mã đăng nhập qua thư của mình.",
-    featured: "Mỗi vai một người",
+    leading: "Bắt đầu với ba người này",
+    canDo: new Map([
+      ["officer", "Lập một đề nghị, tải giấy tờ lên rồi nộp. Người thẩm định của tỉnh đồng ý hoặc trả lại qua đường dẫn trong hộp thư."],
+      ["council-member", "Chưa có việc cho tới khi Ban Tổ chức cán bộ mở phiên bỏ phiếu. Khi đó phiếu bầu có ở trang đầu và trong hộp thư."],
+      ["administrator", "Xem mỗi hồ sơ đang ở đâu trong “Hồ sơ đang xét”. Cho đồng hồ chạy thêm một ngày thì có hồ sơ quá hạn."],
+    ]),
+    openVote: "Mở phiên bỏ phiếu của Hội đồng với vai Ban Tổ chức cán bộ",
+    featured: "Các vai khác trên đường đi của hồ sơ",
     other: "Người khác",
     unknown: (email: string) => `Danh bạ không có ai dùng địa chỉ “${email}”. Chưa có ai đăng nhập.`,
     email: "Địa chỉ thư điện tử",
@@ -57,6 +60,13 @@ const vi = {
   mail: {
     title: "Hộp thư thử nghiệm",
     lead: "Thư gửi từ máy này được giữ lại ở đây, không gửi ra ngoài.",
+    daily: "Mỗi người xét nhận một thư mỗi ngày. Hồ sơ đến sau thư đó thì chờ tới sáng ngày làm việc tiếp theo.",
+    moveClock: "Cho đồng hồ chạy tới",
+    actions: new Map([
+      ["review", "Đồng ý hoặc trả lại hồ sơ"],
+      ["ballot", "Mở phiếu bầu"],
+      ["sign", "Xem và ký quyết định"],
+    ]),
     onlyTo: "Chỉ xem thư gửi đến",
     filter: "Lọc",
     count: (count: number) => (count === 0 ? "Chưa có thư nào" : `${count} thư, mới nhất ở trên`),
@@ -73,6 +83,7 @@ const en: typeof vi = {
   languageName: "English",
   locale: "en-GB",
   trial: "A tool of the local host, not part of the real system.",
+  links: { mail: "Mailbox", people: "Switch person", clock: "Clock" },
   index: {
     title: "Local host",
     tour: ["Guided tour", "Follow one nomination to its sealed decision"],
@@ -85,11 +96,6 @@ const en: typeof vi = {
     forwardOnly: "The clock only moves forward. Whatever falls due is done at once, in order.",
     advance: (duration) => `Move the clock ahead by ${duration}`,
     durations: { PT1H: "1 hour", P1D: "1 day", P3D: "3 days", P30D: "30 days" },
-  },
-  waiting: {
-    title: "Preparing the demonstration",
-    lead: "Invented people are writing, submitting and reviewing dossiers. This happens only at the first start. When they have finished, this page opens the guided tour.",
-    progress: (done, all) => `${done} of ${all} steps are done`,
   },
   figures: {
     title: "Figures and alarms",
@@ -105,7 +111,14 @@ const en: typeof vi = {
   people: {
     title: "Pick a person to sign in as",
     lead: "No code is needed here. In real use, each person gets a sign-in code by email.",
-    featured: "One person for each role",
+    leading: "Start with these three",
+    canDo: new Map([
+      ["officer", "Start a nomination, upload its papers and submit it. The province’s reviewer then approves or returns it by a link in the mailbox."],
+      ["council-member", "Nothing waits until the appraisal desk opens a vote. The ballot is then on the home page, and in the mailbox."],
+      ["administrator", "“Appraisal desk” shows who has each dossier, and why it waits. Move the clock ahead by a day, and the first ones are overdue."],
+    ]),
+    openVote: "Open a council vote as the desk",
+    featured: "The other roles on a dossier’s way",
     other: "Somebody else",
     unknown: (email) => `Nobody in the registry has the address “${email}”. Nobody was signed in.`,
     email: "Email address",
@@ -125,6 +138,13 @@ const en: typeof vi = {
   mail: {
     title: "Trial mailbox",
     lead: "Emails sent from this machine are kept here and go nowhere else. They are in Vietnamese.",
+    daily: "A reviewer gets one email a day. A dossier that arrives after it waits for the next working morning.",
+    moveClock: "Move the clock ahead",
+    actions: new Map([
+      ["review", "Approve or return dossiers"],
+      ["ballot", "Open the ballot"],
+      ["sign", "Read and sign the decision"],
+    ]),
     onlyTo: "Show only emails to",
     filter: "Filter",
     count: (count) => (count === 0 ? "No emails yet" : `Emails: ${count}, newest first`),

@@ -1,3 +1,4 @@
+import { assetPaths } from "#functions/platform/assets/paths.ts";
 import type { Language } from "#schemas/primitives.ts";
 import { localMessages } from "./local-pages.messages.ts";
 
@@ -14,7 +15,7 @@ type PlainPageProps = {
   readonly style?: string;
 };
 
-/** Renders a page of the local tools, with inline styles and no scripts or external resources. */
+/** Renders a page of the local tools, with inline styles and no scripts. Without `locale` it loads nothing. */
 export const renderPlainPage = ({
   locale,
   title,
@@ -30,14 +31,27 @@ export const renderPlainPage = ({
 <meta name="referrer" content="${referrerPolicy}">
 <meta name="color-scheme" content="light dark">
 <title>${title} – Suy Tôn</title>
-<style>${{ html: commonStyle + style }}</style>
+${locale && markup`<link rel="icon" href="${assetPaths.icon}">`}
+<style>${{ html: (locale ? fontFaces : "") + commonStyle + style }}</style>
 </head>
 <body>
-${locale && markup`<header class="trial">${localMessages[locale.language].trial}${renderLanguageSwitch(locale.language, locale.path)}</header>`}
+<header>${locale ? renderToolBar(locale) : markup`<strong class="brand">Suy Tôn</strong>`}</header>
 <main>${body}</main>
 </body>
 </html>
 `.html;
+
+export const brand: Markup = {
+  html: `<a class="brand" href="/"><img src="${assetPaths.icon}" width="30" height="30" alt=""><strong>Suy Tôn</strong></a>`,
+};
+
+const renderToolBar = ({ language, path }: Locale) =>
+  markup`${brand}<small>${localMessages[language].trial}</small>${renderToolLinks(language)}${renderLanguageSwitch(language, path)}`;
+
+export function renderToolLinks(language: Language): Markup {
+  const { mail, people, clock } = localMessages[language].links;
+  return markup`<a href="/_local/mail">${mail}</a> <a href="/_local/sign-in">${people}</a> <a href="/_local">${clock}</a>`;
+}
 
 /** Posts to the product's own route, so that one cookie decides for all pages. */
 export function renderLanguageSwitch(language: Language, path: string): Markup {
@@ -50,10 +64,23 @@ export const plainPageHeaders = {
   "content-type": "text/html; charset=utf-8",
   "cache-control": "no-store",
   "content-security-policy":
-    "default-src 'none'; style-src 'unsafe-inline'; img-src data:; frame-src 'self'; base-uri 'none'; frame-ancestors 'none'",
+    "default-src 'none'; style-src 'unsafe-inline'; font-src 'self'; img-src 'self' data:; frame-src 'self'; base-uri 'none'; frame-ancestors 'none'",
   "referrer-policy": "same-origin",
   "x-content-type-options": "nosniff",
 };
+
+/** A character that the later face of a weight lacks is taken from the earlier one. */
+const fontFaces = [
+  [400, assetPaths.regularVietnamese],
+  [400, assetPaths.regularLatin],
+  [600, assetPaths.semiboldVietnamese],
+  [600, assetPaths.semiboldLatin],
+]
+  .map(
+    ([weight, path]) =>
+      `@font-face { font-family: "Be Vietnam Pro"; font-weight: ${weight}; font-display: swap; src: url("${path}"); }`,
+  )
+  .join("");
 
 const commonStyle = `
 :root { --ink: #231c19; --muted: #655b54; --line: #e8e0d4; --paper: #faf7f2; --wash: #f4efe6;
@@ -66,9 +93,10 @@ body { margin: 0; background: var(--paper); color: var(--ink); overflow-wrap: an
   font: 17px/1.55 "Be Vietnam Pro", system-ui, -apple-system, "Segoe UI", Roboto, sans-serif; }
 .plain { min-block-size: 44px; border: 0; background: none; color: inherit; font: inherit;
   text-decoration: underline; cursor: pointer; }
-.trial { display: flex; flex-wrap: wrap; gap: 0 16px; align-items: center; justify-content: center;
-  min-block-size: 44px; padding: 0 16px; background: var(--wash); color: var(--muted);
-  border-bottom: 1px solid var(--line); font-size: 15px; text-align: center; }
+header { display: flex; flex-wrap: wrap; gap: 0 20px; align-items: center; min-block-size: 56px;
+  padding: 0 16px; border-bottom: 1px solid var(--line); font-size: 15px; }
+header small { flex: 1 1 auto; }
+.brand { display: flex; gap: 8px; align-items: center; color: var(--red); font-size: 20px; text-decoration: none; }
 main { max-inline-size: 44rem; margin: 0 auto; padding: 24px 16px 64px; }
 h1 { margin: 0 0 8px; font-size: 28px; line-height: 1.25; font-weight: 600; }
 h2 { margin: 32px 0 8px; font-size: 19px; font-weight: 600; }
@@ -99,8 +127,8 @@ input { display: block; inline-size: 100%; max-inline-size: 26rem; min-block-siz
   background: var(--paper); color: inherit; font: inherit; }
 .button { min-block-size: 44px; padding: 8px 20px; border: 0; border-radius: 4px;
   background: #a5161d; color: #fff; font: inherit; font-weight: 600; cursor: pointer; }
+a.button { display: inline-block; text-decoration: none; }
 .error { margin: 0 0 8px; color: var(--red); font-weight: 600; }
-progress { inline-size: 100%; block-size: 24px; accent-color: var(--red); }
 iframe { inline-size: 100%; block-size: 70vh; min-block-size: 24rem;
   border: 1px solid var(--line); background: #fff; resize: vertical; }
 pre { margin: 0; padding: 16px; background: var(--wash); font: 15px/1.5 ui-monospace, monospace;

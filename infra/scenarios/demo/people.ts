@@ -46,5 +46,6 @@ const listUsersOf = (path: string): readonly SignInUser[] => {
     roles: organisationByPerson.get(id) ?? "",
     role: roleByPerson.get(id),
     featuredAt: featuredEmails.includes(email) ? featuredEmails.indexOf(email) : undefined,
+    voteFormPath: email === demoUsers.desk ? "/sessions/new?season=bang-khen-2022&body=council" : undefined,
   }));
 };

@@ -1,4 +1,5 @@
 import type { IncomingMessage } from "node:http";
+import { gunzipSync, gzipSync } from "node:zlib";
 import type { Reply } from "#infra/local/host/gateway/reply.ts";
 import { readLanguage } from "#infra/local/host/gateway/request-language.ts";
 import type { StepName } from "./progress.ts";
@@ -42,18 +43,23 @@ export function finishesStep(
 }
 
 /** Adds the tour's bar to a product page, and selects the sample answer on the run's own forms. */
-export function addTourToPage(request: IncomingMessage, reply: Reply, run: TourRun, step: StepName | undefined): Reply {
+export function addTourToPage(
+  request: IncomingMessage,
+  reply: Reply,
+  run: TourRun | undefined,
+  step: StepName | undefined,
+): Reply {
   if (reply.headers["content-type"]?.startsWith("text/html") !== true) return reply;
-  const html = step === "submit" ? addDraftHint(request, reply.body.toString(), run) : reply.body.toString();
+  const isGzipped = reply.headers["content-encoding"] === "gzip";
+  const page = (isGzipped ? gunzipSync(reply.body) : reply.body).toString();
+  const html = run && step === "submit" ? addDraftHint(request, page, run) : page;
   const radio =
-    request.method === "GET" && run.mode === "on" ? findSampleAnswer(pathOf(request), html, run) : undefined;
-  const bar = renderTourBar(readLanguage(request), run, step);
-  return {
-    ...reply,
-    body: (radio === undefined ? html : html.replace(radio, `${radio} checked`))
-      .replace("</head>", `${tourStyleLink.html}</head>`)
-      .replace('<header class="site">', (header) => bar.html + header),
-  };
+    request.method === "GET" && run?.mode === "on" ? findSampleAnswer(pathOf(request), html, run) : undefined;
+  const bar = renderTourBar(readLanguage(request), run?.mode === "off" ? undefined : run, step);
+  const body = (radio === undefined ? html : html.replace(radio, `${radio} checked`))
+    .replace("</head>", `${tourStyleLink.html}</head>`)
+    .replace('<header class="site">', (header) => bar.html + header);
+  return { ...reply, body: isGzipped ? gzipSync(body) : body };
 }
 
 /** The tour opens the draft at the missing paper, and an upload returns to the top of the page. */

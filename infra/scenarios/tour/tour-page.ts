@@ -1,20 +1,23 @@
-import { type Markup, markup, renderLanguageSwitch } from "#infra/local/emulators/plain-page.ts";
+import { assetPaths } from "#functions/platform/assets/paths.ts";
+import { brand, type Markup, markup, renderLanguageSwitch, renderToolLinks } from "#infra/local/emulators/plain-page.ts";
 import { executionPath, executionsPath } from "#infra/local/host/gateway/executions/execution-list-page.ts";
 import { machineName } from "#infra/local/host/local-config.ts";
 import type { Language } from "#schemas/primitives.ts";
 import { listDemoUsers } from "../demo/people.ts";
+import type { UnfinishedDemo } from "../demo/scenarios.ts";
 import { actors, type Progress, type StepName, stepNames } from "./progress.ts";
 import type { StepMail } from "./step-mail.ts";
-import { tourPath, type TourRun } from "./tour-run.ts";
+import { preparationPath, tourPath, type TourRun } from "./tour-run.ts";
 import { tourMessages } from "./tour.messages.ts";
 
 /* The markup uses the classes of the product's stylesheet, and a few of tour-style.ts. */
 
+type Scenes = ReturnType<UnfinishedDemo["listScenes"]>;
+
 type Props = {
   readonly language: Language;
-  /** The product's `<link>` elements and logo. */
-  readonly assets: Markup;
-  readonly logo: Markup;
+  /** Set while the demonstration plays. */
+  readonly scenes: Scenes | undefined;
   readonly run: TourRun | undefined;
   readonly progress: Progress;
   readonly mail: StepMail | undefined;
@@ -30,28 +33,31 @@ const nameOf = (step: StepName): string =>
 const renderAction = (action: string, label: Markup | string, style: string, step = "") =>
   markup`<form method="post" action="${tourPath}"><input type="hidden" name="action" value="${action}"><input type="hidden" name="step" value="${step}"><button class="${style}">${label}</button></form>`;
 
-export function renderTourPage(props: Props): string {
-  const { language, assets, logo, progress, failure } = props;
-  const messages = tourMessages[language];
-  const tile = ([title, note]: readonly string[]) =>
-    markup`<strong>${title}</strong> <span class="facts">${note}</span>`;
-  return markup`<!doctype html>
+const renderHead = (language: Language, title: string) => markup`<!doctype html>
 <html lang="${language}">
 <head>
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="color-scheme" content="light dark">
-<title>${messages.bar} – Suy Tôn</title>
-${assets}${tourStyleLink}
+<title>${title} – Suy Tôn</title>
+<link rel="icon" href="${assetPaths.icon}"><link rel="stylesheet" href="${assetPaths.stylesheet}">${tourStyleLink}`;
+
+export function renderTourPage(props: Props): string {
+  const { language, scenes, progress, failure } = props;
+  const messages = tourMessages[language];
+  const tile = ([title, note]: readonly string[]) =>
+    markup`<strong>${title}</strong> <span class="facts">${note}</span>`;
+  return markup`${renderHead(language, messages.bar)}
 </head>
 <body>
-<header class="site"><div class="bar">${logo}${renderLanguageSwitch(language, tourPath)}</div></header>
+<header class="site"><div class="bar">${brand}${renderLanguageSwitch(language, tourPath)}</div></header>
 <main class="board">
 <div class="ceremony opening">
 <div><p class="over">${messages.caption}</p><h1>${messages.title}</h1><p class="lead">${messages.lead}</p></div>
 ${sampleCertificate}
 </div>
 <div class="card tour">
+${scenes && markup`<iframe title="${messages.preparing.title}" srcdoc="${renderPreparation(language, scenes)}"></iframe>`}
 ${renderTrack(props)}
 ${failure !== undefined && markup`<section class="notice problem" role="alert"><h2>${messages.failed.title}</h2><p>${messages.failed.lead} ${failure}</p></section>`}
 ${progress.step === undefined ? renderEnding(props) : renderTurn(props, progress.step)}
@@ -65,6 +71,17 @@ ${renderAction("trace", tile(messages.stalled), "card")}
 </main>
 <footer class="site"><div class="bar"><p>${messages.footer}</p></div></footer>
 </body>
+</html>`.html;
+}
+
+/** The demonstration's progress. It has a frame of its own, so that its reloads interrupt neither reading nor a click. */
+export function renderPreparation(language: Language, scenes: Scenes | undefined): string {
+  const { title, lead, progress, ready } = tourMessages[language].preparing;
+  const done = scenes?.filter(({ isCompleted }) => isCompleted).length ?? 0;
+  return markup`${renderHead(language, title)}
+${scenes && markup`<meta http-equiv="refresh" content="2; url=${preparationPath}">`}
+</head>
+<body class="preparation">${scenes ? markup`<label><strong>${title}: ${progress(done, scenes.length)}</strong> ${lead}<progress value="${done}" max="${scenes.length}"></progress></label>` : markup`<strong>✓ ${ready}</strong>`}</body>
 </html>`.html;
 }
 
@@ -138,16 +155,17 @@ export function renderDraftHint(language: Language, run: TourRun, next: "upload"
   return markup`<p class="tour-hint">${before} <a ${target}>${link}</a>${after}</p>`;
 }
 
-/** The slim bar above a product page. */
-export function renderTourBar(language: Language, run: TourRun, step: StepName | undefined): Markup {
+/** The slim bar above every product page of the demonstration. `run` is undefined outside the tour. */
+export function renderTourBar(language: Language, run: TourRun | undefined, step: StepName | undefined): Markup {
   // The chairman ends on the product's page of the signed decision, not on the tour's.
-  const isAtEnd = run.mode === "on" && (step === undefined || step === "decision");
+  const isAtEnd = run?.mode === "on" && (step === undefined || step === "decision");
   const messages = tourMessages[language];
-  const place = step && `: ${messages.stepOf(stepNames.indexOf(step) + 1).toLowerCase()}`;
-  return markup`<aside class="tour-bar" aria-label="${messages.bar}"><div class="bar">
-<a href="${tourPath}">${place === undefined ? messages.back : messages.bar + place}</a>
-<p>${step && messages.youAre(nameOf(step))}</p>
+  const place = step && `${messages.bar}: ${messages.stepOf(stepNames.indexOf(step) + 1).toLowerCase()}`;
+  return markup`<aside class="tour-bar" aria-label="${messages.demo}"><div class="bar">
+<a href="${tourPath}">${place ?? (run ? messages.back : messages.bar)}</a>
+<p>${step ? messages.youAre(nameOf(step)) : messages.demo}</p>
 ${isAtEnd && markup`<a href="${executionPathOf(run)}">${messages.executions[0]}</a>`}
-${step && renderAction("play", messages.play, "plain", step)}${renderAction("leave", messages.leave, "plain")}
+${renderToolLinks(language)}
+${step && renderAction("play", messages.play, "plain", step)}${run && renderAction("leave", messages.leave, "plain")}
 </div></aside>`;
 }

@@ -4,6 +4,7 @@ import { readCookie } from "#infra/local/host/gateway/request-language.ts";
 import { demoNominationId } from "../demo/steps/nominate.ts";
 
 export const tourPath = "/_local/tour";
+export const preparationPath = `${tourPath}/preparation`;
 export const tourNomineeId = "htx-van-tai-dien-hong";
 export const tourAward = "FLAG_VCA";
 export const tourSeasonPrefix = "tham-quan-";
@@ -15,8 +16,8 @@ export const tourSeasonPrefix = "tham-quan-";
 export type TourRun = {
   readonly secret: string;
   /**
-   * What product pages get. `on`: the bar and prefilled answers. `aside`: only a way back, from an
-   * example outside the run. `off`, after "Leave the tour": nothing.
+   * What product pages get. `on`: the bar and prefilled answers. `aside`: a way back, from an
+   * example outside the run. `off`, after "Leave the tour": only the demonstration's links.
    */
   readonly mode: "on" | "aside" | "off";
   readonly seasonId: string;

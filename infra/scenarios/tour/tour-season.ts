@@ -1,7 +1,7 @@
 import * as z from "zod";
 import type { Host } from "#infra/local/host/host-types.ts";
 import { dayBefore, toLocalDate } from "#schemas/values/dates.ts";
-import { signedInBrowser } from "../demo/browser.ts";
+import { signedInBrowser, stableId } from "../demo/browser.ts";
 import { demoUsers } from "../demo/demo-users.ts";
 import { uploadScoringScale } from "../demo/score.ts";
 import { actors } from "./progress.ts";
@@ -55,6 +55,21 @@ export async function openTourSeason(host: Host, run: TourRun): Promise<void> {
     clusters: yearsWithoutCluster.includes(year) ? [buildCluster(year)] : [],
   });
   await uploadScoringScale(host.url, year);
+  await confirmSamplePrize(host);
+}
+
+/** The product ships no confirmed prize for 2022, so the desk enters one. Saving the same rows again changes nothing. */
+async function confirmSamplePrize({ url }: Host): Promise<void> {
+  const desk = await signedInBrowser(url, demoUsers.desk);
+  const rows = {
+    "salary/salary-2019-07-01": {},
+    [`multiple/${stableId("r", "tour")}`]: { awards: tourAward, collective: "8", from: "01/01/2022", until: "31/12/2023" },
+  };
+  for (const [row, values] of Object.entries(rows)) {
+    const page = await desk.open(`/registry/law/${row}`);
+    const source = { note: "Mức mẫu của bản trình diễn", confirmed: "yes" };
+    await desk.send(page, ({ fields }) => fields.has("from"), { ...values, ...source });
+  }
 }
 
 /** Closes the run's season, so that other officers are not invited to it. A revision needs none. */

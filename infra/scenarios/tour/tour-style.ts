@@ -5,6 +5,10 @@ export const tourStyle = `
 .opening .miniature { display: none; }
 .tour { position: relative; overflow: hidden; }
 .tour > .notice { margin-block: var(--pad) 0; }
+.tour > iframe { display: block; inline-size: 100%; block-size: 8rem; margin-block-end: 0.5rem; border: 0; }
+html:has(.preparation), .preparation { display: block; min-block-size: 0; background: none; }
+.preparation { font-size: var(--small); }
+.preparation progress { display: block; inline-size: 100%; accent-color: var(--red); }
 .turn, .ending { margin: var(--pad) calc(var(--pad) * -1) 0; border-block-start: 1px solid var(--line); }
 .card > .turn { display: grid; grid-template-columns: minmax(0, 1fr); margin-block-end: calc(var(--pad) * -1); }
 .turn > div { padding: var(--pad); }
@@ -34,7 +38,8 @@ export const tourStyle = `
 }
 @media (min-width: 60rem) {
   main > .ceremony.opening { grid-template-columns: minmax(0, 1fr) 19rem; padding-block: 1.4rem 4rem; }
-  .opening h1 { max-inline-size: 33rem; }
+  .tour > iframe { block-size: 2.8rem; }
+  .opening h1 { max-inline-size: 44rem; }
   .opening .miniature { display: block; margin-inline-end: 1rem; rotate: 2deg; }
   .card > .turn { grid-template-columns: minmax(0, 5fr) minmax(0, 6fr); }
 }

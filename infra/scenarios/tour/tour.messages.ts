@@ -81,6 +81,13 @@ const vi = {
   back: "Về trang tham quan",
   leave: "Thôi tham quan",
   bar: "Tham quan",
+  demo: "Bản trình diễn",
+  preparing: {
+    title: "Đang chuẩn bị bản trình diễn",
+    progress: (done: number, all: number) => `xong ${done} trong ${all} cảnh.`,
+    lead: "Ông/bà có thể bấm ngay; việc đó được làm khi chuẩn bị xong.",
+    ready: "Bản trình diễn đã sẵn sàng.",
+  },
   issued: {
     title: (number: string) => `Quyết định số ${number} đã ban hành`,
     lead: "Quyết định có số, có dấu, có chữ ký số, và ai cũng kiểm tra được.",
@@ -117,7 +124,7 @@ const en: typeof vi = {
     submit: {
       title: "Cooperative",
       act: "Submits",
-      role: "Clerk of HTX vận tải Diên Hồng, a transport cooperative",
+      role: "Clerk of HTX vận tải Diên Hồng. HTX means cooperative",
       task: "Nominate your cooperative for the Emulation Flag. The dossier lacks only the minutes: upload the sample, then submit.",
       subject: "Your dossier needs one more paper",
       summary: "The report, letter and scores are complete. Nothing is sent until you submit.",
@@ -187,6 +194,13 @@ const en: typeof vi = {
   back: "Back to the tour",
   leave: "Leave the tour",
   bar: "Tour",
+  demo: "Demonstration",
+  preparing: {
+    title: "Preparing the demonstration",
+    progress: (done, all) => `${done} of ${all} scenes played.`,
+    lead: "You can click now; your click is carried out when it is ready.",
+    ready: "The demonstration is ready.",
+  },
   issued: {
     title: (number) => `Decision ${number} is issued`,
     lead: "It is numbered, sealed and digitally signed, and anyone can verify it.",
@@ -202,7 +216,7 @@ const en: typeof vi = {
     title: "This step did not finish",
     lead: "Nothing is lost. Try again, or start again. The cause:",
   },
-  stalled: ["Trace a stalled dossier", "As administrator: who has it, and why. Moves the clock on to 11 October"],
+  stalled: ["Trace a stalled dossier", "As administrator: who has it (its “holder”), and why. Moves the clock on to 11 October"],
   executions: ["Watch the state machine", "The path a dossier took, and where it waited"],
   explore: ["Explore freely", "Sign in as anyone"],
   mailbox: ["Mailbox", "Every email sent"],

@@ -5,35 +5,44 @@ import { problemReply } from "#infra/local/host/gateway/problem.ts";
 import { type Reply, seeOther } from "#infra/local/host/gateway/reply.ts";
 import { readCookie, readLanguage } from "#infra/local/host/gateway/request-language.ts";
 import type { Host, HostExtension } from "#infra/local/host/host-types.ts";
-import { closeBrowsers, createBrowser, signedInBrowser } from "../demo/browser.ts";
+import { closeBrowsers, signedInBrowser } from "../demo/browser.ts";
 import { demoUsers } from "../demo/demo-users.ts";
 import { advanceClockTo } from "../demo/scenario.ts";
+import type { UnfinishedDemo } from "../demo/scenarios.ts";
 import { addTourToPage, finishesStep } from "./product-pages.ts";
 import { actors, type Progress, readProgress } from "./progress.ts";
 import { findStepMail } from "./step-mail.ts";
 import { finishStep, isVote, playStep, prepareStep } from "./steps.ts";
 import { readSamplePaper } from "./tour-dossier.ts";
-import { renderTourPage } from "./tour-page.ts";
-import { createRun, readRun, runCookie, tourPath, type TourRun } from "./tour-run.ts";
+import { renderPreparation, renderTourPage } from "./tour-page.ts";
+import { createRun, preparationPath, readRun, runCookie, tourPath, type TourRun } from "./tour-run.ts";
 import { tourStyle } from "./tour-style.ts";
 
 const pageHeaders = {
   "content-type": "text/html; charset=utf-8",
   "cache-control": "no-store",
   "content-security-policy":
-    "default-src 'none'; style-src 'self'; font-src 'self'; img-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'",
+    "default-src 'none'; style-src 'self'; font-src 'self'; img-src 'self'; frame-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'self'",
   "x-content-type-options": "nosniff",
 };
 
 /** The simulated people's sessions are dropped well before they expire. */
 const browserLifetimeMs = 3_600_000;
 
-/** Creates the guided tour of a demonstration host: its pages, and its bar on the product's. */
-export function createTour(host: Host): HostExtension {
+type PlayingDemo = Pick<UnfinishedDemo, "listScenes"> & { readonly played: Promise<void> };
+
+/**
+ * Creates the guided tour of a demonstration host: its pages, and its bar on the product's. While
+ * `demo` plays, the front page shows its progress, and the visitor's actions wait for its end.
+ */
+export function createTour(host: Host, demo?: PlayingDemo): HostExtension {
   let signedInAt = 0;
-  let lastWork: Promise<unknown> = Promise.resolve();
+  let playing = demo;
+  let lastWork: Promise<unknown> = Promise.resolve(demo?.played).then(() => (playing = undefined));
 
   const currentProgress = (run: TourRun | undefined) => {
+    // The demonstration's people use the same simulated browsers.
+    if (playing) return readProgress(host.url, undefined);
     if (host.clock.now() - signedInAt > browserLifetimeMs) {
       closeBrowsers();
       signedInAt = host.clock.now();
@@ -50,7 +59,7 @@ export function createTour(host: Host): HostExtension {
   const act = async (request: IncomingMessage, run: TourRun, work: () => Promise<Reply>) => {
     const result = lastWork.then(work).catch(async (error: unknown) => {
       console.error(`suy-ton: a step of the tour failed: ${describeError(error)}`);
-      const page = await showTour(host, request, run, await currentProgress(run), error);
+      const page = await showTour(host, request, run, await currentProgress(run), { error });
       return { ...page, status: 409, cookies: [runCookie(run)] };
     });
     lastWork = Promise.allSettled([result]);
@@ -103,21 +112,27 @@ export function createTour(host: Host): HostExtension {
       [tourPath]: {
         GET: async (request) => {
           const run = readRun(request);
-          return showTour(host, request, run, await currentProgress(run));
+          return showTour(host, request, run, await currentProgress(run), { playing });
         },
         POST: handleForm,
+      },
+      [preparationPath]: {
+        GET: (request) => ({
+          status: 200,
+          headers: pageHeaders,
+          body: renderPreparation(readLanguage(request), playing?.listScenes()),
+        }),
       },
       [`${tourPath}/style.css`]: { GET: () => fileReply("text/css; charset=utf-8", tourStyle) },
       [`${tourPath}/sample.pdf`]: { GET: () => fileReply("application/pdf", Buffer.from(readSamplePaper().bytes)) },
     },
     aroundRoute: async (request, body, invokeRoute) => {
-      if (isFirstVisit(request)) return seeOther(tourPath);
-      const run = readRun(request);
       const isPage = request.headers.accept?.includes("text/html") === true;
-      if (!run || run.mode === "off" || !isPage) return invokeRoute();
-      // The page is edited below, so it must not be compressed.
-      delete request.headers["accept-encoding"];
-      if (run.mode === "aside") return addTourToPage(request, await invokeRoute(), run, undefined);
+      // Nothing under `/_local` opens through a proxy.
+      if (!isPage || "x-forwarded-for" in request.headers) return invokeRoute();
+      if (opensHome(request) && (playing || isFirstVisit(request))) return seeOther(tourPath);
+      const run = playing ? undefined : readRun(request);
+      if (run?.mode !== "on") return addTourToPage(request, await invokeRoute(), run, undefined);
       const progress = await currentProgress(run);
       const reply = await invokeRoute();
       if (!finishesStep(request, body, reply, run, progress.step))
@@ -130,37 +145,29 @@ export function createTour(host: Host): HostExtension {
   };
 }
 
-/** A browser that opens `/` for the first time. Programs send no `Sec-Fetch-Dest: document`. */
-function isFirstVisit(request: IncomingMessage): boolean {
-  const { url, method, headers } = request;
-  const isNavigation = method === "GET" && headers["sec-fetch-dest"] === "document";
-  const isKnown = ["language", "session", "tour"].some((name) => readCookie(request, name) !== "");
-  // The tour does not open through a proxy.
-  return url === "/" && isNavigation && !isKnown && !("x-forwarded-for" in headers);
-}
+/** Programs, such as the demonstration's own people, send no `Sec-Fetch-Dest: document`. */
+const opensHome = ({ url, method, headers }: IncomingMessage): boolean =>
+  url === "/" && method === "GET" && headers["sec-fetch-dest"] === "document";
+
+const isFirstVisit = (request: IncomingMessage): boolean =>
+  ["language", "session", "tour"].every((name) => readCookie(request, name) === "");
 
 async function showTour(
   host: Host,
   request: IncomingMessage,
   run: TourRun | undefined,
   progress: Progress,
-  error?: unknown,
+  { error, playing }: { readonly error?: unknown; readonly playing?: PlayingDemo | undefined },
 ): Promise<Reply> {
   const language = readLanguage(request);
-  const [{ html }, mail] = await Promise.all([
-    createBrowser(host.url).open("/verify"),
-    run && findStepMail(host.url, run, progress),
-  ]);
-  // The assets' addresses contain hashes that only the product knows.
-  const assets = { html: html.match(/<link rel="(?:stylesheet|icon)"[^>]*>/g)?.join("") ?? "" };
-  const logo = { html: /<a class="brand".*?<\/a>/.exec(html)?.[0] ?? "" };
+  const mail = run && (await findStepMail(host.url, run, progress));
   const failure = error === undefined ? undefined : describeError(error).slice(0, 400);
   return {
     status: 200,
     headers: pageHeaders,
     // Product pages know only this cookie, and should continue in the same language.
     cookies: [`language=${language}; Path=/; Max-Age=31536000; HttpOnly; SameSite=Lax`],
-    body: renderTourPage({ language, assets, logo, run, progress, mail, failure }),
+    body: renderTourPage({ language, run, progress, mail, failure, scenes: playing?.listScenes() }),
   };
 }
 

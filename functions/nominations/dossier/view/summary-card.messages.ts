@@ -10,7 +10,7 @@ export const summaryCardMessages = defineMessages({
       return sessionId === undefined ? "Đồng ý" : "Được chọn";
     },
     earlierAwards: "Đã được khen",
-    declaredAwards: "Chưa được xác nhận",
+    declaredAwards: "Khen thưởng tự khai, chưa xác nhận",
   },
   en: {
     title: "Summary",
@@ -20,6 +20,6 @@ export const summaryCardMessages = defineMessages({
       return sessionId === undefined ? "Approved" : "Chosen";
     },
     earlierAwards: "Earlier awards",
-    declaredAwards: "Not confirmed yet",
+    declaredAwards: "Declared awards, not yet confirmed",
   },
 });

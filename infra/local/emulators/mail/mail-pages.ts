@@ -21,6 +21,7 @@ export const renderMailboxPage = ({ locale, mails, base, to = "" }: MailboxPageP
     body: markup`
 <h1>${messages.title}</h1>
 <p class="muted">${messages.lead}</p>
+<p>${messages.daily} <a href="/_local#clock">${messages.moveClock}</a></p>
 <form method="get" action="${base}">
 <label for="to">${messages.onlyTo}</label>
 <input id="to" name="to" type="email" autocomplete="off" value="${to}">
@@ -31,9 +32,16 @@ export const renderMailboxPage = ({ locale, mails, base, to = "" }: MailboxPageP
   });
 };
 
-const renderRow = ({ id, to, subject, at }: Mail, base: string, locale: Locale) => {
+/** Names the link that an email asks its reader to open, for a visitor who reads no Vietnamese. */
+function findAction(text: string, { language }: Locale) {
+  const [href, purpose = ""] = /https?:\/\/[^/\s]+\/(review|ballot|sign)\/[\w-]{43}\S*/.exec(text) ?? [];
+  const label = localMessages[language].mail.actions.get(purpose);
+  return label === undefined ? undefined : { href, label };
+}
+
+const renderRow = ({ id, to, subject, at, text }: Mail, base: string, locale: Locale) => {
   const messages = localMessages[locale.language].mail;
-  return markup`<li><a class="row" href="${base}/${id}"><b lang="vi">${subject === "" ? messages.untitled : subject}</b><small>${messages.to} ${to}</small><small><time datetime="${at}">${formatVietnamTime(at, locale)}</time></small></a></li>`;
+  return markup`<li><a class="row" href="${base}/${id}"><b lang="vi">${subject === "" ? messages.untitled : subject}</b>${findAction(text, locale)?.label}<small>${messages.to} ${to}</small><small><time datetime="${at}">${formatVietnamTime(at, locale)}</time></small></a></li>`;
 };
 
 type MailPageProps = {
@@ -46,6 +54,7 @@ type MailPageProps = {
 /** Renders one email: its HTML version, then its plain text. */
 export const renderMailPage = ({ locale, mail, base }: MailPageProps): string => {
   const messages = localMessages[locale.language].mail;
+  const action = findAction(mail.text, locale);
   return renderPlainPage({
     locale,
     title: mail.subject,
@@ -56,6 +65,7 @@ export const renderMailPage = ({ locale, mail, base }: MailPageProps): string =>
 <dt>${messages.to}</dt><dd>${mail.to}</dd>
 <dt>${messages.at}</dt><dd><time datetime="${mail.at}">${formatVietnamTime(mail.at, locale)}</time></dd>
 </dl>
+${action && markup`<p><a class="button" href="${action.href}">${action.label}</a></p>`}
 ${mail.html !== "" && renderHtmlFrame(mail.html, messages.content)}
 ${mail.text !== "" && markup`<h2>${messages.plain}</h2><pre>${linkify(mail.text)}</pre>`}`,
   });

@@ -37,7 +37,7 @@ ${link("/_local/sign-in", messages.signIn)}
 ${link("/_local/executions", messages.executions)}
 ${link("/", messages.home)}
 </ul>
-<h2>${messages.clock}</h2>
+<h2 id="clock">${messages.clock}</h2>
 <p>${messages.now} <time datetime="${now.toISOString()}">${time.format(now)}</time></p>
 <p class="muted">${messages.forwardOnly}</p>
 <form method="post" action="/_local/clock">

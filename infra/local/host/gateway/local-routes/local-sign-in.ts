@@ -28,8 +28,8 @@ export type LocalSignInDeps = {
 
 /**
  * Creates the handler that signs in a registered user without an email: it stores a sign-in code as
- * the product would, then redeems it. A form is redirected to the home page; a JSON client gets the
- * cookie.
+ * the product would, then redeems it. A form is redirected to the home page, or with `?to=vote` to
+ * the form that opens a vote; a JSON client gets the cookie.
  */
 export const createSignInHandler =
   ({ access, clock, endpoints, publicUrl, people }: LocalSignInDeps) =>
@@ -57,7 +57,9 @@ export const createSignInHandler =
     const cookies = headers.getSetCookie();
     const jar = createCookieJar();
     jar.store({ headers });
-    return { ...(isForm ? seeOther("/") : jsonReply(200, jar.header())), cookies };
+    const user = people.find(({ email }) => email === input.data.email);
+    const path = request.url?.endsWith("?to=vote") === true ? user?.voteFormPath : undefined;
+    return { ...(isForm ? seeOther(path ?? "/") : jsonReply(200, jar.header())), cookies };
   };
 
 const storeSignInCode = async (

@@ -10,6 +10,8 @@ export type SignInUser = {
   readonly role?: string | undefined;
   /** The user's position in the short list with which the page starts. */
   readonly featuredAt?: number | undefined;
+  /** The form with which this user opens a council vote. */
+  readonly voteFormPath?: string | undefined;
 };
 
 type PeoplePageProps = {
@@ -28,6 +30,11 @@ export const renderPeoplePage = ({ locale, people, unknownEmail }: PeoplePagePro
   const featured = people
     .filter(({ featuredAt }) => featuredAt !== undefined)
     .toSorted((one, other) => (one.featuredAt ?? 0) - (other.featuredAt ?? 0));
+  const isLeading = ({ role = "" }: SignInUser) => messages.canDo.has(role);
+  const opener = people.find(({ voteFormPath }) => voteFormPath !== undefined);
+  const renderLeading = ({ email, name, role = "" }: SignInUser) =>
+    markup`<li><button class="row" name="email" value="${email}"><b>${name}, ${messages.roles.get(role)}</b>${messages.canDo.get(role)}</button>${role === "council-member" && opener && markup`<p><button class="button" name="email" value="${opener.email}" formaction="/_local/sign-in?to=vote">${messages.openVote}</button></p>`}</li>`;
+  const [leading, others] = [featured.filter(isLeading), featured.filter((user) => !isLeading(user))];
   return renderPlainPage({
     locale,
     title: messages.title,
@@ -35,7 +42,8 @@ export const renderPeoplePage = ({ locale, people, unknownEmail }: PeoplePagePro
 <h1>${messages.title}</h1>
 <p class="muted">${messages.lead}</p>
 <form method="post" action="/_local/sign-in">
-${featured.length > 0 && renderGroup(locale, messages.featured, featured)}
+${leading.length > 0 && markup`<h2>${messages.leading}</h2><ul class="rows">${leading.map(renderLeading)}</ul>`}
+${others.length > 0 && renderGroup(locale, messages.featured, others)}
 ${[...groups].map(([roles, members]) => renderGroup(locale, roles, members))}
 </form>
 <h2>${messages.other}</h2>
