@@ -72,8 +72,8 @@ async function takeTourPictures(home: string) {
   await page.goBack();
   await page.getByRole("button", { name: "See it as the cooperative" }).click();
   await page.locator(".certificate").waitFor();
-  await page.context().clearCookies({ name: "tour" });
-  await page.reload({ waitUntil: "networkidle" });
+  await page.waitForLoadState("networkidle");
+  await page.evaluate(`document.querySelector(".tour-bar").remove()`);
   await saveScreenshot(page, "award");
 }
 

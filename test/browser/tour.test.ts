@@ -45,6 +45,11 @@ const showsChoice = (page: Page) =>
     label.contains(document.elementFromPoint(x + width / 2, y + height / 2));
   }`);
 
+async function isOnScreen(page: Page, name: string) {
+  const box = await page.getByRole("button", { name }).boundingBox();
+  return box !== null && box.y >= 0 && box.y + box.height <= (page.viewportSize()?.height ?? 0);
+}
+
 const clicks = {
   "en-US": [
     ["Open my dossier", "Submit"],
@@ -71,7 +76,7 @@ it.each(Object.entries(clicks))(
   async (locale, steps) => {
     await using visit = await openBrowserPage(browser, host.url, {
       locale,
-      ...(locale === "en-US" && { viewport: { width: 1200, height: 800 } }),
+      ...(locale === "en-US" && { viewport: { width: 1280, height: 800 } }),
     });
     const { page } = visit;
     const names = steps.flat();
@@ -79,12 +84,15 @@ it.each(Object.entries(clicks))(
     await page.goto("/");
     const seen: string[] = [];
     for (const name of names.slice(0, -1)) {
+      if (locale === "en-US") expect(await isOnScreen(page, name), name).toBe(true);
       await press(page, name);
       if (name === names[0]) await uploadSample(page);
       if (name === steps[2]?.[0]) await showsChoice(page);
+      if (name === "Open my ballot") expect(await page.evaluate("scrollY")).toBe(0);
       seen.push(await page.locator("main").innerText());
     }
     expect(seen.join()).not.toMatch(/\([\dA-F]{5}\)|tham quan [\dA-F]{6}/u);
+    expect(seen.at(-2)).toContain("Tiền thưởng kèm theo là 11.920.000 đồng");
     const councilBallot = seen[names.length - 6];
     expect(councilBallot).toMatch(/Cluster: 4 of 4 agreed|Cụm: 4\/4 phiếu/);
     expect(seen.at(-2)).toMatch(/11 of 11 agreed|11\/11 phiếu đồng ý/);
@@ -143,7 +151,12 @@ it("is finished by six presses without script, after two returns and after leavi
   expect(await page.locator(".changes li").textContent()).toMatch(/Thiếu chữ ký.*File replaced/);
 
   await press(page, "Leave the tour");
-  expect(await page.locator(".tour-bar").count()).toBe(0);
+  expect(await page.locator(".tour-bar :is(a, button)").allTextContents()).toEqual([
+    "Tour",
+    "Mailbox",
+    "Switch person",
+    "Clock",
+  ]);
   await page.goto("/_local/tour");
   for (const step of [2, 3, 4, 5]) {
     expect(await currentStep(page)).toBe(`Step ${step} of 6`);
@@ -186,6 +199,15 @@ it("leads back to the tour from its stalled example", async () => {
   expect(await findPageProblems(page)).toEqual([]);
   await page.getByRole("link", { name: "Back to the tour" }).click();
   expect(await currentStep(page)).toBe("Step 1 of 6");
+});
+
+it("leads from the list of people to the form that opens a council vote", async () => {
+  await using visit = await openBrowserPage(browser, host.url, { locale: "en-US" });
+  const { page } = visit;
+  await page.goto("/_local/sign-in");
+  await press(page, "Open a council vote as the desk");
+  expect(page.url()).toBe(`${host.url}/sessions/new?season=bang-khen-2022&body=council`);
+  expect(await page.locator(".tour-bar a[href='/_local/mail']").count()).toBe(1);
 });
 
 it.each(["", "/mail", "/sign-in", "/executions"])(

@@ -35,7 +35,7 @@ const vi = {
     lead: "Không cần mã. Khi dùng thật, mỗi người nhận mã đăng nhập qua thư của mình.",
     leading: "Bắt đầu với ba người này",
     canDo: new Map([
-      ["officer", "Lập một đề nghị, tải giấy tờ lên rồi nộp. Người thẩm định của tỉnh đồng ý hoặc trả lại qua đường dẫn trong hộp thư."],
+      ["officer", "Đề nghị tặng Kỷ niệm chương cho một người, với hai tệp PDF hoặc ảnh bất kỳ. Người thẩm định của tỉnh, rồi Ban Tổ chức cán bộ, đồng ý hoặc trả lại qua đường dẫn trong hộp thư."],
       ["council-member", "Chưa có việc cho tới khi Ban Tổ chức cán bộ mở phiên bỏ phiếu. Khi đó phiếu bầu có ở trang đầu và trong hộp thư."],
       ["administrator", "Xem mỗi hồ sơ đang ở đâu trong “Hồ sơ đang xét”. Cho đồng hồ chạy thêm một ngày thì có hồ sơ quá hạn."],
     ]),
@@ -63,7 +63,7 @@ const vi = {
     daily: "Mỗi người xét nhận một thư mỗi ngày. Hồ sơ đến sau thư đó thì chờ tới sáng ngày làm việc tiếp theo.",
     moveClock: "Cho đồng hồ chạy tới",
     actions: new Map([
-      ["review", "Đồng ý hoặc trả lại hồ sơ"],
+      ["review", "Mở hồ sơ và các việc đang chờ"],
       ["ballot", "Mở phiếu bầu"],
       ["sign", "Xem và ký quyết định"],
     ]),
@@ -113,9 +113,9 @@ const en: typeof vi = {
     lead: "No code is needed here. In real use, each person gets a sign-in code by email.",
     leading: "Start with these three",
     canDo: new Map([
-      ["officer", "Start a nomination, upload its papers and submit it. The province’s reviewer then approves or returns it by a link in the mailbox."],
+      ["officer", "Nominate somebody for the Commemorative Medal, with any two PDFs or photos. The province’s reviewer, and then the appraisal desk, approve or return it by a link in the mailbox."],
       ["council-member", "Nothing waits until the appraisal desk opens a vote. The ballot is then on the home page, and in the mailbox."],
-      ["administrator", "“Appraisal desk” shows who has each dossier, and why it waits. Move the clock ahead by a day, and the first ones are overdue."],
+      ["administrator", "“Appraisal desk” shows each dossier’s holder, who must act next, and why it waits. Move the clock ahead by a day, and the first ones are overdue."],
     ]),
     openVote: "Open a council vote as the desk",
     featured: "The other roles on a dossier’s way",
@@ -125,8 +125,8 @@ const en: typeof vi = {
     signIn: "Sign in",
     count: (count) => `${count} people`,
     roles: new Map([
-      ["officer", "prepares dossiers"],
-      ["reviewer", "reviews"],
+      ["officer", "cooperative’s officer"],
+      ["reviewer", "province’s reviewer"],
       ["cluster-voter", "votes in the cluster"],
       ["desk", "appraisal desk"],
       ["council-member", "council member"],
@@ -141,7 +141,7 @@ const en: typeof vi = {
     daily: "A reviewer gets one email a day. A dossier that arrives after it waits for the next working morning.",
     moveClock: "Move the clock ahead",
     actions: new Map([
-      ["review", "Approve or return dossiers"],
+      ["review", "Open the reviews and other tasks"],
       ["ballot", "Open the ballot"],
       ["sign", "Read and sign the decision"],
     ]),

@@ -56,7 +56,10 @@ export function addTourToPage(
   const radio =
     request.method === "GET" && run?.mode === "on" ? findSampleAnswer(pathOf(request), html, run) : undefined;
   const bar = renderTourBar(readLanguage(request), run?.mode === "off" ? undefined : run, step);
+  const isOwnTurn = radio !== undefined && html.includes(radio);
+  const isSubmitting = step === "submit" && pathOf(request) === `/nominations/${run?.nominationId}/submit`;
   const body = (radio === undefined ? html : html.replace(radio, `${radio} checked`))
+    .replace("<body>", isOwnTurn || isSubmitting ? '<body class="tour-turn">' : "<body>")
     .replace("</head>", `${tourStyleLink.html}</head>`)
     .replace('<header class="site">', (header) => bar.html + header);
   return { ...reply, body: isGzipped ? gzipSync(body) : body };

@@ -17,7 +17,7 @@ export function buildTourDossier(seasonId: string): NominationInput {
   const files = readSampleDossier(tourNomineeId, tourAward);
   return {
     // Without typed answers the report is a paper, which needs no confirmation by the unit's head.
-    ...buildNominationInput({ ...nominee, report: undefined }, seasonId, tourAward, files),
+    ...buildNominationInput({ ...nominee, report: undefined, earlierAwards: [] }, seasonId, tourAward, files),
     name: tourNomineeId,
     merit: "Giữ đủ tuyến xe về các xã vùng sâu, tạo việc làm ổn định cho 64 thành viên",
   };

@@ -42,6 +42,13 @@ html:has(.preparation), .preparation { display: block; min-block-size: 0; backgr
   .opening h1 { max-inline-size: 44rem; }
   .opening .miniature { display: block; margin-inline-end: 1rem; rotate: 2deg; }
   .card > .turn { grid-template-columns: minmax(0, 5fr) minmax(0, 6fr); }
+  /* The answer is prepared, so its button need not wait at the end of the page. */
+  .tour-turn { padding-block-end: 5rem; }
+  .tour-turn main :is(form .send, .confirm > .acts) { position: fixed; z-index: 3; inset: auto 0 0; display: flex;
+    flex-direction: row-reverse; margin: 0; padding: 0.7rem max(1rem, 50vw - 35rem);
+    border-block-start: 1px solid var(--line); background: var(--paper); }
+  .tour-turn .beside:has(.ballot) { grid-template-columns: minmax(0, 5fr) minmax(0, 7fr); }
+  .ballot input:target { scroll-margin-block-start: 200vh; }
 }
 @media print { .tour-bar { display: none; } }
 `;

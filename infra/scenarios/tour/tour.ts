@@ -83,7 +83,7 @@ export function createTour(host: Host, demo?: PlayingDemo): HostExtension {
       switch (action) {
         case "open": {
           const path = isStale ? undefined : await prepareStep(host, run, progress);
-          // The answer is selected for her, and would otherwise be below the fold.
+          // The answer is selected for her, and would otherwise be below a phone's fold.
           const anchor = isVote(progress.step) ? `#choice-${run.nominationId}` : "";
           return goTo(
             path === undefined ? tourPath : path + anchor,

@@ -90,7 +90,7 @@ it("shows on the ballot what a dossier declares and what waits for confirmation"
   await deps.steps.invite({ sessionId: anId("s", 1), round: 1, taskToken: "one" });
   const { text } = parsePage(await deps.ballotRoute(aBallotRequest(deps.ballotToken("an-gia-lai"))));
   expect(text).toContain(
-    "Chưa được xác nhận: Giấy khen của Sở, 2017; Bằng khen của UBND tỉnh, 2019, 178/QĐ-UBND của UBND tỉnh, ngày 08/05/2020",
+    "Khen thưởng tự khai, chưa xác nhận: Giấy khen của Sở, 2017; Bằng khen của UBND tỉnh, 2019, 178/QĐ-UBND của UBND tỉnh, ngày 08/05/2020",
   );
 });
 

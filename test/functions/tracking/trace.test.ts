@@ -53,6 +53,44 @@ const change = async (fields: Partial<Nomination>) => {
   await deps.nominations.save({ before, after: { ...before, ...fields }, events: [] });
 };
 
+describe("the holder's email", () => {
+  const readNotice = async (viewer = desk) => /sẽ được gửi vào sáng [^,]+, (\S+),/u.exec((await openPage(viewer)).text)?.[1];
+
+  async function nominateAfterTodaysEmail() {
+    await deps.nominate(2, { nominee: { kind: "collective", name: "HTX Hai", organisationId: "htx-po-ko" } });
+    deps.setNow("2022-10-10T05:00:00.000Z");
+    await deps.nominate(1);
+  }
+
+  it("is not announced once it has gone", async () => {
+    await deps.nominate(1);
+    expect(await readNotice()).toBeUndefined();
+  });
+
+  it("is announced for the next morning if today's has gone, and the desk is offered the reminder", async () => {
+    await nominateAfterTodaysEmail();
+    expect([await readNotice(signedInAs("hoa")), await readNotice()]).toEqual(["11/10/2022", "11/10/2022"]);
+    expect((await openPage()).text).toContain("hãy gửi thư nhắc");
+    expect((await openPage(signedInAs("hoa"))).text).not.toContain("hãy gửi thư nhắc");
+    deps.setNow("2022-10-10T23:30:00.000Z");
+    expect(await readNotice()).toBe("11/10/2022");
+    deps.setNow("2022-10-11T02:00:00.000Z");
+    expect(await readNotice()).toBeUndefined();
+  });
+
+  it("is announced for Monday after a submission on Friday evening", async () => {
+    deps.setNow("2022-10-14T13:00:00.000Z");
+    await deps.nominate(1);
+    expect(await readNotice()).toBe("17/10/2022");
+  });
+
+  it("is no longer announced after the desk's reminder", async () => {
+    await nominateAfterTodaysEmail();
+    await remindHolder(deps, await post());
+    expect(await readNotice()).toBeUndefined();
+  });
+});
+
 describe("a review", () => {
   beforeEach(() => deps.nominate(1));
 

@@ -13,19 +13,22 @@ import { createTempFolder } from "../host/test-host.ts";
 
 const asBrowser = { headers: { accept: "text/html", "accept-language": "en" } };
 
-it("shows the progress until it is ready, and leaves the decision to an office that signs by itself", async () => {
+it("serves the tour while it plays, carries out an early click afterwards, and leaves the decision to an office that signs by itself", async () => {
   await using folder = await createTempFolder();
   await using host = spawnHostProcess(hostCommands.main, { DATA_DIR: folder.path, DEMO: "1", SEAL_MODE: "external" });
   const url = await vi.waitUntil(() => /^suy-ton: open (\S+) now/mu.exec(host.stderr())?.[1], 120_000);
-  const waiting = await fetch(url, asBrowser);
-  expect(await waiting.text()).toMatch(/\d of 8 steps are done/u);
-  expect(waiting.headers.get("refresh")).toBe("2; url=/_local/tour");
-  expect(await (await fetch(`${url}/_local/tour`, asBrowser)).text()).toContain("Preparing the demonstration");
+  const home = await fetch(`${url}/_local/tour`, asBrowser);
+  expect(await home.text()).toMatch(/\d of 8 scenes played.*Open my dossier/su);
+  expect(host.stdout()).toBe("");
+  const body = new URLSearchParams({ action: "trace" });
+  const earlyClick = fetch(`${url}/_local/tour`, { method: "POST", body, redirect: "manual" });
 
   await host.ready();
   expect(host.stdout().split("\n")[0]).toBe(`ready ${url}`);
-  const tour = await fetch(`${url}/_local/tour`, asBrowser);
-  expect([tour.headers.get("refresh"), await tour.text()]).toEqual([null, expect.stringContaining("Explore freely")]);
+  expect((await earlyClick).headers.get("location")).toMatch(/^\/nominations\/n-/u);
+  expect(await (await fetch(`${url}/_local/tour`, asBrowser)).text()).not.toContain("scenes played");
+  const progress = await (await fetch(`${url}/_local/tour/preparation`, asBrowser)).text();
+  expect([progress.includes("is ready"), progress.includes("refresh")]).toEqual([true, false]);
   const { links } = await (await signedInBrowser(url, demoUsers.desk)).open("/");
   expect(links.map(({ href }) => href)).toContainEqual(expect.stringMatching(/\/decisions\/d-\w+\/issue$/u));
 });

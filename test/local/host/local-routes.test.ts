@@ -119,18 +119,10 @@ describe("one host's local routes, in order", { shuffle: false }, () => {
       expect(await response.json()).toEqual({ cookie: cookie.split(";")[0] });
     });
 
-    it("offers one person for each of the tour's roles and the administrator first", async () => {
+    it("offers the officer, a council member and the administrator first, then the tour's other roles", async () => {
       const html = await (await get("/_local/sign-in")).text();
-      const offered = [...html.matchAll(/<button class="row".*?<small>(.*?) · /gu)].map(([, role]) => role);
-      expect(offered.slice(0, 7)).toEqual([
-        "lập hồ sơ",
-        "thẩm định",
-        "bình xét của cụm",
-        "thường trực thẩm định",
-        "thành viên Hội đồng",
-        "ký quyết định",
-        "quản trị danh bạ",
-      ]);
+      const offered = [...html.matchAll(/<button class="row" name="email" value="(\w+)/gu)].map(([, name]) => name);
+      expect(offered.slice(0, 7)).toEqual(["vanthu", "hoidong02", "quantri", "tham", "lanh", "tccb", "chutich"]);
     });
 
     it("also works from the user picker page, without JavaScript", async () => {
