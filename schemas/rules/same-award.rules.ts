@@ -1,6 +1,7 @@
-import { getAward, isAwardCode } from "../catalogue/awards.ts";
-import type { PastAward } from "../registry/registry.ts";
+import { type AwardCode, getAward, grantedAs, isAwardCode } from "../catalogue/awards.ts";
+import type { PastAward, Season } from "../registry/registry.ts";
 import { normaliseUnitForMatch, slugify } from "../values/normalise-text.ts";
+import { awardScope } from "./award-claims.rules.ts";
 import { selectNomineeAwards } from "./award-history.rules.ts";
 import { parseCitation } from "./award-standing.rules.ts";
 import { isSamePosition } from "./registry/namesakes.rules.ts";
@@ -18,6 +19,17 @@ export function findSameAward<Past extends AwardRecord>(record: AwardRecord, own
     (once || ((pledged || perCluster) && past.year === record.year));
   const alike = own.filter((past) => slugify(past.award) === slugify(record.award));
   return alike.find((past) => citeOnePaper(past, record)) ?? alike.find(excludes);
+}
+
+/** Finds the record which already gives a nominee the award that a season would. `own` is as in `findSameAward`. */
+export function findAwardInScope(asked: AwardCode, season: Season, own: readonly PastAward[]): PastAward | undefined {
+  const award = grantedAs(asked);
+  if (awardScope(award, season) === "season") return undefined;
+  // A flag decided here may be a thematic one. An annual one holds its claim.
+  const standing = own.filter(
+    ({ revokedBy, decidedHere }) => revokedBy === undefined && !(decidedHere && getAward(award).perCluster),
+  );
+  return findSameAward({ award, year: season.year }, standing);
 }
 
 const noLimit = { once: false, pledged: false, perCluster: false };

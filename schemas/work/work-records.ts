@@ -31,6 +31,8 @@ export type DossierRecord<Item extends ListedNomination = ListedNomination> = {
   readonly season?: Season | undefined;
   /** Loaded for a draft. */
   readonly owner?: Organisation | undefined;
+  /** It is a draft for an award that its nominee already holds. */
+  readonly isAwardHeld?: boolean | undefined;
   readonly vote?: VoteConditions | undefined;
   readonly decision?: Decision | undefined;
   /** Any of the decision's names blocks it. Unknown unless the loader has the counters. */

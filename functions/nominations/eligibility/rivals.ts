@@ -8,7 +8,7 @@ import { type AwardClaim, awardScope, buildAwardClaim, listClaimants } from "#sc
 import { organisationLineage, selectNamesakeAwards, selectNomineeAwards } from "#schemas/rules/award-history.rules.ts";
 import { citeGrantorAnswer } from "#schemas/rules/award-standing.rules.ts";
 import { isSamePosition } from "#schemas/rules/registry/namesakes.rules.ts";
-import { findSameAward, selectOwnAwards } from "#schemas/rules/same-award.rules.ts";
+import { findAwardInScope, selectOwnAwards } from "#schemas/rules/same-award.rules.ts";
 import type { Rival } from "./duplicates.rules.ts";
 import type { UnitAwards } from "./past-awards.ts";
 
@@ -86,15 +86,10 @@ function findRecordedRival(
   awards: readonly PastAward[],
   kind: RecordKind,
 ): Rival | undefined {
-  const award = grantedAs(nomination.award);
-  const scope = awardScope(award, season);
-  if (scope === "season" || findGrantNumber(nomination) !== undefined) return undefined;
-  // A flag decided here may be a thematic one. An annual one holds its claim.
-  const standing = awards.filter(
-    ({ revokedBy, decidedHere, dossier }) =>
-      revokedBy === undefined && dossier?.id !== nomination.id && !(decidedHere && getAward(award).perCluster),
-  );
-  const found = findSameAward({ award, year: season.year }, standing);
+  if (findGrantNumber(nomination) !== undefined) return undefined;
+  const others = awards.filter(({ dossier }) => dossier?.id !== nomination.id);
+  const found = findAwardInScope(nomination.award, season, others);
+  const scope = awardScope(nomination.award, season);
   return found && { id: `${kind}-${found.year}`, year: found.year, ...(scope === "year" && { isYearly: true }) };
 }
 

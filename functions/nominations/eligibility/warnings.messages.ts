@@ -3,6 +3,8 @@ import { defineMessages } from "#functions/platform/messages/catalogue.ts";
 export const warningMessages = defineMessages({
   vi: {
     duplicate: "Đã có hồ sơ khác cho cùng đối tượng",
+    held: "Đối tượng đã được tặng hình thức khen thưởng này",
+    heldNext: "Vì vậy bản nháp này không còn là việc phải làm. Ông/bà có thể bỏ hồ sơ ở cuối trang.",
     scopes: {
       life: "Hình thức khen thưởng này chỉ tặng một lần cho mỗi người, dù đề nghị ở đợt nào.",
       year: "Trong một năm, mỗi đối tượng chỉ nộp được một hồ sơ cho hình thức khen thưởng này.",
@@ -24,6 +26,8 @@ export const warningMessages = defineMessages({
   },
   en: {
     duplicate: "This nominee already has another dossier",
+    held: "This nominee already holds this award",
+    heldNext: "This draft is therefore no longer among your tasks. You can discard it at the end of the page.",
     scopes: {
       life: "A person receives this award only once, whichever season they are nominated in.",
       year: "A nominee can have only one submitted dossier for this award in a year.",

@@ -10,24 +10,27 @@ type DuplicateProps = {
   readonly kind: "problem" | "warning";
   readonly nominee: Nominee;
   readonly first: FirstDossier | undefined;
+  /** The nominee has the award already. Without `first`, it is on record. */
+  readonly isHeld?: boolean;
 };
 
-export const DuplicateNotice = ({ kind, nominee, first }: DuplicateProps) => {
+export const DuplicateNotice = ({ kind, nominee, first, isHeld = false }: DuplicateProps) => {
   const messages = warningMessages[usePageContext().language];
-  return first === undefined ? null : (
-    <Notice kind={kind} title={messages.duplicate}>
+  return first === undefined && !isHeld ? null : (
+    <Notice kind={kind} title={isHeld ? messages.held : messages.duplicate}>
       <p>
-        {messages.scopes[first.scope]} {first.isOwn && first.isOpen && messages.useFirst}
-        {first.awaitsAnswer && messages.recordAnswer}
+        {first && messages.scopes[first.scope]} {first?.isOwn && first.isOpen && messages.useFirst}
+        {isHeld && messages.heldNext}
+        {first?.awaitsAnswer && messages.recordAnswer}
       </p>
       {nominee.kind === "individual" && <p>{messages.namesake}</p>}
-      <p>
+      {first && <p>
         {first.isOwn ? (
           <a href={routes.nomination(first.nominationId)}>{messages.openFirst}</a>
         ) : (
           messages.ofPredecessor(first.reference ?? first.nominationId)
         )}
-      </p>
+      </p>}
     </Notice>
   );
 };

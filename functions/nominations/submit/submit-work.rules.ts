@@ -71,7 +71,7 @@ export function draftWork(
   now: Instant,
 ): Obligation<"draft" | "missedDraft" | "missedSeason" | "pendingSubmission">[] {
   const { nomination, season, wasFinished } = dossier;
-  if (nomination.state !== "draft" || !season || hasOwnerEnded(dossier, now)) return [];
+  if (nomination.state !== "draft" || !season || dossier.isAwardHeld || hasOwnerEnded(dossier, now)) return [];
   if (isWaiting(nomination.press)) return [pendingSubmissionWork(nomination)];
   if (!offersAward(season, nomination.award)) return [];
   const deadline = draftDeadline(nomination, season, now);

@@ -46,6 +46,7 @@ type Props = DraftDocumentsProps & {
   readonly first: FirstDossier | undefined;
   readonly namesake: NominationSummary | undefined;
   readonly fullGroup: FullGroup | undefined;
+  readonly isAwardHeld: boolean;
   readonly removed: boolean;
   readonly meritForm: FormState;
   /** Hash of the stored merit line, for detecting concurrent edits. */
@@ -63,7 +64,7 @@ export const DraftPage = (props: Props) => {
   const today = toLocalDate(props.now);
   const isPressed = willBeSubmitted(props.press?.status);
   // A notice at the top then has the page's one primary button, or says that nothing can be done.
-  const isBlocked = isPressed || hasMissedSeason || props.unpledged.length > 0;
+  const isBlocked = isPressed || hasMissedSeason || props.isAwardHeld || props.unpledged.length > 0;
   const lead = needsOnlyMerit(nomination.award) ? messages.meritOnlyLead : messages.lead;
   return (
     <Layout title={nomination.nominee.name} script="upload" refresh={refresh}>
@@ -76,7 +77,7 @@ export const DraftPage = (props: Props) => {
         title={nomination.nominee.name}
         caption={withReference(`${shortAwardName(nomination.award)[language]} · ${season.name}`, nomination, language)}
         lead={
-          isPressed || hasMissedSeason || (!isReturned && season.closes < today)
+          isPressed || hasMissedSeason || props.isAwardHeld || (!isReturned && season.closes < today)
             ? undefined
             : isReturned
               ? messages.returnedLead
@@ -87,7 +88,7 @@ export const DraftPage = (props: Props) => {
       {nomination.writing && !isReturned && !hasMissedSeason && (
         <LateTypingNotice season={season} award={nomination.award} today={today} />
       )}
-      <DuplicateNotice kind="warning" nominee={nomination.nominee} first={props.first} />
+      <DuplicateNotice kind="warning" nominee={nomination.nominee} first={props.first} isHeld={props.isAwardHeld} />
       <NamesakeNotice other={props.namesake} />
       <NoFlagNotice group={props.fullGroup} />
       <UnlistedNotice unit={props.owner} />

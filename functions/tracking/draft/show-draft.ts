@@ -11,6 +11,7 @@ import { findFullGroup } from "#functions/nominations/eligibility/flag-places.ts
 import type { SignedInRequest } from "#functions/platform/page.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { isAwardHeld } from "#functions/work/records/is-award-held.ts";
 import type { NominationView } from "../status.rules.ts";
 import { DraftPage } from "./draft.page.tsx";
 
@@ -32,15 +33,17 @@ export async function showDraft(
       slots: checklist.slots.filter(({ byScale }) => !byScale),
     },
   );
-  const [listed, fullGroup] = await Promise.all([
+  const [listed, fullGroup, isHeld] = await Promise.all([
     loadLatestNominations(deps, season, owner.id),
     findFullGroup(deps, nomination),
+    isAwardHeld(deps, view),
   ]);
   const others = await loadOtherDossiers(deps, nomination, owner, listed);
   return htmlReply(pageContext, DraftPage, {
     ...view,
     ...uploads,
     fullGroup,
+    isAwardHeld: isHeld,
     first: await findFirstDossier(deps, view, others),
     namesake: findNamesakeDossier(nomination, listed),
     removed: query.get("said") === "removed",

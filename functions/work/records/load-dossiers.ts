@@ -10,6 +10,7 @@ import { isDecisionBlocked } from "#schemas/rules/open-counts.rules.ts";
 import { isProvincial } from "#schemas/rules/provincial.rules.ts";
 import type { SessionSummary } from "#schemas/votes/session.ts";
 import type { DossierRecord, VoteConditions } from "#schemas/work/work-records.ts";
+import { isAwardHeld } from "./is-award-held.ts";
 import { withListSubmitAttempts } from "./list-submit-attempts.ts";
 
 export type DossierDeps = Pick<Deps, "decisions" | "nominations" | "registry" | "sessions">;
@@ -27,6 +28,9 @@ export type KnownRecords = {
   readonly decisions?: readonly Decision[];
 };
 
+/** A unit's awards take a query. Only someone who writes for others has drafts of more units. */
+const maxCheckedUnits = 3;
+
 /** Loads what each nomination's stage depends on. The reads of all share two batches. */
 export async function loadDossiers<Item extends ListedNomination>(
   deps: DossierDeps,
@@ -40,6 +44,8 @@ export async function loadDossiers<Item extends ListedNomination>(
     loadOnce(seasons, id, async () => findById(known.seasons, id) ?? deps.registry.findSeason(id));
   const findDecision = (id: string) =>
     loadOnce(decisions, id, async () => findById(known.decisions, id) ?? deps.decisions.find(id));
+  const drafts = nominations.filter(({ state }) => state === "draft");
+  const checkedUnitIds = [...new Set(drafts.map(({ ownerId }) => ownerId))].slice(0, maxCheckedUnits);
   const pending = (await withListSubmitAttempts(deps, nominations)).map(async (nomination) => {
     const { state, seasonId, decisionId, ownerId } = nomination;
     if (state === "closed" || waitsForAnswer(nomination)) return { nomination };
@@ -57,7 +63,8 @@ export async function loadDossiers<Item extends ListedNomination>(
     const isBlocked = decision && isDecisionBlocked(decision, known.counts ?? []);
     const session = body?.sessions.find((one) => isOnList(one, nomination)) ?? body?.sessions[0];
     const vote = body && { cluster: body.cluster, seats: body.seats, session };
-    return { nomination, season, owner, vote, decision, isDecisionBlocked: isBlocked };
+    const isHeld = checkedUnitIds.includes(ownerId) && (await isAwardHeld(deps, { nomination, season, owner }));
+    return { nomination, season, owner, vote, decision, isDecisionBlocked: isBlocked, isAwardHeld: isHeld };
   });
   const [stages, dossiers] = await Promise.all([
     known.stages ?? deps.nominations.findCurrentStages(nominations.filter(waitsForAnswer)),

@@ -18,6 +18,7 @@ import { sum } from "#schemas/values/sum.ts";
 import { isWorkingHour, workingDaysBetween } from "#schemas/values/working-days.ts";
 import type { DossierRecord } from "#schemas/work/work-records.ts";
 import { listWork } from "../kinds.rules.ts";
+import { isAwardHeld } from "../records/is-award-held.ts";
 import { withListSubmitAttempts } from "../records/list-submit-attempts.ts";
 import { loadOpenReplacements } from "../records/load-replacements.ts";
 import { loadDraftProgress } from "./draft-mails.ts";
@@ -182,6 +183,7 @@ async function followUpDrafts(deps: ReminderDeps, { findings, attemptEach, isOut
       const counts = await attemptEach("Remind of draft", drafts, async (nomination) => {
         if (nomination.state !== "draft" || findLateSubmitEnd(nomination, season, now) !== undefined) return 0;
         const owner = await deps.registry.findOrganisation(nomination.ownerId);
+        if (await isAwardHeld(deps, { nomination, season, owner })) return 0;
         const wasFinished = due < now && (await loadDraftProgress(deps, nomination)) !== "incomplete";
         if (wasFinished) missedIds.push(nomination.id);
         return followUpDossier(deps, findings, { nomination, season, owner, wasFinished });

@@ -1,0 +1,54 @@
+import { afterEach, expect, it } from "vitest";
+import { showDossier } from "#functions/tracking/show-dossier.ts";
+import { showHome } from "#functions/work/home/show-home.ts";
+import type { Nomination } from "#schemas/nominations/nomination.ts";
+import { buildAwardClaim } from "#schemas/rules/award-claims.rules.ts";
+import { aDraft } from "#test/support/a-nomination.ts";
+import { aPageRequest, aSignedInRequest } from "#test/support/a-request.ts";
+import { anId } from "#test/support/a-session.ts";
+import { deskFixture } from "#test/support/desk-fixture.ts";
+import { parsePage } from "#test/support/page-reader.ts";
+import { sampleRegistry, signedInAs } from "#test/support/sample-registry.ts";
+
+const season = sampleRegistry.seasons[0]!;
+const draft = aDraft({ id: anId("n", 1), seasonId: season.id, award: "FLAG_VCA" });
+const { name, organisationId } = draft.nominee;
+const officer = signedInAs("hoa");
+
+let deps: Awaited<ReturnType<typeof deskFixture>>;
+async function start(pastAwards: typeof sampleRegistry.pastAwards = []) {
+  deps = await deskFixture({ ...sampleRegistry, pastAwards });
+  await deps.nominations.save({ after: draft, events: [] });
+}
+afterEach(() => deps.close());
+
+async function readDraft() {
+  const home = parsePage(await showHome(deps, aPageRequest({ path: "/" }, officer)));
+  const page = parsePage(await showDossier(deps, aSignedInRequest(officer, { params: { id: draft.id } })));
+  return {
+    isTask: home.html.includes(draft.id),
+    saysHeld: page.text.includes("đã được tặng hình thức khen thưởng này"),
+  };
+}
+
+const held = { isTask: false, saysHeld: true };
+const open = { isTask: true, saysHeld: false };
+
+it.each<[string, Partial<Nomination>, typeof held]>([
+  ["has won the flag", { state: "closed", ending: "decided", decisionNumber: "01/QĐ-LMHTXVN" }, held],
+  ["was not chosen", { state: "closed", ending: "not-chosen" }, open],
+])("judges a draft whose nominee's other dossier %s", async (_what, outcome, expected) => {
+  await start();
+  const after = { ...draft, id: anId("n", 2), ...outcome };
+  const exclusive = buildAwardClaim(after, season, await deps.registry.findOrganisation(organisationId));
+  await deps.nominations.save({ after, events: [], exclusive });
+  expect(await readDraft()).toEqual(expected);
+});
+
+it.each([
+  ["this year's flag", season.year, held],
+  ["last year's flag", season.year - 1, open],
+])("judges a draft whose nominee has %s on record", async (_what, year, expected) => {
+  await start([{ organisationId, nominee: name, award: "FLAG_VCA", year }]);
+  expect(await readDraft()).toEqual(expected);
+});
