@@ -88,7 +88,7 @@ it.each(Object.entries(clicks))(
       await press(page, name);
       if (name === names[0]) await uploadSample(page);
       if (name === steps[2]?.[0]) await showsChoice(page);
-      if (name === "Open my ballot") expect(await page.evaluate("scrollY")).toBe(0);
+      if (name === "Open my ballot") expect((await page.locator("h1").boundingBox())?.y).toBeGreaterThan(0);
       seen.push(await page.locator("main").innerText());
     }
     expect(seen.join()).not.toMatch(/\([\dA-F]{5}\)|tham quan [\dA-F]{6}/u);

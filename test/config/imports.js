@@ -153,7 +153,14 @@ export default {
       "hosts-import-only-the-manifest",
       "infra/ bundles and runs the functions, and imports only their manifest and the addresses of their assets.",
       "^infra/",
-      ["^infra/", "^functions/(manifest|platform/assets/paths)\\.ts$", "^workflows/", "^schemas/", "node_modules/", nodeBuiltins],
+      [
+        "^infra/",
+        "^functions/(manifest|platform/assets/paths)\\.ts$",
+        "^workflows/",
+        "^schemas/",
+        "node_modules/",
+        nodeBuiltins,
+      ],
     ),
     forbid(
       "hosts-are-independent",

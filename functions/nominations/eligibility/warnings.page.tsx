@@ -24,13 +24,15 @@ export const DuplicateNotice = ({ kind, nominee, first, isHeld = false }: Duplic
         {first?.awaitsAnswer && messages.recordAnswer}
       </p>
       {nominee.kind === "individual" && <p>{messages.namesake}</p>}
-      {first && <p>
-        {first.isOwn ? (
-          <a href={routes.nomination(first.nominationId)}>{messages.openFirst}</a>
-        ) : (
-          messages.ofPredecessor(first.reference ?? first.nominationId)
-        )}
-      </p>}
+      {first && (
+        <p>
+          {first.isOwn ? (
+            <a href={routes.nomination(first.nominationId)}>{messages.openFirst}</a>
+          ) : (
+            messages.ofPredecessor(first.reference ?? first.nominationId)
+          )}
+        </p>
+      )}
     </Notice>
   );
 };

@@ -4,11 +4,12 @@ import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
+import { isAwardHeld } from "#functions/work/records/is-award-held.ts";
 import { withListSubmitAttempts } from "#functions/work/records/list-submit-attempts.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { ListNominationsPage } from "./list-nominations.page.tsx";
 import { loadAwaitedVotes } from "./load-votes.ts";
-import { groupNominations } from "./nomination-groups.rules.ts";
+import { displayedState, groupNominations } from "./nomination-groups.rules.ts";
 import { loadNominationsToReview, loadOwnNominations } from "./own-nominations.ts";
 import { loadUnitRegistrations } from "./own-registrations.ts";
 
@@ -55,8 +56,24 @@ export async function listNominations(
     deps.registry.findOrganisations([...ownIds, ...relatedIds]),
     ...[...new Set(listed.map(({ seasonId }) => seasonId))].map((id) => deps.registry.findSeason(id)),
   ]);
+  const single = own.filter((one) => displayedState(one) === "draft" && one.listId === undefined).slice(0, maxDrafts);
+  const areHeld = await Promise.all(
+    single.map((nomination) => {
+      const season = seasons.find((one) => one?.id === nomination.seasonId);
+      return isAwardHeld(deps, {
+        nomination,
+        season,
+        owner: organisations.find(({ id }) => id === nomination.ownerId),
+      });
+    }),
+  );
   return htmlReply(pageContext, ListNominationsPage, {
-    mine: mine && groupNominations(own),
+    mine:
+      mine &&
+      groupNominations(
+        own,
+        single.filter((_, index) => areHeld[index]),
+      ),
     isToDoCut: [...drafts, own.filter(({ state }) => state === "returned")].some(({ length }) => length >= maxDrafts),
     waiting: waiting?.items,
     nextWaiting: waiting?.next,

@@ -17,18 +17,23 @@ type DisplayedState = Nomination["state"] | "pressed";
 export const displayedState = ({ state, press }: Nomination): DisplayedState =>
   state !== "closed" && isWaiting(press) ? "pressed" : state;
 
-/** Groups and sorts an organisation's nominations into to do, under way and ended. */
-export const groupNominations = (nominations: readonly Nomination[]): NominationGroups => {
+/** Groups and sorts an organisation's nominations into to do, under way and ended. `needless` drafts count as ended. */
+export const groupNominations = (
+  nominations: readonly Nomination[],
+  needless: readonly Nomination[] = [],
+): NominationGroups => {
   const inStates = (...states: readonly DisplayedState[]) =>
     nominations.filter((nomination) => states.includes(displayedState(nomination)));
   const newestFirst = (a: Nomination, b: Nomination) => (a.updatedAt > b.updatedAt ? -1 : 1);
   return {
     toDo: [
       ...inStates("returned").sort((a, b) => ((a.due ?? "9") < (b.due ?? "9") ? -1 : 1)),
-      ...inStates("draft").sort(newestFirst),
+      ...inStates("draft")
+        .filter((draft) => !needless.includes(draft))
+        .sort(newestFirst),
     ],
     underWay: inStates("in-stage", "pressed").sort((a, b) => ((a.due ?? "9") < (b.due ?? "9") ? -1 : 1)),
-    ended: inStates("closed").sort(newestFirst),
+    ended: [...inStates("closed"), ...needless].sort(newestFirst),
   };
 };
 

@@ -23,7 +23,8 @@ export const traceMessages = defineMessages({
       "vote-undecided": "phiên chưa quyết định gì",
     },
     reminded: "Đã nhắc riêng",
-    mailAt: (day: string) => `Thư báo cho người xử lý sẽ được gửi vào sáng ${day}, vì mỗi ngày chỉ có một thư báo việc, trong giờ làm việc.`,
+    mailAt: (day: string) =>
+      `Thư báo cho người xử lý sẽ được gửi vào sáng ${day}, vì mỗi ngày chỉ có một thư báo việc, trong giờ làm việc.`,
     remindNow: "Muốn báo ngay, hãy gửi thư nhắc.",
     ifSilent: "Nếu vẫn chưa xong",
     passesOn: (to: string, day: string) => `${to} được giao xử lý thay từ ${day}`,
@@ -89,7 +90,8 @@ export const traceMessages = defineMessages({
       "vote-undecided": "vote inconclusive",
     },
     reminded: "Reminded by hand",
-    mailAt: (day) => `The person who acts next will be emailed on the morning of ${day}. Work is announced in one email a day, in working hours.`,
+    mailAt: (day) =>
+      `The person who acts next will be emailed on the morning of ${day}. Work is announced in one email a day, in working hours.`,
     remindNow: "To email them now, send a reminder.",
     ifSilent: "If still not done",
     passesOn: (to, day) => `${to} is asked to act instead from ${day}`,

@@ -38,7 +38,10 @@ export const taskMessages = defineMessages({
     joinRequest: (unit: string) => `Đơn đăng ký: ${unit}`,
     awaitsProvince: (province: string) => `Đang chờ Liên minh HTX ${province} xác nhận.`,
     onHold: "Đang tạm dừng xét.",
-    awards: { title: (count: string, _total: number) => `${count} được khen thưởng`, some: "Đơn vị có khen thưởng mới" },
+    awards: {
+      title: (count: string, _total: number) => `${count} được khen thưởng`,
+      some: "Đơn vị có khen thưởng mới",
+    },
     revoked: "Khen thưởng đã bị thu hồi.",
     endings: {
       decided: "Đã có quyết định khen thưởng.",
@@ -97,7 +100,10 @@ export const taskMessages = defineMessages({
     joinRequest: (unit: string) => `Request to join: ${unit}`,
     awaitsProvince: (province: string) => `Waiting for the alliance of ${province} to confirm.`,
     onHold: "On hold.",
-    awards: { title: (_count, total) => (total === 1 ? "Your unit has a new award" : `Your unit has ${total} new awards`), some: "Your unit has new awards" },
+    awards: {
+      title: (_count, total) => (total === 1 ? "Your unit has a new award" : `Your unit has ${total} new awards`),
+      some: "Your unit has new awards",
+    },
     revoked: "The award was revoked.",
     endings: {
       decided: "Awarded.",

@@ -16,7 +16,8 @@ export async function isAwardHeld(
     nominations.findClaimHolder(claim),
     awardScope(award, season) === "season" ? [] : registry.listPastAwards(nominee.organisationId),
   ]);
-  if (holder && claim.isRival(holder) && holdsAward(holder, award) && awardStanding(holder).state === "held") return true;
+  if (holder && claim.isRival(holder) && holdsAward(holder, award) && awardStanding(holder).state === "held")
+    return true;
   const own = selectOwnAwards(nominee, records, [owner.name, ...(owner.calledBefore ?? [])]);
   return findAwardInScope(award, season, own) !== undefined;
 }

@@ -35,9 +35,18 @@ const vi = {
     lead: "Không cần mã. Khi dùng thật, mỗi người nhận mã đăng nhập qua thư của mình.",
     leading: "Bắt đầu với ba người này",
     canDo: new Map([
-      ["officer", "Đề nghị tặng Kỷ niệm chương cho một người, với hai tệp PDF hoặc ảnh bất kỳ. Người thẩm định của tỉnh, rồi Ban Tổ chức cán bộ, đồng ý hoặc trả lại qua đường dẫn trong hộp thư."],
-      ["council-member", "Chưa có việc cho tới khi Ban Tổ chức cán bộ mở phiên bỏ phiếu. Khi đó phiếu bầu có ở trang đầu và trong hộp thư."],
-      ["administrator", "Xem mỗi hồ sơ đang ở đâu trong “Hồ sơ đang xét”. Cho đồng hồ chạy thêm một ngày thì có hồ sơ quá hạn."],
+      [
+        "officer",
+        "Đề nghị tặng Kỷ niệm chương cho một người, với hai tệp PDF hoặc ảnh bất kỳ. Người thẩm định của tỉnh, rồi Ban Tổ chức cán bộ, đồng ý hoặc trả lại qua đường dẫn trong hộp thư.",
+      ],
+      [
+        "council-member",
+        "Chưa có việc cho tới khi Ban Tổ chức cán bộ mở phiên bỏ phiếu. Khi đó phiếu bầu có ở trang đầu và trong hộp thư.",
+      ],
+      [
+        "administrator",
+        "Xem mỗi hồ sơ đang ở đâu trong “Hồ sơ đang xét”. Cho đồng hồ chạy thêm một ngày thì có hồ sơ quá hạn.",
+      ],
     ]),
     openVote: "Mở phiên bỏ phiếu của Hội đồng với vai Ban Tổ chức cán bộ",
     featured: "Các vai khác trên đường đi của hồ sơ",
@@ -113,9 +122,18 @@ const en: typeof vi = {
     lead: "No code is needed here. In real use, each person gets a sign-in code by email.",
     leading: "Start with these three",
     canDo: new Map([
-      ["officer", "Nominate somebody for the Commemorative Medal, with any two PDFs or photos. The province’s reviewer, and then the appraisal desk, approve or return it by a link in the mailbox."],
-      ["council-member", "Nothing waits until the appraisal desk opens a vote. The ballot is then on the home page, and in the mailbox."],
-      ["administrator", "“Appraisal desk” shows each dossier’s holder, who must act next, and why it waits. Move the clock ahead by a day, and the first ones are overdue."],
+      [
+        "officer",
+        "Nominate somebody for the Commemorative Medal, with any two PDFs or photos. The province’s reviewer, and then the appraisal desk, approve or return it by a link in the mailbox.",
+      ],
+      [
+        "council-member",
+        "Nothing waits until the appraisal desk opens a vote. The ballot is then on the home page, and in the mailbox.",
+      ],
+      [
+        "administrator",
+        "“Appraisal desk” shows each dossier’s holder, who must act next, and why it waits. Move the clock ahead by a day, and the first ones are overdue.",
+      ],
     ]),
     openVote: "Open a council vote as the desk",
     featured: "The other roles on a dossier’s way",

@@ -246,7 +246,7 @@ const idAlphabet = "0123456789abcdefghijklmnopqrstuvwxyz";
  * Derives a record id from a name. It is the same in every run, so a restarted scenario resubmits
  * the same form instead of creating a duplicate.
  */
-export const stableId = (kind: "n" | "s" | "d", name: string): string =>
+export const stableId = (kind: "d" | "n" | "r" | "s", name: string): string =>
   `${kind}-${[...createHash("sha256").update(name).digest()]
     .slice(0, 16)
     .map((byte) => idAlphabet.charAt(byte % idAlphabet.length))

@@ -1,5 +1,11 @@
 import { assetPaths } from "#functions/platform/assets/paths.ts";
-import { brand, type Markup, markup, renderLanguageSwitch, renderToolLinks } from "#infra/local/emulators/plain-page.ts";
+import {
+  brand,
+  type Markup,
+  markup,
+  renderLanguageSwitch,
+  renderToolLinks,
+} from "#infra/local/emulators/plain-page.ts";
 import { executionPath, executionsPath } from "#infra/local/host/gateway/executions/execution-list-page.ts";
 import { machineName } from "#infra/local/host/local-config.ts";
 import type { Language } from "#schemas/primitives.ts";

@@ -63,7 +63,12 @@ async function confirmSamplePrize({ url }: Host): Promise<void> {
   const desk = await signedInBrowser(url, demoUsers.desk);
   const rows = {
     "salary/salary-2019-07-01": {},
-    [`multiple/${stableId("r", "tour")}`]: { awards: tourAward, collective: "8", from: "01/01/2022", until: "31/12/2023" },
+    [`multiple/${stableId("r", "tour")}`]: {
+      awards: tourAward,
+      collective: "8",
+      from: "01/01/2022",
+      until: "31/12/2023",
+    },
   };
   for (const [row, values] of Object.entries(rows)) {
     const page = await desk.open(`/registry/law/${row}`);

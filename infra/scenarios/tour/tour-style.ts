@@ -5,7 +5,7 @@ export const tourStyle = `
 .opening .miniature { display: none; }
 .tour { position: relative; overflow: hidden; }
 .tour > .notice { margin-block: var(--pad) 0; }
-.tour > iframe { display: block; inline-size: 100%; block-size: 8rem; margin-block-end: 0.5rem; border: 0; }
+.tour > iframe { display: block; inline-size: 100%; block-size: 7rem; margin-block-end: 0.5rem; border: 0; }
 html:has(.preparation), .preparation { display: block; min-block-size: 0; background: none; }
 .preparation { font-size: var(--small); }
 .preparation progress { display: block; inline-size: 100%; accent-color: var(--red); }
@@ -47,8 +47,10 @@ html:has(.preparation), .preparation { display: block; min-block-size: 0; backgr
   .tour-turn main :is(form .send, .confirm > .acts) { position: fixed; z-index: 3; inset: auto 0 0; display: flex;
     flex-direction: row-reverse; margin: 0; padding: 0.7rem max(1rem, 50vw - 35rem);
     border-block-start: 1px solid var(--line); background: var(--paper); }
-  .tour-turn .beside:has(.ballot) { grid-template-columns: minmax(0, 5fr) minmax(0, 7fr); }
-  .ballot input:target { scroll-margin-block-start: 200vh; }
+  .tour-turn .send .button { inline-size: auto; }
+  .tour-turn .beside:has(.ballot) { grid-template-columns: minmax(0, 4fr) minmax(0, 7fr); }
+  .tour-turn .ballot .wide-only { display: none; }
+  .ballot input:target { scroll-margin-block-start: calc(100vh - 6.5rem); }
 }
 @media print { .tour-bar { display: none; } }
 `;

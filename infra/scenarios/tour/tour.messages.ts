@@ -216,7 +216,10 @@ const en: typeof vi = {
     title: "This step did not finish",
     lead: "Nothing is lost. Try again, or start again. The cause:",
   },
-  stalled: ["Trace a stalled dossier", "As administrator: who has it (its “holder”), and why. Moves the clock on to 11 October"],
+  stalled: [
+    "Trace a stalled dossier",
+    "As administrator: who has it (its “holder”), and why. Moves the clock on to 11 October",
+  ],
   executions: ["Watch the state machine", "The path a dossier took, and where it waited"],
   explore: ["Explore freely", "Sign in as anyone"],
   mailbox: ["Mailbox", "Every email sent"],

@@ -54,7 +54,8 @@ const change = async (fields: Partial<Nomination>) => {
 };
 
 describe("the holder's email", () => {
-  const readNotice = async (viewer = desk) => /sẽ được gửi vào sáng [^,]+, (\S+),/u.exec((await openPage(viewer)).text)?.[1];
+  const readNotice = async (viewer = desk) =>
+    /sẽ được gửi vào sáng [^,]+, (\S+),/u.exec((await openPage(viewer)).text)?.[1];
 
   async function nominateAfterTodaysEmail() {
     await deps.nominate(2, { nominee: { kind: "collective", name: "HTX Hai", organisationId: "htx-po-ko" } });

@@ -1,4 +1,5 @@
 import { afterEach, expect, it } from "vitest";
+import { listNominations } from "#functions/nominations/list/list-nominations.ts";
 import { showDossier } from "#functions/tracking/show-dossier.ts";
 import { showHome } from "#functions/work/home/show-home.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
@@ -25,14 +26,16 @@ afterEach(() => deps.close());
 async function readDraft() {
   const home = parsePage(await showHome(deps, aPageRequest({ path: "/" }, officer)));
   const page = parsePage(await showDossier(deps, aSignedInRequest(officer, { params: { id: draft.id } })));
+  const list = parsePage(await listNominations(deps, aSignedInRequest(officer)));
   return {
     isTask: home.html.includes(draft.id),
+    isToDo: list.html.includes('id="to-do"'),
     saysHeld: page.text.includes("đã được tặng hình thức khen thưởng này"),
   };
 }
 
-const held = { isTask: false, saysHeld: true };
-const open = { isTask: true, saysHeld: false };
+const held = { isTask: false, isToDo: false, saysHeld: true };
+const open = { isTask: true, isToDo: true, saysHeld: false };
 
 it.each<[string, Partial<Nomination>, typeof held]>([
   ["has won the flag", { state: "closed", ending: "decided", decisionNumber: "01/QĐ-LMHTXVN" }, held],
