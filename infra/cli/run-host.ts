@@ -58,7 +58,7 @@ export const runHost = async (): Promise<void> => {
     starting = startHost({ dataDir, port, serverMode, onFatalError, ...clockStart });
     // Loaded meanwhile, so that the host never answers a visitor without the tour.
     const [host] = await Promise.all([starting, "clockStart" in clockStart && loadTour()]);
-    const played = Promise.withResolvers<void>();
+    const played = Promise.withResolvers<undefined>();
     const demo = host.demo ? await openDemo(host, played.promise) : undefined;
     await loadBaseRegistry(host);
     if (host.demo) {
@@ -68,7 +68,7 @@ export const runHost = async (): Promise<void> => {
     await appointAdministrator(host, process.env["ADMIN_EMAIL"]);
     // Seed before printing `ready`, so that the first page shows data.
     if (demo) await finishDemo(host, demo, () => isShuttingDown);
-    played.resolve();
+    played.resolve(undefined);
     const lines = [`ready ${host.url}`, serverMode ? `site  ${serverMode.publicUrl}` : `mail  ${host.url}/_local/mail`];
     if (host.demo && host.mailbox) lines.push(`tour  ${host.url}/_local/tour`);
     console.log(lines.join("\n"));
