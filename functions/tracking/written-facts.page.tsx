@@ -38,7 +38,7 @@ export const FactConfirmationSection = (view: NominationView) => {
   const isPaper = isLate || isPaperDossier(nomination);
   if (facts.length === 0) return null;
   return (
-    <section aria-labelledby="written">
+    <section class="card" aria-labelledby="written">
       <h2 id="written">{isPaper ? messages.paper.title : messages.title}</h2>
       {(isPaper || is.owner) && (
         <p>{isPaper ? messages.paper.rule : is.writer ? messages.forWriter : messages.forOfficer}</p>
