@@ -1,11 +1,11 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { uploadReturnQuery } from "#functions/nominations/documents/files.rules.ts";
 import { loadUploadStatus } from "#functions/nominations/documents/pending/pending-uploads.ts";
-import { loadJudge } from "#functions/nominations/stages/recusals.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
+import { loadJudge } from "#functions/work/load-judge.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { loadWaitingTogether } from "./confirm-together.ts";

@@ -1,9 +1,9 @@
-import { loadJudge } from "#functions/nominations/stages/recusals.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { loadProposalState } from "#functions/registry/second-approval/proposal-state.ts";
+import { loadJudge } from "#functions/work/load-judge.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import type { WorkDeps } from "#functions/work/records/work-deps.ts";
 import type { DataSubjectKey } from "#schemas/registry/data-subject-key.ts";

@@ -10,7 +10,6 @@ import { offersAward, unitObstacles } from "#functions/nominations/eligibility/e
 import { extractConsultations } from "#functions/nominations/questions/offices.rules.ts";
 import { extractQuestions } from "#functions/nominations/questions/questions.rules.ts";
 import { loadScoringScale } from "#functions/nominations/scores/scoring-scale.ts";
-import { isBarredAtDesk } from "#functions/nominations/stages/recusals.ts";
 import { getStageRoute } from "#functions/nominations/stages/routes.rules.ts";
 import { judgeDossierSubmitAttempt } from "#functions/nominations/submit/timely-attempt.rules.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
@@ -19,6 +18,7 @@ import { findFreezeSeat } from "#functions/platform/pure/permissions.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { NominationStore } from "#functions/ports/nominations/nominations.ts";
 import type { Registry } from "#functions/ports/registry/registry.ts";
+import { isBarredAtDesk } from "#functions/work/load-judge.ts";
 import { withListSubmitAttempts } from "#functions/work/records/list-submit-attempts.ts";
 import type { AmendmentSummary } from "#schemas/decision.ts";
 import type { DossierVersion } from "#schemas/files/dossier.ts";

@@ -5,41 +5,10 @@ import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { StageRecord } from "#schemas/nominations/stage.ts";
 import type { Person, Seat, SeatHolder } from "#schemas/registry/registry.ts";
 import { listParticipants, mayHaveEvent } from "#schemas/rules/history-summary.rules.ts";
-import { type Case, isOwnDeskCase, type Judge, listPrincipalIds } from "#schemas/rules/registry/own-case.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { isRecused } from "./recusal.rules.ts";
 
 type RecusalDeps = Pick<Deps, "clock" | "nominations" | "registry">;
-
-/** Loads what `isOwnCase` needs to know of a person. A viewer who stands in for nobody costs no read. */
-export async function loadJudge(
-  { registry, clock }: Pick<Deps, "clock" | "registry">,
-  { person, seats: known }: { readonly person: Person; readonly seats?: Judge["seats"] },
-): Promise<Judge> {
-  const listSeats = ({ id }: Person) => registry.listSeatsByPerson(id, toLocalDate(clock.now()));
-  const seats = known ?? (await listSeats(person));
-  const ids = listPrincipalIds(seats);
-  const principals = ids.length > 0 ? await registry.findPeople(ids) : [];
-  const standsInFor = await Promise.all(principals.map(async (one) => ({ person: one, seats: await listSeats(one) })));
-  return { person, seats, standsInFor };
-}
-
-export async function isBarredAtDesk(
-  deps: Pick<Deps, "clock" | "registry">,
-  subject: Case,
-  who: Parameters<typeof loadJudge>[1],
-): Promise<boolean> {
-  return isOwnDeskCase(subject, await loadJudge(deps, who));
-}
-
-export async function excludeOwnCase<Holder extends { readonly person: Person }>(
-  deps: Pick<Deps, "clock" | "registry">,
-  subject: Case,
-  holders: readonly Holder[],
-): Promise<Holder[]> {
-  const areBarred = await Promise.all(holders.map((holder) => isBarredAtDesk(deps, subject, holder)));
-  return holders.filter((_, index) => !areBarred[index]);
-}
 
 /**
  * Loads the conflicts of interest for a nomination's stage once, and returns a predicate for

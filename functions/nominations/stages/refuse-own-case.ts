@@ -1,11 +1,11 @@
 import type { SignedInRequest } from "#functions/platform/page.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { excludeOwnCase, isBarredAtDesk } from "#functions/work/load-judge.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { administratorSeat, deskSeat } from "#schemas/work/obligation.ts";
 import { OwnCasePage } from "./own-case.page.tsx";
-import { excludeOwnCase, isBarredAtDesk } from "./recusals.ts";
 
 /** Answers a desk's act on the viewer's own case with who may do it instead. Undefined for any other case. */
 export async function refuseOwnCase(

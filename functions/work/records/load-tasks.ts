@@ -1,6 +1,5 @@
 import { blockedDecisionWork } from "#functions/decisions/sign/signature-work.rules.ts";
 import { isInReview } from "#functions/nominations/stages/desk-actions.rules.ts";
-import { loadJudge } from "#functions/nominations/stages/recusals.ts";
 import { missedDraftDays } from "#functions/nominations/submit/submit-work.rules.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
@@ -22,6 +21,7 @@ import { maxListed } from "#schemas/work/list-limits.ts";
 import { seatKey } from "#schemas/work/obligation.ts";
 import type { DossierRecord } from "#schemas/work/work-records.ts";
 import { findStageWork, listWork, type Work } from "../kinds.rules.ts";
+import { loadJudge } from "../load-judge.ts";
 import { loadHeldCounts } from "../stalls/load-held-counts.ts";
 import { findProvinceSilence, silentProvinceWork } from "../stalls/silent-province.rules.ts";
 import { overdueWork, stallWork } from "../stalls/stall-work.rules.ts";

@@ -1,4 +1,3 @@
-import { loadJudge } from "#functions/nominations/stages/recusals.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
@@ -7,6 +6,7 @@ import type { Actor } from "#schemas/nominations/event.ts";
 import type { Person } from "#schemas/registry/registry.ts";
 import { areOnePerson } from "#schemas/rules/registry/independence.rules.ts";
 import { isOwnCase, type Judge, mayBeOwnCase } from "#schemas/rules/registry/own-case.rules.ts";
+import { loadJudge } from "../load-judge.ts";
 
 /**
  * Returns the awardees for whom a signer has a conflict of interest: the signer's own cases, and

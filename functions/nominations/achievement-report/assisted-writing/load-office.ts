@@ -1,10 +1,10 @@
 import type { Deps } from "#functions/ports/deps.ts";
+import { excludeOwnCase } from "#functions/work/load-judge.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Person, SeatHolder } from "#schemas/registry/registry.ts";
 import { areOnePerson } from "#schemas/rules/registry/independence.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { administratorSeat, deskSeat } from "#schemas/work/obligation.ts";
-import { excludeOwnCase } from "../../stages/recusals.ts";
 
 /** Lists who may compare an appraised dossier with its unit's signed papers, reviewers first. */
 export async function loadComparers(
