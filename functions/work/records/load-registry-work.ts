@@ -1,10 +1,11 @@
 import { unitObstacles } from "#functions/nominations/eligibility/eligibility.rules.ts";
-import { placeOwners } from "#functions/nominations/eligibility/offered-awards.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import { findOwnAlliance } from "#functions/registry/setup/vacancies.rules.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
+import { nationalProvince } from "#schemas/registry/register-row.ts";
 import type { Organisation, RoleName } from "#schemas/registry/registry.ts";
+import { getRegisterProvince } from "#schemas/rules/award-standing.rules.ts";
 import { toLocalDate, addSeconds } from "#schemas/values/dates.ts";
 import { listWork, type Work } from "../kinds.rules.ts";
 import { loadMergedAlliances } from "../load-lineages.ts";
@@ -51,12 +52,11 @@ export async function loadRequestWork(
 
 /** Loads what is asked of an officer's units as such: pledges, open seasons and refused requests. */
 export async function loadUnitWork(
-  deps: WorkDeps,
+  { registry, clock }: WorkDeps,
   viewer: Viewer,
   { years, known: { seasons = [] }, owned }: PersonLists,
   pendingOrganisations: Promise<readonly Organisation[]>,
 ): Promise<Work[]> {
-  const { registry, clock } = deps;
   const now = clock.now();
   const today = toLocalDate(now);
   const ids = organisationsOf(viewer, "officer");
@@ -69,18 +69,21 @@ export async function loadUnitWork(
     ...current.map((year) => registry.findPledges(year, ids)),
   ]);
   const units = organisations.filter((unit) => ids.includes(unit.id) && unitObstacles(unit, today).length === 0);
-  const placed = await placeOwners(deps, units);
-  const allianceIds = new Set(placed.flatMap(({ allianceId }) => allianceId ?? []));
-  allianceIds.delete(nationalAllianceId);
-  const provincial = (await Promise.all([...allianceIds].map((id) => registry.listSeasons(id)))).flat();
-  return placed.flatMap((unit) => [
+  const provinces = new Set(units.map(getRegisterProvince));
+  provinces.delete(nationalProvince);
+  const listOwnSeasons = async (province: string) => {
+    const alliance = await registry.findAllianceByProvince(province, today);
+    return [province, alliance ? await registry.listSeasons(alliance.id) : []] as const;
+  };
+  const provincial = new Map(await Promise.all([...provinces].map(listOwnSeasons)));
+  return units.flatMap((unit) => [
     ...listWork("join", { unit, allianceId: undefined }, now),
     ...current.flatMap((year, index) => {
       const pledge = pledges[index]?.find(({ organisationId }) => organisationId === unit.id);
       const seat = { role: "officer", organisationId: unit.id } as const;
       return listWork("pledge", { year, seat, pledge }, now);
     }),
-    ...[...provincial.filter(({ allianceId }) => allianceId === unit.allianceId), ...open].flatMap((season) => {
+    ...[...(provincial.get(getRegisterProvince(unit)) ?? []), ...open].flatMap((season) => {
       const campaign = campaigns.find(({ id }) => id === season.campaignId);
       const hasNominated = owned.items.some((one) => one.ownerId === unit.id && one.seasonId === season.id);
       return listWork("season", { season, campaign, unit, hasNominated }, now);

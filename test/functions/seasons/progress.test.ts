@@ -2,12 +2,15 @@
 
 import { type HTMLElement, parse } from "node-html-parser";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { launchCampaign } from "#functions/campaigns/launch/launch-campaign.ts";
 import { startAmendment } from "#functions/decisions/amend/start-amendment.ts";
 import { issueDecision } from "#functions/decisions/issue/issue-decision.ts";
 import { publishDecision } from "#functions/decisions/issue/publish-decision.ts";
+import { showPendingSignatures } from "#functions/decisions/sign/to-sign.ts";
 import { closeNomination } from "#functions/nominations/stages/close-nomination.ts";
 import { showSeason } from "#functions/reports/season/show-season.ts";
 import { openProvinceSeason } from "#functions/seasons/open-province-season.ts";
+import { listSessions } from "#functions/votes/session/view/list-sessions.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
@@ -15,6 +18,8 @@ import { anApproval, decisionFixture } from "#test/functions/decisions/decision-
 import { aNominationAtDispatch, aProvincialSeason } from "#test/support/a-provincial-season.ts";
 import { aSignedInRequest, aViewer } from "#test/support/a-request.ts";
 import { anId, aSession } from "#test/support/a-session.ts";
+import { visitNational } from "#test/support/one-province.ts";
+import { parsePage } from "#test/support/page-reader.ts";
 import { sampleRegistry, signedInAs } from "#test/support/sample-registry.ts";
 import { storeAnsweredSubmission } from "#test/support/stored-answer.ts";
 
@@ -244,6 +249,22 @@ describe("a national season", () => {
         const links = listLinks(await open(path, signedInAs(who)));
         expect(links.filter((href) => !general.test(href) && !/dot-xuat|2022/u.test(href))).toEqual([]);
       }
+  });
+
+  it("is kept by the lists that it links", async () => {
+    await deps.draft([await deps.nominate()]);
+    await deps.sessions.save(aSession({}));
+    await deps.importRegistryFile(RegistryFile.parse({ seasons: [aProvincialSeason()] }));
+    const toSign = async (season: string) =>
+      parsePage(await showPendingSignatures(deps, visitNational("chu-tich", { query: `season=${season}` })));
+    expect([(await toSign("dot-xuat")).forms.length, (await toSign("nam-2022")).forms.length]).toEqual([1, 0]);
+    expect((await toSign(aProvincialSeason().id)).text).not.toContain(aProvincialSeason().name);
+    const listsVote = async (query: string) =>
+      parsePage(await listSessions(deps, visitNational("desk", { query }))).html.includes(anId("s", 1));
+    expect([await listsVote("year=2022"), await listsVote("year=2021")]).toEqual([true, false]);
+    const launch = parsePage(await launchCampaign(deps, visitNational("desk", { query: "year=2025" })));
+    expect(parse(launch.html).querySelector("[name=year]")?.getAttribute("value")).toBe("2025");
+    expect(listLinks(await open("/desk/season?forecast=yes&year=2021"))).toContain("/desk/season?year=2021");
   });
 
   it("is not finished while its proposals await an answer", async () => {
