@@ -1,4 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import { withCount } from "#schemas/values/plural.ts";
 
 export const earlierAwardMessages = defineMessages({
   vi: {
@@ -138,7 +139,7 @@ export const earlierAwardMessages = defineMessages({
       year: "Enter the year of the award in four digits, for example: 2021",
       yearAfter: "The year of the award cannot be after the year of the decision",
       yearBefore: (years: number) =>
-        `The year of the award is more than ${years} years before the decision; check both`,
+        `The year of the award is more than ${withCount(years, "year")} before the decision; check both`,
       number: "Enter the decision number, for example: 12/QĐ-HTX",
       future: "The date of the decision cannot be after today",
       notFor: {

@@ -2,6 +2,7 @@ import { defineMessages } from "#functions/platform/messages/catalogue.ts";
 import type { decisionSigningCapacities } from "#schemas/catalogue/documents/signing-capacities.ts";
 import { seatRules } from "#schemas/catalogue/seat-rules.ts";
 import type { OrganisationKind, RoleName, SeasonKind } from "#schemas/registry/registry.ts";
+import { withCount } from "#schemas/values/plural.ts";
 
 type RegistryMessages = {
   readonly title: string;
@@ -333,7 +334,7 @@ export const registryMessages = defineMessages<RegistryMessages>({
         "Accents are optional, for example: kon tum. Officers of cooperatives are shown only in search results: enter the person’s or unit’s name.",
       role: "Role",
       all: "All",
-      count: (shown, all) => (shown < all ? `${shown} of ${all} roles` : `${all} ${all === 1 ? "role" : "roles"}`),
+      count: (shown, all) => (shown < all ? `${shown} of ${withCount(all, "role")}` : withCount(all, "role")),
       none: "No matching roles.",
       more: "More officers match than are listed here. Type more of the name, for example “Văn An” instead of “An”, or the email address.",
       organisation: "Organisation",
@@ -454,9 +455,9 @@ export const registryMessages = defineMessages<RegistryMessages>({
       done: (count) =>
         count === 0
           ? "Nothing is pending for this role."
-          : `The successor is being emailed about ${count} pending ${count === 1 ? "nomination" : "nominations"}.`,
+          : `The successor is being emailed about ${withCount(count, "pending nomination")}.`,
       later: (left) =>
-        `${left} more have not been emailed yet; they will be when nearly due, or you can send a reminder from the desk.`,
+        `${withCount(left, "more has", "more have")} not been emailed yet; that will happen when nearly due, or you can send a reminder from the desk.`,
       errors: {
         from: "Choose who is handing over",
         name: "Enter the successor’s name, in at most 120 characters",

@@ -1,5 +1,6 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
 import { seasonFieldMessages } from "#functions/registry/seats/log/season-fields.messages.ts";
+import { withCount } from "#schemas/values/plural.ts";
 
 /** Cooperatives read a season's name in Vietnamese, whatever the reviewer's language. */
 export const defaultSeasonName = (province: string, year: number): string => `Khen thưởng ${province} năm ${year}`;
@@ -62,7 +63,7 @@ export const provinceSeasonMessages = defineMessages({
     errors: {
       merits: "Enter the number of certificates, from 0 to 50, or leave it empty",
       places: (places: number, bloc: string, members: number) =>
-        `Flags and certificates add up to ${places}, but “${bloc}” has only ${members} members. Enter fewer`,
+        `Flags and certificates add up to ${places}, but “${bloc}” has only ${withCount(members, "member")}. Enter fewer`,
     },
   },
 });

@@ -1,4 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import { withCount } from "#schemas/values/plural.ts";
 
 /** A row's heading, the noun that counts its subjects, and its button. */
 type Labels = readonly [title: string, noun: string, button: string];
@@ -161,7 +162,7 @@ export const rowMessages = defineMessages({
   },
   en: {
     count: (count) =>
-      count === 0 ? "Nothing is waiting for you" : `${count} ${count === 1 ? "task is" : "tasks are"} waiting for you`,
+      count === 0 ? "Nothing is waiting for you" : `${withCount(count, "task is", "tasks are")} waiting for you`,
     atLeast: "at least",
     others: (count) => `and ${count} more`,
     roles: {

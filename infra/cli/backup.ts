@@ -3,6 +3,7 @@ import { commandLine } from "#infra/installation.ts";
 import { describeError } from "#infra/local/errors.ts";
 import { makeBackup } from "#infra/local/host/backup/make-backup.ts";
 import { replaceArgument } from "#infra/local/host/backup/restore-backup.ts";
+import { withCount } from "#schemas/values/plural.ts";
 
 const usage = `usage: ${commandLine("backup")} <folder> [${replaceArgument}]
 Copies everything in DATA_DIR, keys included, also while the system runs.
@@ -18,7 +19,7 @@ if (destination === undefined || (confirmation !== undefined && !replaces) || ex
   try {
     const count = await makeBackup(process.env["DATA_DIR"] ?? ".local", destination, process.env, { replaces });
     console.log(
-      `${count} files are in ${destination}. They include the keys: store the backup where only you can read it.\nTwo backups of one open vote reveal which ballots were cast between them: keep only the latest.`,
+      `${withCount(count, "file is", "files are")} in ${destination}. They include the keys: store the backup where only you can read it.\nTwo backups of one open vote reveal which ballots were cast between them: keep only the latest.`,
     );
   } catch (error) {
     console.error(`suy-ton: ${describeError(error)}`);

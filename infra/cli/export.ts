@@ -9,6 +9,7 @@ import { isServerFolder } from "#infra/local/host/data-folder/server-folder.ts";
 import { connectToFolder } from "#infra/local/host/verification-host.ts";
 import { exitOnSignal } from "#infra/signals.js";
 import { toLocalDate } from "#schemas/values/dates.ts";
+import { withCount } from "#schemas/values/plural.ts";
 
 const usage = `usage: ${commandLine("export")} <new folder> [year=2026] [alliance=PROVINCE|ID] [stack=suy-ton]`;
 
@@ -55,8 +56,8 @@ async function runExport(folder: string, { year, alliance, stack }: z.infer<type
       onProgress: console.error,
     },
   );
-  const records = `${dossiers} dossiers, ${decisions} decisions, ${votes} votes and ${submissions} submissions`;
-  console.log(`Exported ${records}: ${files} files, ${(bytes / 1e6).toFixed(1)} MB.`);
+  const records = `${withCount(dossiers, "dossier")}, ${withCount(decisions, "decision")}, ${withCount(votes, "vote")} and ${withCount(submissions, "submission")}`;
+  console.log(`Exported ${records}: ${withCount(files, "file")}, ${(bytes / 1e6).toFixed(1)} MB.`);
   if (earlierAwards > 0) console.log(`It also lists ${earlierAwards} declared or imported awards.`);
   if (isEmpty) console.log("The export is empty: the system holds no such records. Check the year and the alliance.");
   else console.log(`Open ${join(folder, "data", "index.html")}. The folder holds personal data.`);

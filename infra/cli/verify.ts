@@ -4,6 +4,7 @@ import { describeError } from "#infra/local/errors.ts";
 import { invokeOnFolder } from "#infra/local/host/verification-host.ts";
 import { exitOnSignal } from "#infra/signals.js";
 import { VerifyRecordOutput } from "#schemas/audit/verification.ts";
+import { withCount } from "#schemas/values/plural.ts";
 
 const usage = `usage: ${commandLine("verify")} <number of a decision, id of a nomination, a session or a decision, or: seal, seats, decisions>
 Verifies a record offline, from what is stored in DATA_DIR.
@@ -36,8 +37,8 @@ const formatReport = (record: string, output: VerifyRecordOutput): Report => {
       ]);
       const summary =
         failedChecks.length === 0
-          ? `Everything fits: ${checks.length} checks of the ${subject}.`
-          : `${failedChecks.length} of ${checks.length} checks of the ${subject} found differences.`;
+          ? `Everything fits: ${withCount(checks.length, "check")} of the ${subject}.`
+          : `${failedChecks.length} of ${withCount(checks.length, "check")} of the ${subject} found differences.`;
       return { lines: [...lines, "", summary], status: failedChecks.length === 0 ? 0 : 1 };
     }
   }

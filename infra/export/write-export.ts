@@ -12,6 +12,7 @@ import {
   SignedLinks,
 } from "#schemas/documents/export.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
+import { withCount } from "#schemas/values/plural.ts";
 import { type Bag, createBag } from "./bag.ts";
 import { createRetry, type Retry, systemTimer, type Timer } from "./retry.ts";
 
@@ -61,7 +62,7 @@ export async function writeExport(job: ExportJob, timer: Timer = systemTimer): P
       counts[part.section] += page.records;
       if (page.records > 0) {
         problems.push(...(await writeEntries(run, [...unwritten.splice(0), ...page.entries])));
-        const done = `${counts.dossiers} dossiers, ${run.bag.total.files} files`;
+        const done = `${withCount(counts.dossiers, "dossier")}, ${withCount(run.bag.total.files, "file")}`;
         job.onProgress(`Part ${index + 1} of ${plan.parts.length}, ${part.section} of ${part.id}: ${done} so far`);
       }
       after = page.next;

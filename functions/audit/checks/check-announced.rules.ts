@@ -3,6 +3,7 @@ import { buildAnnouncement, isResultOfSession } from "#functions/votes/results/a
 import { finalResults, unredactedResults } from "#functions/votes/results/results.rules.ts";
 import type { VerificationCheck } from "#schemas/audit/verification.ts";
 import type { EventKind } from "#schemas/nominations/event.ts";
+import { withCount } from "#schemas/values/plural.ts";
 import type { CandidateResult, Session } from "#schemas/votes/session.ts";
 import { type NominationRecord, isWithdrawnOrLapsed } from "./check-nominations.rules.ts";
 import { listDifferences } from "./differences.rules.ts";
@@ -18,7 +19,7 @@ export const checkAnnouncedResults = (session: Session, records: readonly Nomina
     session.candidates.some(({ nominationId }) => nominationId === nomination.id),
   );
   return {
-    checked: `List and results of the session, compared with the audit chains of ${nomineeRecords.length} nominees: the dossier voted on, every figure, the result sentence and which nominees were frozen.`,
+    checked: `List and results of the session, compared with the audit chains of ${withCount(nomineeRecords.length, "nominee")}: the dossier voted on, every figure, the result sentence and which nominees were frozen.`,
     differences: nomineeRecords.flatMap((record) => {
       const [result, full] = [published, unredacted].map((results) =>
         results.find(({ nominationId }) => nominationId === record.nomination.id),

@@ -2,6 +2,7 @@ import { hasCouncilVote } from "#functions/nominations/stages/routes.rules.ts";
 import type { VerificationCheck } from "#schemas/audit/verification.ts";
 import type { NominationEvent } from "#schemas/nominations/event.ts";
 import type { SeatEvent } from "#schemas/registry/seat-change.ts";
+import { withCount } from "#schemas/values/plural.ts";
 import type { NominationRecord } from "./check-nominations.rules.ts";
 
 /** Finds the refusal that needed two people. Earlier releases let one person refuse a dispatch, also a bloc's winner. */
@@ -30,7 +31,7 @@ export function checkLateAwardRefusals(
     );
   };
   return {
-    checked: `${refused.length} refusals that needed two people, each compared with its second person’s approval in the log of roles.`,
+    checked: `${withCount(refused.length, "refusal")} that needed two people, each compared with its second person’s approval in the log of roles.`,
     differences: refused
       .filter((record) => !isApproved(record))
       .map(({ nomination }) => `${nomination.nominee.name} was refused, but the log holds no second person’s approval`),

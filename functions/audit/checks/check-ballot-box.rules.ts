@@ -4,6 +4,7 @@ import type { BallotBox } from "#schemas/ballots/ballot-box.ts";
 import type { Ballot } from "#schemas/ballots/ballot.ts";
 import { remainingCandidates, roundVoters, withdrawnIds } from "#schemas/rules/votes/rounds.rules.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
+import { withCount } from "#schemas/values/plural.ts";
 import type { Session, SessionResult } from "#schemas/votes/session.ts";
 import { listDifferences } from "./differences.rules.ts";
 
@@ -17,7 +18,7 @@ export type BoxContents = {
   readonly markers: readonly string[];
   readonly inPlace: number;
   readonly encrypted: number;
-  /** Number of ballots stored under an id that does not match their receipt. */
+  /** Number of ballots stored under an id that does not match the receipt. */
   readonly misplaced: number;
   /** The ballots that could be decrypted with the round's key. */
   readonly ballots: readonly Ballot[];
@@ -37,10 +38,12 @@ export const checkBallotBox = (
   contents: BoxContents,
   sha256: (text: string) => string,
 ): VerificationCheck => ({
-  checked: `Ballot box of round ${result.round}: ${contents.markers.length} voter markers, ${contents.encrypted} sealed ballots and ${session.electorate.length} members compared; ${contents.isSigned ? "the signature of every ballot checked" : "the ballots are unsigned (data format 1), so it cannot be proved that none was replaced before the count"}.`,
+  checked: `Ballot box of round ${result.round}: ${withCount(contents.markers.length, "voter marker")}, ${withCount(contents.encrypted, "sealed ballot")} and ${withCount(session.electorate.length, "member")} compared; ${contents.isSigned ? "the signature of every ballot checked" : "the ballots are unsigned (data format 1), so it cannot be proved that none was replaced before the count"}.`,
   differences: [
     ...(contents.refused > 0
-      ? [`${contents.refused} ballots were not cast through this system: they lack its signature`]
+      ? [
+          `${withCount(contents.refused, "ballot was", "ballots were")} not cast through this system: its signature is missing`,
+        ]
       : []),
     ...diffBoxCounts(session, result, contents),
     ...diffVoters(session, result, contents, sha256),
@@ -65,7 +68,7 @@ const diffBoxCounts = (session: Session, result: SessionResult, contents: BoxCon
     ]),
     ...(undecryptable > 0
       ? [
-          `${undecryptable} sealed ballots cannot be decrypted with the round's key: they were altered or belong elsewhere`,
+          `${withCount(undecryptable, "sealed ballot")} cannot be decrypted with the round's key: the content was altered or belongs elsewhere`,
         ]
       : []),
   ];
@@ -94,10 +97,16 @@ const diffVoters = (
     ({ personId, at }) => !session.passed?.some((handover) => handover.personId === personId && handover.at === at),
   ).length;
   return [
-    ...(unrecorded > 0 ? [`${unrecorded} seats had a different voter, but the session records no handover`] : []),
-    ...(unknownVoters > 0 ? [`${unknownVoters} voter markers do not belong to an eligible voter`] : []),
+    ...(unrecorded > 0
+      ? [`${withCount(unrecorded, "seat")} had a different voter, but the session records no handover`]
+      : []),
+    ...(unknownVoters > 0
+      ? [`${withCount(unknownVoters, "voter marker does", "voter markers do")} not belong to an eligible voter`]
+      : []),
     ...(inPlace < markers.length
-      ? [`${markers.length - inPlace} voter markers are stored under another person's key`]
+      ? [
+          `${withCount(markers.length - inPlace, "voter marker is", "voter markers are")} stored under another person's key`,
+        ]
       : []),
     // Compare only a complete box. Missing ballots are reported by the other checks.
     ...(markers.length === encrypted && encrypted === ballots.length && !hasSameItems(eligibleNominees, answered)
@@ -111,7 +120,7 @@ const diffVoters = (
       : []),
     // Ballot ids are derived from receipts only in results that have a list digest.
     ...(list !== undefined && misplaced > 0
-      ? [`${misplaced} ballots are stored under an id that does not match their receipt`]
+      ? [`${withCount(misplaced, "ballot is", "ballots are")} stored under an id that does not match the receipt`]
       : []),
   ];
 };

@@ -2,6 +2,7 @@ import type { Checkpoint, ChainHead, LoadedCheckpoint } from "#schemas/audit/che
 import type { VerificationCheck } from "#schemas/audit/verification.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { canonicalJson, genesisHash } from "#schemas/values/audit-chain.ts";
+import { withCount } from "#schemas/values/plural.ts";
 import type { Session } from "#schemas/votes/session.ts";
 
 /** The head of a hash chain, with the checkpoint that recorded it. */
@@ -90,7 +91,7 @@ export const checkChainHeads = (
       ? ""
       : `; ${uncovered} predate the first checkpoint or are newer than the last, so it cannot be proved that they were not rewritten`;
   return {
-    checked: `Chain heads: ${withHeads.length - uncovered} chains compared with the checkpoints that recorded them${caveat}.`,
+    checked: `Chain heads: ${withCount(withHeads.length - uncovered, "chain")} compared with the checkpoints that recorded them${caveat}.`,
     differences: withHeads.flatMap(({ chain, heads }) => [
       ...diffCheckpointedHeads(chain, heads),
       ...diffUncheckpointedEntries(chain, heads, checkpointed),
@@ -106,7 +107,7 @@ const diffCheckpointedHeads = ({ kind, called, parts }: CurrentChain, heads: rea
   if (kind === "decision") return [`${called}: the file differs from the one recorded by ${checkpointLabel}`];
   return parts.length < count
     ? [
-        `${called}: ${checkpointLabel} recorded ${count} entries, but only ${parts.length} remain: the last ones were removed`,
+        `${called}: ${checkpointLabel} recorded ${withCount(count, "entry", "entries")}, but only ${withCount(parts.length, "remains", "remain")}: the last ones were removed`,
       ]
     : [`${called}: changed since ${checkpointLabel} recorded it, at or before entry ${count}`];
 };
@@ -130,7 +131,7 @@ export const checkNoBallotsRemoved = (
       );
       return higherHead
         ? [
-            `${title}, round ${round}: checkpoint ${higherHead.by.number} of ${higherHead.by.at} recorded ${higherHead.count} ballots, but ${present} were counted: some were removed`,
+            `${title}, round ${round}: checkpoint ${higherHead.by.number} of ${higherHead.by.at} recorded ${withCount(higherHead.count, "ballot")}, but ${withCount(present, "was", "were")} counted: some were removed`,
           ]
         : [];
     }),

@@ -5,6 +5,7 @@ import type { VerificationCheck } from "#schemas/audit/verification.ts";
 import type { Ballot } from "#schemas/ballots/ballot.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
+import { withCount } from "#schemas/values/plural.ts";
 import type { CandidateResult, Session, SessionResult } from "#schemas/votes/session.ts";
 import { listDifferences } from "./differences.rules.ts";
 
@@ -36,7 +37,7 @@ export const checkCount = (
   const names = Object.keys(found).filter((name) => name !== "candidates");
   return [
     {
-      checked: `Count of round ${round}: ${ballots.length} ballots recounted for ${stored.length} nominees, every figure and result compared.`,
+      checked: `Count of round ${round}: ${withCount(ballots.length, "ballot")} recounted for ${withCount(stored.length, "nominee")}, every figure and result compared.`,
       differences: [
         ...listDifferences(
           names.map((what) => ({
@@ -122,8 +123,8 @@ const diffPublishedVotes = (
   const added = stored.filter((entry) => !found.includes(entry)).length;
   const lost = found.filter((entry) => !stored.includes(entry)).length;
   return [
-    ...(added > 0 ? [`${name}: ${added} published votes are on no ballot`] : []),
-    ...(lost > 0 ? [`${name}: ${lost} votes on ballots were not published`] : []),
+    ...(added > 0 ? [`${name}: ${withCount(added, "published vote is", "published votes are")} on no ballot`] : []),
+    ...(lost > 0 ? [`${name}: ${withCount(lost, "vote on a ballot was", "votes on ballots were")} not published`] : []),
     ...(added === 0 && lost === 0 && stored.length !== found.length
       ? [`${name}: a vote is published more than once`]
       : []),

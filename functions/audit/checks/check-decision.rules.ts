@@ -7,6 +7,7 @@ import type { NominationEvent } from "#schemas/nominations/event.ts";
 import type { DecisionNumber } from "#schemas/primitives.ts";
 import { formatDecisionNumber, yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
+import { withCount } from "#schemas/values/plural.ts";
 import type { Session } from "#schemas/votes/session.ts";
 import { findLateAwardRefusal } from "./check-award-refusals.rules.ts";
 import { isWithdrawnOrLapsed, type NominationRecord } from "./check-nominations.rules.ts";
@@ -29,7 +30,7 @@ type DecisionEvidence = {
 export const checkDecision = (evidence: DecisionEvidence): VerificationCheck => {
   const { decision, session } = evidence;
   return {
-    checked: `Decision: ${decision.awardees.length} awardees, compared with the vote result and their audit chains; date, tally digest and audit digest compared with their sources.`,
+    checked: `Decision: ${withCount(decision.awardees.length, "awardee")}, compared with the vote result and their audit chains; date, tally digest and audit digest compared with their sources.`,
     differences: [
       ...diffApprovalAndDigests(evidence),
       ...(decision.sessionId !== undefined && !session

@@ -6,6 +6,7 @@ import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { StageRecord } from "#schemas/nominations/stage.ts";
 import { isSummaryTrue } from "#schemas/rules/history-summary.rules.ts";
 import { findChainBreak } from "#schemas/values/audit-chain.ts";
+import { withCount } from "#schemas/values/plural.ts";
 import { listDifferences } from "./differences.rules.ts";
 
 /**
@@ -18,7 +19,7 @@ export const checkDossiers = (
 ): VerificationCheck => {
   const versions = records.reduce((sum, { dossiers }) => sum + dossiers.length, 0);
   return {
-    checked: `${versions} submitted dossiers: each hash recomputed from the text and the recorded file digests, and compared with the audit chain.`,
+    checked: `${withCount(versions, "submitted dossier")}: each hash recomputed from the text and the recorded file digests, and compared with the audit chain.`,
     differences: records.flatMap((record) => diffDossiers(record, sha256)),
   };
 };
@@ -91,7 +92,7 @@ export const checkAuditChains = (
 ): VerificationCheck => {
   const events = records.reduce((sum, record) => sum + record.events.length, 0);
   return {
-    checked: `Audit chains of ${records.length} nominations: ${events} events, each hash recomputed from the previous one, up to the head stored on the nomination.`,
+    checked: `Audit chains of ${withCount(records.length, "nomination")}: ${withCount(events, "event")}, each hash recomputed from the previous one, up to the head stored on the nomination.`,
     differences: records.flatMap((record) => diffAuditChain(record, sha256)),
   };
 };

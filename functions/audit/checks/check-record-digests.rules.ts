@@ -6,6 +6,7 @@ import {
   hashNominationRecords,
   openNominationHashKey,
 } from "#schemas/rules/record-hashes.rules.ts";
+import { withCount } from "#schemas/values/plural.ts";
 import { sum } from "#schemas/values/sum.ts";
 import type { NominationRecord } from "./check-nominations.rules.ts";
 import { listArrangements, listFormsBeforeMergers, listFormsWithObjection } from "./earlier-forms.rules.ts";
@@ -26,9 +27,11 @@ export const checkRecordDigests = (
     sum(comparisons.map((comparison) => comparison.older)),
   ];
   const caveat =
-    older === 0 ? "" : `; ${older} older records have no such digest, so their original content cannot be proved`;
+    older === 0
+      ? ""
+      : `; ${withCount(older, "older record has", "older records have")} no such digest, so the original content cannot be proved`;
   return {
-    checked: `${all - older} records of nominations, answers, files and dossiers: each compared with the digest in the event that wrote it${caveat}.`,
+    checked: `${withCount(all - older, "record")} of nominations, answers, files and dossiers: each compared with the digest in the event that wrote it${caveat}.`,
     differences: comparisons.flatMap(({ differences }) => differences),
   };
 };

@@ -6,6 +6,7 @@ import type { SeatEvent, SeatLogHead } from "#schemas/registry/seat-change.ts";
 import { type LoggedSeat, seatsInLog } from "#schemas/rules/registry/seat-log.rules.ts";
 import { findChainBreak } from "#schemas/values/audit-chain.ts";
 import { toLocalDate, isInForce } from "#schemas/values/dates.ts";
+import { withCount } from "#schemas/values/plural.ts";
 import { findUnapprovedAddresses } from "./approved-addresses.rules.ts";
 import { listDifferences } from "./differences.rules.ts";
 
@@ -25,7 +26,7 @@ export const checkSeats = (
   const logged = seatsInLog(events).filter((seat) => isInForce(seat, today));
   return [
     {
-      checked: `Log of roles: ${events.length} entries, each hash recomputed from the previous one, up to the separately stored head.`,
+      checked: `Log of roles: ${withCount(events.length, "entry", "entries")}, each hash recomputed from the previous one, up to the separately stored head.`,
       differences: [
         ...(broken === undefined ? [] : [`the log breaks at entry ${broken}`]),
         ...listDifferences([
@@ -39,7 +40,7 @@ export const checkSeats = (
       ],
     },
     {
-      checked: `Decision-making roles: ${held.length} are held today; holders compared with the log, and email addresses with the log and their approvals.`,
+      checked: `Decision-making roles: ${withCount(held.length, "is", "are")} held today; holders compared with the log, and email addresses with the log and their approvals.`,
       differences: [
         ...listSeatsNotIn(held, logged).map((seat) => `${seat}: held, but not in the log`),
         ...listSeatsNotIn(logged, held).map((seat) => `${seat}: in the log, but not held`),

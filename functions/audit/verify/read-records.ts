@@ -6,6 +6,7 @@ import type { Deps } from "#functions/ports/deps.ts";
 import type { VerificationCheck } from "#schemas/audit/verification.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Id } from "#schemas/primitives.ts";
+import { withCount } from "#schemas/values/plural.ts";
 import type { NominationRecord } from "../checks/check-nominations.rules.ts";
 
 /** The readable records, plus a failed check if any were missing or corrupt. */
@@ -32,7 +33,8 @@ export async function loadNominationRecords(
   });
   return {
     records: results.flatMap(({ record }) => (record.outcome === "read" ? (record.found ?? []) : [])),
-    checks: differences.length > 0 ? [{ checked: `Records of ${ids.length} nominations.`, differences }] : [],
+    checks:
+      differences.length > 0 ? [{ checked: `Records of ${withCount(ids.length, "nomination")}.`, differences }] : [],
   };
 }
 

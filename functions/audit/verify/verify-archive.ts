@@ -5,6 +5,7 @@ import type { Deps } from "#functions/ports/deps.ts";
 import type { VerificationCheck } from "#schemas/audit/verification.ts";
 import { formatDecisionNumber, yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
+import { withCount } from "#schemas/values/plural.ts";
 import { verifyAwardRows } from "./verify-award-rows.ts";
 import { verifyImportedAwards } from "./verify-imported-awards.ts";
 import { loadAllDecisionHeads } from "./verify-numbers.ts";
@@ -38,7 +39,7 @@ export async function verifyArchive(
   const years = Array.from({ length: lastYear - firstAwardYear + 1 }, (_, i) => lastYear - i);
   return [
     {
-      checked: `${numbers.length} decisions: the archive's signed files compared with the tables.`,
+      checked: `${withCount(numbers.length, "decision")}: the archive's signed files compared with the tables.`,
       differences: differences.flat(),
     },
     await verifyAwardRows(deps, numbers, years),

@@ -2,6 +2,7 @@ import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { VerificationCheck } from "#schemas/audit/verification.ts";
 import type { AcceptedFile } from "#schemas/files/dossier.ts";
+import { withCount } from "#schemas/values/plural.ts";
 import type { NominationRecord } from "../checks/check-nominations.rules.ts";
 import { listDifferences } from "../checks/differences.rules.ts";
 import { tryReadFile } from "./read-records.ts";
@@ -16,7 +17,7 @@ export async function verifyDossierFiles(
     return files.filter((file) => file.state === "accepted").filter(({ id }) => ids.has(id));
   });
   return {
-    checked: `${submittedFiles.length} files of submitted dossiers: each read from storage and its digest recomputed.`,
+    checked: `${withCount(submittedFiles.length, "file")} of submitted dossiers: each read from storage and its digest recomputed.`,
     differences: await diffStoredFiles(deps, submittedFiles),
   };
 }

@@ -7,6 +7,7 @@ import type { EncryptedBallot } from "#schemas/ballots/ballot-box.ts";
 import type { RoundKey } from "#schemas/ballots/round-key.ts";
 import type { Decision } from "#schemas/decision.ts";
 import type { Id } from "#schemas/primitives.ts";
+import { agreeWith, withCount } from "#schemas/values/plural.ts";
 import type { Session, SessionResult } from "#schemas/votes/session.ts";
 import { checkAnnouncedResults } from "../checks/check-announced.rules.ts";
 import { checkBallotBox, type BoxContents } from "../checks/check-ballot-box.rules.ts";
@@ -134,7 +135,7 @@ const checkRoundsCounted = ({ id, title, bodyName, state, round, results }: Sess
   const openRoundNote = state === "open" ? ` Round ${round} is open: its ballots stay sealed.` : "";
   const isConsistent = state === "cancelled" || counted.join() === expected.join();
   return {
-    checked: `Session ${id}: ${title}, ${bodyName}, ${state}, ${results.length} rounds counted.${openRoundNote}`,
+    checked: `Session ${id}: ${title}, ${bodyName}, ${state}, ${withCount(results.length, "round")} counted.${openRoundNote}`,
     differences: isConsistent
       ? []
       : [`rounds ${expected.join(", ")} should have a result, but results exist for ${counted.join(", ") || "none"}`],
@@ -173,7 +174,12 @@ async function verifyCasts(
   const lost = casts.found.filter((personId) => !markers.includes(personId)).length;
   return {
     checked,
-    differences: lost === 0 ? [] : [`${lost} members voted, but their ballots were removed from the box`],
+    differences:
+      lost === 0
+        ? []
+        : [
+            `${withCount(lost, "member")} voted, but ${agreeWith(lost, "the ballot was", "the ballots were")} removed from the box`,
+          ],
   };
 }
 

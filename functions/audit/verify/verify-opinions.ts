@@ -2,6 +2,7 @@ import type { Deps } from "#functions/ports/deps.ts";
 import type { VerificationCheck } from "#schemas/audit/verification.ts";
 import type { VoterMarker } from "#schemas/ballots/ballot-box.ts";
 import type { WrittenOpinion } from "#schemas/ballots/written-opinion.ts";
+import { withCount } from "#schemas/values/plural.ts";
 import type { Session, SessionResult } from "#schemas/votes/session.ts";
 import { listDifferences } from "../checks/differences.rules.ts";
 import { tryRead } from "./read-records.ts";
@@ -44,7 +45,7 @@ const checkOpinions = (
   const legacyNote =
     singleReaderCount === 0
       ? ""
-      : ` ${singleReaderCount} more were entered without a second reader, which data format 1 allowed.`;
+      : ` ${withCount(singleReaderCount, "more was", "more were")} entered without a second reader, which data format 1 allowed.`;
   return {
     checked: `Written opinions of round ${round}: ${opinions.length} entered by ${enteredBy}, checked by ${comparedBy}; ${counted.length} counted, ${lapsed.length} lapsed.${legacyNote}`,
     differences: [

@@ -1,4 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import { withCount } from "#schemas/values/plural.ts";
 
 export const registeredMessages = defineMessages({
   vi: {
@@ -57,7 +58,7 @@ export const registeredMessages = defineMessages({
     open: (day: string) => `Units can register until the end of ${day}.`,
     closed: (day: string) => `Registration ended on ${day}.`,
     invitationsSentTitle: (count: number) =>
-      `Registration is open, and ${count} ${count === 1 ? "email is" : "emails are"} being sent`,
+      `Registration is open, and ${withCount(count, "email is", "emails are")} being sent`,
     invitationsSent:
       "Alliances that have not signed are reminded during the last three working days. An alliance with no role holder received no email; add a person under “Settings”.",
     officersInvited: "Each unit’s officer gets one email, once. A reviewer enters a paper pledge from the unit’s page.",

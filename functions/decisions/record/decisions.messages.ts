@@ -1,4 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import { withCount } from "#schemas/values/plural.ts";
 
 export const decisionListMessages = defineMessages({
   vi: {
@@ -81,7 +82,7 @@ export const decisionListMessages = defineMessages({
     number: "Number",
     date: "Signed on",
     approvedOn: "Approved on",
-    certificates: (count: number) => `Download ${count} ${count === 1 ? "certificate" : "certificates"} (PDF)`,
+    certificates: (count: number) => `Download ${withCount(count, "certificate")} (PDF)`,
     late: "overdue",
     blocked: "Blocked, waiting for the desk",
     refuseHint: "If a nominee is not qualified, first open that dossier and choose “Refuse the award”.",

@@ -1,4 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import { withCount } from "#schemas/values/plural.ts";
 
 export const pendingSignatureMessages = defineMessages({
   vi: {
@@ -30,7 +31,7 @@ export const pendingSignatureMessages = defineMessages({
     },
   },
   en: {
-    title: (count) => `${count} ${count === 1 ? "decision awaits" : "decisions await"} your signature`,
+    title: (count) => `${withCount(count, "decision awaits", "decisions await")} your signature`,
     titleOfPart: "Decisions awaiting your signature",
     none: "Nothing awaits your signature",
     noneLead: "When a decision is ready to sign, you receive an email and it appears here.",

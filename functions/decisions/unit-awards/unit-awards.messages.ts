@@ -1,4 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import { withCount } from "#schemas/values/plural.ts";
 
 export const awardRecordMessages = defineMessages({
   vi: {
@@ -30,7 +31,7 @@ export const awardRecordMessages = defineMessages({
     lead: (count, day) =>
       count === 0
         ? `No signed decision in this system honours the unit as of ${day}.`
-        : `Awarded ${count} ${count === 1 ? "time" : "times"} by signed decisions as of ${day}.`,
+        : `Awarded ${withCount(count, "time")} by signed decisions as of ${day}.`,
     before: (names) => `Includes awards received as ${names}.`,
     until: (day) => `The unit had this name until ${day}.`,
     place: "Address",

@@ -1,4 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import { withCount } from "#schemas/values/plural.ts";
 
 export const bulkActionMessages = defineMessages({
   vi: {
@@ -31,7 +32,7 @@ export const bulkActionMessages = defineMessages({
     errors: { act: "Chọn một việc" },
   },
   en: {
-    title: (count) => `Help ${count} ${count === 1 ? "nomination" : "nominations"} at once`,
+    title: (count) => `Help ${withCount(count, "nomination")} at once`,
     lead: "Review what each person will receive, then choose one action. Nothing has been sent yet.",
     caption: "Selected nominations, by holder",
     columns: { holder: "Now with", nominees: "Nominations", gets: "If reminded" },

@@ -1,6 +1,7 @@
 import { nominationMessages } from "#functions/nominations/dossier/nomination.messages.ts";
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
 import type { RoleName } from "#schemas/registry/registry.ts";
+import { withCount } from "#schemas/values/plural.ts";
 
 /** Messages for the desk's board and its download. */
 export const deskMessages = defineMessages({
@@ -122,14 +123,12 @@ export const deskMessages = defineMessages({
       held: (count) => `${count} on hold`,
     },
     holders: {
-      late: (count, places) => `${count} overdue with ${places} ${places === 1 ? "holder" : "holders"}`,
+      late: (count, places) => `${count} overdue with ${withCount(places, "holder")}`,
       stalled: (places) =>
-        places === 0
-          ? "No holder is late or stalled"
-          : `Work is stalled with ${places} ${places === 1 ? "holder" : "holders"}`,
+        places === 0 ? "No holder is late or stalled" : `Work is stalled with ${withCount(places, "holder")}`,
       others: (places, late) => `${places} more${late === 0 ? "" : `, with ${late} overdue`}`,
-      onTime: (places, count) => `On time: ${count} with ${places} ${places === 1 ? "holder" : "holders"}`,
-      delay: (count, days) => `${count} overdue${days > 0 ? `, up to ${days} ${days === 1 ? "day" : "days"}` : ""}`,
+      onTime: (places, count) => `On time: ${count} with ${withCount(places, "holder")}`,
+      delay: (count, days) => `${count} overdue${days > 0 ? `, up to ${withCount(days, "day")}` : ""}`,
       total: (count) => `Holds ${count}`,
       returned: "Returned",
       system: "The system",
@@ -140,12 +139,12 @@ export const deskMessages = defineMessages({
     },
     caption: "This holder’s nominations, earliest due date first",
     season: "What will be late",
-    part: (shown, total) => `${total} open${shown < total ? `, of which ${shown} are below` : ""}`,
+    part: (shown, total) => `${total} open${shown < total ? `, of which ${withCount(shown, "is", "are")} below` : ""}`,
     download: "Download as a spreadsheet",
     csv: "Download as CSV for other programs",
     fileName: (day) => `open-nominations-${day}`,
     asOf: (at) => `As of ${at}.`,
-    truncated: (limit) => `These are the first ${limit} nominations. Narrow the list to see others.`,
+    truncated: (limit) => `These are the first ${withCount(limit, "nomination")}. Narrow the list to see others.`,
     none: "There are no open nominations.",
     noMatches: "No nominations match the filter.",
     filter: {
@@ -184,10 +183,8 @@ export const deskMessages = defineMessages({
     waiting: {
       unreached: (names: string) => `No mail has reached ${names}`,
       closes: (at) => `voting closes ${at}`,
-      decisions: (count, isCut) =>
-        `${isCut ? "At least " : ""}${count} unpublished ${count === 1 ? "decision" : "decisions"}`,
-      decision: (award: string, people: number, state: string) =>
-        `${award}, ${people} ${people === 1 ? "nominee" : "nominees"}: ${state}`,
+      decisions: (count, isCut) => `${isCut ? "At least " : ""}${withCount(count, "unpublished decision")}`,
+      decision: (award: string, people: number, state: string) => `${award}, ${withCount(people, "nominee")}: ${state}`,
       states: {
         waiting: "awaiting signature",
         signing: "approved, awaiting its signed copy",
@@ -216,7 +213,7 @@ export const deskMessages = defineMessages({
         next:
           left === 0
             ? "Reminders go out at once; reassigned work is announced in the daily email."
-            : `${left} ${left === 1 ? "was" : "were"} skipped: the action does not apply, the nomination has just changed, there is nobody to remind, its reminders are used up, or its holder was already reminded today.`,
+            : `${withCount(left, "was", "were")} skipped: the action does not apply, the nomination has just changed, there is nobody to remind, its reminders are used up, or its holder was already reminded today.`,
       }),
       unheld: nominationMessages.en.said.unheld,
       enough: nominationMessages.en.said.enough,

@@ -2,6 +2,7 @@ import { defineMessages } from "#functions/platform/messages/catalogue.ts";
 import { unprintableError } from "#functions/platform/messages/unprintable.messages.ts";
 import type { Language } from "#schemas/primitives.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
+import { withCount } from "#schemas/values/plural.ts";
 import type { DetailError } from "./details.rules.ts";
 import type { Doubt } from "./doubts.rules.ts";
 
@@ -87,7 +88,8 @@ export const describeMessages = defineMessages({
     onlyTypo:
       "The dossier was submitted, so only accents, case and up to two letters of the name can change. No digit can change, and no symbol can be added. To nominate somebody else, start a new dossier.",
     nameMissing: "Enter the name as it should be printed. For example: Nguyễn Thị Hoa",
-    tooLong: (most: number, now: number) => `Too long: at most ${most} characters, now ${now}. Shorten it.`,
+    tooLong: (most: number, now: number) =>
+      `Too long: at most ${withCount(most, "character")}, now ${now}. Shorten it.`,
     doubtsTitle: "Please check these points",
     doubtsNext: "This is only advice; you can still submit.",
     notInForce: (cited: string) => `${cited} is not in force.`,

@@ -1,4 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import { withCount } from "#schemas/values/plural.ts";
 
 /**
  * Examples of a merit line. Always Vietnamese, because the line is printed on official documents.
@@ -26,11 +27,12 @@ export const meritMessages = defineMessages({
   en: {
     label: "Merit to print on the decision",
     hint: (kind: keyof typeof examples, max: number) =>
-      `One sentence in Vietnamese, of up to ${max} characters. Voters read it, and it is printed on the decision and the certificate. Examples: ${examples[kind]}. If it is empty, the standard citation is printed.`,
+      `One sentence in Vietnamese, of up to ${withCount(max, "character")}. Voters read it, and it is printed on the decision and the certificate. Examples: ${examples[kind]}. If it is empty, the standard citation is printed.`,
     ask: "The main achievement, in one sentence",
     askHint: (max) =>
-      `The decision prints it, so write it in Vietnamese, in up to ${max} characters. There is no need to copy the report.`,
+      `The decision prints it, so write it in Vietnamese, in up to ${withCount(max, "character")}. There is no need to copy the report.`,
     saveAndCheck: "Save and check the dossier",
-    tooLong: (max: number, length: number) => `The merit line has ${length} characters. Shorten it to ${max} or fewer.`,
+    tooLong: (max: number, length: number) =>
+      `The merit line has ${withCount(length, "character")}. Shorten it to ${max} or fewer.`,
   },
 });

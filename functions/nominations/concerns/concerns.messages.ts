@@ -4,6 +4,7 @@ import type { Language } from "#schemas/primitives.ts";
 import { getGravity } from "#schemas/rules/concerns.rules.ts";
 import { formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
 import { upperFirst } from "#schemas/values/letter-case.ts";
+import { withCount } from "#schemas/values/plural.ts";
 import { formatDoubt } from "../achievement-report/describe.messages.ts";
 import { objectionMessages } from "../dossier/objections.messages.ts";
 import { formatAwardHistory, formatRevocations } from "../eligibility/past-awards.rules.ts";
@@ -79,7 +80,7 @@ export const concernMessages = defineMessages({
     title: "Points to note",
     checked:
       "The system checked objections, questions, duplicates, earlier awards, figures, citations, submissions, and each unit’s name and address.",
-    marked: (count, total) => `Points to note on ${count} of ${total} nominees`,
+    marked: (count, total) => `Points to note on ${count} of ${withCount(total, "nominee")}`,
     noneMarked: "No warnings about any nominee",
     noComplaints: "There are no complaints.",
     shared: (total, mark) => `All ${total} dossiers: ${mark}.`,

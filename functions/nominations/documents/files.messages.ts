@@ -1,4 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import { agreeWith, withCount } from "#schemas/values/plural.ts";
 
 /** Messages for the page on which a dossier's documents are uploaded. */
 export const filesMessages = defineMessages({
@@ -65,11 +66,12 @@ export const filesMessages = defineMessages({
     tooMany: (room) =>
       `There is room for only ${room} more, so nothing was sent. Choose fewer files, or combine the pages into one PDF.`,
     dossierFull: (count) =>
-      `The dossier has reached its limit of ${count} files. Remove one, or combine the pages of a document into one PDF.`,
+      `The dossier has reached its limit of ${withCount(count, "file")}. Remove one, or combine the pages of a document into one PDF.`,
     receivedNext: "If the document has more pages, add them; the pages you have sent are kept.",
     more: "Send one more file",
     signedByHand: "Send a copy signed by hand",
-    full: (count: number) => `There are already ${count} files. To send another, remove one.`,
+    full: (count: number) =>
+      `There ${agreeWith(count, "is", "are")} already ${withCount(count, "file")}. To send another, remove one.`,
     remove: "Remove this file",
     dismiss: "Understood, hide this",
     refused: (name: string) => `The file “${name}” was not accepted`,
@@ -85,9 +87,9 @@ export const filesMessages = defineMessages({
     received: "The file was accepted",
     removed: "The file was removed from the dossier",
     complete: "All required documents are present",
-    stillMissing: (count: number) => `${count} required ${count === 1 ? "document is" : "documents are"} missing`,
-    stillToFix: (count) => `${count} ${count === 1 ? "document has" : "documents have"} to be corrected`,
-    forAll: (people) => `For all ${people} people`,
+    stillMissing: (count: number) => `${withCount(count, "required document is", "required documents are")} missing`,
+    stillToFix: (count) => `${withCount(count, "document has", "documents have")} to be corrected`,
+    forAll: (people) => `For the list’s ${withCount(people, "person", "people")}`,
     leadForAll:
       "Send each document once, with the names of everyone on the list; it is added to each person’s dossier. A clear photograph, PDF or Word file (.docx) will do, up to 20 MB each. If a document has several pages, send them all, in up to 20 files.",
     backToList: "Back to the list, to submit it",

@@ -4,6 +4,7 @@ import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { Language } from "#schemas/primitives.ts";
 import { awardStanding, type StandingFields } from "#schemas/rules/award-standing.rules.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
+import { withCount } from "#schemas/values/plural.ts";
 import { formatProposalOutcome } from "./submission-facts.messages.ts";
 
 /** Messages for a nomination's page: its status, its holder and the next step. */
@@ -177,7 +178,7 @@ export const nominationMessages = defineMessages({
     certificate: "Download the certificate to print (PDF, A4 landscape)",
     complete: "The dossier is complete and can be submitted",
     completeNext: "You can review everything on the next page before it is submitted.",
-    gaps: (count: number) => `${count} ${count === 1 ? "part is" : "parts are"} missing`,
+    gaps: (count: number) => `${withCount(count, "part is", "parts are")} missing`,
     continue: "Continue",
     answer: "Check and submit again",
     notYet: "Not complete yet",

@@ -3,6 +3,7 @@ import { awardNameOn } from "#schemas/catalogue/award-names.ts";
 import { getAward, isAwardCode } from "#schemas/catalogue/awards.ts";
 import type { Language } from "#schemas/primitives.ts";
 import type { PastAward } from "#schemas/registry/registry.ts";
+import { withCount } from "#schemas/values/plural.ts";
 
 /** Returns an award's display name: from the catalogue, or as recorded for a historical award. */
 export const awardTitle = (award: string, language: Language): string =>
@@ -43,6 +44,6 @@ const historyMessages = defineMessages({
   en: {
     none: "No award is on record.",
     revoked: (award: string, decision: string) => `${award} was revoked by decision ${decision} and does not count.`,
-    history: (count: number, list: string) => `Awarded ${count} ${count === 1 ? "time" : "times"} before: ${list}.`,
+    history: (count: number, list: string) => `Awarded ${withCount(count, "time")} before: ${list}.`,
   },
 });

@@ -3,6 +3,7 @@ import { getAward } from "#schemas/catalogue/awards.ts";
 import { grantors } from "#schemas/catalogue/competences.ts";
 import type { Language } from "#schemas/primitives.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
+import { withCount } from "#schemas/values/plural.ts";
 import { writingMessages } from "../achievement-report/writing.messages.ts";
 import type { NominationObstacle } from "./eligibility.rules.ts";
 import { awardTitle } from "./past-awards.rules.ts";
@@ -85,7 +86,7 @@ export const startMessages = defineMessages({
     nationalGrantor: "Granted by the Vietnam Cooperative Alliance",
     lead: (day) => `The main conditions are below each award. The next deadline is ${day}.`,
     otherGrantors: "Provincial and State awards",
-    otherOffers: (count, day) => `${count} ${count === 1 ? "award" : "awards"}. Next deadline: ${day}`,
+    otherOffers: (count, day) => `${withCount(count, "award")}. Next deadline: ${day}`,
     byPaperOrEmail:
       "Before you submit it, declare it a copy of the signed papers, or ask the unit to confirm it by email.",
     byEmail: "This dossier can be submitted only after an officer of the unit confirms it by email.",

@@ -4,6 +4,7 @@ import type { Decision } from "#schemas/decision.ts";
 import type { Nominee } from "#schemas/nominations/nomination.ts";
 import type { Language, LocalDate } from "#schemas/primitives.ts";
 import type { SeasonKind } from "#schemas/registry/registry.ts";
+import { withCount } from "#schemas/values/plural.ts";
 
 type Grant = Pick<Decision, "award" | "year"> &
   Partial<Pick<Decision, "amends" | "approval" | "legalTerms">> & {
@@ -49,9 +50,7 @@ export const formatGrantSubject = (grant: Grant, season: SeasonKind): string =>
 export const formatAwardeeCount = (awardees: readonly Pick<Awardee, "nominee">[], language: Language = "vi"): string =>
   countByKind(awardees)
     .map(({ count, vietnamese, english }) =>
-      language === "vi"
-        ? `${String(count).padStart(2, "0")} ${vietnamese}`
-        : `${count} ${english}${count === 1 ? "" : "s"}`,
+      language === "vi" ? `${String(count).padStart(2, "0")} ${vietnamese}` : withCount(count, english),
     )
     .join(language === "vi" ? " và " : " and ");
 

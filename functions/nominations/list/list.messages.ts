@@ -1,4 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import { withCount } from "#schemas/values/plural.ts";
 
 export const listMessages = defineMessages({
   vi: {
@@ -36,7 +37,7 @@ export const listMessages = defineMessages({
     title: "My nominations",
     allianceTitle: "The province’s nominations",
     leadTodo: (count, isCut) =>
-      `${isCut ? "At least " : ""}${count} ${count === 1 ? "item needs" : "items need"} your attention.`,
+      `${isCut ? "At least " : ""}${withCount(count, "item needs", "items need")} your attention.`,
     leadNothing: "Nothing needs your attention at present.",
     start: "New nomination",
     toDo: "For you to do",

@@ -2,6 +2,7 @@ import { defineMessages } from "#functions/platform/messages/catalogue.ts";
 import { spreadsheetMessages } from "#functions/platform/messages/spreadsheet.messages.ts";
 import { maxMeritChars } from "#schemas/nominations/merit.ts";
 import type { Language } from "#schemas/primitives.ts";
+import { agreeWith, withCount } from "#schemas/values/plural.ts";
 import { formatDetailError } from "../achievement-report/describe.messages.ts";
 import { meritMessages } from "../achievement-report/merit.messages.ts";
 import { dossierMessages } from "../dossier/dossier.messages.ts";
@@ -142,12 +143,12 @@ export const bySheetMessages = defineMessages({
     tooManyNamesakes: `The unit already has ${maxNamesakes} people of this name for this award; check whether the name was copied down the column`,
     samePosition:
       "A person of this name already has this position. For another person, add a team or year of birth to it; for the same person, leave this cell empty",
-    checked: (count) => `${count} people are on the list`,
+    checked: (count) => `${withCount(count, "person is", "people are")} on the list`,
     checkedLead: "All cells are valid. No dossier has been created yet.",
     namesakes: "Some people share a name",
     namesakesNext: (names) => `${names}. If this is the same person, remove the extra row and send the sheet again.`,
-    first: (count) => `The first ${count} people`,
-    draft: (count) => (count === 1 ? "Create 1 dossier" : `Create ${count} dossiers`),
+    first: (count) => `The first ${withCount(count, "person", "people")}`,
+    draft: (count) => `Create ${withCount(count, "dossier")}`,
     draftNext: "The dossiers will be created and saved, but not submitted yet.",
     again: "Send another sheet",
     staleTitle: "Something has changed since the list was checked",
@@ -155,9 +156,9 @@ export const bySheetMessages = defineMessages({
     stopped: "This list cannot be submitted now",
     writing: "Working on the dossiers",
     writingNext: (done, all) =>
-      `${done} of ${all} people are done. This page reloads until all are done. If you close it, open it again to continue; nothing is done twice.`,
+      `${done} of ${withCount(all, "person", "people")} ${agreeWith(done, "is", "are")} done. This page reloads until all are done. If you close it, open it again to continue; nothing is done twice.`,
     look: "Check progress",
-    drafted: (count) => `${count} ${count === 1 ? "dossier was" : "dossiers were"} created`,
+    drafted: (count) => `${withCount(count, "dossier was", "dossiers were")} created`,
     draftedLead: "None has been submitted yet. To change a person’s dossier, select their name.",
     papersFirst: (papers) => `Before you submit, upload the shared documents once for the whole list: ${papers}.`,
     sendPapers: "Upload the shared documents",
@@ -165,7 +166,7 @@ export const bySheetMessages = defineMessages({
     submit: (count) => (count === 1 ? "Submit the dossier" : `Submit all ${count} dossiers`),
     submitNext:
       "The shared documents are added to each dossier; a dossier that has its own documents keeps them. After this, a dossier cannot be changed until it is returned or you withdraw it.",
-    submitted: (count) => `${count} ${count === 1 ? "dossier was" : "dossiers were"} submitted`,
+    submitted: (count) => `${withCount(count, "dossier was", "dossiers were")} submitted`,
     submittedLead:
       "From here on, each is handled separately. You will get an email with the result or with what is missing.",
     left: (count) => `${count} could not be submitted`,

@@ -1,6 +1,7 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
 import type { Language } from "#schemas/primitives.ts";
 import type { SubmissionKind } from "#schemas/submissions/submission-reference.ts";
+import { withCount } from "#schemas/values/plural.ts";
 
 /** Messages of the pages on which a province prepares and issues its submission. */
 const submissionMessages = defineMessages({
@@ -141,9 +142,9 @@ const submissionMessages = defineMessages({
     },
     waiting: (count, isCut) => `${isCut ? "At least " : ""}${count} waiting to be submitted`,
     overflow: (max) =>
-      `One paper lists at most ${max} dossiers. After sending this one, prepare a supplement for the rest.`,
+      `One paper lists at most ${withCount(max, "dossier")}. After sending this one, prepare a supplement for the rest.`,
     prepareRest: "Prepare a paper for them",
-    dossiers: (count) => `${count} ${count === 1 ? "dossier" : "dossiers"}`,
+    dossiers: (count) => withCount(count, "dossier"),
     backToReviews: "Back to the dossiers awaiting appraisal",
     prepare: {
       title: (season) => `New submission: ${season}`,
@@ -173,7 +174,7 @@ const submissionMessages = defineMessages({
       listError: "Check the list: it needs at least one dossier that still awaits a submission",
       repeated: (name) =>
         `${name} has two dossiers for the same award in this season. Untick the second, and ask the unit to withdraw it`,
-      tooMany: (max) => `A submission holds ${max} dossiers. Put the rest into a supplement`,
+      tooMany: (max) => `A submission holds ${withCount(max, "dossier")}. Put the rest into a supplement`,
       unprintable: (name) =>
         `The name, position or merit line of “${name}” has a character that cannot be printed. Untick it and tell an administrator`,
       unprintableText: (characters, text) =>
@@ -269,7 +270,7 @@ const decisionMessages = defineMessages({
     },
   },
   en: {
-    dossiers: (count) => `${count} ${count === 1 ? "commendation" : "commendations"}`,
+    dossiers: (count) => withCount(count, "commendation"),
     states: { unfinished: "Not signed", sent: "Issued" },
     prepare: {
       title: (season) => `New decision on letters of commendation: ${season}`,

@@ -1,5 +1,6 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
 import { maxOpenRequests } from "#schemas/nominations/council-request.ts";
+import { withCount } from "#schemas/values/plural.ts";
 
 export const requestMessages = defineMessages({
   vi: {
@@ -39,8 +40,7 @@ export const requestMessages = defineMessages({
     title: "Ask the unit for more",
     choose: "Choose a dossier to ask about",
     list: "The council’s requests and the unit’s answers",
-    count: (asked, open) =>
-      `${asked} ${asked === 1 ? "request" : "requests"}, ${open === 0 ? "answered" : `${open} not answered`}`,
+    count: (asked, open) => `${withCount(asked, "request")}, ${open === 0 ? "answered" : `${open} not answered`}`,
     askedOn: (day) => `A council member, ${day}`,
     answeredOn: (day) => `The unit answered, ${day}`,
     notAppraised: "not appraised",

@@ -1,4 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import { withCount } from "#schemas/values/plural.ts";
 
 /** Messages for consulting outside offices about a nominee. */
 export const officeMessages = defineMessages({
@@ -108,7 +109,7 @@ export const officeMessages = defineMessages({
       email: "Enter the email address of the office, for example: vanthu@coquan.gov.vn",
       own: "This is the nominated unit, one of its people, or you. Please ask another office.",
       question: "Enter the question, at most 1000 characters",
-      until: (days: number) => `Choose a day after today, within ${days} days`,
+      until: (days: number) => `Choose a day after today, within ${withCount(days, "day")}`,
     },
     answerErrors: {
       verdict: "Choose one of the three answers",

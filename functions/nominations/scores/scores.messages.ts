@@ -2,6 +2,7 @@ import { defineMessages } from "#functions/platform/messages/catalogue.ts";
 import { type AwardCode, isNationalAward } from "#schemas/catalogue/awards.ts";
 import { scoreRules } from "#schemas/catalogue/votes/score-rules.ts";
 import type { Language } from "#schemas/primitives.ts";
+import { withCount } from "#schemas/values/plural.ts";
 import type { ScoreError } from "./scores.rules.ts";
 
 const { totalPoints } = scoreRules;
@@ -59,7 +60,7 @@ export const scoreMessages = defineMessages({
     task: (group) => `Scored on the scale of the ${group}; you do not need your own score sheet`,
     lead: (group) =>
       `Give your unit points for each criterion. Another member of the ${group} checks them, then the appraiser gives the final points.`,
-    most: (points) => `At most ${points} points`,
+    most: (points) => `At most ${withCount(points, "point")}`,
     unit: (unit) => `Counted in: ${unit}`,
     target: (target) => `Target: ${target}`,
     source: (source) => `Source of the figure: ${source}`,
@@ -75,7 +76,7 @@ export const scoreMessages = defineMessages({
       `The member that was asked has not checked the points (deadline: ${due}). The nomination does not wait for it.`,
     nobodyChecks: "No other member was asked to check the points.",
     reason: "Reason (the unit will read it)",
-    reasonHint: (points) => `Give a reason if the difference is ${points} points or more`,
+    reasonHint: (points) => `Give a reason if the difference is ${withCount(points, "point")} or more`,
     check: {
       title: "Check the points",
       lead: (owner, due) =>

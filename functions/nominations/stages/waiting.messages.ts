@@ -1,4 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import { withCount } from "#schemas/values/plural.ts";
 
 export const pendingReviewMessages = defineMessages({
   vi: {
@@ -24,9 +25,7 @@ export const pendingReviewMessages = defineMessages({
     soonNext: "Those you have just answered are still being processed. Please reload the page in a few seconds.",
     more: "These are only some. The table above leads to all.",
     listOf: (name, others, isCut) =>
-      isCut
-        ? `${name} and others on one list`
-        : `${name} and ${others} ${others === 1 ? "other" : "others"} on one list`,
+      isCut ? `${name} and others on one list` : `${name} and ${withCount(others, "other")} on one list`,
     due: (day) => `due ${day}`,
     states: { late: "Overdue", due: "Due", frozen: "On hold", open: "Waiting" },
     recorded: "Your answer is recorded",

@@ -1,4 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import { withCount } from "#schemas/values/plural.ts";
 
 export const objectionAnswerMessages = defineMessages({
   vi: {
@@ -34,7 +35,7 @@ export const objectionAnswerMessages = defineMessages({
     noneNext: "The nomination continues, unless it is paused for another reason.",
     foundedNext:
       "If an objection is founded, return or reject the dossier when you appraise it, or put it on hold while it is investigated.",
-    waiting: (count: number) => (count === 1 ? "One objection is waiting" : `${count} objections are waiting`),
+    waiting: (count: number) => `${withCount(count, "objection is", "objections are")} waiting`,
     from: (name: string, email: string, at: string) => `${name}, ${email}, ${at}`,
     secret: "Only the appraisal desk can read this name and address.",
     finding: "What you found",

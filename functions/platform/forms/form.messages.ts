@@ -1,3 +1,4 @@
+import { withCount } from "#schemas/values/plural.ts";
 import { defineMessages } from "../messages/catalogue.ts";
 
 /** Messages that all forms share. A field can replace those about missing and invalid input. */
@@ -52,8 +53,9 @@ export const formMessages = defineMessages({
     unchosen: (label) => `Choose an answer for “${label}”`,
     notOffered: (label) => `A choice for “${label}” is not on the list. Choose again`,
     invalid: (label) => `“${label}” is not valid`,
-    tooLong: (label, max, length) => `“${label}” is too long: at most ${max} characters, now ${length}. Shorten it`,
-    tooShort: (label, min) => `“${label}” is too short: at least ${min} characters`,
+    tooLong: (label, max, length) =>
+      `“${label}” is too long: at most ${withCount(max, "character")}, now ${length}. Shorten it`,
+    tooShort: (label, min) => `“${label}” is too short: at least ${withCount(min, "character")}`,
     year: "Enter a four-digit year, for example 2027",
     number: (label) => `Enter “${label}” as a number, for example: 12`,
     atLeast: (label, min) => `“${label}” must be at least ${min}`,

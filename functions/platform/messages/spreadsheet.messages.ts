@@ -1,3 +1,4 @@
+import { withCount } from "#schemas/values/plural.ts";
 import { defineMessages } from "./catalogue.ts";
 
 /** Messages of the pages that accept a spreadsheet and list its invalid cells. */
@@ -122,9 +123,10 @@ export const spreadsheetMessages = defineMessages({
       "legacy-font": "Cells in a legacy font (TCVN3, VNI), converted to Unicode",
       titles: "Titles removed from names. If one is a family name, correct the name in that person’s dossier",
     },
-    wrongTitle: (count) => `${count} ${count === 1 ? "cell needs" : "cells need"} correcting; nothing was saved`,
+    wrongTitle: (count) => `${withCount(count, "cell needs", "cells need")} correcting; nothing was saved`,
     wrongNext: "Correct these cells in the spreadsheet, save it and upload the whole file again.",
-    wrongShown: (shown, all) => (shown < all ? `The first ${shown} of ${all} cells to correct` : "Cells to correct"),
+    wrongShown: (shown, all) =>
+      shown < all ? `The first ${shown} of ${withCount(all, "cell")} to correct` : "Cells to correct",
     cell: "Cell",
     found: "Found",
     right: "Expected",

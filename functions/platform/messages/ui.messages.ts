@@ -1,3 +1,4 @@
+import { withCount } from "#schemas/values/plural.ts";
 import { defineMessages } from "./catalogue.ts";
 
 /** Messages of the layout and the shared UI components. */
@@ -129,8 +130,8 @@ export const uiMessages = defineMessages({
         ? `${-days} working ${days === -1 ? "day" : "days"} late`
         : days === 0
           ? "due today"
-          : `${days} working ${days === 1 ? "day" : "days"} left`,
-    pages: (count: number) => `${count} ${count === 1 ? "page" : "pages"}`,
+          : `${withCount(days, "working day")} left`,
+    pages: (count: number) => withCount(count, "page"),
     version: (version: number) => `version ${version}`,
     filter: "Filter",
     clearFilter: "Clear filter",

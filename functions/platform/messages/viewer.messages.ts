@@ -1,3 +1,4 @@
+import { withCount } from "#schemas/values/plural.ts";
 import { defineMessages } from "./catalogue.ts";
 
 export const viewerMessages = defineMessages({
@@ -14,7 +15,7 @@ export const viewerMessages = defineMessages({
     showHere: "Show it below",
     newPage: "Open in a new page",
     photo: "photo",
-    files: (count) => `${count} files`,
+    files: (count) => withCount(count, "file"),
     textOnly: "These are the text and tables of the Word file. Pictures, signatures and seals are in the original.",
     truncated: "The file goes on. Select its name to download it and read the rest.",
     unreadable: "This file cannot be shown here. Select its name to download it.",

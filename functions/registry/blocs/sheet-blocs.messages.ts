@@ -1,4 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import { withCount } from "#schemas/values/plural.ts";
 import { blocLimits } from "./bloc.rules.ts";
 
 const { minMembers, maxMembers, maxNameChars, maxPerYear } = blocLimits;
@@ -37,7 +38,7 @@ export const sheetBlocMessages = defineMessages({
       year: "Year of the blocs or clusters",
       yearHint: "Used only if the sheet has the column “Khối” or “Cụm”.",
       blocs: (year) => `New or changed blocs of ${year}`,
-      bloc: (members, leader) => `${members} members. Leader: ${leader}`,
+      bloc: (members, leader) => `${withCount(members, "member")}. Leader: ${leader}`,
       dissolved: "Dissolved, because no member is left",
       seeBlocs: "See the blocs",
     },

@@ -1,4 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import { withCount } from "#schemas/values/plural.ts";
 
 export const daysOffMessages = defineMessages({
   vi: {
@@ -30,7 +31,7 @@ export const daysOffMessages = defineMessages({
     source: "Source",
     builtIn: "Built-in calendar",
     affected: "Due on that day",
-    dossiersDue: (count) => (count === 1 ? "1 dossier" : `${count} dossiers`),
+    dossiersDue: (count) => withCount(count, "dossier"),
     voteCloses: "Vote closes:",
     addTitle: "Add a day off",
     date: "Day off",

@@ -1,5 +1,6 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
 import type { RegistryImportCounts } from "#schemas/registry/registry-sheet.ts";
+import { withCount } from "#schemas/values/plural.ts";
 import { sheetBlocMessages } from "../blocs/sheet-blocs.messages.ts";
 import type { SheetProblem } from "./read-sheet.rules.ts";
 
@@ -141,7 +142,7 @@ export const sheetMessages = defineMessages({
         label: "Yes, the same unit",
         hint: "Corrects it. The sheet’s officers can then open its dossiers.",
       },
-      more: (count) => `${count} more questions follow after this upload.`,
+      more: (count) => `${withCount(count, "more question follows", "more questions follow")} after this upload.`,
     },
     download: "1. Download",
     downloadLead: "The list contains every active unit and its officers.",
@@ -219,7 +220,7 @@ export const sheetMessages = defineMessages({
     unchanged: "The sheet adds nothing to the registry, so there is nothing to save.",
     officersNotified: "New officers are emailed within an hour and can sign in immediately.",
     officersNotNotified: (max) =>
-      `There are more than ${max} new officers, so none will be emailed. They can sign in with their address immediately; please let them know by letter or through one of the Alliance’s groups.`,
+      `There are more than ${withCount(max, "new officer")}, so none will be emailed. They can sign in with their address immediately; please let them know by letter or through one of the Alliance’s groups.`,
     reason: "Reason",
     reasonHint: "For example: review of the list, autumn 2026. This is recorded in the log.",
     reasonError: "Enter a reason of 5 to 500 characters",

@@ -1,4 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import { withCount } from "#schemas/values/plural.ts";
 
 /** Messages for the pages that list, add, correct and end cooperatives. */
 export const organisationMessages = defineMessages({
@@ -106,9 +107,9 @@ export const organisationMessages = defineMessages({
     search: "Name",
     searchHint: "Accents are optional, for example: nam yang.",
     count: (shown: number, all: number) =>
-      shown < all ? `${shown} of ${all} units` : `${all} ${all === 1 ? "unit" : "units"}`,
+      shown < all ? `${shown} of ${withCount(all, "unit")}` : withCount(all, "unit"),
     more: "Type more of the name to see the others.",
-    part: (shown: number) => `${shown} units on this page`,
+    part: (shown: number) => `${withCount(shown, "unit")} on this page`,
     next: "Next units",
     first: "Back to the first page",
     none: (province: string) => `No matching unit in ${province}.`,

@@ -1,4 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import { agreeWith, withCount } from "#schemas/values/plural.ts";
 
 const formatNameList = (names: readonly string[], others: (count: number) => string): string =>
   names.length > 3 ? `${names.slice(0, 3).join(", ")} ${others(names.length - 3)}` : names.join(", ");
@@ -93,7 +94,7 @@ export const setupMessages = defineMessages({
   en: {
     title: "Before nominations can be accepted",
     lead: (done: number, all: number) =>
-      `${done} of ${all} tasks are done. Work from top to bottom; each line updates automatically once it is recorded. This list disappears when everything is done.`,
+      `${done} of ${withCount(all, "task")} ${agreeWith(done, "is", "are")} done. Work from top to bottom; each line updates automatically once it is recorded. This list disappears when everything is done.`,
     secondAdministrator: "Two administrators are recommended: add one, so that work goes on if you are away or leave",
     staffSheet: "Enter the provinces’ staff, the council and the clusters from one spreadsheet",
     oneProvince: "Serving only one province? Choose it to get its steps",
@@ -101,15 +102,15 @@ export const setupMessages = defineMessages({
     done: "Done",
     notOpen: "Not open yet",
     lacking: (names: readonly string[]) =>
-      `Role holders are missing at: ${formatNameList(names, (count) => `and ${count} others`)}.`,
+      `Role holders are missing at: ${formatNameList(names, (count) => `and ${withCount(count, "other")}`)}.`,
     coverage: (year: number, inClusters: number, all: number) =>
       inClusters === 0
         ? `${year} has no cluster yet.`
-        : `${year}: ${inClusters} of ${all} alliances belong to a cluster.`,
+        : `${year}: ${inClusters} of ${withCount(all, "alliance")} ${agreeWith(inClusters, "belongs", "belong")} to a cluster.`,
     outside: (names: readonly string[]) =>
-      `These have a reviewer but no cluster: ${formatNameList(names, (count) => `and ${count} others`)}.`,
+      `These have a reviewer but no cluster: ${formatNameList(names, (count) => `and ${withCount(count, "other")}`)}.`,
     opens: (day: string) => `The season is set up and takes dossiers from ${day}.`,
-    missing: (people: number) => `${people} more ${people === 1 ? "person" : "people"}.`,
+    missing: (people: number) => `${withCount(people, "more person", "more people")}.`,
     tasks: {
       "own-name": {
         title: "Enter your name",

@@ -1,6 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
-
-const plural = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? "" : "s"}`;
+import { withCount } from "#schemas/values/plural.ts";
 
 export const sectionMessages = defineMessages({
   vi: {
@@ -73,22 +72,23 @@ export const sectionMessages = defineMessages({
       mergers: "Mergers of alliances",
     },
     states: {
-      proposals: (count: number) => plural(count, "proposal"),
-      roles: (held: number, vacant: number) => `${plural(held, "role")} held, ${vacant === 0 ? "none" : vacant} vacant`,
+      proposals: (count: number) => withCount(count, "proposal"),
+      roles: (held: number, vacant: number) =>
+        `${withCount(held, "role")} held, ${vacant === 0 ? "none" : vacant} vacant`,
       openSeasons: (count: number, closes: string) =>
-        `${plural(count, "season")} open, ${count === 1 ? "until" : "the first closing on"} ${closes}`,
+        `${withCount(count, "season")} open, ${count === 1 ? "until" : "the first closing on"} ${closes}`,
       nextSeason: (opens: string) => `The next season opens on ${opens}`,
       noSeasons: "No season is open",
       clusters: (year: number, count: number, members: number) =>
-        `${year}: ${count === 0 ? "no cluster yet" : `${plural(count, "cluster")}, ${plural(members, "alliance")}`}`,
-      campaigns: (count: number, inForce: number) => `${plural(count, "campaign")}, ${inForce} in force`,
+        `${year}: ${count === 0 ? "no cluster yet" : `${withCount(count, "cluster")}, ${withCount(members, "alliance")}`}`,
+      campaigns: (count: number, inForce: number) => `${withCount(count, "campaign")}, ${inForce} in force`,
       noCampaigns: "No campaign has a season or has been launched",
       regulations: (inForce: number) =>
-        inForce === 0 ? "For when the rules change" : `${plural(inForce, "entered regulation")} in force`,
+        inForce === 0 ? "For when the rules change" : `${withCount(inForce, "entered regulation")} in force`,
       law: (toConfirm: number) => (toConfirm === 0 ? "All confirmed" : `${toConfirm} unconfirmed`),
       log: "Who changed what, and when",
       daysOff: "Public holidays, which move deadlines",
-      mergers: (count: number, from: string) => `${plural(count, "merger")} pending, the first from ${from}`,
+      mergers: (count: number, from: string) => `${withCount(count, "merger")} pending, the first from ${from}`,
       noMergers: "No merger is pending",
     },
     links: {
@@ -113,8 +113,8 @@ export const sectionMessages = defineMessages({
       anywhere: "Also find units with these words elsewhere in their name",
       byProvince: "Search one province by any part of a name",
     },
-    vacancies: (count: number) => `${plural(count, "role")} vacant`,
-    allianceCount: (count: number) => plural(count, "alliance"),
+    vacancies: (count: number) => `${withCount(count, "role")} vacant`,
+    allianceCount: (count: number) => withCount(count, "alliance"),
     seasonsOf: (year: number) => `Seasons of ${year}`,
     mergers: { alliance: "New alliance", members: "Formed from", none: "There are no mergers." },
     pager: {

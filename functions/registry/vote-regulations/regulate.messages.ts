@@ -1,4 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import { withCount } from "#schemas/values/plural.ts";
 
 /** Messages for the pages that enter, simulate and withdraw a voting regulation. */
 export const regulationMessages = defineMessages({
@@ -240,9 +241,9 @@ export const regulationMessages = defineMessages({
       lead: "Nothing has changed. The votes of past sessions are recounted under the new rule for comparison only; announced results are unaffected.",
       results: "Compared with past sessions",
       same: (recounted: number) =>
-        `No result would differ in the ${recounted} ${recounted === 1 ? "session" : "sessions"} recounted under this rule.`,
+        `No result would differ in the ${withCount(recounted, "session")} recounted under this rule.`,
       differ: (count: number, recounted: number) =>
-        `${count} ${count === 1 ? "result" : "results"} would differ in the ${recounted} ${recounted === 1 ? "session" : "sessions"} recounted under this rule.`,
+        `${withCount(count, "result")} would differ in the ${withCount(recounted, "session")} recounted under this rule.`,
       nothing: "No session on these awards has been announced yet, so there is nothing to compare.",
       days: (first: string, last: string) =>
         `Every announced session that opened from ${first} to ${last} was checked.`,

@@ -1,4 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import { agreeWith, withCount } from "#schemas/values/plural.ts";
 
 type Part = { readonly count: number; readonly of: number };
 
@@ -164,18 +165,18 @@ export const fairnessMessages = defineMessages({
     allAwards: "All awards",
     filter: { label: "Choose years and award", from: "From year", to: "To year", award: "Award" },
     shortened: {
-      title: (years) => `A report spans ${years} years at most`,
+      title: (years) => `A report spans ${withCount(years, "year")} at most`,
       next: (from, to) =>
         `More were chosen, so the latest of them are shown: ${from}–${to}. Choose other years to see earlier ones.`,
     },
     basis: (nominated, awards, day) =>
-      `${nominated} dossiers submitted and ${awards} awards on record in these years. Provinces are as of ${day}; a merged province counts towards its successor.`,
+      `${withCount(nominated, "dossier")} submitted and ${withCount(awards, "award")} on record in these years. Provinces are as of ${day}; a merged province counts towards its successor.`,
     nothing: {
       title: "There is nothing to count in these years",
       next: "No dossiers were submitted and no awards are on record for this selection. Choose other years or another award.",
     },
     withoutProvince: (count) =>
-      `${count} awards went to units that belong to no province, and are in no table by province.`,
+      `${withCount(count, "award")} went to units that belong to no province, and are in no table by province.`,
     download: "Download the sheet (.xlsx)",
     other: "Half-year and annual results",
     sheetFile: (from, to) => `fairness-report-${from}-${to}.xlsx`,
@@ -195,18 +196,20 @@ export const fairnessMessages = defineMessages({
       caption: (name) => `Awards by province and year: ${name}`,
       rested: ({ count, of }, years) =>
         of === 0
-          ? `Nothing to compare with yet: no award is on record in the ${years} years before.`
-          : `${count} of ${of} awards went to a province without any in the ${years} years before.`,
+          ? `Nothing to compare with yet: no award is on record in the ${withCount(years, "year")} before.`
+          : `${count} of ${withCount(of, "award")} went to a province without any in the ${withCount(years, "year")} before.`,
       run: (years, names) =>
-        years <= 1 ? "No province had one two years running." : `The longest run is ${years} years: ${names}.`,
+        years <= 1
+          ? "No province had one two years running."
+          : `The longest run is ${withCount(years, "year")}: ${names}.`,
       turns: (strict, { count, of }) =>
         strict === undefined
           ? "Too few years to say whether turns were taken."
           : strict
-            ? `Consistent with strict turns: in ${of} comparable years, no province got a second award while others had none. Compare with the appraised scores.`
-            : `No strict turns: ${count} of ${of} comparable years follow them.`,
+            ? `Consistent with strict turns: in ${withCount(of, "comparable year")}, no province got a second award while others had none. Compare with the appraised scores.`
+            : `No strict turns: ${count} of ${withCount(of, "comparable year")} ${agreeWith(count, "follows", "follow")} them.`,
       how: (restYears, minimum) =>
-        `How it is counted: an award is compared only when the cluster has one on record in the previous ${restYears} years. A year follows turns when no province gets a second award while others have none; at least ${minimum} years with awards are needed.`,
+        `How it is counted: an award is compared only when the cluster has one on record in the previous ${withCount(restYears, "year")}. A year follows turns when no province gets a second award while others have none; at least ${withCount(minimum, "year")} with awards are needed.`,
       measure: "Measure",
       figure: "Finding",
     },
@@ -218,7 +221,7 @@ export const fairnessMessages = defineMessages({
       pairs: (all, opposite, level) =>
         all === 0
           ? "All have the same score, so there is no pair to compare."
-          : `Of ${all} pairs with different scores, the lower score ranked higher by votes in ${opposite} and equal in ${level}.`,
+          : `Of ${withCount(all, "pair")} with different scores, the lower score ranked higher by votes in ${opposite} and equal in ${level}.`,
       agree: "The place by votes and the place by score are the same for everyone.",
       nominee: "Nominee",
       score: "Score",
@@ -231,10 +234,11 @@ export const fairnessMessages = defineMessages({
       chosen: "chosen",
       notChosen: "not chosen",
       outcome: "Outcome",
-      more: (left) => `${left} more nominees have smaller differences; the spreadsheet lists all of them.`,
+      more: (left) =>
+        `${withCount(left, "more nominee has", "more nominees have")} smaller differences; the spreadsheet lists all of them.`,
       unread: "Older sessions are not in this table. Choose earlier years to see them.",
       how: (minimum) =>
-        `How it is counted: only the first round is used; a cluster ranks by the fewest ballots that do not agree, the council and older sessions by the share in favour; ties share a place; a member who may not vote on a nominee does not count for that nominee. Vote counts are not shown, and a nominee with fewer than ${minimum} answers is left out.`,
+        `How it is counted: only the first round is used; a cluster ranks by the fewest ballots that do not agree, the council and older sessions by the share in favour; ties share a place; a member who may not vote on a nominee does not count for that nominee. Vote counts are not shown, and a nominee with fewer than ${withCount(minimum, "answer")} is left out.`,
       session: "Session",
       body: "Who voted",
       closed: "Closed",
@@ -253,14 +257,14 @@ export const fairnessMessages = defineMessages({
       percent: "Percent",
       chart: "Chart",
       firstTimeMeans: (years) =>
-        `First time: nothing on record for the nominee, under any earlier name, in the ${years} years before.`,
+        `First time: nothing on record for the nominee, under any earlier name, in the ${withCount(years, "year")} before.`,
       cooperativeMeans: "Cooperatives: cooperatives, their unions, people’s credit funds, and their staff.",
       compared: (more, part, percent) =>
         more === undefined
           ? `No dossier was honoured yet that could be compared with the share of over ${percent}%.`
           : more
-            ? `${part.count} of ${part.of} awards are of cooperatives: over ${percent}%, as the report below says.`
-            : `${part.count} of ${part.of} awards are of cooperatives: not over ${percent}% as the report below says.`,
+            ? `${part.count} of ${withCount(part.of, "award")} ${agreeWith(part.count, "is", "are")} of cooperatives: over ${percent}%, as the report below says.`
+            : `${part.count} of ${withCount(part.of, "award")} ${agreeWith(part.count, "is", "are")} of cooperatives: not over ${percent}% as the report below says.`,
       source: (source, quoted) => `Where the share comes from: ${source}: “${quoted}”.`,
       sourceAll: "That figure covers all awards together; choose “All awards” to compare.",
       mark: (percent) => `The vertical line is at ${percent}%.`,
@@ -268,10 +272,9 @@ export const fairnessMessages = defineMessages({
     provinces: {
       title: "Never chosen",
       lead: "Provinces whose dossiers ended without an award, and those that submitted none.",
-      neverChosen: (count) => `${count} ${count === 1 ? "province" : "provinces"} had dossiers, and no award`,
+      neverChosen: (count) => `${withCount(count, "province")} had dossiers, and no award`,
       neverChosenNone: "There is no province whose dossiers all came to an end without an award.",
-      neverNominated: (count) =>
-        `${count} ${count === 1 ? "province" : "provinces"} submitted nothing and won no award`,
+      neverNominated: (count) => `${withCount(count, "province")} submitted nothing and won no award`,
       neverNominatedNone: "Every province has a dossier or an award.",
       others: "The other provinces",
       othersNone: "There are no others yet.",

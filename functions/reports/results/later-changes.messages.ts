@@ -1,4 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import { withCount } from "#schemas/values/plural.ts";
 
 /** Messages for what has changed since a report's period ended. */
 export const laterChangeMessages = defineMessages({
@@ -23,7 +24,7 @@ export const laterChangeMessages = defineMessages({
     summary: (count, lastDay) =>
       `Changes to the awards of the period that ended on ${lastDay}: ${count}. See the table “Changes since the period ended”.`,
     revoked: (then, revoked, now) =>
-      `The period ended with ${then} awards. Revoked since: ${revoked}, so this report counts ${now}.`,
+      `The period ended with ${withCount(then, "award")}. Revoked since: ${revoked}, so this report counts ${now}.`,
     sameTotal: "The total of awards is unchanged.",
     acts: { revoke: "Revocation", correct: "Correction", change: "Amendment" },
     amendment: (by, of, what) => `Decision ${by}, on decision ${of}: ${what}.`,

@@ -1,4 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import { withCount } from "#schemas/values/plural.ts";
 
 export const seasonMessages = defineMessages({
   vi: {
@@ -65,7 +66,8 @@ export const seasonMessages = defineMessages({
   },
   en: {
     title: (year) => `Seasons of ${year}`,
-    headline: (awarded, all, open) => `${awarded} of ${all} nominations awarded${open > 0 ? `, ${open} open` : ""}.`,
+    headline: (awarded, all, open) =>
+      `${awarded} of ${withCount(all, "nomination")} awarded${open > 0 ? `, ${open} open` : ""}.`,
     none: "This year has no season yet.",
     cut: "The list has several pages. The figures below count only the seasons on this one.",
     asOf: (day) => `As of ${day}`,
@@ -76,19 +78,19 @@ export const seasonMessages = defineMessages({
     ofOtherYears: (title) => `${title} of other years`,
     otherYear: (year) => `Year ${year}`,
     preparation: (year) => `For all of ${year}`,
-    overview: (count) => `${count} ${count === 1 ? "nomination" : "nominations"} at a glance`,
+    overview: (count) => `${withCount(count, "nomination")} at a glance`,
     withoutState: "Without State awards",
     details: "Table of figures",
     states: { nominated: "Nominated", awarded: "Awarded", notAwarded: "Not awarded", open: "Open", late: "Overdue" },
     note: "Only the national Alliance’s own awards count. “Not awarded” includes nominations that were not chosen, rejected, withdrawn or lapsed, and revoked awards. A merged province counts under its successor.",
     calendar: {
-      title: (count) => `${count} ${count === 1 ? "season" : "seasons"}`,
+      title: (count) => withCount(count, "season"),
       intake: "Intake",
       today: "Today",
       due: "Current deadline",
     },
     provinces: {
-      title: (count) => `${count} provinces`,
+      title: (count) => withCount(count, "province"),
       unit: (count) => `A mark is ${count === 1 ? "one nomination" : `up to ${count} nominations`}:`,
       fold: "By province",
       result: (count, late) => (late > 0 ? `${late} with overdue dossiers` : `${count} with dossiers`),
@@ -109,7 +111,7 @@ export const seasonMessages = defineMessages({
       place: (name, people, count) => `${people === "" ? name : `${people}, ${name}`}: ${count}`,
       units: (alliance) => `units of ${alliance}`,
       summary: (late, count, day) => `${late} of ${count} due on ${day} will probably be late.`,
-      held: (places, count) => `${places} ${places === 1 ? "place holds" : "places hold"} ${count} of them.`,
+      held: (places, count) => `${withCount(places, "place holds", "places hold")} ${count} of them.`,
       noneLate: "All nominations that are not yet due can be completed in time.",
       how: "Estimated from how often each organisation was late this year and last. The actual number usually falls within the range, but leave and postponed meetings cannot be predicted.",
       unknown: "Too few nominations have been processed to forecast delays.",

@@ -1,7 +1,8 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
 import { revisionWorkingDays, stages } from "#schemas/catalogue/stages.ts";
+import { agreeWith, withCount } from "#schemas/values/plural.ts";
 
-const dossiers = (count: number): string => `${count} ${count === 1 ? "dossier" : "dossiers"}`;
+const dossiers = (count: number): string => withCount(count, "dossier");
 
 export const progressMessages = defineMessages({
   vi: {
@@ -127,7 +128,7 @@ export const progressMessages = defineMessages({
       during: "Units can submit.",
       after: "Intake has closed.",
       open: (count) =>
-        count === 0 ? "No dossier is waiting." : `${dossiers(count)} ${count === 1 ? "is" : "are"} open.`,
+        count === 0 ? "No dossier is waiting." : `${dossiers(count)} ${agreeWith(count, "is", "are")} open.`,
     },
     heads: { late: "Next", own: "Next", waiting: "Nothing for you to do now", result: "Result" },
     next: {
@@ -138,10 +139,10 @@ export const progressMessages = defineMessages({
       noDossiers: "No dossier was submitted",
       noneOpen: "No dossier is open any more",
       awarded: (count) => `${dossiers(count)} awarded`,
-      granted: (count) => `${count} ${count === 1 ? "award" : "awards"} made`,
+      granted: (count) => `${withCount(count, "award")} made`,
     },
     buttons: {
-      remind: (count) => `Remind ${count} late ${count === 1 ? "holder" : "holders"}, in all seasons`,
+      remind: (count) => `Remind ${withCount(count, "late holder")}, in all seasons`,
       late: "See what is overdue",
       review: "Start appraising",
       open: "See this step",
@@ -179,7 +180,7 @@ export const progressMessages = defineMessages({
       law: {
         title: "Check legal bases and prizes",
         button: "Start checking",
-        missing: (count) => `Decisions omit ${count} unconfirmed ${count === 1 ? "entry" : "entries"}.`,
+        missing: (count) => `Decisions omit ${withCount(count, "unconfirmed entry", "unconfirmed entries")}.`,
       },
     },
     intake: { title: "Intake", between: (opens, closes) => `From ${opens} to ${closes}.` },
@@ -211,7 +212,7 @@ export const progressMessages = defineMessages({
     answer: {
       title: "Record the grantor’s answer",
       hint: "Enter its number, its date and each awardee.",
-      awaited: (count) => `${count} ${count === 1 ? "proposal awaits" : "proposals await"} an answer`,
+      awaited: (count) => `${withCount(count, "proposal awaits", "proposals await")} an answer`,
     },
     print: { title: "Print the certificates", hint: "Each issued decision has one file of them." },
     report: { title: (year) => `The report for ${year}`, hint: "As a Word file or a spreadsheet." },

@@ -1,4 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import { withCount } from "#schemas/values/plural.ts";
 
 export const registerMessages = defineMessages({
   vi: {
@@ -69,7 +70,7 @@ export const registerMessages = defineMessages({
     ],
     states: { held: "In force", unconfirmed: "Awaits confirmation", revoked: "Revoked", withdrawn: "Withdrawn" },
     revokedBy: (citation) => `by decision ${citation}`,
-    cut: (count) => `The table stops after ${count} rows. Download each province to get them all.`,
+    cut: (count) => `The table stops after ${withCount(count, "row")}. Download each province to get them all.`,
     amended: "In force, corrected or changed",
     seeDecision: "See the whole decision in the register of awards",
     dossier: "Papers and past stages",

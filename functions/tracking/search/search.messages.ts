@@ -1,4 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import { withCount } from "#schemas/values/plural.ts";
 
 export const searchMessages = defineMessages({
   vi: {
@@ -41,7 +42,8 @@ export const searchMessages = defineMessages({
     more: "There are more results. Enter more of the name, or search for the reference.",
     inRegistry: "Search the whole registry, including units that never had a dossier",
     decision: (number, year) => `Decision ${number} of ${year}`,
-    firstAwardees: (shown, total) => `These are ${shown} of ${total} dossiers. Open the decision for the whole list.`,
+    firstAwardees: (shown, total) =>
+      `These are ${shown} of ${withCount(total, "dossier")}. Open the decision for the whole list.`,
     formerly: (names) => `Formerly: ${names}`,
     mergedInto: (name) => `Merged into ${name}.`,
     noOfficer: "The unit has no officer.",

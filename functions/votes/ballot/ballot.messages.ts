@@ -1,5 +1,6 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
 import type { Language } from "#schemas/primitives.ts";
+import { withCount } from "#schemas/values/plural.ts";
 import type { Candidate } from "#schemas/votes/session.ts";
 
 /** Messages for filling in, reviewing and casting a ballot, and for its receipt. */
@@ -126,7 +127,7 @@ export const ballotMessages = defineMessages({
     placesUsed: "Flags chosen:",
     bloc: {
       placesUsed: "Chosen:",
-      places: (places) => `You may agree to at most ${places} units, for flags and certificates together.`,
+      places: (places) => `You may agree to at most ${withCount(places, "unit")}, for flags and certificates together.`,
       recused: "You do not vote on your own unit.",
       tooMany: (name) =>
         `You agreed to more units than there are places. Change your answer for ${name} or another unit`,
@@ -134,7 +135,7 @@ export const ballotMessages = defineMessages({
     secret:
       "This is a secret ballot. It is sealed, no one can see what you chose, and no one sees any count before the session closes.",
     note: "Preparatory note",
-    places: (places: number) => `You may agree to at most ${places} nominees for the flag.`,
+    places: (places: number) => `You may agree to at most ${withCount(places, "nominee")} for the flag.`,
     opinion: (name: string) => `Your vote on ${name}`,
     reason: "Reason for returning",
     reasonHint:

@@ -1,4 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import { withCount } from "#schemas/values/plural.ts";
 
 export const blocMeetingMessages = defineMessages({
   vi: {
@@ -94,7 +95,8 @@ export const blocMeetingMessages = defineMessages({
     lead: "Enter what the minutes say. You upload the signed minutes in the next step. The result counts once a second person has checked and confirmed it.",
     date: "Day of the meeting",
     present: "Units present",
-    presentHint: (quorum, members) => `The bloc has ${members} members; at least ${quorum} must be present.`,
+    presentHint: (quorum, members) =>
+      `The bloc has ${withCount(members, "member")}; at least ${quorum} must be present.`,
     rank: (rank, award) => `Rank ${rank}: ${award}`,
     rankHint: "Choose its rank, or “Not proposed”.",
     attendees: "Alliances present",
@@ -103,12 +105,12 @@ export const blocMeetingMessages = defineMessages({
     votesFor: (name) => `Votes for ${name}`,
     withVotes: (result, agree) => `${result}, ${agree} in favour`,
     problems: {
-      quorum: (count) => `At least ${count} alliances must be present`,
+      quorum: (count) => `At least ${withCount(count, "alliance")} must be present`,
       tooManyVotes: (count, name) =>
-        `${name} can have at most ${count} votes: absent alliances and its own do not count`,
-      tooFewVotes: (count, name) => `${name} needs at least ${count} votes to be proposed`,
+        `${name} can have at most ${withCount(count, "vote")}: absent alliances and its own do not count`,
+      tooFewVotes: (count, name) => `${name} needs at least ${withCount(count, "vote")} to be proposed`,
       tooFewPresent: (count, name) =>
-        `Every vote is for ${name}, but it needs at least ${count} votes, so too few were present to decide. Meet again with more alliances, or open a secret ballot`,
+        `Every vote is for ${name}, but it needs at least ${withCount(count, "vote")}, so too few were present to decide. Meet again with more alliances, or open a secret ballot`,
       outvoted: (count, name) => `${name} has less support than a nominee that is not proposed (${count} in favour)`,
       alliance: (count, name) => `No place is left for ${name}: the year’s remaining flags for alliances are ${count}`,
       cooperative: (count, name) =>
@@ -123,7 +125,7 @@ export const blocMeetingMessages = defineMessages({
     ignored: "No result was recorded for these nominees, because they were no longer on the list when it was saved",
     fromMeeting: "Chosen at the cluster’s conference",
     minutesLead: (day, present, members) =>
-      `${present} of ${members} alliances attended on ${day}. The result comes from the minutes, not from a secret ballot in this system.`,
+      `${present} of ${withCount(members, "alliance")} attended on ${day}. The result comes from the minutes, not from a secret ballot in this system.`,
     openMinutes: (name) => `Open the minutes: ${name}`,
     notProposed: "Not proposed",
     withdrawn: "Withdrawn",

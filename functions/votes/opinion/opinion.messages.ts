@@ -1,4 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import { withCount } from "#schemas/values/plural.ts";
 
 /**
  * Messages for the pages on which written opinions are entered, checked, and viewed by their
@@ -161,7 +162,7 @@ export const opinionMessages = defineMessages({
       yourselfNext: "Someone else must check the scan. Nothing was recorded.",
       late: "The session closes soon, so no more opinions can be entered",
       lateNext: (hours: number) =>
-        `A member needs at least ${hours} hours to see what was entered and to vote if it is wrong. Please extend the session first, or ask the member to vote. Nothing was recorded, but the scan has been kept.`,
+        `A member needs at least ${withCount(hours, "hour")} to see what was entered and to vote if it is wrong. Please extend the session first, or ask the member to vote. Nothing was recorded, but the scan has been kept.`,
       closed: "The session is closed",
       closedNext: "Voting has ended, so nothing was recorded. The session page shows how many opinions were counted.",
     },

@@ -1,5 +1,6 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
 import { sessionRules } from "#schemas/catalogue/votes/session-rules.ts";
+import { withCount } from "#schemas/values/plural.ts";
 
 export const sessionMessages = defineMessages({
   vi: {
@@ -160,7 +161,8 @@ export const sessionMessages = defineMessages({
       list: "Nominees",
       withdrawn: (name: string) => `${name} (withdrawn)`,
       listColumns: { name: "Nominee", award: "Award", province: "Province" },
-      secondRound: (count: number) => `A second round is open for ${count} nominees who tied for the last place.`,
+      secondRound: (count: number) =>
+        `A second round is open for ${withCount(count, "nominee")} who tied for the last place.`,
       counting:
         "The votes have been counted and the results are being applied to the nominations. The result and minutes will appear here in a few minutes.",
       tied: (names: string) =>
@@ -189,7 +191,7 @@ export const sessionMessages = defineMessages({
       quorum: (present: number, mayVote: number, quorum: number) =>
         mayVote === 0
           ? "No member may vote, because each is connected with every nominee on the list."
-          : `${present} of ${mayVote} eligible ${mayVote === 1 ? "member" : "members"} voted; at least ${quorum} ${quorum === 1 ? "was" : "were"} needed.`,
+          : `${present} of ${withCount(mayVote, "eligible member")} voted; at least ${withCount(quorum, "was", "were")} needed.`,
       quorate: "There was a quorum.",
       inquorate: "There was no quorum, so nothing was decided; the nominations are kept for a later session.",
       unanimousTitle: "A result is unanimous",

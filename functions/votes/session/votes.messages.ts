@@ -1,5 +1,6 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
 import { sessionRules } from "#schemas/catalogue/votes/session-rules.ts";
+import { withCount } from "#schemas/values/plural.ts";
 import type { SessionResult, WorkerCounts } from "#schemas/votes/session.ts";
 import type { PlacesByKind, VoteRule } from "#schemas/votes/vote-rule.ts";
 
@@ -120,7 +121,7 @@ export const voteMessages = defineMessages({
       `The ballot box was tampered with. Ballots without the system's signature, which were not counted: ${refused}. Difference between the number of voters and valid ballots: ${unmatched}. No nominee was decided. Tell the administrator and hold a new vote.`,
     withheld: `Fewer than ${sessionRules.minVotersForSecrecy} ballots were cast, so the counts are not published, to keep them secret.`,
     noQuorum: (present: number, mayVote: number, quorum: number) =>
-      `Only ${present} of ${mayVote} members voted, but at least ${quorum} were needed. Nothing was decided, no counts are published, and the nominations are kept for a later session.`,
+      `Only ${present} of ${withCount(mayVote, "member")} voted, but at least ${withCount(quorum, "was", "were")} needed. Nothing was decided, no counts are published, and the nominations are kept for a later session.`,
     withheldReturn:
       "A supplement was requested. The reasons are not published, to keep the ballots secret; please contact the Organisation and Personnel Board.",
     placesByKind: ({ alliance, cooperative }: PlacesByKind) =>
@@ -165,7 +166,7 @@ export const voteMessages = defineMessages({
       "beyond-quota": ({ agree, basis, rank }: ResultFigures) =>
         `Enough votes (${agree} of ${basis}), but ${rank === 0 ? "its rank" : `rank ${rank}`} is beyond the number of flags.`,
       "asked-to-supplement": ({ agree, basis, needed, returned }: ResultFigures) =>
-        `Did not pass (${agree} of ${basis}, ${needed} needed); ${returned === 1 ? "one member" : `${returned} members`}, a third or more, asked for a supplement.`,
+        `Did not pass (${agree} of ${basis}, ${needed} needed); ${withCount(returned, "member")}, a third or more, asked for a supplement.`,
       "tie-at-last-place": ({ agree, basis, round, hasNextRound }: ResultFigures) =>
         hasNextRound
           ? `Tied for the last place (${agree} of ${basis} agree), so there is a second round.`

@@ -1,4 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import { withCount } from "#schemas/values/plural.ts";
 
 /** Messages for the page on which a session's chair breaks a tie. */
 export const chairMessages = defineMessages({
@@ -41,7 +42,7 @@ export const chairMessages = defineMessages({
   en: {
     title: "Break the tie",
     lead: (body: string, places: number) =>
-      `${body} has voted, and ${places === 1 ? "one place is" : `${places} places are`} left for the tied nominees below. You decide as the chair, or in the chair's place if the chair is connected with a nominee.`,
+      `${body} has voted, and ${withCount(places, "place is", "places are")} left for the tied nominees below. You decide as the chair, or in the chair's place if the chair is connected with a nominee.`,
     rounds: "Results of the rounds",
     columns: {
       name: "Nominee",
@@ -53,7 +54,7 @@ export const chairMessages = defineMessages({
       absent: "Absent",
       score: "Appraised score",
     },
-    choose: (places: number) => (places === 1 ? "Choose one nominee" : `Choose exactly ${places} nominees`),
+    choose: (places: number) => `Choose exactly ${withCount(places, "nominee")}`,
     chooseAmong: (places: number, names: string) => `Choose ${places} of: ${names}.`,
     chooseHint: "Nominees who are not chosen are told your reason.",
     reason: "Reason",
@@ -69,7 +70,7 @@ export const chairMessages = defineMessages({
     overTitle: "A decision is no longer needed",
     over: "The deadline has passed or the session has ended, so nothing was recorded. The tied nominations are kept for a later session.",
     errors: {
-      count: (places: number) => (places === 1 ? "Choose one nominee" : `Choose exactly ${places} nominees`),
+      count: (places: number) => `Choose exactly ${withCount(places, "nominee")}`,
       kinds: () => "Places are divided by kind: choose the stated number from each group",
       "reason-missing": () => "Enter a reason, for example: A longer record, more members",
     },

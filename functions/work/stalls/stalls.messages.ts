@@ -3,6 +3,7 @@ import type { OpenCount, Stall, StallKind, UndecidedReason } from "#schemas/nomi
 import type { Language } from "#schemas/primitives.ts";
 import type { WaitingNomination } from "#schemas/rules/deadline.rules.ts";
 import { isProvincial } from "#schemas/rules/provincial.rules.ts";
+import { agreeWith } from "#schemas/values/plural.ts";
 import { awaitsSignedCopy } from "#schemas/values/wait.ts";
 
 /** Formats a stall reason, given the names of the people concerned. */
@@ -118,7 +119,7 @@ export const stallMessages = defineMessages({
     },
     reminded: (day) => `Reminded ${day}`,
     heldAwardees: (count) =>
-      `A decision cannot be issued: ${count} of its dossiers ${count === 1 ? "is" : "are"} on hold or duplicated`,
+      `A decision cannot be issued: ${count} of its dossiers ${agreeWith(count, "is", "are")} on hold or duplicated`,
     remindAll: (count) => `Remind of all ${count}`,
     undecided: {
       "no-quorum": "Its vote had no quorum and decided nothing",

@@ -1,4 +1,5 @@
 import type { Language } from "#schemas/primitives.ts";
+import { withCount } from "#schemas/values/plural.ts";
 
 const vi = {
   languageName: "Tiếng Việt",
@@ -113,9 +114,9 @@ const en: typeof vi = {
     firing: "Alarm firing",
     lastAlarm: (at) => `last alarm ${at}`,
     awsOnly: "measured only on AWS",
-    period: (minutes) => `in the last ${minutes} minutes`,
+    period: (minutes) => `in the last ${withCount(minutes, "minute")}`,
     above: (limit) => `alarm above ${limit}`,
-    silent: (minutes) => `alarm after ${minutes} silent minutes`,
+    silent: (minutes) => `alarm after ${withCount(minutes, "silent minute")}`,
   },
   people: {
     title: "Pick a person to sign in as",
@@ -141,7 +142,7 @@ const en: typeof vi = {
     unknown: (email) => `Nobody in the registry has the address “${email}”. Nobody was signed in.`,
     email: "Email address",
     signIn: "Sign in",
-    count: (count) => `${count} people`,
+    count: (count) => withCount(count, "person", "people"),
     roles: new Map([
       ["officer", "cooperative’s officer"],
       ["reviewer", "province’s reviewer"],

@@ -7,6 +7,7 @@ import type { Host } from "#infra/local/host/host.ts";
 import { registryLayoutVersion } from "#schemas/registry/registry-file.ts";
 import { LoadedRegistryCounts } from "#schemas/runtime/steps.ts";
 import { parseJsonFile } from "#schemas/values/decode-text.ts";
+import { withCount } from "#schemas/values/plural.ts";
 import type { UnfinishedDemo } from "./scenarios.ts";
 
 /** When the seeded demo starts, in epoch milliseconds: Monday 3 October 2022, 08:30 in Vietnam. */
@@ -88,7 +89,8 @@ const loadRegistryFile = async (host: Host, path: string) => {
   if (readTextFile(markerPath) === digest) return;
   try {
     const { skippedAwards } = LoadedRegistryCounts.parse(await host.invoke("LoadRegistry", parseJsonFile(file)));
-    if (skippedAwards) console.error(`suy-ton: left out ${skippedAwards.length} awards of ${path} that are on record`);
+    if (skippedAwards)
+      console.error(`suy-ton: left out ${withCount(skippedAwards.length, "recorded award")} of ${path}`);
   } catch (error) {
     const isInvalidInput = error instanceof Error && ["InvalidInput", "SyntaxError"].includes(error.name);
     throw isInvalidInput ? new StartFailure(`${path} does not fit: ${error.message}`) : error;

@@ -3,6 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { describeError } from "#infra/local/errors.ts";
+import { withCount } from "#schemas/values/plural.ts";
 import { kindName } from "./disruption.ts";
 import { getKind } from "./plan-disruptions.ts";
 import { runFaults, type InjectedFault } from "./run-faults.ts";
@@ -44,7 +45,7 @@ const playFaults = async (): Promise<number> => {
   const folder = mkdtempSync(join(tmpdir(), "suy-ton-faults-"));
   // With --json, stdout holds only the result, so progress goes to stderr.
   const print = json ? console.error : console.log;
-  print(`The flag season of Tây Nguyên, with ${times} injected faults (--seed ${seed}), in ${folder}\n`);
+  print(`The flag season of Tây Nguyên, with ${withCount(times, "injected fault")} (--seed ${seed}), in ${folder}\n`);
   const disruptions: InjectedFault[] = [];
   const onFault = (injected: InjectedFault) => {
     disruptions.push(injected);
@@ -60,7 +61,7 @@ const playFaults = async (): Promise<number> => {
   if (faults.length > 0) return 1;
   rmSync(folder, { recursive: true });
   print(
-    `\n${seasons} seasons finished; every disruption was named, every record was verified, and nothing was lost or duplicated.`,
+    `\n${withCount(seasons, "season")} finished; every disruption was named, every record was verified, and nothing was lost or duplicated.`,
   );
   return 0;
 };

@@ -1,4 +1,5 @@
 import type { Language } from "#schemas/primitives.ts";
+import { withCount } from "#schemas/values/plural.ts";
 
 const vi = {
   title: "Từ hồ sơ của hợp tác xã đến quyết định có dấu",
@@ -197,7 +198,7 @@ const en: typeof vi = {
   demo: "Demonstration",
   preparing: {
     title: "Preparing the demonstration",
-    progress: (done, all) => `${done} of ${all} scenes played.`,
+    progress: (done, all) => `${done} of ${withCount(all, "scene")} played.`,
     lead: "You can click now; your click is carried out when it is ready.",
     ready: "The demonstration is ready.",
   },

@@ -238,7 +238,7 @@ describe("one season's checkpoints, in order", { shuffle: false }, () => {
       await season.tamper("ballots", box.marker("voter-2"), () => undefined);
       await season.tamper("ballots", box.box, (item) => ({ ...item, cast: 3 }));
       await tallySession(deps, { sessionId, round: 1 });
-      const differences = ["1 members voted, but their ballots were removed from the box"];
+      const differences = ["1 member voted, but the ballot was removed from the box"];
       expect(await season.findDifferences(sessionId)).toEqual(expect.arrayContaining(differences));
 
       const forged = JSON.stringify({ personId: "voter-9", stamp: "AAAA" });

@@ -28,7 +28,7 @@ describe("a closed nomination", () => {
   it("is reported as older, not as tampered, when its events lack record digests", () => {
     const { checked, differences } = check(ended, []);
     expect(differences).toEqual([]);
-    expect(checked).toContain("; 1 older records have no such digest");
+    expect(checked).toContain("; 1 older record has no such digest");
   });
 
   it("still fails when a later event carries the digest of the forged record", () => {

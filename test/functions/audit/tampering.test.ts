@@ -46,7 +46,7 @@ const answerAll = (choice: "agree" | "disagree") =>
 
 /** The extra difference reported for any change to a finished session or decision. */
 const recordChanged = expect.stringMatching(/, full record: changed since /) as string;
-const unsignedBallot = "1 ballots were not cast through this system: they lack its signature";
+const unsignedBallot = "1 ballot was not cast through this system: its signature is missing";
 
 const firstEncryptedBallot = async () => (await season.deps.ballotBoxes.listBallots(sessionId, 1))[0]!;
 const envelope = async (ballot: Ballot, round = 1) => {
@@ -106,7 +106,7 @@ describe("ballot tampering", () => {
       envelope: forged,
     }));
     const differences = await season.findDifferences(sessionId);
-    expect(differences).toContain("HTX số 2: 1 published votes are on no ballot");
+    expect(differences).toContain("HTX số 2: 1 published vote is on no ballot");
     expect(differences.some((entry) => entry.startsWith("HTX số 2, agree: the record says 5"))).toBe(true);
   });
 
@@ -138,7 +138,7 @@ describe("voter marker tampering", () => {
     await season.tamper("ballots", box.marker("voter-6"), () => marker);
     expect(await season.findDifferences()).toEqual([
       "the voter markers differ from the voters who were counted",
-      "1 members voted, but their ballots were removed from the box",
+      "1 member voted, but the ballot was removed from the box",
     ]);
   });
 
@@ -155,7 +155,7 @@ describe("voter marker tampering", () => {
     await season.tamper("ballots", box.marker("voter-2"), () => undefined);
     const marker = { sessionId, round: 1, personId: "voter-2" };
     await season.tamper("ballots", box.marker("voter-6"), () => marker);
-    expect(await season.findDifferences()).toContain("1 voter markers are stored under another person's key");
+    expect(await season.findDifferences()).toContain("1 voter marker is stored under another person's key");
   });
 
   it("detects a marker for a non-member", async () => {
@@ -167,7 +167,7 @@ describe("voter marker tampering", () => {
     expect(await season.findDifferences()).toEqual(
       expect.arrayContaining([
         "voter markers: the record says 5, but it is 6",
-        "1 voter markers do not belong to an eligible voter",
+        "1 voter marker does not belong to an eligible voter",
       ]),
     );
   });

@@ -104,7 +104,7 @@ describe("edge-case outcomes", () => {
     );
     expect(sentences).toEqual([
       "Sau khi trừ người có liên quan đến đối tượng, chỉ còn 1 người bỏ phiếu; cần ít nhất 3 để phiếu được kín.",
-      "Excluding those connected with the nominee, only one member may vote. A secret vote needs at least 3.",
+      "Excluding those connected with the nominee, only 1 member may vote. A secret vote needs at least 3.",
     ]);
     // An older session with one member is still counted, and described in the singular.
     const { outcomes, quorum } = describeOutcome(aSession({ nominees: 1 }, { electorate }), repeatBallot(1, "agree"));

@@ -1,4 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import { withCount } from "#schemas/values/plural.ts";
 
 export const remindLateMessages = defineMessages({
   vi: {
@@ -24,7 +25,7 @@ export const remindLateMessages = defineMessages({
     title: "Remind the late holders",
     lead: "Each person gets one email about their overdue nominations, and at most one a day.",
     button: (count) => (count === 1 ? "Remind the late holder" : `Remind all ${count} late holders`),
-    send: (count) => `Email ${count} ${count === 1 ? "holder" : "holders"}`,
+    send: (count) => `Email ${withCount(count, "holder")}`,
     reached: (count) => (count === 0 ? "Nobody has been reminded" : `${count} reminded today`),
     remaining: (names) => `Not yet reminded: ${names}. Send again; if a holder remains, open it to see what is wrong.`,
     none: "No holder is late.",

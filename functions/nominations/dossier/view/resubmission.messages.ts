@@ -1,4 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import { withCount } from "#schemas/values/plural.ts";
 
 export const resubmissionMessages = defineMessages({
   vi: {
@@ -28,9 +29,7 @@ export const resubmissionMessages = defineMessages({
   },
   en: {
     title: (changed: number) =>
-      changed === 0
-        ? "Resubmitted without a change"
-        : `Resubmitted with ${changed === 1 ? "one part" : `${changed} parts`} changed`,
+      changed === 0 ? "Resubmitted without a change" : `Resubmitted with ${withCount(changed, "part")} changed`,
     returnedAt: (stage: string) => `Returned at: ${stage}`,
     asked: (part: string) => `Requested · ${part}`,
     notAsked: "Nothing was requested here",

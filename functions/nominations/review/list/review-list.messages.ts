@@ -1,4 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import { withCount } from "#schemas/values/plural.ts";
 
 export const reviewListMessages = defineMessages({
   vi: {
@@ -69,7 +70,7 @@ export const reviewListMessages = defineMessages({
       earlier: "Earlier awards (declared)",
       hold: "Review separately",
     },
-    people: (count) => `${count} ${count === 1 ? "person" : "people"}`,
+    people: (count) => withCount(count, "person", "people"),
     singles: (count) => `${count} submitted singly`,
     onThisPage: "on this page",
     papers: "Shared documents",

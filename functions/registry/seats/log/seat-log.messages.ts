@@ -1,4 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import { withCount } from "#schemas/values/plural.ts";
 
 export const seatLogMessages = defineMessages({
   vi: {
@@ -80,8 +81,8 @@ export const seatLogMessages = defineMessages({
   en: {
     title: "Log of roles",
     lead: "Every change of role holder, every proposal and every registry file loaded. Each entry is linked to the previous one by a hash, so no entry can be changed or removed unnoticed.",
-    latest: (shown: number, all: number) => `The last ${shown} of ${all} entries.`,
-    earlier: (shown: number, all: number) => `${shown} earlier entries of ${all}.`,
+    latest: (shown: number, all: number) => `The last ${shown} of ${withCount(all, "entry", "entries")}.`,
+    earlier: (shown: number, all: number) => `${withCount(shown, "earlier entry", "earlier entries")} of ${all}.`,
     end: "Last hash",
     provincial: "A province’s own season or bloc",
     none: "Nothing has been recorded yet.",
@@ -146,10 +147,10 @@ export const seatLogMessages = defineMessages({
     change: (role: string, organisation: string, from: string | undefined, to: string) =>
       `${role}, ${organisation}: ${from === undefined ? to : `from ${from} to ${to}`}`,
     listed: (provinces: string, added: string, corrected: string, ended: string) =>
-      `${provinces}: ${added} new units, ${corrected} corrected, ${ended} ended.`,
+      `${provinces}: ${withCount(Number(added), "new unit")}, ${corrected} corrected, ${ended} ended.`,
     reason: (reason: string) => `Reason: ${reason}`,
     proposedBy: (name: string) => `Proposed by: ${name}`,
-    loaded: (roles: string, people: string) => `${roles} roles, ${people} people.`,
+    loaded: (roles: string, people: string) => `Roles: ${roles}. People: ${people}.`,
     deciding: "Decision-making roles in the file:",
     held: (role: string, person: string) => `${role}: ${person}`,
   },

@@ -1,4 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import { withCount } from "#schemas/values/plural.ts";
 
 export const standInMessages = defineMessages({
   vi: {
@@ -53,7 +54,7 @@ export const standInMessages = defineMessages({
     proposed: "The proposal was sent. The stand-in begins once a second person approves it.",
     errors: {
       order: "The last day cannot be before the first",
-      long: (days: number) => `A stand-in can be named for at most ${days} days`,
+      long: (days: number) => `A stand-in can be named for at most ${withCount(days, "day")}`,
       term: "The last day cannot be after your own term ends",
       self: "The stand-in must be another person, with another mailbox",
       held: "This person already holds the role on those dates",

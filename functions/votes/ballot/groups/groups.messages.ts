@@ -1,4 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import { withCount } from "#schemas/values/plural.ts";
 
 export const groupMessages = defineMessages({
   vi: {
@@ -23,7 +24,7 @@ export const groupMessages = defineMessages({
     how: "A list’s answer is recorded for each of its nominees, except those with an answer of their own. Nothing is recorded until you press “Cast the ballot” on the next page.",
     grouped: (count) => `Nominees considered by list: ${count}`,
     separate: (count) => `Nominees considered separately: ${count}`,
-    readFirst: (count, total) => `${count} of ${total} nominees to read first`,
+    readFirst: (count, total) => `${count} of ${withCount(total, "nominee")} to read first`,
     noVote: "No vote",
     provinces: (count) => `Provinces: ${count}`,
     scores: (min, max) => (min === max ? `Score ${min}` : `Scores from ${min} to ${max}`),

@@ -1,4 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import { withCount } from "#schemas/values/plural.ts";
 
 export const receiptMessages = defineMessages({
   vi: {
@@ -107,7 +108,7 @@ export const receiptMessages = defineMessages({
     entries: "All counted ballots",
     entriesLead:
       "Each line is one ballot, in random order. A ballot has a different code for each nominee, so no one can link one person's votes. Voters can find their own with their receipt.",
-    entriesOf: (name: string, count: number) => `${name}: ${count} ${count === 1 ? "ballot" : "ballots"}`,
+    entriesOf: (name: string, count: number) => `${name}: ${withCount(count, "ballot")}`,
     own: "this ballot",
     link: "Check a ballot with its receipt",
     again: "Check another receipt",

@@ -1,5 +1,6 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
 import { seatRules } from "#schemas/catalogue/seat-rules.ts";
+import { withCount } from "#schemas/values/plural.ts";
 
 const days = seatRules.coolingOffDays;
 
@@ -20,7 +21,7 @@ export const changedVoterMessages = defineMessages({
   },
   en: {
     title: `Changes to voters during the session and the ${days} days before`,
-    count: (count) => (count === 1 ? "1 change" : `${count} changes`),
+    count: (count) => withCount(count, "change"),
     kinds: {
       address: "email address changed",
       appointed: "appointed",

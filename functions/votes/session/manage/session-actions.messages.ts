@@ -1,4 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import { agreeWith, withCount } from "#schemas/values/plural.ts";
 
 /**
  * Messages for extending, closing and cancelling an open session, sending reminders, and the
@@ -156,8 +157,8 @@ export const sessionActionMessages = defineMessages({
       consequence:
         "Every member and deputy gets the reminder, so that it does not show who has voted. It contains a new link, and earlier links keep working. Anyone who did not receive the invitation gets it again, whether or not they have voted.",
       earlier: (times: number, max: number) =>
-        `${times} of at most ${max} reminders have been sent in this round, automatic ones included.`,
-      enough: (times: number) => `${times} reminders have been sent, so no more are`,
+        `${times} of at most ${withCount(max, "reminder")} ${agreeWith(times, "has", "have")} been sent in this round, automatic ones included.`,
+      enough: (times: number) => `${withCount(times, "reminder has", "reminders have")} been sent, so no more are`,
       notOpen: "Voting has not opened, so no reminder is sent yet",
       instead: "If needed, please phone the members. Anyone who lost the email can sign in to get a new link.",
       act: "Send the reminder",
@@ -175,7 +176,7 @@ export const sessionActionMessages = defineMessages({
       lead: (missing: number) =>
         missing === 0
           ? "Everyone who may vote has voted."
-          : `${missing} members have not voted, but their ballots cannot change the result of any nomination.`,
+          : `${withCount(missing, "member has", "members have")} not voted, but that cannot change the result of any nomination.`,
       consequence: "The session closes immediately, and the result is counted and announced. It cannot be reopened.",
       act: "Close and count",
       success: "The session is closed and the votes are being counted.",
@@ -220,14 +221,14 @@ export const sessionActionMessages = defineMessages({
     facts: {
       cancelledBefore: "Previously cancelled after ballots were cast",
       cancelling: (title: string, name: string, at: string, cast: number, reason: string) =>
-        `${title}: cancelled by ${name} at ${at} with ${cast} ballots in the box. Reason: ${reason}`,
+        `${title}: cancelled by ${name} at ${at} with ${withCount(cast, "ballot")} in the box. Reason: ${reason}`,
       keptBack: "Left for a later session",
       extended: "Extended",
       extension: (from: string, to: string, name: string) => `from ${from} to ${to}; ${name}`,
       unreached: (names: string) => `automatically, because the invitation did not reach ${names} in time`,
       outage: (minutes: number) => `automatically, after an outage of ${minutes} min`,
       reminded: "Reminded by the organiser",
-      times: (times: number) => `${times} ${times === 1 ? "time" : "times"}`,
+      times: (times: number) => withCount(times, "time"),
       closedEarly: "Closed early",
       early: (at: string, from: string) => `${at}, instead of ${from}`,
       agenda: "Agenda",

@@ -1,4 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import { withCount } from "#schemas/values/plural.ts";
 
 /**
  * Messages for opening a session: the form, the reasons a nomination is ineligible, and the
@@ -171,7 +172,7 @@ export const openingMessages = defineMessages({
       electorate: "Electorate",
       electorateColumns: { name: "Name", recused: "Does not vote on" },
       quorum: (quorum: number, members: number) =>
-        `${members} members; at least ${quorum} must vote for the session to be valid.`,
+        `${withCount(members, "member")}; at least ${quorum} must vote for the session to be valid.`,
       folds: {
         kept: "Why nominations are left for later",
         later: "Start the vote later",
@@ -213,9 +214,9 @@ export const openingMessages = defineMessages({
         `Published for public objections until the end of ${day}. Open the session after that.`,
       "on-another-list": (title: string) => `On the list of another session: ${title}.`,
       "not-secret": (mayVote: number, least: number) =>
-        `Excluding those connected with the nominee, ${mayVote === 1 ? "only one member" : `${mayVote} members`} may vote. A secret vote needs at least ${least}.`,
+        `Excluding those connected with the nominee, only ${withCount(mayVote, "member")} may vote. A secret vote needs at least ${least}.`,
       "out-of-reach": (mayVote: number, needed: number) =>
-        `It needs ${needed} votes in favour, but only ${mayVote} may vote, so it cannot pass even if everyone agrees.`,
+        `It needs ${withCount(needed, "vote")} in favour, but only ${mayVote} may vote, so it cannot pass even if everyone agrees.`,
     },
     preview: {
       title: "Review the session before opening it",
@@ -224,12 +225,12 @@ export const openingMessages = defineMessages({
       opens: "Voting opens",
       atOnce: "as soon as the invitations are sent",
       voters: "Who is invited",
-      invited: (invited: number) => `${invited} members will each receive an email with their own link.`,
+      invited: (invited: number) => `${withCount(invited, "member")} will receive an email with their own link.`,
       notInvited: (names: string) => `Not invited, because they are connected with every nominee: ${names}.`,
       recusedFrom: (names: string) => `Does not vote on: ${names}`,
       fromAll: "Votes on every nominee",
       quorum: (quorum: number, mayVote: number) =>
-        `The session is valid if at least ${quorum} of the ${mayVote} invited members vote.`,
+        `The session is valid if at least ${quorum} of the ${withCount(mayVote, "invited member")} vote.`,
       list: "What is voted on",
       columns: { name: "Nominee", award: "Award", mayVote: "May vote", needed: "Votes needed" },
       neededOf: (needed: number, basis: number) => `${needed}/${basis}`,
@@ -258,8 +259,8 @@ export const openingMessages = defineMessages({
       rounds: (rounds: number) =>
         rounds === 1
           ? "If there is a tie for the last place, the chair decides without another round."
-          : `Nominees tied for the last place are voted on again, only to rank them, for at most ${rounds} rounds in total. After that, the chair decides.`,
-      places: (places: number) => `The cluster may still put forward ${places} flags.`,
+          : `Nominees tied for the last place are voted on again, only to rank them, for at most ${withCount(rounds, "round")} in total. After that, the chair decides.`,
+      places: (places: number) => `The cluster may still put forward ${withCount(places, "flag")}.`,
       source: (source: string) => `Basis: ${source}.`,
       defaultSource: "This is a system default that no regulation has confirmed yet.",
       unconfirmed: "Not yet checked against the text of the decree.",

@@ -9,6 +9,7 @@ import {
   MigrateDataOutput,
   pendingMigrations,
 } from "#schemas/runtime/data-format.ts";
+import { withCount } from "#schemas/values/plural.ts";
 import type { Access } from "../../access.ts";
 import { createMissingKeys } from "../../emulators/kms/key-ring.ts";
 import { describeError, StartFailure } from "../../errors.ts";
@@ -82,6 +83,6 @@ export async function addFileReceipts(
 export function printMigration(folder: string, { from, to, warnings }: Awaited<ReturnType<typeof migrateTable>>): void {
   if (from < to) console.error(`suy-ton: migrated ${folder} from data format ${from} to ${to}`);
   if (!warnings) return;
-  const heading = `suy-ton: the migration gave ${warnings.count} warnings; see logs/functions.jsonl`;
+  const heading = `suy-ton: the migration gave ${withCount(warnings.count, "warning")}; see logs/functions.jsonl`;
   console.error([heading, ...warnings.first].join("\n  "));
 }

@@ -26,12 +26,12 @@ describe("checkBallotBox", () => {
     [
       "a ballot cannot be decrypted",
       { ballots: ballots.slice(1) },
-      "1 sealed ballots cannot be decrypted with the round's key: they were altered or belong elsewhere",
+      "1 sealed ballot cannot be decrypted with the round's key: the content was altered or belongs elsewhere",
     ],
     [
       "a marker belongs to a non-member",
       { markers: ["voter-1", "voter-2", "voter-3", "voter-4", "voter-9"] },
-      "1 voter markers do not belong to an eligible voter",
+      "1 voter marker does not belong to an eligible voter",
     ],
     [
       "a marker moved among members of the same rights",
@@ -43,11 +43,11 @@ describe("checkBallotBox", () => {
       { markers: ["voter-6", "voter-2", "voter-3", "voter-4", "voter-5"] },
       "the nominees on the ballots differ from those the marked voters may vote on",
     ],
-    ["a marker is stored under the wrong key", { inPlace: 4 }, "1 voter markers are stored under another person's key"],
+    ["a marker is stored under the wrong key", { inPlace: 4 }, "1 voter marker is stored under another person's key"],
     [
       "a ballot is stored under another id",
       { misplaced: 1 },
-      "1 ballots are stored under an id that does not match their receipt",
+      "1 ballot is stored under an id that does not match the receipt",
     ],
     [
       "a ballot is duplicated",
@@ -101,6 +101,6 @@ describe("checkBallotBox", () => {
 it("reports a change of voter for which the session records no handover", () => {
   const successions = [{ personId: "voter-6", at: result.countedAt }];
   expect(differences({}, { ...result, successions } as typeof result)).toContain(
-    "1 seats had a different voter, but the session records no handover",
+    "1 seat had a different voter, but the session records no handover",
   );
 });

@@ -62,14 +62,14 @@ describe("checkCount", () => {
     const { entries } = first!;
     const flipped = entries.map((entry, index) => (index === 0 ? { ...entry, choice: "disagree" as const } : entry));
     expect(differences(forged({ entries: flipped }))).toEqual([
-      "HTX số 1: 1 published votes are on no ballot",
-      "HTX số 1: 1 votes on ballots were not published",
+      "HTX số 1: 1 published vote is on no ballot",
+      "HTX số 1: 1 vote on a ballot was not published",
     ]);
     expect(differences(forged({ entries: [...entries, entries[0]!] }))).toEqual([
       "HTX số 1: a vote is published more than once",
     ]);
     expect(differences(forged({ entries: entries.slice(1) }))).toEqual([
-      "HTX số 1: 1 votes on ballots were not published",
+      "HTX số 1: 1 vote on a ballot was not published",
     ]);
   });
 
@@ -82,13 +82,13 @@ describe("checkCount", () => {
   it("detects a removed, added or altered ballot", () => {
     expect(differences(result, ballots.slice(1))).toContain("present: the record says 5, but it is 4");
     const extraBallot = { ...ballots[1]!, receipt: "FFFFFFFFFFFFFFFF" };
-    expect(differences(result, [...ballots, extraBallot])).toContain("HTX số 1: 1 votes on ballots were not published");
+    expect(differences(result, [...ballots, extraBallot])).toContain("HTX số 1: 1 vote on a ballot was not published");
     const altered = { ...ballots[1]!, receipt: "FFFFFFFFFFFFFFFF" };
     expect(differences(result, [ballots[0]!, altered, ...ballots.slice(2)])).toEqual([
-      "HTX số 1: 1 published votes are on no ballot",
-      "HTX số 1: 1 votes on ballots were not published",
-      "HTX số 2: 1 published votes are on no ballot",
-      "HTX số 2: 1 votes on ballots were not published",
+      "HTX số 1: 1 published vote is on no ballot",
+      "HTX số 1: 1 vote on a ballot was not published",
+      "HTX số 2: 1 published vote is on no ballot",
+      "HTX số 2: 1 vote on a ballot was not published",
     ]);
   });
 
