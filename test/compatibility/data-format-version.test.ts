@@ -22,7 +22,7 @@ it("has no migration to a format that does not exist yet", () => {
 });
 
 it.each([
-  ["0.10.2", "install suy-ton 0.10.2 or later"],
+  ["0.100.2", "install suy-ton 0.100.2 or later"],
   ["1.0.0", "install suy-ton 1.0.0 or later"],
   [versionOf(currentDataFormat), "that reads data format 99"],
   ["unknown", "that reads data format 99"],

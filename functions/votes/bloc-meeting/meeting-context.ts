@@ -65,7 +65,7 @@ export async function loadMeetingChoices(
   const listed = waiting.nominations.filter((one) => !ineligible.some(({ nomination }) => nomination === one));
   const nomineeUnits = await deps.registry.findOrganisations(listed.map(({ nominee }) => nominee.organisationId));
   const places = remainingBlocPlaces(season, waiting.ofYear);
-  const vote = { season, cluster: bloc, listedIds: listed.map(({ id }) => id), elsewhere: waiting.elsewhere };
+  const vote = { season, cluster: bloc, listedIds: listed.map(({ id }) => id), waiting };
   return {
     season,
     early: places.flags + places.merits > 0 && listed.length > 0 ? await loadEarlyVote(deps, vote) : undefined,

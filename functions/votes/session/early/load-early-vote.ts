@@ -2,6 +2,7 @@ import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { Page } from "#functions/ports/paging.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
+import type { OpenCount } from "#schemas/nominations/stage.ts";
 import type { Id } from "#schemas/primitives.ts";
 import type { Cluster, Season } from "#schemas/registry/registry.ts";
 import { competesForPlace, endOfIntake, isIntakeOpen } from "#schemas/rules/intake.rules.ts";
@@ -11,28 +12,23 @@ import { compareUnitNames } from "#schemas/values/name-order.ts";
 import type { EarlyVote } from "#schemas/votes/early-vote.ts";
 import type { WaitingList } from "../session-nominations.ts";
 
+type PageReader = (cursor?: string) => Promise<Page<ListedNomination>>;
+
 type PlannedVote = {
   readonly season: Season;
   readonly cluster: Cluster;
   readonly listedIds: readonly Id[];
-  /** These compete for the places that their own vote holds. */
-  readonly elsewhere: WaitingList["elsewhere"];
+  readonly waiting: WaitingList;
 };
 
 /** Undefined if intake has ended and every submitted rival is on the list. */
 export async function loadEarlyVote(
   { clock, nominations }: Pick<Deps, "clock" | "nominations">,
-  { season, cluster, listedIds, elsewhere }: PlannedVote,
+  { season, cluster, listedIds, waiting }: PlannedVote,
 ): Promise<EarlyVote | undefined> {
-  const listAtVote = (clusterId?: string) =>
-    listAll((cursor) => nominations.listByStage(season.id, "cluster-vote", { clusterId, cursor }));
-  const lists = await Promise.all([
-    listAll((cursor) => nominations.listByStage(season.id, "province-review", { cursor })),
-    listAtVote(cluster.id),
-    listAtVote(),
-    listReturned(nominations, season, cluster),
-  ]);
-  const inVote = new Set([...listedIds, ...elsewhere.map(({ nomination }) => nomination.id)]);
+  const lists = [waiting.nominations, ...(await listOnTheirWay(nominations, season, cluster))];
+  // Those in another vote compete for the places that it holds.
+  const inVote = new Set([...listedIds, ...waiting.elsewhere.map(({ nomination }) => nomination.id)]);
   const rivals = [...new Map(lists.flat().map((one) => [one.id, one])).values()]
     .filter(
       (one) => one.seasonId === season.id && competesForPlace(one) && competesIn(cluster, one) && !inVote.has(one.id),
@@ -43,24 +39,32 @@ export async function loadEarlyVote(
   return rivals.length > 0 ? { rivals } : undefined;
 }
 
-/** A province's returned dossiers are indexed only under their units, so the counters say whether to ask each. */
-async function listReturned(
+/** Lists the dossiers in review and the returned ones. These lists are long, so the counters say whether to read each. */
+async function listOnTheirWay(
   nominations: Deps["nominations"],
   season: Season,
   cluster: Cluster,
-): Promise<ListedNomination[]> {
-  if (season.allianceId === undefined) return listAll(nominations.listReturned);
-  const counts = await nominations.countOpen([overseerSeat(cluster)]);
-  const hasReturned = counts.some(
-    ({ seasonId, awaited, award }) => seasonId === season.id && awaited === "revision" && hasLimitedPlaces({ award }),
+): Promise<ListedNomination[][]> {
+  const isNational = season.allianceId === undefined;
+  const counts = (await nominations.countOpen(isNational ? undefined : [overseerSeat(cluster)])).filter(
+    (count) =>
+      count.seasonId === season.id &&
+      hasLimitedPlaces(count) &&
+      (!isNational || cluster.members.includes(count.allianceId)),
   );
-  const lists = await mapInBatches(hasReturned ? cluster.members : [], (id) =>
-    listAll((cursor) => nominations.listByHolder(memberSeat(cluster, id), cursor)),
+  const hasRival = (step: OpenCount["awaited"]) => counts.some(({ awaited }) => awaited === step);
+  // A province's returned dossiers are indexed only under their units.
+  const returned: PageReader[] = isNational
+    ? [nominations.listReturned]
+    : cluster.members.map((id) => (cursor) => nominations.listByHolder(memberSeat(cluster, id), cursor));
+  const inReview: PageReader = (cursor) => nominations.listByStage(season.id, "province-review", { cursor });
+  return mapInBatches(
+    [...(hasRival("province-review") ? [inReview] : []), ...(hasRival("revision") ? returned : [])],
+    listAll,
   );
-  return lists.flat();
 }
 
-async function listAll(listPage: (cursor?: string) => Promise<Page<ListedNomination>>): Promise<ListedNomination[]> {
+async function listAll(listPage: PageReader): Promise<ListedNomination[]> {
   const found: ListedNomination[] = [];
   let cursor: string | undefined;
   do {

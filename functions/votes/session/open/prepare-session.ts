@@ -70,9 +70,7 @@ export async function prepareSession(
   const regulations = list.regulations.filter(({ awards }) => candidates.some(({ award }) => awards.includes(award)));
   const listedIds = candidates.map(({ nominationId }) => nominationId);
   const hasPlaces = body.kind === "cluster" && placed.flagPlaces !== undefined;
-  const early =
-    hasPlaces &&
-    (await loadEarlyVote(deps, { season, cluster: body.cluster, listedIds, elsewhere: waiting.elsewhere }));
+  const early = hasPlaces && (await loadEarlyVote(deps, { season, cluster: body.cluster, listedIds, waiting }));
   const session: Session = {
     id: input.id,
     body: body.kind,
