@@ -56,7 +56,7 @@ function describeCurrentStep(view: NominationView): Omit<TrackStage, "title"> {
   const isYours =
     nomination.state === "in-stage" ? mayAct && holders.some(({ id }) => id === viewer.person.id) : is.owner;
   const state = isYours ? "yours" : trace?.stall || isBlocked(nomination) ? "stalled" : "current";
-  const who = holder ? [holder.person ?? holder.organisationName] : [];
+  const who = holder ? [trace?.people[0]?.name ?? holder.person ?? holder.organisationName] : [];
   if (!trace?.deadline) return { state, notes: who };
   const { due, isOverdue } = trace.deadline;
   const days = workingDaysBetween(now, due);

@@ -75,7 +75,7 @@ export async function loadTrace(
   const askedAt = isOpening ? nomination.since : work && findAskedTime(work);
   return {
     work,
-    people: listContacts(viewer, status),
+    people: listContacts(viewer, status, work?.kind === "review" && wait.eligible[0] ? wait.eligible : status.holders),
     since: work?.since ?? nomination.since,
     deadline: work?.blockedBy === "hold" || (work?.blockedBy === "session" && !session) ? undefined : deadline,
     remindedAt,
@@ -96,7 +96,8 @@ const findAskedTime = ({ blockedBy, digest = "always", deadline, since }: Work):
 
 const listContacts = (
   viewer: Viewer,
-  { nomination, holders, owner: { joining } }: NominationStatus,
+  { nomination, owner: { joining } }: NominationStatus,
+  holders: NominationStatus["holders"],
 ): HolderContact[] => {
   const isEntitled = canContactHolder(viewer, nomination);
   return holders.map(({ id, name, email, phone }) =>

@@ -148,10 +148,11 @@ async function buildFreezeMails(
     isUnsigned(decision) &&
     decision.awardees.some(({ nominationId }) => nominationId === nomination.id);
   const forOfficers = await buildMailsForOfficers(deps, nomination, (facts) => toOwner(facts, currentStage, occasion));
-  const forHolders =
+  const forSeat =
     holder && holder.role !== "officer"
       ? await buildMailsForHolders(deps, holder, nomination, (facts) => toHolder(facts, currentStage, occasion))
       : [];
+  const forHolders = forSeat.filter(({ to }) => !stage?.recused?.includes(to.personId));
   return [
     // An officer who also holds the stage must not be told that there is nothing to do.
     ...forOfficers.filter(({ id }) => !forHolders.some((mail) => mail.id === id)),

@@ -187,6 +187,23 @@ describe("every deciding act", () => {
   });
 });
 
+describe("a desk member's own appraisal", () => {
+  it("names only her colleague as its holder", async () => {
+    await nominate("Lê Thị Bạn");
+    const { text } = parsePage(await showDossier(deps, await aRequest("admin")));
+    expect(text).toContain("Đang ở đây Nguyễn Thị Sổ");
+    expect(text).not.toContain("ban@vca.example");
+  });
+
+  it("tells only her colleague what a freeze means for the holder", async () => {
+    await nominate("Nguyễn Thị Sổ");
+    const fields = { act: "freeze", shown: "999", kind: "inspection", paper: "Công văn 21", note: "Chờ kết luận" };
+    await freezeNomination(deps, await aRequest("colleague", fields));
+    const told = deps.mails.filter(({ text }) => text.includes("đang ở chỗ ông/bà"));
+    expect(told.map(({ to }) => to.personId)).toEqual(["colleague"]);
+  });
+});
+
 it("lets a nominated chairman's stand-in sign in his place", async () => {
   await grant("colleague", "chairman", national, { isStandIn: true, givenBy: ["chu-tich"] });
   const { nominee } = await nominate("TS. Nguyễn Văn Ký");
