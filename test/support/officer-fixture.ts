@@ -67,7 +67,7 @@ export const officerFixture = () => {
     sessions: {
       findClusterYear: (clusterId, year) => Promise.resolve({ clusterId, year, seasonIds: [], version: 0 }),
       find: () => Promise.resolve(undefined),
-      listBySeason: () => Promise.resolve([]),
+      listUnfinished: () => Promise.resolve([]),
     },
     // No sweep runs in this fixture.
     stalls: { findMany: () => Promise.resolve([]) },

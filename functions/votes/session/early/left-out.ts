@@ -4,8 +4,8 @@ import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { competesForPlace } from "#schemas/rules/intake.rules.ts";
+import { isProvincial } from "#schemas/rules/provincial.rules.ts";
 import { awaitsVote, clusterSeat } from "#schemas/rules/registry/cluster.rules.ts";
-import { isSessionUnfinished } from "#schemas/rules/votes/rounds.rules.ts";
 import type { BlocMeeting } from "#schemas/votes/bloc-meeting.ts";
 import type { Session, SessionSummary } from "#schemas/votes/session.ts";
 import { buildLeftOutMail } from "../open/deferred.mails.ts";
@@ -16,8 +16,8 @@ export async function loadMissedVote(
   nomination: Nomination,
 ): Promise<SessionSummary | undefined> {
   if (!competesForPlace(nomination) || nomination.blocMeeting) return undefined;
-  const running = (await sessions.listBySeason(nomination.seasonId)).filter(
-    (one) => isSessionUnfinished(one) && one.flagPlaces !== undefined,
+  const running = (await sessions.listUnfinished(isProvincial(nomination) ? undefined : "national")).filter(
+    (one) => one.seasonId === nomination.seasonId && one.flagPlaces !== undefined,
   );
   const isListed = (one: SessionSummary) => one.clusterId === nomination.clusterId && isOnList(one, nomination);
   if (running.length === 0 || (awaitsVote(nomination) && running.some(isListed))) return undefined;
