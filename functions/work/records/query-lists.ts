@@ -60,7 +60,7 @@ export async function queryLists(deps: WorkDeps, { person, seats }: Viewer) {
   const queue = (seat: Seat, votes: boolean) =>
     firstOf(maxRows.queue, (limit) => taskSources.listQueue(seat, votes, limit));
   const today = toLocalDate(clock.now());
-  const [links, offices, clusters, units, held, queues, appraised, written, returned, ...others] = await Promise.all([
+  const [links, offices, clusters, units, held, queues, appraised, written, ...others] = await Promise.all([
     taskSources.listLinksSentTo(person.email, clock.now()),
     has("administrator") ? registry.listNonOfficerSeats(today) : undefined,
     has("administrator") ? registry.listClusters(Number(today.slice(0, 4))) : [],
@@ -76,7 +76,6 @@ export async function queryLists(deps: WorkDeps, { person, seats }: Viewer) {
     ]),
     Promise.all(withRole("reviewer").map((seat) => queryAppraisals(deps, seat.organisationId))),
     oversees || has("reviewer") ? nominations.listDraftsByWriter(person.id).then(fromPage) : none,
-    queryReturnedToOffice(deps, { person, seats }),
     has("officer") ? registry.listCampaignYears() : [],
     has("officer", "administrator") ? registry.listSeasons() : undefined,
     oversees || has("chairman", "council-chair")
@@ -101,7 +100,11 @@ export async function queryLists(deps: WorkDeps, { person, seats }: Viewer) {
   const needsAllCounts = oversees || unsigned.items.length > 0;
   const needsCounts = needsAllCounts || [...held, ...queues].some(({ hasMore }) => hasMore);
   const counts = needsCounts ? await nominations.countOpen(needsAllCounts ? undefined : withRole("reviewer")) : [];
-  const hidden = await queryHiddenGroups(deps, seats, counts, queues);
+  const mayBeReturned = !needsAllCounts || counts.some((count) => count.awaited === "revision" && isProvincial(count));
+  const [hidden, returned] = await Promise.all([
+    queryHiddenGroups(deps, seats, counts, queues),
+    mayBeReturned ? queryReturnedToOffice(deps, { person, seats }) : [],
+  ]);
   const dossiers: CutList<ListedNomination>[] = [
     ...held,
     ...queues,

@@ -3,6 +3,7 @@ import { remindHolder } from "#functions/desk/actions/remind-holder.ts";
 import { nominationFormId } from "#functions/nominations/stages/desk-actions.rules.ts";
 import { showDossier } from "#functions/tracking/show-dossier.ts";
 import { sendDailyDigestToHolders } from "#functions/work/digest/send-daily-digest.ts";
+import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { voteFixture } from "#test/functions/votes/vote-fixture.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
@@ -49,6 +50,9 @@ it("counts reminders by hand and automatic ones together, and tells the desk whe
 it("treats the dossiers that wait for one vote as one thing", async () => {
   const fixture = await voteFixture();
   deps = fixture;
+  // Nobody is reminded to hold the vote during intake.
+  const season = { ...(await deps.registry.findSeason("nam-2022"))!, closes: "2022-10-09" };
+  await deps.importRegistryFile(RegistryFile.parse({ seasons: [season] }));
   for (const [index, province] of ["kon-tum", "gia-lai", "dak-lak", "dak-nong"].entries())
     await fixture.nominate(index + 1, province, { clusterId: "tay-nguyen" });
   const outcomes = [];
