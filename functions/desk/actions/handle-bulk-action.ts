@@ -7,9 +7,11 @@ import { StaleWrite } from "#functions/platform/pure/errors.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { reportFailure } from "#functions/platform/report-failure.ts";
+import { loadJudge } from "#functions/work/load-judge.ts";
 import { findReminderRefusal } from "#functions/work/stalls/help.rules.ts";
 import type { PersonRole } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { isOwnDeskCase } from "#schemas/rules/registry/own-case.rules.ts";
 import { buildDeskRows } from "../board/desk-rows.ts";
 import { BulkActionPage } from "./bulk-action.page.tsx";
 import {
@@ -49,7 +51,7 @@ type BulkActionDeps = DepsFrom<typeof dependencies>;
  */
 export async function handleBulkAction(
   deps: BulkActionDeps,
-  { pageContext, seat, method, query, form }: AuthorisedRequest,
+  { pageContext, viewer, seat, method, query, form }: AuthorisedRequest,
 ): Promise<Reply> {
   const fields = method === "GET" ? query : form;
   const holder = fields.get("holder");
@@ -76,7 +78,10 @@ export async function handleBulkAction(
   // Skip nominations that changed after the page was shown, which makes a duplicate submission
   // harmless.
   const unchanged = chosen.filter((item) => values.includes(selectionValue(item)));
-  const eligible = unchanged.filter((item) => canApplyBulkAction(act, item));
+  const judge = await loadJudge(deps, viewer);
+  const eligible = unchanged.filter(
+    (item) => canApplyBulkAction(act, item) && !(act === "reassign" && isOwnDeskCase(item.nomination, judge)),
+  );
   const count =
     act === "remind"
       ? (

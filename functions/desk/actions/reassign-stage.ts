@@ -1,5 +1,6 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { nominationFormId, canReassignStage } from "#functions/nominations/stages/desk-actions.rules.ts";
+import { refuseOwnCase } from "#functions/nominations/stages/refuse-own-case.ts";
 import { UnsavedInputPage } from "#functions/platform/components/forms/unsaved-input.tsx";
 import { serveForm } from "#functions/platform/forms/serve-form.ts";
 import { inject } from "#functions/platform/inject.ts";
@@ -27,6 +28,9 @@ export async function reassignStage(
   const { pageContext, seat, method, params, form } = request;
   const nomination = await deps.nominations.find(params.id);
   if (!nomination) throw new NotFound("The nomination named in the URL was not found");
+  // Otherwise a nominee could choose her appraiser.
+  const refusal = await refuseOwnCase(deps, request, nomination);
+  if (refusal) return refusal;
   const stage = await deps.nominations.findStage(nomination.id, nomination.visit);
   const isCurrent = method === "GET" || form.get("form") === nominationFormId(nomination);
   const { language } = pageContext;

@@ -3,6 +3,7 @@ import {
   buildNominationMail,
   nominationPageButton,
   type NominationMailContext,
+  withoutDueDate,
 } from "#functions/nominations/dossier/nomination.mails.ts";
 import { paragraph } from "#functions/platform/mails/mail-body.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
@@ -51,6 +52,6 @@ function describeMissedVote(vote: MissedVote): string {
 export const buildLeftOutMail = (facts: NominationMailContext, vote: MissedVote): Mail =>
   buildNominationMail(facts, "waiting-for-session", vote.id, messages.leftOutSubject(facts.nomination.nominee.name), [
     paragraph(describeMissedVote(vote)),
-    nominationFactsBlock(facts),
+    nominationFactsBlock(withoutDueDate(facts)),
     nominationPageButton(facts, messages.see),
   ]);

@@ -1,9 +1,12 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { resolveDuplicate } from "#functions/desk/actions/duplicate/resolve-duplicate.ts";
 import { freezeNomination } from "#functions/desk/actions/freeze/freeze-nomination.ts";
+import { handleBulkAction } from "#functions/desk/actions/handle-bulk-action.ts";
+import { reassignStage } from "#functions/desk/actions/reassign-stage.ts";
 import { findAwardRefusalObstacle } from "#functions/desk/actions/refuse/refuse-dossier.ts";
 import { answerEntry } from "#functions/earlier-awards/answer-entry.ts";
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
+import { nominationFormId } from "#functions/nominations/stages/desk-actions.rules.ts";
 import { loadRecusalCheck } from "#functions/nominations/stages/recusals.ts";
 import { answerObjections } from "#functions/objections/answer/answer-objections.ts";
 import { answerDataRequest } from "#functions/personal-data/answer-data-request.ts";
@@ -134,6 +137,7 @@ async function tryEveryAct(who: string, nomination: Nomination, isOwn: boolean) 
       readObjector: parsePage(await answerObjections(deps, await aRequest(who))).text.includes(objector.name),
       answer: await isDone(isOwn, async () => answerObjections(deps, await aRequest(who, answer))),
       lift: await isDone(isOwn, async () => freezeNomination(deps, await aRequest(who, lift))),
+      reassign: await isDone(isOwn, async () => reassignStage(deps, await aRequest(who))),
       resolveDuplicate: await isDone(isOwn, async () => resolveDuplicate(deps, await aRequest(who))),
       confirmEntry: await isDone(isOwn, async () =>
         answerEntry(deps, await aRequest(who, { action: "confirm" }, waitingId)),
@@ -265,4 +269,15 @@ it.each([
   await object();
   const { text } = parsePage(await answerDataRequest(deps, await aRequest("admin", { who: objector.email })));
   expect(text.includes(objector.name)).toBe(isShown);
+});
+
+it.each([
+  ["desk", 0],
+  ["colleague", 1],
+])("lets %s reassign %i of the desk member's dossiers in a bulk action", async (who, done) => {
+  await nominate("Nguyễn Thị Sổ");
+  const n = `${id} ${nominationFormId(await deps.nomination(1))}`;
+  const fields = { n, act: "reassign", to: "reviewer@lm-kon-tum", reason: "Để khách quan" };
+  const { headers } = await handleBulkAction(deps, await aRequest(who, fields));
+  expect(headers?.["location"]).toContain(`done=${done}`);
 });
