@@ -46,7 +46,7 @@ export async function showRegistered(
   const onlyIds = alliances === "all" ? undefined : alliances.map(({ id }) => id);
   return htmlReply(pageContext, RegisteredPage, {
     ...props,
-    view: { rows: await loadAllianceRows(deps, year, onlyIds) },
+    view: { rows: await loadAllianceRows(deps, year, onlyIds, pageContext.ownAlliance?.province) },
   });
 }
 
@@ -73,10 +73,15 @@ const loadAllianceRows = async (
   { registry }: Pick<Deps, "registry">,
   year: CampaignYear,
   onlyIds: readonly string[] | undefined,
+  ownProvince: string | undefined,
 ): Promise<AllianceRow[]> => {
-  const [clusters, sums] = await Promise.all([registry.listClusters(year.year), registry.listPledgeSums(year)]);
-  const candidateIds = [...clusters.flatMap(({ members }) => members), ...sums.map(({ allianceId }) => allianceId)];
-  const ids = onlyIds ?? [...new Set(candidateIds)];
+  const [invitedIds, sums] = await Promise.all([
+    ownProvince === undefined
+      ? registry.listClusters(year.year).then((clusters) => clusters.flatMap(({ members }) => members))
+      : registry.listAlliances().then((all) => all.flatMap(({ id, province }) => (province === ownProvince ? id : []))),
+    registry.listPledgeSums(year),
+  ]);
+  const ids = onlyIds ?? [...new Set([...invitedIds, ...sums.map(({ allianceId }) => allianceId)])];
   const [alliances, own] = await Promise.all([registry.findOrganisations(ids), registry.findPledges(year, ids)]);
   return alliances
     .toSorted(compareAlliances)

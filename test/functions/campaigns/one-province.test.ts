@@ -136,6 +136,12 @@ describe("a province's list of pledges", () => {
     );
   });
 
+  it("leads the administrator to the served alliance, which is in no cluster", async () => {
+    const year = await launch();
+    const links = (await show("", "admin")).querySelectorAll("table a").map((link) => link.getAttribute("href"));
+    expect(links).toEqual([`/campaigns?year=${year.id}&alliance=lm-kon-tum`]);
+  });
+
   it.each([
     ["2021-06-30", false],
     ["2022-01-31", true],
