@@ -104,6 +104,7 @@ export async function loadStatusOf(
     : undefined;
   const lastDay = findLastDay(season, award, nomination.writing !== undefined);
   const isSeasonClosed = state === "draft" && lastDay < toLocalDate(now);
+  const recusedId = nomination.route[nomination.current]?.name === "province-review" && nomination.writing?.personId;
   return {
     nomination,
     season,
@@ -124,7 +125,7 @@ export async function loadStatusOf(
     objections: extractAnsweredObjections(events),
     holder: holder && {
       organisationName: names.organisations.find((entry) => entry.id === holder.organisationId)?.name ?? "",
-      person: holders[0]?.person.name,
+      person: holders.find(({ person }) => person.id !== recusedId)?.person.name,
       daysLeft: nomination.due === undefined ? undefined : workingDaysBetween(now, nomination.due),
     },
     trackSteps: buildProgressTrack(

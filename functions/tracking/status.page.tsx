@@ -129,15 +129,16 @@ const Returned = (view: NominationView) => {
 };
 
 const InStage = (view: NominationView) => {
-  const { language } = usePageContext();
-  const { nomination, season, holder, is, trace } = view;
+  const { language, viewer } = usePageContext();
+  const { nomination, season, holder, holders, is, trace } = view;
   const messages = nominationMessages[language];
   // To its unit, the stage at which a dossier waits is still to come.
   const coming = nomination.route
     .slice(nomination.current, nomination.current + 2)
     .map(({ name }) => getStageTitles(name, nomination).title[language]);
+  const mustDispatch = awaitsDispatch(nomination) && holders.some(({ id }) => id === viewer?.person.id);
   const hasNothingToDo =
-    is.owner && !hasQuestionToAnswer(view) && !isFrozen(nomination) && view.trace?.stall?.kind !== "places";
+    is.owner && !mustDispatch && !hasQuestionToAnswer(view) && !isFrozen(nomination) && trace?.stall?.kind !== "places";
   return (
     <>
       {view.trace?.missedVote && <MissedVoteNotice {...view.trace.missedVote} />}

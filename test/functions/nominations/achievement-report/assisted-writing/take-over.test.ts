@@ -36,6 +36,23 @@ it("lets the first writer appraise what her colleague returned, took over and su
   expect(isSummaryTrue(await office.read(), await office.deps.nominations.listEvents(office.id))).toBe(true);
 });
 
+it.each([
+  [lan, mai],
+  [mai, lan],
+])("shows a dossier under appraisal as held by the writer's colleague (%#)", async (writer, colleague) => {
+  await office.write(writer);
+  await finish(writer);
+  expect((await office.show(writer)).text).toContain(`Đang ở đây ${colleague.person.name}`);
+});
+
+it("tells the writer that she has nothing to do only until the dossier awaits her submission", async () => {
+  await office.write(lan);
+  await finish(lan);
+  expect((await office.show(lan)).text).toContain("không cần làm gì");
+  await office.approve(mai);
+  expect((await office.show(lan)).text).not.toContain("không cần làm gì");
+});
+
 it("lets an administrator finish a draft, which either reviewer may then appraise", async () => {
   await office.write(lan);
   await office.takeOver(admin);
