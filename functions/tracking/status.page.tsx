@@ -141,7 +141,7 @@ const InStage = (view: NominationView) => {
     is.owner && !mustDispatch && !hasQuestionToAnswer(view) && !isFrozen(nomination) && trace?.stall?.kind !== "places";
   return (
     <>
-      {view.trace?.missedVote && <MissedVoteNotice {...view.trace.missedVote} />}
+      {trace?.missedVote && <MissedVoteNotice {...trace.missedVote} />}
       {hasNothingToDo && <h2>{messages.ownerRests}</h2>}
       {nomination.visit === 0 && holder && <p>{messages.movingTo(holder.organisationName)}</p>}
       {hasNothingToDo && (

@@ -98,8 +98,8 @@ export const administratorSeat: Seat = {
 /** A seat as a string, for maps and forms. */
 export const seatKey = ({ role, organisationId }: Seat): string => `${role}@${organisationId}`;
 
-export const appointPath = ({ organisationId, role }: Seat): string =>
-  `${routes.registryOrganisationPeople(organisationId)}?role=${role}`;
+export const appointPath = (organisationId: string, ...roles: readonly Seat["role"][]): string =>
+  `${routes.registryOrganisationPeople(organisationId)}?${roles.map((role) => `role=${role}`).join("&")}`;
 
 /** The form that names a stand-in, with the seat chosen. */
 export const standInPath = (seat: Seat): string => `${routes.standIn()}?seat=${seatKey(seat)}`;

@@ -1,7 +1,7 @@
 import { randomInt } from "node:crypto";
 import { setImmediate, setTimeout as sleep } from "node:timers/promises";
 import { Unavailable } from "#functions/platform/pure/errors.ts";
-import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
+import { mapInBatches, splitIntoBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { createCachedReader } from "#functions/platform/request-cache.ts";
 import { callAws } from "../aws-errors.ts";
 import { isStorableKey } from "./key-limits.ts";
@@ -35,9 +35,7 @@ export const createUncachedReader = (client: TableClient, TableName: string): Re
     const keys = [...new Map(pendingKeys.map((key) => [toCacheKey(key), key])).values()];
     pendingKeys = [];
     pendingBatch = undefined;
-    const batches = Array.from({ length: Math.ceil(keys.length / maxBatchKeys) }, (_, index) =>
-      keys.slice(index * maxBatchKeys, (index + 1) * maxBatchKeys),
-    );
+    const batches = splitIntoBatches(keys, maxBatchKeys);
     const items = await mapInBatches(batches, (batch) => fetchItems(client, TableName, batch));
     return new Map(items.flat().map((item) => [toCacheKey(item), item]));
   };

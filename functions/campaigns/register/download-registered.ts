@@ -3,10 +3,11 @@ import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
+import { listAllPages } from "#functions/platform/pure/list-all-pages.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { xlsxReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import type { CampaignYear, Pledge } from "#schemas/registry/pledge.ts";
+import type { CampaignYear } from "#schemas/registry/pledge.ts";
 import { compareUnitNames } from "#schemas/values/name-order.ts";
 import { buildRegistrationsWorkbook } from "./registered-workbook.rules.ts";
 import { registeredMessages } from "./registered.messages.ts";
@@ -28,13 +29,7 @@ export async function downloadRegistered(
   const selectedAlliances =
     (alliance && [alliance]) ?? (alliances === "all" ? await loadAlliancesWithPledges(deps, year) : alliances);
   const pledgesByAlliance = await mapInBatches(selectedAlliances, async ({ id, name }) => {
-    const pledges: Pledge[] = [];
-    let cursor: string | undefined;
-    do {
-      const batch = await registry.listPledgesByAlliance(year, id, cursor);
-      pledges.push(...batch.items);
-      cursor = batch.next;
-    } while (cursor !== undefined);
+    const pledges = await listAllPages((cursor) => registry.listPledgesByAlliance(year, id, cursor));
     return {
       alliance: name,
       pledges: pledges.toSorted((a, b) => compareUnitNames(a.name, b.name)),

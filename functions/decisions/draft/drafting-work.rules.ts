@@ -3,6 +3,7 @@ import {
   administratorTakesOver,
   currentStageName,
 } from "#functions/nominations/dossier/dossier-work.rules.ts";
+import { isListedIn } from "#functions/nominations/lifecycle/listing.rules.ts";
 import { hasCouncilVote } from "#functions/nominations/stages/routes.rules.ts";
 import type { Decision } from "#schemas/decision.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
@@ -25,10 +26,7 @@ export function findDrafter(
   claim: Decision | undefined,
   now: Instant,
 ): "desk" | "drafted" | "system" {
-  if (claim) {
-    const isListed = claim.awardees.some(({ nominationId }) => nominationId === id);
-    return isListed && claim.state !== "cancelled" ? "drafted" : "desk";
-  }
+  if (claim) return isListedIn(claim, id) ? "drafted" : "desk";
   const isBeingSaved = decisionId !== undefined && addSeconds(updatedAt, claimTimeoutSeconds) > now;
   return isBeingSaved || hasCouncilVote(route) ? "system" : "desk";
 }

@@ -20,8 +20,7 @@ import { seatKey } from "#schemas/work/obligation.ts";
  * Creates a function that reassigns a nomination awaiting a cluster vote to the cluster's current
  * leader. This is needed when a nomination predates its year's clusters or the leader changes.
  * One for which its bloc has no place left goes to the reviewer. Those in a running vote are skipped.
- * The function returns the new holder, or undefined if
- * nothing changed.
+ * The function returns the new holder, or undefined if nothing changed.
  */
 export const createClusterReassigner = (
   deps: Pick<Deps, "clock" | "nominations" | "registry">,

@@ -2,7 +2,7 @@ import type { Nomination, NominationSummary } from "#schemas/nominations/nominat
 import { nomineeKey, type AwardScope } from "#schemas/rules/award-claims.rules.ts";
 import { isSameName, normaliseUnitForMatch } from "#schemas/values/normalise-text.ts";
 
-export type DossierRival = { readonly id: string; readonly dossier: Nomination };
+type DossierRival = { readonly id: string; readonly dossier: Nomination };
 
 /** Another dossier within the award's scope, or the same award on record for a year. */
 export type Rival = DossierRival | { readonly id: string; readonly year: number; readonly isYearly?: true };

@@ -4,7 +4,7 @@ import type { Nomination, NominationEnding, ReturnReason, StageOutcome } from "#
 import type { StageRecord } from "#schemas/nominations/stage.ts";
 
 /** `moving` is not stored. It means that no stage is open, and the workflow acts next. */
-export type Phase = Nomination["state"] | "moving";
+type Phase = Nomination["state"] | "moving";
 
 type MoveRule = {
   readonly from: readonly Phase[];

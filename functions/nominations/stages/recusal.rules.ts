@@ -5,7 +5,7 @@ import { areOnePerson } from "#schemas/rules/registry/independence.rules.ts";
 import { type Case, isOwnCase, listPrincipalIds } from "#schemas/rules/registry/own-case.rules.ts";
 
 /** The data that shows who has a conflict of interest with a nomination. */
-export type RecusalInput = {
+type RecusalInput = {
   readonly nomination: Case & { readonly allianceId: string };
   readonly stage: StageName;
   /** Seats currently held at the nominee's unit, the nominating unit and their alliance. */

@@ -1,3 +1,6 @@
+export const splitIntoBatches = <Item>(items: readonly Item[], size: number): Item[][] =>
+  Array.from({ length: Math.ceil(items.length / size) }, (_, index) => items.slice(index * size, (index + 1) * size));
+
 /**
  * Maps items through an async function in concurrent batches and returns the results in order. If
  * one fails, the rest of its batch settles before the error is thrown, so a retry never overlaps

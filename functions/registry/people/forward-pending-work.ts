@@ -1,6 +1,7 @@
 import { buildSignatureRequestMails } from "#functions/decisions/sign/ask-signer.ts";
 import { signingSeat } from "#functions/decisions/sign/signature-work.rules.ts";
 import { refreshRecusals } from "#functions/nominations/stages/refresh-recusals.ts";
+import { listAllPages } from "#functions/platform/pure/list-all-pages.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { sendDailyDigestNow, type DailyDigestDeps } from "#functions/work/digest/send-daily-digest.ts";
@@ -60,14 +61,6 @@ const loadUnsignedDecisions = async ({ decisions }: Pick<Deps, "decisions">, sea
 };
 
 const loadHeldNominations = async ({ nominations }: Pick<Deps, "nominations">, seat: Seat): Promise<Nomination[]> => {
-  const held: Nomination[] = [];
-  for (const isVote of [false, true]) {
-    let cursor: string | undefined;
-    do {
-      const page = await nominations.listByHolder(seat, cursor, isVote);
-      held.push(...page.items);
-      cursor = page.next;
-    } while (cursor !== undefined);
-  }
-  return held;
+  const listHeld = (isVote: boolean) => listAllPages((cursor) => nominations.listByHolder(seat, cursor, isVote));
+  return [...(await listHeld(false)), ...(await listHeld(true))];
 };

@@ -3,6 +3,7 @@ import type { Cluster, Organisation, Person, Season, SeatHolder } from "#schemas
 import { routes } from "#schemas/routes/routes.ts";
 import { areIndependent } from "#schemas/rules/registry/independence.rules.ts";
 import { isListedOrganisation } from "#schemas/rules/registry/join-status.rules.ts";
+import { appointPath } from "#schemas/work/obligation.ts";
 import {
   buildOwnNameTask,
   buildSeasonTask,
@@ -10,7 +11,6 @@ import {
   type SetupState,
   type SetupTask,
 } from "./setup.rules.ts";
-import { appointUrl } from "./vacancies.rules.ts";
 
 /** What the checklist of a system that serves one province needs besides `SetupState`. */
 export type ProvinceSetup = {
@@ -36,7 +36,7 @@ export function buildProvinceTasks(state: SetupState, province: ProvinceSetup): 
   // Only a reviewer can open the pages of blocs and seasons.
   const isReviewer = reviewers.some(({ person }) => person.id === administrator.id);
   const reviewerHref = (path: string) => (isReviewer ? `${path}?alliance=${alliance.id}` : undefined);
-  const appointReviewer = appointUrl(alliance.id, "reviewer");
+  const appointReviewer = appointPath(alliance.id, "reviewer");
   return [
     buildOwnNameTask(state),
     { name: "reviewer", done: reviewers.length > 0, href: appointReviewer },

@@ -7,9 +7,9 @@ import type { Language } from "#schemas/primitives.ts";
 import type { PersonRole } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
+import { appointPath } from "#schemas/work/obligation.ts";
 import { setupMessages } from "./setup.messages.ts";
 import type { SetupTask } from "./setup.rules.ts";
-import { appointUrl } from "./vacancies.rules.ts";
 
 type Props = {
   readonly tasks: readonly SetupTask[];
@@ -43,7 +43,7 @@ export const SetupChecklist = ({ tasks, seats, unconfirmedTexts }: Props) => {
       <TaskList items={tasks.map((task) => toListItem(task, language))} />
       {seats.filter(({ role }) => role === "administrator").length < 2 && (
         <p>
-          <a href={appointUrl(nationalAllianceId, "administrator")}>{messages.secondAdministrator}</a>
+          <a href={appointPath(nationalAllianceId, "administrator")}>{messages.secondAdministrator}</a>
         </p>
       )}
       <UnconfirmedTextsNotice texts={unconfirmedTexts} />

@@ -6,7 +6,8 @@ import { routes } from "#schemas/routes/routes.ts";
 import { isListedOrganisation } from "#schemas/rules/registry/join-status.rules.ts";
 import type { OperatorSettings } from "#schemas/runtime/env.ts";
 import { isInForce } from "#schemas/values/dates.ts";
-import { appointUrl, findUnstaffedAlliances, isSeatHeld, type Staffing } from "./vacancies.rules.ts";
+import { appointPath } from "#schemas/work/obligation.ts";
+import { findUnstaffedAlliances, isSeatHeld, type Staffing } from "./vacancies.rules.ts";
 
 /** The registry data from which a new system's setup progress is derived. */
 export type SetupState = Staffing & {
@@ -64,7 +65,7 @@ export const buildSetupTasks = (state: SetupState): readonly SetupTask[] => {
   const singleHolderTask = (name: "chairman" | "desk"): SetupTask => ({
     name,
     done: isHeld(name),
-    href: appointUrl(nationalAllianceId, name),
+    href: appointPath(nationalAllianceId, name),
   });
   const hasChair = isHeld("council-chair");
   // A chair who is also a member has only one ballot.
@@ -82,13 +83,13 @@ export const buildSetupTasks = (state: SetupState): readonly SetupTask[] => {
       name: "council",
       done: missingMembers === 0,
       missing: missingMembers,
-      href: appointUrl(nationalAllianceId, hasChair ? "council-member" : "council-chair"),
+      href: appointPath(nationalAllianceId, hasChair ? "council-member" : "council-chair"),
     },
     buildClustersTask(state),
     {
       name: "alliances",
       done: clusters.length > 0 && unstaffed.length === 0,
-      href: first && appointUrl(first.id, ...first.roles),
+      href: first && appointPath(first.id, ...first.roles),
       lacking: unstaffed.map(({ name }) => name),
     },
     buildOfficersTask(state),
@@ -135,7 +136,7 @@ export const buildClustersTask = (state: Staffing & Pick<SetupState, "year">): S
   return {
     name: "clusters",
     done: clusters.length > 0 && outside.length === 0 && !leader,
-    href: leader ? appointUrl(leader.id, ...leader.roles) : `${routes.registrySection("clusters")}?year=${year}`,
+    href: leader ? appointPath(leader.id, ...leader.roles) : `${routes.registrySection("clusters")}?year=${year}`,
     coverage: { year, inClusters: alliances.length - others.length, all: alliances.length },
     lacking: leaders.map(({ name }) => name),
     outside: outside.map(({ name }) => name),
@@ -158,7 +159,7 @@ const buildOfficersTask = ({ day, officers, alliances, seats }: SetupState): Set
   return {
     name: "officers",
     done: units.some(({ province }) => !unreviewed.some((one) => one.province === province)),
-    href: first ? appointUrl(first.id, "reviewer") : unitsUrl,
+    href: first ? appointPath(first.id, "reviewer") : unitsUrl,
     lacking: unreviewed.map(({ name }) => name),
   };
 };

@@ -1,7 +1,6 @@
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
 import type { Cluster, Organisation, PersonRole, RoleName } from "#schemas/registry/registry.ts";
-import { routes } from "#schemas/routes/routes.ts";
 import { isInForce } from "#schemas/values/dates.ts";
 
 /** Who holds which seat on a day, and which alliances need holders. */
@@ -21,9 +20,6 @@ export type Vacancy = {
   readonly name?: string;
   readonly roles: readonly RoleName[];
 };
-
-export const appointUrl = (organisationId: string, ...roles: readonly RoleName[]): string =>
-  `${routes.registryOrganisationPeople(organisationId)}?${roles.map((role) => `role=${role}`).join("&")}`;
 
 export const isSeatHeld = (seats: Staffing["seats"], role: RoleName, organisationId: string): boolean =>
   seats.some((seat) => seat.role === role && seat.organisationId === organisationId);

@@ -9,13 +9,14 @@ import type { Campaign, Organisation, Season } from "#schemas/registry/registry.
 import { routes } from "#schemas/routes/routes.ts";
 import { isPendingMerger } from "#schemas/rules/registry/merger.rules.ts";
 import type { VoteRegulation } from "#schemas/votes/vote-regulation.ts";
+import { appointPath } from "#schemas/work/obligation.ts";
 import { lawMessages } from "../law/law.messages.ts";
 import { mergeMessages } from "../merge/merge.messages.ts";
 import { registryMessages } from "../registry.messages.ts";
 import { Pager } from "../seats/list/pager.page.tsx";
 import type { ListPage } from "../seats/list/paging.rules.ts";
 import { RoleFilterForm, RolesTable, WiderSearchLink, type RolesProps } from "../seats/list/registry-roles.page.tsx";
-import { appointUrl, countVacantSeats, type Vacancy } from "../setup/vacancies.rules.ts";
+import { countVacantSeats, type Vacancy } from "../setup/vacancies.rules.ts";
 import { ValidityCell } from "../validity-cell.page.tsx";
 import { regulationMessages } from "../vote-regulations/regulate.messages.ts";
 import type { ClustersView, PendingProposal } from "./registry-view.rules.ts";
@@ -48,7 +49,7 @@ export const RolesPage = (props: RolesProps & { readonly vacancies: readonly Vac
             {vacancies.map(({ id, name = kinds["national-alliance"], roles }) => {
               const text = `${name}: ${roles.map((role) => roleNames[role]).join(", ")}`;
               // One person may hold both seats of a province, but not all the national ones.
-              const href = appointUrl(id, ...(id === nationalAllianceId ? roles.slice(0, 1) : roles));
+              const href = appointPath(id, ...(id === nationalAllianceId ? roles.slice(0, 1) : roles));
               return <li>{isAdministrator(pageContext) ? <a href={href}>{text}</a> : text}</li>;
             })}
           </ul>

@@ -7,7 +7,7 @@ import { computePassRequirement, countVotes, requiredQuorum } from "../results/t
 
 type Entry = BlocMeeting["entries"][number];
 
-export type ConferenceProblem =
+type ConferenceProblem =
   | { readonly kind: "quorum"; readonly count: number; readonly entry?: undefined }
   | {
       readonly kind: "tooManyVotes" | "tooFewVotes" | "tooFewPresent" | "outvoted" | "alliance" | "cooperative";

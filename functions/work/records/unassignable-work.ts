@@ -22,7 +22,7 @@ export async function findAppointmentWork(
     deps.registry.findPeople(nomination?.blocMeeting?.authorIds ?? []),
   ]);
   if (responsible.some(({ person }) => authors.every((one) => areIndependent(one, person, since)))) return undefined;
-  const href = appointPath(seat);
+  const href = appointPath(seat.organisationId, seat.role);
   return {
     kind: "secondPerson",
     subject,

@@ -95,7 +95,11 @@ function listRemedies(facts: HelpFacts): HelpAction[] {
       { name: "endUnplaced", href: routes.deskNominationRefuse(nomination.id) },
     ];
   if (seat && needsSecondReviewer(facts))
-    return [isAdministrator ? { name: "appointSecond", href: appointPath(seat) } : { name: "appointBy" }];
+    return [
+      isAdministrator
+        ? { name: "appointSecond", href: appointPath(seat.organisationId, seat.role) }
+        : { name: "appointBy" },
+    ];
   if (stall?.kind !== "adrift") return listRegistryRemedies(seat, stall, isAdministrator);
   const fields = { n: `${nomination.id} ${nominationFormId(nomination)}`, act: "run" };
   return [{ name: "run", href: routes.deskBulkAction(), fields }];
@@ -106,9 +110,7 @@ function listVoterRemedies({ wait: { vote }, stall, isAdministrator, now }: Help
   const { cluster, seats = [] } = vote ?? {};
   const note = stall?.kind === "recusals" ? [{ name: "addVoters" } as const] : [];
   const appoint = (role: RoleName, organisationId: string): HelpAction =>
-    isAdministrator
-      ? { name: "appointVoter", href: appointPath({ role, organisationId }) }
-      : { name: "appointVoterBy" };
+    isAdministrator ? { name: "appointVoter", href: appointPath(organisationId, role) } : { name: "appointVoterBy" };
   if (!cluster) return [appoint("council-member", nationalAllianceId), ...note];
   const voters = seats.filter((seat) => seat.role === "cluster-voter" && isInForce(seat, toLocalDate(now)));
   const unrepresented = cluster.members.find((id) => !voters.some(({ organisationId }) => organisationId === id));
@@ -126,7 +128,7 @@ export function listRegistryRemedies(
   isAdministrator: boolean,
 ): HelpAction[] {
   if (stall?.kind === "vacant" && seat) {
-    const href = appointPath(seat);
+    const href = appointPath(seat.organisationId, seat.role);
     return [isAdministrator || seat.role === "officer" ? { name: "appoint", href } : { name: "appointBy" }];
   }
   if (stall?.personId === undefined) return [];

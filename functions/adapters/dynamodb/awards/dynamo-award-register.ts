@@ -1,4 +1,5 @@
 import * as z from "zod";
+import { splitIntoBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Page } from "#functions/ports/paging.ts";
 import type { AwardRegister, RegisterQuery } from "#functions/ports/registry/award-register.ts";
 import { RegisterRow } from "#schemas/registry/register-row.ts";
@@ -30,8 +31,7 @@ export const dynamoAwardRegister = (table: WorkTable): AwardRegister => ({
   listByUnit: async (organisationId) =>
     (await listAwardHistory(table, organisationId)).filter((row) => row.state === undefined || isListedEntry(row)),
   countGrants: async (year, provinces, submissionIds) => {
-    const batches = Map.groupBy(submissionIds, (_, index) => Math.floor(index / maxIdsPerFilter)).values();
-    const counts = [...batches].flatMap((anyOf) =>
+    const counts = splitIntoBatches(submissionIds, maxIdsPerFilter).flatMap((anyOf) =>
       [...new Set(provinces.map(toProvincePrefix))].map((prefix) =>
         table.count({
           index: "byHolder",

@@ -1,5 +1,5 @@
 import { StaleWrite } from "#functions/platform/pure/errors.ts";
-import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
+import { mapInBatches, splitIntoBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { type Mail, MailRecord } from "#schemas/messaging/mail.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { indexPartitions } from "../index-partitions.ts";
@@ -83,8 +83,7 @@ export async function storeMails(table: WorkTable, mails: readonly Mail[], at: I
     }
   };
   const records = uniqueMails(mails).map((mail) => buildPendingMailRecord(mail, at));
-  const parts = Map.groupBy(records, (_record, index) => Math.floor(index / mailsPerTransaction));
-  return (await mapInBatches([...parts.values()], store)).flat();
+  return (await mapInBatches(splitIntoBatches(records, mailsPerTransaction), store)).flat();
 }
 
 /**

@@ -1,5 +1,5 @@
 import { StaleWrite } from "#functions/platform/pure/errors.ts";
-import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
+import { mapInBatches, splitIntoBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { PendingHeadStore } from "#functions/ports/audit.ts";
 import { ChainHead } from "#schemas/audit/checkpoint.ts";
 import { indexPartitions } from "../index-partitions.ts";
@@ -52,10 +52,7 @@ export const dynamoPendingHeads = (table: WorkTable): PendingHeadStore => {
         isRechecked: true,
       }),
     markCheckpointed: async (heads) => {
-      const batches = Array.from({ length: Math.ceil(heads.length / batchSize) }, (_, index) =>
-        heads.slice(index * batchSize, (index + 1) * batchSize),
-      );
-      await mapInBatches(batches, clearPending);
+      await mapInBatches(splitIntoBatches(heads, batchSize), clearPending);
     },
   };
 };

@@ -1,6 +1,6 @@
 import * as z from "zod";
 import { InvalidInput } from "#functions/platform/pure/errors.ts";
-import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
+import { mapInBatches, splitIntoBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { RegistryImporter } from "#functions/ports/registry/registry.ts";
 import type { Clock } from "#functions/ports/system.ts";
@@ -98,10 +98,7 @@ async function assertAddressesFree(table: WorkTable, people: readonly Person[]):
   );
 }
 
-const toBatches = (writes: readonly TableWrite[]): TableWrite[][] =>
-  Array.from({ length: Math.ceil(writes.length / registryBatchSize) }, (_, index) =>
-    writes.slice(index * registryBatchSize, (index + 1) * registryBatchSize),
-  );
+const toBatches = (writes: readonly TableWrite[]): TableWrite[][] => splitIntoBatches(writes, registryBatchSize);
 
 /**
  * Builds the writes for a data file, skipping organisations, clusters and seasons that were edited

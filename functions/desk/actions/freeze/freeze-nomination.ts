@@ -9,6 +9,7 @@ import {
 } from "#functions/nominations/dossier/recipients.ts";
 import { activeFreeze, isFrozen } from "#functions/nominations/eligibility/freeze.rules.ts";
 import { unfrozenOwnerMail } from "#functions/nominations/eligibility/unfrozen.mails.ts";
+import { isListedIn } from "#functions/nominations/lifecycle/listing.rules.ts";
 import { refuseOwnCase } from "#functions/nominations/stages/refuse-own-case.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { page, type AuthorisedRequest } from "#functions/platform/page.ts";
@@ -143,10 +144,7 @@ async function buildFreezeMails(
   const toHolder = act === "freeze" ? frozenHolderMail : unfrozenHolderMail;
   const { holder, decisionId } = nomination;
   const decision = act === "freeze" && decisionId !== undefined ? await deps.decisions.find(decisionId) : undefined;
-  const inDraft =
-    decision !== undefined &&
-    isUnsigned(decision) &&
-    decision.awardees.some(({ nominationId }) => nominationId === nomination.id);
+  const inDraft = decision !== undefined && isUnsigned(decision) && isListedIn(decision, nomination.id);
   const forOfficers = await buildMailsForOfficers(deps, nomination, (facts) => toOwner(facts, currentStage, occasion));
   const forSeat =
     holder && holder.role !== "officer"

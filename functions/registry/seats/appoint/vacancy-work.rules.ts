@@ -28,7 +28,7 @@ export function vacancyWork(
           ...request,
           kind: "vacancy" as const,
           subject: { id: `${role}@${id}`, name, vacantRole: role },
-          href: appointPath({ role, organisationId: id }),
+          href: appointPath(id, role),
         }));
     });
 }

@@ -55,7 +55,7 @@ export async function nameStandIn(deps: StandInDeps, request: SignedInRequest): 
   const described = await mapInBatches(seats, (seat) => describeSeat(deps, seat, language, today));
   // An email may ask for a stand-in for a seat that nobody holds.
   const vacant = described.find((seat) => seat.isVacant && seatKey(seat) === query.get("seat"));
-  if (vacant && request.method === "GET") return seeOther(appointPath(vacant));
+  if (vacant && request.method === "GET") return seeOther(appointPath(vacant.organisationId, vacant.role));
   const props = {
     hasSeats: seats.length > 0,
     needsApproval: seats.some(({ role }) => isDecidingRole(role)),

@@ -1,6 +1,6 @@
+import { listAllPages, type PageReader } from "#functions/platform/pure/list-all-pages.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import type { Page } from "#functions/ports/paging.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { OpenCount } from "#schemas/nominations/stage.ts";
 import type { Id } from "#schemas/primitives.ts";
@@ -11,8 +11,6 @@ import { hasLimitedPlaces } from "#schemas/rules/votes/rounds.rules.ts";
 import { compareUnitNames } from "#schemas/values/name-order.ts";
 import type { EarlyVote } from "#schemas/votes/early-vote.ts";
 import type { WaitingList } from "../session-nominations.ts";
-
-type PageReader = (cursor?: string) => Promise<Page<ListedNomination>>;
 
 type PlannedVote = {
   readonly season: Season;
@@ -54,23 +52,13 @@ async function listOnTheirWay(
   );
   const hasRival = (step: OpenCount["awaited"]) => counts.some(({ awaited }) => awaited === step);
   // A province's returned dossiers are indexed only under their units.
-  const returned: PageReader[] = isNational
+  const returned: PageReader<ListedNomination>[] = isNational
     ? [nominations.listReturned]
     : cluster.members.map((id) => (cursor) => nominations.listByHolder(memberSeat(cluster, id), cursor));
-  const inReview: PageReader = (cursor) => nominations.listByStage(season.id, "province-review", { cursor });
+  const inReview: PageReader<ListedNomination> = (cursor) =>
+    nominations.listByStage(season.id, "province-review", { cursor });
   return mapInBatches(
     [...(hasRival("province-review") ? [inReview] : []), ...(hasRival("revision") ? returned : [])],
-    listAll,
+    (listPage) => listAllPages(listPage),
   );
-}
-
-async function listAll(listPage: PageReader): Promise<ListedNomination[]> {
-  const found: ListedNomination[] = [];
-  let cursor: string | undefined;
-  do {
-    const page = await listPage(cursor);
-    found.push(...page.items);
-    cursor = page.next;
-  } while (cursor !== undefined);
-  return found;
 }
