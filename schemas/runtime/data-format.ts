@@ -33,7 +33,7 @@ export function isLaterMinorVersion(version: string, other: string): boolean {
  * Every migration, oldest first. Stored markers refer to these names, so a renamed migration runs again. `to` is
  * the format that a migration helps to reach. Each one must be idempotent, because an interrupted one runs again too.
  *
- * Formats 3, 9 and 11 add only what old data may lack, so they need no entry.
+ * Formats 3 and 9 add only what old data may lack, so they need no entry.
  */
 export const migrations = [
   // KMS keys are infrastructure: CloudFormation creates them on AWS, the host in a data folder.
@@ -64,6 +64,8 @@ export const migrations = [
   { name: "retain-people-lists", to: 7, scope: "table" },
   { name: "upgrade-dossiers", to: 8, scope: "table" },
   { name: "list-awards", to: 10, scope: "table" },
+  { name: "list-returned-papers", to: 11, scope: "table" },
+  { name: "list-withdrawn-grants", to: 11, scope: "table" },
 ] as const;
 
 type Migration = (typeof migrations)[number];

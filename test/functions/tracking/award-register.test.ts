@@ -5,6 +5,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from
 import * as z from "zod";
 import { keys } from "#functions/adapters/dynamodb/keys.ts";
 import { listAwards } from "#functions/adapters/dynamodb/migrations/list-awards.ts";
+import { listWithdrawnGrants } from "#functions/adapters/dynamodb/migrations/to-format-11.ts";
 import { rebuildNominationSums } from "#functions/adapters/dynamodb/registry/rebuild-sums.ts";
 import { buildPastAwardWrite } from "#functions/adapters/dynamodb/registry/registry-writes.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
@@ -383,4 +384,20 @@ it("migrates amended decisions to what this release writes, also when it runs tw
   }
   const rebuilt = (await rebuildNominationSums(table())).flatMap((write) => ("put" in write ? [write.put] : []));
   expect(rebuilt).toContainEqual(expect.objectContaining({ ...sumKey, revoked: 1 }));
+});
+
+it("lists a grant that was withdrawn before format 11 in its year again", async () => {
+  const answered = { by: signedInAs("lan").person, at: deps.clock.now() };
+  const source = { submissionId: anId("s", 1), answerId: anId("a", 1), isFirst: false };
+  await enter(1, "Đã Rút", { state: "withdrawn", source, answered });
+  const query = "year=2022&province=lm-kon-tum";
+  const listed = await list("desk", query);
+  const Row = z.looseObject({ PK: z.string(), SK: z.string() });
+  for await (const page of scanFromStart().pages(Row, { PK: "ORG#", SK: "AWARD" }))
+    for (const { holderPK: _holderPK, holderSK: _holderSK, ...row } of page)
+      if (row.state === "withdrawn") await table().write([{ put: row }]);
+  expect(await list("desk", query)).toHaveLength(listed.length - 1);
+
+  await listWithdrawnGrants({ table: table(), scanner: scanFromStart() });
+  expect(await list("desk", query)).toEqual(listed);
 });

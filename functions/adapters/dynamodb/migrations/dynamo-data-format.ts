@@ -30,6 +30,7 @@ import {
 } from "./to-format-2.ts";
 import { indexTasks, signImportedAwards } from "./to-format-4.ts";
 import { upgradeDossiers } from "./to-format-8.ts";
+import { listReturnedPapers, listWithdrawnGrants } from "./to-format-11.ts";
 
 const implementations: Readonly<Record<TableMigrationName, (context: MigrationContext) => Promise<void>>> = {
   "sign-links": signLegacyLinks,
@@ -58,6 +59,8 @@ const implementations: Readonly<Record<TableMigrationName, (context: MigrationCo
   "count-open-nominations": countOpenNominations,
   "upgrade-dossiers": upgradeDossiers,
   "list-awards": listAwards,
+  "list-returned-papers": listReturnedPapers,
+  "list-withdrawn-grants": listWithdrawnGrants,
 };
 
 /** Creates the store that reads the table's data format version and runs its migrations. */

@@ -20,7 +20,7 @@ import type { MigrationContext } from "./to-format-2.ts";
 
 type Dossiers = ReadonlyMap<string, PastAward["dossier"]>;
 
-const AnyRow = z.looseObject({ PK: z.string(), SK: z.string() });
+export const AnyRow = z.looseObject({ PK: z.string(), SK: z.string() });
 
 const identify = (row: PastAward): string => canonicalJson(buildAwardKey({ ...row, isRepeat: true }));
 
@@ -56,7 +56,7 @@ async function loadGrantingDecisions(table: WorkTable, seasonId: string): Promis
   });
 }
 
-async function listRow(table: WorkTable, at: ItemKey, dossiers: Dossiers): Promise<void> {
+export async function listRow(table: WorkTable, at: ItemKey, dossiers: Dossiers): Promise<void> {
   const [row, unit] = await Promise.all([
     table.get(HistoryRow, at),
     table.get(Organisation, keys.organisation(at.PK.slice("ORG#".length))),
