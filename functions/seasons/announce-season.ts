@@ -1,4 +1,5 @@
 import type { Deps } from "#functions/ports/deps.ts";
+import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Organisation, Season } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
@@ -24,4 +25,17 @@ export async function announceSeason(
   await mailer.send(
     ...officers.map((to) => ({ ...seasonOpenedMail(id, { season, office: alliance.name, to, url }), lastDay })),
   );
+}
+
+/** Rebuilds a queued announcement with the season's present dates. No later email tells an officer without a draft. */
+export async function refreshAnnouncement(
+  { publicUrl, registry }: Pick<Deps, "publicUrl" | "registry">,
+  mail: Mail,
+  seasonId: string,
+): Promise<Mail | undefined> {
+  const [season, to] = await Promise.all([registry.findSeason(seasonId), registry.findPerson(mail.to.personId)]);
+  const alliance = season?.allianceId === undefined ? undefined : await registry.findOrganisation(season.allianceId);
+  if (!season || !to || !alliance) return undefined;
+  const url = `${publicUrl}${routes.home()}`;
+  return { ...seasonOpenedMail(mail.id, { season, office: alliance.name, to, url }), id: mail.id, to: mail.to };
 }

@@ -3,6 +3,7 @@ import { buildUnitQuestionMails } from "#functions/nominations/questions/ask-uni
 import { extractRequests } from "#functions/nominations/questions/council-requests.rules.ts";
 import { loadReviewingSeats, loadPendingWork } from "#functions/nominations/stages/pending-work.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { refreshAnnouncement } from "#functions/seasons/announce-season.ts";
 import { requestMail, requestReminderMail } from "#functions/votes/ballot/requests/requests.mails.ts";
 import { loadWorkOfLink } from "#functions/work/records/load-linked-work.ts";
 import type { WorkDeps } from "#functions/work/records/work-deps.ts";
@@ -22,8 +23,11 @@ export async function refreshQueuedMail(
   mail: Mail,
   queuedAt = deps.clock.now(),
 ): Promise<Mail | undefined> {
-  const { kind, link } = mail;
-  if (!link) return (await isNoticeOutdated(deps, mail, queuedAt)) ? undefined : mail;
+  const { kind, link, lastDay } = mail;
+  if (!link) {
+    if (!(await isNoticeOutdated(deps, mail, queuedAt))) return mail;
+    return kind === "season-opened" && lastDay ? refreshAnnouncement(deps, mail, lastDay.seasonId) : undefined;
+  }
   // A member must learn of an opinion in their name, even after the vote.
   if (kind === "opinion-entered") return mail;
   if (kind === "council-asked") return refreshRequestMail(deps, mail, link);

@@ -71,4 +71,12 @@ describe("a delayed email", () => {
     expect(await refreshQueuedMail(deps, announcing(closes))).toBeDefined();
     expect(await refreshQueuedMail(deps, announcing(dayBefore(closes)))).toBeUndefined();
   });
+
+  it("announces a season with its new last day, if that has moved meanwhile", async () => {
+    const season = { ...(await deps.registry.findSeason("dot-xuat"))!, allianceId: "lm-kon-tum", closes: "2031-05-19" };
+    const registry = { ...deps.registry, findSeason: () => Promise.resolve(season) };
+    const queued = { ...aNotice("season-opened", "lan"), lastDay: { seasonId: season.id, closes: "2031-05-09" } };
+    const sent = await refreshQueuedMail({ ...deps, registry }, queued);
+    expect(sent).toMatchObject({ id: queued.id, to: queued.to, subject: expect.stringContaining("19/05/2031") });
+  });
 });
