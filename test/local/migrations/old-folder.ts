@@ -24,6 +24,7 @@ const archivedAt = {
   "format-7-open-vote": "2022-10-10T02:40:17Z",
   "format-8-open-vote": "2022-10-10T02:38:20Z",
   "format-9-open-vote": "2022-10-18T02:44:07Z",
+  "format-10-open-vote": "2022-10-10T04:52:33Z",
 };
 
 export type FixtureName = keyof typeof archivedAt;

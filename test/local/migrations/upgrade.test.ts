@@ -319,7 +319,11 @@ describe.each(samples)(
         const isInOffice = upgraded.before.some(
           (row) => row["state"] === "signing" && JSON.stringify(row).includes(id),
         );
-        expect(await get(`nominations/${id}`)).toMatchObject(withQueuedMailsSent(isInOffice ? undated : facts));
+        // It also moves the deadline of a cluster's vote behind the end of intake.
+        const mayMove = facts["stage"] === "cluster-vote" && "due" in facts;
+        const answer = await get(`nominations/${id}`);
+        expect(answer).toMatchObject(withQueuedMailsSent(isInOffice || mayMove ? undated : facts));
+        if (mayMove) expect([facts["due"], "2023-01-13T16:59:59.999Z"]).toContain(answer["due"]);
       }
       for (const [id, facts] of Object.entries(sessions)) {
         expect(await get(`sessions/${id}`)).toMatchObject(facts);
@@ -431,5 +435,15 @@ describe("format-9-open-vote, in order", { shuffle: false }, () => {
   it("verifies every record", async () => {
     await upgraded.host.invoke("SealRecords", {});
     expect(await verifyAll(upgraded.host)).toEqual([]);
+  });
+});
+
+describe("format-10-open-vote, in order", { shuffle: false }, () => {
+  const upgraded = useSample("format-10-open-vote");
+  itOpensWhole(upgraded, 36);
+
+  it("answers every emailed link as before, after a sweep", async () => {
+    const links = Object.entries(upgraded.folder.facts().links);
+    await expectLinksToOutlastSweep(upgraded, Object.fromEntries(links.map(([path, { status }]) => [path, status])));
   });
 });
