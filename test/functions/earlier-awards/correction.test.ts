@@ -37,8 +37,9 @@ type Fields = Record<string, string>;
 
 let deps: SubmissionFixture;
 beforeEach(async () => {
-  const awardRegister = dynamoAwardRegister(dynamoWorkTable(localConfig.tables.work));
-  deps = Object.assign(await submissionFixture(), { awardRegister });
+  // A client keeps the database that it finds, so the fixture's must have started.
+  const fixture = await submissionFixture();
+  deps = Object.assign(fixture, { awardRegister: dynamoAwardRegister(dynamoWorkTable(localConfig.tables.work)) });
 });
 afterEach(() => deps.close());
 
