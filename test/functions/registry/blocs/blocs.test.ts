@@ -192,7 +192,8 @@ it("scores on the scale that the bloc's leader uploads, checked by the next unit
 it("passes a silent leader's vote to the reviewer, and never further", async () => {
   deps = await blocFixture({ blocs: twoBlocs });
   await deps.nominate(2);
-  for (const now of ["2022-11-21T03:00:00.000Z", "2023-02-21T03:00:00.000Z"]) {
+  // The leader's time begins when intake ends.
+  for (const now of ["2023-03-21T03:00:00.000Z", "2023-06-21T03:00:00.000Z"]) {
     deps.setNow(now);
     const [dossier] = await loadDossiers(deps, [await deps.findNomination(2)]);
     await passOnIfSilent(deps, findStageWork(dossier!, now)!);

@@ -119,7 +119,8 @@ describe("entering a regulation, in order", { shuffle: false }, () => {
       await vote(2, 2);
       expect(await tallySession(1)).toEqual([[3, 3, "chosen"]]);
       deps.setNow("2022-10-25T11:00:00.000Z");
-      expect(await tallySession(2)).toEqual([[3, 4, "not-chosen"]]);
+      // Three ballots cannot give the four votes that are now needed, so the quorum rises too.
+      expect(await tallySession(2)).toEqual([[3, 4, "waiting"]]);
     });
 
     it("is cited by number in the minutes, and logged with proposer and approver", async () => {
