@@ -84,18 +84,21 @@ describe("freezing a nomination", () => {
     for (const expected of [secret, "Số 21/BC-LM, ngày 05/08/2022"]) expect(text).toContain(expected);
   });
 
-  it("freezes it, and sends only the holder's email, if an officer also holds its stage", async () => {
+  it.each([
+    ["the holder's email, if she also holds its stage", "dispatch", false],
+    ["the officer's email, if she is recused from its review", "province-review", true],
+  ] as const)("freezes it, and sends an officer only %s", async (_what, name, hasNothingToDo) => {
     const officerSeat = { ...sampleRegistry.roles.find(({ personId }) => personId === "hoa")!, personId: "lan" };
     const own = await deskFixture({ ...sampleRegistry, roles: [...sampleRegistry.roles, officerSeat] });
     onTestFinished(() => own.close());
-    await own.nominate(1);
+    await own.nominate(1, { award: "MERIT_PROVINCE", route: [{ name, secondsToAnswer: 1000 }] });
     const form = new URLSearchParams({ ...freezeForm, shown: "1" });
     const post = aSignedInRequest(desk, { method: "POST", params: { id: anId("n", 1) }, form });
     expect((await freezeNomination(own, post)).status).toBe(303);
     const notices = own.mails.filter(({ kind }) => kind === "frozen");
     expect(notices.map(({ to, text }) => [to.personId, text.includes("không cần làm gì")])).toEqual([
       ["hoa", true],
-      ["lan", false],
+      ["lan", hasNothingToDo],
     ]);
   });
 
