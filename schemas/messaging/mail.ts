@@ -155,7 +155,7 @@ export const MailRecord = z.object({
    */
   state: z.enum(["pending", "sent", "joined", "bounced", "dropped"]),
   waiting: Mail.optional(),
-  /** The number of claims on a pending email, and the time of the last. Only whoever claims it sends it. */
+  /** The number of claims on a pending email, and the time of the last. Only the claiming run sends it. */
   version: PositiveInt.optional(),
   triedAt: Instant.optional(),
   failure: MailFailure.optional(),

@@ -46,7 +46,7 @@ const callerLimitMs = 8_000;
 const retryWindowSeconds = 14 * 86_400;
 
 /**
- * Creates the SES mailer. Every email of a call is stored before any is sent, and only whoever claims
+ * Creates the SES mailer. Every email of a call is stored before any is sent, and only the run that claims
  * its row sends it. Only an interrupted send is repeated. A restored copy queues emails but sends none.
  */
 export const sesMailer = (

@@ -10,7 +10,7 @@ export const prizeMessages = defineMessages({
     confirm: "Xác nhận mức thưởng và lương cơ sở",
   },
   en: {
-    highestTitleOnly: "Whoever earns several titles at once, for the same period, is paid only for the highest.",
+    highestTitleOnly: "A nominee who earns several titles at once, for the same period, is paid only for the highest.",
     title: "The prize is not confirmed",
     consequence: "The decision will state no prize money, unless the desk confirms the rate before it is signed.",
     confirm: "Confirm the rate and the base salary",

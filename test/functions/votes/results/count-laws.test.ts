@@ -250,7 +250,7 @@ describe("a conference", () => {
     [-1, 0, 1].filter((winner) => isAccepted(aRecord(rule, attendance, dissent, winner)));
   const attendances = range(4, 7).flatMap((seats) => product(repeat(seats, [true, false])));
 
-  it("gives a unanimous vote to the higher score or decides nothing, whoever stays away", () => {
+  it("gives a unanimous vote to the higher score or decides nothing, for any absent members", () => {
     const winners = regulatedRules.flatMap((rule) => attendances.flatMap((one) => listWinners(rule, one, [0, 0])));
     expect(new Set(winners)).toEqual(new Set([1]));
   });
