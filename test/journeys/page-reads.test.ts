@@ -32,8 +32,6 @@ const wholeLists = [
   "GET /nominees",
   // The first release's address of a file names no dossier, so the reviewer's waiting ones are searched.
   "GET /review/{link}/files/{file}",
-  // It names every rival of an early meeting, so it reads the season's dossiers that are in review or returned.
-  "GET /meetings/new",
 ];
 
 /** It reads the totals of each season in its period, so it may exceed the limits, but must not grow with other years. */

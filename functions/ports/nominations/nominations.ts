@@ -14,6 +14,7 @@ import type { OpenCount, StageRecord } from "#schemas/nominations/stage.ts";
 import type { WaitingSubmitAttempt } from "#schemas/nominations/submit-attempt.ts";
 import type { Id, Instant, LocalDate } from "#schemas/primitives.ts";
 import type { Organisation, Seat } from "#schemas/registry/registry.ts";
+import type { PossibleRival } from "#schemas/votes/early-vote.ts";
 import type { QueuedReview } from "#schemas/work/queued-review.ts";
 import type { Lagging, Page, BatchPosition } from "../paging.ts";
 import type { savePermit } from "./save-permit.ts";
@@ -140,6 +141,8 @@ export type NominationStore = {
   readonly listByHolder: (seat: Seat, cursor?: string, votes?: boolean) => Lagging<Page<Nomination>>;
   /** Lists the national nominations that were returned to their units, by due date. */
   readonly listReturned: (cursor?: string) => Lagging<Page<Nomination>>;
+  /** Lists the first of a season's nominations in provincial review, or of all returned national ones. */
+  readonly listPossibleRivals: (seasonId: string, step: "province-review" | "revision") => Lagging<Page<PossibleRival>>;
   /** Lists the first page of `listByHolder` with a few fields. */
   readonly listQueuedReviews: (seat: Seat) => Lagging<Page<QueuedReview>>;
   /**

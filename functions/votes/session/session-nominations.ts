@@ -42,7 +42,7 @@ type ListingDeps = Pick<Deps, "nominations" | "sessions">;
  * Maximum number of nominees in one session. Those who have waited longest go first; the rest wait
  * for the next session.
  */
-const maxNomineesPerSession = { cluster: 250, council: 500 } as const;
+export const maxNomineesPerSession = { cluster: 250, council: 500 } as const;
 /** Rows read beyond those missing from a list, since some may be in another session or cluster. */
 const spareRows = 30;
 

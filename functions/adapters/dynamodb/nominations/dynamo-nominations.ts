@@ -8,6 +8,7 @@ import { StageRecord } from "#schemas/nominations/stage.ts";
 import { summariseHistory } from "#schemas/rules/history-summary.rules.ts";
 import { hashNominationRecords } from "#schemas/rules/record-hashes.rules.ts";
 import { chainEvents } from "#schemas/values/audit-chain.ts";
+import { PossibleRival } from "#schemas/votes/early-vote.ts";
 import { QueuedReview } from "#schemas/work/queued-review.ts";
 import { buildAppraisalKeys, buildOpenReviewMark } from "../desk/task-keys.ts";
 import { buildChangeFeedKeys } from "../dynamo-changes.ts";
@@ -229,6 +230,13 @@ export const dynamoNominations = (table: WorkTable): NominationStore => ({
       isRechecked: true,
       limit: pageSize,
       cursor,
+    }),
+  listPossibleRivals: (seasonId, step) =>
+    table.queryLagging(PossibleRival, {
+      index: "byQueue",
+      partition: step === "revision" ? indexPartitions.queueOfReturned() : indexPartitions.queueOfStage(seasonId, step),
+      projection: Object.keys(PossibleRival.shape),
+      limit: 4 * pageSize,
     }),
   listQueuedReviews: (seat) =>
     table.queryLagging(QueuedReview, {

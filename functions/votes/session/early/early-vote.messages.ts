@@ -8,6 +8,7 @@ export const earlyVoteMessages = defineMessages({
     title: "Bình xét khi chưa đủ hồ sơ",
     intakeEnds: (day: string) => `Đợt xét nhận hồ sơ đến hết ngày ${day}.`,
     rivals: (names: string) => `Hồ sơ đã nộp mà không có trong lần bình xét này: ${names}.`,
+    more: "Có thể còn hồ sơ đã nộp khác không được nêu tên ở đây.",
     consent: "Tôi biết rằng các hồ sơ không có trong lần bình xét này có thể không còn suất",
     notInVote: (closes: string) => `Hồ sơ này không có trong phiên bỏ phiếu đóng lúc ${closes}.`,
     notInMeeting: (day: string) => `Hồ sơ này không có trong kết quả cuộc họp bình xét ngày ${day}.`,
@@ -17,6 +18,7 @@ export const earlyVoteMessages = defineMessages({
     title: "Not every dossier is in this vote",
     intakeEnds: (day) => `The season takes dossiers until the end of ${day}.`,
     rivals: (names) => `Submitted, but not in this vote: ${names}.`,
+    more: "There may be other submitted dossiers that are not named here.",
     consent: "I understand that dossiers which are not in this vote may find no place left",
     notInVote: (closes) => `This dossier is not in the vote that closes on ${closes}.`,
     notInMeeting: (day) => `This dossier is not in the result of the meeting of ${day}.`,
@@ -24,10 +26,11 @@ export const earlyVoteMessages = defineMessages({
   },
 });
 
-export function describeEarlyVote({ intakeEnds, rivals }: EarlyVote, language: Language): string[] {
+export function describeEarlyVote({ intakeEnds, rivals, hasMore }: EarlyVote, language: Language): string[] {
   const messages = earlyVoteMessages[language];
   return [
     ...(intakeEnds === undefined ? [] : [messages.intakeEnds(formatShortDate(intakeEnds))]),
     ...(rivals.length === 0 ? [] : [messages.rivals(rivals.map(({ name }) => name).join("; "))]),
+    ...(hasMore ? [messages.more] : []),
   ];
 }

@@ -1,7 +1,6 @@
-import { listAllPages, type PageReader } from "#functions/platform/pure/list-all-pages.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import type { ListedNomination } from "#schemas/nominations/nomination.ts";
+import type { Page } from "#functions/ports/paging.ts";
 import type { OpenCount } from "#schemas/nominations/stage.ts";
 import type { Id } from "#schemas/primitives.ts";
 import type { Cluster, Season } from "#schemas/registry/registry.ts";
@@ -9,8 +8,8 @@ import { competesForPlace, endOfIntake, isIntakeOpen } from "#schemas/rules/inta
 import { competesIn, memberSeat, overseerSeat } from "#schemas/rules/registry/cluster.rules.ts";
 import { hasLimitedPlaces } from "#schemas/rules/votes/rounds.rules.ts";
 import { compareUnitNames } from "#schemas/values/name-order.ts";
-import type { EarlyVote } from "#schemas/votes/early-vote.ts";
-import type { WaitingList } from "../session-nominations.ts";
+import type { EarlyVote, PossibleRival } from "#schemas/votes/early-vote.ts";
+import { maxNomineesPerSession, type WaitingList } from "../session-nominations.ts";
 
 type PlannedVote = {
   readonly season: Season;
@@ -24,7 +23,11 @@ export async function loadEarlyVote(
   { clock, nominations }: Pick<Deps, "clock" | "nominations">,
   { season, cluster, listedIds, waiting }: PlannedVote,
 ): Promise<EarlyVote | undefined> {
-  const lists = [waiting.nominations, ...(await listOnTheirWay(nominations, season, cluster))];
+  // A full list already leaves out unnamed rivals, and has used up the page's reads.
+  const isFull = waiting.nominations.length >= maxNomineesPerSession.cluster;
+  const pages = isFull ? [] : await listOnTheirWay(nominations, season, cluster);
+  const lists = [waiting.nominations, ...pages.map(({ items }) => items)];
+  const cut = (isFull || pages.some(({ next }) => next !== undefined)) && ({ hasMore: true } as const);
   // Those in another vote compete for the places that it holds.
   const inVote = new Set([...listedIds, ...waiting.elsewhere.map(({ nomination }) => nomination.id)]);
   const rivals = [...new Map(lists.flat().map((one) => [one.id, one])).values()]
@@ -33,8 +36,8 @@ export async function loadEarlyVote(
     )
     .map(({ id, nominee }) => ({ nominationId: id, name: nominee.name }))
     .toSorted((a, b) => compareUnitNames(a.name, b.name));
-  if (isIntakeOpen(season, clock.now())) return { intakeEnds: endOfIntake(season), rivals };
-  return rivals.length > 0 ? { rivals } : undefined;
+  if (isIntakeOpen(season, clock.now())) return { intakeEnds: endOfIntake(season), rivals, ...cut };
+  return rivals.length > 0 || cut ? { rivals, ...cut } : undefined;
 }
 
 /** Lists the dossiers in review and the returned ones. These lists are long, so the counters say whether to read each. */
@@ -42,7 +45,7 @@ async function listOnTheirWay(
   nominations: Deps["nominations"],
   season: Season,
   cluster: Cluster,
-): Promise<ListedNomination[][]> {
+): Promise<Page<PossibleRival>[]> {
   const isNational = season.allianceId === undefined;
   const counts = (await nominations.countOpen(isNational ? undefined : [overseerSeat(cluster)])).filter(
     (count) =>
@@ -51,14 +54,12 @@ async function listOnTheirWay(
       (!isNational || cluster.members.includes(count.allianceId)),
   );
   const hasRival = (step: OpenCount["awaited"]) => counts.some(({ awaited }) => awaited === step);
+  const inReview = hasRival("province-review")
+    ? [await nominations.listPossibleRivals(season.id, "province-review")]
+    : [];
+  if (!hasRival("revision")) return inReview;
+  if (isNational) return [...inReview, await nominations.listPossibleRivals(season.id, "revision")];
   // A province's returned dossiers are indexed only under their units.
-  const returned: PageReader<ListedNomination>[] = isNational
-    ? [nominations.listReturned]
-    : cluster.members.map((id) => (cursor) => nominations.listByHolder(memberSeat(cluster, id), cursor));
-  const inReview: PageReader<ListedNomination> = (cursor) =>
-    nominations.listByStage(season.id, "province-review", { cursor });
-  return mapInBatches(
-    [...(hasRival("province-review") ? [inReview] : []), ...(hasRival("revision") ? returned : [])],
-    (listPage) => listAllPages(listPage),
-  );
+  const returned = await mapInBatches(cluster.members, (id) => nominations.listByHolder(memberSeat(cluster, id)));
+  return [...inReview, ...returned];
 }
