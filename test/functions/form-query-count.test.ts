@@ -99,6 +99,6 @@ const formActions = (seen: typeof deps) => ({
 });
 
 // A hand-over makes the most: it reads the links of each holder of the seat without lag, at two
-// requests each, and every list of the seat's tasks.
+// requests each.
 it("form submissions make the same number of database requests regardless of data volume", () =>
-  expectFewReads(deps, meter, formActions(deps), { requests: 36 }));
+  expectFewReads(deps, meter, formActions(deps), { requests: 35 }));

@@ -27,7 +27,12 @@ export const createSeatTermMethods = (table: WorkTable, clock: Clock): Pick<Regi
       writeWithSeatLog(
         table,
         async () => {
-          const stored = await table.get(PersonRole, keys.seat(from, from.from, from.personId));
+          // A merger continues a term at the new alliance, and does not count as a new appointment.
+          const roles = to.organisationId === from.organisationId ? [to] : [];
+          const [stored, { people }] = await Promise.all([
+            table.get(PersonRole, keys.seat(from, from.from, from.personId)),
+            keepFormerFacts(table, { people: [successor], roles }, clock.now()),
+          ]);
           if (stored?.until !== undefined && stored.until < to.from)
             throw new IllegalMove(`Seat ${from.role} at ${from.organisationId} was already handed over`);
           const predecessor = isDecidingRole(to.role) ? await findPerson(from.personId) : undefined;
@@ -35,10 +40,6 @@ export const createSeatTermMethods = (table: WorkTable, clock: Clock): Pick<Regi
             { ...from, email: predecessor.email },
             { ...to, email: successor.email },
           ];
-          // A merger continues a term at the new alliance, and does not count as a new appointment.
-          const roles = to.organisationId === from.organisationId ? [to] : [];
-          const rows = { people: [successor], roles };
-          const { people } = await keepFormerFacts(table, rows, clock.now());
           return {
             event: {
               kind: "passed",
