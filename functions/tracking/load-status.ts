@@ -1,6 +1,9 @@
 import { findSignedPledge, findPledgeObstacles } from "#functions/campaigns/find-pledge.ts";
 import { loadComparers } from "#functions/nominations/achievement-report/assisted-writing/load-office.ts";
-import { findLastDay } from "#functions/nominations/achievement-report/assisted-writing/paper-copy.rules.ts";
+import {
+  digestPaperCopy,
+  findLastDay,
+} from "#functions/nominations/achievement-report/assisted-writing/paper-copy.rules.ts";
 import { listConfirmableFacts } from "#functions/nominations/achievement-report/writing.rules.ts";
 import { buildChecklist, textEditedAt } from "#functions/nominations/dossier/checklist.rules.ts";
 import { isEditable } from "#functions/nominations/dossier/editing.rules.ts";
@@ -105,6 +108,7 @@ export async function loadStatusOf(
   const lastDay = findLastDay(season, award, nomination.writing !== undefined);
   const isSeasonClosed = state === "draft" && lastDay < toLocalDate(now);
   const recusedId = nomination.route[nomination.current]?.name === "province-review" && nomination.writing?.personId;
+  const facts = listConfirmableFacts(nomination, files, deps.hasher);
   return {
     nomination,
     season,
@@ -134,7 +138,8 @@ export async function loadStatusOf(
     ),
     checklist: buildChecklist({ nomination, files, textEditedAt: textEditedAt(events), scale }),
     files,
-    facts: listConfirmableFacts(nomination, files, deps.hasher),
+    facts,
+    paperDigest: digestPaperCopy(deps.hasher, nomination, facts),
     comparers,
     versions,
     amended,

@@ -60,6 +60,8 @@ export type NominationStatus = {
    * wrote it.
    */
   readonly facts: readonly ConfirmableFact[];
+  /** What the form of a paper declaration or comparison posts. */
+  readonly paperDigest: string;
   /** Who may declare it a copy of the signed papers. Set only once its writer no longer may. */
   readonly comparers: readonly SeatHolder[] | undefined;
   readonly versions: readonly DossierVersion[];

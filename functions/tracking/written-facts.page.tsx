@@ -3,7 +3,6 @@ import {
   findPaperObstacle,
   isDeclared,
   isTypedLate,
-  joinFactDigests,
 } from "#functions/nominations/achievement-report/assisted-writing/paper-copy.rules.ts";
 import { writingMessages } from "#functions/nominations/achievement-report/writing.messages.ts";
 import type { ConfirmableFact } from "#functions/nominations/achievement-report/writing.rules.ts";
@@ -92,7 +91,7 @@ const PaperDeclaration = (props: NominationView & { readonly isLate: boolean }) 
       {!obstacle && (
         <form method="post" action={routes.nominationConfirm(nomination.id)}>
           <CsrfField />
-          <input type="hidden" name="onPaper" value={joinFactDigests(facts)} />
+          <input type="hidden" name="onPaper" value={props.paperDigest} />
           <Button kind="secondary">
             {comparers
               ? messages.compare

@@ -1,4 +1,5 @@
 import { askToConfirm } from "#functions/nominations/achievement-report/assisted-writing/ask-to-confirm.ts";
+import { digestPaperCopy } from "#functions/nominations/achievement-report/assisted-writing/paper-copy.rules.ts";
 import { describeNomination } from "#functions/nominations/achievement-report/describe-nomination.ts";
 import { listConfirmableFacts } from "#functions/nominations/achievement-report/writing.rules.ts";
 import { recordAnswerAndResume } from "#functions/nominations/lifecycle/answer-stage.ts";
@@ -68,8 +69,11 @@ export async function paperOffice(season: Partial<Season> = {}) {
       const files = getAward(before.award).required.map((slot) => anAcceptedFile(id, slot));
       await deps.nominations.save({ before, after: before, events: [], files });
     },
-    declare: async (who: Viewer) =>
-      askToConfirm(deps, visit(who, { onPaper: (await listFacts()).map(({ digest }) => digest).join("") })),
+    declare: async (who: Viewer, seen?: string) =>
+      askToConfirm(
+        deps,
+        visit(who, { onPaper: seen ?? digestPaperCopy(deps.hasher, await read(), await listFacts()) }),
+      ),
     takeOver: async (who: Viewer, from?: string) =>
       parsePage(await askToConfirm(deps, visit(who, { takeOver: from ?? (await show(who)).hidden("takeOver") }))),
     submit: async (who: Viewer) => {

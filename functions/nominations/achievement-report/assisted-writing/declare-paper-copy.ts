@@ -12,7 +12,7 @@ import { changeDraft } from "../../dossier/change-draft.ts";
 import { digestText } from "../../submit/timely-attempt.rules.ts";
 import { listConfirmableFacts } from "../writing.rules.ts";
 import { loadComparers } from "./load-office.ts";
-import { acceptsPaperCopy, findPaperObstacle, isDeclared, isTypedLate, joinFactDigests } from "./paper-copy.rules.ts";
+import { acceptsPaperCopy, digestPaperCopy, findPaperObstacle, isDeclared, isTypedLate } from "./paper-copy.rules.ts";
 
 /** Confirms every fact in the viewer's name, as a copy of the unit's signed papers. A repeat writes nothing. */
 export async function declarePaperCopy(
@@ -32,7 +32,7 @@ export async function declarePaperCopy(
     const files = await deps.nominations.listFiles(id);
     const facts = listConfirmableFacts(latest, files, deps.hasher);
     if (!latest.writing || facts.every(isDeclared)) return undefined;
-    if (findPaperObstacle(facts, files) || joinFactDigests(facts) !== seen) {
+    if (findPaperObstacle(facts, files) || digestPaperCopy(deps.hasher, latest, facts) !== seen) {
       said = "undeclared";
       return undefined;
     }

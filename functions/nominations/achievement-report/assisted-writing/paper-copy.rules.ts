@@ -5,10 +5,11 @@ import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
 import type { PersonRole, Season } from "#schemas/registry/registry.ts";
 import { endOfIntake } from "#schemas/rules/intake.rules.ts";
-import { isProvincial } from "#schemas/rules/provincial.rules.ts";
+import { isAppraisedOfficeDossier, isProvincial } from "#schemas/rules/provincial.rules.ts";
 import { awaitsVote } from "#schemas/rules/registry/cluster.rules.ts";
 import { currentFiles } from "../../documents/file-order.rules.ts";
 import { mayEndAlone } from "../../lifecycle/chosen.rules.ts";
+import { digestText } from "../../submit/timely-attempt.rules.ts";
 import type { ConfirmableFact } from "../writing.rules.ts";
 
 /** Only a province's own season accepts a copy of signed papers. Giấy khen needs none, and is granted by list. */
@@ -49,8 +50,15 @@ export function findPaperObstacle(
 }
 
 /** The form posts this, so that a declaration covers only what its page showed. */
-export const joinFactDigests = (facts: readonly ConfirmableFact[]): string =>
-  facts.map(({ digest }) => digest).join("");
+export function digestPaperCopy(
+  hasher: (text: string) => string,
+  nomination: Nomination,
+  facts: readonly ConfirmableFact[],
+): string {
+  // A comparison also certifies the merit line and the scores.
+  const text = isAppraisedOfficeDossier(nomination) ? digestText(hasher, nomination) : "";
+  return facts.map(({ digest }) => digest).join("") + text;
+}
 
 /** A writer discards any draft, and withdraws a paper dossier unless that would decide a vote or undo one. */
 export const mayWriterWithdraw = (nomination: Nomination, { role, personId }: PersonRole): boolean =>

@@ -77,7 +77,9 @@ it("names no national office on a province's dossier that is on hold", async () 
     const { text } = await office.show(who);
     expect([text.includes("Hồ sơ đang tạm dừng xét"), text.includes("Ban Tổ chức")]).toEqual([true, false]);
   }
-  expect(office.deps.mails.filter(({ text }) => text.includes("Ban Tổ chức cán bộ tạm dừng"))).toEqual([]);
+  const notices = office.deps.mails.filter(({ text }) => text.includes("được tạm dừng xét"));
+  expect(notices).not.toEqual([]);
+  expect(notices.filter(({ text }) => text.includes("Ban Tổ chức"))).toEqual([]);
 });
 
 describe("an appraised paper dossier that its writer returns", () => {
@@ -113,6 +115,13 @@ describe("an appraised paper dossier that its writer returns", () => {
 
   it("is the reviewers' task too", async () => {
     expect(await office.listTasks(mai)).toContain("revision");
+  });
+
+  it("is not compared by a page that was opened before its merit line changed", async () => {
+    const seen = (await office.show(mai)).hidden("onPaper");
+    await office.edit(lan, { part: "merit", merit: "Dẫn đầu toàn tỉnh về doanh thu" });
+    expect((await office.declare(mai, seen)).headers?.["location"]).toContain("said=undeclared");
+    expect((await office.submit(lan)).status).toBe(422);
   });
 
   it("must be compared again after its merit line changes", async () => {
