@@ -96,7 +96,8 @@ async function showDataSubject(deps: RequestDeps, request: AuthorisedRequest, su
 async function erase(deps: RequestDeps, request: AuthorisedRequest, subject: DataSubject) {
   const { key, email, person } = subject;
   const done = seeOther(`${routes.registryPersonalData()}?erased=1`);
-  const obstacle = await findObstacle(deps, subject);
+  // `subject` hides the objections to the viewer's own case, and an open one of those must stop the erasure too.
+  const obstacle = (await findObstacle(deps, subject)) ?? (await findObstacle(deps, await loadDataSubject(deps, key)));
   // After an objector's erasure, nothing is stored under the address.
   if (obstacle === "erased" || (obstacle === "nothing" && "email" in key)) return done;
   const form = erasureForm(request.language).parse(request.form);

@@ -6,12 +6,12 @@ import { audiences } from "#functions/platform/pure/audiences.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { isBarredAtDesk } from "#functions/work/load-judge.ts";
 import { Line } from "#schemas/primitives.ts";
 import type { CampaignYear, Pledge } from "#schemas/registry/pledge.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
 import type { UnitNamePart } from "#schemas/registry/unit-search.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { isOwnDeskCase } from "#schemas/rules/registry/own-case.rules.ts";
 import { type OwnAlliance } from "#schemas/runtime/env.ts";
 import { toLocalDate, isInForce } from "#schemas/values/dates.ts";
 import { compareUnitNames } from "#schemas/values/name-order.ts";
@@ -52,7 +52,7 @@ export async function admitLate(deps: AdmitLateDeps, request: SignedInRequest<{ 
       const responsibleAlliance = unit && (await findResponsibleAlliance(deps, unit));
       if (!unit || !responsibleAlliance) return { errors: { unit: errors.noAlliance } };
       const nominee = { kind: "collective", name: unit.name, organisationId: unit.id } as const;
-      if (isOwnDeskCase({ nominee, ownerId: unit.id, ...responsibleAlliance }, viewer))
+      if (await isBarredAtDesk(deps, { nominee, ownerId: unit.id, ...responsibleAlliance }, viewer))
         return { errors: { unit: errors.ownUnit }, status: 403 };
       const [existing] = await registry.findPledges(year, [unit.id]);
       if (existing?.signed) return { errors: { unit: errors.signed } };

@@ -128,6 +128,19 @@ describe("a late admission", () => {
     return parsePage(await withoutWrites(deps, () => admitLate(deps, request)));
   };
 
+  it("is refused to the stand-in of a desk member who works for the unit", async () => {
+    const { year } = await setUpCampaign(deps);
+    const roles = [{ personId: "desk", role: "officer", organisationId: "htx-po-ko", from: "2020-01-01" }];
+    await deps.importRegistryFile(RegistryFile.parse({ roles }));
+    const { person } = signedInAs("admin");
+    const seats = [
+      { ...signedInAs("desk").seats[0]!, personId: person.id, isStandIn: true as const, givenBy: ["desk"] },
+    ];
+    const form = new URLSearchParams({ q: "po ko", unit: "htx-po-ko", reason: "Bão lụt" });
+    const request = aSignedInRequest({ person, seats }, { method: "POST", params: { campaign: year.id }, form });
+    expect((await withoutWrites(deps, () => admitLate(deps, request))).status).toBe(403);
+  });
+
   it("is refused for a unit that has already signed", async () => {
     const { year, register } = await setUpCampaign(deps);
     await register("hoa", "htx-po-ko", registrationForm);

@@ -271,6 +271,14 @@ it.each([
   expect(text.includes(objector.name)).toBe(isShown);
 });
 
+it("stops an administrator from erasing the author of an open objection to his own case", async () => {
+  await deps.importRegistryFile(RegistryFile.parse({ people: [{ id: "lo", ...objector }] }));
+  await nominate("Trần Quản");
+  await object();
+  const request = await aRequest("admin", { person: "lo", step: "erase", consent: "yes" });
+  expect((await withoutWrites(deps, () => answerDataRequest(deps, request))).status).toBe(409);
+});
+
 it.each([
   ["desk", 0],
   ["colleague", 1],
