@@ -52,13 +52,14 @@ export const earlierAwardMail = (
   const { id, state, nominee, withdrawn, answered, corrects } = entry;
   const { subject, intro } = (corrects ? aboutCorrection : messages)[state];
   const reason = (withdrawn ?? answered)?.reason;
+  const before = corrects?.before;
   const kind = state === "waiting" ? "earlier-award-asked" : "earlier-award-answered";
   return {
     ...buildRoleMail(kind, `${id}-${state}`, to, `${subject}: ${nominee}`, [
       paragraph(intro),
       paragraph(`${summariseEntry(entry, unit)}.`),
-      ...(corrects
-        ? [paragraph(`Trước khi đính chính: ${formatLine(corrects.before.name, corrects.before.award, "vi")}.`)]
+      ...(before
+        ? [paragraph(`Trước khi đính chính: ${formatLine(before.name, before.award, "vi", before.paper)}.`)]
         : []),
       ...(reason === undefined ? [] : [paragraph(messages.reason(reason))]),
       { kind: "button", label: messages.open, url: `${publicUrl}${routes.earlierAward(id)}` },

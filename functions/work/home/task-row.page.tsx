@@ -46,7 +46,7 @@ export const TaskListItem = (props: Props) => {
         {task.kind === "bloc" && <AwardRefusalLinks task={task} />}
         {task.kind === "noPlace" && task.nomination && (
           <p>
-            <a href={routes.registrySeason(task.nomination.seasonId)}>{messages.allowMorePlaces}</a>
+            <a href={routes.provinceSeason(task.nomination.seasonId)}>{messages.allowMorePlaces}</a>
           </p>
         )}
         {task.contacts?.map(({ name, phone, email }) => (

@@ -292,6 +292,12 @@ async function sendPaperCorrection(paper: Fields) {
   return { paperId, id };
 }
 
+it("names the old number in the email that asks to confirm a corrected one", async () => {
+  await sendPaperCorrection({ number: "641/QĐ", date: "11/10/2022" });
+  const mail = deps.mails.findLast(({ kind }) => kind === "earlier-award-asked");
+  expect(mail?.text).toMatch(/Trước khi đính chính: [^]*số 6\/QĐ ngày 10\/10\/2022/u);
+});
+
 it("cites a corrected number and date in the dossier, paper, register, search, report and export", async () => {
   const { paperId, id } = await sendPaperCorrection({ number: "641/QĐ", date: "11/10/2022" });
   expect((await readEntry("desk", id)).text).toMatch(/số 6\/QĐ ngày 10\/10\/2022[^]*số 641\/QĐ ngày 11\/10\/2022/u);

@@ -28,8 +28,8 @@ const outcomes = {
     title: "Suy Tôn đang khởi động",
     titleEn: "Suy Tôn is starting.",
     problem: 503,
-    vi: "Xin đợi trong giây lát.",
-    en: "This takes a moment.",
+    vi: "Xin đợi trong giây lát. Chưa có gì được ghi.",
+    en: "This takes a moment. Nothing was recorded.",
   },
   "timed out": {
     ...busy,

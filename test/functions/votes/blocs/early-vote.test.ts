@@ -9,6 +9,7 @@ import { answerMeeting } from "#functions/votes/bloc-meeting/answer-meeting.ts";
 import { recordMeeting } from "#functions/votes/bloc-meeting/record-meeting.ts";
 import { printMinutes } from "#functions/votes/minutes/print-minutes.ts";
 import { openSessionRoute } from "#functions/votes/session/open/open-session.ts";
+import { showHome } from "#functions/work/home/show-home.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
@@ -118,6 +119,15 @@ it("names the end of intake and the bloc's submitted rivals in the preview", asy
   expect(text).toContain("lần bình xét này: HTX mẫu 03; HTX mẫu 04; HTX mẫu 05.");
 });
 
+it("says that rivals may be missing if more than 200 dossiers are in review", async () => {
+  const warning = "không được nêu tên ở đây";
+  for (const number of range(101, 299)) await submit(3, { id: anId("n", number) });
+  expect((await postOpening()).text).not.toContain(warning);
+  await submit(4);
+  await submit(5);
+  expect((await postOpening()).text).toContain(warning);
+});
+
 it("opens an early vote only with the tick, if the form asked for it", async () => {
   expect((await postOpening()).html).toContain('name="consentAsked"');
   expect((await postOpening({ step: "open", consentAsked: "yes" })).status).toBe(422);
@@ -158,6 +168,14 @@ it("names the rival in the minutes, although the post had no tick", async () => 
   const draw = vi.spyOn(deps, "drawMinutes");
   await printMinutes(deps, deps.request(leader, "/", undefined, { id: deps.sessionId }));
   expect(draw.mock.calls[0]?.[0].opening.join(" ")).toMatch(/đến hết ngày 16\/01\/2023\..*: HTX mẫu 03\./u);
+});
+
+it("links the reviewer of a dossier without a place to her own season's form", async () => {
+  await giveAwayFlag();
+  await deps.nominate(3, 98);
+  await sweep();
+  const { links } = parsePage(await showHome(deps, deps.request("lan", "/")));
+  expect(links.map(({ href }) => href)).toContain(`/province/seasons/${season.id}`);
 });
 
 it("gives a dossier without a place to the reviewer, until she allows another", async () => {
