@@ -137,7 +137,9 @@ describe.each(machineFiles)("the $name machine", ({ machine, source, tasks: name
 
   it("calls exactly the tasks that its definition lists, each by its own placeholder", () => {
     const placeholders = [...source.matchAll(/\$\{(\w+)\}/gu)].map(([, name]) => name);
-    expect([...new Set(placeholders)].sort()).toEqual(named.map((task) => `${task}Arn`).sort());
+    // Each named stage has its own state that opens it.
+    const once = placeholders.filter((name, index) => name !== "OpenStageArn" || placeholders.indexOf(name) === index);
+    expect(once.sort()).toEqual(named.map((task) => `${task}Arn`).sort());
   });
 
   it("reads only variables that it assigns", () => {

@@ -49,7 +49,7 @@ describe("the verify command", () => {
     await tamperWithEvent();
     const { status, stdout } = await verify([anId("n", 1)]);
     await season.restore();
-    expect(stdout).toMatch(/^DIFFERS {2}Audit chains of 1 nomination/m);
+    expect(stdout).toMatch(/^DIFFERS {2}Audit chains of 1 nomination\b/m);
     expect(stdout).toContain("the chain breaks at event 2");
     expect(status).toBe(1);
   });

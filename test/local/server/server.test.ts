@@ -122,7 +122,7 @@ it("goes from the first email to a signed decision with delivered emails only", 
     500,
   );
   expect(await run("verify", "01/2022")).toContain("Everything fits");
-  expect(await run("export", join(folder, "running"))).toContain("Exported 1 dossier, 1 decision");
+  expect(await run("export", join(folder, "running"))).toMatch(/Exported 1 dossier, 1 decision\b/u);
 
   const other = { season, nominee: "htx-cong-bang-thuan-an", award: "MERIT_CHAIR" } as const;
   const refused = await createDraftNomination({ url: site }, other);

@@ -45,7 +45,7 @@ it("neither starts nor submits one after the tenth working day", async () => {
   office.deps.setNow(eleventhMorning);
   expect((await withoutWrites(office.deps, () => office.submit(lan))).status).toBe(422);
   const refused = parsePage(await office.start(lan, { id: office.id.replace(/.$/u, "2"), personName: "Hà Thị Mơ" }));
-  expect([refused.status, refused.text]).toEqual([422, expect.not.stringContaining("hỏi Liên minh HTX tỉnh")]);
+  expect([refused.status, refused.text]).toEqual([422, expect.stringContaining("đã hết hạn nhận hồ sơ")]);
 });
 
 it("offers the office only the awards that take a paper dossier, and an officer none", async () => {
