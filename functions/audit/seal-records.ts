@@ -7,7 +7,7 @@ import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { step } from "#functions/platform/step.ts";
 import type { ChainHead } from "#schemas/audit/checkpoint.ts";
-import { SealRecordsInput, SealRecordsOutput } from "#schemas/runtime/steps.ts";
+import { ScheduledEvent, SealRecordsOutput } from "#schemas/runtime/steps.ts";
 import { boxCheckpointId } from "./checks/check-checkpoints.rules.ts";
 import { indexOlderDecisions } from "./index-older-decisions.ts";
 import { recoverSignedPlaces } from "./recover-signed-places.ts";
@@ -40,7 +40,7 @@ const indexDependencies = [...archiveDependencies, providers.decisions, provider
 
 export const handler = step({
   name: "seal-records",
-  input: SealRecordsInput,
+  input: ScheduledEvent,
   output: SealRecordsOutput,
   run: inject([...dependencies, ...indexDependencies], async (deps) => {
     await checkpointRecords(deps);

@@ -23,7 +23,7 @@ import { followUpDossier, workSources } from "#functions/work/reminders/sources.
 import { createStallRecorder } from "#functions/work/stalls/scan-stalls.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Instant } from "#schemas/primitives.ts";
-import { SweepDeadlinesInput, SweepDeadlinesOutput } from "#schemas/runtime/steps.ts";
+import { ScheduledEvent, SweepDeadlinesOutput } from "#schemas/runtime/steps.ts";
 import type { SessionSummary } from "#schemas/votes/session.ts";
 import { seatKey, deskSeat, type Party } from "#schemas/work/obligation.ts";
 import type { DossierRecord } from "#schemas/work/work-records.ts";
@@ -226,7 +226,7 @@ const loadWorkflowStates = async (
 
 export const handler = step({
   name: "sweep-deadlines",
-  input: SweepDeadlinesInput,
+  input: ScheduledEvent,
   output: SweepDeadlinesOutput,
   run: inject(dependencies, sweepDeadlines),
 });

@@ -13,8 +13,6 @@ export type Mailer = {
    * once for a whole list. Throws if they cannot be stored, so that the workflow step is retried.
    */
   readonly send: (...mails: readonly Mail[]) => Promise<void>;
-  /** Sends a digest email, then marks the held emails that it includes as delivered with it. */
-  readonly sendDailyDigest: (held: readonly MailRecord[], mail: Mail) => Promise<void>;
   /** Takes emails that were held for a digest out of the queue, unsent. */
   readonly dropHeld: (held: readonly MailRecord[]) => Promise<void>;
   /**
@@ -28,8 +26,8 @@ export type Mailer = {
    */
   readonly sendSecret: (mail: Mail, secret: string) => Promise<boolean>;
   /**
-   * Sends the emails that their callers left, until an outage. `refresh` returns the current version of
-   * an email, or undefined to drop it. Returns how many left the queue.
+   * Sends the emails that their callers did not, until an outage. `refresh` returns the current version of
+   * an email, or undefined to drop it. Returns how many were sent or dropped.
    */
   readonly retryPending: (
     refresh: (mail: Mail, queuedAt: Instant) => Promise<Mail | undefined>,

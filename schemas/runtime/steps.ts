@@ -142,12 +142,11 @@ export type RecordBounceInput = z.infer<typeof RecordBounceInput>;
 export const RecordBounceOutput = z.object({ noted: NonNegativeInt });
 export type RecordBounceOutput = z.infer<typeof RecordBounceOutput>;
 
-/** The scheduled event of the audit checkpoint step. Its content is ignored. */
-export const SealRecordsInput = z.unknown();
+/** The input of a scheduled function. Its content is ignored. */
+export const ScheduledEvent = z.unknown();
+
 export const SealRecordsOutput = z.void();
 
-/** The scheduled event of the webhook delivery step. Its content is ignored. */
-export const CallHooksInput = z.unknown();
 /** The number of deliveries that were accepted (`taken`) and of webhooks that are failing. */
 export const CallHooksOutput = z.object({
   taken: NonNegativeInt,
@@ -155,14 +154,10 @@ export const CallHooksOutput = z.object({
 });
 export type CallHooksOutput = z.infer<typeof CallHooksOutput>;
 
-/** The scheduled event of the outbox. Its content is ignored. */
-export const SendMailInput = z.unknown();
 /** The number of emails that left the outbox, sent or dropped. */
 export const SendMailOutput = z.object({ mails: NonNegativeInt });
 export type SendMailOutput = z.infer<typeof SendMailOutput>;
 
-/** The scheduled event of the sweep. Its content is ignored. */
-export const SweepDeadlinesInput = z.unknown();
 /** Counts of what one deadline sweep checked and did. */
 export const SweepDeadlinesOutput = z.object({
   looked: NonNegativeInt,

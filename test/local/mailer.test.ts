@@ -30,6 +30,8 @@ import { linkTokenPlaceholder, MailRecord, type Mail } from "#schemas/messaging/
 import { captureLog } from "#test/support/captured-log.ts";
 import { startEmbeddedStores } from "#test/support/embedded-stores.ts";
 
+const including = (held: readonly MailRecord[], digest: Mail) => ({ ...digest, heldIds: held.map(({ id }) => id) });
+
 const clock = createVirtualClock(0);
 /** Counts requests to the mail service. */
 let asked = 0;
@@ -180,7 +182,7 @@ describe("one mailbox, in order", { shuffle: false }, () => {
       await later.retryPending(keepUnchanged);
       await later.sendSecret(titled("moved-receipt"), "secret");
       await later.sendSecret({ ...titled("moved-code"), kind: "sign-in-code" }, "secret");
-      await later.sendDailyDigest([], titled("moved-digest"));
+      await later.send(titled("moved-digest"));
       expect((await deliveredSubjects(to.email)).toSorted()).toEqual(["moved-code", "record-corrected-1-old"]);
       expect((await deliveredSubjects(person.email)).toSorted()).toEqual([
         "moved-digest",
@@ -227,9 +229,11 @@ describe("one mailbox, in order", { shuffle: false }, () => {
         writtenStates.push(items.map((item) => "put" in item && item.put["state"]));
         return table.write(items);
       };
-      await mailerAt(() => "2022-10-10T01:00:00.000Z", "original", { write }).sendDailyDigest(
-        await dynamoMailRecords(table).listHeldForDailyDigest("bao"),
-        { ...aMail("daily-bao-20221010", to), kind: "daily" },
+      await mailerAt(() => "2022-10-10T01:00:00.000Z", "original", { write }).send(
+        including(await dynamoMailRecords(table).listHeldForDailyDigest("bao"), {
+          ...aMail("daily-bao-20221010", to),
+          kind: "daily",
+        }),
       );
       expect(writtenStates).toEqual([["pending"], [false], ["sent", "joined"]]);
     });
@@ -240,7 +244,7 @@ describe("one mailbox, in order", { shuffle: false }, () => {
       const records = dynamoMailRecords(dynamoWorkTable(stores.tableName));
       const held = await records.listHeldForDailyDigest("cuc");
       const digest = { ...aMail("daily-cuc-20221010", to), kind: "daily" as const };
-      await duringOutage(() => mailerAt(() => "2022-10-10T01:00:00.000Z").sendDailyDigest(held, digest));
+      await duringOutage(() => mailerAt(() => "2022-10-10T01:00:00.000Z").send(including(held, digest)));
       expect(await mailerAt(() => "2022-10-10T01:15:00.000Z").retryPending(keepUnchanged)).toBe(1);
       expect(await deliveredSubjects(to.email)).toHaveLength(1);
       expect(await records.listHeldForDailyDigest("cuc")).toEqual([]);
@@ -255,10 +259,12 @@ describe("one mailbox, in order", { shuffle: false }, () => {
         })),
       );
       const records = dynamoMailRecords(dynamoWorkTable(stores.tableName));
-      await mailer.sendDailyDigest(await records.listHeldForDailyDigest("sen"), {
-        ...aMail("daily-sen-20221010", to),
-        kind: "daily",
-      });
+      await mailer.send(
+        including(await records.listHeldForDailyDigest("sen"), {
+          ...aMail("daily-sen-20221010", to),
+          kind: "daily",
+        }),
+      );
       expect(await records.listHeldForDailyDigest("sen")).toEqual([]);
     });
 
@@ -288,10 +294,10 @@ describe("one mailbox, in order", { shuffle: false }, () => {
         ...aMail(`daily-an-202210${day}`, to),
         kind: "daily" as const,
       });
-      await duringOutage(() => mailerAt(() => "2022-10-10T01:00:00.000Z").sendDailyDigest(held, daily(10)));
+      await duringOutage(() => mailerAt(() => "2022-10-10T01:00:00.000Z").send(including(held, daily(10))));
       expect(await records.listHeldForDailyDigest("an")).toHaveLength(2);
       expect(await records.listDailyDigestRecipients()).toEqual(["an"]);
-      for (let time = 1; time <= 2; time += 1) await mailer.sendDailyDigest(held, daily(11));
+      for (let time = 1; time <= 2; time += 1) await mailer.send(including(held, daily(11)));
       expect(await deliveredSubjects(to.email)).toEqual(["Cần ý kiến"]);
       expect([await records.listHeldForDailyDigest("an"), await records.listDailyDigestRecipients()]).toEqual([[], []]);
       expect(await recordOf("result-told-one")).toMatchObject({ state: "joined" });

@@ -53,7 +53,6 @@ export const fakeOutbox = (
         await sending.get(mail.id);
       }
     },
-    sendDailyDigest: (_held, mail) => mailer.send(mail),
     dropHeld: () => Promise.resolve(),
     sendQueued: async (...outgoing) => {
       await mailer.send(...outgoing);

@@ -1,5 +1,5 @@
 import type { LetterDocument, LetterSection } from "#schemas/documents/letter-document.ts";
-import { withEndPunctuation } from "#schemas/rules/paper-wording.rules.ts";
+import { closeBody, punctuateList } from "#schemas/rules/paper-wording.rules.ts";
 import { layoutLetterhead, layoutTitle, layoutRecipients, layoutSignatureColumn } from "./decree-parts.ts";
 import { fullWidth, type HorizontalSpan, mm } from "./drawing/measures.ts";
 import { createPdfBuilder } from "./file/pdf-builder.ts";
@@ -33,10 +33,7 @@ export const drawLetter = async (content: LetterDocument): Promise<Uint8Array> =
           }),
         )),
     spacer(4),
-    ...content.bases.flatMap((basis, index) => {
-      const mark = index === content.bases.length - 1 ? "." : ";";
-      return layoutParagraph([{ text: withEndPunctuation(basis, mark), style: "italic", size }]);
-    }),
+    ...punctuateList(content.bases).flatMap((text) => layoutParagraph([{ text, style: "italic", size }])),
     ...content.parts.flatMap((part, index) => layoutPart(part, index === last)),
     ...layoutClosing(content),
   ];
@@ -45,11 +42,8 @@ export const drawLetter = async (content: LetterDocument): Promise<Uint8Array> =
 };
 
 const layoutPart = ({ heading, paragraphs, table: tableData }: LetterSection, isLast: boolean): LayoutBlock[] => {
-  const prose = paragraphs.map((text, index) => {
-    const ended = isLast && index === paragraphs.length - 1 ? withEndPunctuation(text, "./.") : text;
-    return layoutParagraph([{ text: ended, style: "regular", size }]);
-  });
-  const text = prose.flat();
+  const ended = isLast ? closeBody(paragraphs) : paragraphs;
+  const text = ended.flatMap((line) => layoutParagraph([{ text: line, style: "regular", size }]));
   return [
     ...(heading === undefined ? [] : keepWithNext(layoutParagraph([{ text: heading, style: "bold", size }]))),
     // The signature must not be on a page without any body text.

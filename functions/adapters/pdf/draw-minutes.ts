@@ -1,5 +1,5 @@
 import type { MinutesDocument, MinutesRound } from "#schemas/documents/minutes-document.ts";
-import { withEndPunctuation, formatNumberLine } from "#schemas/rules/paper-wording.rules.ts";
+import { closeBody, formatNumberLine, punctuateList } from "#schemas/rules/paper-wording.rules.ts";
 import { layoutLetterhead, layoutTitle, layoutRecipients, layoutSignatureColumn } from "./decree-parts.ts";
 import { fullWidth, mm } from "./drawing/measures.ts";
 import { createPdfBuilder } from "./file/pdf-builder.ts";
@@ -94,10 +94,7 @@ const layoutBody = (content: MinutesDocument, size: number): LayoutBlock[] => {
   return [
     ...layoutTitle("BIÊN BẢN", content.subject, size),
     spacer(6),
-    ...layout.prose(
-      content.bases.map((basis, index) => withEndPunctuation(basis, index === content.bases.length - 1 ? "." : ";")),
-      "italic",
-    ),
+    ...layout.prose(punctuateList(content.bases), "italic"),
     ...layout.prose(content.opening),
     ...layout.heading(numbered("THÀNH PHẦN")),
     ...layout.prose(content.officers),
@@ -109,7 +106,7 @@ const layoutBody = (content: MinutesDocument, size: number): LayoutBlock[] => {
     ...layoutVote(content, layout),
     ...layout.heading(numbered("KẾT LUẬN")),
     ...keepLastLines(layout.prose(content.result), 2),
-    ...keepWithNext(layout.prose(content.closing.map(markEndOfText))),
+    ...keepWithNext(layout.prose(closeBody(content.closing))),
   ];
 };
 
@@ -138,9 +135,6 @@ const createHeadingNumberer = (hasAgenda: boolean) => {
   const numbers = hasAgenda ? ["I", "II", "III", "IV"] : ["I", "II", "III"];
   return (title: string): string => `${numbers.shift() ?? ""}. ${title}`;
 };
-
-const markEndOfText = (text: string, index: number, all: readonly string[]) =>
-  index === all.length - 1 ? withEndPunctuation(text, "./.") : text;
 
 /** Keeps the end of a text on the page of what follows: a table, or the signatures. */
 const keepLastLines = (blocks: readonly LayoutBlock[], count: number) => [

@@ -132,7 +132,7 @@ export const sesMailer = (
     }
   };
 
-  /** Sends a caller's stored emails while its time lasts. Returns whether all that are due left. */
+  /** Sends a caller's stored emails while its time lasts. Returns whether every due one was sent or dropped. */
   const sendStored = async (records: readonly MailRecord[], startedAt: string): Promise<boolean> => {
     const due = records.filter((record) => isClaimable(record, clock.now()));
     const results: boolean[] = [];
@@ -151,19 +151,15 @@ export const sesMailer = (
     return due.length === 0 && results.every(Boolean);
   };
 
-  const storeAndSend: Mailer["send"] = async (...mails) => {
-    const at = clock.now();
-    await sendStored(await storeMails(table, mails, at), at);
-  };
-
   return {
     has: async (mailId) => (await table.get(MailRecord, keys.mail(mailId))) !== undefined,
 
     isHeld: async () => !(await isLive()),
 
-    send: storeAndSend,
-
-    sendDailyDigest: (held, digest) => storeAndSend({ ...digest, heldIds: held.map(({ id }) => id) }),
+    send: async (...mails) => {
+      const at = clock.now();
+      await sendStored(await storeMails(table, mails, at), at);
+    },
 
     dropHeld: async (held) => {
       await mapInBatches(held, (record) => recordOutcome(record, { state: "dropped" }), 5);

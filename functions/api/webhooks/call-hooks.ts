@@ -5,7 +5,7 @@ import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { step } from "#functions/platform/step.ts";
 import type { Webhook, ChangeFeedEntry } from "#schemas/messaging/webhook.ts";
 import type { Instant } from "#schemas/primitives.ts";
-import { CallHooksInput, CallHooksOutput } from "#schemas/runtime/steps.ts";
+import { ScheduledEvent, CallHooksOutput } from "#schemas/runtime/steps.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
 import { buildWebhookPayload } from "./webhooks.rules.ts";
 
@@ -108,7 +108,7 @@ const saveProgress = async ({ webhooks }: DeliveryDeps, webhook: Webhook): Promi
 
 export const handler = step({
   name: "call-hooks",
-  input: CallHooksInput,
+  input: ScheduledEvent,
   output: CallHooksOutput,
   run: inject(dependencies, deliverWebhooks),
 });

@@ -2,7 +2,7 @@ import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { step } from "#functions/platform/step.ts";
 import { workDependencies } from "#functions/work/records/work-deps.ts";
-import { SendMailInput, SendMailOutput } from "#schemas/runtime/steps.ts";
+import { ScheduledEvent, SendMailOutput } from "#schemas/runtime/steps.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
 import { refreshQueuedMail } from "./refresh-queued-mail.ts";
 
@@ -23,7 +23,7 @@ export async function sendMail(deps: DepsFrom<typeof dependencies>): Promise<Sen
 
 export const handler = step({
   name: "send-mail",
-  input: SendMailInput,
+  input: ScheduledEvent,
   output: SendMailOutput,
   run: inject(dependencies, sendMail),
 });

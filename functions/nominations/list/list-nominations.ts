@@ -57,23 +57,15 @@ export async function listNominations(
     ...[...new Set(listed.map(({ seasonId }) => seasonId))].map((id) => deps.registry.findSeason(id)),
   ]);
   const single = own.filter((one) => displayedState(one) === "draft" && one.listId === undefined).slice(0, maxDrafts);
-  const areHeld = await Promise.all(
-    single.map((nomination) => {
+  const awarded = await Promise.all(
+    single.map(async (nomination) => {
       const season = seasons.find((one) => one?.id === nomination.seasonId);
-      return isAwardHeld(deps, {
-        nomination,
-        season,
-        owner: organisations.find(({ id }) => id === nomination.ownerId),
-      });
+      const owner = organisations.find(({ id }) => id === nomination.ownerId);
+      return (await isAwardHeld(deps, { nomination, season, owner })) ? [nomination] : [];
     }),
   );
   return htmlReply(pageContext, ListNominationsPage, {
-    mine:
-      mine &&
-      groupNominations(
-        own,
-        single.filter((_, index) => areHeld[index]),
-      ),
+    mine: mine && groupNominations(own, awarded.flat()),
     isToDoCut: [...drafts, own.filter(({ state }) => state === "returned")].some(({ length }) => length >= maxDrafts),
     waiting: waiting?.items,
     nextWaiting: waiting?.next,

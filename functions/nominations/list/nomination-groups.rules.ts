@@ -17,10 +17,10 @@ type DisplayedState = Nomination["state"] | "pressed";
 export const displayedState = ({ state, press }: Nomination): DisplayedState =>
   state !== "closed" && isWaiting(press) ? "pressed" : state;
 
-/** Groups and sorts an organisation's nominations into to do, under way and ended. `needless` drafts count as ended. */
+/** Groups and sorts an organisation's nominations into to do, under way and ended. Drafts for an award already held count as ended. */
 export const groupNominations = (
   nominations: readonly Nomination[],
-  needless: readonly Nomination[] = [],
+  alreadyAwarded: readonly Nomination[] = [],
 ): NominationGroups => {
   const inStates = (...states: readonly DisplayedState[]) =>
     nominations.filter((nomination) => states.includes(displayedState(nomination)));
@@ -29,11 +29,11 @@ export const groupNominations = (
     toDo: [
       ...inStates("returned").sort((a, b) => ((a.due ?? "9") < (b.due ?? "9") ? -1 : 1)),
       ...inStates("draft")
-        .filter((draft) => !needless.includes(draft))
+        .filter((draft) => !alreadyAwarded.includes(draft))
         .sort(newestFirst),
     ],
     underWay: inStates("in-stage", "pressed").sort((a, b) => ((a.due ?? "9") < (b.due ?? "9") ? -1 : 1)),
-    ended: [...inStates("closed"), ...needless].sort(newestFirst),
+    ended: [...inStates("closed"), ...alreadyAwarded].sort(newestFirst),
   };
 };
 

@@ -1,9 +1,10 @@
-import type { DossierFile } from "#schemas/files/dossier.ts";
 /*
  * A malware scan can take minutes, and nothing is submitted while it runs. A submit attempt during
  * a scan is an order that the sweep carries out. Release 0.7.0 recorded only an event, which counts
  * for a further attempt within a day.
  */
+
+import type { DossierFile } from "#schemas/files/dossier.ts";
 import type { ReadableEvent, Actor, NewEvent } from "#schemas/nominations/event.ts";
 import type { ListedNomination, Nomination } from "#schemas/nominations/nomination.ts";
 import { isWaiting, type SubmitAttempt } from "#schemas/nominations/submit-attempt.ts";

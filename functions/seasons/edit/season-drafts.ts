@@ -1,4 +1,5 @@
 import { offersAward } from "#functions/nominations/eligibility/eligibility.rules.ts";
+import { listAllPages } from "#functions/platform/pure/list-all-pages.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
@@ -9,14 +10,8 @@ import { newLastDayMail } from "./season-changes.mails.ts";
 
 type DraftDeps = Pick<Deps, "clock" | "hasher" | "mailer" | "nominations" | "publicUrl" | "registry">;
 
-export async function listDrafts(
-  deps: Pick<Deps, "nominations">,
-  season: Season,
-  cursor?: string,
-): Promise<ListedNomination[]> {
-  const { items, next } = await deps.nominations.listByStage(season.id, "draft", { limit: 200, cursor });
-  return [...items, ...(next === undefined ? [] : await listDrafts(deps, season, next))];
-}
+export const listDrafts = ({ nominations }: Pick<Deps, "nominations">, season: Season): Promise<ListedNomination[]> =>
+  listAllPages((cursor) => nominations.listByStage(season.id, "draft", { limit: 200, cursor }));
 
 const listOfficers = ({ clock, registry }: DraftDeps, organisationId: string) =>
   registry.listSeatHolders({ role: "officer", organisationId }, toLocalDate(clock.now()));

@@ -133,7 +133,7 @@ const sendDailyDigest = async (
   const held = allHeld.filter((one) => !outdated.includes(one));
   const id = dailyDigestId(to.id, toLocalDate(now)) + (occasion === undefined ? "" : `-${occasion}`);
   const mail = buildDailyDigestMail({ id, to, publicUrl, now }, selectDailyDigest(rows, last, now), held);
-  if (mail) await mailer.sendDailyDigest(held, { ...mail, recentNews: listRecentNews(rows, now) });
+  if (mail) await mailer.send({ ...mail, heldIds: held.map(({ id }) => id), recentNews: listRecentNews(rows, now) });
   return mail !== undefined;
 };
 

@@ -52,6 +52,7 @@ async function reportUnansweredObjection(
   const due = dueOf(work);
   const id = `${nomination.id}-objection-${compactDay(due)}`;
   const mails = await buildPassOnNotices(deps, nomination, { id, party: "desk", due }, id);
+  // An administrator whose own case this is, is not asked to take it over.
   const askedIds = [...responsible, ...successors].map(({ person }) => person.id);
   return mails.filter((mail) => !mail.id.startsWith("take-over-") || askedIds.includes(mail.to.personId));
 }
