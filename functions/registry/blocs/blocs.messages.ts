@@ -57,7 +57,8 @@ export const blocMessages = defineMessages({
       taken: "Năm này đã có khối tên như vậy",
       outside: "Chọn một thành viên của khối, hoặc Liên minh tỉnh",
       deputyError: "Khối phó phải là một thành viên khác khối trưởng",
-      unknown: (text: string) => `Không tìm thấy đúng một đơn vị của tỉnh là “${text}”; ghi đủ tên, hoặc mã số đăng ký`,
+      unknown: (text: string) =>
+        `Không tìm thấy đúng một đơn vị đang hoạt động của tỉnh là “${text}”; ghi đủ tên, hoặc mã số đăng ký`,
       elsewhere: (unit: string, bloc: string) => `${unit} đã thuộc ${bloc}; bỏ đơn vị khỏi khối đó trước`,
       voted: "Khối đã bình xét trong năm này, nên thành viên, khối trưởng và khối phó giữ nguyên đến hết năm",
       many: `Một tỉnh có tối đa ${blocLimits.maxPerYear} khối trong năm`,
@@ -120,7 +121,7 @@ export const blocMessages = defineMessages({
       outside: "Choose a member of the bloc, or the provincial alliance",
       deputyError: "The deputy must be a member other than the leader",
       unknown: (text) =>
-        `“${text}” does not name exactly one unit of the province; enter its full name or its registration number`,
+        `“${text}” does not name exactly one active unit of the province; enter its full name or its registration number`,
       elsewhere: (unit, bloc) => `${unit} is already in ${bloc}; remove it there first`,
       voted: "The bloc has begun to vote, so its members, leader and deputy stay until the year is over",
       many: `A province has at most ${blocLimits.maxPerYear} blocs in a year`,

@@ -4,12 +4,14 @@ import type { World } from "../world/world.ts";
 
 export const listUnfinished = (world: World): Waiting[] => listWaiting(world).filter(({ kind }) => kind !== "draft");
 
-/** A bloc that has voted takes no new member. */
+/** A bloc that has voted takes no new member, and no bloc takes a unit that has ended. */
 export function hasNoBlocLeft(world: World, id: string): boolean {
   const { records } = world;
   const nomination = listWithoutBloc(world).find((one) => one.id === id);
   if (!nomination) return false;
-  const { allianceId, seasonId } = nomination;
+  const { allianceId, ownerId, seasonId } = nomination;
+  const until = records.find("organisation", ownerId)?.until;
+  if (until !== undefined && until < world.today()) return true;
   const { year } = inSeason(world, seasonId);
   const voted = new Set([...records.all("session"), ...records.all("meeting")].map(({ clusterId }) => clusterId));
   return records
