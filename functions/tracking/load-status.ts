@@ -21,7 +21,7 @@ import { findFreezeSeat } from "#functions/platform/pure/permissions.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { NominationStore } from "#functions/ports/nominations/nominations.ts";
 import type { Registry } from "#functions/ports/registry/registry.ts";
-import { isBarredAtDesk } from "#functions/work/load-judge.ts";
+import { loadOtherDeciders } from "#functions/work/load-judge.ts";
 import { withListSubmitAttempts } from "#functions/work/records/list-submit-attempts.ts";
 import type { AmendmentSummary } from "#schemas/decision.ts";
 import type { DossierVersion } from "#schemas/files/dossier.ts";
@@ -81,7 +81,8 @@ export async function loadStatusOf(
 ): Promise<NominationStatus> {
   const { nominations, registry, clock } = deps;
   const { id, seasonId, ownerId, holder, award, state } = nomination;
-  const showsGrounds = findFreezeSeat(viewer) !== undefined && !(await isBarredAtDesk(deps, nomination, viewer));
+  const otherDeciders = findFreezeSeat(viewer) && (await loadOtherDeciders(deps, nomination, viewer));
+  const showsGrounds = findFreezeSeat(viewer) !== undefined && !otherDeciders;
   const now = clock.now();
   const [season, owner, files, events, versions, holders, amended] = await Promise.all([
     registry.findSeason(seasonId),
@@ -144,6 +145,7 @@ export async function loadStatusOf(
     versions,
     amended,
     showsGrounds,
+    otherDeciders,
     frozenBy: names.people.find((entry) => entry.id === nomination.frozen?.by)?.name ?? "",
     holders: holders.map(({ person }) => person),
     events,

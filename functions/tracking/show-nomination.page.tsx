@@ -82,7 +82,7 @@ export const ShowNominationPage = (view: Props) => {
         />
       )}
       <FrozenNotice {...view} />
-      {nomination.state !== "closed" && (
+      {nomination.state !== "closed" && !view.otherDeciders && (
         <ResolveDuplicateLink id={nomination.id} noted={[...view.concerns, ...(nomination.noted ?? [])]} />
       )}
       {is.owner && <UnlistedNotice unit={view.owner} />}
@@ -202,7 +202,7 @@ const FrozenNotice = (view: NominationView) => {
           <p>{line}</p>
         ))}
         {is.owner && nomination.state === "returned" && <p>{messages.notice.ownerReturned}</p>}
-        {is.desk && <AnswerObjectionLink nomination={nomination} />}
+        {is.desk && !view.otherDeciders && <AnswerObjectionLink nomination={nomination} />}
       </Notice>
       {view.showsGrounds && frozen && <FreezeFacts frozen={frozen} by={view.frozenBy} />}
     </>

@@ -52,6 +52,8 @@ export type NominationStatus = {
   readonly frozenBy: string;
   /** A freeze's grounds may name who complained, so the desk does not read them in its own case. */
   readonly showsGrounds: boolean;
+  /** Set if the viewer is at the desk and this is their own case: who may act instead. */
+  readonly otherDeciders: readonly string[] | undefined;
   readonly trackSteps: readonly TrackStep[];
   readonly checklist: Checklist;
   readonly files: readonly DossierFile[];

@@ -22,6 +22,8 @@ export type Task = ListedWork & {
   readonly isPassedOn: boolean;
   /** It came to this party because nobody before them may do it. */
   readonly isUnheld?: boolean;
+  /** Its nomination is this party's own case, which they may move along but not decide. */
+  readonly isOwnCase?: boolean;
 };
 
 /** Tasks of one kind and group, most urgent first. The row's own fields are the first task's. */
@@ -81,7 +83,8 @@ export function listRequests(work: ListedWork, now: Instant): Task[] {
 /** Returns work as the viewer's task, if they are asked and can do it now. */
 export function toTask(work: ListedWork, viewer: Judge, now: Instant): Task | undefined {
   if (work.mayAct?.(viewer) === false || (work.decides && isOwnDeskCase(work.decides, viewer))) return undefined;
-  return listRequests(work, now).find(({ responsible }) => responsible.some((party) => isParty(viewer, party)));
+  const task = listRequests(work, now).find(({ responsible }) => responsible.some((party) => isParty(viewer, party)));
+  return task?.nomination && isOwnDeskCase(task.nomination, viewer) ? { ...task, isOwnCase: true } : task;
 }
 
 function isParty(viewer: Viewer, party: Party): boolean {

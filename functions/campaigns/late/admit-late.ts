@@ -6,12 +6,13 @@ import { audiences } from "#functions/platform/pure/audiences.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import { isBarredAtDesk } from "#functions/work/load-judge.ts";
+import { loadJudge } from "#functions/work/load-judge.ts";
 import { Line } from "#schemas/primitives.ts";
 import type { CampaignYear, Pledge } from "#schemas/registry/pledge.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
 import type { UnitNamePart } from "#schemas/registry/unit-search.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { isOwnDeskCase } from "#schemas/rules/registry/own-case.rules.ts";
 import { type OwnAlliance } from "#schemas/runtime/env.ts";
 import { toLocalDate, isInForce } from "#schemas/values/dates.ts";
 import { compareUnitNames } from "#schemas/values/name-order.ts";
@@ -42,18 +43,25 @@ export async function admitLate(deps: AdmitLateDeps, request: SignedInRequest<{ 
   const { found } = searchResult;
   const year = years.find(({ id }) => id === params.campaign);
   if (!year) throw new NotFound("Campaign year was not found");
+  const judge = await loadJudge(deps, viewer);
+  const isOwnUnit = ({ id, name }: Organisation) =>
+    isOwnDeskCase(
+      { nominee: { kind: "collective", name, organisationId: id }, ownerId: id, allianceId: undefined },
+      judge,
+    );
+  const others = found.filter((unit) => !isOwnUnit(unit));
   return serveForm(request, {
-    form: lateAdmissionForm(pageContext.language, found),
-    defaults: { unit: found.length === 1 ? found[0]?.id : undefined },
-    render: (state) => LateAdmissionPage({ year, search, where, ...searchResult, form: state }),
+    // A posted own unit stays a choice, so that its refusal gives the reason.
+    form: lateAdmissionForm(pageContext.language, request.method === "GET" ? others : found),
+    defaults: { unit: others.length === 1 ? others[0]?.id : undefined },
+    render: (state) =>
+      LateAdmissionPage({ year, search, where, ...searchResult, own: found.filter(isOwnUnit), form: state }),
     save: async (values) => {
       const { errors } = lateAdmissionMessages[pageContext.language];
       const unit = found.find(({ id }) => id === values.unit);
       const responsibleAlliance = unit && (await findResponsibleAlliance(deps, unit));
       if (!unit || !responsibleAlliance) return { errors: { unit: errors.noAlliance } };
-      const nominee = { kind: "collective", name: unit.name, organisationId: unit.id } as const;
-      if (await isBarredAtDesk(deps, { nominee, ownerId: unit.id, ...responsibleAlliance }, viewer))
-        return { errors: { unit: errors.ownUnit }, status: 403 };
+      if (isOwnUnit(unit)) return { errors: { unit: errors.ownUnit }, status: 403 };
       const [existing] = await registry.findPledges(year, [unit.id]);
       if (existing?.signed) return { errors: { unit: errors.signed } };
       const late = existing?.late ?? {

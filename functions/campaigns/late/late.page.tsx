@@ -38,6 +38,8 @@ type Props = {
   readonly search: string;
   readonly where: UnitNamePart;
   readonly found: readonly Organisation[];
+  /** Those of `found` that the viewer may not admit. */
+  readonly own: readonly Organisation[];
   /** True if the search has further matches that were not loaded. */
   readonly more: boolean;
   readonly form: FormState;
@@ -47,7 +49,7 @@ type Props = {
  * Renders the unit search and the form that admits a unit after the deadline, with a reason shown
  * to other users.
  */
-export const LateAdmissionPage = ({ year, search, where, found, more, form }: Props) => {
+export const LateAdmissionPage = ({ year, search, where, found, own, more, form }: Props) => {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = lateAdmissionMessages[language];
@@ -73,7 +75,10 @@ export const LateAdmissionPage = ({ year, search, where, found, more, form }: Pr
           <a href={`${pagePathname(pageContext)}?q=${encodeURIComponent(search)}&anywhere=yes`}>{messages.anywhere}</a>
         </p>
       )}
-      {found.length > 0 && (
+      {own.map(({ name }) => (
+        <p>{`${name}: ${messages.errors.ownUnit}.`}</p>
+      ))}
+      {found.length > own.length && (
         <ConfirmStep
           action={pagePathname(pageContext)}
           submitLabel={messages.act}

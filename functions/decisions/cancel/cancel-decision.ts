@@ -15,6 +15,7 @@ import { decisionDetailMessages } from "../record/decision.messages.ts";
 import { cancelUnsignedDecision } from "../record/end-decision.ts";
 import { loadDecision } from "../record/find-decision.ts";
 import { CancelDecisionPage, TooLateToCancelPage, cancelDecisionForm } from "./cancel-decision.page.tsx";
+import { findOwnAmendedCase } from "./find-own-amended-case.ts";
 import { redraftWithoutBlocked } from "./redraft-decision.ts";
 
 type CancelRequest = Pick<
@@ -39,12 +40,9 @@ const dependencies = [
 export async function cancelDecision(deps: DepsFrom<typeof dependencies>, request: CancelRequest): Promise<Reply> {
   const { pageContext, seat, params } = request;
   const decision = await loadDecision(deps, params.id);
-  // Otherwise an awardee could stop the revocation of their own award.
-  const amendedIds = decision.amends ? decision.awardees.map(({ nominationId }) => nominationId) : [];
-  for (const nomination of await deps.nominations.findMany(amendedIds)) {
-    const refusal = await refuseOwnCase(deps, request, nomination);
-    if (refusal) return refusal;
-  }
+  const ownCase = await findOwnAmendedCase(deps, decision, request.viewer);
+  const refusal = ownCase && (await refuseOwnCase(deps, request, ownCase));
+  if (refusal) return refusal;
   if (request.method === "POST" && request.form.get("without") === "blocked") {
     const id = await redraftWithoutBlocked(deps, decision, actorFromSeat(seat));
     // The page of a draft that no longer waits says what became of it.

@@ -36,25 +36,27 @@ export const AwardeeConcernsCard = ({ decision, listed, dossierUrl }: Props) => 
 
 export function toRoster({ listed, dossierUrl }: Omit<Props, "decision">, pageContext: PageContext): NomineeConcerns[] {
   const isDesk = findDeskSeat(pageContext.viewer) !== undefined;
-  return listed.map(({ awardee: { nominationId: id, nominee, organisationName, province, renamed }, concerns }) => ({
-    name: labelNominee({ name: renamed?.name ?? nominee.name, position: renamed?.position ?? nominee.position }),
-    about: nominee.kind === "individual" ? `${renamed?.workplace ?? organisationName}, ${province}` : province,
-    province,
-    href: dossierUrl?.(id) ?? (isDesk ? routes.nomination(id) : undefined),
-    concerns,
-    actions: (
-      <>
-        <ResolveDuplicateLink id={id} noted={[...concerns]} />
-        {isDesk && concerns.some(({ kind }) => kind === "abolished-address") && (
-          <p>
-            <a href={routes.registryOrganisation(nominee.organisationId)}>
-              {awardeeConcernMessages[pageContext.language].correctAddress}
-            </a>
-          </p>
-        )}
-      </>
-    ),
-  }));
+  return listed.map(
+    ({ awardee: { nominationId: id, nominee, organisationName, province, renamed }, concerns, isOwnCase }) => ({
+      name: labelNominee({ name: renamed?.name ?? nominee.name, position: renamed?.position ?? nominee.position }),
+      about: nominee.kind === "individual" ? `${renamed?.workplace ?? organisationName}, ${province}` : province,
+      province,
+      href: dossierUrl?.(id) ?? (isDesk ? routes.nomination(id) : undefined),
+      concerns,
+      actions: (
+        <>
+          {!isOwnCase && <ResolveDuplicateLink id={id} noted={[...concerns]} />}
+          {isDesk && concerns.some(({ kind }) => kind === "abolished-address") && (
+            <p>
+              <a href={routes.registryOrganisation(nominee.organisationId)}>
+                {awardeeConcernMessages[pageContext.language].correctAddress}
+              </a>
+            </p>
+          )}
+        </>
+      ),
+    }),
+  );
 }
 
 export const RedraftNotice = ({ decision, listed }: Props) => {

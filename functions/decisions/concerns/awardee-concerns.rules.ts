@@ -3,7 +3,11 @@ import type { Concern } from "#schemas/nominations/concern.ts";
 import { isBlocking, needsOwnAnswer } from "#schemas/rules/concerns.rules.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
 
-export type AwardeeConcerns = { readonly awardee: Awardee; readonly concerns: readonly Concern[] };
+export type AwardeeConcerns = {
+  readonly awardee: Awardee;
+  readonly concerns: readonly Concern[];
+  readonly isOwnCase?: boolean | undefined;
+};
 
 export const selectBlocked = (listed: readonly AwardeeConcerns[]): AwardeeConcerns[] =>
   listed.filter(({ concerns }) => concerns.some(isBlocking));

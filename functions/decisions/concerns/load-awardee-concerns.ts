@@ -1,9 +1,12 @@
 import { loadConcerns } from "#functions/nominations/concerns/load-concerns.ts";
 import { refreshConcerns } from "#functions/nominations/concerns/refresh-concerns.ts";
+import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { loadJudge } from "#functions/work/load-judge.ts";
 import type { Awardee, Decision } from "#schemas/decision.ts";
 import type { Concern } from "#schemas/nominations/concern.ts";
 import { sortConcerns } from "#schemas/rules/concerns.rules.ts";
+import { isOwnDeskCase } from "#schemas/rules/registry/own-case.rules.ts";
 import { findUnprintableTexts } from "#schemas/values/printable.ts";
 import { loadCurrentText } from "../document/load-draft.ts";
 import { isUnsigned } from "../external/signing.rules.ts";
@@ -14,6 +17,8 @@ type Options = {
   readonly conflicting?: readonly Awardee[];
   /** Set by a form that acts on the list. It saves what has changed since the last refresh. */
   readonly isRefreshed?: boolean;
+  /** Set by a page, which offers no act on its viewer's own case. */
+  readonly viewer?: Viewer | undefined;
 };
 
 /**
@@ -23,7 +28,7 @@ type Options = {
 export async function loadAwardeeConcerns(
   deps: Pick<Deps, "clock" | "nominations" | "registry">,
   decision: Decision,
-  { conflicting = [], isRefreshed = false }: Options = {},
+  { conflicting = [], isRefreshed = false, viewer }: Options = {},
 ): Promise<AwardeeConcerns[]> {
   if (!isUnsigned(decision)) return [];
   const conflict = [{ kind: "signer-conflict" }] as const;
@@ -36,6 +41,8 @@ export async function loadAwardeeConcerns(
   const open = (isRefreshed ? await refreshConcerns(deps, stored) : stored).filter(({ state }) => state !== "closed");
   const common = await loadConcerns(deps, open, listFormerWorkplaces(decision));
   const conflictingIds = new Set(conflicting.map(({ nominationId }) => nominationId));
+  const judge = viewer && (await loadJudge(deps, viewer));
+  const ownIds = open.flatMap((one) => (judge && isOwnDeskCase(one, judge) ? one.id : []));
   return awardees.flatMap((awardee, index) => {
     const own = common.get(awardee.nominationId);
     const name = current.awardees[index]?.respelled?.line.name;
@@ -44,7 +51,9 @@ export async function loadAwardeeConcerns(
       ...(conflictingIds.has(awardee.nominationId) ? conflict : []),
       ...(findUnprintableTexts(lines[index]?.line).length > 0 ? [{ kind: "unprintable" } as const] : []),
     ];
-    return own ? { awardee, concerns: sortConcerns([...own, ...atSigning]) } : [];
+    return own
+      ? { awardee, concerns: sortConcerns([...own, ...atSigning]), isOwnCase: ownIds.includes(awardee.nominationId) }
+      : [];
   });
 }
 

@@ -123,7 +123,7 @@ async function serveAnswerForm(deps: ConfirmDeps, request: ConfirmRequest, copy:
   const { decision, entry, filing, upload, replacementReason } = copy;
   const { id, approval } = decision;
   const [listed, checked] = await Promise.all([
-    isSigning(decision) ? loadAwardeeConcerns(deps, decision) : [],
+    isSigning(decision) ? loadAwardeeConcerns(deps, decision, { viewer: request.viewer }) : [],
     loadFindings(deps, copy),
   ]);
   const refuse = (answer: string) => ({ errors: { answer }, status: 409 });

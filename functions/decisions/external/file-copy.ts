@@ -103,7 +103,7 @@ async function serveEntryForm(deps: FilingDeps, request: FilingRequest, decision
   const show = async (form: StateOf<typeof entryForm>, status: number, refusal?: CopyRefusal) => {
     const [uploadForm, listed, confirmers, checked, obstacle] = await Promise.all([
       deps.files.createUploadForm(id, slot, `${deps.publicUrl}${path}?${uploadReturnQuery(slot, files)}`),
-      loadAwardeeConcerns(deps, decision),
+      loadAwardeeConcerns(deps, decision, { viewer: pageContext.viewer }),
       filing && findConfirmers(deps, decision, filing),
       filing && entered && upload && loadFindings(deps, { decision, filing, upload, entry: entered }),
       upload || form.errors.length > 0 ? undefined : findCopyObstacle(deps, decision, entered),

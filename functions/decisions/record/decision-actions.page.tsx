@@ -18,11 +18,12 @@ import { decisionListMessages } from "./decisions.messages.ts";
 
 type Props = {
   readonly decision: Decision;
+  readonly mayCancel?: boolean;
   readonly reminderRefusal?: SignerReminderRefusal | undefined;
 };
 
 /** Renders the desk's actions: remind or cancel before signing, amend once published. */
-export const DecisionActions = ({ decision, reminderRefusal }: Props) => {
+export const DecisionActions = ({ decision, mayCancel, reminderRefusal }: Props) => {
   const { language } = usePageContext();
   const messages = decisionDetailMessages[language];
   const { id, state, version, pending } = decision;
@@ -38,7 +39,7 @@ export const DecisionActions = ({ decision, reminderRefusal }: Props) => {
   if (state === "waiting" && reminderRefusal) {
     return (
       <p>
-        {messages.noReminder[reminderRefusal]} <a href={routes.decisionCancel(id)}>{messages.cancel}</a>
+        {messages.noReminder[reminderRefusal]} {mayCancel && <a href={routes.decisionCancel(id)}>{messages.cancel}</a>}
       </p>
     );
   }
@@ -50,7 +51,7 @@ export const DecisionActions = ({ decision, reminderRefusal }: Props) => {
         <p>{messages.remindNext}</p>
         <div class="acts">
           <Button>{messages.remind}</Button>
-          <a href={routes.decisionCancel(id)}>{messages.cancel}</a>
+          {mayCancel && <a href={routes.decisionCancel(id)}>{messages.cancel}</a>}
         </div>
       </form>
     );
@@ -86,7 +87,7 @@ export const DecisionActions = ({ decision, reminderRefusal }: Props) => {
   );
 };
 
-export function SigningActions({ decision }: Props) {
+export function SigningActions({ decision, mayCancel }: Props) {
   const { language, viewer } = usePageContext();
   const { id, external } = decision;
   const { title, filedTitle } = signingMessages[language];
@@ -98,7 +99,7 @@ export function SigningActions({ decision }: Props) {
       ) : (
         <ButtonLink href={routes.decisionIssue(id)}>{external?.filing ? filedTitle : title}</ButtonLink>
       )}
-      <a href={routes.decisionCancel(id)}>{decisionDetailMessages[language].cancel}</a>
+      {mayCancel && <a href={routes.decisionCancel(id)}>{decisionDetailMessages[language].cancel}</a>}
     </div>
   );
 }

@@ -46,6 +46,7 @@ type DecisionView = {
   readonly decision: Decision;
   /** Why the signer cannot be reminded now. */
   readonly reminderRefusal?: SignerReminderRefusal | undefined;
+  readonly mayCancel: boolean;
   readonly lacksPrize: boolean;
   readonly unconfirmedTexts: readonly LegalRowOf<"basis">[];
   readonly certificateExpiresAt?: Instant | undefined;
@@ -107,7 +108,7 @@ export const DecisionPage = (view: DecisionView) => {
       <UnconfirmedTextsNotice texts={view.unconfirmedTexts} />
       <AwardeeConcernsCard decision={decision} listed={view.listed} />
       <DecisionSummary {...view} />
-      {isInOffice && <SigningActions decision={decision} />}
+      {isInOffice && <SigningActions {...view} />}
       {decision.file && decision.number !== undefined && decision.date !== undefined && (
         <div class="acts">
           <ButtonLink href={routes.verifyDecisionPdf(decision.number, yearOf(decision.date))}>
@@ -119,7 +120,7 @@ export const DecisionPage = (view: DecisionView) => {
       )}
       <AwardeeTable {...view} />
       <DecisionHistory decision={decision} replacement={view.replacement} />
-      <DecisionActions decision={decision} reminderRefusal={view.reminderRefusal} />
+      <DecisionActions {...view} />
       <p>
         <a href={`${routes.decisions()}?season=${decision.seasonId}`}>{messages.back}</a>
       </p>

@@ -6,6 +6,7 @@ import { audiences } from "#functions/platform/pure/audiences.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Awardee, Decision } from "#schemas/decision.ts";
+import { findOwnAmendedCase } from "../cancel/find-own-amended-case.ts";
 import { loadAwardeeConcerns } from "../concerns/load-awardee-concerns.ts";
 import { decisionSubject } from "../document/decision-names.rules.ts";
 import { loadCurrentText, loadUnconfirmedLaw } from "../document/load-draft.ts";
@@ -46,7 +47,11 @@ export async function showDecision(
   const hasBounced = latestMailPerRecipient(mails).some(
     ({ state, personId }) => state === "bounced" && signers.includes(personId),
   );
-  const listed = await loadAwardeeConcerns(deps, decision, decision.approval ? {} : { conflicting });
+  const { viewer } = pageContext;
+  const listed = await loadAwardeeConcerns(deps, decision, {
+    conflicting: decision.approval ? [] : conflicting,
+    viewer,
+  });
   // A withdrawn or refused nomination stays in the stored draft until the approval drops it.
   const isKept = ({ nominationId }: Pick<Awardee, "nominationId">): boolean =>
     decision.state !== "waiting" ||
@@ -72,6 +77,7 @@ export async function showDecision(
       deps.clock.now(),
     ),
     conflictingNames: decision.state === "waiting" ? conflictingNames : [],
+    mayCancel: !(viewer && (await findOwnAmendedCase(deps, decision, viewer))),
     notice: chooseNotice(decision, query.get("said")),
   });
 }

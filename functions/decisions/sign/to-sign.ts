@@ -6,6 +6,8 @@ import { audiences } from "#functions/platform/pure/audiences.ts";
 import { Forbidden } from "#functions/platform/pure/errors.ts";
 import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
+import { loadJudge } from "#functions/work/load-judge.ts";
+import { listOwnDecisionIds } from "#functions/work/records/signer-conflicts.ts";
 import type { Decision } from "#schemas/decision.ts";
 import { Id, Slug } from "#schemas/primitives.ts";
 import type { Person } from "#schemas/registry/registry.ts";
@@ -56,12 +58,14 @@ export async function showPendingSignatures(
   // A province's own season is hidden from the chairman.
   const season = asked?.allianceId === undefined ? asked : undefined;
   const waiting = items.filter((one) => one.state === "waiting" && (!season || one.seasonId === season.id));
+  const ownIds = await listOwnDecisionIds(deps, waiting, await loadJudge(deps, viewer));
+  const signable = waiting.filter(({ id }) => !ownIds.includes(id));
   return htmlReply(pageContext, PendingSignaturesPage, {
     email: viewer.person.email,
     now,
     next,
     seasonName: season?.name,
-    waiting: waiting.map((decision) => ({
+    waiting: signable.map((decision) => ({
       decision,
       missed: findUnreachedRecipients(undelivered.get(decision.id) ?? [], now).find(
         ({ personId }) => personId === viewer.person.id,

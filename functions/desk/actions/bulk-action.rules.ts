@@ -24,6 +24,7 @@ export type SelectedNomination = DeskRow & {
   readonly nomination: Nomination;
   readonly stage: StageRecord | undefined;
   readonly mayRemind: boolean;
+  readonly isOwnCase: boolean;
 };
 
 /**
@@ -35,11 +36,11 @@ export const selectionValue = ({ nomination }: Pick<SelectedNomination, "nominat
 
 export const canApplyBulkAction = (
   act: BulkAction,
-  { nomination, stage, stall, mayRemind }: SelectedNomination,
+  { nomination, stage, stall, mayRemind, isOwnCase }: SelectedNomination,
 ): boolean => {
   if (act === "run") return stall?.kind === "adrift";
   if (!stage || stage.answer) return false;
-  return act === "reassign" ? canReassignStage(nomination) : mayRemind;
+  return act === "reassign" ? canReassignStage(nomination) && !isOwnCase : mayRemind;
 };
 
 export const commonSeatChoices = (choices: readonly (readonly SeatChoice[])[]): readonly SeatChoice[] =>

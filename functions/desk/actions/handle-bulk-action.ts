@@ -11,7 +11,7 @@ import { loadJudge } from "#functions/work/load-judge.ts";
 import { findReminderRefusal } from "#functions/work/stalls/help.rules.ts";
 import type { PersonRole } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { isOwnDeskCase } from "#schemas/rules/registry/own-case.rules.ts";
+import { isOwnDeskCase, type Judge } from "#schemas/rules/registry/own-case.rules.ts";
 import { buildDeskRows } from "../board/desk-rows.ts";
 import { BulkActionPage } from "./bulk-action.page.tsx";
 import {
@@ -62,10 +62,11 @@ export async function handleBulkAction(
       ? fields.getAll("n").slice(0, maxBulkSelection)
       : await listReassignableIds(deps, holder, fields.get("overdue") === "yes");
   if (values.length === 0) return seeOther(`${routes.desk()}?said=none`);
-  const chosen = await loadSelection(deps, values, seat.personId);
+  const chosen = await loadSelection(deps, values, await loadJudge(deps, viewer));
   if (chosen.length === 0) return seeOther(`${routes.desk()}?said=changed`);
   const act = parseBulkAction(form.get("act"));
-  const choices = act === "reassign" ? await loadCommonSeats(deps, chosen) : undefined;
+  const reassignable = act === "reassign" ? chosen.filter((item) => canApplyBulkAction(act, item)) : [];
+  const choices = reassignable.length > 0 ? await loadCommonSeats(deps, reassignable) : undefined;
   const parsed = reassignForm(pageContext.language, choices ?? []).parse(form);
   const props = { chosen, choices, formInput: { act }, form: { ...parsed, errors: [] } };
   if (method === "GET") return htmlReply(pageContext, BulkActionPage, props);
@@ -78,10 +79,7 @@ export async function handleBulkAction(
   // Skip nominations that changed after the page was shown, which makes a duplicate submission
   // harmless.
   const unchanged = chosen.filter((item) => values.includes(selectionValue(item)));
-  const judge = await loadJudge(deps, viewer);
-  const eligible = unchanged.filter(
-    (item) => canApplyBulkAction(act, item) && !(act === "reassign" && isOwnDeskCase(item.nomination, judge)),
-  );
+  const eligible = unchanged.filter((item) => canApplyBulkAction(act, item));
   const count =
     act === "remind"
       ? (
@@ -100,7 +98,7 @@ export async function handleBulkAction(
 const loadSelection = async (
   deps: BulkActionDeps,
   values: readonly string[],
-  viewerId: string,
+  judge: Judge,
 ): Promise<SelectedNomination[]> => {
   const ids = [...new Set(values.map((value) => value.split(" ")[0] ?? ""))];
   const found = (await deps.nominations.findMany(ids)).filter(({ state }) => state !== "closed");
@@ -113,7 +111,8 @@ const loadSelection = async (
     ...row,
     mayRemind:
       findReminderRefusal(row.wait, undefined, deps.clock.now()) === undefined &&
-      !row.wait.eligible.some(({ id }) => id === viewerId),
+      !row.wait.eligible.some(({ id }) => id === judge.person.id),
+    isOwnCase: isOwnDeskCase(row.nomination, judge),
     stage: stages.find(({ nominationId }) => nominationId === row.nomination.id),
     stall: recordedStalls.find(({ nominationId }) => nominationId === row.nomination.id),
   }));
@@ -124,9 +123,8 @@ const loadCommonSeats = async (
   chosen: readonly SelectedNomination[],
 ): Promise<readonly SeatChoice[]> =>
   commonSeatChoices(
-    await mapInBatches(
-      chosen.filter((item) => canApplyBulkAction("reassign", item)),
-      async ({ nomination, stage }) => (stage ? loadReassignmentChoices(deps, nomination, stage.stage) : []),
+    await mapInBatches(chosen, async ({ nomination, stage }) =>
+      stage ? loadReassignmentChoices(deps, nomination, stage.stage) : [],
     ),
   );
 

@@ -35,7 +35,9 @@ export const describeRowProblems = (row: DeskRow, language: Language): readonly 
   return [
     ...describeUnreached(row, language),
     ...(lacksCluster(nomination) ? [messages.noCluster] : []),
-    ...(areAllRecused(wait) ? [messages.recused] : []),
+    ...(areAllRecused(wait)
+      ? [wait.work?.kind === "sign" ? stallMessages[language].kinds.recused() : messages.recused]
+      : []),
     ...(stall && !kindsShownByRow.has(stall.kind)
       ? [`${formatStallReason(stall, nomination, language)} ${formatStallSince(stall, language)}`]
       : []),

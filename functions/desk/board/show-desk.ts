@@ -6,12 +6,15 @@ import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import { htmlReply, type Reply, seeOther } from "#functions/platform/reply.ts";
+import { loadJudge } from "#functions/work/load-judge.ts";
+import { loadObjectionWork } from "#functions/work/records/load-blocked-work.ts";
 import { loadEscalatedWork } from "#functions/work/records/load-escalated.ts";
 import { loadHeldCounts } from "#functions/work/stalls/load-held-counts.ts";
 import { loadRemindersFromQuery } from "#functions/work/stalls/reminded-today.ts";
 import { listLateWork } from "#functions/work/task.rules.ts";
 import type { Decision } from "#schemas/decision.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { isOwnDeskCase } from "#schemas/rules/registry/own-case.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { seatKey } from "#schemas/work/obligation.ts";
 import { isFiltered, parseDeskFilter } from "./desk-filter.rules.ts";
@@ -69,12 +72,12 @@ export async function showDesk(
   const context = {
     language: pageContext.language,
     isAdministrator: findViewerSeat(viewer, ["administrator"]) !== undefined,
-    viewerId: viewer.person.id,
+    judge: await loadJudge(deps, viewer),
     returnTo: pageContext.path,
     now,
   };
   const facts = { counts, filter, surroundings, context };
-  const [{ rows, queue }, otherWork, operation] = await Promise.all([
+  const [{ rows, queue }, otherWork, objected, operation] = await Promise.all([
     opened === undefined
       ? loadAllHolders(deps, facts, stalls?.items ?? []).then((all) => ({ rows: all, queue: undefined }))
       : loadOneHolder(deps, facts, opened, cursorOf("after")),
@@ -83,12 +86,16 @@ export async function showDesk(
       escalations.filter(({ isListed }) => isListed),
       surroundings,
     ),
+    loadObjectionWork(deps, objections.items, context.judge),
     // Here it joins the rows' batch read.
     deps.operation.load(),
   ]);
   // `name` may also be a nominee's, whom the search finds.
   if (rows.length === 0 && filter.name.trim() !== "")
     return seeOther(`${routes.search()}?${new URLSearchParams({ q: filter.name }).toString()}`);
+  const ownIds = objected.flatMap(({ decides, subject }) =>
+    decides && isOwnDeskCase(decides, context.judge) ? subject.id : [],
+  );
   const signers = seats.filter((seat) => seatKey(seat) === seatKey(signingSeat)).map(({ personId }) => personId);
   const listUnreachedSigners = ({ id }: Decision) =>
     findUnreachedRecipients(undelivered.get(id) ?? [], now)
@@ -106,7 +113,7 @@ export async function showDesk(
     sessions,
     decisions: listedDecisions,
     nextDecisions: decisionPage?.next,
-    objections,
+    objections: { ...objections, items: objections.items.filter(({ nominationId }) => !ownIds.includes(nominationId)) },
     unreached: new Map(listedDecisions.map((decision) => [decision.id, listUnreachedSigners(decision)])),
     warnings: {
       ...operation,

@@ -72,6 +72,7 @@ export function lateAwardRefusalWork(
     {
       ...aboutNomination(nomination),
       kind: refusal.lacksApprover ? "unanswerableRefusal" : "lateRefusal",
+      decides: nomination,
       // The sweep points to the first seat's work, and the desk reads the administrators' pointers too.
       responsible: [administratorSeat, deskSeat, ...reviewers],
       since,

@@ -1,12 +1,13 @@
 import { canReadNomination } from "#functions/platform/pure/permissions.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { excludeOwnCase } from "#functions/work/load-judge.ts";
 import { loadPeopleWho } from "#functions/work/load-people-who.ts";
-import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { StageRecord } from "#schemas/nominations/stage.ts";
 import type { Seat } from "#schemas/registry/registry.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
+import { administratorSeat, deskSeat } from "#schemas/work/obligation.ts";
 import { submittedListId } from "../people-list/people-list.rules.ts";
 import {
   allReviewersRecusedMail,
@@ -69,7 +70,7 @@ export async function buildMailsForWriter(
 
 /** Builds an email about a nomination for each member of the appraisal desk. */
 export function buildMailsForDesk(deps: RecipientDeps, nomination: Nomination, buildMail: BuildMail): Promise<Mail[]> {
-  return buildMailsForHolders(deps, { role: "desk", organisationId: nationalAllianceId }, nomination, buildMail);
+  return buildMailsForHolders(deps, deskSeat, nomination, buildMail);
 }
 
 /** Builds the officers' receipt emails for a submission. A people list sends its own. */
@@ -103,16 +104,37 @@ export async function buildNoReviewerAlerts(
   if (holders.some(({ person }) => !recused.includes(person.id))) return [];
   if (holders.length > 0) {
     const names = holders.map(({ person }) => person.name);
-    return buildMailsForDesk(deps, nomination, (context) => allReviewersRecusedMail(context, stage, names, occasion));
+    return buildMailsForDeciders(deps, nomination, (context) =>
+      allReviewersRecusedMail(context, stage, names, occasion),
+    );
   }
   // The desk would get one email per person on the list; its board shows them all.
   if (submittedListId(nomination) !== undefined) return [];
   const body = await deps.registry.findOrganisation(holder.organisationId);
-  return buildMailsForDesk(deps, nomination, (context) =>
+  return buildMailsForDeciders(deps, nomination, (context) =>
     stage === "dispatch"
       ? dispatchSeatVacantMail(context, body?.name ?? "", occasion)
       : reviewSeatVacantMail(context, stage, body?.name ?? "", occasion),
   );
+}
+
+/** The administrators decide a case that is the own case of the whole desk. */
+async function buildMailsForDeciders(
+  deps: RecipientDeps,
+  nomination: Nomination,
+  buildMail: BuildMail,
+): Promise<Mail[]> {
+  const load = async (seat: Seat) => {
+    const contexts = await loadHolderContexts(deps, seat, nomination);
+    return contexts.map((context) => ({ person: context.to, context }));
+  };
+  const desk = await load(deskSeat);
+  const others = await excludeOwnCase(deps, nomination, desk);
+  const asked =
+    others.length > 0 || desk.length === 0
+      ? others
+      : await excludeOwnCase(deps, nomination, await load(administratorSeat));
+  return asked.map(({ context }) => buildMail(context));
 }
 
 const loadHolderContexts = async (

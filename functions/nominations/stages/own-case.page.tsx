@@ -11,7 +11,7 @@ export const OwnCasePage = ({ id, names }: { readonly id: string; readonly names
   return (
     <Layout title={messages.title}>
       <PageHead title={messages.title} lead={messages.lead} />
-      <p>{names.length > 0 ? messages.others(names.join(", ")) : messages.nobody}</p>
+      <p>{messages.others(names)}</p>
       <ButtonLink href={routes.nomination(id)}>{dossierMessages[language].back}</ButtonLink>
     </Layout>
   );

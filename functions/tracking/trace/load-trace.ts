@@ -5,12 +5,14 @@ import type { Deps } from "#functions/ports/deps.ts";
 import { loadMissedVote } from "#functions/votes/session/early/left-out.ts";
 import { findNextDigestTime } from "#functions/work/digest/send-daily-digest.ts";
 import type { Work } from "#functions/work/kinds.rules.ts";
+import { loadJudge } from "#functions/work/load-judge.ts";
 import { listHelpActions } from "#functions/work/stalls/help.rules.ts";
 import { findQueueHead, loadWaits, type WaitDeps } from "#functions/work/stalls/load-waits.ts";
 import { detectStall, findCurrentStall } from "#functions/work/stalls/stall.rules.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { isOwnDeskCase } from "#schemas/rules/registry/own-case.rules.ts";
 import type { NominationStatus } from "../status.rules.ts";
 import type { HolderContact, Trace } from "./trace.rules.ts";
 
@@ -54,9 +56,9 @@ export async function loadTrace(
   const stall = detectStall(wait, now);
   const isAdministrator = findViewerSeat(viewer, ["administrator"]) !== undefined;
   const returnTo = routes.nomination(id);
-  const viewerId = viewer.person.id;
-  const help = isDesk ? listHelpActions({ wait, stall, queueHead, isAdministrator, viewerId, returnTo, now }) : [];
-  const isHolder = wait.eligible.some((person) => person.id === viewerId);
+  const judge = await loadJudge(deps, viewer);
+  const help = isDesk ? listHelpActions({ wait, stall, queueHead, isAdministrator, judge, returnTo, now }) : [];
+  const isHolder = wait.eligible.some((person) => person.id === viewer.person.id);
   const mayReview = work?.kind === "review" && isHolder;
   const review = {
     name: "review",
@@ -86,6 +88,7 @@ export async function loadTrace(
     stall,
     session,
     missedVote,
+    isOwnCase: isOwnDeskCase(nomination, judge),
     actions: mayReview ? [review, ...help.filter(({ name }) => name !== "own")] : help,
   };
 }

@@ -2,6 +2,7 @@ import { writingMessages } from "#functions/nominations/achievement-report/writi
 import { freezeMessages } from "#functions/nominations/eligibility/freeze.messages.ts";
 import { activeFreeze } from "#functions/nominations/eligibility/freeze.rules.ts";
 import { findAwardRefusalSeat, isRefusable } from "#functions/nominations/stages/desk-actions.rules.ts";
+import { ownCaseMessages } from "#functions/nominations/stages/own-case.messages.ts";
 import { ActionList } from "#functions/platform/components/action-list.tsx";
 import { PhoneLink } from "#functions/platform/components/phone-link.tsx";
 import { StateTag } from "#functions/platform/components/state-tag.tsx";
@@ -28,6 +29,7 @@ export const TraceSection = (view: NominationView) => {
   const { nomination, holder, trace, is, now } = view;
   if (!trace) return null;
   const messages = traceMessages[language];
+  const ownCase = ownCaseMessages[language];
   const { people, since, remindedAt, deadline, stall, session, actions } = trace;
   const stage = nomination.route[nomination.current];
   const writer =
@@ -36,6 +38,7 @@ export const TraceSection = (view: NominationView) => {
   const offersAwardRefusal =
     findAwardRefusalSeat(viewer, nomination) !== undefined &&
     isRefusable(nomination) &&
+    !trace.isOwnCase &&
     !actions.some(({ href }) => href === routes.deskNominationRefuse(nomination.id));
   const rows: readonly SummaryRow[] = [
     {
@@ -70,6 +73,7 @@ export const TraceSection = (view: NominationView) => {
         )}
       </h2>
       <SummaryList rows={rows} />
+      {view.otherDeciders && <p>{`${ownCase.lead} ${ownCase.others(view.otherDeciders)}`}</p>}
       {(is.desk || offersAwardRefusal || actions.length > 0) && (
         <div class="acts">
           <ActionList actions={labelHelpActions(actions, language)} isPrimary />
@@ -77,7 +81,7 @@ export const TraceSection = (view: NominationView) => {
           {is.desk && meetingId !== undefined && (
             <a href={routes.meeting(meetingId)}>{stallMessages[language].actions.meeting}</a>
           )}
-          {is.desk && (
+          {is.desk && !trace.isOwnCase && (
             <a href={routes.deskNominationFreeze(nomination.id)}>
               {freezeMessages[language].links[activeFreeze(nomination) ? "lift" : "freeze"]}
             </a>

@@ -36,6 +36,7 @@ export type Trace = {
   readonly missedVote: Pick<SessionSummary, "closesAt"> | undefined;
   /** Empty unless the viewer is on the desk, or holds the review. */
   readonly actions: readonly HelpAction[];
+  readonly isOwnCase: boolean;
 };
 
 /** Says what a nomination that has not stalled is waiting for. */

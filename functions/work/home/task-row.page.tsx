@@ -70,9 +70,10 @@ const maxAwardRefusalLinks = 3;
 
 const AwardRefusalLinks = ({ task }: Pick<Props, "task">) => {
   const { language } = usePageContext();
+  const others = task.tasks.filter(({ isOwnCase }) => !isOwnCase);
   return (
     <>
-      {task.tasks.slice(0, maxAwardRefusalLinks).map(({ subject }) => (
+      {others.slice(0, maxAwardRefusalLinks).map(({ subject }) => (
         <p>
           <a href={routes.deskNominationRefuse(subject.id)}>{taskMessages[language].refuseWithoutBloc(subject.name)}</a>
         </p>

@@ -48,6 +48,16 @@ export async function findConflictingAwardees(
   );
 }
 
+/** Lists the decisions that a signer cannot sign, because they name the signer's own case. */
+export async function listOwnDecisionIds(
+  deps: Pick<Deps, "nominations">,
+  decisions: readonly Decision[],
+  signer: Judge,
+): Promise<string[]> {
+  const ownIds = await Promise.all(decisions.map(({ awardees }) => listOwnCaseIds(deps, awardees, signer)));
+  return decisions.flatMap(({ id }, index) => (ownIds[index]?.length ? id : []));
+}
+
 /** An awardee names neither its nominating unit nor its alliance, so its nomination is read where they could matter. */
 async function listOwnCaseIds(
   { nominations }: Pick<Deps, "nominations">,

@@ -12,6 +12,7 @@ import type { RoleName, Seat } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { hasNoReminderLeft } from "#schemas/rules/deadline.rules.ts";
 import { isProvincial } from "#schemas/rules/provincial.rules.ts";
+import { isOwnDeskCase, type Judge } from "#schemas/rules/registry/own-case.rules.ts";
 import { isInForce, toLocalDate } from "#schemas/values/dates.ts";
 import { appointPath, type ReminderRefusal, standInPath } from "#schemas/work/obligation.ts";
 import type { Work } from "../kinds.rules.ts";
@@ -45,14 +46,21 @@ export type HelpFacts = {
   /** The first nomination that waits for the same vote, which counts the reminders of all. */
   readonly queueHead?: ListedNomination | undefined;
   readonly isAdministrator: boolean;
-  readonly viewerId: string | undefined;
+  readonly judge: Judge;
   /** The page to return to after a reminder. */
   readonly returnTo: string;
   readonly now: Instant;
 };
 
-/** Lists what the desk can do for a waiting nomination, the most helpful action first. */
+const decidingActions: ReadonlySet<HelpAction["name"]> = new Set(["reassign", "refuse", "endUnplaced"]);
+
+/** Lists what a viewer at the desk can do for a waiting nomination, the most helpful action first. */
 export function listHelpActions(facts: HelpFacts): readonly HelpAction[] {
+  const isOwnCase = isOwnDeskCase(facts.wait.nomination, facts.judge);
+  return listDeskActions(facts).filter(({ name }) => !(isOwnCase && decidingActions.has(name)));
+}
+
+function listDeskActions(facts: HelpFacts): readonly HelpAction[] {
   const { nomination, work } = facts.wait;
   if (!work || work.blockedBy === "hold") return listRemedies(facts);
   // A silent province's own season never passes to the national desk.
@@ -76,8 +84,8 @@ const needsSecondReviewer = ({ wait, stall }: HelpFacts): boolean =>
   stall?.kind === "recused" && isProvincial(wait.nomination);
 
 /** Someone who holds the work is led to it, instead of being offered a reminder or their own phone. */
-function withoutOwnReminder({ wait, viewerId }: HelpFacts, steps: readonly HelpAction[]) {
-  if (!wait.eligible.some(({ id }) => id === viewerId)) return steps;
+function withoutOwnReminder({ wait, judge }: HelpFacts, steps: readonly HelpAction[]) {
+  if (!wait.eligible.some(({ id }) => id === judge.person.id)) return steps;
   return steps.map((step): HelpAction =>
     ["remind", "remindedToday", "phone"].includes(step.name) ? { name: "own", href: routes.home() } : step,
   );
@@ -184,10 +192,9 @@ export function offerReminder(
   return refusal ? [] : [{ name: "remind", href, fields }];
 }
 
-function listStandIn({ wait: { seat, holders }, isAdministrator, now }: HelpFacts, work: Work): HelpAction[] {
-  return !seat || holders.length === 0 || work.blockedBy || !isLate(work, now)
-    ? []
-    : offerStandIn(seat, isAdministrator);
+function listStandIn({ wait: { seat, holders }, stall, isAdministrator, now }: HelpFacts, work: Work): HelpAction[] {
+  const isNeeded = isLate(work, now) || (work.kind === "sign" && stall?.kind === "recused");
+  return seat && holders.length > 0 && !work.blockedBy && isNeeded ? offerStandIn(seat, isAdministrator) : [];
 }
 
 /** An administrator can name a stand-in for the desk or the chairman once they are late. */

@@ -23,6 +23,8 @@ export type WaitOptions = KnownRecords & {
   readonly undelivered?: UndeliveredMails | Promise<UndeliveredMails> | undefined;
   /** Also look up whom the desk may remind: who has had today's reminder, and who may not sign. */
   readonly withReminders?: boolean;
+  /** Look up only who may not sign. */
+  readonly withSigners?: boolean;
 };
 
 /** Loads what each nomination waits for, and who holds that work. The reads share two batches. */
@@ -37,7 +39,7 @@ export async function loadWaits<Item extends ListedNomination>(
     loadHolders(deps, nominations, options),
     options.undelivered,
   ]);
-  const signers = options.withReminders ? (holders.get(seatKey(signingSeat)) ?? []) : [];
+  const signers = (options.withReminders ?? options.withSigners) ? (holders.get(seatKey(signingSeat)) ?? []) : [];
   const conflicts = await loadSignerConflicts(deps, dossiers, signers);
   return dossiers.map((dossier) => {
     const { id, decisionId } = dossier.nomination;

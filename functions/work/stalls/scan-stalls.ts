@@ -76,7 +76,7 @@ export async function createStallRecorder(
     const waits = await loadWaits(
       deps,
       sound.map(({ nomination }) => nomination),
-      { stages, sessions, seats, undelivered },
+      { stages, sessions, seats, undelivered, withSigners: true },
     );
     const found = [
       ...(await mapInBatches(waits, async (wait) => ({

@@ -42,7 +42,8 @@ export function stallWork(
   const administrators = { ...stalled, responsible: [administratorSeat], digest: "never" } as const;
   if (stalledSince !== undefined)
     return [
-      { ...stalled, responsible: [deskSeat], stalledSince },
+      // The desk can only reassign a review. An administrator can also appoint, even in their own case.
+      { ...stalled, responsible: [deskSeat], stalledSince, decides: stage?.kind === "review" ? nomination : undefined },
       { ...administrators, stalledSince },
     ];
   // For the desk, assigning the cluster or opening another session is the stage's own work.

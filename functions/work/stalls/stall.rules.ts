@@ -113,7 +113,7 @@ export const buildStall = (
 });
 
 export const areAllRecused = ({ work, holders, eligible }: DossierWait): boolean =>
-  work?.kind === "review" && holders.length > 0 && eligible.length === 0;
+  (work?.kind === "review" || work?.kind === "sign") && holders.length > 0 && eligible.length === 0;
 
 /**
  * Returns the most severe reason why a nomination has stalled, or undefined if it is rightly waiting.

@@ -14,6 +14,7 @@ import type { Person, Seat } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { awaitsReview, sumCounts, isDecisionBlocked } from "#schemas/rules/open-counts.rules.ts";
 import { isProvincial } from "#schemas/rules/provincial.rules.ts";
+import { isOwnDeskCase, type Judge } from "#schemas/rules/registry/own-case.rules.ts";
 import { bulkUrl } from "../../actions/bulk-action.rules.ts";
 import { describeUnreached } from "../desk-row.rules.ts";
 import type { StalledRow } from "../desk.rules.ts";
@@ -44,7 +45,7 @@ export type Cause = {
 export type CauseContext = {
   readonly language: Language;
   readonly isAdministrator: boolean;
-  readonly viewerId: string;
+  readonly judge: Judge;
   readonly returnTo: string;
   readonly now: Instant;
 };
@@ -126,7 +127,17 @@ function listHeldDecisions(shown: readonly HeldCount[], { language }: CauseConte
 function groupExamples(examples: readonly StalledRow[], context: CauseContext): Cause[] {
   const sorted = examples.toSorted((a, b) => a.stall.since.localeCompare(b.stall.since));
   const groups = Map.groupBy(sorted, ({ stall: { kind, why, names }, wait: { work, seat }, nomination }) =>
-    JSON.stringify([kind, why, names, seat, work?.kind, work?.group?.key, nomination.clusterId, nomination.decisionId]),
+    JSON.stringify([
+      kind,
+      why,
+      names,
+      seat,
+      work?.kind,
+      work?.group?.key,
+      nomination.clusterId,
+      nomination.decisionId,
+      isOwnDeskCase(nomination, context.judge),
+    ]),
   );
   return [...groups.values()].flatMap((group) =>
     group.slice(0, 1).map((first) => {
@@ -156,9 +167,9 @@ function describeDelays(late: readonly HeldCount[], language: Language): string 
     .join("; ");
 }
 
-function listOverdueActions(holder: Holder, { viewerId, isAdministrator, returnTo, now }: CauseContext): HelpAction[] {
+function listOverdueActions(holder: Holder, { judge, isAdministrator, returnTo, now }: CauseContext): HelpAction[] {
   const { key, seat, people, counts, isRemindedToday } = holder;
-  if (people.some(({ id }) => id === viewerId)) return [{ name: "own", href: routes.home() }];
+  if (people.some(({ id }) => id === judge.person.id)) return [{ name: "own", href: routes.home() }];
   const overdue = selectOverdueToRemind(counts);
   const { count, refusal } = planHolderReminder(overdue, isRemindedToday, now);
   const reminder = offerReminder(refusal, routes.deskBulkAction(), { act: "remind", holder: key, to: returnTo });

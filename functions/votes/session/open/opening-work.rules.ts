@@ -59,7 +59,9 @@ export function voteOpeningWork(dossier: DossierRecord, now: Instant): Obligatio
     const { cluster: bloc } = vote;
     if (!bloc) return [{ ...own, kind: "bloc", ...at(blocsPath(season), season.name), stalledSince: since }];
     if (wait?.voteObstacle === "places" && !own.blockedBy)
-      return [{ ...own, kind: "noPlace", ...at(routes.deskNominationRefuse(nomination.id), bloc.name) }];
+      return [
+        { ...own, kind: "noPlace", decides: nomination, ...at(routes.deskNominationRefuse(nomination.id), bloc.name) },
+      ];
     return [
       awaitIntake({ ...own, kind: "blocSession", ...at(newBlocSessionPath(season, bloc), bloc.name) }, season, now),
     ];

@@ -141,6 +141,19 @@ describe("a late admission", () => {
     expect((await withoutWrites(deps, () => admitLate(deps, request))).status).toBe(403);
   });
 
+  it.each([
+    ["desk", false],
+    ["admin", true],
+  ])("of the desk member's unit is offered to %s: %s", async (who, isOffered) => {
+    const { year } = await setUpCampaign(deps);
+    const { person, seats } = signedInAs(who);
+    const officer = { personId: "desk", role: "officer", organisationId: "htx-po-ko", from: "2020-01-01" } as const;
+    const viewer = { person, seats: who === "desk" ? [...seats, officer] : seats };
+    const request = aSignedInRequest(viewer, { params: { campaign: year.id }, query: new URLSearchParams("q=po ko") });
+    const { html, text } = parsePage(await admitLate(deps, request));
+    expect([html.includes('value="htx-po-ko"'), text.includes(errors.ownUnit)]).toEqual([isOffered, !isOffered]);
+  });
+
   it("is refused for a unit that has already signed", async () => {
     const { year, register } = await setUpCampaign(deps);
     await register("hoa", "htx-po-ko", registrationForm);
