@@ -7,6 +7,15 @@ const trailingCount = /[:=] ?\d/u;
 const hasProperName = ({ name }: SheetRow): boolean =>
   /\p{Lu}\p{Ll}+ \p{Lu}\p{Ll}| (?:\p{Lu}\p{Ll}|\d)\S*$/u.test(name);
 
+const kinds = "htx|hợp tác xã|liên hiệp|quỹ tín dụng|nhân dân|quỹ tdnd|qtdnd";
+const sectors =
+  "(?:phi )?(?:nông|lâm|ngư|diêm|công)(?: nghiệp)?|tiểu thủ|thủy sản|thuỷ sản|giao thông|vận tải|thương mại|dịch vụ|xây dựng|môi trường|du lịch|chăn nuôi|trồng trọt|tín dụng|tổng hợp|khác";
+/** Whatever their capitals, "HTX Vận Tải" and "Các HTX Huyện Sa Thầy" name no single unit. */
+const category = new RegExp(
+  `^(?:(?:các|khối|nhóm|htx huyện) |(?:(?:${kinds}|${sectors}|lĩnh vực|ngành|và)(?:[ ,:&/–-]+|$))+$)`,
+  "iu",
+);
+
 /** A heading or a total may have a count beside it. */
 const isBare = (row: SheetRow): boolean =>
   [row.id, row.kind, row.province, row.until, row.officers, row.emails, row.bloc].join("") === "" &&
@@ -35,11 +44,13 @@ export function findDoubtfulRows(rows: readonly SheetRow[]): ReadonlySet<SheetRo
     rows.filter((row, index) => {
       if (totalStart.test(row.name)) return true;
       if (!isBare(row)) return false;
-      const next = rows[index + 1];
-      const isOutside = leavesNumbering(row, next ?? rows[index - 1], next);
+      const [previous, next] = [rows[index - 1], rows[index + 1]];
+      const isOutside = leavesNumbering(row, next ?? previous, next);
       return (
         trailingCount.test(row.name) ||
         (usesCapitals && !hasProperName(row) && (isOutside || !isNumbered(row))) ||
+        (fullRows.length > 0 && !isNumbered(row) && category.test(row.name)) ||
+        (!isNumbered(row) && next?.serial === "1" && previous?.groups === next.groups && isNumbered(previous)) ||
         (startsWithHeading && isOutside && next !== undefined)
       );
     }),

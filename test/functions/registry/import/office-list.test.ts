@@ -210,6 +210,11 @@ it.each([
     `${short}\n1;${orange}\n;HTX vận tải;1\n2;${ferry}\n3;Tổng số HTX;2 đơn vị`,
     ["B3", "B5"],
   ],
+  ["a capitalised sector in a list without numbers", `Tên HTX;Địa chỉ\nHTX Nông Nghiệp;\n${orange}\nHTX Thương Mại - Dịch Vụ;\n${ferry}`, ["A2", "A4"]],
+  ["a capitalised sector between numbered rows", `${short}\n1;${orange}\n;HTX Vận Tải\n2;${ferry}`, ["B3"]],
+  ["sectors in a list of capitals", `Tên HTX;Địa chỉ\nCác HTX nông nghiệp;\n${orange}\nQuỹ tín dụng nhân dân;\n${ferry}`.toUpperCase(), ["A2", "A4"]],
+  ["a capitalised place", `Tên HTX;Địa chỉ\n${orange}\nCác HTX Huyện Sa Thầy;\n${ferry}`, ["A3"]],
+  ["a name below which the numbers start again", `${short}\n1;${orange}\n;HTX Vùng Cao\n1;${ferry}`, ["B3"]],
   ["a total below names alone", "Tên HTX\nHTX Cam Sành\nHTX Bến Đò\nSố HTX toàn tỉnh: 2", ["A4"]],
 ])("names the cells of %s", async (_name, text, cells) => {
   const { status, page } = await lists.upload("lan", Buffer.from(text));
@@ -223,6 +228,9 @@ it.each([
   ["a bare name that was inserted", `${short}\n1;${orange}\n;HTX Rạng Đông\n2;${ferry}`],
   ["a bare name without numbers", `Tên HTX;Địa chỉ\nHTX Sâm;\n${orange}\n${ferry}`],
   ["a bare name among capitals", `Tên HTX;Địa chỉ\n${orange}\nHTX RẠNG ĐÔNG;\n${ferry}`.toUpperCase()],
+  ["a bare name that follows its sector", `Tên HTX;Địa chỉ\n${orange}\nHTX Vận Tải Thành Công;\n${ferry}`],
+  ["a numbered sector's name", `${short}\n1;${orange}\n2;HTX Vận Tải\n3;${ferry}`],
+  ["a bare name before another group", `${short}\nI;Nông nghiệp\n1;${orange}\n;HTX Rạng Đông\nII;Vận tải\n1;${ferry}`],
   ["a bare name that ends its group", `${short}\nI;Nông nghiệp\n1;${orange}\n2;HTX rau sạch\nII;Vận tải\n1;${ferry}`],
   [
     "a commune with a province's name",
