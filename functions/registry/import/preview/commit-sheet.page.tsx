@@ -9,6 +9,7 @@ import { usePageContext } from "#functions/platform/components/use-page-context.
 import { FormFields, FormProblems } from "#functions/platform/forms/form.page.tsx";
 import type { FormState } from "#functions/platform/forms/form.rules.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
+import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import { blocsPath } from "#functions/votes/session/bloc-paths.rules.ts";
 import type { RegistryImport } from "#schemas/registry/registry-sheet.ts";
 import { routes } from "#schemas/routes/routes.ts";
@@ -82,7 +83,7 @@ export const CommitSheetPage = ({ sheet, lines, form: posted, stale = false }: P
               value: members === 0 ? messages.dissolved : messages.bloc(members, leader),
             }))}
           />
-          {isDone && (
+          {isDone && findViewerSeat(pageContext.viewer, ["reviewer"], firstBloc.allianceId) && (
             <p>
               <a href={blocsPath(firstBloc)}>{messages.seeBlocs}</a>
             </p>

@@ -61,6 +61,15 @@ it("forms blocs of new and existing units, however the name is typed", async () 
   expect((await sheet.review("lan", again.path)).page).toContain("không có gì để ghi");
 });
 
+it.each([
+  ["lan", true],
+  ["admin", false],
+])("links to the blocs only for somebody who may open them (%s)", async (who, isLinked) => {
+  await start([]);
+  const { page } = await commit(range(1, 4).map((unit) => row(unit, 1)), who);
+  expect([page.includes("4 thành viên"), page.includes('href="/blocs?')]).toEqual([true, isLinked]);
+});
+
 it("moves units, changes a leader and dissolves a bloc that is left empty", async () => {
   await start();
   await commit([row(1, 2, "Thành viên"), row(2, "", "Khối trưởng")]);
