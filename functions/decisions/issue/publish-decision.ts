@@ -118,10 +118,9 @@ const notifyDesk = async (
   const season = await registry.findSeason(decision.seasonId);
   const desk = await registry.listSeatHolders(seat, toLocalDate(clock.now()));
   const signer = signerId === undefined ? undefined : await registry.findPerson(signerId);
-  for (const to of [...desk.map(({ person }) => person), ...(signer ? [signer] : [])]) {
-    const facts = { decision, season: { name: season?.name ?? decision.seasonId }, to };
-    await mailer.send(buildMail(facts, publicUrl));
-  }
+  const people = [...desk.map(({ person }) => person), ...(signer ? [signer] : [])];
+  const facts = { decision, season: { name: season?.name ?? decision.seasonId } };
+  await mailer.send(...people.map((to) => buildMail({ ...facts, to }, publicUrl)));
 };
 
 export const handler = step({

@@ -24,17 +24,18 @@ export async function inviteAtNewAddress(
   occasion: string,
 ): Promise<void> {
   const open = (await sessions.listUnfinished()).filter(({ state }) => state === "open");
-  await mapInBatches(open, async ({ id }) => {
+  const mails = await mapInBatches(open, async ({ id }) => {
     const storedSession = await sessions.find(id);
-    if (storedSession?.state !== "open") return;
+    if (storedSession?.state !== "open") return [];
     const session = withCurrentHolders(storedSession);
     const own = roundVoters(session, session.round).filter((one) => one.personId === personId);
     const [voter] = await loadSeatedMembers({ clock, registry }, session, own);
-    if (!voter) return;
-    await mailer.send({
+    if (!voter) return [];
+    return {
       ...buildBallotInvitationMail(session, voter, ballotUrlTemplate(publicUrl)),
       link: buildBallotLink(session, voter),
       id: toMailId(`ballot-moved-${id}-${occasion}-${personId}`),
-    });
+    };
   });
+  await mailer.send(...mails.flat());
 }

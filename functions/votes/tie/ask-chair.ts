@@ -65,12 +65,12 @@ const notifyNominatorsIfPassedOn = async (deps: DepsFrom<typeof dependencies>, s
   if (silentCount === 0) return;
   const ids = findFinalTie(session)?.tied.map(({ nominationId }) => nominationId) ?? [];
   const waiting = (await deps.nominations.findMany(ids)).filter(({ state }) => state === "in-stage");
-  await mapInBatches(waiting, async (nomination) => {
-    const mails = await buildMailsForOfficers(deps, nomination, (context) =>
+  const mails = await mapInBatches(waiting, (nomination) =>
+    buildMailsForOfficers(deps, nomination, (context) =>
       buildTiePassedOnMail(context, `${session.id}-chair-${silentCount}`),
-    );
-    await deps.mailer.send(...mails);
-  });
+    ),
+  );
+  await deps.mailer.send(...mails.flat());
 };
 
 export const handler = step({

@@ -31,10 +31,9 @@ export async function warnOfSilence(
 ): Promise<void> {
   const { clock, mailer, publicUrl, registry } = deps;
   const url = `${publicUrl}${routes.session(session.id)}`;
-  for (const seat of [organisers.chair, overseerSeat(organisers)]) {
-    for (const { person } of await registry.listSeatHolders(seat, toLocalDate(clock.now())))
-      await mailer.send(buildSilenceMail(session, person, silence, url));
-  }
+  const seats = [organisers.chair, overseerSeat(organisers)];
+  const holders = await Promise.all(seats.map((seat) => registry.listSeatHolders(seat, toLocalDate(clock.now()))));
   const opener = await loadActingOpener(deps, session);
-  if (opener) await mailer.send(buildSilenceMail(session, opener, silence, url));
+  const people = [...holders.flat().map(({ person }) => person), ...(opener ? [opener] : [])];
+  await mailer.send(...people.map((to) => buildSilenceMail(session, to, silence, url)));
 }

@@ -74,7 +74,8 @@ export async function inviteVoters(
   } else {
     const deputyOf = ({ personId }: Voter) => deputies.find(({ memberId }) => memberId === personId);
     const voters = await loadSeatedMembers(deps, opened, roundVoters(opened, round));
-    await mapInBatches(voters, (voter) => inviteVoter(deps, opened, voter, deputyOf(voter)), 5);
+    const mails = await mapInBatches(voters, (voter) => buildInvitations(deps, opened, voter, deputyOf(voter)));
+    await deps.mailer.send(...mails.flat());
   }
   if (extension?.round === round && extension.unreached) {
     await notifyOrganisers(deps, opened, { ...extension, number });
@@ -129,19 +130,17 @@ const carryOverDeputies = async (
   return loadMandates(deps, opened, round);
 };
 
-const inviteVoter = async (
+const buildInvitations = async (
   { mailer, publicUrl }: Pick<Deps, "mailer" | "publicUrl">,
   session: Session,
   voter: Voter,
   deputy: Mandate | undefined,
-): Promise<void> => {
-  if (deputy) await mailer.send(buildDeputyInvitation({ publicUrl }, session, voter, deputy));
+): Promise<Mail[]> => {
+  const toDeputy = deputy ? [buildDeputyInvitation({ publicUrl }, session, voter, deputy)] : [];
   // A successor already received the ballot link in the handover email.
-  if (await mailer.has(seatHandoverMailId(session, voter.personId))) return;
-  await mailer.send({
-    ...buildBallotInvitationMail(session, voter, ballotUrlTemplate(publicUrl), deputy),
-    link: buildBallotLink(session, voter),
-  });
+  if (await mailer.has(seatHandoverMailId(session, voter.personId))) return toDeputy;
+  const mail = buildBallotInvitationMail(session, voter, ballotUrlTemplate(publicUrl), deputy);
+  return [...toDeputy, { ...mail, link: buildBallotLink(session, voter) }];
 };
 
 /** Never reads the ballot box, so neither the recipients nor the text show who has voted. */
@@ -165,7 +164,7 @@ const notifyExtension = async (
     }),
     ...successors.map((to) => buildExtensionMail(session, to, extension, sessionPage, { as: "own" })),
   ];
-  await mapInBatches(mails, (mail) => mailer.send(mail), 5);
+  await mailer.send(...mails);
 };
 
 /**
@@ -183,9 +182,7 @@ const notifyOrganisers = async (
   const people = [...(opener ? [opener] : []), ...desk.map(({ person }) => person)];
   const url = `${publicUrl}${routes.session(session.id)}`;
   // The email id deduplicates, so an opener who is also on the desk gets only one.
-  for (const to of people) {
-    await mailer.send(buildUnreachedVotersMail(session, to, extension, url));
-  }
+  await mailer.send(...people.map((to) => buildUnreachedVotersMail(session, to, extension, url)));
 };
 
 export const handler = step({

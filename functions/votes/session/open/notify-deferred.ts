@@ -28,10 +28,10 @@ export async function notifyDeferredNominations(
     ({ state, route, current }) =>
       state === "in-stage" && route[current]?.name === voteStageForBody({ kind: session.body }),
   );
-  await mapInBatches(stillWaiting, async (nomination) => {
-    const mails = await buildMailsForOfficers(deps, nomination, (facts) => buildDeferredMail(facts, session));
-    await deps.mailer.send(...mails);
-  });
+  const mails = await mapInBatches(stillWaiting, (nomination) =>
+    buildMailsForOfficers(deps, nomination, (facts) => buildDeferredMail(facts, session)),
+  );
+  await deps.mailer.send(...mails.flat());
 }
 
 const openedAt = ({ calledAt, opensAt }: SessionSummary) => calledAt ?? opensAt;
