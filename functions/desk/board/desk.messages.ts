@@ -21,7 +21,7 @@ export const deskMessages = defineMessages({
       onTime: (places: number, count: number) => `Đúng hạn: ${places} nơi, ${count} hồ sơ`,
       delay: (count: number, days: number) => `${count} quá hạn${days > 0 ? `, lâu nhất ${days} ngày` : ""}`,
       total: (count: number) => `Đang giữ ${count} hồ sơ`,
-      returned: "Đơn vị bổ sung",
+      returned: "Chờ bổ sung",
       system: "Hệ thống",
       national: (role: RoleName): string =>
         role === "chairman" ? "Chủ tịch" : role === "administrator" ? "Người quản trị danh bạ" : "Ban Tổ chức cán bộ",

@@ -23,7 +23,7 @@ export const unfrozenOwnerMail = (
   return buildNominationMail(facts, "unfrozen", occasion, unfrozenSubject(facts), [
     paragraph(
       nomination.state === "returned"
-        ? `Hồ sơ dưới đây được xét tiếp và đang chờ đơn vị của ông/bà bổ sung, hạn nộp lại ${formatDueDate(nomination)}.`
+        ? `Hồ sơ dưới đây được xét tiếp và đang chờ ông/bà bổ sung, hạn nộp lại ${formatDueDate(nomination)}.`
         : `Hồ sơ dưới đây được xét tiếp ở bước “${getStageTitles(stage, nomination).title.vi}”. Ông/bà không cần làm gì; khi có kết quả hoặc cần bổ sung, hệ thống sẽ gửi thư.`,
     ),
     nominationFactsBlock(facts),

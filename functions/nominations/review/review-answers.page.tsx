@@ -4,6 +4,7 @@ import { Form, FormField } from "#functions/platform/forms/form.page.tsx";
 import type { FormState } from "#functions/platform/forms/form.rules.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { isBlocking } from "#schemas/rules/concerns.rules.ts";
+import { isOfficeDossier } from "#schemas/rules/provincial.rules.ts";
 import { freezeMessages } from "../eligibility/freeze.messages.ts";
 import { isFrozen } from "../eligibility/freeze.rules.ts";
 import { AppraisalTable } from "./appraisal-table.page.tsx";
@@ -25,7 +26,8 @@ export const ReviewAnswers = (props: Props) => {
   const { language } = usePageContext();
   const { content, form } = props;
   const { approve, returnDossier, reject, frozen, send, atDispatch, duplicate } = reviewMessages[language];
-  const { nomination, ownerName } = content;
+  const { nomination } = content;
+  const recipient = isOfficeDossier(nomination) ? reviewMessages[language].writer : content.ownerName;
   const score = form.input.get("score") ?? "";
   const lines = scoredLines({ nomination, stage: content.stage.stage });
   const isBlocked = content.concerns.some(isBlocking);
@@ -33,7 +35,7 @@ export const ReviewAnswers = (props: Props) => {
     approve: <ApprovalFields {...props} />,
     return: (
       <>
-        <p>{returnDossier.then(ownerName)}</p>
+        <p>{returnDossier.then(recipient)}</p>
         {listReturnableParts(nomination.award).map((part) => (
           <div class="part">
             <FormField form={form} name={`fix-${part}`} />
@@ -44,7 +46,7 @@ export const ReviewAnswers = (props: Props) => {
     ),
     reject: (
       <>
-        <p>{reject.then(ownerName)}</p>
+        <p>{reject.then(recipient)}</p>
         <FormField form={form} name="reason" />
       </>
     ),

@@ -75,9 +75,10 @@ export async function loadTrace(
   // The page that follows a submission may open before the workflow has opened the review.
   const isOpening = !work && state === "in-stage" && holder?.role === "reviewer";
   const askedAt = isOpening ? nomination.since : work && findAskedTime(work);
+  const holders = state === "returned" ? wait.holders : status.holders;
   return {
     work,
-    people: listContacts(viewer, status, work?.kind === "review" && wait.eligible[0] ? wait.eligible : status.holders),
+    people: listContacts(viewer, status, work?.kind === "review" && wait.eligible[0] ? wait.eligible : holders),
     since: work?.since ?? nomination.since,
     deadline: work?.blockedBy === "hold" || (work?.blockedBy === "session" && !session) ? undefined : deadline,
     remindedAt,

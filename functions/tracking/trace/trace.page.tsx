@@ -13,7 +13,7 @@ import { labelHelpActions } from "#functions/work/stalls/help.rules.ts";
 import { formatStallReason, stallMessages } from "#functions/work/stalls/stalls.messages.ts";
 import type { Instant, Language } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { getStageTitles } from "#schemas/rules/provincial.rules.ts";
+import { findRevisingWriterId, getStageTitles } from "#schemas/rules/provincial.rules.ts";
 import { formatLongDate, formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
 import { workingDaysBetween } from "#schemas/values/working-days.ts";
 import type { Deadline } from "#schemas/work/obligation.ts";
@@ -32,6 +32,7 @@ export const TraceSection = (view: NominationView) => {
   const ownCase = ownCaseMessages[language];
   const { people, since, remindedAt, deadline, stall, session, actions } = trace;
   const stage = nomination.route[nomination.current];
+  const isWithWriter = findRevisingWriterId(nomination) !== undefined;
   const writer =
     nomination.state === "returned" && view.names.people.find(({ id }) => id === nomination.writing?.personId);
   const meetingId = nomination.clusterVotes?.meetingId;
@@ -52,12 +53,12 @@ export const TraceSection = (view: NominationView) => {
       label: messages.holder,
       value: (
         <>
-          {holder?.organisationName}
+          {isWithWriter ? writingMessages[language].label : holder?.organisationName}
           {people.length === 0 && !writer ? <div>{messages.nobody}</div> : people.map(renderContact)}
         </>
       ),
     },
-    ...(writer ? [{ label: writingMessages[language].label, value: writer.name }] : []),
+    ...(writer && !isWithWriter ? [{ label: writingMessages[language].label, value: writer.name }] : []),
     { label: messages.since, value: formatLongDate(toLocalDate(since), language) },
     ...(deadline ? deadlineRows(deadline, now, language) : []),
     ...(remindedAt === undefined ? [] : [{ label: messages.reminded, value: shortDay(remindedAt) }]),

@@ -1,7 +1,7 @@
 import { signingSeat } from "#functions/decisions/sign/signature-work.rules.ts";
 import { isEditable } from "#functions/nominations/dossier/editing.rules.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
-import { findViewerSeat, findWriterSeat } from "#functions/platform/pure/permissions.ts";
+import { findDeskSeat, findWriterSeat } from "#functions/platform/pure/permissions.ts";
 import type { Page } from "#functions/ports/paging.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { OpenCount } from "#schemas/nominations/stage.ts";
@@ -16,7 +16,7 @@ import type { WorkDeps } from "./work-deps.ts";
 export const maxRows = {
   queue: 60,
   drafts: 50,
-  /** Of every province together, for an administrator. */
+  /** Of every province together, for the desk or an administrator. */
   returnedToOffices: 200,
   appraised: 40,
   /** Of a cut list of answers, enough to fill the rows of what was sent. */
@@ -136,10 +136,10 @@ export async function queryLists(deps: WorkDeps, { person, seats }: Viewer) {
   };
 }
 
-/** Unless she also reviews, an administrator has work only in what she wrote. */
+/** Unless she also reviews, an administrator or a member of the desk has work only in what she wrote. */
 function queryReturnedToOffice({ taskSources }: WorkDeps, viewer: Viewer): Promise<CutList<ListedNomination>[]> {
   const own = viewer.seats.filter(({ role }) => role === "reviewer").map(({ organisationId }) => organisationId);
-  const lists = (findViewerSeat(viewer, ["administrator"]) ? [undefined] : own).map(async (allianceId) => {
+  const lists = (findDeskSeat(viewer) ? [undefined] : own).map(async (allianceId) => {
     const { items, hasMore } = await firstOf(maxRows.returnedToOffices, (limit) =>
       taskSources.listReturnedToOffice(allianceId, limit),
     );

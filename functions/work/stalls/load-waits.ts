@@ -7,6 +7,7 @@ import type { UndeliveredMails } from "#functions/ports/mail.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { PersonRole, SeatHolder } from "#schemas/registry/registry.ts";
 import { isBlocked } from "#schemas/rules/blocks.rules.ts";
+import { findRevisingWriterId } from "#schemas/rules/provincial.rules.ts";
 import { isInForce, toLocalDate } from "#schemas/values/dates.ts";
 import { deskSeat, seatKey, administratorSeat } from "#schemas/work/obligation.ts";
 import type { DossierRecord } from "#schemas/work/work-records.ts";
@@ -34,9 +35,10 @@ export async function loadWaits<Item extends ListedNomination>(
   options: WaitOptions = {},
 ): Promise<DossierWait<Item>[]> {
   const now = deps.clock.now();
-  const [dossiers, { holders, remindedIds }, undelivered] = await Promise.all([
+  const [dossiers, { holders, remindedIds }, writers, undelivered] = await Promise.all([
     loadDossiers(deps, nominations, options),
     loadHolders(deps, nominations, options),
+    deps.registry.findPeople([...new Set(nominations.flatMap((one) => findRevisingWriterId(one) ?? []))]),
     options.undelivered,
   ]);
   const signers = (options.withReminders ?? options.withSigners) ? (holders.get(seatKey(signingSeat)) ?? []) : [];
@@ -54,11 +56,12 @@ export async function loadWaits<Item extends ListedNomination>(
         work?.mayAct?.({ person, seats: [role] }) !== false &&
         !(work?.kind === "sign" && conflicts.has(`${decisionId} ${person.id}`)),
     );
+    const writer = writers.find((one) => one.id === findRevisingWriterId(dossier.nomination));
     return {
       ...dossier,
       work,
       seat,
-      holders: held.map(({ person }) => person),
+      holders: writer ? [writer] : held.map(({ person }) => person),
       eligible: eligible.map(({ person }) => person),
       unreached: findUnreachedRecipients(mails, now).filter(({ personId }) => ids.includes(personId)),
       isRemindedToday: eligible.length > 0 && eligible.every(({ person }) => remindedIds.has(person.id)),

@@ -137,7 +137,7 @@ it("gives the desk's and the administrator's home pages the board's total", asyn
 it("shows one province's share of each row, while a button still counts all that it sends", async () => {
   expect(await readHeadings("province=so 22")).toEqual([
     "Tỉnh Số 22 Bắc 60 quá hạn, lâu nhất 1 ngày",
-    "Đơn vị bổ sung 1 quá hạn, lâu nhất 1 ngày",
+    "Chờ bổ sung 1 quá hạn, lâu nhất 1 ngày",
   ]);
   expect((await openBoard("province=so 22")).text).toContain("Nhắc cả 2 hồ sơ");
 });
@@ -208,7 +208,7 @@ it("reminds all late holders with one press, once a day, and names them", async 
       .toSorted(),
   ).toEqual(["hoa", ...late.map((n) => `p-${n}`)].toSorted());
   const notice = (await openRemindPage("said=reminded")).querySelector(".notice.done")?.text;
-  for (const text of ["đã nhắc 23 nơi", "Đơn vị bổ sung", ...late.map((n) => atProvince(n).province)])
+  for (const text of ["đã nhắc 23 nơi", "Chờ bổ sung", ...late.map((n) => atProvince(n).province)])
     expect(notice).toContain(text);
   expect((await openBoard()).querySelector('[href="/desk/remind"]')).toBeNull();
 });

@@ -2,11 +2,20 @@
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { freezeNomination } from "#functions/desk/actions/freeze/freeze-nomination.ts";
+import { unfrozenOwnerMail } from "#functions/nominations/eligibility/unfrozen.mails.ts";
+import { locateDossiers } from "#functions/nominations/list/load-located.ts";
+import { reviewDossier } from "#functions/nominations/review/serve-review.ts";
+import { showProvinceSeason } from "#functions/seasons/progress/show-province-season.ts";
 import { sendDailyDigestToHolders } from "#functions/work/digest/send-daily-digest.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
+import { aProvincialSeason } from "#test/support/a-provincial-season.ts";
+import { aReviewRequest } from "#test/support/a-request.ts";
+import { visitProvince } from "#test/support/one-province.ts";
+import { parsePage } from "#test/support/page-reader.ts";
 import { admin, lan, mai, paperOffice } from "#test/support/paper-office.ts";
 import { withoutWrites } from "#test/support/refusals.ts";
+import { signedInAs } from "#test/support/sample-registry.ts";
 
 let office: Awaited<ReturnType<typeof paperOffice>>;
 beforeEach(async () => {
@@ -24,6 +33,7 @@ describe("a returned paper dossier", () => {
   it.each([
     ["a reviewer", lan],
     ["an administrator", admin],
+    ["a member of the desk", signedInAs("desk")],
   ])("is the task of %s who wrote it, and of nobody else", async (_case, writer) => {
     await submitAs(writer);
     await office.giveBack(mai);
@@ -47,8 +57,26 @@ describe("a returned paper dossier", () => {
     await submitAs();
     await office.giveBack(mai);
     const { text } = await office.show(admin);
-    expect(text).toMatch(/Người lập hồ sơ\s*Y Lan/u);
+    expect(text).toMatch(/Đang ở\s*Người lập hồ sơ\s*Y Lan/u);
+    expect(text).toContain("Đang ở đây Y Lan");
     expect(text).not.toMatch(/Chưa có ai giữ|Chờ đơn vị/u);
+  });
+
+  it("is listed as with its writer, at the alliance", async () => {
+    await submitAs();
+    await office.giveBack(mai);
+    const [located] = await locateDossiers(office.deps, mai, [await office.read()]);
+    expect(located).toMatchObject({ holders: [{ name: "Y Lan" }], organisation: expect.stringMatching(/^Liên minh/u) });
+  });
+
+  it("is not the unit's turn on the season's page, or in the email that ends a hold", async () => {
+    await submitAs();
+    await office.giveBack(mai);
+    const season = aProvincialSeason();
+    const page = parsePage(await showProvinceSeason(office.deps, visitProvince(mai, { query: `season=${season.id}` })));
+    const context = { nomination: await office.read(), season, to: lan.person, publicUrl: "" };
+    const mail = unfrozenOwnerMail(context, { stage: "province-review" }, "1");
+    expect(`${page.text} ${mail.text}`).not.toMatch(/đơn vị (?:bổ sung|có \d+ ngày|của ông\/bà)/iu);
   });
 
   it("is declared again by its writer before appraisal, and by nobody else", async () => {
@@ -59,6 +87,13 @@ describe("a returned paper dossier", () => {
     await office.declare(lan);
     expect((await office.submit(lan)).status).toBe(303);
   });
+});
+
+it("tells the appraiser that a return or a refusal goes to the writer", async () => {
+  await submitAs();
+  await sendDailyDigestToHolders(office.deps, { role: "reviewer", organisationId: "lm-kon-tum" });
+  const { text } = parsePage(await reviewDossier(office.deps, aReviewRequest(office.deps.tokens("mai").at(-1)!)));
+  expect(text.match(/Người lập hồ sơ nhận thư kèm/gu)).toHaveLength(2);
 });
 
 it("names no national office on a province's dossier that is on hold", async () => {
