@@ -15,7 +15,12 @@ export const countAwarded = ({ totals, granted }: SeasonFacts): number => (total
 export function buildAnswerStep(facts: SeasonFacts): Step {
   const { title, hint, awaited } = progressMessages[facts.language].answer;
   const oldest = facts.papers.findLast(awaitsAnswer);
-  if (!oldest) return { title, hint };
+  if (!oldest) {
+    const hasProposals = facts.papers.some(({ kind }) => kind === "proposal");
+    return hasProposals && isSeasonFinished(facts.season, facts.counts, facts.today)
+      ? { title, state: "done" }
+      : { title, hint };
+  }
   const href = mayOpenPapers(facts.season, facts.viewer) ? routes.submission(oldest.id) : undefined;
   return { title, href, state: "running", figure: awaited(countAwaitedEntries(facts.papers)), hint: `. ${hint}` };
 }

@@ -157,7 +157,7 @@ function buildAmendmentStep(title: string, amendment: Pick<Decision, "id" | "sta
   return { title, href: button.href, state: "yours", hint: `${messages.amending}.`, next };
 }
 
-/** These end outside the system, so none is ever marked done. */
+/** Printing and reporting end outside the system, so they are never marked done. */
 function listLastSteps(facts: SeasonFacts): Step[] {
   const { season, viewer, today, totals, language } = facts;
   const { print, report } = progressMessages[language];

@@ -126,7 +126,7 @@ describe("a national season", () => {
     deps.setNow(afterIntake);
     const steps = readSteps(await open(adHoc));
     expect(Object.keys(steps).filter((title) => steps[title] === "Đã xong")).toEqual(["Nhận hồ sơ"]);
-    expect(steps["Đơn vị bổ sung hồ sơ"]).toBe("Đang diễn ra");
+    expect(steps["Bổ sung hồ sơ"]).toBe("Đang diễn ra");
   });
 
   it("marks nothing done if it had no dossier", async () => {
@@ -356,6 +356,20 @@ describe("a province's season", () => {
     ]);
     expect(page.querySelectorAll(".steps strong").map(({ text }) => text)).toContain("2 đề nghị chờ kết quả");
     expect(page.querySelector(".lead")?.text).toContain("Đã khen thưởng 2 lượt");
+  });
+
+  it.each([
+    ["done once every proposal is answered and intake is over", { answer: entry.award }, "2024-01-05", "Đã xong"],
+    ["not done while dossiers may still come", { answer: entry.award }, "2022-10-10", undefined],
+    ["not done while an answer is awaited", {}, "2024-01-05", "Đang diễn ra"],
+  ])("shows the recording of results as %s", async (_case, answer, day, state) => {
+    await addSeason();
+    await storeAnsweredSubmission(deps, { ...paper, number: 1 }, [
+      { ...entry, answer: "refused" },
+      { ...entry, ...answer },
+    ]);
+    deps.setNow(`${day}T03:00:00.000Z`);
+    expect(readSteps(await open(path, lan))["Ghi kết quả của cấp khen thưởng"]).toBe(state);
   });
 
   it("counts a list of giấy khen as its result, without one that was withdrawn", async () => {

@@ -66,7 +66,10 @@ it.each([
   ["admin", false],
 ])("links to the blocs only for somebody who may open them (%s)", async (who, isLinked) => {
   await start([]);
-  const { page } = await commit(range(1, 4).map((unit) => row(unit, 1)), who);
+  const { page } = await commit(
+    range(1, 4).map((unit) => row(unit, 1)),
+    who,
+  );
   expect([page.includes("4 thành viên"), page.includes('href="/blocs?')]).toEqual([true, isLinked]);
 });
 
