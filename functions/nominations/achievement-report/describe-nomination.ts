@@ -31,9 +31,8 @@ import {
 import { DescribeNominationPage } from "./describe-nomination.page.tsx";
 import { describeMessages, formatDetailError } from "./describe.messages.ts";
 import { applyDetailChanges } from "./details.rules.ts";
-import { findDoubts } from "./doubts.rules.ts";
+import { hasNewDoubt, loadDoubts } from "./load-doubts.ts";
 import { isValidMerit } from "./merit.rules.ts";
-import { hasNewDoubt } from "./new-doubts.ts";
 import {
   editPartForm,
   findUnprintableAnswers,
@@ -219,12 +218,7 @@ const showForm = async (
       seen: deps.hasher(serializeStoredPart(part, nomination, year)),
       confirmedBy: findConfirmingHead(files),
       editable: editableFields(nomination),
-      doubts: findDoubts(
-        { ...formInput, report: answers },
-        toLocalDate(deps.clock.now()),
-        outline,
-        await deps.registry.listLegalChanges(),
-      ),
+      doubts: await loadDoubts(deps, { ...formInput, report: answers }, outline),
       registryAwards,
     },
     method === "POST" ? 422 : 200,

@@ -10,9 +10,8 @@ import { listUnitConcerns, sortConcerns } from "#schemas/rules/concerns.rules.ts
 import { mayHaveEvent } from "#schemas/rules/history-summary.rules.ts";
 import { proposedAward } from "#schemas/rules/registry/cluster.rules.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
-import { toLocalDate } from "#schemas/values/dates.ts";
-import { extractCitations } from "../achievement-report/citations.rules.ts";
-import { type Doubt, findDoubts } from "../achievement-report/doubts.rules.ts";
+import { citesLaw, type Doubt } from "../achievement-report/doubts.rules.ts";
+import { loadDoubts } from "../achievement-report/load-doubts.ts";
 import { resumeAfterHold } from "../eligibility/freeze.rules.ts";
 import { loadAwardsByUnit } from "../eligibility/past-awards.ts";
 import { findRivals } from "../eligibility/rivals.ts";
@@ -47,7 +46,7 @@ async function buildNoteChanges(
       mayHaveEvent(nomination, ["objection-answered", "question-asked", "office-asked", "told-apart"])
         ? deps.nominations.listEvents(id)
         : [],
-      loadDoubts(deps, nomination),
+      loadSubmittedDoubts(deps, nomination),
     ]);
     const context = contextOf(nomination);
     const unitAwards = awardsByUnit.get(nominee.organisationId) ?? { awards: [], names: [] };
@@ -79,13 +78,10 @@ const awaitsRanking = ({ route, current }: Nomination): boolean =>
   route.slice(current).some(({ name }) => name === "cluster-vote");
 
 /** Citations are judged on the day of submission, which is read only if the text has one. */
-async function loadDoubts({ nominations, registry }: RefreshDeps, nomination: Nomination): Promise<readonly Doubt[]> {
-  const { id, dossierVersion, achievements, earlierAwards, createdAt } = nomination;
-  const citesLaw = extractCitations(`${achievements}\n${earlierAwards}`).length > 0;
-  const [dossier, legalChanges] = citesLaw
-    ? await Promise.all([nominations.findDossier(id, dossierVersion), registry.listLegalChanges()])
-    : [];
-  return findDoubts(nomination, toLocalDate(dossier?.submittedAt ?? createdAt), undefined, legalChanges);
+async function loadSubmittedDoubts(deps: RefreshDeps, nomination: Nomination): Promise<readonly Doubt[]> {
+  const { id, dossierVersion, createdAt } = nomination;
+  const dossier = citesLaw(nomination) ? await deps.nominations.findDossier(id, dossierVersion) : undefined;
+  return loadDoubts(deps, nomination, undefined, dossier?.submittedAt ?? createdAt);
 }
 
 /**

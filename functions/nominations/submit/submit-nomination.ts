@@ -10,7 +10,7 @@ import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { findLastDay } from "../achievement-report/assisted-writing/paper-copy.rules.ts";
-import { findDoubts } from "../achievement-report/doubts.rules.ts";
+import { loadDoubts } from "../achievement-report/load-doubts.ts";
 import { loadUploadStatus } from "../documents/pending/pending-uploads.ts";
 import { buildChecklist, textEditedAt } from "../dossier/checklist.rules.ts";
 import { isEditable } from "../dossier/editing.rules.ts";
@@ -73,11 +73,11 @@ const showSummary = async (
   const { season, owner } = await loadSeasonAndOwner(registry, nomination);
   // After a refusal, the page must find its cause, which the index may not show yet.
   const listed = await (failure ? loadSeasonNominations : loadLatestNominations)(deps, season, owner.id);
-  const [files, events, obstacles, legalChanges] = await Promise.all([
+  const [files, events, obstacles, doubts] = await Promise.all([
     nominations.listFiles(nomination.id),
     nominations.listEvents(nomination.id),
     loadSubmitObstacles(deps, nomination, listed),
-    registry.listLegalChanges(),
+    loadDoubts(deps, nomination, getReportOutline(nomination.award, nomination.nominee.kind, owner.kind)),
   ]);
   const stage = getStageRoute(nomination, season, owner)[nomination.current];
   if (!stage) throw new NotFound(`The route of nomination ${nomination.id} has no step ${nomination.current}`);
@@ -97,12 +97,7 @@ const showSummary = async (
       list: buildChecklist({ nomination, files, textEditedAt: textEditedAt(events), scale }),
       ...obstacles,
       uploadStatus,
-      doubts: findDoubts(
-        nomination,
-        toLocalDate(deps.clock.now()),
-        getReportOutline(nomination.award, nomination.nominee.kind, owner.kind),
-        legalChanges,
-      ),
+      doubts,
       next: { holderName: body?.name ?? holder.organisationId, due },
       press: judgeDossierSubmitAttempt(deps.hasher, nomination, { files, events }, deps.clock.now()),
       isSeasonClosed:
