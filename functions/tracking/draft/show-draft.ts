@@ -33,18 +33,18 @@ export async function showDraft(
       slots: checklist.slots.filter(({ byScale }) => !byScale),
     },
   );
-  const [listed, fullGroup, isHeld] = await Promise.all([
+  const [listed, fullGroup] = await Promise.all([
     loadLatestNominations(deps, season, owner.id),
     findFullGroup(deps, nomination),
-    isAwardHeld(deps, view),
   ]);
   const others = await loadOtherDossiers(deps, nomination, owner, listed);
+  const [first, isHeld] = await Promise.all([findFirstDossier(deps, view, others), isAwardHeld(deps, view)]);
   return htmlReply(pageContext, DraftPage, {
     ...view,
     ...uploads,
     fullGroup,
     isAwardHeld: isHeld,
-    first: await findFirstDossier(deps, view, others),
+    first,
     namesake: findNamesakeDossier(nomination, listed),
     removed: query.get("said") === "removed",
     meritForm: editMeritForm(pageContext.language, nomination),
