@@ -2,6 +2,7 @@ import { ConditionalCheckFailedException } from "@aws-sdk/client-dynamodb";
 import type * as z from "zod";
 import { noteOwnWrites } from "#functions/platform/own-writes.ts";
 import { InvalidInput } from "#functions/platform/pure/errors.ts";
+import { splitIntoBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Page } from "#functions/ports/paging.ts";
 import { PositiveInt } from "#schemas/primitives.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
@@ -186,8 +187,7 @@ export const dynamoWorkTable = (TableName: string) => {
       const members = buildMemberWrites(writes);
       const hasRoom = resolved.length + members.length <= maxTransactionItems;
       // A member row whose item never follows is harmless, so those without room go first.
-      for (let at = 0; !hasRoom && at < members.length; at += maxTransactionItems)
-        await commit(members.slice(at, at + maxTransactionItems));
+      if (!hasRoom) for (const batch of splitIntoBatches(members, maxTransactionItems)) await commit(batch);
       await commit(hasRoom ? [...resolved, ...members] : resolved);
       noteOwnWrites(listWrittenRows(writes));
     },

@@ -1,4 +1,5 @@
 import { escapeFormula } from "#functions/platform/pure/files/csv.ts";
+import { splitIntoBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { columnName } from "#functions/platform/pure/tables/cells.ts";
 import type { Sheet, SheetCell, SheetDay, Workbook } from "#schemas/documents/workbook.ts";
 import { sum } from "#schemas/values/sum.ts";
@@ -116,11 +117,7 @@ const renderSheetChunks = function* (sheet: Sheet): Generator<string> {
   for (const note of notes) yield row([note], noteStyle, [noteWidth]);
   if (notes.length > 0) yield row([], textStyle, []);
   yield row(columns, headerStyle);
-  for (let index = 0; index < rows.length; index += rowsPerChunk)
-    yield rows
-      .slice(index, index + rowsPerChunk)
-      .map((cells) => row(cells, textStyle))
-      .join("");
+  for (const chunk of splitIntoBatches(rows, rowsPerChunk)) yield chunk.map((cells) => row(cells, textStyle)).join("");
   yield "</sheetData>";
   const lastColumn = columnName(columns.length + spareColumns - 1);
   const merges = notes.map((_, index) => `<mergeCell ref="A${index + 1}:${lastColumn}${index + 1}"/>`);

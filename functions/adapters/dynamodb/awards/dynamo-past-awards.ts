@@ -1,4 +1,5 @@
 import * as z from "zod";
+import { splitIntoBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Registry } from "#functions/ports/registry/registry.ts";
 import { toPastAward } from "#schemas/earlier-awards/earlier-award.rules.ts";
@@ -56,9 +57,7 @@ export const createPastAwardMethods = (table: WorkTable): Pick<Registry, "listPa
     },
     recordAwards: async (awards) => {
       const uniqueAwards = [...new Map(awards.map((award) => [serialiseKey(award), award])).values()];
-      for (let start = 0; start < uniqueAwards.length; start += batchSize) {
-        await retryOnConflict(() => recordBatch(uniqueAwards.slice(start, start + batchSize)));
-      }
+      for (const batch of splitIntoBatches(uniqueAwards, batchSize)) await retryOnConflict(() => recordBatch(batch));
     },
   };
 };

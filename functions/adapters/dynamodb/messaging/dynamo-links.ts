@@ -1,5 +1,6 @@
 import * as z from "zod";
 import { withReplacedLinkNotice } from "#functions/platform/mails/mail-body.ts";
+import { splitIntoBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { LinkStore } from "#functions/ports/auth.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { Link, type LinkVoidReason, type NewLink } from "#schemas/auth/link.ts";
@@ -169,10 +170,8 @@ export const dynamoLinks = (table: WorkTable, loadVerifier: () => Promise<Record
 
     revoke: async (subjectId, reason, filter = {}) => {
       const toRevoke = await listUnrevoked(subjectId, filter);
-      for (let index = 0; index < toRevoke.length; index += maxTransactionItems) {
-        const batch = toRevoke.slice(index, index + maxTransactionItems);
+      for (const batch of splitIntoBatches(toRevoke, maxTransactionItems))
         await table.write(batch.map(({ hash }) => buildRevokeWrite(hash, reason)));
-      }
     },
   };
 };

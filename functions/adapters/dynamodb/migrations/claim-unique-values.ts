@@ -1,4 +1,5 @@
 import * as z from "zod";
+import { splitIntoBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import { Person } from "#schemas/registry/registry.ts";
 import { buildClaimWrite, claimKey, ClaimRow } from "../indexes/claims.ts";
@@ -26,8 +27,7 @@ export async function claimUniqueValues({
   warn,
 }: Pick<MigrationContext, "scanner" | "table" | "warn">): Promise<void> {
   const claimAll = async (claims: readonly Claim[]) => {
-    for (let at = 0; at < claims.length; at += maxTransactionItems) {
-      const batch = claims.slice(at, at + maxTransactionItems);
+    for (const batch of splitIntoBatches(claims, maxTransactionItems)) {
       // On AWS the product runs meanwhile, and may claim a value first.
       for (const duplicate of await retryOnConflict(() => claimBatch(table, batch))) warn(duplicate);
     }

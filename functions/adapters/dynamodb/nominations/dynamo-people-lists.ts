@@ -1,4 +1,5 @@
 import * as z from "zod";
+import { splitIntoBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { PeopleListStore } from "#functions/ports/nominations/nominations.ts";
 import type { Clock } from "#functions/ports/system.ts";
 import { DossierFile } from "#schemas/files/dossier.ts";
@@ -35,7 +36,7 @@ export async function retainListRows(table: WorkTable, id: string): Promise<void
   const writes = (await table.queryAll(StoredRow, { partition })).flatMap(({ ttl, ...put }) =>
     ttl === undefined || put.SK === head ? [] : [{ put }],
   );
-  for (let at = 0; at < writes.length; at += batchSize) await table.write(writes.slice(at, at + batchSize));
+  for (const batch of splitIntoBatches(writes, batchSize)) await table.write(batch);
 }
 
 /** Creates the DynamoDB store for lists of people, with one partition per list. */
@@ -43,9 +44,9 @@ export const dynamoPeopleLists = (table: WorkTable, clock: Clock): PeopleListSto
   const timeToLive = ({ at, state }: Pick<PeopleList, "at" | "state">): { readonly ttl?: number } =>
     state === "checked" ? { ttl: Math.floor(Date.parse(at) / 1000) + ttlSeconds } : {};
   const writePeople = async (list: Omit<PeopleList, "version">, people: readonly ListedPerson[]) => {
-    for (let at = 0; at < people.length; at += batchSize)
+    for (const batch of splitIntoBatches(people, batchSize))
       await table.write(
-        people.slice(at, at + batchSize).map((person) => ({
+        batch.map((person) => ({
           put: { ...listKeys.listedPerson(list.id, person.row), ...timeToLive(list), ...person },
         })),
       );

@@ -1,5 +1,5 @@
 import { IllegalMove } from "#functions/platform/pure/errors.ts";
-import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
+import { mapInBatches, splitIntoBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { RegistrySheetStore } from "#functions/ports/registry/seat-changes.ts";
 import type { Clock } from "#functions/ports/system.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
@@ -109,8 +109,7 @@ export const dynamoRegistrySheets = (table: WorkTable, clock: Clock): RegistrySh
       const ttl = Math.floor(Date.parse(sheet.at) / 1000) + ttlSeconds;
       const pages = buildSheetLineWrites(sheet.id, lines, ttl);
       const parts = [...buildSheetPartWrites(sheet.id, changes, { at: sheet.at, ttl }), ...pages];
-      for (let offset = 0; offset < parts.length; offset += batchSize)
-        await table.write(parts.slice(offset, offset + batchSize));
+      for (const batch of splitIntoBatches(parts, batchSize)) await table.write(batch);
       await table.write([
         {
           put: {

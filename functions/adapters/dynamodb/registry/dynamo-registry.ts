@@ -1,3 +1,4 @@
+import { splitIntoBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Registry } from "#functions/ports/registry/registry.ts";
 import type { Clock } from "#functions/ports/system.ts";
 import { Organisation, Person, PersonRole, type SeatHolder } from "#schemas/registry/registry.ts";
@@ -179,9 +180,7 @@ export const dynamoRegistry = (table: WorkTable, clock: Clock): Registry => {
     },
     saveMergerEffects: async (organisations) => {
       const writes = forceClaims(organisations.flatMap(buildMergerEffectWrites));
-      for (let at = 0; at < writes.length; at += registryBatchSize) {
-        await table.write(writes.slice(at, at + registryBatchSize));
-      }
+      for (const batch of splitIntoBatches(writes, registryBatchSize)) await table.write(batch);
     },
     ...createPastAwardMethods(table),
     ...createPledgeMethods(table, clock),
