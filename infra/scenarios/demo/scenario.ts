@@ -59,7 +59,7 @@ export const advanceClockTo = async (baseUrl: string, vietnamTime: string): Prom
   if (!response.ok) throw new Error(`Advancing the clock to ${to} failed: ${await response.text()}`);
 };
 
-/** Node's `fetch` gives up after five minutes. The host goes on, and an empty move waits its turn behind the first. */
+/** `fetch` gives up after five minutes while the host goes on. A second move, of zero length, then waits for the first. */
 async function moveClock(baseUrl: string, move: { to: string } | { advance: string }): Promise<Response> {
   try {
     const headers = { "content-type": "application/json" };

@@ -69,7 +69,7 @@ const toEntry = (
   if (appraisedScore === undefined || basis === 0) return undefined;
   if (why === "withdrawn" || why === "frozen") return undefined;
   if (answered < sessionRules.minVotersForSecrecy) return undefined;
-  // Other votes are compared by share, because recused members make the bases differ.
+  // A vote without `ranking` compares shares, because recused members make the bases differ.
   const support = rule?.ranking ? measureSupport(rule, { agree, cast: answered }) : agree / basis;
   return { nominationId, name, score: appraisedScore, support };
 };

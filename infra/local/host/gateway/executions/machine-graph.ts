@@ -12,7 +12,7 @@ export function listEdges({ States }: Definition): readonly Edge[] {
     [...Map.groupBy(listExits(state), ({ to }) => to)].map(([to, exits]) => ({
       from,
       to,
-      // An arrow that a task always takes is not its error's alone.
+      // If success and an error lead to the same state, the error's name would mislabel the arrow.
       label: exits.some(({ labels }) => labels.length === 0) ? "" : exits.flatMap(({ labels }) => labels).join(", "),
     })),
   );
