@@ -4,6 +4,7 @@ import { dayBefore, toLocalDate } from "#schemas/values/dates.ts";
 import { signedInBrowser, stableId } from "../demo/browser.ts";
 import { demoUsers } from "../demo/demo-users.ts";
 import { uploadScoringScale } from "../demo/score.ts";
+import { postForm } from "../demo/steps/province.ts";
 import { actors } from "./progress.ts";
 import { tourAward, tourSeasonPrefix, type TourRun } from "./tour-run.ts";
 
@@ -70,11 +71,9 @@ async function confirmSamplePrize({ url }: Host): Promise<void> {
       until: "31/12/2023",
     },
   };
-  for (const [row, values] of Object.entries(rows)) {
-    const page = await desk.open(`/registry/law/${row}`);
-    const source = { note: "Mức mẫu của bản trình diễn", confirmed: "yes" };
-    await desk.send(page, ({ fields }) => fields.has("from"), { ...values, ...source });
-  }
+  const source = { note: "Mức mẫu của bản trình diễn", confirmed: "yes" };
+  for (const [row, values] of Object.entries(rows))
+    await postForm(desk, `/registry/law/${row}`, "from", { ...values, ...source });
 }
 
 /** Closes the run's season, so that other officers are not invited to it. A revision needs none. */
