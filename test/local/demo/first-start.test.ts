@@ -1,6 +1,8 @@
 // @module-tag full
 
+import { once } from "node:events";
 import { writeFileSync } from "node:fs";
+import { type IncomingMessage, request } from "node:http";
 import { join } from "node:path";
 import { expect, it, vi } from "vitest";
 import { closeBrowsers, signedInBrowser } from "#infra/scenarios/demo/browser.ts";
@@ -20,12 +22,15 @@ it("serves the tour while it plays, carries out an early click afterwards, and l
   const home = await fetch(`${url}/_local/tour`, asBrowser);
   expect(await home.text()).toMatch(/\d of 8 scenes played.*Open my dossier/su);
   expect(host.stdout()).toBe("");
-  const body = new URLSearchParams({ action: "trace" });
-  const earlyClick = fetch(`${url}/_local/tour`, { method: "POST", body, redirect: "manual" });
+  // The answer waits for the whole demonstration, and `fetch` gives up after five minutes.
+  const headers = { "content-type": "application/x-www-form-urlencoded" };
+  const earlyClick = once(request(`${url}/_local/tour`, { method: "POST", headers }).end("action=trace"), "response");
 
   await host.ready();
   expect(host.stdout().split("\n")[0]).toBe(`ready ${url}`);
-  expect((await earlyClick).headers.get("location")).toMatch(/^\/nominations\/n-/u);
+  const [answer] = (await earlyClick) as [IncomingMessage];
+  answer.resume();
+  expect(answer.headers.location).toMatch(/^\/nominations\/n-/u);
   expect(await (await fetch(`${url}/_local/tour`, asBrowser)).text()).not.toContain("scenes played");
   const progress = await (await fetch(`${url}/_local/tour/preparation`, asBrowser)).text();
   expect([progress.includes("is ready"), progress.includes("refresh")]).toEqual([true, false]);
