@@ -1,5 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
-import { withCount } from "#schemas/values/plural.ts";
+import { agreeWith, withCount } from "#schemas/values/plural.ts";
 
 /** A row's heading, the noun that counts its subjects, and its button. */
 type Labels = readonly [title: string, noun: string, button: string];
@@ -150,6 +150,7 @@ export const dailyDigestLines: Readonly<Partial<Record<WorkKind, DailyDigestLine
 export const rowMessages = defineMessages({
   vi: {
     count: (count: number) => (count === 0 ? "Không có việc nào chờ ông/bà" : `${count} việc chờ ông/bà`),
+    noun: (_count: number, plural: string) => plural,
     atLeast: "ít nhất",
     others: (count: number) => `và ${count} mục khác`,
     roles: {
@@ -163,6 +164,7 @@ export const rowMessages = defineMessages({
   en: {
     count: (count) =>
       count === 0 ? "Nothing is waiting for you" : `${withCount(count, "task is", "tasks are")} waiting for you`,
+    noun: (count, plural) => agreeWith(count, plural.replace(/ies$/u, "y").replace(/s$/u, ""), plural),
     atLeast: "at least",
     others: (count) => `and ${count} more`,
     roles: {

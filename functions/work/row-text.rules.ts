@@ -24,11 +24,11 @@ export const formatRowCount = ({ tasks, hasMore, total }: Row, language: Languag
 
 /** Returns a row's heading: the act with its one subject, or with the number of them. */
 export function rowTitle(row: Row, language: Language): string {
-  const { kind, tasks, hasMore } = row;
+  const { kind, tasks, hasMore, total = tasks.length } = row;
   const name = subjectName(row, language);
   const [title, noun] = workLabels[language][kind];
   if (tasks.length === 1 && !hasMore) return name === "" ? title : `${title}: ${shorten(name)}`;
-  return `${title}: ${formatRowCount(row, language)} ${noun}`;
+  return `${title}: ${formatRowCount(row, language)} ${rowMessages[language].noun(total, noun)}`;
 }
 
 /** Names the season or bloc, without which several rows of one kind would look alike. */

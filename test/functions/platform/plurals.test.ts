@@ -1,6 +1,8 @@
 import { globSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
+import { workLabels } from "#functions/work/kinds.messages.ts";
+import { rowTitle } from "#functions/work/row-text.rules.ts";
 import { codeRoot } from "#infra/installation.ts";
 import { withCount } from "#schemas/values/plural.ts";
 
@@ -46,4 +48,17 @@ it("follows a count of one with the singular in every English message", async ()
   }
   expect(texts.length).toBeGreaterThan(500);
   expect(texts.filter((text) => pluralAfterOne.test(text))).toEqual([]);
+});
+
+it("counts the tasks of a cut list in the singular only if there is one", () => {
+  const title = (kind, total, language = "en") =>
+    rowTitle({ kind, subject: { name: "" }, tasks: [{}], hasMore: true, total }, language);
+  expect([title("overdue", 1), title("overdue", 2), title("overdue"), title("earlierAward", 1)]).toEqual([
+    "Chase late answers: 1 dossier",
+    "Chase late answers: 2 dossiers",
+    "Chase late answers: at least 1 dossier",
+    "Confirm an earlier award: 1 entry",
+  ]);
+  expect(title("overdue", 1, "vi")).toBe("Đôn đốc nơi đang giữ: 1 hồ sơ");
+  expect(Object.keys(workLabels.en).filter((kind) => title(kind, 1).endsWith("s"))).toEqual([]);
 });
