@@ -46,6 +46,15 @@ describe("the page of one email", () => {
     );
   });
 
+  it.each([
+    ["Open the dossier", ["nominations/n-8fsj3jv6zro8ii9x"]],
+    ["Open the ballot", ["nominations/n-8fsj3jv6zro8ii9x", `ballot/${"a".repeat(43)}`]],
+  ])("offers “%s” to a reader of English", (label, paths) => {
+    const urls = paths.map((path) => `http://localhost:3000/${path}`);
+    const page = renderMailPage({ locale: { ...locale, language: "en" }, mail: { ...mail, text: urls.join("\n") }, base });
+    expect(page).toContain(`<a class="button" href="${urls.at(-1)}">${label}</a>`);
+  });
+
   it("omits a body that the email lacks", () => {
     expect(renderMailPage({ locale, mail: { ...mail, html: "" }, base })).not.toContain("<iframe");
     expect(renderMailPage({ locale, mail: { ...mail, text: "" }, base })).not.toContain("Bản chữ thuần");

@@ -76,6 +76,7 @@ const vi = {
       ["review", "Mở hồ sơ và các việc đang chờ"],
       ["ballot", "Mở phiếu bầu"],
       ["sign", "Xem và ký quyết định"],
+      ["nominations", "Mở hồ sơ"],
     ]),
     onlyTo: "Chỉ xem thư gửi đến",
     filter: "Lọc",
@@ -157,12 +158,13 @@ const en: typeof vi = {
   mail: {
     title: "Trial mailbox",
     lead: "Emails sent from this machine are kept here and go nowhere else. They are in Vietnamese.",
-    daily: "A reviewer gets one email a day. A dossier that arrives after it waits for the next working morning.",
+    daily: "A reviewer gets one email a day. A later dossier is announced on the next working morning.",
     moveClock: "Move the clock ahead",
     actions: new Map([
       ["review", "Open the reviews and other tasks"],
       ["ballot", "Open the ballot"],
       ["sign", "Read and sign the decision"],
+      ["nominations", "Open the dossier"],
     ]),
     onlyTo: "Show only emails to",
     filter: "Filter",
