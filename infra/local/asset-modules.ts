@@ -19,9 +19,9 @@ const fonts = {
 } as const;
 
 /**
- * Generates two modules for `functions/platform/assets`: the asset URLs, which every page imports,
- * and the asset contents, which only the asset route imports. URLs contain a content hash, so
- * browsers can cache them indefinitely.
+ * Generates three modules: the asset URLs, which every page imports, the asset contents, which only
+ * the asset route imports, and the fonts, which a starting host serves too. URLs contain a content
+ * hash, so browsers can cache them indefinitely.
  */
 export const generateAssetModules = async (): Promise<readonly AssetModule[]> => {
   const fontAssets = await Promise.all(
@@ -40,11 +40,11 @@ export const generateAssetModules = async (): Promise<readonly AssetModule[]> =>
     createAsset("points", "js", await minifyFile("functions/platform/assets/points.js", "js")),
     createAsset("viewer", "js", await minifyFile("functions/platform/assets/viewer.js", "js")),
     createAsset("icon", "svg", await readFile(new URL("functions/platform/assets/icon.svg", root))),
-    ...fontAssets,
   ];
   return [
-    { path: "functions/platform/assets/paths.ts", text: renderPathsModule(assets) },
+    { path: "functions/platform/assets/paths.ts", text: renderPathsModule([...assets, ...fontAssets]) },
     { path: "functions/platform/assets/contents.ts", text: renderContentsModule(assets) },
+    { path: "schemas/runtime/font-contents.ts", text: renderFontsModule(fontAssets) },
   ];
 };
 
@@ -78,9 +78,15 @@ export const assetPaths = {
 ${assets.map(({ key, path }) => `  ${key}: "${path}",\n`).join("")}} as const;
 `;
 
+const renderEntries = (assets: readonly Asset[]) =>
+  assets.map(({ path, bytes }) => `  "${path}":\n    "${Buffer.from(bytes).toString("base64")}",\n`).join("");
+
 const renderContentsModule = (assets: readonly Asset[]) =>
-  `${generatedHeader}
+  `${generatedHeader}import { fontContents } from "#schemas/runtime/font-contents.ts";
+
 /** The base64 content of each asset, by URL path. */
 export const assetContents: Readonly<Record<string, string>> = {
-${assets.map(({ path, bytes }) => `  "${path}":\n    "${Buffer.from(bytes).toString("base64")}",\n`).join("")}};
-`;
+${renderEntries(assets)}  ...fontContents,\n};\n`;
+
+const renderFontsModule = (assets: readonly Asset[]) =>
+  `${generatedHeader}\nexport const fontContents: Readonly<Record<string, string>> = {\n${renderEntries(assets)}};\n`;

@@ -51,7 +51,11 @@ describe("the page of one email", () => {
     ["Open the ballot", ["nominations/n-8fsj3jv6zro8ii9x", `ballot/${"a".repeat(43)}`]],
   ])("offers “%s” to a reader of English", (label, paths) => {
     const urls = paths.map((path) => `http://localhost:3000/${path}`);
-    const page = renderMailPage({ locale: { ...locale, language: "en" }, mail: { ...mail, text: urls.join("\n") }, base });
+    const page = renderMailPage({
+      locale: { ...locale, language: "en" },
+      mail: { ...mail, text: urls.join("\n") },
+      base,
+    });
     expect(page).toContain(`<a class="button" href="${urls.at(-1)}">${label}</a>`);
   });
 

@@ -13,15 +13,18 @@ type PlainPageProps = {
   readonly referrerPolicy?: string;
   /** CSS that only this page needs. */
   readonly style?: string;
+  /** By default only a page with `locale` loads them, because a busy host has no room for more requests. */
+  readonly hasFonts?: boolean;
 };
 
-/** Renders a page of the local tools, with inline styles and no scripts. Without `locale` it loads nothing. */
+/** Renders a page of the local tools, with inline styles and no scripts. */
 export const renderPlainPage = ({
   locale,
   title,
   body,
   referrerPolicy = "same-origin",
   style = "",
+  hasFonts = locale !== undefined,
 }: PlainPageProps): string =>
   markup`<!doctype html>
 <html lang="${locale?.language ?? "vi"}">
@@ -32,7 +35,7 @@ export const renderPlainPage = ({
 <meta name="color-scheme" content="light dark">
 <title>${title} – Suy Tôn</title>
 ${locale && markup`<link rel="icon" href="${assetPaths.icon}">`}
-<style>${{ html: (locale ? fontFaces : "") + commonStyle + style }}</style>
+<style>${{ html: (hasFonts ? fontFaces : "") + commonStyle + style }}</style>
 </head>
 <body>
 <header>${locale ? renderToolBar(locale) : markup`<strong class="brand">Suy Tôn</strong>`}</header>

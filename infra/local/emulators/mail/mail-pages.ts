@@ -34,7 +34,10 @@ export const renderMailboxPage = ({ locale, mails, base, to = "" }: MailboxPageP
 
 /** Names the link that an email asks its reader to open, for a visitor who reads no Vietnamese. */
 function findAction(text: string, { language }: Locale) {
-  const [href, purpose = ""] = /https?:\/\/[^/\s]+\/(review|ballot|sign)\/[\w-]{43}\S*/.exec(text) ?? /https?:\/\/[^/\s]+\/(nominations)\/n-\S+/.exec(text) ?? [];
+  const [href, purpose = ""] =
+    /https?:\/\/[^/\s]+\/(review|ballot|sign)\/[\w-]{43}\S*/.exec(text) ??
+    /https?:\/\/[^/\s]+\/(nominations)\/n-\S+/.exec(text) ??
+    [];
   const label = localMessages[language].mail.actions.get(purpose);
   return label === undefined ? undefined : { href, label };
 }

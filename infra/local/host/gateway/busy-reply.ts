@@ -28,8 +28,8 @@ const outcomes = {
     title: "Suy Tôn đang khởi động",
     titleEn: "Suy Tôn is starting.",
     problem: 503,
-    vi: "Xin đợi trong giây lát. Chưa có gì được ghi.",
-    en: "This takes a moment. Nothing was recorded.",
+    vi: "Xin đợi trong giây lát.",
+    en: "This takes a moment.",
   },
   "timed out": {
     ...busy,
@@ -83,9 +83,10 @@ export const busyReply = (
   helpLine?: string,
 ): Reply => {
   const { accept } = request.headers;
-  const { title, titleEn, status, problem, wait, ...cause } = outcomes[outcome];
+  const { title, titleEn, status, problem, wait } = outcomes[outcome];
   const isPost = request.method === "POST";
   const isStarting = outcome === "starting";
+  const cause = outcomes[isStarting && isPost ? "refused" : outcome];
   if (helpLine === undefined && !isStarting && (!isPost || prefersJson(accept)))
     return problemReply(problem, accept, busyHeaders);
   const { vi, en } =
@@ -106,6 +107,7 @@ export const busyReply = (
     body: renderPlainPage({
       title,
       referrerPolicy,
+      hasFonts: isStarting,
       body: markup`<h1>${title}</h1>
 <p>${vi}</p>
 <p lang="en" class="muted">${titleEn} ${en}</p>

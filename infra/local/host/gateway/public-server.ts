@@ -1,4 +1,5 @@
 import type { RequestListener } from "node:http";
+import { fontContents } from "#schemas/runtime/font-contents.ts";
 import { errorCodeOf, StartFailure } from "../../errors.ts";
 import { createBufferBudget } from "./buffer-budget.ts";
 import { busyReply } from "./busy-reply.ts";
@@ -22,7 +23,7 @@ export const openPublicServer = async (
   onDrop: () => void,
   requestTimeoutMs?: number,
 ): Promise<PublicServer> => {
-  let listener = createRefusingListener("starting");
+  let listener = createStartingListener();
   const server = await listenOnLoopback(
     (request, response) => {
       listener(request, response);
@@ -40,6 +41,17 @@ export const openPublicServer = async (
       listener = next;
     },
     close: server.close,
+  };
+};
+
+/** The function that serves assets does not run yet, so the host itself sends the starting page's fonts. */
+const createStartingListener = (): RequestListener => {
+  const refuse = createRefusingListener("starting");
+  const headers = { "content-type": "font/woff2", "cache-control": "public, max-age=31536000, immutable" };
+  return (request, response) => {
+    const font = request.method === "GET" && request.url?.endsWith(".woff2") ? fontContents[request.url] : undefined;
+    if (font === undefined) refuse(request, response);
+    else sendReply(request, response, { status: 200, headers, body: Buffer.from(font, "base64") });
   };
 };
 
