@@ -22,7 +22,7 @@ export const linkProblemMessages = defineMessages({
       },
       "address-changed": {
         title: "Địa chỉ thư của vai trò này đã thay đổi",
-        next: "Đường dẫn mới đã được gửi tới địa chỉ mới.",
+        next: "Đường dẫn mới được gửi tới địa chỉ mới.",
       },
       recused: {
         title: "Ông/bà không tham gia việc này",
@@ -86,7 +86,7 @@ export const linkProblemMessages = defineMessages({
       },
       "address-changed": {
         title: "The email address for this role has changed",
-        next: "A new link was sent to the new address.",
+        next: "A new link is being sent to the new address.",
       },
       recused: {
         title: "You are recused from this matter",

@@ -194,7 +194,7 @@ export const registryMessages = defineMessages<RegistryMessages>({
       held: { title: "Người này đã giữ vai trò từ trước", next: "Không có gì được ghi thêm." },
       appointed: {
         title: "Đã ghi vai trò",
-        next: "Người đó đã được gửi thư, và đăng nhập được ngay bằng địa chỉ thư đã ghi.",
+        next: "Người đó nhận thư, và đăng nhập được ngay bằng địa chỉ thư đã ghi.",
       },
       corrected: {
         title: "Đã sửa trong danh bạ",
@@ -218,7 +218,7 @@ export const registryMessages = defineMessages<RegistryMessages>({
       },
       ended: {
         title: "Đã ghi thôi giữ vai trò",
-        next: "Người đó đã được báo qua thư. Khi có người thay, hãy ghi thêm ở trang của đơn vị.",
+        next: "Người đó được báo qua thư. Khi có người thay, hãy ghi thêm ở trang của đơn vị.",
       },
       season: {
         title: "Đã mở đợt xét",
@@ -367,7 +367,7 @@ export const registryMessages = defineMessages<RegistryMessages>({
       held: { title: "This person already held the role", next: "Nothing was recorded." },
       appointed: {
         title: "The role was recorded",
-        next: "The person was notified by email and can sign in with that address immediately.",
+        next: "The person is notified by email and can sign in with that address immediately.",
       },
       corrected: {
         title: "The record was corrected",
@@ -391,7 +391,7 @@ export const registryMessages = defineMessages<RegistryMessages>({
       },
       ended: {
         title: "The end of the role was recorded",
-        next: "The person was notified by email. Record the successor on the unit’s page.",
+        next: "The person is notified by email. Record the successor on the unit’s page.",
       },
       season: {
         title: "The season was opened",
@@ -400,7 +400,7 @@ export const registryMessages = defineMessages<RegistryMessages>({
       seasonRemoved: { title: "The season was removed", next: "Any drafts were withdrawn, and their units are told." },
       withdrawn: {
         title: "The regulation was withdrawn",
-        next: "Sessions continue under the current rule. The proposer and the approver were notified by email.",
+        next: "Sessions continue under the current rule. The proposer and the approver are notified by email.",
       },
     },
     seasons: {

@@ -48,7 +48,7 @@ const remind = async ({ id }: TestNomination) => {
   const desk = await signedInBrowser(season.url, demoUsers.desk);
   const trace = await desk.open(`/nominations/${id}`);
   const page = await desk.send(trace, postsTo(`/desk/nominations/${id}/remind`));
-  expect(page.text).toContain("Đã gửi thư nhắc");
+  expect(page.text).toContain("Thư nhắc đang được gửi");
 };
 const reviewBy = async (address: string, { name }: TestNomination, fields: Record<string, string>) => {
   const link = await waitForReviewUrl(season.url, address, name);

@@ -47,7 +47,7 @@ describe("links of one season, in order", { shuffle: false }, () => {
         await season.advanceTime(secondsLater * 1000);
         const desk = await signedInBrowser(season.url, demoUsers.desk);
         const page = await desk.send(await desk.open(`/nominations/${nomination.id}`), remind);
-        expect(page.text).toContain("Đã gửi thư nhắc");
+        expect(page.text).toContain("Thư nhắc đang được gửi");
       }
       await expectRevoked(old, nomination, "Đã có thư mới thay thư này");
       const fresh = await linkOf(reviewer, nomination);

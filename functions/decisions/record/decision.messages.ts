@@ -109,7 +109,7 @@ export const decisionDetailMessages = defineMessages({
         title: `Không gửi thêm: việc này đã hết ${maxReminders} lượt nhắc`,
         next: "Tính cả thư nhắc tự động. Xin gọi điện cho Chủ tịch, hoặc nhờ người quản trị cử người ký thay.",
       },
-      reminded: { title: "Đã gửi thư nhắc", next: "Đường dẫn mới thay cho đường dẫn cũ." },
+      reminded: { title: "Thư nhắc đang được gửi", next: "Đường dẫn mới thay cho đường dẫn cũ." },
       before: {
         title: "Hôm nay đã nhắc rồi, nên không gửi thêm thư",
         next: "Giờ gửi thư nhắc được ghi ở phần Diễn biến. Từ ngày mai có thể nhắc lại; việc gấp, xin gọi điện.",
@@ -253,7 +253,7 @@ export const decisionDetailMessages = defineMessages({
         title: "No reminder was sent",
         next: "Nobody can sign this decision now. An administrator must appoint a signer or a stand-in.",
       },
-      reminded: { title: "Reminder sent", next: "The new link replaces the earlier one." },
+      reminded: { title: "A reminder is being sent", next: "The new link replaces the earlier one." },
       before: {
         title: "A reminder was already sent today, so no new email was sent",
         next: "See “What happened” for the time. You can send another reminder tomorrow; if it is urgent, please phone.",

@@ -32,7 +32,7 @@ export const signMessages = defineMessages({
       refusing: (names: string) =>
         `Đang có đề nghị không khen thưởng, chờ người thứ hai trả lời: ${names}. Người được hỏi trả lời bằng đường dẫn trong thư “Cần ý kiến”.`,
       next: {
-        hold: "Ban Tổ chức cán bộ đã được báo. Nếu dự thảo được lập lại cho các đối tượng còn lại, ông/bà nhận thư mới.",
+        hold: "Ban Tổ chức cán bộ được báo. Nếu dự thảo được lập lại cho các đối tượng còn lại, ông/bà nhận thư mới.",
         duplicate: "Xin báo Ban Tổ chức cán bộ xử lý hồ sơ trùng, hoặc lập lại dự thảo cho các đối tượng còn lại.",
         "signer-conflict":
           "Trong danh sách có chính ông/bà, đơn vị của ông/bà hoặc hồ sơ ông/bà đã thẩm định. Xin báo Ban Tổ chức cán bộ để một Phó Chủ tịch ký thay.",
@@ -125,7 +125,7 @@ export const signMessages = defineMessages({
       refusing: (names) =>
         `A refusal has been proposed and awaits its second person: ${names}. Each approver has an email with a link to answer it.`,
       next: {
-        hold: "The appraisal desk has been notified. If it drafts a new decision for any other names, you will receive a new email.",
+        hold: "The appraisal desk is notified. If it drafts a new decision for any other names, you will receive a new email.",
         duplicate: "Please ask the appraisal desk to resolve the duplicate, or to draft a new decision for the others.",
         "signer-conflict":
           "The list includes you, one of your units or a dossier that you appraised. Please tell the appraisal desk, so that a vice chairman signs instead.",

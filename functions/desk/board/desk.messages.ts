@@ -89,7 +89,7 @@ export const deskMessages = defineMessages({
     notices: {
       reminded: {
         title: "Đã nhắc",
-        next: "Người đang giữ vừa được gửi thư, và nơi được hỏi về hồ sơ mà chưa trả lời cũng vậy. Nếu là việc thẩm định, đường dẫn trong thư trước không còn dùng được; thư mới có đường dẫn mới.",
+        next: "Người đang giữ nhận thư, và nơi được hỏi về hồ sơ mà chưa trả lời cũng vậy. Nếu là việc thẩm định, đường dẫn trong thư trước không còn dùng được; thư mới có đường dẫn mới.",
       },
       reassigned: {
         title: "Đã chuyển hồ sơ",
@@ -198,7 +198,7 @@ export const deskMessages = defineMessages({
     notices: {
       reminded: {
         title: "Reminded",
-        next: "The holder was emailed, as was anyone who was consulted and has not answered. For a review, the new email has a new link and the previous link no longer works.",
+        next: "The holder is emailed, as is anyone who was consulted and has not answered. For a review, the new email has a new link and the previous link no longer works.",
       },
       reassigned: {
         title: "Reassigned",

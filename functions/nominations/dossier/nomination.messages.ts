@@ -121,7 +121,7 @@ export const nominationMessages = defineMessages({
         next: "Hợp tác xã chưa có cán bộ lập hồ sơ nào độc lập với ông/bà. Hãy ghi thêm người ở trang “Hợp tác xã”, rồi gửi lại.",
       },
       headAsked: {
-        title: "Đã gửi thư cho người đứng đầu",
+        title: "Thư đang được gửi cho người đứng đầu",
         next: "Khi người ấy xác nhận, giấy tờ tự vào hồ sơ. Ông/bà làm tiếp các mục khác được.",
       },
       confirmed: {
@@ -136,7 +136,7 @@ export const nominationMessages = defineMessages({
         title: `Không gửi thêm: việc này đã hết ${maxReminders} lượt nhắc`,
         next: "Tính cả thư nhắc tự động. Xin gọi điện cho người đang giữ hồ sơ.",
       },
-      reminded: { title: "Đã gửi thư nhắc", next: "Thư mới thay cho thư trước." },
+      reminded: { title: "Thư nhắc đang được gửi", next: "Thư mới thay cho thư trước." },
       changed: {
         title: "Thao tác vừa rồi không có tác dụng",
         next: "Hồ sơ đã thay đổi từ khi trang này mở ra; dưới đây là tình trạng hiện nay.",
@@ -254,14 +254,14 @@ export const nominationMessages = defineMessages({
       },
       asked: {
         title: "The cooperative was asked",
-        next: "Its officers were emailed a link. You will be notified of their answer.",
+        next: "Its officers are emailed a link. You will be notified of their answer.",
       },
       nobody: {
         title: "There is no one to ask",
         next: "The cooperative has no officer who is independent of you. Add one on the cooperative’s page, then ask again.",
       },
       headAsked: {
-        title: "An email was sent to the head of the unit",
+        title: "An email is being sent to the head of the unit",
         next: "Once the head confirms, the documents are added to the dossier. You can continue with the rest in the meantime.",
       },
       confirmed: {
@@ -276,7 +276,7 @@ export const nominationMessages = defineMessages({
         title: "No reminder was sent",
         next: "Nobody who may act holds this nomination. Appoint someone, or reassign it.",
       },
-      reminded: { title: "A reminder was sent", next: "The new email replaces the previous one." },
+      reminded: { title: "A reminder is being sent", next: "The new email replaces the previous one." },
       changed: {
         title: "Nothing was changed",
         next: "The nomination has changed since this page was opened; its current status is below.",

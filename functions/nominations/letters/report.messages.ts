@@ -33,7 +33,7 @@ export const reportMessages = defineMessages({
     },
     askedTitle: (name: string) => `Đang chờ ${name} xác nhận`,
     asked: (email: string) =>
-      `Thư đã được gửi tới ${email}. Khi người ấy xác nhận, giấy tờ tự vào hồ sơ và ông/bà được báo. Trong lúc chờ, ông/bà làm tiếp các mục khác được.`,
+      `Thư được gửi tới ${email}. Khi người ấy xác nhận, giấy tờ tự vào hồ sơ và ông/bà được báo. Trong lúc chờ, ông/bà làm tiếp các mục khác được.`,
     bouncedTitle: (email: string) => `Thư gửi tới ${email} không tới nơi`,
     bounced: "Xin kiểm tra địa chỉ dưới đây rồi gửi lại.",
     doneTitle: "Giấy tờ đã có trong hồ sơ",
@@ -72,7 +72,7 @@ export const reportMessages = defineMessages({
       act: "Xác nhận giấy tờ",
       lastYear: (figure: string) => `(năm trước: ${figure})`,
       doneTitle: "Đã xác nhận",
-      done: (by: string) => `Giấy tờ đã vào hồ sơ và ${by} đã được báo. Ông/bà không cần làm gì thêm.`,
+      done: (by: string) => `Giấy tờ đã vào hồ sơ và ${by} được báo. Ông/bà không cần làm gì thêm.`,
       changedTitle: "Nội dung vừa được sửa",
       changed: "Lần xác nhận vừa rồi chưa được ghi. Xin đọc bản mới dưới đây rồi xác nhận.",
       notEditableTitle: "Hồ sơ đã được nộp",
@@ -110,7 +110,7 @@ export const reportMessages = defineMessages({
     },
     askedTitle: (name: string) => `Waiting for ${name} to confirm`,
     asked: (email: string) =>
-      `An email was sent to ${email}. Once the head confirms, the documents are added to the dossier and you will be notified. You can continue with the rest in the meantime.`,
+      `An email goes to ${email}. Once the head confirms, the documents are added to the dossier and you will be notified. You can continue with the rest in the meantime.`,
     bouncedTitle: (email: string) => `The email to ${email} was not delivered`,
     bounced: "Check the address below and send it again.",
     doneTitle: "The documents are in the dossier",
@@ -151,7 +151,7 @@ export const reportMessages = defineMessages({
       lastYear: (figure: string) => `(last year: ${figure})`,
       doneTitle: "Confirmed",
       done: (by: string) =>
-        `The documents are in the dossier, and ${by} has been notified. There is nothing more for you to do.`,
+        `The documents are in the dossier, and ${by} is notified. There is nothing more for you to do.`,
       changedTitle: "The text has just been changed",
       changed: "Your confirmation was not recorded. Read the current text below, then confirm it.",
       notEditableTitle: "The dossier was submitted",

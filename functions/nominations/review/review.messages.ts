@@ -78,8 +78,8 @@ export const reviewMessages = defineMessages({
           next === undefined
             ? "Hồ sơ đã qua các bước xét. Ông/bà không cần làm gì thêm."
             : `Hồ sơ đã chuyển sang bước “${next}”. Ông/bà không cần làm gì thêm.`,
-        returned: "Người lập hồ sơ đã được gửi thư để bổ sung. Khi có bản mới, ông/bà sẽ nhận thư mới.",
-        rejected: "Người lập hồ sơ đã được gửi thư kèm lý do. Ông/bà không cần làm gì thêm.",
+        returned: "Người lập hồ sơ nhận thư để bổ sung. Khi có bản mới, ông/bà sẽ nhận thư mới.",
+        rejected: "Người lập hồ sơ nhận thư kèm lý do. Ông/bà không cần làm gì thêm.",
         "not-chosen": "Ông/bà không cần làm gì thêm.",
       },
     },
@@ -170,8 +170,8 @@ export const reviewMessages = defineMessages({
           next === undefined
             ? "The nomination has passed every stage. There is nothing left for you to do."
             : `The nomination has moved on to “${next}”. There is nothing left for you to do.`,
-        returned: "Its writer has been emailed. You will get another email when there is a new version.",
-        rejected: "Its writer has been emailed the reason. There is nothing left to do.",
+        returned: "Its writer is emailed. You will get another email when there is a new version.",
+        rejected: "Its writer is emailed the reason. There is nothing left to do.",
         "not-chosen": "There is nothing left for you to do.",
       },
     },

@@ -79,8 +79,8 @@ export const organisationMessages = defineMessages({
     noticeDetails: {
       added: "Bước tiếp theo: ghi thêm cán bộ lập hồ sơ của đơn vị.",
       kept: "Thay đổi có hiệu lực ngay và được ghi vào nhật ký.",
-      ended: "Người đó đã được báo qua thư.",
-      appointed: "Người đó đã được gửi thư, và đăng nhập được ngay bằng địa chỉ thư đã ghi.",
+      ended: "Người đó được báo qua thư.",
+      appointed: "Người đó nhận thư, và đăng nhập được ngay bằng địa chỉ thư đã ghi.",
       held: "Không có gì được ghi thêm.",
     },
     errors: {
@@ -176,8 +176,8 @@ export const organisationMessages = defineMessages({
     noticeDetails: {
       added: "Next: record who nominates for it.",
       kept: "They take effect now and are recorded in the log.",
-      ended: "The person was notified by email.",
-      appointed: "The person was notified by email and can sign in with that address immediately.",
+      ended: "The person is notified by email.",
+      appointed: "The person is notified by email and can sign in with that address immediately.",
       held: "Nothing was recorded.",
     },
     errors: {

@@ -14,7 +14,7 @@ export const approvalMessages = defineMessages({
       agree: "Đồng ý thay người",
       agreed: {
         title: "Đã đồng ý: vai trò đã chuyển",
-        detail: "Người nhận đang giữ vai trò. Cả hai người đã được báo qua thư.",
+        detail: "Người nhận đang giữ vai trò. Cả hai người được báo qua thư.",
       },
     },
     added: {
@@ -26,7 +26,7 @@ export const approvalMessages = defineMessages({
       agree: "Đồng ý thêm người",
       agreed: {
         title: "Đã đồng ý: vai trò đã được giao",
-        detail: "Người nhận giữ vai trò từ ngày ghi dưới đây và đã được báo qua thư.",
+        detail: "Người nhận giữ vai trò từ ngày ghi dưới đây và được báo qua thư.",
       },
     },
     ended: {
@@ -39,7 +39,7 @@ export const approvalMessages = defineMessages({
       until: "Ngày cuối cùng giữ vai trò",
       agreed: {
         title: "Đã đồng ý: vai trò kết thúc",
-        detail: "Người đó đã được báo qua thư. Khi có người thay, quản trị ghi thêm người đó trong danh bạ.",
+        detail: "Người đó được báo qua thư. Khi có người thay, quản trị ghi thêm người đó trong danh bạ.",
       },
     },
     passkeys: {
@@ -65,7 +65,7 @@ export const approvalMessages = defineMessages({
       to: "Sửa thành",
       agreed: {
         title: "Đã đồng ý: thông tin đã được sửa",
-        detail: "Người đó đã được báo qua thư, ở cả địa chỉ cũ và địa chỉ mới.",
+        detail: "Người đó được báo qua thư, ở cả địa chỉ cũ và địa chỉ mới.",
       },
     },
     merger: {
@@ -138,7 +138,7 @@ export const approvalMessages = defineMessages({
       more: "Xem tiếp các phiên cũ hơn",
       agreed: {
         title: "Đã đồng ý: quy định sẽ được áp dụng",
-        detail: "Phiên mở từ ngày có hiệu lực trở đi theo quy định này. Người đề nghị đã được báo qua thư.",
+        detail: "Phiên mở từ ngày có hiệu lực trở đi theo quy định này. Người đề nghị được báo qua thư.",
       },
       states: {
         waiting: { title: "Đang chờ", detail: "Chưa có ai trả lời." },
@@ -245,7 +245,7 @@ export const approvalMessages = defineMessages({
       agree: "Agree to the change",
       agreed: {
         title: "Agreed: the role has been handed over",
-        detail: "The successor now holds the role. Both people were notified by email.",
+        detail: "The successor now holds the role. Both people are notified by email.",
       },
     },
     added: {
@@ -257,7 +257,7 @@ export const approvalMessages = defineMessages({
       agree: "Agree to the additional holder",
       agreed: {
         title: "Agreed: the role was assigned",
-        detail: "This person holds the role from the day shown below and was notified by email.",
+        detail: "This person holds the role from the day shown below and is notified by email.",
       },
     },
     ended: {
@@ -270,7 +270,7 @@ export const approvalMessages = defineMessages({
       until: "Last day in the role",
       agreed: {
         title: "Agreed: the role ends",
-        detail: "The person was notified by email. A successor can be recorded in the registry later.",
+        detail: "The person is notified by email. A successor can be recorded in the registry later.",
       },
     },
     passkeys: {
@@ -296,7 +296,7 @@ export const approvalMessages = defineMessages({
       to: "Corrected to",
       agreed: {
         title: "Agreed: the record was corrected",
-        detail: "The person was notified by email at both the old and the new address.",
+        detail: "The person is notified by email at both the old and the new address.",
       },
     },
     merger: {
@@ -365,7 +365,7 @@ export const approvalMessages = defineMessages({
       more: "Continue with older sessions",
       agreed: {
         title: "Agreed: the rule will apply",
-        detail: "It applies to sessions opened on or after its effective date. The proposer was notified by email.",
+        detail: "It applies to sessions opened on or after its effective date. The proposer is notified by email.",
       },
       states: {
         waiting: { title: "Waiting", detail: "No one has answered yet." },

@@ -49,10 +49,10 @@ export const opinionMessages = defineMessages({
       entered: "Đã ghi; chờ người thứ hai đọc lại bản quét",
       enteredNext: {
         cluster:
-          "Thành viên và Ban Tổ chức cán bộ đã được báo qua thư. Ý kiến chưa được tính cho đến khi Ban đọc bản quét và đọc giống như vậy. Nếu nhập nhầm, ông/bà sửa dưới đây rồi gửi lại.",
-        bloc: "Thành viên đã được báo qua thư, và một người thứ hai được mời đọc lại. Ý kiến chưa được tính cho đến khi người đó đọc giống như vậy. Nếu nhập nhầm, ông/bà sửa dưới đây rồi gửi lại.",
+          "Thành viên và Ban Tổ chức cán bộ được báo qua thư. Ý kiến chưa được tính cho đến khi Ban đọc bản quét và đọc giống như vậy. Nếu nhập nhầm, ông/bà sửa dưới đây rồi gửi lại.",
+        bloc: "Thành viên được báo qua thư, và một người thứ hai được mời đọc lại. Ý kiến chưa được tính cho đến khi người đó đọc giống như vậy. Nếu nhập nhầm, ông/bà sửa dưới đây rồi gửi lại.",
         council:
-          "Thành viên đã được báo qua thư, và một thành viên khác của Hội đồng được mời đọc lại. Ý kiến chưa được tính cho đến khi người đó đọc giống như vậy. Nếu nhập nhầm, ông/bà sửa dưới đây rồi gửi lại.",
+          "Thành viên được báo qua thư, và một thành viên khác của Hội đồng được mời đọc lại. Ý kiến chưa được tính cho đến khi người đó đọc giống như vậy. Nếu nhập nhầm, ông/bà sửa dưới đây rồi gửi lại.",
       },
       differs: (names: string) => `Hai người đọc khác nhau ở: ${names}`,
       differsNext:
@@ -147,14 +147,14 @@ export const opinionMessages = defineMessages({
       entered: "Saved. A second person must now check the scan",
       enteredNext: {
         cluster:
-          "The member and the appraisal desk have been notified by email. The opinion does not count until the desk has entered the same answers from the scan. If you made a mistake, correct it below and submit again.",
-        bloc: "The member has been notified by email, and a second person has been asked to check it. The opinion does not count until that person has entered the same answers. If you made a mistake, correct it below and submit again.",
+          "The member and the appraisal desk are notified by email. The opinion does not count until the desk has entered the same answers from the scan. If you made a mistake, correct it below and submit again.",
+        bloc: "The member is notified by email, and a second person has been asked to check it. The opinion does not count until that person has entered the same answers. If you made a mistake, correct it below and submit again.",
         council:
-          "The member has been notified by email, and another council member has been asked to check it. The opinion does not count until that person has entered the same answers. If you made a mistake, correct it below and submit again.",
+          "The member is notified by email, and another council member has been asked to check it. The opinion does not count until that person has entered the same answers. If you made a mistake, correct it below and submit again.",
       },
       differs: (names: string) => `The two readings differ on: ${names}`,
       differsNext:
-        "Both readers have been notified, and your entries are saved. Please look at the scan again. If you made a mistake, correct it and submit again.",
+        "Both readers are notified, and your entries are saved. Please look at the scan again. If you made a mistake, correct it and submit again.",
       agreed: "Both readings match",
       agreedNext: (name: string) =>
         `The opinion will be cast as a ballot when the session closes, unless ${name} votes first. It can no longer be changed, even by the person who entered it.`,

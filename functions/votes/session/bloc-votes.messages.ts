@@ -36,7 +36,7 @@ export const blocVoteMessages = defineMessages({
       rule: "Nếu vẫn ngang nhau thì Liên minh HTX tỉnh chọn và ghi lý do, không bỏ phiếu lại.",
       waiting: "Chờ Liên minh tỉnh quyết định",
       asked: (names: string) =>
-        `Các đơn vị sau xếp ngang nhau: ${names}. Liên minh HTX tỉnh đã được mời chọn qua thư; biên bản có ở đây sau quyết định đó.`,
+        `Các đơn vị sau xếp ngang nhau: ${names}. Liên minh HTX tỉnh được mời chọn qua thư; biên bản có ở đây sau quyết định đó.`,
       decision: "Quyết định của Liên minh tỉnh",
       recorded: "Đã ghi quyết định của Liên minh tỉnh",
       flag: "Cờ thi đua",
@@ -74,7 +74,7 @@ export const blocVoteMessages = defineMessages({
       rule: "If ranks are still equal, the provincial alliance chooses and gives a reason. There is no second round.",
       waiting: "Waiting for the provincial alliance’s choice",
       asked: (names) =>
-        `These units rank equal: ${names}. The provincial alliance was asked by email to choose; the minutes appear here after that.`,
+        `These units rank equal: ${names}. The provincial alliance is asked by email to choose; the minutes appear here after that.`,
       decision: "The provincial alliance’s choice",
       recorded: "The provincial alliance’s choice is recorded",
       flag: "Flag",

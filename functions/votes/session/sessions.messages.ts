@@ -66,9 +66,9 @@ export const sessionMessages = defineMessages({
         `Đang bỏ phiếu vòng hai cho ${count} đối tượng xếp ngang nhau ở vị trí cuối cùng.`,
       counting: "Đã kiểm phiếu; đang chuyển kết quả tới từng hồ sơ. Kết quả và biên bản có ở đây sau vài phút.",
       tied: (names: string) =>
-        `Sau vòng cuối, các đối tượng sau vẫn bằng nhau ở vị trí cuối cùng: ${names}. Chủ tọa phiên đã được mời quyết định qua thư; biên bản có ở đây sau quyết định đó.`,
+        `Sau vòng cuối, các đối tượng sau vẫn bằng nhau ở vị trí cuối cùng: ${names}. Chủ tọa phiên được mời quyết định qua thư; biên bản có ở đây sau quyết định đó.`,
       cancelled: "Phiên đã hủy; các đề nghị trở lại chờ phiên khác.",
-      opensLater: (at: string) => `Thư mời đã gửi; phiên nhận phiếu từ ${at}.`,
+      opensLater: (at: string) => `Mọi thành viên được mời qua thư; phiên nhận phiếu từ ${at}.`,
       notYet: "Kết quả và biên bản có ở trang này sau khi đóng phiên và kiểm phiếu.",
       ended: "Đang kiểm phiếu",
       endedNext: "Phiên không nhận phiếu nữa. Xin tải lại trang sau ít phút để xem kết quả.",
@@ -166,9 +166,9 @@ export const sessionMessages = defineMessages({
       counting:
         "The votes have been counted and the results are being applied to the nominations. The result and minutes will appear here in a few minutes.",
       tied: (names: string) =>
-        `After the last round, these nominees are still tied for the last place: ${names}. The chair has been asked by email to decide. The minutes will appear here afterwards.`,
+        `After the last round, these nominees are still tied for the last place: ${names}. The chair is asked by email to decide. The minutes will appear here afterwards.`,
       cancelled: "Cancelled. The nominations will wait for another session.",
-      opensLater: (at: string) => `The invitations have been sent. Voting opens at ${at}.`,
+      opensLater: (at: string) => `Every member is invited by email. Voting opens at ${at}.`,
       notYet: "The result and the minutes will appear on this page after the session is closed and counted.",
       ended: "Being counted",
       endedNext: "Voting has ended. Reload this page in a few minutes to see the result.",

@@ -19,9 +19,9 @@ export const confirmMessages = defineMessages({
     changed: "Mục vừa sửa chưa được ghi; xin đọc lại mục đó. Các mục khác đã được ghi.",
     allTitle: "Ông/bà đã xác nhận tất cả",
     all: (writer: string) =>
-      `${writer} đã được báo và sẽ nộp hồ sơ. Nếu sau này có mục nào bị sửa, ông/bà được hỏi lại.`,
+      `${writer} được báo và sẽ nộp hồ sơ. Nếu sau này có mục nào bị sửa, ông/bà được hỏi lại.`,
     toldTitle: "Đã ghi trả lời của ông/bà",
-    told: (writer: string) => `${writer} đã được báo chỗ chưa đúng, và sẽ hỏi lại khi sửa xong.`,
+    told: (writer: string) => `${writer} được báo chỗ chưa đúng, và sẽ hỏi lại khi sửa xong.`,
     partTitle: "Đã ghi trả lời của ông/bà",
     part: "Còn mục chưa chọn ở dưới.",
     notEditableTitle: "Hồ sơ đã được nộp",
@@ -49,9 +49,9 @@ export const confirmMessages = defineMessages({
       "Your answer on the changed part was not recorded; please read it again. Your other answers were recorded.",
     allTitle: "You have confirmed everything",
     all: (writer: string) =>
-      `${writer} has been notified and will submit it. If any part is changed later, you will be asked again.`,
+      `${writer} is notified and will submit it. If any part is changed later, you will be asked again.`,
     toldTitle: "Your answer was recorded",
-    told: (writer: string) => `${writer} has been told what is wrong, and will ask you again once it is corrected.`,
+    told: (writer: string) => `${writer} is told what is wrong, and will ask you again once it is corrected.`,
     partTitle: "Your answer was recorded",
     part: "Some parts below still need your answer.",
     notEditableTitle: "The nomination was submitted",

@@ -26,7 +26,7 @@ export const ownPasskeysMessages = defineMessages({
     notices: {
       added: "Đã thêm khóa",
       removed: "Đã gỡ khóa",
-      asked: "Đã gửi thư cho những người có quyền đồng ý; các khóa chưa bị gỡ",
+      asked: "Thư đang được gửi cho những người có quyền đồng ý; các khóa chưa bị gỡ",
     },
     errors: {
       name: "Ghi tên của khóa, tối đa 60 ký tự",
@@ -57,7 +57,7 @@ export const ownPasskeysMessages = defineMessages({
     notices: {
       added: "The passkey was added",
       removed: "The passkey was removed",
-      asked: "The people who can agree were emailed; nothing has been removed yet",
+      asked: "The people who can agree are emailed; nothing has been removed yet",
     },
     errors: {
       name: "Enter a name of at most 60 characters",

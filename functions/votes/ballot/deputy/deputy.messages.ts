@@ -25,7 +25,7 @@ export const deputyMessages = defineMessages({
     secondRound: "Nếu có vòng hai, người này tiếp tục bỏ phiếu thay ông/bà.",
     until: "Khi người thay chưa bỏ phiếu, ông/bà có thể tự bỏ phiếu trở lại.",
     namedTitle: "Ông/bà đã cử người thay",
-    namedLead: "Người thay đã được mời bỏ phiếu qua thư. Đường dẫn của ông/bà chỉ còn dùng để xem trang này.",
+    namedLead: "Người thay được mời bỏ phiếu qua thư. Đường dẫn của ông/bà chỉ còn dùng để xem trang này.",
     takeBackChoice: "Tôi rút lại việc cử người thay",
     takeBack: "Tự bỏ phiếu trở lại",
     takeBackLead:
@@ -68,7 +68,7 @@ export const deputyMessages = defineMessages({
     secondRound: "If there is a second round, this person continues to vote for you.",
     until: "Until the deputy has voted, you can withdraw them and vote yourself.",
     namedTitle: "You have named a deputy",
-    namedLead: "The deputy has been invited by email. Your own link now shows only this page.",
+    namedLead: "The deputy is invited by email. Your own link now shows only this page.",
     takeBackChoice: "I withdraw my deputy",
     takeBack: "Vote myself instead",
     takeBackLead:
