@@ -6,6 +6,7 @@ import { LinkList } from "#functions/platform/components/link-list.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
 import { PageLinks } from "#functions/platform/components/page-links.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
+import { pagingMessages } from "#functions/platform/messages/paging.messages.ts";
 import { keepListFilter } from "#functions/platform/pure/list-filter.ts";
 import { findDeskSeat, findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
@@ -222,7 +223,7 @@ const UnpledgedUnits = ({
     <section aria-labelledby="unpledged">
       <h2 id="unpledged">{title}</h2>
       {items.length > 0 ? <LinkList items={items.map(toItem)} /> : <p class="hint">{none}</p>}
-      <PageLinks next={next} parameter="unpledged" label={title} />
+      <PageLinks next={next} parameter="unpledged" label={title} note={pagingMessages[language].mayBeCut} />
     </section>
   );
 };

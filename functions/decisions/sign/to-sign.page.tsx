@@ -8,6 +8,7 @@ import { SummaryList } from "#functions/platform/components/summary-list.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import type { UnreachedRecipient } from "#functions/platform/mails/unreached.rules.ts";
 import { formatDeadline } from "#functions/platform/messages/deadline.messages.ts";
+import { pagingMessages } from "#functions/platform/messages/paging.messages.ts";
 import type { Decision } from "#schemas/decision.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
@@ -87,7 +88,7 @@ export const PendingSignaturesPage = ({ email, waiting, next, seasonName, now, n
           </form>
         </section>
       ))}
-      <PageLinks next={next} />
+      <PageLinks next={next} note={pagingMessages[language].mayBeCut} />
     </Layout>
   );
 };

@@ -114,6 +114,14 @@ describe("a province's list of pledges", () => {
   const listUnpledged = async (...visit: Parameters<typeof show>) =>
     (await show(...visit)).querySelectorAll("#unpledged ~ ul a").map((link) => link.getAttribute("href"));
 
+  it("promises no more units on a page that may hold none", async () => {
+    const unit = { kind: "cooperative", province: "Kon Tum", from: "2010-01-01", until: "2020-01-01" };
+    const ended = Array.from({ length: 101 }, (_, index) => ({ ...unit, id: `htx-z${index}`, name: `HTX Z${index}` }));
+    await deps.importRegistryFile(RegistryFile.parse({ organisations: ended }));
+    await launch();
+    expect((await show()).querySelector("#unpledged ~ nav")?.text).toContain("Danh sách có thể còn tiếp.");
+  });
+
   it("links each active unit without a pledge to its paper form", async () => {
     const ended = {
       id: "htx-cu",

@@ -18,8 +18,7 @@ export const confirmMessages = defineMessages({
     changedTitle: "Hồ sơ vừa được sửa",
     changed: "Mục vừa sửa chưa được ghi; xin đọc lại mục đó. Các mục khác đã được ghi.",
     allTitle: "Ông/bà đã xác nhận tất cả",
-    all: (writer: string) =>
-      `${writer} được báo và sẽ nộp hồ sơ. Nếu sau này có mục nào bị sửa, ông/bà được hỏi lại.`,
+    all: (writer: string) => `${writer} được báo và sẽ nộp hồ sơ. Nếu sau này có mục nào bị sửa, ông/bà được hỏi lại.`,
     toldTitle: "Đã ghi trả lời của ông/bà",
     told: (writer: string) => `${writer} được báo chỗ chưa đúng, và sẽ hỏi lại khi sửa xong.`,
     partTitle: "Đã ghi trả lời của ông/bà",

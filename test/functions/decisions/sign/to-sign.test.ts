@@ -5,6 +5,7 @@ import { showPendingSignatures } from "#functions/decisions/sign/to-sign.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import type { Decision } from "#schemas/decision.ts";
 import { aViewer, aSignedInRequest } from "#test/support/a-request.ts";
+import { anId } from "#test/support/a-session.ts";
 import { parsePage } from "#test/support/page-reader.ts";
 import { decisionFixture } from "../decision-fixture.ts";
 
@@ -35,6 +36,12 @@ it("shows a signed-in chairman what is waiting, since when, and where the link w
   expect(text).toContain(chairman.person.email);
   expect(html).not.toContain(deps.signToken());
   expect(html).not.toContain("/sign/");
+});
+
+it("promises no more decisions of a season on a page that may hold none", async () => {
+  for (let number = 100; number < 120; number += 1)
+    await deps.decisions.save({ ...decision, id: anId("d", number), version: 0 });
+  expect((await showPage("season=nam-2022")).text).toContain("Danh sách có thể còn tiếp.");
 });
 
 it("reports that the email with the link bounced", async () => {
