@@ -1,11 +1,11 @@
 import { findResponsibleAlliance } from "#functions/campaigns/home-alliance.ts";
-import { loadUnitAwards } from "#functions/nominations/eligibility/past-awards.ts";
+import { loadFormerWordings, loadUnitAwards } from "#functions/nominations/eligibility/past-awards.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { loadLineages } from "#functions/work/load-lineages.ts";
-import { isOpenEntry, toPastAward } from "#schemas/earlier-awards/earlier-award.rules.ts";
+import { isOpenEntry, listFormerWordings, toPastAward } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import { Id, Slug } from "#schemas/primitives.ts";
 import type { Organisation, PastAward, PersonRole } from "#schemas/registry/registry.ts";
@@ -83,5 +83,22 @@ export async function findRecordedDuplicate(
   const records = [...awards, ...others.filter(isOpenEntry).map(toPastAward)].filter(
     (past) => !past.entry || ![entry.id, entry.corrects?.before.entryId].includes(past.entry.id),
   );
-  return findSameAward(toPastAward(entry), selectOwnAwards(nominee, records, names));
+  const find = (record: PastAward, among: readonly PastAward[]) =>
+    findSameAward(record, selectOwnAwards({ ...nominee, name: record.nominee }, among, names));
+  // A registry file may have listed the line while its entry waited.
+  const [before] = listFormerWordings([entry]);
+  if (before)
+    return (
+      find(toPastAward(entry), records) ??
+      find(
+        before,
+        records.filter((past) => !past.entry),
+      )
+    );
+  // A recorded paper may rightly list the name that another of its lines has lost.
+  if (entry.source) return find(toPastAward(entry), records);
+  const renamed = awards.flatMap(({ correctedTo, ...past }) =>
+    correctedTo === undefined ? [] : { ...past, revokedBy: correctedTo },
+  );
+  return find(toPastAward(entry), [...records, ...renamed, ...(await loadFormerWordings(deps, awards))]);
 }

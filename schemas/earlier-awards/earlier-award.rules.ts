@@ -14,6 +14,24 @@ export const toPastAward = (entry: EarlierAward): PastAward => ({
   entry: { id: entry.id, nomineeKind: entry.nomineeKind },
 });
 
+/**
+ * Lists each wording that a line had before one of `corrections`. It is marked as revoked, so that it matches only
+ * its own paper: on another paper the old name may be somebody else's.
+ */
+export const listFormerWordings = (corrections: readonly EarlierAward[]): PastAward[] =>
+  corrections.flatMap((entry) => {
+    if (!entry.corrects) return [];
+    const { name, paper } = entry.corrects.before;
+    return { ...toPastAward({ ...entry, ...paper, nominee: name }), revokedBy: entry.id };
+  });
+
+/** Selects all corrections of the lines whose award stands. */
+export function selectStandingCorrections(entries: readonly EarlierAward[]): EarlierAward[] {
+  const corrections = entries.filter(({ corrects }) => corrects);
+  const lines = Map.groupBy(corrections, ({ corrects }) => `${corrects?.submissionId} ${corrects?.line}`);
+  return [...lines.values()].filter((line) => line.some(({ state }) => state === "confirmed")).flat();
+}
+
 /** Returns the pages of an entry's scan, in the order of their upload. */
 export const listScanPages = ({ files }: EarlierAward): AcceptedFile[] =>
   files.filter((file) => file.state === "accepted").filter(({ removed }) => !removed);

@@ -1,7 +1,11 @@
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { loadLineages } from "#functions/work/load-lineages.ts";
-import { toPastAward } from "#schemas/earlier-awards/earlier-award.rules.ts";
+import {
+  listFormerWordings,
+  selectStandingCorrections,
+  toPastAward,
+} from "#schemas/earlier-awards/earlier-award.rules.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { PastAward } from "#schemas/registry/registry.ts";
 import {
@@ -113,6 +117,16 @@ export async function loadAwardsByUnit(
       return [id, { awards, names: lineageNames(lineage) }];
     }),
   );
+}
+
+/** Loads how these awards were worded before their corrections. The reads are the histories' own. */
+export async function loadFormerWordings(
+  { earlierAwards }: Pick<Deps, "earlierAwards">,
+  awards: readonly PastAward[],
+): Promise<PastAward[]> {
+  const unitIds = new Set(awards.flatMap(({ entry, organisationId }) => (entry ? organisationId : [])));
+  const entries = await mapInBatches([...unitIds], earlierAwards.listByOrganisation);
+  return listFormerWordings(selectStandingCorrections(entries.flat()));
 }
 
 /** Lists the people of a unit who won an award as namesakes of another. */

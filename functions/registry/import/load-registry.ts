@@ -1,9 +1,10 @@
 import * as z from "zod";
 import * as providers from "#functions/adapters/providers.ts";
 import { hasSignedIn } from "#functions/auth/start-web-session.ts";
-import { loadAwardsByUnit } from "#functions/nominations/eligibility/past-awards.ts";
+import { loadAwardsByUnit, loadFormerWordings } from "#functions/nominations/eligibility/past-awards.ts";
 import { deploymentStep } from "#functions/platform/deployment-step.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
+import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { step } from "#functions/platform/step.ts";
 import { refreshVoterChanges } from "#functions/votes/seats/changed-voters/refresh-voter-changes.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
@@ -27,6 +28,7 @@ const LoadRegistryInput = RegistryFile.extend({
 
 const dependencies = [
   providers.clock,
+  providers.earlierAwards,
   providers.hasher,
   providers.importRegistryFile,
   providers.mailer,
@@ -47,8 +49,10 @@ export async function loadRegistry(
 ): Promise<LoadedRegistryCounts> {
   const cleaned = cleanRegistryFile(file);
   const rowsByUnit = Map.groupBy(cleaned.pastAwards, ({ organisationId }) => organisationId);
-  const placements = [...(await loadAwardsByUnit(deps, [...rowsByUnit.keys()]))].map(([id, { awards, names }]) =>
-    placeAwards(rowsByUnit.get(id) ?? [], awards, names),
+  const placements = await mapInBatches(
+    [...(await loadAwardsByUnit(deps, [...rowsByUnit.keys()]))],
+    async ([id, { awards, names }]) =>
+      placeAwards(rowsByUnit.get(id) ?? [], [...awards, ...(await loadFormerWordings(deps, awards))], names),
   );
   const skippedAwards = placements.flatMap(({ skipped }) => skipped);
   await deps.importRegistryFile({ ...cleaned, pastAwards: placements.flatMap(({ placed }) => placed) });

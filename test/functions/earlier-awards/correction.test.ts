@@ -1,6 +1,6 @@
 // @module-tag full
 
-import { afterEach, beforeEach, expect, it } from "vitest";
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { dynamoAwardRegister } from "#functions/adapters/dynamodb/awards/dynamo-award-register.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
 import { readDrawnContent } from "#functions/adapters/signature/read-decision-data.ts";
@@ -8,9 +8,11 @@ import { checkEarlierAwards } from "#functions/audit/checks/check-entries.rules.
 import { verifyCorrections } from "#functions/audit/verify/verify-corrections.ts";
 import { answerEntry } from "#functions/earlier-awards/answer-entry.ts";
 import { enterAward } from "#functions/earlier-awards/enter-award.ts";
+import { findRecordedDuplicate } from "#functions/earlier-awards/load-entries.ts";
 import { showEntry } from "#functions/earlier-awards/show-entry.ts";
 import { markVoidedGrant } from "#functions/earlier-awards/void-grant.ts";
 import { loadRegistryAwardLines } from "#functions/nominations/achievement-report/prefill-answers.ts";
+import { loadRegistry } from "#functions/registry/import/load-registry.ts";
 import { downloadProvinceReport } from "#functions/reports/province/download-province-report.ts";
 import { showRegister } from "#functions/tracking/award-register/show-register.ts";
 import { searchDossiers } from "#functions/tracking/search/search-dossiers.ts";
@@ -411,4 +413,57 @@ it("frees a mistyped number for the paper that really bears it", async () => {
   await act("desk", id, "confirm");
   expect(await record(ids[1]!)).toBe(303);
   expect(parsePage(await deps.request("lan", paperId)).text).toMatch(/số 614\/QĐ[^]*Lê Bảy: Bằng khen/u);
+});
+
+describe("the old name of a corrected line", () => {
+  const award = "MERIT_PROVINCE";
+  const aRow = (nominee: string, citation = "6/QĐ, 2022-10-10") => ({
+    organisationId: "htx-po-ko",
+    award,
+    nominee,
+    year: 2022,
+    citation,
+  });
+  const load = (...pastAwards: object[]) => loadRegistry(deps, RegistryFile.parse({ pastAwards }));
+  const listHolders = async () =>
+    (await deps.registry.listPastAwards("htx-po-ko"))
+      .flatMap((past) => (past.award === award ? past.nominee : []))
+      .toSorted();
+  async function correctTwice() {
+    const paperId = await answerProposal("granted");
+    await correct(paperId, "Lê Bình", award);
+    return correct(paperId, "Lê Thị Yến", award);
+  }
+
+  it.each(["Lê Ánh", "Lê Bình", "Lê Thị Yến"])("is skipped in a later file that says %s", async (name) => {
+    await correctTwice();
+    expect((await load(aRow(name))).skippedAwards).toEqual([aRow(name)]);
+    expect(await listHolders()).toEqual(["Lê Thị Yến"]);
+  });
+
+  it("may be another person's, on another paper", async () => {
+    await correctTwice();
+    await load(aRow("Lê Ánh", "7/QĐ, 2022-11-11"));
+    expect(await listHolders()).toEqual(["Lê Thị Yến", "Lê Ánh"]);
+  });
+
+  it("is free once the award is withdrawn", async () => {
+    await act("desk", await correctTwice(), "withdraw");
+    await load(aRow("Lê Ánh"));
+    expect(await listHolders()).toEqual(["Lê Ánh"]);
+  });
+
+  it("cannot be entered again, but the line can be corrected back to it", async () => {
+    const { corrects, source: _source, ...entry } = (await deps.earlierAwards.find(await correctTwice()))!;
+    expect(await findRecordedDuplicate(deps, { ...entry, id: anId("e", 9), nominee: "Lê Ánh" })).toBeDefined();
+    await correct(corrects!.submissionId, "Lê Ánh", award);
+    expect(await listHolders()).toEqual(["Lê Ánh"]);
+  });
+
+  it("stops the correction if an earlier file lists that award", async () => {
+    const paperId = await answerProposal("granted");
+    await load(aRow("Lê Ánh"));
+    const fields = { name: "Lê Thị Yến", award, reason };
+    expect((await withoutWrites(deps, () => openForm("lan", paperId, fields))).status).toBe(422);
+  });
 });

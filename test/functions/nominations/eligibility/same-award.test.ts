@@ -141,6 +141,13 @@ describe("on record", () => {
     expect(await listStored()).toEqual(["Lê Thúy 7", "Lê Ân 1"]);
   });
 
+  it("an entry under the name that a decision corrected is that award, unless it cites another paper", async () => {
+    await deps.registry.recordAwards([aRow({ nominee: "Lê Ánh", correctedTo: "Lê Ân" })]);
+    const enter = (paper: number) =>
+      findRecordedDuplicate(deps, toEntry(aRow({ nominee: "Lê Ánh", citation: cite(paper, 2022) }), 1));
+    expect([await enter(1), await enter(2)]).toEqual([expect.objectContaining({ year: 2022 }), undefined]);
+  });
+
   it("two certificates in one file stay two, in whatever order it is loaded again", async () => {
     const rows = [aRow(), aRow({ citation: cite(2, 2022) })];
     for (const file of [rows, rows, rows.toReversed()]) {
