@@ -8,13 +8,14 @@ import type { DossierRecord } from "#schemas/work/work-records.ts";
 export async function isAwardHeld(
   { nominations, registry }: Pick<Deps, "nominations" | "registry">,
   { nomination, season, owner }: Pick<DossierRecord, "nomination" | "owner" | "season">,
+  { readsRecords = true } = {},
 ): Promise<boolean> {
   const { state, award, nominee } = nomination;
   if (state !== "draft" || !season || !owner) return false;
   const claim = buildAwardClaim(nomination, season, owner);
   const [holder, records] = await Promise.all([
     nominations.findClaimHolder(claim),
-    awardScope(award, season) === "season" ? [] : registry.listPastAwards(nominee.organisationId),
+    !readsRecords || awardScope(award, season) === "season" ? [] : registry.listPastAwards(nominee.organisationId),
   ]);
   if (holder && claim.isRival(holder) && holdsAward(holder, award) && awardStanding(holder).state === "held")
     return true;

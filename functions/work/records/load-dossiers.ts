@@ -28,7 +28,7 @@ export type KnownRecords = {
   readonly decisions?: readonly Decision[];
 };
 
-/** A unit's awards take a query. Only someone who writes for others has drafts of more units. */
+/** Claims are read in one batch, but each unit's recorded awards take one of a page's 20 requests. */
 const maxCheckedUnits = 3;
 
 /** Loads what each nomination's stage depends on. The reads of all share two batches. */
@@ -63,7 +63,11 @@ export async function loadDossiers<Item extends ListedNomination>(
     const isBlocked = decision && isDecisionBlocked(decision, known.counts ?? []);
     const session = body?.sessions.find((one) => isOnList(one, nomination)) ?? body?.sessions[0];
     const vote = body && { cluster: body.cluster, seats: body.seats, session };
-    const isHeld = checkedUnitIds.includes(ownerId) && (await isAwardHeld(deps, { nomination, season, owner }));
+    const isHeld = await isAwardHeld(
+      deps,
+      { nomination, season, owner },
+      { readsRecords: checkedUnitIds.includes(ownerId) },
+    );
     return { nomination, season, owner, vote, decision, isDecisionBlocked: isBlocked, isAwardHeld: isHeld };
   });
   const [stages, dossiers] = await Promise.all([

@@ -1,14 +1,19 @@
 import { afterEach, expect, it } from "vitest";
 import { listNominations } from "#functions/nominations/list/list-nominations.ts";
+import { withRequestCache } from "#functions/platform/request-cache.ts";
 import { showDossier } from "#functions/tracking/show-dossier.ts";
 import { showHome } from "#functions/work/home/show-home.ts";
+import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
+import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { buildAwardClaim } from "#schemas/rules/award-claims.rules.ts";
 import { aDraft } from "#test/support/a-nomination.ts";
 import { aPageRequest, aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
 import { deskFixture } from "#test/support/desk-fixture.ts";
 import { parsePage } from "#test/support/page-reader.ts";
+import { pageReadBudget } from "#test/support/read-budget.ts";
+import { inProcessReadMeter } from "#test/support/read-meter.ts";
 import { sampleRegistry, signedInAs } from "#test/support/sample-registry.ts";
 
 const season = sampleRegistry.seasons[0]!;
@@ -16,9 +21,10 @@ const draft = aDraft({ id: anId("n", 1), seasonId: season.id, award: "FLAG_VCA" 
 const { name, organisationId } = draft.nominee;
 const officer = signedInAs("hoa");
 
+const meter = inProcessReadMeter();
 let deps: Awaited<ReturnType<typeof deskFixture>>;
 async function start(pastAwards: typeof sampleRegistry.pastAwards = []) {
-  deps = await deskFixture({ ...sampleRegistry, pastAwards });
+  deps = await deskFixture({ ...sampleRegistry, pastAwards }, meter.through);
   await deps.nominations.save({ after: draft, events: [] });
 }
 afterEach(() => deps.close());
@@ -54,4 +60,38 @@ it.each([
 ])("judges a draft whose nominee has %s on record", async (_what, year, expected) => {
   await start([{ organisationId, nominee: name, award: "FLAG_VCA", year }]);
   expect(await readDraft()).toEqual(expected);
+});
+
+it("gives a writer no task for the drafts of 49 units that have won the flag, within a page's reads", async () => {
+  await start();
+  const units = Array.from({ length: 50 }, (_, index) => ({
+    id: `mau-${index}`,
+    kind: "cooperative",
+    name: `HTX Mẫu ${index}`,
+    province: "Kon Tum",
+    from: "2020-01-01",
+  }));
+  await deps.importRegistryFile(RegistryFile.parse({ organisations: units }));
+  for (const [index, unit] of units.entries()) {
+    const own = { ...draft, ownerId: unit.id, nominee: { ...draft.nominee, name: unit.name, organisationId: unit.id } };
+    const written = { ...own, id: anId("n", 100 + index), writing: { personId: "lan", checked: {} } };
+    await deps.nominations.save({ after: written, events: [] });
+    if (index === 49) continue;
+    const after: Nomination = {
+      ...own,
+      id: anId("n", 200 + index),
+      state: "closed",
+      ending: "decided",
+      decisionNumber: "01/QĐ-LMHTXVN",
+    };
+    const exclusive = buildAwardClaim(after, season, await deps.registry.findOrganisation(unit.id));
+    await deps.nominations.save({ after, events: [], exclusive });
+  }
+  const tasks = (await loadTasks(deps, signedInAs("lan"))).rows.flatMap((row) => row.tasks);
+  expect(tasks.filter(({ kind }) => kind === "draft").map(({ subject }) => subject.name)).toEqual(["HTX Mẫu 49"]);
+  const reads = await meter.measure(async () => {
+    await withRequestCache(() => showHome(deps, aPageRequest({ path: "/" }, signedInAs("lan"))));
+  });
+  for (const figure of ["requests", "items", "kilobytes"] as const)
+    expect(reads[figure], figure).toBeLessThanOrEqual(pageReadBudget[figure]);
 });
