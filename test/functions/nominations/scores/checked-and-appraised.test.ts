@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, expect, it } from "vitest";
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { refreshQueuedMail } from "#functions/jobs/email/refresh-queued-mail.ts";
 import { reviewDossier } from "#functions/nominations/review/serve-review.ts";
 import { checkScores } from "#functions/nominations/scores/check-scores.ts";
@@ -6,10 +6,13 @@ import { openScoredFile } from "#functions/nominations/scores/open-scored-file.t
 import { buildScoreCheckMails } from "#functions/nominations/scores/score-check-mails.ts";
 import { pickCrossChecker } from "#functions/nominations/scores/scores.rules.ts";
 import { openStage } from "#functions/nominations/stages/open-stage.ts";
+import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
+import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { aReviewRequest, linkRequestBuilder } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
 import { deskFixture } from "#test/support/desk-fixture.ts";
+import { withoutWrites } from "#test/support/refusals.ts";
 import { stubDeps } from "#test/support/stub-deps.ts";
 import { sampleCriteria } from "./scale-fixture.ts";
 
@@ -141,4 +144,49 @@ it("no two alliances check each other", () => {
       if (checker !== undefined) expect(pickCrossChecker(members, checker)).not.toBe(one);
     }
   }
+});
+
+describe("a cross-checker who bears the nominee's name", () => {
+  async function nominateNamesake() {
+    const { name } = (await deps.registry.findPerson("binh"))!;
+    await deps.nominate(1, { ...scoredNomination, nominee: { kind: "individual", name, organisationId: "htx-po-ko" } });
+  }
+  const joinUnit = () => {
+    const roles = [{ personId: "binh", role: "officer", organisationId: "htx-po-ko", from: "2020-01-01" }];
+    return deps.importRegistryFile(RegistryFile.parse({ roles }));
+  };
+
+  it("is not asked if he has a seat at the unit", async () => {
+    await joinUnit();
+    await nominateNamesake();
+    expect(deps.mailedTokens("scores", "binh", anId("n", 1))).toEqual([]);
+  });
+
+  it("is refused if he gets that seat after he was asked", async () => {
+    await nominateNamesake();
+    await joinUnit();
+    expect(deps.mailedTokens("scores", "binh", anId("n", 1))).not.toEqual([]);
+    expect((await withoutWrites(deps, () => crossCheck(1, pointsForm("60", "40")))).status).toBe(410);
+    expect(await deps.kinds(1)).not.toContain("scores-checked");
+  });
+
+  it("loses the task with that seat", async () => {
+    const listTasks = async () => {
+      const viewer = {
+        person: (await deps.registry.findPerson("binh"))!,
+        seats: await deps.registry.listSeatsByPerson("binh", "2022-10-10"),
+      };
+      return (await loadTasks(deps, viewer)).rows.map(({ kind }) => kind);
+    };
+    await nominateNamesake();
+    expect(await listTasks()).toContain("scores");
+    await joinUnit();
+    expect(await listTasks()).not.toContain("scores");
+  });
+
+  it("is admitted as a namesake from elsewhere", async () => {
+    await nominateNamesake();
+    expect((await crossCheck(1, pointsForm("60", "40"))).status).toBe(303);
+    expect(await deps.kinds(1)).toContain("scores-checked");
+  });
 });

@@ -106,6 +106,13 @@ describe.each([
     expect(listOffers(await showDossier(deps, await aRequest(who)))).not.toContain(act);
   });
 
+  it("is not asked to follow up the late refusal of that dossier", async () => {
+    await nominate(deskMember);
+    await change({ refusal: { proposalId: anId("p", 1), at: "2022-09-01T03:00:00.000Z" } });
+    expect(await listTasks("colleague")).toContain("lateRefusal");
+    expect(await listTasks(who)).not.toContain("lateRefusal");
+  });
+
   it("is not offered to answer the objection on the board", async () => {
     await nominate(deskMember);
     await object();

@@ -15,6 +15,7 @@ import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { aNominationInStage, anAcceptedFile, stageRecordFor } from "#test/support/a-nomination.ts";
 import { aProvincialSeason } from "#test/support/a-provincial-season.ts";
+import { aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
 import { aBloc, blocFixture, type BlocFixture, range, unitName } from "#test/support/bloc-fixture.ts";
 import { parsePage } from "#test/support/page-reader.ts";
@@ -177,6 +178,30 @@ it("links the reviewer of a dossier without a place to her own season's form", a
   const { links } = parsePage(await showHome(deps, deps.request("lan", "/")));
   expect(links.map(({ href }) => href)).toContain(`/province/seasons/${season.id}`);
 });
+
+it.each([
+  ["a place", giveAwayFlag, {}],
+  [
+    "a bloc",
+    () => Promise.resolve(),
+    { ownerId: "htx-po-ko", nominee: { kind: "collective", name: "HTX Pô Kô", organisationId: "htx-po-ko" } },
+  ],
+] as const)(
+  "does not offer a reviewer to refuse her own unit's dossier that lacks %s",
+  async (_what, arrange, changes) => {
+    await arrange();
+    await ("ownerId" in changes ? submit(3, { ...changes, current: 1 }) : deps.nominate(3, 98));
+    await sweep();
+    const isOffered = async () =>
+      parsePage(await showHome(deps, deps.request("lan", "/"))).html.includes(`${anId("n", 3)}/refuse`);
+    expect(await isOffered()).toBe(true);
+    const { person, seats } = deps.viewer("lan");
+    const officer = { ...seats[0]!, role: "officer", organisationId: (await deps.findNomination(3)).ownerId } as const;
+    const viewer = { person, seats: [...seats, officer] };
+    const { html } = parsePage(await showHome(deps, aSignedInRequest(viewer)));
+    expect(html).not.toContain(`${anId("n", 3)}/refuse`);
+  },
+);
 
 it("gives a dossier without a place to the reviewer, until she allows another", async () => {
   await giveAwayFlag();
