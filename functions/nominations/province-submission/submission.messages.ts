@@ -56,7 +56,7 @@ const submissionMessages = defineMessages({
       listHint: "Các hồ sơ đã được chọn sẵn. Bỏ chọn hồ sơ chưa muốn trình.",
       listError: "Xin xem lại danh sách: cần ít nhất một hồ sơ còn đang chờ tờ trình",
       repeated: (name: string) =>
-        `${name} có hai hồ sơ cho cùng một hình thức khen thưởng trong đợt này. Hãy bỏ chọn hồ sơ thừa và báo đơn vị rút hồ sơ đó`,
+        `${name} có hai hồ sơ cho cùng một hình thức khen thưởng trong đợt này. Hãy bỏ chọn hồ sơ thừa. Hồ sơ đó còn chờ cho đến khi đơn vị rút, hoặc ông/bà từ chối ở trang của hồ sơ`,
       tooMany: (max: number) => `Một tờ trình có tối đa ${max} hồ sơ. Xin đưa số còn lại vào tờ trình bổ sung`,
       unprintable: (name: string) =>
         `Hồ sơ “${name}” có ký tự không in được trong tên, chức vụ hoặc câu thành tích. Xin bỏ chọn hồ sơ này và báo người quản trị`,
@@ -173,7 +173,7 @@ const submissionMessages = defineMessages({
       listHint: "The dossiers are already ticked. Untick any that you do not want to submit yet.",
       listError: "Check the list: it needs at least one dossier that still awaits a submission",
       repeated: (name) =>
-        `${name} has two dossiers for the same award in this season. Untick the second, and ask the unit to withdraw it`,
+        `${name} has two dossiers for the same award in this season. Untick the second. It waits until the unit withdraws it, or you refuse it on its page`,
       tooMany: (max) => `A submission holds ${withCount(max, "dossier")}. Put the rest into a supplement`,
       unprintable: (name) =>
         `The name, position or merit line of “${name}” has a character that cannot be printed. Untick it and tell an administrator`,

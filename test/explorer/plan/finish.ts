@@ -100,6 +100,7 @@ async function* doTasks(
         continue;
       }
       if (kind === "bloc") yield* endWithoutBloc(world, person.id);
+      if (kind === "dispatch" && idleRounds > 2) yield* endSecondProposals(world, person.id);
       if (kind === "earlierAward" && idleRounds > 0) yield { ...task, ...refusingEntry };
       // A bloc without enough voters can only meet.
       const goal = kind === "blocSession" && round % 2 === 1 ? "/meetings/new" : goals[kind];
@@ -148,6 +149,24 @@ function* endWithoutBloc(world: World, who: string): Generator<Move> {
       goal: "/desk/nominations/{id}/refuse",
       sending: "once",
     });
+}
+
+/** A paper refuses a flag's runner-up who has a dossier for the certificate too, and its error names this remedy. */
+function* endSecondProposals({ records }: World, who: string): Generator<Move> {
+  const all = records.all("nomination");
+  for (const { id, award, ownerId, seasonId, state, route, current, refusal } of all) {
+    if (award !== "FLAG_PROVINCE" || state !== "in-stage" || route[current]?.name !== "dispatch" || refusal) continue;
+    const isSecond = all.some(
+      (other) =>
+        other.award === "MERIT_PROVINCE" &&
+        other.ownerId === ownerId &&
+        other.seasonId === seasonId &&
+        other.state !== "draft",
+    );
+    if (!isSecond) continue;
+    const toward = [`/desk/nominations/${id}/refuse`];
+    yield visit(who, `/nominations/${id}`, { toward, goal: "/desk/nominations/{id}/refuse", sending: "once" });
+  }
 }
 
 /** An entry that repeats a recorded award cannot be confirmed. */

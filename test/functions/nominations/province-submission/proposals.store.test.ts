@@ -268,6 +268,7 @@ it("proposes a nominee for one award once, in one paper or in two", async () => 
     fields: { ...heading, addressee, listed: second.id },
   });
   expect([status, body]).toEqual([422, expect.stringContaining("Tổ 71 có hai hồ sơ")]);
+  expect(body).toContain("từ chối ở trang của hồ sơ");
 });
 
 it("draws a discarded paper again with the same text", async () => {
