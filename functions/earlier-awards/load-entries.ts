@@ -97,6 +97,7 @@ export async function findRecordedDuplicate(
     );
   // A recorded paper may rightly list the name that another of its lines has lost.
   if (entry.source) return find(toPastAward(entry), records);
+  // As in `listFormerWordings`, the mark of a revocation makes the old name match only its own paper.
   const renamed = awards.flatMap(({ correctedTo, ...past }) =>
     correctedTo === undefined ? [] : { ...past, revokedBy: correctedTo },
   );
