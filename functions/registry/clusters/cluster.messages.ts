@@ -19,7 +19,7 @@ export const clusterMessages = defineMessages({
       taken: "Trong năm này đã có cụm tên như vậy",
       members: "Chọn ít nhất hai thành viên",
       voted:
-        "Cụm đã mở phiên bình xét trong năm này, nên thành viên, cụm trưởng và cụm phó giữ nguyên đến hết năm. Tên cụm thì vẫn sửa được",
+        "Cụm đã mở phiên bình xét trong năm này, nên thành viên, cụm trưởng và cụm phó giữ nguyên đến hết năm. Tên cụm thì vẫn sửa được. Nếu không đủ người bỏ phiếu kín, cụm trưởng ghi kết quả cuộc họp thay cho bỏ phiếu",
       elsewhere: (names: string) => `Đã thuộc cụm khác trong năm này: ${names}`,
       leader: "Chọn cụm trưởng trong số các thành viên",
       deputy: "Cụm phó phải là một thành viên khác cụm trưởng",
@@ -42,7 +42,7 @@ export const clusterMessages = defineMessages({
       taken: "A cluster with this name already exists in that year",
       members: "Choose at least two members",
       voted:
-        "The cluster has opened a vote this year, so its members, leader and deputy cannot change until the year is over. Its name can still be corrected",
+        "The cluster has opened a vote this year, so its members, leader and deputy cannot change until the year is over. Its name can still be corrected. If too few may vote in secret, its leader records a meeting instead",
       elsewhere: (names: string) => `Already in another cluster that year: ${names}`,
       leader: "Choose one of the members as the leader",
       deputy: "The deputy must be a member other than the leader",

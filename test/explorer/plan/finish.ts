@@ -102,8 +102,9 @@ async function* doTasks(
       if (kind === "bloc") yield* endWithoutBloc(world, person.id);
       if (kind === "dispatch" && idleRounds > 2) yield* endSecondProposals(world, person.id);
       if (kind === "earlierAward" && idleRounds > 0) yield { ...task, ...refusingEntry };
-      // A bloc without enough voters can only meet.
-      const goal = kind === "blocSession" && round % 2 === 1 ? "/meetings/new" : goals[kind];
+      // A bloc or cluster without enough voters can only meet.
+      const mayMeet = kind === "blocSession" || (kind === "clusterSession" && idleRounds > 2);
+      const goal = mayMeet && round % 2 === 1 ? "/meetings/new" : goals[kind];
       yield { ...task, ...(goal !== undefined && { goal }), ...(kind === "hold" && { toward: listHoldPaths(world) }) };
     }
   }

@@ -5,6 +5,7 @@ import { showDesk } from "#functions/desk/board/show-desk.ts";
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
 import { isRefusable } from "#functions/nominations/stages/desk-actions.rules.ts";
 import { showDossier } from "#functions/tracking/show-dossier.ts";
+import { openSessionRoute } from "#functions/votes/session/open/open-session.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { deskSeat } from "#schemas/work/obligation.ts";
 import { agreeTo } from "#test/functions/votes/vote-fixture.ts";
@@ -93,9 +94,8 @@ it("a nomination that no cluster takes can be ended", async () => {
   expect(isRefusable((await deps.nominations.find(id))!)).toBe(true);
 });
 
-it("a nomination that comes after the cluster's last flag stalls until there is another", async () => {
+async function awardFirstFlag() {
   const sessionId = anId("s", 1);
-  await setFlags(1);
   await deps.nominate(1, "kon-tum", inCluster);
   await deps.startVote(1, "cluster");
   for (const voter of ["gia-lai", "dak-lak", "dak-nong", "lam-dong"]) await deps.cast(`an-${voter}`, agreeTo(1));
@@ -104,7 +104,22 @@ it("a nomination that comes after the cluster's last flag stalls until there is 
   const winner = (await deps.nominations.find(anId("n", 1)))!;
   const after = { ...winner, state: "closed", ending: "decided", holder: undefined } as const;
   await deps.nominations.save({ before: winner, after, events: [] });
+}
 
+it("a cluster that has shrunk since its vote, and so takes no member, is led to a conference", async () => {
+  await setFlags(2);
+  await awardFirstFlag();
+  await setMembers(3);
+  await deps.nominate(2, "lam-dong", inCluster);
+  expect(await sweepAndRead()).toEqual(waiting);
+  const query = new URLSearchParams({ season: sampleRegistry.seasons[0]!.id, body: "cluster" });
+  const { links } = parsePage(await openSessionRoute(deps, aSignedInRequest(signedInAs("an-lam-dong"), { query })));
+  expect(links.map(({ href }) => href)).toContainEqual(expect.stringMatching(/^\/meetings\/new/u));
+});
+
+it("a nomination that comes after the cluster's last flag stalls until there is another", async () => {
+  await setFlags(1);
+  await awardFirstFlag();
   await deps.nominate(2, "gia-lai", inCluster);
   expect(await sweepAndRead()).toEqual(stalled("cụm không còn suất cờ"));
   const dossier = await showDossier(deps, aSignedInRequest(signedInAs("desk"), { params: { id: anId("n", 2) } }));
