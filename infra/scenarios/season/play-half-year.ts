@@ -1,3 +1,4 @@
+import { withCount } from "#schemas/values/plural.ts";
 import { countSentForms } from "../demo/browser.ts";
 import { waitForEmailedLinks } from "../demo/mailbox.ts";
 import { requiredSampleDocuments } from "../demo/sample-documents.ts";
@@ -59,8 +60,12 @@ export const playHalfYear = async (
     });
 
   // Run the steps in phases, so that few functions are active and loaded at a time.
-  await scene("officers", "2021-04-05T08:30", `${nominations.length} dossiers are written`, () =>
-    forEachConcurrently(concurrency, nominations, (planned) => draftNomination(baseUrl, toNominationInput(planned))),
+  await scene(
+    "officers",
+    "2021-04-05T08:30",
+    `${withCount(nominations.length, "dossier is", "dossiers are")} written`,
+    () =>
+      forEachConcurrently(concurrency, nominations, (planned) => draftNomination(baseUrl, toNominationInput(planned))),
   );
   await scene("officers", "2021-04-05T10:00", "their papers are sent", async () => {
     const uploadArgs = (planned: PlannedNomination) => {
@@ -87,11 +92,16 @@ export const playHalfYear = async (
       ).length,
     }))
     .filter(({ waiting }) => waiting > 0);
-  await scene("reviewers", "2021-04-05T14:00", `${appraised.length} provinces appraise`, async () => {
-    await forEachConcurrently(concurrency, appraised, ({ address, waiting }) =>
-      reviewAll(baseUrl, address, waiting, { answer: "approve" }),
-    );
-  });
+  await scene(
+    "reviewers",
+    "2021-04-05T14:00",
+    withCount(appraised.length, "province appraises", "provinces appraise"),
+    async () => {
+      await forEachConcurrently(concurrency, appraised, ({ address, waiting }) =>
+        reviewAll(baseUrl, address, waiting, { answer: "approve" }),
+      );
+    },
+  );
 
   const votes = clusters.flatMap((cluster) => {
     const provinces = new Set(cluster.members.map(({ province }) => province));
@@ -100,22 +110,27 @@ export const playHalfYear = async (
     );
     return flags.length === 0 ? [] : [{ cluster, flags }];
   });
-  await scene("clusters", "2021-04-05T16:00", `${votes.length} clusters open their votes`, async () => {
-    await forEachConcurrently(concurrency, votes, async ({ cluster, flags }) => {
-      const [leader] = cluster.members;
-      if (!leader) return;
-      await openSession(baseUrl, {
-        opener: allianceUsers(leader).voter,
-        season: clusterRound,
-        body: "cluster",
-        title: clusterTitle(cluster.name),
-        candidates: flags.map(({ name }) => name),
-        date: "2021-04-09",
-        time: "17:00",
-        note: "",
+  await scene(
+    "clusters",
+    "2021-04-05T16:00",
+    withCount(votes.length, "cluster opens its vote", "clusters open their votes"),
+    async () => {
+      await forEachConcurrently(concurrency, votes, async ({ cluster, flags }) => {
+        const [leader] = cluster.members;
+        if (!leader) return;
+        await openSession(baseUrl, {
+          opener: allianceUsers(leader).voter,
+          season: clusterRound,
+          body: "cluster",
+          title: clusterTitle(cluster.name),
+          candidates: flags.map(({ name }) => name),
+          date: "2021-04-09",
+          time: "17:00",
+          note: "",
+        });
       });
-    });
-  });
+    },
+  );
   await scene("clusters", "2021-04-06T08:00", "the clusters vote", async () => {
     for (const { cluster, flags } of votes) {
       // A member whose province has every nominee on the list may not vote and gets no ballot.
@@ -136,32 +151,37 @@ export const playHalfYear = async (
   });
 
   const lists = seasonRounds.flatMap((round) => splitIntoCouncilLists(round, nominations));
-  await scene("desk (sessions)", "2021-04-06T14:00", `the desk opens ${lists.length} sessions`, async () => {
-    const remaining = new Set(nominations);
-    for (const { round, title, size } of lists) {
-      const roundNominations = [...remaining].filter(({ roundId }) => roundId === round.id).sort(byAward(round));
-      let chosen: readonly PlannedNomination[] = [];
-      await openSession(baseUrl, {
-        opener: nationalUsers.desk,
-        season: round.id,
-        body: "council",
-        title,
-        candidates: [],
-        choose: (offered) => {
-          const offeredIds = new Set(offered);
-          const available = roundNominations.filter(({ id }) => offeredIds.has(id));
-          chosen = available.slice(0, size);
-          const isComplete = available.length >= Math.min(roundNominations.length, maxNomineesPerSession);
-          return isComplete ? chosen.map(({ id }) => id) : undefined;
-        },
-        date: "2021-04-12",
-        time: "17:00",
-        note: "",
-      });
-      for (const nomination of chosen) remaining.delete(nomination);
-      decisions += new Set(chosen.map(({ award }) => award)).size;
-    }
-  });
+  await scene(
+    "desk (sessions)",
+    "2021-04-06T14:00",
+    `the desk opens ${withCount(lists.length, "session")}`,
+    async () => {
+      const remaining = new Set(nominations);
+      for (const { round, title, size } of lists) {
+        const roundNominations = [...remaining].filter(({ roundId }) => roundId === round.id).sort(byAward(round));
+        let chosen: readonly PlannedNomination[] = [];
+        await openSession(baseUrl, {
+          opener: nationalUsers.desk,
+          season: round.id,
+          body: "council",
+          title,
+          candidates: [],
+          choose: (offered) => {
+            const offeredIds = new Set(offered);
+            const available = roundNominations.filter(({ id }) => offeredIds.has(id));
+            chosen = available.slice(0, size);
+            const isComplete = available.length >= Math.min(roundNominations.length, maxNomineesPerSession);
+            return isComplete ? chosen.map(({ id }) => id) : undefined;
+          },
+          date: "2021-04-12",
+          time: "17:00",
+          note: "",
+        });
+        for (const nomination of chosen) remaining.delete(nomination);
+        decisions += new Set(chosen.map(({ award }) => award)).size;
+      }
+    },
+  );
   if (until === "council") return { ballots, decisions, forms };
 
   await scene("council", "2021-04-06T16:00", "the council votes", () => vote(nationalUsers.council, lists.length));

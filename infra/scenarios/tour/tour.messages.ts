@@ -104,7 +104,10 @@ const vi = {
     title: "Bước này chưa làm xong",
     lead: "Hồ sơ vẫn còn nguyên. Hãy thử lại, hoặc bắt đầu lại. Nguyên nhân:",
   },
-  stalled: ["Tìm một hồ sơ đang vướng", "Với vai người quản trị: ai đang giữ, vì sao phải chờ. Đồng hồ chạy tới 11/10"],
+  stalled: [
+    "Tìm một hồ sơ đang vướng",
+    "Với vai người quản trị: ai đang giữ, vì sao phải chờ. Đồng hồ chạy tới 11/10 nếu chưa tới",
+  ],
   executions: ["Xem máy trạng thái", "Hồ sơ đã đi đường nào, và chờ ở đâu"],
   explore: ["Tự khám phá", "Đăng nhập với vai bất kỳ ai"],
   mailbox: ["Hộp thư", "Mọi thư đã gửi"],
@@ -219,7 +222,7 @@ const en: typeof vi = {
   },
   stalled: [
     "Trace a stalled dossier",
-    "As administrator: who has it (its “holder”), and why. Moves the clock on to 11 October",
+    "As administrator: who has it (its “holder”), and why. Moves an earlier clock on to 11 October",
   ],
   executions: ["Watch the state machine", "The path a dossier took, and where it waited"],
   explore: ["Explore freely", "Sign in as anyone"],
