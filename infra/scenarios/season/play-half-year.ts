@@ -60,12 +60,9 @@ export const playHalfYear = async (
     });
 
   // Run the steps in phases, so that few functions are active and loaded at a time.
-  await scene(
-    "officers",
-    "2021-04-05T08:30",
-    `${withCount(nominations.length, "dossier is", "dossiers are")} written`,
-    () =>
-      forEachConcurrently(concurrency, nominations, (planned) => draftNomination(baseUrl, toNominationInput(planned))),
+  const writing = `${withCount(nominations.length, "dossier is", "dossiers are")} written`;
+  await scene("officers", "2021-04-05T08:30", writing, () =>
+    forEachConcurrently(concurrency, nominations, (planned) => draftNomination(baseUrl, toNominationInput(planned))),
   );
   await scene("officers", "2021-04-05T10:00", "their papers are sent", async () => {
     const uploadArgs = (planned: PlannedNomination) => {
@@ -92,16 +89,12 @@ export const playHalfYear = async (
       ).length,
     }))
     .filter(({ waiting }) => waiting > 0);
-  await scene(
-    "reviewers",
-    "2021-04-05T14:00",
-    withCount(appraised.length, "province appraises", "provinces appraise"),
-    async () => {
-      await forEachConcurrently(concurrency, appraised, ({ address, waiting }) =>
-        reviewAll(baseUrl, address, waiting, { answer: "approve" }),
-      );
-    },
-  );
+  const appraising = withCount(appraised.length, "province appraises", "provinces appraise");
+  await scene("reviewers", "2021-04-05T14:00", appraising, async () => {
+    await forEachConcurrently(concurrency, appraised, ({ address, waiting }) =>
+      reviewAll(baseUrl, address, waiting, { answer: "approve" }),
+    );
+  });
 
   const votes = clusters.flatMap((cluster) => {
     const provinces = new Set(cluster.members.map(({ province }) => province));
@@ -110,27 +103,23 @@ export const playHalfYear = async (
     );
     return flags.length === 0 ? [] : [{ cluster, flags }];
   });
-  await scene(
-    "clusters",
-    "2021-04-05T16:00",
-    withCount(votes.length, "cluster opens its vote", "clusters open their votes"),
-    async () => {
-      await forEachConcurrently(concurrency, votes, async ({ cluster, flags }) => {
-        const [leader] = cluster.members;
-        if (!leader) return;
-        await openSession(baseUrl, {
-          opener: allianceUsers(leader).voter,
-          season: clusterRound,
-          body: "cluster",
-          title: clusterTitle(cluster.name),
-          candidates: flags.map(({ name }) => name),
-          date: "2021-04-09",
-          time: "17:00",
-          note: "",
-        });
+  const opening = withCount(votes.length, "cluster opens its vote", "clusters open their votes");
+  await scene("clusters", "2021-04-05T16:00", opening, async () => {
+    await forEachConcurrently(concurrency, votes, async ({ cluster, flags }) => {
+      const [leader] = cluster.members;
+      if (!leader) return;
+      await openSession(baseUrl, {
+        opener: allianceUsers(leader).voter,
+        season: clusterRound,
+        body: "cluster",
+        title: clusterTitle(cluster.name),
+        candidates: flags.map(({ name }) => name),
+        date: "2021-04-09",
+        time: "17:00",
+        note: "",
       });
-    },
-  );
+    });
+  });
   await scene("clusters", "2021-04-06T08:00", "the clusters vote", async () => {
     for (const { cluster, flags } of votes) {
       // A member whose province has every nominee on the list may not vote and gets no ballot.
@@ -151,37 +140,33 @@ export const playHalfYear = async (
   });
 
   const lists = seasonRounds.flatMap((round) => splitIntoCouncilLists(round, nominations));
-  await scene(
-    "desk (sessions)",
-    "2021-04-06T14:00",
-    `the desk opens ${withCount(lists.length, "session")}`,
-    async () => {
-      const remaining = new Set(nominations);
-      for (const { round, title, size } of lists) {
-        const roundNominations = [...remaining].filter(({ roundId }) => roundId === round.id).sort(byAward(round));
-        let chosen: readonly PlannedNomination[] = [];
-        await openSession(baseUrl, {
-          opener: nationalUsers.desk,
-          season: round.id,
-          body: "council",
-          title,
-          candidates: [],
-          choose: (offered) => {
-            const offeredIds = new Set(offered);
-            const available = roundNominations.filter(({ id }) => offeredIds.has(id));
-            chosen = available.slice(0, size);
-            const isComplete = available.length >= Math.min(roundNominations.length, maxNomineesPerSession);
-            return isComplete ? chosen.map(({ id }) => id) : undefined;
-          },
-          date: "2021-04-12",
-          time: "17:00",
-          note: "",
-        });
-        for (const nomination of chosen) remaining.delete(nomination);
-        decisions += new Set(chosen.map(({ award }) => award)).size;
-      }
-    },
-  );
+  const calling = `the desk opens ${withCount(lists.length, "session")}`;
+  await scene("desk (sessions)", "2021-04-06T14:00", calling, async () => {
+    const remaining = new Set(nominations);
+    for (const { round, title, size } of lists) {
+      const roundNominations = [...remaining].filter(({ roundId }) => roundId === round.id).sort(byAward(round));
+      let chosen: readonly PlannedNomination[] = [];
+      await openSession(baseUrl, {
+        opener: nationalUsers.desk,
+        season: round.id,
+        body: "council",
+        title,
+        candidates: [],
+        choose: (offered) => {
+          const offeredIds = new Set(offered);
+          const available = roundNominations.filter(({ id }) => offeredIds.has(id));
+          chosen = available.slice(0, size);
+          const isComplete = available.length >= Math.min(roundNominations.length, maxNomineesPerSession);
+          return isComplete ? chosen.map(({ id }) => id) : undefined;
+        },
+        date: "2021-04-12",
+        time: "17:00",
+        note: "",
+      });
+      for (const nomination of chosen) remaining.delete(nomination);
+      decisions += new Set(chosen.map(({ award }) => award)).size;
+    }
+  });
   if (until === "council") return { ballots, decisions, forms };
 
   await scene("council", "2021-04-06T16:00", "the council votes", () => vote(nationalUsers.council, lists.length));
