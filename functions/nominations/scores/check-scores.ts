@@ -13,7 +13,7 @@ import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { ScoreSheet } from "#schemas/nominations/scores.ts";
 import { currentFiles } from "../documents/file-order.rules.ts";
 import { saveEdit } from "../lifecycle/save-nomination.ts";
-import { loadRecusalCheck } from "../stages/recusals.ts";
+import { mayCheckScores } from "../stages/recusals.ts";
 import { CheckScoresPage, ScoresCheckedPage } from "./check-scores.page.tsx";
 import { crossCheckForm, toGivenPoints } from "./points-form.rules.ts";
 import { sumScoreColumn, withGivenPoints } from "./scores.rules.ts";
@@ -51,9 +51,7 @@ export async function checkScores(deps: DepsFrom<typeof dependencies>, request: 
     if (resolved.outcome === "dead") return showDeadLink(deps, pageContext, resolved.why);
     if (!sheet || !isForCurrentVersion(link, nomination)) return showDeadLink(deps, pageContext, "new-version");
     if (nomination.state !== "in-stage") return showDeadLink(deps, pageContext, "superseded");
-    const person = await deps.registry.findPerson(link.personId);
-    const isRecused = await loadRecusalCheck(deps, nomination, "cluster-vote");
-    if (!person || isRecused(person)) return showDeadLink(deps, pageContext, "recused");
+    if (!(await mayCheckScores(deps, nomination, link.personId))) return showDeadLink(deps, pageContext, "recused");
     const files = currentFiles(await deps.nominations.listFiles(nomination.id));
     const pageProps = { nomination, sheet, files, due: link.expires };
     return serveForm(request, {

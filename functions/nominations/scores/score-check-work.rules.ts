@@ -10,5 +10,5 @@ export function scoreCheckWork({ link, dossier }: WorkRecords["link"]): Obligati
   if (state !== "in-stage" || !scoreSheet?.check || dossierVersion !== link.occasion) return [];
   if (sumScoreColumn(scoreSheet.lines, "checked") !== undefined) return [];
   const deadline = { due: link.expires };
-  return [{ ...aboutNomination(nomination), ...aboutLink(link), kind: "scores", decides: nomination, deadline }];
+  return [{ ...aboutNomination(nomination), ...aboutLink(link), kind: "scores", deadline }];
 }

@@ -56,6 +56,15 @@ export async function isRecusedFromRefusing(
   return (await loadRecusalCheck(deps, nomination, role.role === "reviewer" ? "province-review" : "appraisal"))(person);
 }
 
+/** The cross-check of scores prepares the cluster's vote, and so has its recusals. */
+export async function mayCheckScores(deps: RecusalDeps, nomination: Nomination, personId: string): Promise<boolean> {
+  const [person, hasConflict] = await Promise.all([
+    deps.registry.findPerson(personId),
+    loadRecusalCheck(deps, nomination, "cluster-vote"),
+  ]);
+  return person !== undefined && !hasConflict(person);
+}
+
 /** Loads the ids of a seat's holders who are recused from a nomination at a stage. */
 export async function loadRecusedHolders(
   deps: RecusalDeps,

@@ -1,5 +1,4 @@
 import { resentLinkMail } from "#functions/auth/resent-link.mails.ts";
-import { loadRecusalCheck } from "#functions/nominations/stages/recusals.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { selectCurrentLinks } from "#functions/work/records/current-links.rules.ts";
@@ -74,18 +73,8 @@ export async function forwardOpenRequests(
     ({ purpose, subjectId, occasion }) =>
       !own.some((one) => one.purpose === purpose && one.subjectId === subjectId && one.occasion >= occasion),
   );
-  const answerable = await mapInBatches(missing, async (link) =>
-    (await mayAnswer(deps, link, newHolder)) ? [link] : [],
-  );
   const { id: personId, email } = newHolder;
-  await reissueLinks(deps, newHolder, answerable.flat(), personId, { personId, email });
-}
-
-/** Applies the recusal by which a cross-check's first recipients were chosen. */
-async function mayAnswer(deps: ReissueDeps, { purpose, subjectId }: Link, person: Person): Promise<boolean> {
-  if (purpose !== "scores") return true;
-  const nomination = await deps.nominations.find(subjectId);
-  return nomination !== undefined && !(await loadRecusalCheck(deps, nomination, "cluster-vote"))(person);
+  await reissueLinks(deps, newHolder, missing, personId, { personId, email });
 }
 
 async function reissueLinks(

@@ -1,5 +1,6 @@
 import { mayConfirmFacts } from "#functions/nominations/achievement-report/assisted-writing/confirmer.rules.ts";
 import { extractRequests } from "#functions/nominations/questions/council-requests.rules.ts";
+import { mayCheckScores } from "#functions/nominations/stages/recusals.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import { hasOwnBallot } from "#functions/votes/ballot/own-ballot.rules.ts";
@@ -94,6 +95,10 @@ export async function loadWorkOfLink(
   const dossier = { ...draft, nomination, events };
   if (purpose === "question")
     return listWork("link", { link, dossier, session: await loadAskingSession(deps, events) }, now);
+  if (purpose === "scores") {
+    const work = listWork("link", { link, dossier }, now);
+    return work.length > 0 && (await mayCheckScores(deps, nomination, link.personId)) ? work : [];
+  }
   if (purpose !== "report") return listWork("link", { link, dossier }, now);
   const isHead = nomination.head?.email.toLowerCase() === email.toLowerCase();
   return isHead ? listWork("dossier", dossier, now).filter(({ kind }) => kind === purpose) : [];

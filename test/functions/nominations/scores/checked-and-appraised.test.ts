@@ -146,6 +146,26 @@ it("no two alliances check each other", () => {
   }
 });
 
+const listTasks = async () => {
+  const viewer = {
+    person: (await deps.registry.findPerson("binh"))!,
+    seats: await deps.registry.listSeatsByPerson("binh", "2022-10-10"),
+  };
+  return (await loadTasks(deps, viewer)).rows.map(({ kind }) => kind);
+};
+
+it("neither reminds nor asks a checker who has since joined the nominee's alliance", async () => {
+  await deps.nominate(1, scoredNomination);
+  const nomination = await deps.nomination(1);
+  const reminder = (await buildScoreCheckMails(deps, nomination)).find(({ notBefore }) => notBefore !== undefined);
+  expect(await refreshQueuedMail(deps, reminder!)).toBeDefined();
+  const roles = [{ personId: "binh", role: "reviewer", organisationId: nomination.allianceId, from: "2020-01-01" }];
+  await deps.importRegistryFile(RegistryFile.parse({ roles }));
+  expect((await crossCheck(1)).status).toBe(410);
+  expect(await refreshQueuedMail(deps, reminder!)).toBeUndefined();
+  expect(await listTasks()).not.toContain("scores");
+});
+
 describe("a cross-checker who bears the nominee's name", () => {
   async function nominateNamesake() {
     const { name } = (await deps.registry.findPerson("binh"))!;
@@ -171,13 +191,6 @@ describe("a cross-checker who bears the nominee's name", () => {
   });
 
   it("loses the task with that seat", async () => {
-    const listTasks = async () => {
-      const viewer = {
-        person: (await deps.registry.findPerson("binh"))!,
-        seats: await deps.registry.listSeatsByPerson("binh", "2022-10-10"),
-      };
-      return (await loadTasks(deps, viewer)).rows.map(({ kind }) => kind);
-    };
     await nominateNamesake();
     expect(await listTasks()).toContain("scores");
     await joinUnit();
