@@ -6,8 +6,7 @@ import { audiences } from "#functions/platform/pure/audiences.ts";
 import { Forbidden } from "#functions/platform/pure/errors.ts";
 import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
-import { loadJudge } from "#functions/work/load-judge.ts";
-import { listOwnDecisionIds } from "#functions/work/records/signer-conflicts.ts";
+import { listConflictingDecisionIds } from "#functions/work/records/signer-conflicts.ts";
 import type { Decision } from "#schemas/decision.ts";
 import { Id, Slug } from "#schemas/primitives.ts";
 import type { Person } from "#schemas/registry/registry.ts";
@@ -58,8 +57,8 @@ export async function showPendingSignatures(
   // A province's own season is hidden from the chairman.
   const season = asked?.allianceId === undefined ? asked : undefined;
   const waiting = items.filter((one) => one.state === "waiting" && (!season || one.seasonId === season.id));
-  const ownIds = await listOwnDecisionIds(deps, waiting, await loadJudge(deps, viewer));
-  const signable = waiting.filter(({ id }) => !ownIds.includes(id));
+  const conflictingIds = await listConflictingDecisionIds(deps, waiting, viewer.person);
+  const signable = waiting.filter(({ id }) => !conflictingIds.includes(id));
   return htmlReply(pageContext, PendingSignaturesPage, {
     email: viewer.person.email,
     now,

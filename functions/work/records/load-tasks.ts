@@ -41,7 +41,7 @@ import {
 } from "./load-registry-work.ts";
 import { loadOpenReplacements } from "./load-replacements.ts";
 import { maxRows, type PersonLists, queryLists } from "./query-lists.ts";
-import { listOwnDecisionIds } from "./signer-conflicts.ts";
+import { listConflictingDecisionIds } from "./signer-conflicts.ts";
 import { withTotal } from "./totals.rules.ts";
 import type { WorkDeps } from "./work-deps.ts";
 
@@ -101,8 +101,8 @@ export async function loadTasks(deps: WorkDeps, viewer: Viewer): Promise<TaskOve
   const { unsigned, owned } = lists;
   const blocked = unsigned.items.filter((decision) => isDecisionBlocked(decision, lists.counts));
   const isInBlockedDecision = (one: ListedNomination) => blocked.some(({ id }) => id === one.decisionId);
-  const ownDecisionIds = findViewerSeat(viewer, ["chairman"])
-    ? await listOwnDecisionIds(deps, unsigned.items, judge)
+  const conflictingIds = findViewerSeat(viewer, ["chairman"])
+    ? await listConflictingDecisionIds(deps, unsigned.items, viewer.person)
     : [];
   const tasks = [
     // First, because a decision's task also comes with each of its dossiers, whose list may be cut.
@@ -123,7 +123,7 @@ export async function loadTasks(deps: WorkDeps, viewer: Viewer): Promise<TaskOve
     ),
   ]
     .flatMap((one) => toTask(one, judge, now) ?? [])
-    .filter(({ kind, subject }) => !(kind === "sign" && ownDecisionIds.includes(subject.id)));
+    .filter(({ kind, subject }) => !(kind === "sign" && conflictingIds.includes(subject.id)));
   const held = new Set(tasks.flatMap(({ isStage, nomination }) => (isStage ? [nomination?.id] : [])));
   const loaded = lists.dossiers.flatMap(({ items }) => items);
   // A resubmitted dossier may wait for this reviewer again, in the unread part of a long queue.

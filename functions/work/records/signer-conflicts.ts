@@ -48,14 +48,17 @@ export async function findConflictingAwardees(
   );
 }
 
-/** Lists the decisions that a signer cannot sign, because they name the signer's own case. */
-export async function listOwnDecisionIds(
-  deps: Pick<Deps, "nominations">,
+/** Lists the decisions that a signer cannot sign, because of a conflict of interest. */
+export async function listConflictingDecisionIds(
+  deps: Pick<Deps, "clock" | "nominations" | "registry">,
   decisions: readonly Decision[],
-  signer: Judge,
+  signer: Person,
 ): Promise<string[]> {
-  const ownIds = await Promise.all(decisions.map(({ awardees }) => listOwnCaseIds(deps, awardees, signer)));
-  return decisions.flatMap(({ id }, index) => (ownIds[index]?.length ? id : []));
+  const waiting = decisions.filter(({ state }) => state === "waiting");
+  if (waiting.length === 0) return [];
+  const all = { awardees: waiting.flatMap(({ awardees }) => awardees) };
+  const conflicting = new Set(await findConflictingAwardees(deps, all, signer));
+  return waiting.flatMap(({ id, awardees }) => (awardees.some((one) => conflicting.has(one)) ? id : []));
 }
 
 /** An awardee names neither its nominating unit nor its alliance, so its nomination is read where they could matter. */

@@ -108,6 +108,7 @@ function listRemedies(facts: HelpFacts): HelpAction[] {
         ? { name: "appointSecond", href: appointPath(seat.organisationId, seat.role) }
         : { name: "appointBy" },
     ];
+  if (seat && work?.kind === "sign" && stall?.kind === "recused") return offerStandIn(seat, isAdministrator);
   if (stall?.kind !== "adrift") return listRegistryRemedies(seat, stall, isAdministrator);
   const fields = { n: `${nomination.id} ${nominationFormId(nomination)}`, act: "run" };
   return [{ name: "run", href: routes.deskBulkAction(), fields }];
@@ -193,7 +194,8 @@ export function offerReminder(
 }
 
 function listStandIn({ wait: { seat, holders }, stall, isAdministrator, now }: HelpFacts, work: Work): HelpAction[] {
-  const isNeeded = isLate(work, now) || (work.kind === "sign" && stall?.kind === "recused");
+  // For a signer who must step aside, a stand-in is already offered as the remedy.
+  const isNeeded = isLate(work, now) && !(work.kind === "sign" && stall?.kind === "recused");
   return seat && holders.length > 0 && !work.blockedBy && isNeeded ? offerStandIn(seat, isAdministrator) : [];
 }
 

@@ -162,12 +162,12 @@ it("tells a nominated administrator whom to appoint if nobody is left", async ()
   expect(await readDossier("admin")).toContain("cần giao vai trò ở Ban Tổ chức cán bộ");
 });
 
-describe("a nominated chairman's decision", () => {
-  const isAskedToSign = async (who: string) => ({
-    task: (await listTasks(who)).includes("sign"),
-    list: String((await showPendingSignatures(deps, await aRequest(who))).body).includes(decisionId),
-  });
+const isAskedToSign = async (who: string) => ({
+  task: (await listTasks(who)).includes("sign"),
+  list: String((await showPendingSignatures(deps, await aRequest(who))).body).includes(decisionId),
+});
 
+describe("a nominated chairman's decision", () => {
   it("is only his deputy's to sign", async () => {
     await appoint("colleague", "chairman", { isStandIn: true, givenBy: ["chu-tich"] });
     await draftDecision(chairman);
@@ -183,4 +183,20 @@ describe("a nominated chairman's decision", () => {
     expect(text).toContain("Người đang giữ không được tự");
     expect(text).toContain("Cử người làm thay");
   });
+
+  it("offers the stand-in before the decision's page", async () => {
+    await draftDecision(chairman);
+    await sweepDeadlines(deps, {});
+    expect(await readDossier("admin")).toMatch(/Cử người làm thay.*Mở quyết định/su);
+  });
+});
+
+it("does not ask a deputy to sign for a nominee whom she appraised", async () => {
+  await appoint("desk", "chairman", { isStandIn: true, givenBy: ["chu-tich"] });
+  await draftDecision("Trần Văn Khác");
+  expect(await isAskedToSign("desk")).toEqual({ task: true, list: true });
+  const actor = { kind: "person", personId: "desk", role: "desk", organisationId: national };
+  await change({}, { events: [{ kind: "stage-approved", at: deps.clock.now(), actor, facts: {} }] });
+  expect(await isAskedToSign("desk")).toEqual({ task: false, list: false });
+  expect(await isAskedToSign("chu-tich")).toEqual({ task: true, list: true });
 });
