@@ -20,6 +20,8 @@ export type VoteConditions = {
   readonly cluster: Cluster | undefined;
   /** Includes the seats of the cluster's members, or of the national alliance. */
   readonly seats: readonly PersonRole[];
+  /** Set for a cluster that is too small for a secret ballot, but takes no member because it has voted. */
+  readonly canOnlyMeet?: boolean | undefined;
   /** The session that is voting on it, or is about to deliver its result. */
   readonly session: SessionSummary | undefined;
 };

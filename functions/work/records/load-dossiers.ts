@@ -1,7 +1,9 @@
 import { isInReview, votingScopes } from "#functions/nominations/stages/desk-actions.rules.ts";
 import { isCoveredBySession, isOnList, type SessionScope } from "#functions/nominations/stages/waiting.rules.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { hasOpenedSession } from "#functions/registry/clusters/save-cluster.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
+import { sessionRules } from "#schemas/catalogue/votes/session-rules.ts";
 import type { Decision } from "#schemas/decision.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { OpenCount, StageRecord } from "#schemas/nominations/stage.ts";
@@ -62,7 +64,7 @@ export async function loadDossiers<Item extends ListedNomination>(
     ]);
     const isBlocked = decision && isDecisionBlocked(decision, known.counts ?? []);
     const session = body?.sessions.find((one) => isOnList(one, nomination)) ?? body?.sessions[0];
-    const vote = body && { cluster: body.cluster, seats: body.seats, session };
+    const vote = body && { cluster: body.cluster, seats: body.seats, canOnlyMeet: body.canOnlyMeet, session };
     const isHeld = await isAwardHeld(
       deps,
       { nomination, season, owner },
@@ -117,7 +119,8 @@ async function loadVoteConditions(
     if (season.allianceId !== undefined) return { cluster, seats: [] };
     const ids = cluster?.members ?? [nationalAllianceId];
     const seats = known.seats ?? (await Promise.all(ids.map(registry.listSeatsByOrganisation))).flat();
-    return { cluster, seats };
+    const isSmall = cluster !== undefined && cluster.members.length < sessionRules.minVotersForSecrecy;
+    return { cluster, seats, canOnlyMeet: isSmall && (await hasOpenedSession({ registry, sessions }, cluster)) };
   };
   const [running, voters] = await Promise.all([
     (isProvincial(nomination) ? undefined : known.sessions) ?? sessions.listInProgress([scope]),

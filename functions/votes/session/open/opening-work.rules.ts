@@ -108,7 +108,7 @@ function awaitIntake(work: Obligation<OpeningKind>, season: Season, now: Instant
 
 function findVoteWaitReason(
   nomination: ListedNomination,
-  { cluster, seats, session }: VoteConditions,
+  { cluster, seats, canOnlyMeet, session }: VoteConditions,
   now: Instant,
 ): WaitReason | undefined {
   const today = toLocalDate(now);
@@ -125,5 +125,5 @@ function findVoteWaitReason(
   );
   const count = new Set(voters.map(({ personId }) => personId)).size;
   const obstacle = nomination.wait?.voteObstacle;
-  return count < sessionRules.minVotersForSecrecy && obstacle !== "places" ? "voters" : obstacle;
+  return count < sessionRules.minVotersForSecrecy && !canOnlyMeet && obstacle !== "places" ? "voters" : obstacle;
 }

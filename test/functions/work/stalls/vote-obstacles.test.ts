@@ -106,10 +106,10 @@ async function awardFirstFlag() {
   await deps.nominations.save({ before: winner, after, events: [] });
 }
 
-it("a cluster that has shrunk since its vote, and so takes no member, is led to a conference", async () => {
+it.each([2, 3])("a cluster that has shrunk to %i since its vote is led to a conference", async (members) => {
   await setFlags(2);
   await awardFirstFlag();
-  await setMembers(3);
+  await setMembers(members);
   await deps.nominate(2, "lam-dong", inCluster);
   expect(await sweepAndRead()).toEqual(waiting);
   const query = new URLSearchParams({ season: sampleRegistry.seasons[0]!.id, body: "cluster" });
