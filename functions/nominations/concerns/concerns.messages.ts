@@ -83,7 +83,7 @@ export const concernMessages = defineMessages({
     marked: (count, total) => `Points to note on ${count} of ${withCount(total, "nominee")}`,
     noneMarked: "No warnings about any nominee",
     noComplaints: "There are no complaints.",
-    shared: (total, mark) => `All ${total} dossiers: ${mark}.`,
+    shared: (total, mark) => `${total === 2 ? "Both" : `All ${total}`} dossiers: ${mark}.`,
     findings: { upheld: "objection upheld", dismissed: "objection dismissed" },
     finding: (answer) => `The desk found: “${answer}”`,
     readFinding: "Please read the desk’s finding in the dossier.",

@@ -1,4 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import { withCount } from "#schemas/values/plural.ts";
 
 /** Messages for where a nomination waits, and for the summary lines of its folded details. */
 export const traceMessages = defineMessages({
@@ -120,7 +121,7 @@ export const traceMessages = defineMessages({
     },
     allFixed: "Corrected, but not submitted again yet",
     fixed: "Corrected",
-    toFix: (count) => `${count} to correct`,
+    toFix: (count) => `${withCount(count, "point")} to correct`,
     folds: {
       holder: "Who has it, and since when",
       earlier: (count: number) => `While drafting: ${count} more`,
