@@ -1,11 +1,11 @@
 import { buildQuestionReminders } from "#functions/nominations/questions/question-reminders.ts";
-import { withCurrentRecusals } from "#functions/nominations/stages/recusals.ts";
 import type { PendingStage } from "#functions/nominations/stages/waiting.rules.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { manualReminderId } from "#functions/work/digest/daily-digest.mails.ts";
 import { findStageWork, type Work } from "#functions/work/kinds.rules.ts";
 import { loadAsked } from "#functions/work/load-asked.ts";
+import { withCurrentRecusals } from "#functions/work/load-recusals.ts";
 import { loadDossiers } from "#functions/work/records/load-dossiers.ts";
 import { isRemindable } from "#functions/work/stalls/help.rules.ts";
 import type { WaitDeps } from "#functions/work/stalls/load-waits.ts";

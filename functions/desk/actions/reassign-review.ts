@@ -1,10 +1,10 @@
 import { saveEdit } from "#functions/nominations/lifecycle/save-nomination.ts";
 import { reviewingRoles } from "#functions/nominations/stages/pending-work.ts";
 import { applyReassignment } from "#functions/nominations/stages/reassignment.rules.ts";
-import { loadRecusalCheck, loadRecusedHolders } from "#functions/nominations/stages/recusals.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { sendDailyDigestToHolders, type DailyDigestDeps } from "#functions/work/digest/send-daily-digest.ts";
+import { loadRecusalCheck, loadRecusedHolders } from "#functions/work/load-recusals.ts";
 import type { StageName } from "#schemas/catalogue/stages.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { StageRecord } from "#schemas/nominations/stage.ts";

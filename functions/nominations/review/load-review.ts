@@ -1,10 +1,10 @@
 import type { DeadLinkReason, LinkDeps } from "#functions/auth/resolve-link.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { loadRecusalCheck } from "#functions/work/load-recusals.ts";
 import type { Link } from "#schemas/auth/link.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { StageRecord } from "#schemas/nominations/stage.ts";
-import { loadRecusalCheck } from "../stages/recusals.ts";
 import { outdatedLinkReason, parseReviewPath, isStageReassigned } from "../stages/waiting.rules.ts";
 import { resolveLinkToReview, type ReviewAddress } from "./resolve-review-link.ts";
 

@@ -1,4 +1,5 @@
 import type { Deps } from "#functions/ports/deps.ts";
+import { loadRecusalCheck } from "#functions/work/load-recusals.ts";
 import type { NewLink } from "#schemas/auth/link.ts";
 import { waitPolicies } from "#schemas/catalogue/reminder-policy.ts";
 import { linkTokenPlaceholder, type Mail } from "#schemas/messaging/mail.ts";
@@ -7,7 +8,6 @@ import type { RoleName } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { addSeconds, toLocalDate } from "#schemas/values/dates.ts";
 import { morningBeforeDue } from "#schemas/values/working-days.ts";
-import { loadRecusalCheck } from "../stages/recusals.ts";
 import { scoresAskedMail } from "../stages/stages.mails.ts";
 import { sumScoreColumn } from "./scores.rules.ts";
 

@@ -3,6 +3,7 @@ import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { step } from "#functions/platform/step.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { sendDailyDigestToHolders } from "#functions/work/digest/send-daily-digest.ts";
+import { loadRecusedHolders } from "#functions/work/load-recusals.ts";
 import { stallDependencies, recordStallOfStage } from "#functions/work/stalls/record-stalls.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import { getStageRule, type StageName } from "#schemas/catalogue/stages.ts";
@@ -13,7 +14,6 @@ import { withCurrentNotes } from "../concerns/refresh-concerns.ts";
 import { buildNoReviewerAlerts } from "../dossier/recipients.ts";
 import { buildScoreCheckMails } from "../scores/score-check-mails.ts";
 import { determineNextHolder } from "./next-holder.ts";
-import { loadRecusedHolders } from "./recusals.ts";
 import { hasCouncilVote } from "./routes.rules.ts";
 import { parkTaskToken } from "./wait.ts";
 

@@ -1,13 +1,13 @@
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { withCurrentRecusals } from "#functions/work/load-recusals.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { StageRecord } from "#schemas/nominations/stage.ts";
 import type { Id } from "#schemas/primitives.ts";
 import { buildNoReviewerAlerts } from "../dossier/recipients.ts";
 import { saveEdit } from "../lifecycle/save-nomination.ts";
-import { withCurrentRecusals } from "./recusals.ts";
 
 type RefreshDeps = Pick<Deps, "clock" | "mailer" | "nominations" | "publicUrl" | "registry">;
 

@@ -1,5 +1,5 @@
-import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { hasOpenedSession } from "#functions/work/has-opened-session.ts";
 import type { Actor } from "#schemas/nominations/event.ts";
 import type { Cluster } from "#schemas/registry/registry.ts";
 import { assertUnchanged } from "../assert-unchanged.ts";
@@ -33,18 +33,6 @@ export async function saveCluster(
   );
   return "saved";
 }
-
-/** A session fixes a cluster's members, as does a record of a conference unless it was sent back. */
-export const hasOpenedSession = async (
-  { registry, sessions }: Pick<Deps, "registry" | "sessions">,
-  { id: clusterId, year }: Cluster,
-): Promise<boolean> => {
-  const seasons = (await registry.listSeasons()).filter((season) => season.year === year);
-  const sessionsBySeason = await mapInBatches(seasons, ({ id: seasonId }) =>
-    sessions.listByBody({ seasonId, body: "cluster", clusterId }, () => true),
-  );
-  return sessionsBySeason.some((votes) => votes.sessions.length + votes.meetings.length > 0);
-};
 
 const toLogFacts = ({ name, year, members, leader, deputy }: Cluster) => ({
   name: `${name}, ${year}`,

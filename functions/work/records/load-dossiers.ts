@@ -1,7 +1,6 @@
 import { isInReview, votingScopes } from "#functions/nominations/stages/desk-actions.rules.ts";
 import { isCoveredBySession, isOnList, type SessionScope } from "#functions/nominations/stages/waiting.rules.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import { hasOpenedSession } from "#functions/registry/clusters/save-cluster.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import { sessionRules } from "#schemas/catalogue/votes/session-rules.ts";
 import type { Decision } from "#schemas/decision.ts";
@@ -12,6 +11,7 @@ import { isDecisionBlocked } from "#schemas/rules/open-counts.rules.ts";
 import { isProvincial } from "#schemas/rules/provincial.rules.ts";
 import type { SessionSummary } from "#schemas/votes/session.ts";
 import type { DossierRecord, VoteConditions } from "#schemas/work/work-records.ts";
+import { hasOpenedSession } from "../has-opened-session.ts";
 import { isAwardHeld } from "./is-award-held.ts";
 import { withListSubmitAttempts } from "./list-submit-attempts.ts";
 

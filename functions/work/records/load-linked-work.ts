@@ -1,6 +1,5 @@
 import { mayConfirmFacts } from "#functions/nominations/achievement-report/assisted-writing/confirmer.rules.ts";
 import { extractRequests } from "#functions/nominations/questions/council-requests.rules.ts";
-import { mayCheckScores } from "#functions/nominations/stages/recusals.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import { hasOwnBallot } from "#functions/votes/ballot/own-ballot.rules.ts";
@@ -11,6 +10,7 @@ import { areIndependent } from "#schemas/rules/registry/independence.rules.ts";
 import type { Session } from "#schemas/votes/session.ts";
 import type { WorkRecords } from "#schemas/work/work-records.ts";
 import { listWork, type Work } from "../kinds.rules.ts";
+import { mayCheckScores } from "../load-recusals.ts";
 import { type ListedWork, markCut } from "../task.rules.ts";
 import { selectCurrentLinks } from "./current-links.rules.ts";
 import { findSecondApprovers } from "./load-approvers.ts";

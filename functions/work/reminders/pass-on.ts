@@ -3,7 +3,6 @@ import { buildMailsForHolders, buildMailsForOfficers } from "#functions/nominati
 import { saveEdit } from "#functions/nominations/lifecycle/save-nomination.ts";
 import { submittedListId } from "#functions/nominations/people-list/people-list.rules.ts";
 import { applyReassignment } from "#functions/nominations/stages/reassignment.rules.ts";
-import { loadRecusalCheck, loadRecusedHolders } from "#functions/nominations/stages/recusals.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { NominationChange } from "#functions/ports/nominations/nominations.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
@@ -17,6 +16,7 @@ import { isVoteObstacle } from "#schemas/values/wait.ts";
 import { extendedDueDate } from "#schemas/values/working-days.ts";
 import { administratorSeat, deskSeat } from "#schemas/work/obligation.ts";
 import type { Work } from "../kinds.rules.ts";
+import { loadRecusalCheck, loadRecusedHolders } from "../load-recusals.ts";
 import { isPaused } from "../task.rules.ts";
 import { passedOnMail, type PassOnNotice, takeOverMail } from "./pass-on.mails.ts";
 import { excludeStoredMails } from "./send-new-mails.ts";

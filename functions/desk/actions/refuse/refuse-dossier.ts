@@ -5,7 +5,6 @@ import { signingSeat } from "#functions/decisions/sign/signature-work.rules.ts";
 import { mayEndAlone } from "#functions/nominations/lifecycle/chosen.rules.ts";
 import { saveEdit } from "#functions/nominations/lifecycle/save-nomination.ts";
 import { isRefusable, votingScopes } from "#functions/nominations/stages/desk-actions.rules.ts";
-import { isRecusedFromRefusing } from "#functions/nominations/stages/recusals.ts";
 import type { DepsFrom } from "#functions/platform/inject.ts";
 import { StaleWrite } from "#functions/platform/pure/errors.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
@@ -14,6 +13,7 @@ import {
   listConflictedHeads,
 } from "#functions/registry/second-approval/ask-for-award-refusal.ts";
 import { proposeChange } from "#functions/registry/second-approval/propose-change.ts";
+import { isRecusedFromRefusing } from "#functions/work/load-recusals.ts";
 import { shortAwardName } from "#schemas/catalogue/awards.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Person, PersonRole } from "#schemas/registry/registry.ts";

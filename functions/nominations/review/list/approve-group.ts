@@ -1,6 +1,7 @@
 import { InvalidInput } from "#functions/platform/pure/errors.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { loadRecusalCheck } from "#functions/work/load-recusals.ts";
 import type { Link } from "#schemas/auth/link.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
@@ -8,7 +9,6 @@ import { seatKey } from "#schemas/work/obligation.ts";
 import { loadConcerns } from "../../concerns/load-concerns.ts";
 import { refreshConcerns } from "../../concerns/refresh-concerns.ts";
 import { submittedListId } from "../../people-list/people-list.rules.ts";
-import { loadRecusalCheck } from "../../stages/recusals.ts";
 import { parseReviewPath, type PendingStage } from "../../stages/waiting.rules.ts";
 import { isRepeatedAnswer, recordReview } from "../record-review.ts";
 import { bindLinkToNomination } from "../resolve-review-link.ts";

@@ -1,5 +1,6 @@
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { hasOpenedSession } from "#functions/work/has-opened-session.ts";
 import { findSecondApprovers } from "#functions/work/records/load-approvers.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { Language } from "#schemas/primitives.ts";
@@ -9,7 +10,6 @@ import type { StaffList } from "#schemas/registry/staff-list.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { normalisePersonName } from "#schemas/values/normalise-text.ts";
 import { clusterMessages } from "../../clusters/cluster.messages.ts";
-import { hasOpenedSession } from "../../clusters/save-cluster.ts";
 import { appointMessages } from "../../seats/appoint/appoint.messages.ts";
 import { traitsOf } from "../../second-approval/proposal-kinds.rules.ts";
 import { filterOpenProposals } from "../../second-approval/proposal-state.ts";

@@ -7,11 +7,11 @@ import { findAwardRefusalObstacle } from "#functions/desk/actions/refuse/refuse-
 import { answerEntry } from "#functions/earlier-awards/answer-entry.ts";
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
 import { nominationFormId } from "#functions/nominations/stages/desk-actions.rules.ts";
-import { loadRecusalCheck } from "#functions/nominations/stages/recusals.ts";
 import { answerObjections } from "#functions/objections/answer/answer-objections.ts";
 import { answerDataRequest } from "#functions/personal-data/answer-data-request.ts";
 import { Forbidden } from "#functions/platform/pure/errors.ts";
 import { showDossier } from "#functions/tracking/show-dossier.ts";
+import { loadRecusalCheck } from "#functions/work/load-recusals.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import { findConflictingAwardees } from "#functions/work/records/signer-conflicts.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
