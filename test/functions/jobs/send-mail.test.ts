@@ -20,14 +20,14 @@ let ses: Awaited<ReturnType<typeof startLoopbackServer>>;
 let asked: string[];
 let accepted: string[];
 /** Returns the name of SES's error, if it gives one. */
-let answer: () => string | undefined;
+let answer: (id: string) => string | undefined;
 
 beforeEach(async () => {
   deps = await storedFixture();
   [asked, accepted, answer] = [[], [], () => undefined];
   ses = await startLoopbackServer(async (request, response) => {
     const { EmailTags } = JSON.parse(String(await buffer(request))) as { EmailTags: [{ Value: string }] };
-    const error = answer();
+    const error = answer(EmailTags[0].Value);
     asked.push(EmailTags[0].Value);
     if (error === undefined) accepted.push(EmailTags[0].Value);
     response.writeHead(error === undefined ? 200 : 400, { "x-amzn-errortype": error ?? "" }).end("{}");
@@ -135,6 +135,19 @@ it("ends a run at an outage, and sends everything a minute after it", async () =
   answer = () => undefined;
   wait(60);
   await runSendMail();
+  expect(accepted.toSorted()).toEqual(idsOf(list));
+});
+
+it("sends a list behind three emails that always fail like an outage", async () => {
+  await queue(...["a", "b", "c"].map((name) => aMail(`stuck-${name}`)));
+  wait(1);
+  const list = aList(5);
+  await queue(...list);
+  answer = (id) => (id.includes("stuck") ? "ServiceUnavailable" : undefined);
+  for (let run = 0; run < 7; run += 1) {
+    wait(60);
+    await runSendMail();
+  }
   expect(accepted.toSorted()).toEqual(idsOf(list));
 });
 
