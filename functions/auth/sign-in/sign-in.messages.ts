@@ -7,7 +7,7 @@ export const signInMessages = defineMessages({
     sent: (email: string) =>
       `Một thư vừa được gửi đến ${email}. Nếu địa chỉ này có trong danh bạ, trong thư có mã tám chữ số.`,
     crowded: (email: string) =>
-      `Hệ thống đang nhận quá nhiều yêu cầu gửi thư, nên tạm thời chỉ gửi mã cho địa chỉ có trong danh bạ. Nếu ${email} có trong danh bạ, hãy nhập mã trong thư. Nếu không thấy thư, xin thử lại sau một giờ, hoặc dùng khóa truy cập.`,
+      `Hệ thống đang nhận quá nhiều yêu cầu gửi thư, nên tạm thời chỉ gửi mã cho địa chỉ có trong danh bạ. Nếu ${email} có trong danh bạ, hãy nhập mã trong thư. Nếu không thấy thư, xin thử lại sau một giờ, hoặc dùng mạng khác hay khóa truy cập.`,
     codeLead: "Mã tám chữ số nằm trong thư gửi cho ông/bà.",
     code: "Mã trong thư",
     codeHint:
@@ -48,7 +48,7 @@ export const signInMessages = defineMessages({
     sent: (email: string) =>
       `An email has just been sent to ${email}. If the address is registered, it contains an eight-digit code.`,
     crowded: (email: string) =>
-      `The system is receiving too many requests for email, so for now it sends codes only to registered addresses. If ${email} is registered, enter the code from the email. If none arrives, try again in an hour, or use a passkey.`,
+      `The system is receiving too many requests for email, so for now it sends codes only to registered addresses. If ${email} is registered, enter the code from the email. If none arrives, try again in an hour or from another network, or use a passkey.`,
     codeLead: "The eight-digit code is in the email sent to you.",
     code: "Code from the email",
     codeHint:

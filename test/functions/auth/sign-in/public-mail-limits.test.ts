@@ -82,6 +82,13 @@ it("stops a network for a day once its emails bounce, but no other network and n
   expect(await requestJoinCode("new@x.example", "stranger")).toMatchObject({ outcome: "sent" });
 });
 
+it("suggests another network to a stopped one, because an hour's wait would not help", async () => {
+  captureLog();
+  for (let n = 0; n < 10; n += 1) await requestCode(`dead-${n}@x.example`, "office");
+  await bounceAll();
+  expect(JSON.stringify(await requestCode("guest@x.example", "office"))).toContain("mạng khác");
+});
+
 it("stops a network at its tenth bounce, and not at its ninth", async () => {
   captureLog();
   const outcomes = [];
