@@ -31,7 +31,10 @@ export function selectLeftMails(
   const waitsSinceMs = ({ at, version = 0, triedAt = at }: MailRecord) => Date.parse(version > 1 ? triedAt : at);
   return oldestFirst
     .filter((record) => (record.at <= cutoff || record.at <= liveSince) && isClaimable(record, now, backsOff))
-    .toSorted((record, other) => Number(isAwaited(other)) - Number(isAwaited(record)) || waitsSinceMs(record) - waitsSinceMs(other));
+    .toSorted(
+      (record, other) =>
+        Number(isAwaited(other)) - Number(isAwaited(record)) || waitsSinceMs(record) - waitsSinceMs(other),
+    );
 }
 
 /** Returns whether a later queued email asks the same person for the same thing. */
