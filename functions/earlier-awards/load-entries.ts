@@ -85,7 +85,7 @@ export async function findRecordedDuplicate(
   );
   const find = (record: PastAward, among: readonly PastAward[]) =>
     findSameAward(record, selectOwnAwards({ ...nominee, name: record.nominee }, among, names));
-  // A registry file may have listed the line while its entry waited.
+  // A registry file may have listed the line before its paper was recorded.
   const [before] = listFormerWordings([entry]);
   if (before)
     return (

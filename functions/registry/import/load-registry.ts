@@ -8,8 +8,9 @@ import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { step } from "#functions/platform/step.ts";
 import { refreshVoterChanges } from "#functions/votes/seats/changed-voters/refresh-voter-changes.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
+import { isUnconfirmedAward, toPastAward } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
-import type { Person } from "#schemas/registry/registry.ts";
+import type { PastAward, Person } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { LoadedRegistryCounts } from "#schemas/runtime/steps.ts";
 import { addSeconds, toLocalDate, isInForce } from "#schemas/values/dates.ts";
@@ -51,8 +52,10 @@ export async function loadRegistry(
   const rowsByUnit = Map.groupBy(cleaned.pastAwards, ({ organisationId }) => organisationId);
   const placements = await mapInBatches(
     [...(await loadAwardsByUnit(deps, [...rowsByUnit.keys()]))],
-    async ([id, { awards, names }]) =>
-      placeAwards(rowsByUnit.get(id) ?? [], [...awards, ...(await loadFormerWordings(deps, awards))], names),
+    async ([id, { awards, names }]) => {
+      const others = await Promise.all([loadFormerWordings(deps, awards), loadWaitingGrants(deps, id)]);
+      return placeAwards(rowsByUnit.get(id) ?? [], [...awards, ...others.flat()], names);
+    },
   );
   const skippedAwards = placements.flatMap(({ skipped }) => skipped);
   await deps.importRegistryFile({ ...cleaned, pastAwards: placements.flatMap(({ placed }) => placed) });
@@ -64,6 +67,12 @@ export async function loadRegistry(
     ...(skippedAwards.length > 0 && { skippedAwards }),
     ...(email !== undefined && (await appointFirstAdministrator(deps, email))),
   };
+}
+
+/** A file's copy would bar such a grant's confirmation, and refusing it instead voids its dossier's award. */
+async function loadWaitingGrants({ earlierAwards }: LoadRegistryDeps, unitId: string): Promise<PastAward[]> {
+  const entries = await earlierAwards.listByOrganisation(unitId);
+  return entries.filter((entry) => entry.source && isUnconfirmedAward(entry)).map(toPastAward);
 }
 
 type EmailOutcome = NonNullable<LoadedRegistryCounts["firstAdministratorEmail"]>;

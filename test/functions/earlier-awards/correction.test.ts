@@ -415,6 +415,15 @@ it("frees a mistyped number for the paper that really bears it", async () => {
   expect(parsePage(await deps.request("lan", paperId)).text).toMatch(/số 614\/QĐ[^]*Lê Bảy: Bằng khen/u);
 });
 
+it("skips a file's row for a recorded grant that still waits, which can then be confirmed", async () => {
+  await answerProposal("granted");
+  const [grant] = await deps.earlierAwards.listByOrganisation("htx-po-ko");
+  const row = { organisationId: "htx-po-ko", award: "MERIT_PROVINCE", nominee: "Lê Ánh", year: 2022, citation: "6/QĐ" };
+  expect((await loadRegistry(deps, RegistryFile.parse({ pastAwards: [row] }))).skippedAwards).toEqual([row]);
+  await act("desk", grant!.id, "confirm");
+  expect(await deps.earlierAwards.find(grant!.id)).toMatchObject({ state: "confirmed" });
+});
+
 describe("the old name of a corrected line", () => {
   const award = "MERIT_PROVINCE";
   const aRow = (nominee: string, citation = "6/QĐ, 2022-10-10") => ({
@@ -461,8 +470,8 @@ describe("the old name of a corrected line", () => {
   });
 
   it("stops the correction if an earlier file lists that award", async () => {
-    const paperId = await answerProposal("granted");
     await load(aRow("Lê Ánh"));
+    const paperId = await answerProposal("granted");
     const fields = { name: "Lê Thị Yến", award, reason };
     expect((await withoutWrites(deps, () => openForm("lan", paperId, fields))).status).toBe(422);
   });
