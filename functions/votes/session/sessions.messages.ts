@@ -78,6 +78,7 @@ export const sessionMessages = defineMessages({
       columns: {
         name: "Đối tượng",
         rank: "Xếp thứ",
+        score: "Điểm thẩm định",
         agree: "Đồng ý",
         disagree: "Không đồng ý",
         returned: "Bổ sung",
@@ -178,6 +179,7 @@ export const sessionMessages = defineMessages({
       columns: {
         name: "Nominee",
         rank: "Rank",
+        score: "Appraised score",
         agree: "Agree",
         disagree: "Do not agree",
         returned: "Supplement",

@@ -119,6 +119,10 @@ const ResultTable = ({ session, caption, results }: TableProps) => {
   const messages = sessionMessages[language].show;
   const { columns } = messages;
   const hasRanks = results.some(({ rank }) => rank !== undefined);
+  const scores = new Map(session.candidates.map(({ nominationId, appraisedScore }) => [nominationId, appraisedScore]));
+  const findScore = ({ nominationId, rank }: PublishedResult) =>
+    rank === undefined ? undefined : scores.get(nominationId);
+  const hasScores = results.some((result) => findScore(result) !== undefined);
   const hasCounts = results.some(({ withheld }) => !withheld);
   const countColumn = (key: "agree" | "disagree" | "returned" | "abstain" | "recused" | "absent") =>
     ({ key, title: columns[key], numeric: true }) as const;
@@ -128,6 +132,7 @@ const ResultTable = ({ session, caption, results }: TableProps) => {
       columns={[
         { key: "name", title: columns.name },
         ...(hasRanks ? [{ key: "rank", title: columns.rank, numeric: true } as const] : []),
+        ...(hasScores ? [{ key: "score", title: columns.score, numeric: true } as const] : []),
         ...(hasCounts
           ? [countColumn("agree"), countColumn("disagree"), countColumn("returned"), countColumn("abstain")]
           : []),
@@ -139,6 +144,7 @@ const ResultTable = ({ session, caption, results }: TableProps) => {
       rows={results.map((result) => ({
         name: result.name,
         rank: result.rank === undefined ? "–" : String(result.rank),
+        score: String(findScore(result) ?? "–"),
         agree: result.withheld ? "–" : String(result.agree),
         disagree: result.withheld ? "–" : String(result.disagree),
         returned: result.withheld ? "–" : String(result.returned),
@@ -160,7 +166,9 @@ const ResultTable = ({ session, caption, results }: TableProps) => {
 /** The chosen nominees, which lead an announced session's page. Of a long list, the whole result does. */
 export const WinnersCard = ({ session }: Props) => {
   const { language } = usePageContext();
-  const winners = finalResults(session).filter(({ outcome }) => outcome === "chosen");
+  const winners = finalResults(session)
+    .filter(({ outcome }) => outcome === "chosen")
+    .toSorted((a, b) => Number(a.runnerUp ?? false) - Number(b.runnerUp ?? false));
   const failed = findFailedQuorum(session);
   if (session.candidates.length > maxUnfoldedItems)
     return (
