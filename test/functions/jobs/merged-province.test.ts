@@ -135,7 +135,7 @@ it("sends a cross-checker whose alliance has merged a link that works", async ()
   const due = "2022-10-20T10:00:00.000Z";
   const lines = [{ criterion: sampleCriteria[0]!, self: { points: 55, reached: "72", evidence: "Sổ" } }];
   const scoreSheet = { at: deps.clock.now(), lines, check: { allianceId: "lm-kon-tum", due } };
-  const { id, dossierVersion } = await deps.saveAtDispatch({ id: anId("n", 2), scoreSheet });
+  const { id, dossierVersion } = await deps.saveAtDispatch({ id: anId("n", 2), allianceId: "lm-gia-lai", scoreSheet });
   await deps.tokenOf({
     purpose: "scores",
     subjectId: id,
