@@ -27,7 +27,7 @@ export function selectLeftMails(
 ): MailRecord[] {
   const cutoff = addSeconds(now, -callerGraceSeconds);
   const isAwaited = ({ kind, waiting }: MailRecord) => waiting?.link !== undefined || kind === "ballot-receipt";
-  // A failure can end a run, so an email that keeps failing must not stay ahead of the others.
+  // A failure can end a run, so an email that keeps failing must not stay ahead. Each attempt raises `version`.
   const waitsSinceMs = ({ at, version = 0, triedAt = at }: MailRecord) => Date.parse(version > 1 ? triedAt : at);
   return oldestFirst
     .filter((record) => (record.at <= cutoff || record.at <= liveSince) && isClaimable(record, now, backsOff))

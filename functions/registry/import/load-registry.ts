@@ -69,7 +69,7 @@ export async function loadRegistry(
   };
 }
 
-/** A file's copy would bar such a grant's confirmation, and refusing it instead voids its dossier's award. */
+/** A file must skip these awards. Its row would make the grant a duplicate, which nobody could then confirm. */
 async function loadWaitingGrants({ earlierAwards }: LoadRegistryDeps, unitId: string): Promise<PastAward[]> {
   const entries = await earlierAwards.listByOrganisation(unitId);
   return entries.filter((entry) => entry.source && isUnconfirmedAward(entry)).map(toPastAward);

@@ -83,6 +83,9 @@ function listDeskActions(facts: HelpFacts): readonly HelpAction[] {
 const needsSecondReviewer = ({ wait, stall }: HelpFacts): boolean =>
   stall?.kind === "recused" && isProvincial(wait.nomination);
 
+const needsOtherSigner = ({ wait, stall }: HelpFacts): boolean =>
+  stall?.kind === "recused" && wait.work?.kind === "sign";
+
 /** Someone who holds the work is led to it, instead of being offered a reminder or their own phone. */
 function withoutOwnReminder({ wait, judge }: HelpFacts, steps: readonly HelpAction[]) {
   if (!wait.eligible.some(({ id }) => id === judge.person.id)) return steps;
@@ -108,7 +111,7 @@ function listRemedies(facts: HelpFacts): HelpAction[] {
         ? { name: "appointSecond", href: appointPath(seat.organisationId, seat.role) }
         : { name: "appointBy" },
     ];
-  if (seat && work?.kind === "sign" && stall?.kind === "recused") return offerStandIn(seat, isAdministrator);
+  if (seat && needsOtherSigner(facts)) return offerStandIn(seat, isAdministrator);
   if (stall?.kind !== "adrift") return listRegistryRemedies(seat, stall, isAdministrator);
   const fields = { n: `${nomination.id} ${nominationFormId(nomination)}`, act: "run" };
   return [{ name: "run", href: routes.deskBulkAction(), fields }];
@@ -193,10 +196,11 @@ export function offerReminder(
   return refusal ? [] : [{ name: "remind", href, fields }];
 }
 
-function listStandIn({ wait: { seat, holders }, stall, isAdministrator, now }: HelpFacts, work: Work): HelpAction[] {
+function listStandIn(facts: HelpFacts, work: Work): HelpAction[] {
+  const { seat, holders } = facts.wait;
   // For a signer who must step aside, a stand-in is already offered as the remedy.
-  const isNeeded = isLate(work, now) && !(work.kind === "sign" && stall?.kind === "recused");
-  return seat && holders.length > 0 && !work.blockedBy && isNeeded ? offerStandIn(seat, isAdministrator) : [];
+  const isNeeded = isLate(work, facts.now) && !needsOtherSigner(facts);
+  return seat && holders.length > 0 && !work.blockedBy && isNeeded ? offerStandIn(seat, facts.isAdministrator) : [];
 }
 
 /** An administrator can name a stand-in for the desk or the chairman once they are late. */
