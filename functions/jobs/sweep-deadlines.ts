@@ -7,6 +7,7 @@ import {
   type ReconcileOutcome,
   type NominationWorkflowState,
 } from "#functions/nominations/stages/reconcile-nomination.ts";
+import { refreshRecusals } from "#functions/nominations/stages/refresh-recusals.ts";
 import { findVoteClosing } from "#functions/nominations/stages/waiting.rules.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { log } from "#functions/platform/logger.ts";
@@ -174,7 +175,9 @@ async function scanNominations(
       noted,
       async (one) => (await attempt("Move deadline", () => moveDeadline(one), one.id)) ?? one,
     );
-    const loaded = await loadWorkflowStates(deps, moved, hasWorkflowFailed ?? (() => false));
+    // A term that begins or ends overnight, a merger and a registry file all change who is recused.
+    const current = (await attempt("Refresh recusals", () => refreshRecusals(deps, moved))) ?? moved;
+    const loaded = await loadWorkflowStates(deps, current, hasWorkflowFailed ?? (() => false));
     const unmarked = await attempt("Load waiting work", () =>
       loadDossiers(
         deps,

@@ -1,4 +1,5 @@
 import * as providers from "#functions/adapters/providers.ts";
+import { refreshRecusalsAtSeats } from "#functions/nominations/stages/refresh-recusals.ts";
 import { serveForm } from "#functions/platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { page, type SignedInRequest } from "#functions/platform/page.ts";
@@ -8,6 +9,7 @@ import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { Id } from "#schemas/primitives.ts";
 import type { RegistryImport } from "#schemas/registry/registry-sheet.ts";
+import { deskSeat } from "#schemas/work/obligation.ts";
 import { hasNominationsInProgress, managerActor, loadManagedProvinces } from "../organisations/managed-provinces.ts";
 import { hasBlocVotedSince } from "./check-sheet-blocs.ts";
 import { commitSheetForm } from "./preview/commit-form.rules.ts";
@@ -19,6 +21,9 @@ import { commitStaff } from "./staff/commit-staff.ts";
  * continues.
  */
 const writeBudgetSeconds = 15;
+
+/** The commit has already used some of its request's time. */
+const firstWriteBudgetSeconds = 3;
 
 const dependencies = [
   providers.clock,
@@ -83,9 +88,17 @@ export async function commitSheet(
         if (current?.state !== "counted")
           return htmlReply(pageContext, CommitSheetPage, { sheet, lines, stale: true }, 409);
       }
+      if ((await registrySheets.resumeImport(firstWriteBudgetSeconds, id)) === 1) await refreshReviews(deps, sheet);
       return path;
     },
   });
+}
+
+/** A unit's new officer may count as one person with a reviewer. After a longer import, the sweep records that. */
+async function refreshReviews(deps: DepsFrom<typeof dependencies>, { provinces }: RegistryImport): Promise<void> {
+  const alliances = (await deps.registry.listAlliances()).filter(({ province }) => provinces.includes(province));
+  const seats = alliances.map(({ id }) => ({ role: "reviewer", organisationId: id }) as const);
+  await refreshRecusalsAtSeats(deps, [deskSeat, ...seats]);
 }
 
 const toLogFacts = ({ id, provinces, counts, blocs }: RegistryImport) => ({

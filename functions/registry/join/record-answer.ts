@@ -1,3 +1,4 @@
+import { refreshRecusalsOfPeople } from "#functions/nominations/stages/refresh-recusals.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import { reportFailure } from "#functions/platform/report-failure.ts";
 import type { Deps } from "#functions/ports/deps.ts";
@@ -108,6 +109,7 @@ export const confirmRequest = async (
     },
   );
   await deps.mailer.sendQueued(...mails);
+  if (needsOfficerRole) await refreshRecusalsOfPeople(deps, [applicant]);
   // The answer is already stored; the sweep retries anything that fails here.
   await completeUnitJoin(deps, answeredRequest.unit).catch((error: unknown) => {
     reportFailure(error, {

@@ -1,3 +1,4 @@
+import { refreshRecusalsOfPeople } from "#functions/nominations/stages/refresh-recusals.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { SeatChangeContext } from "#functions/ports/registry/seat-log.ts";
 import { refreshVoterChangesAtSeats } from "#functions/votes/seats/changed-voters/refresh-voter-changes.ts";
@@ -57,6 +58,7 @@ export async function followUpOnCorrection(
 ): Promise<void> {
   const { was, now, occasion } = correction;
   await deps.mailer.sendQueued(...recordCorrectedMails(correction));
+  await refreshRecusalsOfPeople(deps, [{ ...now, ...was }]);
   if (was.email === now.email) return;
   const seats = await deps.registry.listSeatsByPerson(now.id, toLocalDate(deps.clock.now()));
   await refreshVoterChangesAtSeats(deps, seats);

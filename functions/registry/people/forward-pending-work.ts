@@ -1,6 +1,5 @@
 import { buildSignatureRequestMails } from "#functions/decisions/sign/ask-signer.ts";
 import { signingSeat } from "#functions/decisions/sign/signature-work.rules.ts";
-import { refreshRecusals } from "#functions/nominations/stages/refresh-recusals.ts";
 import { listAllPages } from "#functions/platform/pure/list-all-pages.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
@@ -36,7 +35,6 @@ export async function forwardPendingWork(
   shouldRequestSignature: (decisionId: Id) => Promise<boolean> = () => Promise.resolve(true),
 ): Promise<ForwardedWork> {
   const waiting = await loadHeldNominations(deps, seat);
-  await refreshRecusals(deps, waiting);
   await sendDailyDigestNow(deps, newHolder, occasion);
   const unsigned = await loadUnsignedDecisions(deps, seat);
   const requests = await mapInBatches(unsigned.slice(0, maxMailsPerRequest), async (decision) =>

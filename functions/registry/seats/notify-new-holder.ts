@@ -1,3 +1,4 @@
+import { refreshRecusalsOfPeople } from "#functions/nominations/stages/refresh-recusals.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { DailyDigestDeps } from "#functions/work/digest/send-daily-digest.ts";
 import type { Id } from "#schemas/primitives.ts";
@@ -22,6 +23,7 @@ export async function notifyNewHolder(
 ): Promise<void> {
   const { registry, clock, mailRecords } = deps;
   const day = toLocalDate(clock.now());
+  await refreshRecusalsOfPeople(deps, [newHolder]);
   for (const role of roles) {
     const seat = { role, organisationId };
     const holders = await registry.listSeatHolders(seat, day);

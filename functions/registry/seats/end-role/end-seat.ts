@@ -1,4 +1,4 @@
-import type { Deps } from "#functions/ports/deps.ts";
+import { type RefreshRecusalsDeps, refreshRecusalsOfPeople } from "#functions/nominations/stages/refresh-recusals.ts";
 import type { Precondition } from "#functions/ports/registry/seat-log.ts";
 import {
   refreshVoterChangesAtSeats,
@@ -27,7 +27,7 @@ type EndSeatInput = {
  * Throws `IllegalMove` if the seat has already ended or been handed over.
  */
 export async function endSeat(
-  deps: StallDeps & VoterChangeDeps & Pick<Deps, "mailer">,
+  deps: RefreshRecusalsDeps & StallDeps & VoterChangeDeps,
   { holding, until, reason, actor, proposal, precondition }: EndSeatInput,
 ): Promise<void> {
   const { registry, clock, mailer } = deps;
@@ -48,5 +48,6 @@ export async function endSeat(
   await registry.endSeat({ ...role, until: lastDay }, { actor, facts, proposal, mails, precondition });
   await mailer.sendQueued(...mails);
   await refreshVoterChangesAtSeats(deps, [role]);
+  await refreshRecusalsOfPeople(deps, [person]);
   if (lastDay === yesterday) await recordStallsAtSeats(deps, [role]);
 }

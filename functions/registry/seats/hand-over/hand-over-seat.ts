@@ -1,3 +1,4 @@
+import { refreshRecusalsOfPeople } from "#functions/nominations/stages/refresh-recusals.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { Precondition } from "#functions/ports/registry/seat-log.ts";
 import { refreshVoterChangesAtSeats } from "#functions/votes/seats/changed-voters/refresh-voter-changes.ts";
@@ -96,6 +97,7 @@ export async function followUpOnHandOver(
   { seat, from, next, by, occasion }: CompletedHandOver,
 ): Promise<ForwardedWork> {
   await deps.mailer.send(...(await buildHandOverMails(deps, { seat, from, next, occasion })));
+  await refreshRecusalsOfPeople(deps, [from, next]);
   const work = await forwardPendingWork(deps, seat, next);
   await handOverSeatInSessions(deps, { seat, from: from.id, next, by });
   await refreshVoterChangesAtSeats(deps, [seat]);

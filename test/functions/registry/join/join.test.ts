@@ -210,6 +210,13 @@ describe("a cooperative that is not listed", () => {
     expect(reviewersAsked()).toEqual(["lan"]);
   });
 
+  it("recuses a reviewer from the registered unit's waiting dossier if she joins it under another address", async () => {
+    await deps.nominate(1);
+    await join({ unit: "HTX Pô Kô", registrationNumber: "", name: "Y Lan" });
+    await submitByLink(unitTokens("desk")[0]!, { answer: "confirmed" });
+    expect((await deps.stage(1)).recused).toEqual(["lan"]);
+  });
+
   it("is created despite a name clash when the reviewer gives it a distinct name", async () => {
     const { person, unit } = await join({ unit: "HTX Pô Kô", registrationNumber: "" });
     const confirm = { answer: "confirmed", name: "HTX Pô Kô 2" };
