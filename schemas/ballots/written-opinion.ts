@@ -1,8 +1,7 @@
 import * as z from "zod";
 import { Id, Instant, Slug, NonNegativeInt, PositiveInt, NonEmptyString } from "../primitives.ts";
-import { BallotAnswer } from "../votes/ballot-answer.ts";
 import { SignedBallot } from "./ballot-box.ts";
-import { BallotReceipt } from "./ballot.ts";
+import { Ballot, BallotReceipt } from "./ballot.ts";
 import { PinnedScan } from "./opinion.ts";
 
 /**
@@ -10,7 +9,7 @@ import { PinnedScan } from "./opinion.ts";
  * become a ballot.
  */
 export const OpinionTranscription = z.object({
-  answers: z.array(BallotAnswer).min(1),
+  answers: Ballot.shape.answers,
   receipt: BallotReceipt.optional(),
 });
 export type OpinionTranscription = z.infer<typeof OpinionTranscription>;

@@ -113,6 +113,17 @@ describe("a nominee that withdraws during a vote", () => {
     expect(result?.opinions?.map(({ end }) => end)).toEqual(["counted", "counted", "counted"]);
   });
 
+  it("leaves a written opinion readable and counted, even if its member has nobody left to vote on", async () => {
+    await openWith([1, 2], (number) => (number === 1 ? "kon-tum" : "gia-lai"));
+    await withdraw(1);
+    const opinions = createOpinionFixture(deps);
+    expect(await opinions.enterAndConfirm("an-gia-lai", {})).toEqual([303, 303]);
+    expect((await opinions.memberPage("an-gia-lai")).status).toBe(200);
+    deps.setNow("2022-10-16T10:00:01.000Z");
+    await deps.steps.tally({ sessionId, round: 1 });
+    expect((await deps.loadSession(1)).results[0]?.opinions?.map(({ end }) => end)).toEqual(["counted"]);
+  });
+
   it("frees the place that it won in the first round for the second", async () => {
     await openWith([1, 2, 3, 4]);
     for (const [index, voter] of voters.entries()) {
