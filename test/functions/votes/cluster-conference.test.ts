@@ -13,13 +13,14 @@ import { cancelSessionRoute } from "#functions/votes/session/manage/cancel-sessi
 import { openSessionRoute } from "#functions/votes/session/open/open-session.ts";
 import { listSessions } from "#functions/votes/session/view/list-sessions.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
+import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { anAcceptedFile } from "#test/support/a-nomination.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
 import { freezeAsDesk, unfreezeAsDesk } from "#test/support/freezing.ts";
 import { parsePage } from "#test/support/page-reader.ts";
 import { vacateSeats, withoutWrites } from "#test/support/refusals.ts";
-import { signedInAs } from "#test/support/sample-registry.ts";
+import { sampleRegistry, signedInAs } from "#test/support/sample-registry.ts";
 import { agreeTo, voteFixture } from "./vote-fixture.ts";
 
 const leader = "an-lam-dong";
@@ -346,4 +347,15 @@ it("reports each way in which a confirmed conference can be altered", async () =
     restore();
   }
   expect(await verify(anId("m", 9))).toEqual(["the meeting is missing"]);
+});
+
+it("lets a cluster of two decide, where each nominee has the other alliance's vote alone", async () => {
+  const cluster = { ...sampleRegistry.clusters[0]!, members: alliances.slice(0, 2) };
+  await deps.importRegistryFile(RegistryFile.parse({ clusters: [cluster] }));
+  await deps.nominate(3, "dak-lak");
+  expect((await record(["none:0", "none:0", "1:2"], { present: 2 })).status).toBe(422);
+  expect((await record(["none:0", "none:0", "1:1"], { present: 2 })).status).toBe(303);
+  await send();
+  expect((await act("desk", "confirm")).status).toBe(303);
+  expect((await deps.nominations.find(anId("n", 3)))?.clusterVotes).toEqual({ agree: 1, basis: 1, meetingId: id });
 });

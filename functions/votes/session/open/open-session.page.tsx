@@ -66,7 +66,7 @@ export const OpenSessionPage = (props: Props) => {
       )}
       {eligible.length === 0 ? (
         <p class="empty" id="nominations">
-          {messages.empty}
+          {ineligible.length === 0 ? messages.empty : messages.allLeftOut}
         </p>
       ) : (
         <Form form={form} action={pageContext.path} draftChoices>

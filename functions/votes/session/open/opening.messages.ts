@@ -36,6 +36,7 @@ export const openingMessages = defineMessages({
       keptReasonHint:
         "Cần khi bỏ chọn đề nghị nào. Đơn vị đề nghị nhận lý do này qua thư; trang phiên và biên bản cũng ghi.",
       empty: "Không có hồ sơ nào đang chờ đơn vị này bình xét trong đợt này.",
+      allLeftOut: "Các hồ sơ đang chờ đều chưa đưa ra bỏ phiếu được.",
       electorate: "Thành phần bỏ phiếu",
       electorateColumns: { name: "Họ và tên", recused: "Không bỏ phiếu cho" },
       quorum: (quorum: number, members: number) =>
@@ -169,6 +170,7 @@ export const openingMessages = defineMessages({
       keptReasonHint:
         "Required if you untick any. It is emailed to the nominating unit, and shown on the session page and in the minutes.",
       empty: "No nominations from this season are waiting for this body.",
+      allLeftOut: "None of the waiting nominations can be put to a ballot yet.",
       electorate: "Electorate",
       electorateColumns: { name: "Name", recused: "Does not vote on" },
       quorum: (quorum: number, members: number) =>

@@ -113,7 +113,10 @@ it.each([2, 3])("a cluster that has shrunk to %i since its vote is led to a conf
   await deps.nominate(2, "lam-dong", inCluster);
   expect(await sweepAndRead()).toEqual(waiting);
   const query = new URLSearchParams({ season: sampleRegistry.seasons[0]!.id, body: "cluster" });
-  const { links } = parsePage(await openSessionRoute(deps, aSignedInRequest(signedInAs("an-lam-dong"), { query })));
+  const { links, text } = parsePage(
+    await openSessionRoute(deps, aSignedInRequest(signedInAs("an-lam-dong"), { query })),
+  );
+  expect(text).toContain("Các hồ sơ đang chờ đều chưa đưa ra bỏ phiếu được.");
   expect(links.map(({ href }) => href)).toContainEqual(expect.stringMatching(/^\/meetings\/new/u));
 });
 
