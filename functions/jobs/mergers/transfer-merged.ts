@@ -110,7 +110,8 @@ const moveSeat = async (
   const predecessor = merged.find(({ id }) => id === from.organisationId);
   if (!holder || !next || !predecessor) return;
   // First, because an interrupted sweep comes back only to a seat that has not moved.
-  if (holder.id === next.id) await resendLinksOfSeat(deps, holder, from, successor.id);
+  const mergedIds = merged.map(({ id }) => id);
+  if (holder.id === next.id) await resendLinksOfSeat(deps, holder, from, successor.id, mergedIds);
   const mail = seatMergedMail({ ...moved, holder, next, before: predecessor, heir: successor });
   const facts = {
     role: from.role,

@@ -36,16 +36,24 @@ export async function resendMovedLinks(
 /** Reviews, ballots, ties and pledges have their own ways to a seat's holder. */
 const requestPurposes: readonly Link["purpose"][] = ["facts", "question", "scores"];
 
-/** Emails a person whose seat moves to a successor new links for that seat's open requests. Idempotent. */
+/**
+ * Emails a person whose seat moves to a successor new links for that seat's open requests. Nobody checks the scores of
+ * an alliance that merges with her own. Idempotent.
+ */
 export async function resendLinksOfSeat(
   deps: ReissueDeps,
   person: Person,
   seat: PersonRole,
   organisationId: string,
+  mergedIds: readonly string[],
 ): Promise<void> {
   const sent = await deps.taskSources.listAllLinksSentTo(person.email, deps.clock.now());
   const open = selectCurrentLinks(sent, [seat]).filter(({ purpose }) => requestPurposes.includes(purpose));
-  await reissueLinks(deps, person, open, organisationId, { organisationId });
+  const kept = await mapInBatches(open, async (link) => {
+    const checked = link.purpose === "scores" ? await deps.nominations.find(link.subjectId) : undefined;
+    return checked && [organisationId, ...mergedIds].includes(checked.allianceId) ? [] : [link];
+  });
+  await reissueLinks(deps, person, kept.flat(), organisationId, { organisationId });
 }
 
 const askedRoles: readonly RoleName[] = ["officer", "reviewer", "cluster-voter"];

@@ -26,11 +26,12 @@ const season = aProvincialSeason().id;
 const addressee = "Chủ tịch Ủy ban nhân dân tỉnh Kon Tum";
 
 /** Merges an alliance into a new one on a day of October 2022, and lets the sweep follow. */
-async function merge(from: string, id: string, day: number) {
-  const predecessor = (await deps.registry.findOrganisation(from))!;
+async function merge(from: string, id: string, day: number, ...others: string[]) {
+  const predecessors = [from, ...others];
+  const ending = await deps.registry.findOrganisations(predecessors);
   const organisations = [
-    { ...predecessor, until: `2022-10-${day - 1}` },
-    { ...predecessor, id, province: `Tỉnh ${id}`, predecessors: [from], from: `2022-10-${day}` },
+    ...ending.map((one) => ({ ...one, until: `2022-10-${day - 1}` })),
+    { ...ending[0], id, province: `Tỉnh ${id}`, predecessors, from: `2022-10-${day}` },
   ];
   await deps.importRegistryFile(RegistryFile.parse({ organisations }));
   deps.setNow(`2022-10-${day}T03:00:00.000Z`);
@@ -131,11 +132,11 @@ it("gives an alliance's list of people to the successor's officer", async () => 
   await expect(loadOwnPeopleList(withList, officerOf("lm-gia-lai"), list.id)).rejects.toThrow();
 });
 
-it("sends a cross-checker whose alliance has merged a link that works", async () => {
+async function askToCheckScores(allianceId: string) {
   const due = "2022-10-20T10:00:00.000Z";
   const lines = [{ criterion: sampleCriteria[0]!, self: { points: 55, reached: "72", evidence: "Sổ" } }];
   const scoreSheet = { at: deps.clock.now(), lines, check: { allianceId: "lm-kon-tum", due } };
-  const { id, dossierVersion } = await deps.saveAtDispatch({ id: anId("n", 2), allianceId: "lm-gia-lai", scoreSheet });
+  const { id, dossierVersion } = await deps.saveAtDispatch({ id: anId("n", 2), allianceId, scoreSheet });
   await deps.tokenOf({
     purpose: "scores",
     subjectId: id,
@@ -146,6 +147,18 @@ it("sends a cross-checker whose alliance has merged a link that works", async ()
     email: (await viewer()).person.email,
     expires: due,
   });
+  return id;
+}
+
+it("sends a cross-checker no link for the scores of an alliance that merges with hers", async () => {
+  await askToCheckScores("lm-gia-lai");
+  await merge("lm-kon-tum", "lm-moi", 12, "lm-gia-lai");
+  expect((await viewer()).seats).toMatchObject([{ organisationId: "lm-moi" }]);
+  expect([await listTasks("scores"), deps.mailedTokens("scores", "lan")]).toEqual([[], []]);
+});
+
+it("sends a cross-checker whose alliance has merged a link that works", async () => {
+  const id = await askToCheckScores("lm-gia-lai");
   await mergeTwice();
   expect(await listTasks("scores")).toEqual([id]);
   const token = deps.mailedTokens("scores", "lan").at(-1) ?? "";
