@@ -35,8 +35,10 @@ export async function findSecondApprovers(
   const overseers = isDecidingRole(parties.seat.role)
     ? holdersOfRoles("administrator")
     : holdersOfRoles("administrator", "desk");
+  const heads = holdersOfRoles("chairman", "council-chair").filter(({ person }) => person.id !== parties.by.personId);
   const pool = isGuardedSeat(parties.seat)
-    ? { holders, overseers, heads: holdersOfRoles("chairman", "council-chair") }
+    ? // Without the desk, a sole administrator could never appoint the first chairman after the initial setup.
+      { holders, overseers, heads: heads.length > 0 ? heads : holdersOfRoles("desk") }
     : {
         // A reviewer appoints a unit's other officers alone, so they are no second person.
         holders: holders.filter(({ person }) => person.id === parties.from),

@@ -7,6 +7,7 @@ import type { Link } from "#schemas/auth/link.ts";
 import type { NominationEvent } from "#schemas/nominations/event.ts";
 import type { Proposal } from "#schemas/registry/seat-change.ts";
 import { areIndependent } from "#schemas/rules/registry/independence.rules.ts";
+import { isDecidingRole } from "#schemas/rules/registry/seat-log.rules.ts";
 import type { Session } from "#schemas/votes/session.ts";
 import type { WorkRecords } from "#schemas/work/work-records.ts";
 import { listWork, type Work } from "../kinds.rules.ts";
@@ -109,7 +110,9 @@ export async function loadWorkOfLink(
  * else it would take a home page beyond its 20 requests, and only their independence is checked again.
  */
 async function mayApprove(deps: WorkDeps, link: WorkRecords["link"]["link"], proposal: Proposal): Promise<boolean> {
-  if (link.role === "chairman" || link.role === "council-chair")
+  const { role } = proposal.seat;
+  const replacesHeads = link.role === "desk" && role !== "desk" && isDecidingRole(role);
+  if (link.role === "chairman" || link.role === "council-chair" || replacesHeads)
     return (await findSecondApprovers(deps, proposal)).some(({ person }) => person.id === link.personId);
   const [proposer, approver] = await Promise.all([
     deps.registry.findPerson(proposal.by.personId),

@@ -1,9 +1,12 @@
-import { afterEach, beforeEach, expect, it } from "vitest";
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
 import { showHome } from "#functions/work/home/show-home.ts";
+import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
+import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { parsePage } from "#test/support/page-reader.ts";
+import { vacateSeats } from "#test/support/refusals.ts";
 import { sampleRegistry, signedInAs } from "#test/support/sample-registry.ts";
 import { type StoredFixture, storedFixture } from "#test/support/stored-fixture.ts";
 import { registryFormDriver } from "../../registry-forms.ts";
@@ -50,4 +53,35 @@ it("gives no seat on the word of a chairman who is the only person ever to decid
   forms = registryFormDriver(deps);
   expect((await forms.appoint("chu-tich", "administrator", hoa)).status).toBe(422);
   expect(await forms.holders("administrator")).toEqual([]);
+});
+
+describe("a sole administrator after the initial setup", () => {
+  const listTasks = async (who: string) => (await loadTasks(deps, signedInAs(who))).rows.map(({ kind }) => kind);
+
+  it.each(["chairman", "council-chair", "administrator"] as const)(
+    "fills the seat of %s with the desk's approval, if there is no head to ask",
+    async (role) => {
+      await vacateSeats(deps, "chairman", "council-chair");
+      await forms.appoint("admin", role, hoa);
+      expect([forms.approversAsked(), await listTasks("desk")]).toEqual([["desk"], ["seat"]]);
+      expect(await forms.holders(role)).not.toContain("hoa");
+      await forms.answer("desk", "agreed");
+      expect(await forms.holders(role)).toContain("hoa");
+    },
+  );
+
+  it("cannot ask the desk in place of a head who holds her seat", async () => {
+    await vacateSeats(deps, "chairman");
+    await forms.appoint("admin", "chairman", hoa);
+    expect(forms.approversAsked()).toEqual(["council-1"]);
+  });
+
+  it("loses the desk as approver once there is a head", async () => {
+    await vacateSeats(deps, "chairman", "council-chair");
+    await forms.appoint("admin", "administrator", hoa);
+    const chairman = { role: "chairman", organisationId: nationalAllianceId, personId: "khac", from: "2022-10-05" };
+    await deps.importRegistryFile(RegistryFile.parse({ roles: [chairman] }));
+    expect(await listTasks("desk")).toEqual([]);
+    expect((await forms.answer("desk", "agreed")).status).toBe(410);
+  });
 });
