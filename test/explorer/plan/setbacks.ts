@@ -8,7 +8,7 @@ import type { Move } from "../moves/step.ts";
 import { currentRoles, describePerson, findPerson } from "../world/directory.ts";
 import { national } from "../world/registry.ts";
 import type { World } from "../world/world.ts";
-import { administrator, send } from "./scenes.ts";
+import { administrator, send, visit } from "./scenes.ts";
 import { listWaiting } from "./waiting.ts";
 
 /** Officers and voters are many, but the office depends on these. */
@@ -53,16 +53,23 @@ export function markUnfitDossier(world: World, chooser: Chooser): void {
 
 /**
  * The desk drafts the returned decision once more. After the second return, it goes from its task to
- * the dossier, and from there to the refusal.
+ * the dossier, and from there to the refusal. That page tells a recused officer to ask an administrator.
  */
 export function* planAwardRefusal(world: World, task: Extract<Move, { move: "task" }>): Generator<Move> {
   const { unfitId = "" } = world.setbacks;
-  const { state = "closed", refusal } = world.records.find("nomination", unfitId) ?? {};
+  const isSettled = () => {
+    const { state = "closed", refusal } = world.records.find("nomination", unfitId) ?? {};
+    return state === "closed" || refusal !== undefined;
+  };
   const returned = world.records
     .all("decision")
     .filter(({ cancelled }) => cancelled?.why === "by-signer")
     .filter(({ awardees }) => awardees.some(({ nominationId }) => nominationId === unfitId));
-  if (state === "closed" || refusal || returned.length < 2) return;
+  if (isSettled() || returned.length < 2) return;
   const toward = [`/nominations/${unfitId}`, `/desk/nominations/${unfitId}/refuse`];
-  yield { ...task, toward, goal: "/desk/nominations/{id}/refuse", sending: "once" };
+  const refusing = { toward, goal: "/desk/nominations/{id}/refuse", sending: "once" } as const;
+  yield { ...task, ...refusing };
+  for (const { personId } of currentRoles(world).filter(isAdministrator))
+    if (!isSettled() && personId !== world.setbacks.gone?.id)
+      yield visit(personId, `/nominations/${unfitId}`, refusing);
 }
