@@ -26,9 +26,9 @@ export async function answerJoinRequestAsManager(
     loadManagedProvinces(deps, viewer),
     deps.registry.findOrganisation(params.organisation),
   ]);
-  const seat = findDeskSeat(viewer) ?? findViewerSeat(viewer, ["reviewer"]);
-  if (!seat || !unit || !provinces.includes(unit.province))
-    throw new NotFound("Unit was not found in a province that the viewer manages");
+  const isManaged = provinces.some((province) => province === unit?.province);
+  const seat = findDeskSeat(viewer) ?? (isManaged ? findViewerSeat(viewer, ["reviewer"]) : undefined);
+  if (!seat || !unit) throw new NotFound("Unit was not found in a province that the viewer manages");
   return answerJoinRequest(deps, request, unit, { person: viewer.person, seat });
 }
 

@@ -5,6 +5,7 @@ import type { Deps } from "#functions/ports/deps.ts";
 import type { Actor } from "#schemas/nominations/event.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
 import { isListedOrganisation } from "#schemas/rules/registry/join-status.rules.ts";
+import { successorsOn } from "#schemas/rules/registry/successors.rules.ts";
 import { toLocalDate, isInForce } from "#schemas/values/dates.ts";
 import { compareNames } from "#schemas/values/name-order.ts";
 
@@ -20,12 +21,17 @@ export async function loadManagedProvinces(
   const reviewedAllianceIds = viewer.seats
     .filter(({ role }) => role === "reviewer")
     .map(({ organisationId }) => organisationId);
-  const provinces = (await registry.listAlliances())
-    .filter((alliance) => isInForce(alliance, today))
+  const alliances = await registry.listAlliances();
+  const successors = successorsOn(alliances, today);
+  // A merged alliance's units and reviewers keep their province until the sweep has moved them.
+  const awaitsSweep = ({ id, followed }: Organisation) =>
+    successors.has(id) && !followed && reviewedAllianceIds.includes(id);
+  const provinces = alliances
+    .filter((alliance) => isInForce(alliance, today) || awaitsSweep(alliance))
     .filter(({ id }) => findDeskSeat(viewer) !== undefined || reviewedAllianceIds.includes(id))
     .map(({ province }) => province);
   if (provinces.length === 0) throw new Forbidden("The viewer manages no province in the registry");
-  return provinces.toSorted(compareNames);
+  return [...new Set(provinces)].toSorted(compareNames);
 }
 
 /**

@@ -217,6 +217,22 @@ describe("a cooperative that is not listed", () => {
     expect((await deps.stage(1)).recused).toEqual(["lan"]);
   });
 
+  it.each(["lan", "desk"])("is confirmed by %s between its province's merger and the next sweep", async (who) => {
+    const { unit } = await join();
+    const merged = (await deps.registry.findOrganisation("lm-kon-tum"))!;
+    const successor = { ...merged, id: "lm-moi", province: "Mới", predecessors: [merged.id], from: "2022-10-10" };
+    await deps.importRegistryFile(
+      RegistryFile.parse({ organisations: [{ ...merged, until: "2022-10-09" }, successor] }),
+    );
+    expect(parsePage(await listOrganisations(deps, aSignedInRequest(signedInAs(who)))).text).toContain(namYang.unit);
+    expect((await openAsManager(unit.id, who, { answer: "confirmed" })).status).toBe(303);
+    await sweepDeadlines(deps);
+    expect(await deps.registry.findOrganisation(unit.id)).toMatchObject({
+      province: "Mới",
+      joining: { answer: { given: "confirmed" } },
+    });
+  });
+
   it("is created despite a name clash when the reviewer gives it a distinct name", async () => {
     const { person, unit } = await join({ unit: "HTX Pô Kô", registrationNumber: "" });
     const confirm = { answer: "confirmed", name: "HTX Pô Kô 2" };
