@@ -140,13 +140,19 @@ function canCorrect({ controls }: Form, wrong: readonly string[], fields: Fields
   return isBallot || (refused.length > 0 && refused.every(({ name }) => !(name in fields)));
 }
 
+const reopen = async (browser: Browser, { path }: Page): Promise<Page> => ({
+  ...(await browser.open(path)),
+  wasRedirected: true,
+});
+
 /** A form that is refused while a file is being checked is sent again afterwards. */
 async function sendBesideUpload(play: Play, browser: Browser, page: Page, form: Form, intent: Intent) {
   const isHasty = !form.isUpload && (await uploadInHaste(play, browser, page));
   const next = await send(play, browser, form, intent);
   if (!isHasty) return next;
   await play.world.finishScans();
-  if (next) return next;
+  // The checked file may have replaced one that the page links to.
+  if (next) return next.wasRedirected ? reopen(browser, next) : next;
   const again = readForms(await browser.open(page.path)).find(({ key }) => key === form.key);
   return again && send(play, browser, again, intent);
 }
@@ -170,7 +176,7 @@ async function send(play: Play, browser: Browser, first: Form, intent: Intent) {
       await play.settle();
       if (!page.wasRedirected || isUpload) return page;
       // The page raced with the workflow that the form resumed, and no choice may depend on that.
-      return { ...(await browser.open(page.path)), wasRedirected: true };
+      return reopen(browser, page);
     };
     const tab = String(chooser.seed).replace(/\/\d+$/, "");
     const isWorthKeeping = !isUpload && !/^\/open$|\/ballot$/.test(route);
