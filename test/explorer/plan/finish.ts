@@ -9,7 +9,7 @@ import { currentRoles, seatHolders, successorOf } from "../world/directory.ts";
 import { needsLink } from "../world/routes.ts";
 import type { World } from "../world/world.ts";
 import { visit } from "./scenes.ts";
-import { loseHolder, markUnfitDossier, planAwardRefusal } from "./setbacks.ts";
+import { isFutileDraft, loseHolder, markUnfitDossier, planAwardRefusal } from "./setbacks.ts";
 import { listWaiting } from "./waiting.ts";
 
 /** Far fewer than the 200 working days after which an unanswered stage lapses. */
@@ -39,7 +39,8 @@ export async function* planFinish(world: World, chooser: Chooser): AsyncGenerato
     if (kind === "draft" && world.aimed.has(id)) yield { move: "submit", nomination: id };
   yield* loseHolder(world, chooser);
   const lastDay = world.today(maxDays);
-  const describe = () => JSON.stringify(listUnfinished(world).map(({ id, state }) => id + state));
+  const describe = () =>
+    JSON.stringify(listUnfinished(world).flatMap((one) => (isFutileDraft(world, one) ? [] : one.id + one.state)));
   let readCount = Math.max(0, world.emails.length - recentEmails);
   let idleRounds = 0;
   const ballots = new Set<string>();

@@ -9,7 +9,7 @@ import { currentRoles, describePerson, findPerson } from "../world/directory.ts"
 import { national } from "../world/registry.ts";
 import type { World } from "../world/world.ts";
 import { administrator, send, visit } from "./scenes.ts";
-import { listWaiting } from "./waiting.ts";
+import { listWaiting, type Waiting } from "./waiting.ts";
 
 /** Officers and voters are many, but the office depends on these. */
 const keyRoles = new Set(["chairman", "desk", "administrator", "reviewer"]);
@@ -51,6 +51,16 @@ export function markUnfitDossier(world: World, chooser: Chooser): void {
   world.setbacks.unfitId ??= chooser.pick("unfit", ids);
 }
 
+const countReturns = ({ records, setbacks }: World): number =>
+  records
+    .all("decision")
+    .filter(({ cancelled }) => cancelled?.why === "by-signer")
+    .filter(({ awardees }) => awardees.some(({ nominationId }) => nominationId === setbacks.unfitId)).length;
+
+/** Such a draft is no progress, so days pass until a newly appointed chairman may approve the refusal. */
+export const isFutileDraft = (world: World, { kind, nominationIds }: Waiting): boolean =>
+  kind === "decision" && nominationIds.includes(world.setbacks.unfitId ?? "") && countReturns(world) > 2;
+
 /**
  * The desk drafts the returned decision once more. After the second return, it goes from its task to
  * the dossier, and from there to the refusal. That page tells a recused officer to ask an administrator.
@@ -61,11 +71,7 @@ export function* planAwardRefusal(world: World, task: Extract<Move, { move: "tas
     const { state = "closed", refusal } = world.records.find("nomination", unfitId) ?? {};
     return state === "closed" || refusal !== undefined;
   };
-  const returned = world.records
-    .all("decision")
-    .filter(({ cancelled }) => cancelled?.why === "by-signer")
-    .filter(({ awardees }) => awardees.some(({ nominationId }) => nominationId === unfitId));
-  if (isSettled() || returned.length < 2) return;
+  if (isSettled() || countReturns(world) < 2) return;
   const toward = [`/nominations/${unfitId}`, `/desk/nominations/${unfitId}/refuse`];
   const refusing = { toward, goal: "/desk/nominations/{id}/refuse", sending: "once" } as const;
   yield { ...task, ...refusing };
