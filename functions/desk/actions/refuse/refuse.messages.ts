@@ -1,4 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import { seatRules } from "#schemas/catalogue/seat-rules.ts";
 
 export const refuseMessages = defineMessages({
   vi: {
@@ -35,8 +36,7 @@ export const refuseMessages = defineMessages({
       moving: "Hồ sơ đang chuyển bước. Xin chờ một phút rồi thử lại.",
       voting: "Hồ sơ đang được bình xét, nên lúc này chỉ tạm dừng được. Xin quay lại khi có kết quả.",
       early: "Hồ sơ đang chờ thẩm định, bổ sung, bình xét hoặc trình khen. Việc chấp thuận hay không thuộc về bước đó.",
-      nobody:
-        "Chưa gửi được: Chủ tịch và Chủ tịch Hội đồng đều khuyết, có liên quan đến hồ sơ, hoặc không độc lập với ông/bà.",
+      nobody: `Chưa gửi được: Chủ tịch và Chủ tịch Hội đồng đều khuyết, có liên quan đến hồ sơ, hoặc không độc lập với ông/bà. Người do ông/bà đề nghị hoặc đồng ý giao vai trò thì sau ${seatRules.coolingOffDays} ngày mới độc lập.`,
       nobodyInProvince:
         "Chưa gửi được, và hồ sơ không bị tạm dừng: không có người thứ hai độc lập với ông/bà. Quản trị cần ghi thêm một người thẩm định của tỉnh; hoặc xin đề nghị đơn vị rút hồ sơ.",
     },
@@ -75,8 +75,7 @@ export const refuseMessages = defineMessages({
       moving: "The dossier is between two stages. Wait a minute and try again.",
       voting: "A vote lists this dossier, so it can only be put on hold. Come back when the vote has a result.",
       early: "The dossier awaits a review, a correction, its cluster’s vote or its submission, which decides on it.",
-      nobody:
-        "Nothing was sent: the chairman and the council’s chair are missing, connected with the dossier, or not independent of you.",
+      nobody: `Nothing was sent: the chairman and the council’s chair are missing, connected with the dossier, or not independent of you. Someone whose appointment you proposed or approved becomes independent after ${seatRules.coolingOffDays} days.`,
       nobodyInProvince:
         "Nothing was sent, and the dossier is not on hold: there is no second person who is independent of you. An administrator must appoint another reviewer of the province, or you can ask the unit to withdraw.",
     },
