@@ -176,7 +176,11 @@ async function scanNominations(
       async (one) => (await attempt("Move deadline", () => moveDeadline(one), one.id)) ?? one,
     );
     // A term that begins or ends overnight, a merger and a registry file all change who is recused.
-    const current = (await attempt("Refresh recusals", () => refreshRecusals(deps, moved))) ?? moved;
+    const current = await mapInBatches(
+      moved,
+      async (one) => (await attempt("Refresh recusals", () => refreshRecusals(deps, [one]), one.id))?.[0] ?? one,
+      moved.length,
+    );
     const loaded = await loadWorkflowStates(deps, current, hasWorkflowFailed ?? (() => false));
     const unmarked = await attempt("Load waiting work", () =>
       loadDossiers(

@@ -22,9 +22,6 @@ import { commitStaff } from "./staff/commit-staff.ts";
  */
 const writeBudgetSeconds = 15;
 
-/** The commit has already used some of its request's time. */
-const firstWriteBudgetSeconds = 3;
-
 const dependencies = [
   providers.clock,
   providers.decisions,
@@ -63,7 +60,10 @@ export async function commitSheet(
   const lines = await registrySheets.listLines(sheet, request.query.get("after") ?? undefined);
   if (sheet.state === "counted") {
     const progress = await registrySheets.resumeImport(writeBudgetSeconds, sheet.id);
-    if (progress === 1) return htmlReply(pageContext, CommitSheetPage, { sheet, lines });
+    if (progress === 1) {
+      if (!request.query.has("after")) await refreshReviews(deps, sheet);
+      return htmlReply(pageContext, CommitSheetPage, { sheet, lines });
+    }
     const reply = await htmlReply(pageContext, SheetProgressPage, { progress });
     return { ...reply, headers: { ...reply.headers, refresh: "1" } };
   }
@@ -88,13 +88,12 @@ export async function commitSheet(
         if (current?.state !== "counted")
           return htmlReply(pageContext, CommitSheetPage, { sheet, lines, stale: true }, 409);
       }
-      if ((await registrySheets.resumeImport(firstWriteBudgetSeconds, id)) === 1) await refreshReviews(deps, sheet);
       return path;
     },
   });
 }
 
-/** A unit's new officer may count as one person with a reviewer. After a longer import, the sweep records that. */
+/** A unit's new officer may count as one person with a reviewer. If nobody waits for the last row, the sweep does this. */
 async function refreshReviews(deps: DepsFrom<typeof dependencies>, { provinces }: RegistryImport): Promise<void> {
   const alliances = (await deps.registry.listAlliances()).filter(({ province }) => provinces.includes(province));
   const seats = alliances.map(({ id }) => ({ role: "reviewer", organisationId: id }) as const);

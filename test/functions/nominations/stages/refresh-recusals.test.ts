@@ -62,7 +62,9 @@ describe("a reviewer who gains a conflict of interest while a review waits", () 
         const sheets = registrySheetDriver(deps);
         const rows = await sheets.download("admin", "province=Kon Tum");
         const row = { ...rows.find(({ id }) => id === "htx-po-ko"), officers: lan.name, emails: secondAccount.email };
-        await sheets.review("admin", (await sheets.upload("admin", [row])).path, reason);
+        const { path } = await sheets.upload("admin", [row]);
+        await sheets.review("admin", path, reason);
+        await sheets.review("admin", path);
       },
       "her term as officer begins overnight": async () => {
         await makeOfficer("lan", "htx-po-ko", { from: "2022-10-11" });
