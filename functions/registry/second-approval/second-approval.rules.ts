@@ -15,7 +15,7 @@ export type ProposalParties = Pick<Proposal, "seat" | "by"> &
 type ApproverPool = {
   readonly holders: readonly SeatHolder[];
   readonly overseers: readonly SeatHolder[];
-  /** Fallback when no one else is eligible: the chairman and the council chair, or the desk if there is neither. */
+  /** Fallback when no one else is eligible: the chairman and the council chair, and after them the desk. */
   readonly heads: readonly SeatHolder[];
   /** Asked once a proposal has passed its date unanswered. */
   readonly afterLapse: readonly SeatHolder[];

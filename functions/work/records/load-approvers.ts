@@ -35,10 +35,8 @@ export async function findSecondApprovers(
   const overseers = isDecidingRole(parties.seat.role)
     ? holdersOfRoles("administrator")
     : holdersOfRoles("administrator", "desk");
-  const heads = holdersOfRoles("chairman", "council-chair").filter(({ person }) => person.id !== parties.by.personId);
   const pool = isGuardedSeat(parties.seat)
-    ? // Without the desk, a sole administrator could never appoint the first chairman after the initial setup.
-      { holders, overseers, heads: heads.length > 0 ? heads : holdersOfRoles("desk") }
+    ? { holders, overseers, heads: holdersOfRoles("chairman", "council-chair") }
     : {
         // A reviewer appoints a unit's other officers alone, so they are no second person.
         holders: holders.filter(({ person }) => person.id === parties.from),
@@ -46,7 +44,11 @@ export async function findSecondApprovers(
         heads: [],
       };
   const afterLapse = holdersOfRoles(...rolesAskedAfterLapse[parties.renewal ?? "allowed"]);
-  return selectSecondApprovers(parties, { ...pool, afterLapse, accounts }, parties.at ?? clock.now());
+  const select = (heads: readonly SeatHolder[]) =>
+    selectSecondApprovers(parties, { ...pool, heads, afterLapse, accounts }, parties.at ?? clock.now());
+  const approvers = select(pool.heads);
+  // Without the desk, a sole administrator could never appoint the first chairman after the initial setup.
+  return approvers.length > 0 ? approvers : select(holdersOfRoles("desk"));
 }
 
 async function loadReviewers(

@@ -1,10 +1,11 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
+import { answerProposal } from "#functions/registry/second-approval/answer-proposal.ts";
 import { showHome } from "#functions/work/home/show-home.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
-import { aSignedInRequest } from "#test/support/a-request.ts";
+import { aSeatRequest, aSignedInRequest } from "#test/support/a-request.ts";
 import { parsePage } from "#test/support/page-reader.ts";
 import { vacateSeats } from "#test/support/refusals.ts";
 import { sampleRegistry, signedInAs } from "#test/support/sample-registry.ts";
@@ -70,13 +71,29 @@ describe("a sole administrator after the initial setup", () => {
     },
   );
 
-  it("cannot ask the desk in place of a head who holds her seat", async () => {
+  it("cannot ask the desk in place of a head who may approve", async () => {
     await vacateSeats(deps, "chairman");
     await forms.appoint("admin", "chairman", hoa);
     expect(forms.approversAsked()).toEqual(["council-1"]);
   });
 
-  it("loses the desk as approver once there is a head", async () => {
+  it("keeps the desk as approver of a second proposal once it has approved the chairman", async () => {
+    await vacateSeats(deps, "chairman", "council-chair");
+    await forms.appoint("admin", "council-chair", signedInAs("khac").person);
+    const earlier = deps.mailedTokens("seat", "desk").at(-1)!;
+    await forms.appoint("admin", "chairman", hoa);
+    await forms.answer("desk", "agreed");
+    await answerProposal(deps, aSeatRequest(earlier, { answer: "agreed" }));
+    expect([await forms.holders("chairman"), await forms.holders("council-chair")]).toEqual([["hoa"], ["khac"]]);
+  });
+
+  it("makes the council's chair the chairman with the desk's approval", async () => {
+    await vacateSeats(deps, "chairman");
+    await forms.appoint("admin", "chairman", signedInAs("council-1").person);
+    expect(forms.approversAsked()).toEqual(["desk"]);
+  });
+
+  it("loses the desk as approver once an independent head may approve", async () => {
     await vacateSeats(deps, "chairman", "council-chair");
     await forms.appoint("admin", "administrator", hoa);
     const chairman = { role: "chairman", organisationId: nationalAllianceId, personId: "khac", from: "2022-10-05" };
