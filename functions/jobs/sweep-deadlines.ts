@@ -7,7 +7,7 @@ import {
   type ReconcileOutcome,
   type NominationWorkflowState,
 } from "#functions/nominations/stages/reconcile-nomination.ts";
-import { refreshRecusals } from "#functions/nominations/stages/refresh-recusals.ts";
+import { recusalBatchSize, refreshRecusals } from "#functions/nominations/stages/refresh-recusals.ts";
 import { findVoteClosing } from "#functions/nominations/stages/waiting.rules.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { log } from "#functions/platform/logger.ts";
@@ -179,7 +179,7 @@ async function scanNominations(
     const current = await mapInBatches(
       moved,
       async (one) => (await attempt("Refresh recusals", () => refreshRecusals(deps, [one]), one.id))?.[0] ?? one,
-      moved.length,
+      recusalBatchSize,
     );
     const loaded = await loadWorkflowStates(deps, current, hasWorkflowFailed ?? (() => false));
     const unmarked = await attempt("Load waiting work", () =>

@@ -18,7 +18,8 @@ import { reviewingRoles } from "./pending-work.ts";
 
 export type RefreshRecusalsDeps = Pick<Deps, "clock" | "mailer" | "nominations" | "publicUrl" | "registry">;
 
-const batchSize = 50;
+/** The reads of one batch share their table requests. */
+export const recusalBatchSize = 50;
 
 /**
  * Call it after a change to these people's seats or records. It also reaches the reviewers who count
@@ -55,12 +56,12 @@ export async function refreshRecusals(
   deps: RefreshRecusalsDeps,
   waiting: readonly Nomination[],
 ): Promise<Nomination[]> {
-  const changed = await mapInBatches(waiting, (nomination) => findChangedReview(deps, nomination), batchSize);
+  const changed = await mapInBatches(waiting, (nomination) => findChangedReview(deps, nomination), recusalBatchSize);
   const results = await mapInBatches(
     [...waiting.entries()],
     async ([index, nomination]) =>
       (changed[index] && (await retryOnConflict(() => saveRecusals(deps, nomination.id)))) ?? { nomination, mails: [] },
-    batchSize,
+    recusalBatchSize,
   );
   await deps.mailer.sendQueued(...results.flatMap(({ mails }) => mails));
   return results.map(({ nomination }) => nomination);
