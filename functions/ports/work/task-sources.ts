@@ -46,6 +46,7 @@ export type TaskSources = {
   readonly findCampaignYearById: (id: string) => Promise<CampaignYear | undefined>;
   readonly findProposal: SeatChangeStore["find"];
   readonly findEarlierAward: (unitId: string, id: Id) => Promise<EarlierAward | undefined>;
+  readonly findEarlierAwardById: EarlierAwardStore["find"];
   readonly listEarlierAwards: EarlierAwardStore["listByState"];
   readonly listStalls: StallStore["listBySeverity"];
   /** Lists a unit's nominations that have an unanswered question or request. */

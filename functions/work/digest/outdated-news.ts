@@ -1,3 +1,4 @@
+import { findEntrySeat } from "#functions/earlier-awards/earlier-award.rules.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { canReadNomination, findDeskSeat, findViewerSeat } from "#functions/platform/pure/permissions.ts";
@@ -5,9 +6,10 @@ import type { Deps } from "#functions/ports/deps.ts";
 import { maySeeSession } from "#functions/votes/session/session-body.rules.ts";
 import type { Mail, MailRecord } from "#schemas/messaging/mail.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { toLocalDate } from "#schemas/values/dates.ts";
 import { findButtonUrl } from "./held-notices.mails.ts";
 
-type NewsDeps = Pick<Deps, "nominations" | "publicUrl" | "registry" | "taskSources">;
+type NewsDeps = Pick<Deps, "clock" | "nominations" | "publicUrl" | "registry" | "taskSources">;
 
 /** Selects the held emails that were meant for a seat which their recipient has left, so that their links no longer open. */
 export async function selectOutdatedNews(
@@ -22,7 +24,8 @@ export async function selectOutdatedNews(
   return held.filter((_, index) => !opens[index]);
 }
 
-async function mayOpen({ nominations, publicUrl, registry, taskSources }: NewsDeps, viewer: Viewer, mail?: Mail) {
+async function mayOpen(deps: NewsDeps, viewer: Viewer, mail?: Mail): Promise<boolean> {
+  const { nominations, publicUrl, registry, taskSources } = deps;
   const path = (mail && findButtonUrl(mail, publicUrl))?.slice(publicUrl.length) ?? "";
   const id = path.slice(path.lastIndexOf("/") + 1);
   // A viewer who may read one of the notice's dossiers may also open its decision in the register.
@@ -41,7 +44,15 @@ async function mayOpen({ nominations, publicUrl, registry, taskSources }: NewsDe
   // Data format 8 held notices to reviewers that link a decision's list of awardees.
   const isForReviewers = path === routes.decisionAwardeesSheet(path.split("/")[2] ?? "");
   if (isForReviewers) return findViewerSeat(viewer, ["reviewer"]) !== undefined;
-  if (path !== routes.earlierAward(id) || findViewerSeat(viewer, ["reviewer"])) return true;
-  const entries = viewer.seats.map(({ organisationId }) => taskSources.findEarlierAward(organisationId, id));
-  return (await Promise.all(entries)).some(Boolean);
+  return path === routes.earlierAward(id) ? mayOpenEntry(deps, viewer, id) : path !== routes.desk();
+}
+
+async function mayOpenEntry({ clock, registry, taskSources }: NewsDeps, viewer: Viewer, id: string): Promise<boolean> {
+  const entry = await taskSources.findEarlierAwardById(id);
+  const unit = entry && (await registry.findOrganisation(entry.organisationId));
+  if (!unit) return false;
+  const alliance = await registry.findAllianceByProvince(unit.province, toLocalDate(clock.now()));
+  // A unit that ended before a merger keeps its former province, and any reviewer may be of the successor.
+  const allianceId = alliance?.id ?? findViewerSeat(viewer, ["reviewer"])?.organisationId;
+  return findEntrySeat(viewer, { unit, allianceId }) !== undefined;
 }

@@ -106,6 +106,7 @@ export const dynamoTaskSources = (table: WorkTable, clock: Clock, ownAlliance: O
     findCampaignYearById: (id) => table.get(CampaignYear, keys.campaignYear(id)),
     findProposal: dynamoSeatChanges(table).find,
     findEarlierAward: (unitId, id) => table.get(EarlierAward, entryKeys.earlierAward(unitId, id)),
+    findEarlierAwardById: dynamoEarlierAwards(table, clock).find,
     listEarlierAwards: dynamoEarlierAwards(table, clock).listByState,
     listStalls: dynamoStalls(table).listBySeverity,
     listOpenObjections: (cursor) => listObjectionPage(table, cursor),

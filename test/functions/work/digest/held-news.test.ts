@@ -82,3 +82,16 @@ it("leaves out the held news whose page none of a person's present seats can ope
   const { text } = deps.mails.find(({ kind, to }) => kind === "daily" && to.personId === "hoa")!;
   expect(Object.values(paths).filter((path) => text.includes(path))).toEqual([paths["own-dossier"], "/receipts"]);
 });
+
+it("sends a reviewer no held news of another province's entry, or of the desk", async ({ onTestFinished }) => {
+  const deps = await homeFixture();
+  onTestFinished(() => deps.close());
+  await deps.enterEarlierAward(1);
+  deps.setNow("2022-10-11T01:00:00.000Z");
+  const linking = (personId: string, path: string) => ({ ...newsFor(personId), text: `${deps.publicUrl}${path}` });
+  await hold(deps, [
+    ...["hoa", "lan", "binh"].map((personId) => linking(personId, `/earlier-awards/${anId("e", 1)}`)),
+    { ...linking("lan", "/desk"), id: "former-desk" },
+  ]);
+  expect(await sendDailyDigests(deps)).toEqual(["former-desk", "news-for-binh"]);
+});
