@@ -9,6 +9,9 @@ import { scriptPath } from "#infra/installation.ts";
 import { operatorFunctions } from "#infra/operator-functions.ts";
 import { minimalEnv } from "#test/support/child-env.ts";
 
+/** Node can deadlock in `process.exit` while V8 still compiles in the background (nodejs/node#54918). */
+const nodeOptions = ["--no-concurrent-recompilation", "--no-concurrent-sparkplug"];
+
 /** Runs a script beside a data folder, and lists what it has added there. */
 function run(script: string, ...args: string[]) {
   const cwd = mkdtempSync(join(tmpdir(), "command-help-"));
@@ -22,7 +25,11 @@ function run(script: string, ...args: string[]) {
   const env = { ...minimalEnv, DATA_DIR: join(cwd, "data"), PORT: "0", AWS_EC2_METADATA_DISABLED: "true" };
   // The time limit ends a host that was started by mistake.
   const options = { cwd, env, encoding: "utf8", timeout: 120_000 } as const;
-  const { status, stdout, stderr } = spawnSync(process.execPath, [scriptPath(script), ...args], options);
+  const { status, stdout, stderr } = spawnSync(
+    process.execPath,
+    [...nodeOptions, scriptPath(script), ...args],
+    options,
+  );
   return { status, stdout, stderr, written: list().filter((path) => !before.includes(path)) };
 }
 
