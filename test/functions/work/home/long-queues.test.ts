@@ -6,6 +6,7 @@ import { ListMembers } from "#functions/nominations/list/list-members.page.tsx";
 import { listNominations } from "#functions/nominations/list/list-nominations.ts";
 import { loadOwnNominations } from "#functions/nominations/list/own-nominations.ts";
 import { forwardPendingWork } from "#functions/registry/people/forward-pending-work.ts";
+import { notifyNewHolder } from "#functions/registry/seats/notify-new-holder.ts";
 import { sendDailyDigestNow } from "#functions/work/digest/send-daily-digest.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { deskSeat } from "#schemas/work/obligation.ts";
@@ -87,6 +88,7 @@ it("marks a new holder's recusal behind 110 other dossiers", async () => {
   await storeMany(110, "province-review");
   const nominee = { kind: "collective", name: "Văn phòng", organisationId: "lm-kon-tum" } as const;
   const own = await deps.waitAt(111, "province-review", { nominee, due: later });
+  await notifyNewHolder(deps, "lm-kon-tum", ["reviewer"], signedInAs("lan").person);
   const forwarded = await forwardPendingWork(deps, own.holder!, signedInAs("lan").person);
   expect((await deps.nominations.findStage(own.id, own.visit))?.recused).toContain("lan");
   expect((await deps.nominations.findStage(anId("n", 1), own.visit))?.recused).toBeUndefined();
