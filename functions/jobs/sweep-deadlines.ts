@@ -7,7 +7,7 @@ import {
   type ReconcileOutcome,
   type NominationWorkflowState,
 } from "#functions/nominations/stages/reconcile-nomination.ts";
-import { recusalBatchSize, refreshRecusals } from "#functions/nominations/stages/refresh-recusals.ts";
+import { recusalBatchSize, refreshReview } from "#functions/nominations/stages/refresh-recusals.ts";
 import { findVoteClosing } from "#functions/nominations/stages/waiting.rules.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { log } from "#functions/platform/logger.ts";
@@ -175,10 +175,10 @@ async function scanNominations(
       noted,
       async (one) => (await attempt("Move deadline", () => moveDeadline(one), one.id)) ?? one,
     );
-    // A term that begins or ends overnight, a merger and a registry file all change who is recused.
+    // A term that begins or ends overnight, a merger and an import all change who is recused.
     const current = await mapInBatches(
       moved,
-      async (one) => (await attempt("Refresh recusals", () => refreshRecusals(deps, [one]), one.id))?.[0] ?? one,
+      async (one) => (await attempt("Refresh recusals", () => refreshReview(deps, one), one.id)) ?? one,
       recusalBatchSize,
     );
     const loaded = await loadWorkflowStates(deps, current, hasWorkflowFailed ?? (() => false));

@@ -99,6 +99,6 @@ const formActions = (seen: typeof deps) => ({
 });
 
 // A hand-over makes the most: it reads the links of each holder of the seat without lag, at two
-// requests each, and checks the recusals of the reviews that either holder can affect.
+// requests each.
 it("form submissions make the same number of database requests regardless of data volume", () =>
-  expectFewReads(deps, meter, formActions(deps), { requests: 45 }));
+  expectFewReads(deps, meter, formActions(deps), { requests: 35 }));

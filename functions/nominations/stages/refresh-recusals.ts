@@ -7,13 +7,11 @@ import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { StageRecord } from "#schemas/nominations/stage.ts";
 import type { Id } from "#schemas/primitives.ts";
-import type { Person, Seat } from "#schemas/registry/registry.ts";
-import { areOnePerson } from "#schemas/rules/registry/independence.rules.ts";
-import { listPrincipalIds } from "#schemas/rules/registry/own-case.rules.ts";
-import { toLocalDate } from "#schemas/values/dates.ts";
+import { identitiesOf } from "#schemas/rules/registry/independence.rules.ts";
 import { seatKey } from "#schemas/work/obligation.ts";
 import { buildNoReviewerAlerts } from "../dossier/recipients.ts";
 import { saveEdit } from "../lifecycle/save-nomination.ts";
+import { isInReview } from "./desk-actions.rules.ts";
 import { reviewingRoles } from "./pending-work.ts";
 
 export type RefreshRecusalsDeps = Pick<Deps, "clock" | "mailer" | "nominations" | "publicUrl" | "registry">;
@@ -22,49 +20,47 @@ export type RefreshRecusalsDeps = Pick<Deps, "clock" | "mailer" | "nominations" 
 export const recusalBatchSize = 50;
 
 /**
- * Call it after a change to these people's seats or records. It also reaches the reviewers who count
- * as one person with them, by their former or present records, or who stand in for them.
+ * Call it after a change to these people's seats or records. It refreshes their units' dossiers and the reviews at
+ * their seats, and the same for anyone whom they stand in for.
  */
-export async function refreshRecusalsOfPeople(deps: RefreshRecusalsDeps, people: readonly Person[]): Promise<void> {
-  const { clock, registry } = deps;
-  const ids = people.map(({ id }) => id);
-  const [stored, reviewers] = await Promise.all([
-    registry.findPeople(ids),
-    registry.listNonOfficerHolders(toLocalDate(clock.now()), ({ role }) => reviewingRoles.includes(role)),
-  ]);
-  const affected = reviewers.filter(
-    ({ person, role }) =>
-      [...people, ...stored].some((one) => areOnePerson(one, person)) ||
-      listPrincipalIds([role]).some((id) => ids.includes(id)),
-  );
-  await refreshRecusalsAtSeats(deps, [...new Map(affected.map(({ role }) => [seatKey(role), role])).values()]);
+export async function refreshRecusalsOfPeople(deps: RefreshRecusalsDeps, personIds: readonly string[]): Promise<void> {
+  const { nominations, registry } = deps;
+  const loadTerms = async (ids: readonly string[]) => (await mapInBatches(ids, registry.listTermsByPerson)).flat();
+  const [people, ownTerms] = await Promise.all([registry.findPeople(personIds), loadTerms(personIds)]);
+  const principalIds = people.flatMap(identitiesOf).filter((id) => !personIds.includes(id));
+  const terms = [...ownTerms, ...(await loadTerms(principalIds))];
+  const seats = new Map(terms.map((term) => [seatKey(term), term]));
+  const lists = await mapInBatches([...seats.values()], async (seat) => {
+    if (seat.role === "officer") return nominations.listAllByOwner(seat.organisationId);
+    return reviewingRoles.includes(seat.role) ? listAllPages((cursor) => nominations.listByHolder(seat, cursor)) : [];
+  });
+  const waiting = lists.flat().filter(isInReview);
+  await refreshRecusals(deps, [...new Map(waiting.map((one) => [one.id, one])).values()]);
 }
 
-export async function refreshRecusalsAtSeats(deps: RefreshRecusalsDeps, seats: readonly Seat[]): Promise<void> {
-  const held = await mapInBatches(seats, (seat) =>
-    listAllPages((cursor) => deps.nominations.listByHolder(seat, cursor)),
-  );
-  await refreshRecusals(deps, held.flat());
+/** Refreshes one nomination's recusals, and returns it as stored. */
+export async function refreshReview(deps: RefreshRecusalsDeps, nomination: Nomination): Promise<Nomination> {
+  if (!(await findChangedReview(deps, nomination))) return nomination;
+  await refreshRecusals(deps, [nomination]);
+  return (await deps.nominations.find(nomination.id)) ?? nomination;
 }
 
 /**
  * Records which current holders are recused from each pending review, and asks the desk for a
- * reviewer if all of them are. Returns the nominations as stored. All are compared first, because a
- * write drops the request's cache.
+ * reviewer if all of them are. All are compared first, because a write drops the request's cache.
  */
-export async function refreshRecusals(
-  deps: RefreshRecusalsDeps,
-  waiting: readonly Nomination[],
-): Promise<Nomination[]> {
-  const changed = await mapInBatches(waiting, (nomination) => findChangedReview(deps, nomination), recusalBatchSize);
-  const results = await mapInBatches(
-    [...waiting.entries()],
-    async ([index, nomination]) =>
-      (changed[index] && (await retryOnConflict(() => saveRecusals(deps, nomination.id)))) ?? { nomination, mails: [] },
+export async function refreshRecusals(deps: RefreshRecusalsDeps, waiting: readonly Nomination[]): Promise<void> {
+  const outdated = await mapInBatches(
+    waiting,
+    async (nomination) => ((await findChangedReview(deps, nomination)) ? [nomination.id] : []),
     recusalBatchSize,
   );
-  await deps.mailer.sendQueued(...results.flatMap(({ mails }) => mails));
-  return results.map(({ nomination }) => nomination);
+  const alerts = await mapInBatches(
+    outdated.flat(),
+    (id) => retryOnConflict(() => saveRecusals(deps, id)),
+    recusalBatchSize,
+  );
+  await deps.mailer.sendQueued(...alerts.flat());
 }
 
 /** Returns a pending review with today's recusals, if they differ from the stored ones. */
@@ -78,16 +74,11 @@ export async function findChangedReview(
   return (current.recused ?? []).join() === (stage.recused ?? []).join() ? undefined : current;
 }
 
-async function saveRecusals(
-  deps: RefreshRecusalsDeps,
-  id: Id,
-): Promise<{ readonly nomination: Nomination; readonly mails: readonly Mail[] } | undefined> {
+async function saveRecusals(deps: RefreshRecusalsDeps, id: Id): Promise<readonly Mail[]> {
   const nomination = await deps.nominations.find(id);
   const stage = nomination && (await findChangedReview(deps, nomination));
-  if (!nomination || !stage) return undefined;
+  if (!nomination || !stage) return [];
   const mails = await buildNoReviewerAlerts(deps, nomination, stage, `h${stage.version}`);
-  return {
-    nomination: await saveEdit(deps, { before: nomination, after: nomination, events: [], stage, mails }),
-    mails,
-  };
+  await saveEdit(deps, { before: nomination, after: nomination, events: [], stage, mails });
+  return mails;
 }

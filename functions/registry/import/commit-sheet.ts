@@ -1,5 +1,4 @@
 import * as providers from "#functions/adapters/providers.ts";
-import { refreshRecusalsAtSeats } from "#functions/nominations/stages/refresh-recusals.ts";
 import { serveForm } from "#functions/platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { page, type SignedInRequest } from "#functions/platform/page.ts";
@@ -9,7 +8,6 @@ import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { Id } from "#schemas/primitives.ts";
 import type { RegistryImport } from "#schemas/registry/registry-sheet.ts";
-import { deskSeat } from "#schemas/work/obligation.ts";
 import { hasNominationsInProgress, managerActor, loadManagedProvinces } from "../organisations/managed-provinces.ts";
 import { hasBlocVotedSince } from "./check-sheet-blocs.ts";
 import { commitSheetForm } from "./preview/commit-form.rules.ts";
@@ -60,10 +58,7 @@ export async function commitSheet(
   const lines = await registrySheets.listLines(sheet, request.query.get("after") ?? undefined);
   if (sheet.state === "counted") {
     const progress = await registrySheets.resumeImport(writeBudgetSeconds, sheet.id);
-    if (progress === 1) {
-      if (!request.query.has("after")) await refreshReviews(deps, sheet);
-      return htmlReply(pageContext, CommitSheetPage, { sheet, lines });
-    }
+    if (progress === 1) return htmlReply(pageContext, CommitSheetPage, { sheet, lines });
     const reply = await htmlReply(pageContext, SheetProgressPage, { progress });
     return { ...reply, headers: { ...reply.headers, refresh: "1" } };
   }
@@ -91,13 +86,6 @@ export async function commitSheet(
       return path;
     },
   });
-}
-
-/** A unit's new officer may count as one person with a reviewer. If nobody waits for the last row, the sweep does this. */
-async function refreshReviews(deps: DepsFrom<typeof dependencies>, { provinces }: RegistryImport): Promise<void> {
-  const alliances = (await deps.registry.listAlliances()).filter(({ province }) => provinces.includes(province));
-  const seats = alliances.map(({ id }) => ({ role: "reviewer", organisationId: id }) as const);
-  await refreshRecusalsAtSeats(deps, [deskSeat, ...seats]);
 }
 
 const toLogFacts = ({ id, provinces, counts, blocs }: RegistryImport) => ({

@@ -26,6 +26,7 @@ export async function answerJoinRequestAsManager(
     loadManagedProvinces(deps, viewer),
     deps.registry.findOrganisation(params.organisation),
   ]);
+  // The desk may also answer for a merged province whose units have not moved yet.
   const isManaged = provinces.some((province) => province === unit?.province);
   const seat = findDeskSeat(viewer) ?? (isManaged ? findViewerSeat(viewer, ["reviewer"]) : undefined);
   if (!seat || !unit) throw new NotFound("Unit was not found in a province that the viewer manages");

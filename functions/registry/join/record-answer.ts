@@ -109,7 +109,7 @@ export const confirmRequest = async (
     },
   );
   await deps.mailer.sendQueued(...mails);
-  if (needsOfficerRole) await refreshRecusalsOfPeople(deps, [applicant]);
+  if (needsOfficerRole) await refreshRecusalsOfPeople(deps, [applicant.id]);
   // The answer is already stored; the sweep retries anything that fails here.
   await completeUnitJoin(deps, answeredRequest.unit).catch((error: unknown) => {
     reportFailure(error, {

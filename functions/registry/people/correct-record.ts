@@ -58,7 +58,7 @@ export async function followUpOnCorrection(
 ): Promise<void> {
   const { was, now, occasion } = correction;
   await deps.mailer.sendQueued(...recordCorrectedMails(correction));
-  await refreshRecusalsOfPeople(deps, [{ ...now, ...was }]);
+  await refreshRecusalsOfPeople(deps, [now.id]);
   if (was.email === now.email) return;
   const seats = await deps.registry.listSeatsByPerson(now.id, toLocalDate(deps.clock.now()));
   await refreshVoterChangesAtSeats(deps, seats);

@@ -23,7 +23,7 @@ export async function notifyNewHolder(
 ): Promise<void> {
   const { registry, clock, mailRecords } = deps;
   const day = toLocalDate(clock.now());
-  await refreshRecusalsOfPeople(deps, [newHolder]);
+  await refreshRecusalsOfPeople(deps, [newHolder.id]);
   for (const role of roles) {
     const seat = { role, organisationId };
     const holders = await registry.listSeatHolders(seat, day);

@@ -6,7 +6,7 @@ import { mayBeSamePerson } from "./same-person.rules.ts";
 type Affiliated = Pick<Account, "id" | "ties">;
 
 /** The account's id, and those of the holders who may control it as their stand-in. */
-const identitiesOf = ({ id, ties: affiliations = [] }: Affiliated): string[] => [
+export const identitiesOf = ({ id, ties: affiliations = [] }: Affiliated): string[] => [
   id,
   ...affiliations.filter(({ until }) => until === undefined).map(({ personId }) => personId),
 ];

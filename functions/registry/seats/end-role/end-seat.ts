@@ -48,6 +48,6 @@ export async function endSeat(
   await registry.endSeat({ ...role, until: lastDay }, { actor, facts, proposal, mails, precondition });
   await mailer.sendQueued(...mails);
   await refreshVoterChangesAtSeats(deps, [role]);
-  await refreshRecusalsOfPeople(deps, [person]);
+  await refreshRecusalsOfPeople(deps, [person.id]);
   if (lastDay === yesterday) await recordStallsAtSeats(deps, [role]);
 }

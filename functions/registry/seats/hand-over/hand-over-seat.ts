@@ -96,8 +96,8 @@ export async function followUpOnHandOver(
     Pick<Deps, "ballotBoxes" | "decisions" | "hasher" | "links" | "mode" | "seatChanges" | "seating">,
   { seat, from, next, by, occasion }: CompletedHandOver,
 ): Promise<ForwardedWork> {
+  await refreshRecusalsOfPeople(deps, [from.id, next.id]);
   await deps.mailer.send(...(await buildHandOverMails(deps, { seat, from, next, occasion })));
-  await refreshRecusalsOfPeople(deps, [from, next]);
   const work = await forwardPendingWork(deps, seat, next);
   await handOverSeatInSessions(deps, { seat, from: from.id, next, by });
   await refreshVoterChangesAtSeats(deps, [seat]);

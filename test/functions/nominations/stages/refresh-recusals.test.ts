@@ -58,13 +58,13 @@ describe("a reviewer who gains a conflict of interest while a review waits", () 
       "she names the officer as her stand-in for another seat": () => nameOfficersStandIn("10/10/2022"),
       "that stand-in's term begins later": () => nameOfficersStandIn("17/10/2022"),
       "the officer's name is corrected to hers": () => rename("hoa", { ...lan, email: "hoa@poko.example" }),
-      "a spreadsheet makes that account the officer": async () => {
+      "the sweep follows a spreadsheet that makes that account the officer": async () => {
         const sheets = registrySheetDriver(deps);
         const rows = await sheets.download("admin", "province=Kon Tum");
         const row = { ...rows.find(({ id }) => id === "htx-po-ko"), officers: lan.name, emails: secondAccount.email };
         const { path } = await sheets.upload("admin", [row]);
         await sheets.review("admin", path, reason);
-        await sheets.review("admin", path);
+        await sweepDeadlines(deps);
       },
       "her term as officer begins overnight": async () => {
         await makeOfficer("lan", "htx-po-ko", { from: "2022-10-11" });
@@ -79,7 +79,7 @@ describe("a reviewer who gains a conflict of interest while a review waits", () 
     expect(listAlerted()).toEqual(["desk"]);
   });
 
-  it("takes her stand-in with her", async () => {
+  it("includes a reviewer who stands in for the unit's new officer", async () => {
     const term = { role: "reviewer", until: "2022-10-20", isStandIn: true, givenBy: ["khac"] };
     await deps.registry.saveEdit(
       { roles: [{ personId: "binh", organisationId: "lm-kon-tum", from: "2022-10-01", ...term }] },
