@@ -17,6 +17,8 @@ export type TableRow = {
   readonly cells: readonly (TableCell | undefined)[];
   /** The row is hidden or filtered out. */
   readonly hidden?: true;
+  /** What is struck out, by column. It is not part of `cells`. */
+  readonly struck?: Readonly<Record<number, TableCell>>;
   /** In a CSV file: a space follows an unquoted separator, as in a sentence. */
   readonly spaced?: true;
 };
@@ -44,6 +46,8 @@ export const TableNote = z.object({
     "hidden-sheets",
     "other-sheets",
     "hidden-rows",
+    "struck-rows",
+    "struck-cells",
     "hidden-columns",
     "other-columns",
     "compared-columns",

@@ -4,17 +4,20 @@ import type { ZipEntry } from "../inspection/zip-entries.ts";
 import { type CellFormatter, toSerialDay } from "./display-cell.ts";
 import { type AttributeReader, copyCellText, isTrue, streamXml } from "./stream-xml.ts";
 import type { TableBudget } from "./table-limits.ts";
+import { createRunCollector, joinRuns, type RichText } from "./text-runs.ts";
+
+export type CellStyle = { readonly format: CellFormatter; readonly struck: boolean };
 
 export type WorkbookContext = {
-  readonly strings: readonly string[];
+  readonly strings: readonly RichText[];
   /** By style index. */
-  readonly formatters: readonly CellFormatter[];
+  readonly styles: readonly CellStyle[];
   readonly uses1904Dates: boolean;
   /** Set by programs that cannot calculate. Some of them store 0 as every formula's result. */
   readonly recalculatesOnLoad: boolean;
 };
 
-type StoredCell = { type: string; style: number; hasFormula: boolean; value: string | undefined };
+type StoredCell = { type: string; style: number; isStruck: boolean; hasFormula: boolean; value: string | undefined };
 
 const maxColumns = 16_384;
 const maxRanges = 200_000;
@@ -24,18 +27,25 @@ export const readSheet = async (entry: ZipEntry, workbook: WorkbookContext, budg
   const { rows, add } = budget.collectRows();
   const merges: MergedRange[] = [];
   const hiddenColumns: ColumnRange[] = [];
-  let [number, column, hidden] = [0, -1, false];
+  let [number, column, hidden, isRowStruck] = [0, -1, false, false];
+  let struck: Record<number, TableCell> | undefined;
+  const runs = createRunCollector(budget);
   let cells: (TableCell | undefined)[] = [];
-  let stored: StoredCell = { type: "n", style: 0, hasFormula: false, value: undefined };
+  let stored: StoredCell = { type: "n", style: 0, isStruck: false, hasFormula: false, value: undefined };
   const open = (name: string, attribute: AttributeReader): void => {
+    runs.open(name, attribute);
+    const hasStruckStyle = (): boolean => workbook.styles[Number(attribute("s") ?? 0)]?.struck === true;
     if (name === "c") {
+      // Programs differ on whether a cell without a style shows its row's. Leaving it out is noted; reading it is not.
+      const isStruck = hasStruckStyle() || (isRowStruck && attribute("s") === undefined);
       column = parseAddress(attribute("r"))?.column ?? column + 1;
       const style = Number(attribute("s") ?? 0);
-      stored = { type: attribute("t") ?? "n", style, hasFormula: false, value: undefined };
+      stored = { type: attribute("t") ?? "n", style, isStruck, hasFormula: false, value: undefined };
     } else if (name === "row") {
       const next = Number(attribute("r") ?? number + 1);
       if (!Number.isSafeInteger(next) || next <= number) throw new InvalidFile("damaged", "row");
       [number, column, hidden, cells] = [next, -1, isHidden(attribute, "ht"), []];
+      [isRowStruck, struck] = [hasStruckStyle(), undefined];
     } else if (name === "col" && isHidden(attribute, "width"))
       hiddenColumns.push({
         left: Number(attribute("min")) - 1,
@@ -46,17 +56,19 @@ export const readSheet = async (entry: ZipEntry, workbook: WorkbookContext, budg
       throw new InvalidFile("decompression-bomb", "ranges");
   };
   const close = (name: string, text: string, parent: string): void => {
-    if (name === "v" || (name === "t" && parent !== "rPh")) {
+    runs.close(name, text, parent);
+    if (name === "v") {
       budget.spendText(text);
       stored.value = (stored.value ?? "") + text;
     } else if (name === "f") stored.hasFormula = true;
     else if (name === "c") {
-      const cell = displayCell(stored, workbook);
-      if (stored.type === "s" && typeof cell === "string") budget.spendText(cell);
+      const [cell, removed] = displayCell(stored, runs.take(), workbook);
+      if (stored.type === "s") for (const part of [cell, removed]) if (typeof part === "string") budget.spendText(part);
       if (cell !== "") cells[column] = cell;
-    } else if (name === "row" && cells.length > 0)
+      if (removed !== "") (struck ??= {})[column] = removed;
+    } else if (name === "row" && (cells.length > 0 || struck))
       // The copy has no spare capacity.
-      add({ number, cells: cells.slice(), ...(hidden && { hidden }) });
+      add({ number, cells: cells.slice(), ...(hidden && { hidden }), ...(struck && { struck }) });
   };
   await streamXml(entry, budget, { open, close });
   return { rows, merges, hiddenColumns, delimited: false };
@@ -65,16 +77,33 @@ export const readSheet = async (entry: ZipEntry, workbook: WorkbookContext, budg
 const isHidden = (attribute: AttributeReader, size: "ht" | "width"): boolean =>
   isTrue(attribute("hidden")) || Number(attribute(size)) === 0;
 
-const displayCell = (stored: StoredCell, workbook: WorkbookContext): TableCell => {
+/** Returns what a cell displays: first what stands, then what is struck out. */
+const displayCell = (stored: StoredCell, inline: RichText, workbook: WorkbookContext): [TableCell, TableCell] => {
+  const rich = stored.type === "s" && stored.value ? workbook.strings[Number(stored.value)] : inline;
+  if (rich === undefined) throw new InvalidFile("damaged", "cell");
+  const format = (value: string | number): TableCell =>
+    value === "" ? "" : (workbook.styles[stored.style]?.format(value) ?? value);
+  if (typeof rich !== "string") {
+    const pick = (struck: boolean) => joinRuns(rich.filter((run) => (run.struck ?? stored.isStruck) === struck));
+    return [format(pick(false)), pick(true)];
+  }
+  const cell = rich !== "" || stored.type === "s" ? format(rich) : displayValue(stored, workbook, format);
+  return stored.isStruck ? ["", cell] : [cell, ""];
+};
+
+const displayValue = (
+  stored: StoredCell,
+  workbook: WorkbookContext,
+  format: (value: string | number) => TableCell,
+): TableCell => {
   const { type, value = "" } = stored;
   if (lacksResult(stored, workbook)) return { kind: "uncalculated" };
   if (value === "") return "";
   if (type === "b") return isTrue(value) ? "TRUE" : "FALSE";
   if (type === "e") return copyCellText(value);
   const parsed = parseValue(type, value, workbook);
-  if (parsed === undefined || (typeof parsed === "number" && !Number.isFinite(parsed)))
-    throw new InvalidFile("damaged", "cell");
-  return workbook.formatters[stored.style]?.(parsed) ?? parsed;
+  if (typeof parsed === "number" && !Number.isFinite(parsed)) throw new InvalidFile("damaged", "cell");
+  return format(parsed);
 };
 
 const lacksResult = ({ hasFormula, type, value }: StoredCell, workbook: WorkbookContext): boolean =>
@@ -83,8 +112,7 @@ const lacksResult = ({ hasFormula, type, value }: StoredCell, workbook: Workbook
     (value === "" && type !== "str") ||
     (value === "0" && type === "n" && workbook.recalculatesOnLoad));
 
-const parseValue = (type: string, value: string, { strings, uses1904Dates }: WorkbookContext) => {
-  if (type === "s") return strings[Number(value)];
+const parseValue = (type: string, value: string, { uses1904Dates }: WorkbookContext) => {
   if (type === "d") return toSerialDay(value, uses1904Dates);
   return type === "n" ? Number(value) : copyCellText(value);
 };

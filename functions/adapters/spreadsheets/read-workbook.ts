@@ -3,9 +3,10 @@ import type { Table, UnreadableFile } from "#schemas/documents/table.ts";
 import { InvalidFile } from "../inspection/invalid-file.ts";
 import { readZipEntries, readZipEntry, streamZipEntry, type ZipEntry } from "../inspection/zip-entries.ts";
 import { type CellFormatter, createCellFormatter } from "./display-cell.ts";
-import { readSheet } from "./read-sheet.ts";
+import { type CellStyle, readSheet } from "./read-sheet.ts";
 import { copyCellText, isTrue, streamXml } from "./stream-xml.ts";
 import type { TableBudget } from "./table-limits.ts";
+import { createRunCollector, isStrikeOn, type RichText } from "./text-runs.ts";
 
 type SheetEntry = { readonly name: string; readonly hidden: boolean; readonly entry: ZipEntry };
 type PartFinder = (path: string) => ZipEntry | undefined;
@@ -31,7 +32,7 @@ export const readWorkbook = async (
   const context = {
     ...settings,
     strings: await readSharedStrings(findPart("xl/sharedStrings.xml"), budget),
-    formatters: await readFormatters(findPart("xl/styles.xml"), settings.uses1904Dates, budget),
+    styles: await readStyles(findPart("xl/styles.xml"), settings.uses1904Dates, budget),
   };
   const active = sheets[activeIndex];
   const visible = sheets
@@ -87,34 +88,36 @@ const readSheetList = async (findPart: PartFinder, budget: TableBudget) => {
   return { sheets, ...settings };
 };
 
-const readSharedStrings = async (entry: ZipEntry | undefined, budget: TableBudget): Promise<string[]> => {
-  const strings: string[] = [];
+const readSharedStrings = async (entry: ZipEntry | undefined, budget: TableBudget): Promise<RichText[]> => {
+  const strings: RichText[] = [];
+  const runs = createRunCollector(budget);
   await streamXml(entry, budget, {
-    open: (name) => {
+    open: runs.open,
+    close: (name, text, parent) => {
+      runs.close(name, text, parent);
       if (name !== "si") return;
       budget.zip.spend();
-      strings.push("");
-    },
-    close: (name, text, parent) => {
-      // `rPh` holds Japanese phonetic guides, which are not cell text.
-      if (name !== "t" || parent === "rPh") return;
-      budget.spendText(text);
-      strings.push((strings.pop() ?? "") + copyCellText(text));
+      strings.push(runs.take());
     },
   });
   return strings;
 };
 
-const readFormatters = async (
+const readStyles = async (
   entry: ZipEntry | undefined,
   uses1904Dates: boolean,
   budget: TableBudget,
-): Promise<CellFormatter[]> => {
+): Promise<CellStyle[]> => {
   const codes = new Map<string, string>();
   const byId = new Map<string, CellFormatter>();
-  const formatters: CellFormatter[] = [];
+  const styles: CellStyle[] = [];
+  const struckFonts = new Set<number>();
+  let font = -1;
   await streamXml(entry, budget, {
-    open: (_name, attribute, parent) => {
+    open: (name, attribute, parent) => {
+      if (parent === "fonts") font += 1;
+      // The fonts of conditional formats follow the styles, so they are too late to count here.
+      if (name === "strike" && isStrikeOn(attribute)) struckFonts.add(font);
       if (parent !== "numFmts" && parent !== "cellXfs") return;
       budget.zip.spend(styleCost);
       const id = attribute("numFmtId") ?? "0";
@@ -126,10 +129,10 @@ const readFormatters = async (
       }
       const formatter = byId.get(id) ?? createCellFormatter(id, codes.get(id), uses1904Dates);
       byId.set(id, formatter);
-      formatters.push(formatter);
+      styles.push({ format: formatter, struck: struckFonts.has(Number(attribute("fontId") ?? 0)) });
     },
   });
-  return formatters;
+  return styles;
 };
 
 /** Tells a used sheet from an empty "Sheet2" without parsing it. */

@@ -49,6 +49,8 @@ export const spreadsheetMessages = defineMessages({
       "hidden-sheets": "Trang tính ẩn, không đọc",
       "other-sheets": "Trang tính khác, không đọc",
       "hidden-rows": "Hàng bị ẩn hoặc bị lọc, không đọc",
+      "struck-rows": "Hàng có tên bị gạch ngang, không đọc",
+      "struck-cells": "Chữ bị gạch ngang trong ô, không đọc",
       "hidden-columns": "Cột bị ẩn, không đọc",
       "other-columns": "Cột không có trong mẫu, không đọc",
       "compared-columns":
@@ -114,6 +116,8 @@ export const spreadsheetMessages = defineMessages({
       "hidden-sheets": "Hidden sheets, not read",
       "other-sheets": "Other sheets, not read",
       "hidden-rows": "Hidden or filtered rows, not read",
+      "struck-rows": "Rows whose name is struck out, not read",
+      "struck-cells": "Struck-out text in cells, not read",
       "hidden-columns": "Hidden columns, not read",
       "other-columns": "Columns that the template does not have, not read",
       "compared-columns":

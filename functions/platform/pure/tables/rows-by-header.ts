@@ -10,6 +10,7 @@ import { enterGroup, type Group, readGroup } from "./groups.ts";
 import { type ResolvedRow, resolveMergedRows } from "./merged-rows.ts";
 import { type ProblemCell, findProblemCells, findShiftedRows } from "./problem-cells.ts";
 import { findRepeatedHeaders } from "./repeated-headers.ts";
+import { dropStruckRows } from "./struck-rows.ts";
 import { buildNote } from "./table-notes.ts";
 
 /** Describes a kind of table: people, cooperatives or a scoring scale. */
@@ -68,7 +69,8 @@ export const readRowsByHeader = <Column extends string>(
   const headerEnd = header.rows.at(-1)?.number ?? 0;
   const [keyIndex = 0] = header.indexes.get(spec.key) ?? [];
   const columns = [...header.indexes.values()];
-  const body = resolveMergedRows(table, { headerEnd, columns, keyIndex });
+  const resolved = resolveMergedRows(table, { headerEnd, columns, keyIndex });
+  const { body, notes: struckNotes } = dropStruckRows(table, resolved, header.indexes.get(spec.key) ?? []);
   const isHidden = memoiseByIndex((index) => isHiddenColumn(table, index));
   const layout = { spec, header, isHidden };
   const repeated = findRepeatedHeaders(table, body, layout);
@@ -114,6 +116,7 @@ export const readRowsByHeader = <Column extends string>(
   });
   const joined = [...indexes.values()].filter(({ length }) => length > 1).flat();
   const notes = [
+    ...struckNotes,
     ...buildNote("split-cells", table.delimited ? findSplitRows(records, header) : []),
     ...buildNote("placeholders", findPlaceholders(records, indexes)),
     ...buildNote(

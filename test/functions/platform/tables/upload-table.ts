@@ -1,4 +1,5 @@
 import { utils, write, type WorkBook, type WorkSheet } from "@e965/xlsx";
+import { strFromU8, strToU8, unzipSync, zipSync } from "fflate";
 import { readSpreadsheet } from "#functions/adapters/spreadsheets/read-table.ts";
 import { readUploadedTable } from "#functions/platform/http/uploaded-table.ts";
 import type { TableSpec } from "#functions/platform/pure/tables/rows-by-header.ts";
@@ -23,3 +24,9 @@ export const writeSheets = (sheets: Record<string, WorkSheet>, more: Partial<Wor
     { SheetNames: Object.keys(sheets), Sheets: sheets, ...more },
     { type: "buffer", bookSST: true, compression: true },
   ) as Buffer;
+
+/** Replaces text in one part of a workbook. */
+export const editPart = (file: Uint8Array, name: string, from: string | RegExp, to: string): Uint8Array => {
+  const parts = unzipSync(file);
+  return zipSync({ ...parts, [name]: strToU8(strFromU8(parts[name]!).replace(from, to)) });
+};

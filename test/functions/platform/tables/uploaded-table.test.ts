@@ -1,9 +1,8 @@
-import { strFromU8, strToU8, unzipSync, zipSync } from "fflate";
 import { describe, expect, it } from "vitest";
 import { peopleTable } from "#functions/nominations/people-list/people-sheet.rules.ts";
 import { parseSheetDate } from "#functions/registry/import/read-sheet.rules.ts";
 import { decodeUnicode, parseJsonFile } from "#schemas/values/decode-text.ts";
-import { aSheet, uploadTable, writeSheets } from "./upload-table.ts";
+import { aSheet, editPart, uploadTable, writeSheets } from "./upload-table.ts";
 
 const heads = ["Họ và tên", "Chức vụ, đơn vị công tác", "Tóm tắt thành tích"];
 const tuyen = ["Trịnh Thị Tuyền", "Thủ quỹ, HTX Nam Yang", "Thu đủ vốn; tăng 12,5 %"];
@@ -21,10 +20,6 @@ const read = async (file: Uint8Array | string) => {
 const xlsx = (rows: unknown[][], merges: string[] = []) => writeSheets({ A: aSheet(rows, merges) });
 const csv = (rows: readonly string[][], separator = ",") =>
   rows.map((row) => row.map((cell) => `"${cell}"`).join(separator)).join("\r\n");
-const editPart = (file: Uint8Array, name: string, from: string | RegExp, to: string) => {
-  const parts = unzipSync(file);
-  return zipSync({ ...parts, [name]: strToU8(strFromU8(parts[name]!).replace(from, to)) });
-};
 const splitName = ([name = "", ...rest]: string[]) => [...name.split(/ (?=\S+$)/u), ...rest];
 
 describe("the header", () => {
