@@ -72,7 +72,8 @@ export type MailRecordStore = {
   readonly listDelayed: (now: Instant, cursor?: string) => Lagging<Page<Pick<MailRecord, "name">>>;
   /** Returns when the oldest queued email was due. That may be in the future. */
   readonly findOldestUnsentTime: () => Lagging<Instant | undefined>;
-  readonly resolveBounces: () => Promise<void>;
+  /** Stops listing the bounces, of one person or of all, after which an email was delivered. */
+  readonly resolveBounces: (recipientId?: string) => Promise<void>;
   /** Lists the oldest emails held for a person's daily digest, with their content. */
   readonly listHeldForDailyDigest: (personId: string) => Lagging<MailRecord[]>;
   /** Lists the ids of the people who have emails held for a daily digest. */

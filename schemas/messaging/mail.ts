@@ -133,6 +133,9 @@ export const Mail = z.object({
 });
 export type Mail = z.infer<typeof Mail>;
 
+/** Matches the mail id, so that notices queued by earlier releases are recognised too. */
+export const isNoticeToFormerAddress = ({ id }: Pick<Mail, "id">): boolean => /^record-corrected-.+-old/u.test(id);
+
 /** Why an email failed, where that was not a permanent refusal of its address. */
 export const MailFailure = z.enum(["temporary", "tls", "complaint"]);
 export type MailFailure = z.infer<typeof MailFailure>;

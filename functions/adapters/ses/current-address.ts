@@ -1,13 +1,10 @@
-import type { Mail, MailKind } from "#schemas/messaging/mail.ts";
+import { isNoticeToFormerAddress, type Mail, type MailKind } from "#schemas/messaging/mail.ts";
 import { Person } from "#schemas/registry/registry.ts";
 import { keys } from "../dynamodb/keys.ts";
 import type { WorkTable } from "../dynamodb/work-table.ts";
 
 /** A code proves access to the address that it was asked for. */
 const codeKinds = new Set<MailKind>(["sign-in-code", "join-code", "objection-code", "first-administrator"]);
-
-/** Matches the mail id, so that notices queued by earlier releases are recognised too. */
-const isNoticeToFormerAddress = ({ id }: Mail): boolean => /^record-corrected-.+-old/u.test(id);
 
 /**
  * Addresses an email to where the registry has its recipient now. Sessions, links and the outbox

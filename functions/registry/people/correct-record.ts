@@ -65,4 +65,5 @@ export async function followUpOnCorrection(
   for (const seat of seats) await forwardPendingWork(deps, seat, now, `c${occasion}`);
   await inviteAtNewAddress(deps, now.id, occasion);
   await resendMovedLinks(deps, now, was.email, occasion);
+  await deps.mailRecords.resolveBounces(now.id);
 }

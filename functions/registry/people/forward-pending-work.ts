@@ -22,7 +22,7 @@ const maxMailsPerRequest = 100;
 /**
  * Notifies a seat's new holder, and only them, of all its pending work. The previous holder's links
  * are already void, because they name a person who no longer holds the seat. Pass `occasion` to
- * resend the list when the recipient cannot open today's email.
+ * resend the list and the signing requests, when the recipient cannot open the earlier emails.
  */
 export async function forwardPendingWork(
   deps: DailyDigestDeps & Pick<Deps, "decisions" | "mode">,
@@ -38,7 +38,7 @@ export async function forwardPendingWork(
   await sendDailyDigestNow(deps, newHolder, occasion);
   const unsigned = await loadUnsignedDecisions(deps, seat);
   const requests = await mapInBatches(unsigned.slice(0, maxMailsPerRequest), async (decision) =>
-    (await shouldRequestSignature(decision.id)) ? buildSignatureRequestMails(deps, decision, true) : [],
+    (await shouldRequestSignature(decision.id)) ? buildSignatureRequestMails(deps, decision, true, occasion) : [],
   );
   await deps.mailer.send(...filterMailsFor(newHolder, requests.flat()));
   const left = Math.max(0, unsigned.length - maxMailsPerRequest);

@@ -89,7 +89,7 @@ export type PersonCorrection = {
 };
 
 /**
- * Builds the emails that report a corrected record: one to the old address, and one to the new
+ * Builds the emails that report a corrected record: one to the current address, and one to the former
  * address if it changed.
  */
 export const recordCorrectedMails = ({ was, now, by, reason, occasion }: PersonCorrection): Mail[] => {
@@ -109,8 +109,15 @@ export const recordCorrectedMails = ({ was, now, by, reason, occasion }: PersonC
     ...(emailChanged ? [{ kind: "paragraph", text: corrected.moved } as const] : []),
     { kind: "paragraph", text: corrected.ifUnexpected },
   ];
-  const recipients = { old: { ...now, email: was.email }, ...(emailChanged && { new: now }) };
-  return Object.entries(recipients).map(([label, to]) =>
-    buildRoleMail("seat-changed", `record-corrected-${occasion}-${label}`, to, corrected.subject, blocks),
-  );
+  const buildMail = (label: string, email: string) =>
+    buildRoleMail(
+      "seat-changed",
+      `record-corrected-${occasion}-${label}`,
+      { ...now, email },
+      corrected.subject,
+      blocks,
+    );
+  // Like a digest, this one shows whether the person can be reached at all.
+  const current = { ...buildMail("new", now.email), about: [now.id] };
+  return emailChanged ? [buildMail("old", was.email), current] : [current];
 };

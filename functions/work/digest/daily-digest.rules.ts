@@ -46,7 +46,8 @@ export function selectDailyDigest(
   const hasNews = (task: Task) => isNews(findNewsTime(task, now) ?? "", last);
   const tasksOf = (kind: WorkKind) => allRows.find((row) => row.kind === kind)?.tasks ?? [];
   const [reviews, returned] = [tasksOf("review"), tasksOf("revision")];
-  const dossiers = [...reviews, ...returned].filter(hasNews);
+  // A return has its own email, which a new holder or a new address never got.
+  const dossiers = [...reviews.filter(hasNews), ...returned.filter((task) => last.at === "" || hasNews(task))];
   const rows = allRows
     .filter(({ kind }) => kind !== "review" && kind !== "revision")
     .flatMap((row) => {

@@ -50,9 +50,9 @@ export const dynamoMailRecords = (table: WorkTable): MailRecordStore => ({
     const rows = await table.queryAllLagging(QueuedRow, { ...query, projection: ["id", "at"] }, maxQueuedMails);
     return rows.find(({ at }) => at !== undefined)?.at;
   },
-  resolveBounces: async () => {
+  resolveBounces: async (recipientId) => {
     const undelivered = (await table.queryAllLagging(UndeliveredRow, undeliveredQuery)).filter(
-      ({ state }) => state === "bounced",
+      ({ state, personId }) => state === "bounced" && (recipientId === undefined || personId === recipientId),
     );
     const resolvedKeys = await mapInBatches(undelivered, async ({ id, personId, about, at }) => {
       const later = await mapInBatches([...about, personId], (subjectId) => createListBySubject(table)(subjectId));

@@ -1,6 +1,6 @@
 import { StaleWrite } from "#functions/platform/pure/errors.ts";
 import { mapInBatches, splitIntoBatches } from "#functions/platform/pure/map-in-batches.ts";
-import { type Mail, MailRecord } from "#schemas/messaging/mail.ts";
+import { isNoticeToFormerAddress, type Mail, MailRecord } from "#schemas/messaging/mail.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { indexPartitions } from "../index-partitions.ts";
 import { buildMailAddressKeys } from "../indexes/address-keys.ts";
@@ -47,7 +47,8 @@ export const buildMailItem = (record: MailRecord) => {
       dueSK: `${mayWait ? `${record.personId}#` : ""}${record.at}#${record.id}`,
     }),
     ...(record.state === "bounced" &&
-      !record.madeGood && {
+      !record.madeGood &&
+      !isNoticeToFormerAddress(record) && {
         holderPK: indexPartitions.holderOfDeskAlerts(),
         holderSK: `${record.at}#${record.id}`,
       }),
