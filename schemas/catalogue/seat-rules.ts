@@ -4,6 +4,8 @@
  */
 export const seatRules = {
   deciding: ["chairman", "council-chair", "desk", "administrator"],
+  /** The deciding roles that sign or chair. The desk approves a change to one only as a last resort. */
+  heads: ["chairman", "council-chair"],
   /** The time that the second person has to approve before the proposal lapses. A refusal only falls due. */
   workingDaysToAgree: 5,
   /** How often the approvers of an unanswered refusal are asked again. */

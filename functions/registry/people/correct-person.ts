@@ -13,7 +13,7 @@ import { findSecondApprovers } from "#functions/work/records/load-approvers.ts";
 import type { Person, PersonRole, SeatHolder } from "#schemas/registry/registry.ts";
 import type { OpenVote } from "#schemas/registry/seat-change.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { isDecidingRole, isGuardedSeat } from "#schemas/rules/registry/seat-log.rules.ts";
+import { findMostGuardedSeat } from "#schemas/rules/registry/seat-log.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { assertUnchanged } from "../assert-unchanged.ts";
 import { loadManagedOrganisation } from "../organisations/managed-provinces.ts";
@@ -192,7 +192,7 @@ const findGuardedSeat = async (
   corrects: Person,
   seats: readonly PersonRole[],
 ): Promise<Guard | undefined> => {
-  const guarded = seats.find(({ role }) => isDecidingRole(role)) ?? seats.find(isGuardedSeat);
+  const guarded = findMostGuardedSeat(seats);
   const [isGuarded, voting] = await Promise.all([
     guarded !== undefined && needsSecondApproval(deps, guarded, { id: personId }),
     findVotingSeat(deps, corrects, seats),

@@ -4,6 +4,7 @@ import type { Person, PersonRole, RoleName, SeatHolder } from "#schemas/registry
 import type { Proposal } from "#schemas/registry/seat-change.ts";
 import { areIndependent } from "#schemas/rules/registry/independence.rules.ts";
 import { mayBeSamePerson } from "#schemas/rules/registry/same-person.rules.ts";
+import { isHeadSeat } from "#schemas/rules/registry/seat-log.rules.ts";
 
 /**
  * The parts of a proposal that determine who may approve it. `from` and `to` may not be known yet.
@@ -63,11 +64,21 @@ export const selectSecondApprovers = (
 const isRecipient = ({ person }: SeatHolder, { to, from }: ProposalParties): boolean =>
   to !== undefined && person.id !== from && (to.personId === person.id || mayBeSamePerson(to, person));
 
+/**
+ * Whether the desk approves when nobody else may. Without it, a sole administrator could never appoint
+ * the first chairman after the initial setup. It never overrules a head who is only affiliated.
+ */
+export function mayDeskApprove({ seat, by }: ProposalParties, holders: readonly SeatHolder[]): boolean {
+  const heads = holders.filter(({ role }) => isHeadSeat(role));
+  const isHeldByHead = heads.some(({ role }) => role.role === seat.role);
+  return !isHeldByHead || heads.every(({ person }) => person.id === by.personId);
+}
+
 /** The roles that are asked in addition once a proposal has been renewed. */
 export const rolesAskedAfterLapse = {
   allowed: [],
-  heads: ["chairman", "council-chair"],
-  council: ["chairman", "council-chair", "council-member"],
+  heads: seatRules.heads,
+  council: [...seatRules.heads, "council-member"],
 } as const satisfies Record<NonNullable<Proposal["renewal"]>, readonly RoleName[]>;
 
 /**

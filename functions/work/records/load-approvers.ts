@@ -1,9 +1,11 @@
 import type { Deps } from "#functions/ports/deps.ts";
 import {
+  mayDeskApprove,
   type ProposalParties,
   rolesAskedAfterLapse,
   selectSecondApprovers,
 } from "#functions/registry/second-approval/second-approval.rules.ts";
+import { seatRules } from "#schemas/catalogue/seat-rules.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
 import type { RoleName, Seat, SeatHolder } from "#schemas/registry/registry.ts";
 import { isDecidingRole, isGuardedSeat } from "#schemas/rules/registry/seat-log.rules.ts";
@@ -36,7 +38,7 @@ export async function findSecondApprovers(
     ? holdersOfRoles("administrator")
     : holdersOfRoles("administrator", "desk");
   const pool = isGuardedSeat(parties.seat)
-    ? { holders, overseers, heads: holdersOfRoles("chairman", "council-chair") }
+    ? { holders, overseers, heads: holdersOfRoles(...seatRules.heads) }
     : {
         // A reviewer appoints a unit's other officers alone, so they are no second person.
         holders: holders.filter(({ person }) => person.id === parties.from),
@@ -47,8 +49,7 @@ export async function findSecondApprovers(
   const select = (heads: readonly SeatHolder[]) =>
     selectSecondApprovers(parties, { ...pool, heads, afterLapse, accounts }, parties.at ?? clock.now());
   const approvers = select(pool.heads);
-  // Without the desk, a sole administrator could never appoint the first chairman after the initial setup.
-  return approvers.length > 0 ? approvers : select(holdersOfRoles("desk"));
+  return approvers.length === 0 && mayDeskApprove(parties, guarded) ? select(holdersOfRoles("desk")) : approvers;
 }
 
 async function loadReviewers(

@@ -2,6 +2,7 @@ import type { Instant, LocalDate } from "../../primitives.ts";
 import type { Account, PersonRole } from "../../registry/registry.ts";
 import { toLocalDate } from "../../values/dates.ts";
 import { mayBeSamePerson } from "./same-person.rules.ts";
+import { isDecidingRole } from "./seat-log.rules.ts";
 
 type Affiliated = Pick<Account, "id" | "ties">;
 
@@ -31,6 +32,13 @@ function areAffiliated(a: Affiliated, b: Affiliated, day: LocalDate): boolean {
     ties.some(({ personId, until = day }) => until >= day && identitiesOf(other).includes(personId));
   return a.id === b.id || mayControl(a, b) || mayControl(b, a);
 }
+
+/**
+ * Whether a person's seats keep a further one from affiliating them. Otherwise an administrator could
+ * disqualify any approver by making them a reviewer.
+ */
+export const holdsDecidingSeat = (heldTerms: readonly PersonRole[]): boolean =>
+  heldTerms.some(({ role, isStandIn }) => isDecidingRole(role) && !isStandIn);
 
 type Naming = {
   readonly standIn: Affiliated;

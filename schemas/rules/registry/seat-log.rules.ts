@@ -16,6 +16,13 @@ export const isDecidingRole = (role: string): boolean => seatRules.deciding.some
 export const isGuardedSeat = ({ role }: { readonly role: string }): boolean =>
   isDecidingRole(role) || isVotingRole(role);
 
+export const isHeadSeat = ({ role }: { readonly role: string }): boolean =>
+  seatRules.heads.some((head) => head === role);
+
+/** The seat whose approvers decide on a change to its holder's account, which opens all of the seats. */
+export const findMostGuardedSeat = (seats: readonly PersonRole[]): PersonRole | undefined =>
+  seats.find(isHeadSeat) ?? seats.find(({ role }) => isDecidingRole(role)) ?? seats.find(isGuardedSeat);
+
 /**
  * A decision-making seat as recorded in the seat log: its holder, their email address and the term.
  */

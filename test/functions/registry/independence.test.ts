@@ -221,14 +221,18 @@ it("affiliates a stand-in who is only an officer or a stand-in, or depends on th
   await standInKnown(id, "binh", "reviewer@lm-gia-lai");
   await forms.correct("admin", "lan", { email: "khac@kontum.example" });
   await standInKnown("admin");
+  await forms.appoint("admin", "reviewer", await personOf("admin"), "lm-dak-lak");
+  await standInKnown("lan", "admin", "reviewer@lm-dak-lak");
   // A seat that comes after the naming, even on the same day, changes nothing.
   await forms.appoint("admin", "reviewer", await personOf(id), "lm-dak-lak");
   const expected = [
     [{ personId: "hoa" }],
     [{ personId: "admin", until: "2022-11-08" }, { personId: "lan" }, { personId: "binh" }],
-    [{ personId: "lan" }],
+    [{ personId: "admin" }],
+    // The administrator holds a deciding seat.
+    [],
   ];
-  const load = () => Promise.all(["khac", id, "admin"].map(affiliationsOf));
+  const load = () => Promise.all(["khac", id, "lan", "admin"].map(affiliationsOf));
   expect(await load()).toEqual(expected);
   await migrate();
   expect(await load()).toEqual(expected);

@@ -1,6 +1,6 @@
 import { type Affiliation, Person } from "#schemas/registry/registry.ts";
 import { affiliationsOfAppointment, withAffiliations } from "#schemas/rules/registry/affiliations.rules.ts";
-import { isIndependentStandIn } from "#schemas/rules/registry/independence.rules.ts";
+import { holdsDecidingSeat, isIndependentStandIn } from "#schemas/rules/registry/independence.rules.ts";
 import { keys } from "../keys.ts";
 import { loadRelatedTerms } from "../registry/appointment-affiliations.ts";
 import { SeatListRow } from "../registry/registry-writes.ts";
@@ -46,6 +46,8 @@ async function createReplay(table: WorkTable): Promise<(person: Person) => Promi
   }
 
   async function replay({ term, day, position, heldTerms }: Appointment): Promise<Affiliation[]> {
+    // The held terms include those of this very appointment.
+    if (holdsDecidingSeat(heldTerms.filter(({ from }) => from < day))) return [];
     const namerId = term.givenBy?.[0];
     if (term.isStandIn && namerId !== undefined) {
       const standIn = await loadAccountBefore(term.personId, position);

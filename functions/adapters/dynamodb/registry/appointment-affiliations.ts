@@ -2,7 +2,7 @@ import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
 import { type Affiliation, Person, type PersonRole } from "#schemas/registry/registry.ts";
 import { mayAffiliate, affiliationsOfAppointment } from "#schemas/rules/registry/affiliations.rules.ts";
-import { isIndependentStandIn } from "#schemas/rules/registry/independence.rules.ts";
+import { holdsDecidingSeat, isIndependentStandIn } from "#schemas/rules/registry/independence.rules.ts";
 import { isInForce } from "#schemas/values/dates.ts";
 import { keys } from "../keys.ts";
 import type { WorkTable } from "../work-table.ts";
@@ -36,18 +36,14 @@ export async function loadRelatedTerms(table: WorkTable, roles: readonly PersonR
 }
 
 async function isExempt(table: WorkTable, term: PersonRole, day: LocalDate): Promise<boolean> {
+  const terms = (await table.get(SeatListRow, keys.personSeats(term.personId))) ?? [];
+  const heldTerms = terms.filter((one) => isInForce(one, day));
+  if (holdsDecidingSeat(heldTerms)) return true;
   const namerId = term.givenBy?.[0];
   if (!term.isStandIn || namerId === undefined) return false;
-  const [standIn, namer, terms = []] = await Promise.all([
+  const [standIn, namer] = await Promise.all([
     table.get(Person, keys.person(term.personId)),
     table.get(Person, keys.person(namerId)),
-    table.get(SeatListRow, keys.personSeats(term.personId)),
   ]);
-  if (!standIn || !namer) return false;
-  return isIndependentStandIn({
-    standIn,
-    namer,
-    heldTerms: terms.filter((one) => isInForce(one, day)),
-    day,
-  });
+  return standIn !== undefined && namer !== undefined && isIndependentStandIn({ standIn, namer, heldTerms, day });
 }

@@ -8,7 +8,7 @@ import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Passkey } from "#schemas/auth/passkey.ts";
 import type { Person, RoleName } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { isDecidingRole } from "#schemas/rules/registry/seat-log.rules.ts";
+import { findMostGuardedSeat } from "#schemas/rules/registry/seat-log.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { proposeChange } from "../../second-approval/propose-change.ts";
 import { firstPasskeyMail, passkeyAddedMail, passkeysRemovedMail } from "./passkey.mails.ts";
@@ -132,8 +132,7 @@ const requestPasskeyRemoval = async (
   { challenge, refuse }: PasskeyActionContext,
   reason: string,
 ): Promise<Reply> => {
-  // If the person has several seats, prefer a decision-making one, where passkeys protect the most.
-  const role = seats.find((seat) => isDecidingRole(seat.role)) ?? seats[0];
+  const role = findMostGuardedSeat(seats) ?? seats[0];
   if (!role) return refuse("nobody");
   const result = await proposeChange(deps, {
     by: { person, seat: role },

@@ -54,10 +54,42 @@ it("the successor to one of the proposer's own seats cannot be the second approv
   expect(await approversFor(() => forms.appoint("admin", "desk", newcomer))).toEqual(["desk"]);
 });
 
-it("a recent appointment by the proposer also disqualifies the person's older seat", async () => {
+it("a recent appointment by the proposer also disqualifies the person's older voting seat", async () => {
+  await forms.appoint("admin", "desk", signedInAs("council-2").person);
+  await forms.answer("desk", "agreed");
+  const approvers = await approversFor(() => forms.appoint("admin", "council-member", hoa));
+  expect(approvers).toContain("council-3");
+  expect(approvers).not.toContain("council-2");
+});
+
+it("a further seat disqualifies nobody who already holds a deciding one", async () => {
   await forms.appoint("admin", "desk", signedInAs("council-1").person);
   await forms.answer("desk", "agreed");
-  expect(await approversFor(() => forms.appoint("admin", "administrator", hoa))).toEqual(["chu-tich"]);
+  expect(await approversFor(() => forms.appoint("admin", "administrator", hoa))).toEqual(["chu-tich", "council-1"]);
+});
+
+it("still asks the chairman about a second chairman after both heads were made reviewers", async () => {
+  for (const id of ["chu-tich", "council-1"])
+    await forms.appoint("admin", "reviewer", signedInAs(id).person, "lm-kon-tum");
+  expect(await approversFor(() => forms.appoint("admin", "chairman", newcomer))).toEqual(["chu-tich"]);
+});
+
+it("does not ask the desk to replace a head while both heads are affiliated with the proposer", async () => {
+  await forms.handOver("admin", "chairman", "chu-tich", hoa);
+  await forms.answer("chu-tich", "agreed");
+  await forms.handOver("admin", "council-chair", "council-1", newcomer);
+  await forms.answer("council-1", "agreed");
+  expect(await approversFor(() => forms.handOver("admin", "chairman", "hoa", signedInAs("admin").person))).toEqual([]);
+  expect(await forms.holders("chairman")).toEqual(["hoa"]);
+});
+
+it("guards the address of a head who is also an administrator by the head's seat", async () => {
+  await forms.loadSeat("administrator", hoa, { from: "2020-01-01" });
+  await forms.loadSeat("chairman", hoa, { from: "2021-01-01" });
+  expect(await approversFor(() => forms.correct("admin", "hoa", { email: newcomer.email }))).toEqual([
+    "hoa",
+    "chu-tich",
+  ]);
 });
 
 describe("a chairman whose address the proposer changed", () => {
