@@ -1,9 +1,9 @@
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { Clock } from "#functions/ports/system.ts";
+import { holdsSeat } from "#functions/who-may-act/holds-seat.ts";
 import type { Link, LinkPurpose, LinkVoidReason } from "#schemas/auth/link.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
-import { holdsSeat } from "./holds-seat.ts";
 import { buildLinkReplacedMail } from "./link-replaced.mails.ts";
 
 /**

@@ -8,9 +8,9 @@ import { Forbidden, InvalidInput, StaleWrite } from "#functions/platform/pure/er
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import { htmlReply, type Reply, seeOther } from "#functions/platform/reply.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
-import { loadAsked } from "#functions/work/load-asked.ts";
-import { loadJudge } from "#functions/work/load-judge.ts";
-import { loadPeopleWho } from "#functions/work/load-people-who.ts";
+import { loadAsked } from "#functions/who-may-act/asked/load-asked.ts";
+import { loadPeopleWho } from "#functions/who-may-act/load-people-who.ts";
+import { loadJudge } from "#functions/who-may-act/own-case.ts";
 import { listScanPages } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import type { Person } from "#schemas/registry/registry.ts";

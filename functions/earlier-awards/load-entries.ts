@@ -1,10 +1,10 @@
 import { findResponsibleAlliance } from "#functions/campaigns/home-alliance.ts";
+import { loadLineages } from "#functions/nominations/eligibility/load-lineages.ts";
 import { loadFormerWordings, loadUnitAwards } from "#functions/nominations/eligibility/past-awards.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import { loadLineages } from "#functions/work/load-lineages.ts";
 import { isOpenEntry, listFormerWordings, toPastAward } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import { Id, Slug } from "#schemas/primitives.ts";

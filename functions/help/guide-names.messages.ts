@@ -27,7 +27,7 @@ import { signedMinutesMessages } from "#functions/votes/minutes/signed-minutes.m
 import { sessionActionMessages } from "#functions/votes/session/manage/session-actions.messages.ts";
 import { openingMessages } from "#functions/votes/session/open/opening.messages.ts";
 import { sessionMessages } from "#functions/votes/session/sessions.messages.ts";
-import { workLabels } from "#functions/work/kinds.messages.ts";
+import { workLabels } from "#functions/who-may-act/asked/kinds.messages.ts";
 import { stallMessages } from "#functions/work/stalls/stalls.messages.ts";
 import type { Language } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";

@@ -3,7 +3,7 @@ import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { loadProposalState } from "#functions/registry/second-approval/proposal-state.ts";
-import { loadJudge } from "#functions/work/load-judge.ts";
+import { loadJudge } from "#functions/who-may-act/own-case.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import type { WorkDeps } from "#functions/work/records/work-deps.ts";
 import type { DataSubjectKey } from "#schemas/registry/data-subject-key.ts";

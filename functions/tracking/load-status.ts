@@ -14,6 +14,7 @@ import { extractConsultations } from "#functions/nominations/questions/offices.r
 import { extractQuestions } from "#functions/nominations/questions/questions.rules.ts";
 import { loadScoringScale } from "#functions/nominations/scores/scoring-scale.ts";
 import { getStageRoute } from "#functions/nominations/stages/routes.rules.ts";
+import { withListSubmitAttempts } from "#functions/nominations/submit/list-submit-attempts.ts";
 import { judgeDossierSubmitAttempt } from "#functions/nominations/submit/timely-attempt.rules.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
@@ -21,8 +22,7 @@ import { findFreezeSeat } from "#functions/platform/pure/permissions.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { NominationStore } from "#functions/ports/nominations/nominations.ts";
 import type { Registry } from "#functions/ports/registry/registry.ts";
-import { loadOtherDeciders } from "#functions/work/load-judge.ts";
-import { withListSubmitAttempts } from "#functions/work/records/list-submit-attempts.ts";
+import { loadOtherDeciders } from "#functions/who-may-act/own-case.ts";
 import type { AmendmentSummary } from "#schemas/decision.ts";
 import type { DossierVersion } from "#schemas/files/dossier.ts";
 import type { MailRecord } from "#schemas/messaging/mail.ts";

@@ -25,14 +25,10 @@ import { ballotWork } from "#functions/votes/ballot/ballot-work.rules.ts";
 import { voteOpeningWork } from "#functions/votes/session/open/opening-work.rules.ts";
 import { tieWork } from "#functions/votes/tie/tie-work.rules.ts";
 import { turnoutWork } from "#functions/votes/turnout/turnout-work.rules.ts";
+import type { Work } from "#functions/who-may-act/asked/task.rules.ts";
 import type { Instant } from "#schemas/primitives.ts";
-import type { Obligation } from "#schemas/work/obligation.ts";
 import type { DossierRecord, WorkRecords, WorkRecordType } from "#schemas/work/work-records.ts";
-import type { WorkKind } from "./kinds.messages.ts";
 import { silentProvinceWork } from "./stalls/silent-province.rules.ts";
-
-/** An obligation of a kind that has labels. */
-export type Work = Obligation<WorkKind>;
 
 /** Every kind of waiting work, by the type of record that it is derived from. */
 const kinds: {

@@ -1,9 +1,8 @@
 import { decisionCaption } from "#functions/decisions/document/decision-names.rules.ts";
 import { longListMessages } from "#functions/platform/messages/long-list.messages.ts";
+import { rowMessages, workLabels } from "#functions/who-may-act/asked/kinds.messages.ts";
+import type { TaskRow, Work } from "#functions/who-may-act/asked/task.rules.ts";
 import type { Language } from "#schemas/primitives.ts";
-import { rowMessages, workLabels } from "./kinds.messages.ts";
-import type { Work } from "./kinds.rules.ts";
-import type { TaskRow } from "./task.rules.ts";
 
 const maxNames = 3;
 const maxNameChars = 120;

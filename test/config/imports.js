@@ -16,6 +16,7 @@ const pure = [...sharedPure, rulesAndMessages];
 
 /** A subject may import those before it. Inside a subject, any folder may import any other. */
 const subjects = [
+  "who-may-act",
   "auth",
   "campaigns",
   "nominations",

@@ -1,4 +1,4 @@
-import { workLabels } from "#functions/work/kinds.messages.ts";
+import { workLabels } from "#functions/who-may-act/asked/kinds.messages.ts";
 import type { Reply } from "#infra/local/host/gateway/reply.ts";
 import { allRoutes, withoutTokens } from "./world/routes.ts";
 

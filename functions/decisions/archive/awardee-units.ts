@@ -1,6 +1,6 @@
+import { loadLineages } from "#functions/nominations/eligibility/load-lineages.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import { loadLineages } from "#functions/work/load-lineages.ts";
 import { organisationLineage } from "#schemas/rules/award-history.rules.ts";
 import { isAwardOfLineage, type SignedAward } from "./signed-awards.rules.ts";
 

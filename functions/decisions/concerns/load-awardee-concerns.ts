@@ -2,7 +2,7 @@ import { loadConcerns } from "#functions/nominations/concerns/load-concerns.ts";
 import { refreshConcerns } from "#functions/nominations/concerns/refresh-concerns.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import { loadJudge } from "#functions/work/load-judge.ts";
+import { loadJudge } from "#functions/who-may-act/own-case.ts";
 import type { Awardee, Decision } from "#schemas/decision.ts";
 import type { Concern } from "#schemas/nominations/concern.ts";
 import { sortConcerns } from "#schemas/rules/concerns.rules.ts";

@@ -1,6 +1,6 @@
-import { findSecondPersons } from "#functions/auth/second-persons.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import type { Work } from "#functions/work/kinds.rules.ts";
+import type { Work } from "#functions/who-may-act/asked/task.rules.ts";
+import { findSecondPersons } from "#functions/who-may-act/second-persons.ts";
 import type { Decision } from "#schemas/decision.ts";
 import type { CheckedCopy, ExternalSigning, Filing, SignedCopy } from "#schemas/documents/external-signing.ts";
 import type { Person, Seat } from "#schemas/registry/registry.ts";

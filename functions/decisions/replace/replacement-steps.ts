@@ -1,10 +1,10 @@
 import type { Deps } from "#functions/ports/deps.ts";
-import { loadOpenReplacements } from "#functions/work/records/load-replacements.ts";
 import type { ReplacementProgress, SignedCopies } from "#schemas/documents/copy-replacement.ts";
 import type { SignedCopy } from "#schemas/documents/external-signing.ts";
 import type { Person } from "#schemas/registry/registry.ts";
 import { yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { loadSignedCopies } from "../archive/signed-copies.ts";
+import { loadOpenReplacements } from "./load-replacements.ts";
 import { type ReplacementNotice, replacementMail } from "./replacement.mails.ts";
 import { type FiledDecision, hasFiledCopy } from "./replacement.rules.ts";
 

@@ -2,7 +2,7 @@ import { resolveLink, type DeadLinkReason, type LinkDeps } from "#functions/auth
 import { listSubmissionCitations } from "#functions/nominations/province-submission/province-submission.rules.ts";
 import { NotFound, StaleWrite } from "#functions/platform/pure/errors.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import { findConflictingAwardees } from "#functions/work/records/signer-conflicts.ts";
+import { findConflictingAwardees } from "#functions/who-may-act/signer-conflicts.ts";
 import type { Link } from "#schemas/auth/link.ts";
 import type { DecisionApproval, Awardee, Decision } from "#schemas/decision.ts";
 import type { LocalDate } from "#schemas/primitives.ts";

@@ -1,5 +1,5 @@
 import type { Deps } from "#functions/ports/deps.ts";
-import { findConflictingAwardees } from "#functions/work/records/signer-conflicts.ts";
+import { findConflictingAwardees } from "#functions/who-may-act/signer-conflicts.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { Decision, Awardee } from "#schemas/decision.ts";
 import { linkTokenPlaceholder, type Mail } from "#schemas/messaging/mail.ts";

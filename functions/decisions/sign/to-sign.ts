@@ -6,7 +6,7 @@ import { audiences } from "#functions/platform/pure/audiences.ts";
 import { Forbidden } from "#functions/platform/pure/errors.ts";
 import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
-import { listConflictingDecisionIds } from "#functions/work/records/signer-conflicts.ts";
+import { listConflictingDecisionIds } from "#functions/who-may-act/signer-conflicts.ts";
 import type { Decision } from "#schemas/decision.ts";
 import { Id, Slug } from "#schemas/primitives.ts";
 import type { Person } from "#schemas/registry/registry.ts";

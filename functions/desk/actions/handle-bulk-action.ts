@@ -7,7 +7,7 @@ import { StaleWrite } from "#functions/platform/pure/errors.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { reportFailure } from "#functions/platform/report-failure.ts";
-import { loadJudge } from "#functions/work/load-judge.ts";
+import { loadJudge } from "#functions/who-may-act/own-case.ts";
 import { findReminderRefusal } from "#functions/work/stalls/help.rules.ts";
 import type { PersonRole } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";

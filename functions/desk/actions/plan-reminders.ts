@@ -2,10 +2,11 @@ import { buildQuestionReminders } from "#functions/nominations/questions/questio
 import type { PendingStage } from "#functions/nominations/stages/waiting.rules.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { loadAsked } from "#functions/who-may-act/asked/load-asked.ts";
+import type { Work } from "#functions/who-may-act/asked/task.rules.ts";
+import { withCurrentRecusals } from "#functions/who-may-act/recusals.ts";
 import { manualReminderId } from "#functions/work/digest/daily-digest.mails.ts";
-import { findStageWork, type Work } from "#functions/work/kinds.rules.ts";
-import { loadAsked } from "#functions/work/load-asked.ts";
-import { withCurrentRecusals } from "#functions/work/load-recusals.ts";
+import { findStageWork } from "#functions/work/kinds.rules.ts";
 import { loadDossiers } from "#functions/work/records/load-dossiers.ts";
 import { isRemindable } from "#functions/work/stalls/help.rules.ts";
 import type { WaitDeps } from "#functions/work/stalls/load-waits.ts";

@@ -1,10 +1,10 @@
-import { holdsSeat } from "#functions/auth/holds-seat.ts";
 import { buildUnitQuestionMails } from "#functions/nominations/questions/ask-unit.ts";
 import { extractRequests } from "#functions/nominations/questions/council-requests.rules.ts";
 import { loadReviewingSeats, loadPendingWork } from "#functions/nominations/stages/pending-work.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { refreshAnnouncement } from "#functions/seasons/announce-season.ts";
 import { requestMail, requestReminderMail } from "#functions/votes/ballot/requests/requests.mails.ts";
+import { holdsSeat } from "#functions/who-may-act/holds-seat.ts";
 import { loadWorkOfLink } from "#functions/work/records/load-linked-work.ts";
 import type { WorkDeps } from "#functions/work/records/work-deps.ts";
 import type { NewLink } from "#schemas/auth/link.ts";

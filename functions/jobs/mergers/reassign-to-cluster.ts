@@ -3,7 +3,7 @@ import { saveEdit } from "#functions/nominations/lifecycle/save-nomination.ts";
 import type { NominationWorkflowState } from "#functions/nominations/stages/reconcile-nomination.ts";
 import { isCoveredBySession } from "#functions/nominations/stages/waiting.rules.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import { listHolderIds } from "#functions/work/list-holder-ids.ts";
+import { listHolderIds } from "#functions/who-may-act/list-holder-ids.ts";
 import { getStageRule } from "#schemas/catalogue/stages.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Cluster, Seat } from "#schemas/registry/registry.ts";

@@ -1,7 +1,7 @@
 import { canReadNomination } from "#functions/platform/pure/permissions.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import { excludeOwnCase } from "#functions/work/load-judge.ts";
-import { loadPeopleWho } from "#functions/work/load-people-who.ts";
+import { loadPeopleWho } from "#functions/who-may-act/load-people-who.ts";
+import { excludeOwnCase } from "#functions/who-may-act/own-case.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { StageRecord } from "#schemas/nominations/stage.ts";

@@ -1,6 +1,5 @@
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import { loadLineages } from "#functions/work/load-lineages.ts";
 import {
   listFormerWordings,
   selectStandingCorrections,
@@ -16,6 +15,7 @@ import {
 } from "#schemas/rules/award-history.rules.ts";
 import type { Candidate, EarlierAwards } from "#schemas/votes/session.ts";
 import { listDeclaredAwards, summariseDeclaredAwards } from "./declared-awards.rules.ts";
+import { loadLineages } from "./load-lineages.ts";
 import { formatPastAwards } from "./new-nomination.rules.ts";
 
 type Nominee = Pick<Candidate, "nominationId" | "kind" | "name" | "namesake" | "organisationId">;

@@ -1,6 +1,5 @@
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import { loadLineages } from "#functions/work/load-lineages.ts";
 import { getAward, grantedAs } from "#schemas/catalogue/awards.ts";
 import type { Nomination, Nominee } from "#schemas/nominations/nomination.ts";
 import type { PastAward, Season } from "#schemas/registry/registry.ts";
@@ -10,6 +9,7 @@ import { citeGrantorAnswer } from "#schemas/rules/award-standing.rules.ts";
 import { isSamePosition } from "#schemas/rules/registry/namesakes.rules.ts";
 import { findAwardInScope, selectOwnAwards } from "#schemas/rules/same-award.rules.ts";
 import type { Rival } from "./duplicates.rules.ts";
+import { loadLineages } from "./load-lineages.ts";
 import type { UnitAwards } from "./past-awards.ts";
 
 export type Rivals = {

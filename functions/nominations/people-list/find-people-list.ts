@@ -2,10 +2,10 @@ import { NotFound } from "#functions/platform/pure/errors.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import { findSuccessorSeat } from "#functions/work/load-lineages.ts";
 import type { PeopleList } from "#schemas/nominations/people-list.ts";
 import { Id } from "#schemas/primitives.ts";
 import type { PersonRole } from "#schemas/registry/registry.ts";
+import { findSuccessorSeat } from "../eligibility/load-lineages.ts";
 
 /**
  * Loads a people list of the viewer's organisation, with the viewer's officer seat; otherwise

@@ -5,7 +5,7 @@ import { page, type PageRequest } from "#functions/platform/page.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import type { Reply } from "#functions/platform/reply.ts";
-import { loadRecusalCheck } from "#functions/work/load-recusals.ts";
+import { loadRecusalCheck } from "#functions/who-may-act/recusals.ts";
 import { resolveLinkToReview, type ReviewParams, reviewAddressFromParams } from "../review/resolve-review-link.ts";
 import { outdatedLinkReason } from "../stages/waiting.rules.ts";
 import { askUnitOrOffice } from "./ask-office.ts";

@@ -2,7 +2,7 @@ import { NotFound } from "#functions/platform/pure/errors.ts";
 import { actorFromSeat, canReadNomination } from "#functions/platform/pure/permissions.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import { loadPeopleWho } from "#functions/work/load-people-who.ts";
+import { loadPeopleWho } from "#functions/who-may-act/load-people-who.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import { maxOpenRequests } from "#schemas/nominations/council-request.ts";
 import type { EventFacts } from "#schemas/nominations/event-facts.ts";

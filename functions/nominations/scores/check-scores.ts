@@ -8,7 +8,7 @@ import { page, type PageRequest } from "#functions/platform/page.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
-import { mayCheckScores } from "#functions/work/load-recusals.ts";
+import { mayCheckScores } from "#functions/who-may-act/recusals.ts";
 import type { Link } from "#schemas/auth/link.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { ScoreSheet } from "#schemas/nominations/scores.ts";

@@ -1,5 +1,5 @@
 import type { Deps } from "#functions/ports/deps.ts";
-import { loadRecusalCheck } from "#functions/work/load-recusals.ts";
+import { loadRecusalCheck } from "#functions/who-may-act/recusals.ts";
 import type { NewLink } from "#schemas/auth/link.ts";
 import { waitPolicies } from "#schemas/catalogue/reminder-policy.ts";
 import { linkTokenPlaceholder, type Mail } from "#schemas/messaging/mail.ts";

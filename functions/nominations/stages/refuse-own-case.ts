@@ -1,7 +1,7 @@
 import type { SignedInRequest } from "#functions/platform/page.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import { loadOtherDeciders } from "#functions/work/load-judge.ts";
+import { loadOtherDeciders } from "#functions/who-may-act/own-case.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { OwnCasePage } from "./own-case.page.tsx";
 

@@ -1,5 +1,5 @@
 import type { Deps } from "#functions/ports/deps.ts";
-import type { AskedPerson } from "#functions/work/load-asked.ts";
+import type { AskedPerson } from "#functions/who-may-act/asked/load-asked.ts";
 import { linkTokenPlaceholder, type Mail } from "#schemas/messaging/mail.ts";
 import type { Organisation, Person } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";

@@ -8,7 +8,7 @@ import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { page, type PageRequest } from "#functions/platform/page.ts";
 import { StaleWrite } from "#functions/platform/pure/errors.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
-import { loadAsked } from "#functions/work/load-asked.ts";
+import { loadAsked } from "#functions/who-may-act/asked/load-asked.ts";
 import { seatRules } from "#schemas/catalogue/seat-rules.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import type { JoinRequest } from "#schemas/registry/joining.ts";

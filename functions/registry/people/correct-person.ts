@@ -9,7 +9,7 @@ import { actorFromSeat, findDeskSeat, findViewerSeat } from "#functions/platform
 import type { Reply } from "#functions/platform/reply.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import { findVoteAsDeputy, findOpenVote } from "#functions/votes/seats/open-ballots.ts";
-import { findSecondApprovers } from "#functions/work/records/load-approvers.ts";
+import { findSecondApprovers } from "#functions/who-may-act/second-approvers.ts";
 import type { Person, PersonRole, SeatHolder } from "#schemas/registry/registry.ts";
 import type { OpenVote } from "#schemas/registry/seat-change.ts";
 import { routes } from "#schemas/routes/routes.ts";

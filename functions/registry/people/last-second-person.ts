@@ -1,5 +1,5 @@
-import { findSecondPersons } from "#functions/auth/second-persons.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { findSecondPersons } from "#functions/who-may-act/second-persons.ts";
 import type { Person, PersonRole } from "#schemas/registry/registry.ts";
 import { withAffiliations } from "#schemas/rules/registry/affiliations.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";

@@ -1,11 +1,11 @@
 import { resentLinkMail } from "#functions/auth/resent-link.mails.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import { selectCurrentLinks } from "#functions/work/records/current-links.rules.ts";
+import { selectCurrentLinks } from "#functions/votes/session/current-links.rules.ts";
+import { groupTasks, listRequests } from "#functions/who-may-act/asked/task.rules.ts";
 import { loadWorkOfLink } from "#functions/work/records/load-linked-work.ts";
 import type { WorkDeps } from "#functions/work/records/work-deps.ts";
 import { rowTitle } from "#functions/work/row-text.rules.ts";
-import { groupTasks, listRequests } from "#functions/work/task.rules.ts";
 import type { Link } from "#schemas/auth/link.ts";
 import type { Person, PersonRole, RoleName, Seat } from "#schemas/registry/registry.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";

@@ -7,7 +7,7 @@ import { page, type PageRequest } from "#functions/platform/page.ts";
 import { derivePasskeyChallenge } from "#functions/platform/pure/challenge.ts";
 import { IllegalMove, InvalidInput, NotFound, StaleWrite } from "#functions/platform/pure/errors.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
-import { findSecondApprovers } from "#functions/work/records/load-approvers.ts";
+import { findSecondApprovers } from "#functions/who-may-act/second-approvers.ts";
 import type { Person, SeatHolder } from "#schemas/registry/registry.ts";
 import type { Proposal } from "#schemas/registry/seat-change.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";

@@ -1,8 +1,8 @@
-import { findSecondPersons } from "#functions/auth/second-persons.ts";
 import { saveEdit } from "#functions/nominations/lifecycle/save-nomination.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import { findSecondApprovers } from "#functions/work/records/load-approvers.ts";
-import { findConflictingAwardees } from "#functions/work/records/signer-conflicts.ts";
+import { findSecondApprovers } from "#functions/who-may-act/second-approvers.ts";
+import { findSecondPersons } from "#functions/who-may-act/second-persons.ts";
+import { findConflictingAwardees } from "#functions/who-may-act/signer-conflicts.ts";
 import { seatRules } from "#schemas/catalogue/seat-rules.ts";
 import { linkTokenPlaceholder, type Mail } from "#schemas/messaging/mail.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";

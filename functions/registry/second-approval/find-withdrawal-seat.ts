@@ -1,8 +1,8 @@
-import { holdsSeat } from "#functions/auth/holds-seat.ts";
 import { findAwardRefusalSeat } from "#functions/nominations/stages/desk-actions.rules.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import { isRecusedFromRefusing } from "#functions/work/load-recusals.ts";
+import { holdsSeat } from "#functions/who-may-act/holds-seat.ts";
+import { isRecusedFromRefusing } from "#functions/who-may-act/recusals.ts";
 import type { PersonRole } from "#schemas/registry/registry.ts";
 import type { Proposal } from "#schemas/registry/seat-change.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";

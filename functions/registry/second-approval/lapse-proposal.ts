@@ -1,5 +1,5 @@
 import type { Deps } from "#functions/ports/deps.ts";
-import { findSecondApprovers } from "#functions/work/records/load-approvers.ts";
+import { findSecondApprovers } from "#functions/who-may-act/second-approvers.ts";
 import { seatRules } from "#schemas/catalogue/seat-rules.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Person } from "#schemas/registry/registry.ts";

@@ -14,6 +14,7 @@ import { usePageContext } from "#functions/platform/components/use-page-context.
 import { FormFields, FormProblems } from "#functions/platform/forms/form.page.tsx";
 import type { FormState } from "#functions/platform/forms/form.rules.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
+import type { ProposalState } from "#functions/who-may-act/second-approval.rules.ts";
 import { decisionSigningCapacities } from "#schemas/catalogue/documents/signing-capacities.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
 import type { Proposal } from "#schemas/registry/seat-change.ts";
@@ -26,7 +27,6 @@ import type { RuleSimulation } from "../vote-regulations/rule-simulation.rules.t
 import { approvalMessages } from "./agree.messages.ts";
 import { proposalForm } from "./proposal-form.rules.ts";
 import { changeKind } from "./proposal-kinds.rules.ts";
-import type { ProposalState } from "./second-approval.rules.ts";
 
 type Props = {
   readonly proposal: Proposal;

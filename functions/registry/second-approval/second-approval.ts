@@ -1,11 +1,11 @@
 import type { Deps } from "#functions/ports/deps.ts";
 import { findOpenVote } from "#functions/votes/seats/open-ballots.ts";
+import { isInitialSetup } from "#functions/who-may-act/second-approval.rules.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { Person, Seat } from "#schemas/registry/registry.ts";
 import type { OpenVote } from "#schemas/registry/seat-change.ts";
 import { isDecidingRole, isGuardedSeat } from "#schemas/rules/registry/seat-log.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
-import { isInitialSetup } from "./second-approval.rules.ts";
 
 /**
  * Loads whether handing over or ending a seat needs a second approval: always if the seat is

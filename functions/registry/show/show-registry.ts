@@ -4,7 +4,7 @@ import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import { findSecondApprovers } from "#functions/work/records/load-approvers.ts";
+import { findSecondApprovers } from "#functions/who-may-act/second-approvers.ts";
 import { buildLegalRegister } from "#schemas/law/legal-register.rules.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
 import { isListedOrganisation } from "#schemas/rules/registry/join-status.rules.ts";

@@ -1,6 +1,6 @@
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import { findSecondApprovers } from "#functions/work/records/load-approvers.ts";
+import { findSecondApprovers } from "#functions/who-may-act/second-approvers.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { Person } from "#schemas/registry/registry.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";

@@ -1,5 +1,5 @@
+import { loadMergedAlliances } from "#functions/nominations/eligibility/load-lineages.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import { loadMergedAlliances } from "#functions/work/load-lineages.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import { nationalProvince } from "#schemas/registry/register-row.ts";
 import type { Season } from "#schemas/registry/registry.ts";

@@ -8,10 +8,10 @@ import {
 } from "#functions/nominations/dossier/season-nominations.ts";
 import { findNamesakeDossier } from "#functions/nominations/eligibility/duplicates.rules.ts";
 import { findFullGroup } from "#functions/nominations/eligibility/flag-places.ts";
+import { isAwardHeld } from "#functions/nominations/eligibility/is-award-held.ts";
 import type { SignedInRequest } from "#functions/platform/page.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import { isAwardHeld } from "#functions/work/records/is-award-held.ts";
 import type { NominationView } from "../status.rules.ts";
 import { DraftPage } from "./draft.page.tsx";
 

@@ -1,6 +1,6 @@
 import { formatBlock } from "#functions/nominations/eligibility/freeze.messages.ts";
 import { isFrozen } from "#functions/nominations/eligibility/freeze.rules.ts";
-import type { Work } from "#functions/work/kinds.rules.ts";
+import type { Work } from "#functions/who-may-act/asked/task.rules.ts";
 import type { HelpAction } from "#functions/work/stalls/help.rules.ts";
 import { getStageRule } from "#schemas/catalogue/stages.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";

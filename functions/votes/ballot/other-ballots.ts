@@ -1,9 +1,9 @@
 import type { DepsFrom } from "#functions/platform/inject.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import { selectCurrentLinks } from "#functions/work/records/current-links.rules.ts";
 import { sessionDisplayState } from "#schemas/rules/votes/rounds.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import type { SessionSummary, Voter } from "#schemas/votes/session.ts";
+import { selectCurrentLinks } from "../session/current-links.rules.ts";
 import { loadOwnBallot, type ownBallotDependencies, sendOwnBallotLink } from "./own-ballot.ts";
 
 /** Lists the open votes to which a member was invited, apart from one, whether or not the member has voted. */

@@ -1,11 +1,11 @@
-import { findSecondPersons } from "#functions/auth/second-persons.ts";
 import { recordAnswerAndResume } from "#functions/nominations/lifecycle/answer-stage.ts";
 import { saveEdit } from "#functions/nominations/lifecycle/save-nomination.ts";
 import { applyReassignment } from "#functions/nominations/stages/reassignment.rules.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import { loadPeopleWho } from "#functions/work/load-people-who.ts";
+import { loadPeopleWho } from "#functions/who-may-act/load-people-who.ts";
+import { findSecondPersons } from "#functions/who-may-act/second-persons.ts";
 import { getStageRule } from "#schemas/catalogue/stages.ts";
 import type { Cluster, Person, Seat } from "#schemas/registry/registry.ts";
 import { leaderSeat, memberSeat, overseerSeat } from "#schemas/rules/registry/cluster.rules.ts";

@@ -1,9 +1,9 @@
-import { findSecondPersons } from "#functions/auth/second-persons.ts";
 import { parseWorkerCounts } from "#functions/nominations/achievement-report/reported-figures.rules.ts";
 import { loadConcerns } from "#functions/nominations/concerns/load-concerns.ts";
 import type { NomineeConcerns } from "#functions/nominations/concerns/roster.page.tsx";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { findSecondPersons } from "#functions/who-may-act/second-persons.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { Cluster, Season } from "#schemas/registry/registry.ts";
 import { listConcerns } from "#schemas/rules/concerns.rules.ts";

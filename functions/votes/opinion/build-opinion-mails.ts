@@ -1,7 +1,7 @@
-import { findSecondPersons } from "#functions/auth/second-persons.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import { listHolderIds } from "#functions/work/list-holder-ids.ts";
-import { loadPeopleWho } from "#functions/work/load-people-who.ts";
+import { listHolderIds } from "#functions/who-may-act/list-holder-ids.ts";
+import { loadPeopleWho } from "#functions/who-may-act/load-people-who.ts";
+import { findSecondPersons } from "#functions/who-may-act/second-persons.ts";
 import type { WrittenOpinion } from "#schemas/ballots/written-opinion.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Person } from "#schemas/registry/registry.ts";

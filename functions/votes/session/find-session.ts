@@ -2,7 +2,7 @@ import { Forbidden, NotFound } from "#functions/platform/pure/errors.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { Page } from "#functions/ports/paging.ts";
-import { loadPeopleWho } from "#functions/work/load-people-who.ts";
+import { loadPeopleWho } from "#functions/who-may-act/load-people-who.ts";
 import type { WrittenOpinionOutcome } from "#schemas/ballots/ballot-box.ts";
 import { Id } from "#schemas/primitives.ts";
 import type { Cluster, Person, Season, Seat } from "#schemas/registry/registry.ts";

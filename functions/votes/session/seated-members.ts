@@ -1,5 +1,5 @@
-import { holdsSeat } from "#functions/auth/holds-seat.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { holdsSeat } from "#functions/who-may-act/holds-seat.ts";
 import { withCurrentHolders } from "#schemas/rules/votes/current-voters.rules.ts";
 import { roundVoters } from "#schemas/rules/votes/rounds.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";

@@ -1,5 +1,4 @@
 import type { Deps } from "#functions/ports/deps.ts";
-import { selectCurrentLinks } from "#functions/work/records/current-links.rules.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import { chairPolicy } from "#schemas/catalogue/reminder-policy.ts";
 import { sessionRules } from "#schemas/catalogue/votes/session-rules.ts";
@@ -11,6 +10,7 @@ import { addSeconds, toLocalDate } from "#schemas/values/dates.ts";
 import type { Session } from "#schemas/votes/session.ts";
 import { findFinalTie } from "../results/results.rules.ts";
 import { isResultPending } from "../results/withdrawal.rules.ts";
+import { selectCurrentLinks } from "../session/current-links.rules.ts";
 import { loadSessionCluster, loadOverseerSeat } from "../session/find-session.ts";
 import { toMailId } from "../session/session.mails.ts";
 import { buildTieBreakRequestMail } from "./chair.mails.ts";

@@ -3,15 +3,14 @@ import { buildReviewPath, type Urgency, urgencyForDueDate } from "#functions/nom
 import { type MailBlock, paragraph, renderMailBody, combineMailBodies } from "#functions/platform/mails/mail-body.ts";
 import { isShortEnough } from "#functions/platform/mails/mail-length.rules.ts";
 import { abridgeList } from "#functions/platform/messages/long-list.messages.ts";
+import { rowMessages } from "#functions/who-may-act/asked/kinds.messages.ts";
+import { dueOf, findResponsibleSeat, type ListedWork, type Work } from "#functions/who-may-act/asked/task.rules.ts";
 import type { NewLink } from "#schemas/auth/link.ts";
 import { linkTokenPlaceholder, type Mail, type MailRecord } from "#schemas/messaging/mail.ts";
 import type { Instant, LocalDate } from "#schemas/primitives.ts";
 import type { Person } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { addSeconds, toLocalDate, formatShortDate } from "#schemas/values/dates.ts";
-import { rowMessages } from "../kinds.messages.ts";
-import type { Work } from "../kinds.rules.ts";
-import { dueOf, findResponsibleSeat, type ListedWork } from "../task.rules.ts";
 import {
   formatDailyDigestSubject,
   nominationLabel,

@@ -1,13 +1,19 @@
 import { decisionLabel } from "#functions/decisions/document/decision-names.rules.ts";
 import { urgencyForDueDate } from "#functions/nominations/stages/waiting.rules.ts";
 import { deadlinePhrase } from "#functions/platform/mails/deadline-phrase.rules.ts";
+import { dailyDigestLines, type WorkKind } from "#functions/who-may-act/asked/kinds.messages.ts";
+import {
+  dueOf,
+  findNewsTime,
+  type ListedWork,
+  type Task,
+  type TaskRow,
+  type Work,
+} from "#functions/who-may-act/asked/task.rules.ts";
 import type { MailRecord } from "#schemas/messaging/mail.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { addSeconds, formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
-import { dailyDigestLines, type WorkKind } from "../kinds.messages.ts";
-import type { Work } from "../kinds.rules.ts";
 import { formatRowCount, rowTitle } from "../row-text.rules.ts";
-import { dueOf, findNewsTime, type ListedWork, type Task, type TaskRow } from "../task.rules.ts";
 
 /** What a daily digest says. */
 export type DailyDigest = {

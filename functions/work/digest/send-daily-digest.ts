@@ -1,11 +1,11 @@
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { listHolderIds } from "#functions/who-may-act/list-holder-ids.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import type { Person, Seat } from "#schemas/registry/registry.ts";
 import { addSeconds, endOfDay, toLocalDate } from "#schemas/values/dates.ts";
 import { isWorkingHour, nextWorkingTime } from "#schemas/values/working-days.ts";
 import type { Party } from "#schemas/work/obligation.ts";
-import { listHolderIds } from "../list-holder-ids.ts";
 import { loadTasks } from "../records/load-tasks.ts";
 import type { WorkDeps } from "../records/work-deps.ts";
 import { dailyDigestId, buildDailyDigestMail } from "./daily-digest.mails.ts";

@@ -9,6 +9,7 @@ import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import { type Reply, seeOther } from "#functions/platform/reply.ts";
+import { type TaskRow, toTask } from "#functions/who-may-act/asked/task.rules.ts";
 import { copyLink, maxOpenedLinksPerHour } from "#schemas/auth/link.ts";
 import { getStageRule, isStage } from "#schemas/catalogue/stages.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
@@ -19,7 +20,6 @@ import { isBlocked } from "#schemas/rules/blocks.rules.ts";
 import { selectReviewCounts } from "#schemas/rules/open-counts.rules.ts";
 import { buildReviewerLink } from "../digest/daily-digest.mails.ts";
 import { workDependencies } from "../records/work-deps.ts";
-import { type TaskRow, toTask } from "../task.rules.ts";
 import { findLinkedRow, loadOwnLinks } from "./own-links.ts";
 import { homeNoticeUrl } from "./resend-outcome.rules.ts";
 

@@ -1,13 +1,12 @@
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { selectCurrentLinks } from "#functions/votes/session/current-links.rules.ts";
+import type { TaskRow, Work } from "#functions/who-may-act/asked/task.rules.ts";
 import { type Link, linkedTaskKinds } from "#schemas/auth/link.ts";
-import type { Work } from "../kinds.rules.ts";
-import { selectCurrentLinks } from "../records/current-links.rules.ts";
 import { loadWorkOfLink } from "../records/load-linked-work.ts";
 import { loadTasks } from "../records/load-tasks.ts";
 import type { WorkDeps } from "../records/work-deps.ts";
-import type { TaskRow } from "../task.rules.ts";
 
 /** Finds the viewer's row that a button names, among those that only a personal link opens. */
 export async function findLinkedRow(

@@ -5,13 +5,13 @@ import { PhoneLink } from "#functions/platform/components/phone-link.tsx";
 import { StateTag } from "#functions/platform/components/state-tag.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { uiMessages } from "#functions/platform/messages/ui.messages.ts";
+import { workLabels } from "#functions/who-may-act/asked/kinds.messages.ts";
+import type { TaskRow } from "#functions/who-may-act/asked/task.rules.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { formatDateTime, formatLongDate, formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
 import { workingDaysBetween } from "#schemas/values/working-days.ts";
-import { workLabels } from "../kinds.messages.ts";
 import { rowGroup, rowSubjects, rowTitle } from "../row-text.rules.ts";
-import type { TaskRow } from "../task.rules.ts";
 import { taskMessages } from "./home.messages.ts";
 
 type Props = {

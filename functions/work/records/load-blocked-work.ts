@@ -2,10 +2,10 @@ import { duplicateWork, freezeWork } from "#functions/nominations/concerns/block
 import { groupObjections } from "#functions/objections/answer/objection-work.rules.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { findDeskSeat } from "#functions/platform/pure/permissions.ts";
+import { type ListedWork, markCut, type Work } from "#functions/who-may-act/asked/task.rules.ts";
 import type { Objection } from "#schemas/nominations/objection.ts";
 import { type Judge, mayBeOwnCase } from "#schemas/rules/registry/own-case.rules.ts";
-import { listWork, type Work } from "../kinds.rules.ts";
-import { type ListedWork, markCut } from "../task.rules.ts";
+import { listWork } from "../kinds.rules.ts";
 import { maxRows, type PersonLists } from "./query-lists.ts";
 import type { WorkDeps } from "./work-deps.ts";
 

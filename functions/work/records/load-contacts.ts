@@ -1,7 +1,7 @@
 import type { Deps } from "#functions/ports/deps.ts";
+import type { TaskRow } from "#functions/who-may-act/asked/task.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { seatKey } from "#schemas/work/obligation.ts";
-import type { TaskRow } from "../task.rules.ts";
 
 /** Adds whom to call to the rows that ask for a call. Without any number, it gives the address. */
 export function addContacts(

@@ -1,5 +1,7 @@
+import { isAwardHeld } from "#functions/nominations/eligibility/is-award-held.ts";
 import { isInReview, votingScopes } from "#functions/nominations/stages/desk-actions.rules.ts";
 import { isCoveredBySession, isOnList, type SessionScope } from "#functions/nominations/stages/waiting.rules.ts";
+import { withListSubmitAttempts } from "#functions/nominations/submit/list-submit-attempts.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import { sessionRules } from "#schemas/catalogue/votes/session-rules.ts";
@@ -12,8 +14,6 @@ import { isProvincial } from "#schemas/rules/provincial.rules.ts";
 import type { SessionSummary } from "#schemas/votes/session.ts";
 import type { DossierRecord, VoteConditions } from "#schemas/work/work-records.ts";
 import { hasOpenedSession } from "../has-opened-session.ts";
-import { isAwardHeld } from "./is-award-held.ts";
-import { withListSubmitAttempts } from "./list-submit-attempts.ts";
 
 export type DossierDeps = Pick<Deps, "decisions" | "nominations" | "registry" | "sessions">;
 

@@ -1,6 +1,6 @@
+import type { ListedWork, Work } from "#functions/who-may-act/asked/task.rules.ts";
 import type { Escalation } from "#schemas/work/escalation.ts";
-import { listWork, type Work } from "../kinds.rules.ts";
-import type { ListedWork } from "../task.rules.ts";
+import { listWork } from "../kinds.rules.ts";
 import { loadObjectionWork } from "./load-blocked-work.ts";
 import { loadDossiers, type KnownRecords } from "./load-dossiers.ts";
 import { maxRows } from "./query-lists.ts";

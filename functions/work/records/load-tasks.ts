@@ -1,3 +1,4 @@
+import { loadOpenReplacements } from "#functions/decisions/replace/load-replacements.ts";
 import { blockedDecisionWork } from "#functions/decisions/sign/signature-work.rules.ts";
 import { isInReview } from "#functions/nominations/stages/desk-actions.rules.ts";
 import { missedDraftDays } from "#functions/nominations/submit/submit-work.rules.ts";
@@ -10,6 +11,17 @@ import {
   findWriterSeat,
 } from "#functions/platform/pure/permissions.ts";
 import { listWarnedSeats } from "#functions/votes/turnout/turnout-work.rules.ts";
+import {
+  findResponsibleSeat,
+  groupTasks,
+  type ListedWork,
+  markCut,
+  type TaskRow,
+  toTask,
+  type Work,
+} from "#functions/who-may-act/asked/task.rules.ts";
+import { loadJudge } from "#functions/who-may-act/own-case.ts";
+import { listConflictingDecisionIds } from "#functions/who-may-act/signer-conflicts.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { MissedDrafts } from "#schemas/nominations/stage.ts";
 import type { Instant } from "#schemas/primitives.ts";
@@ -20,13 +32,11 @@ import { addSeconds, endOfDay, isInForce, toLocalDate } from "#schemas/values/da
 import { maxListed } from "#schemas/work/list-limits.ts";
 import { seatKey } from "#schemas/work/obligation.ts";
 import type { DossierRecord } from "#schemas/work/work-records.ts";
-import { findStageWork, listWork, type Work } from "../kinds.rules.ts";
-import { loadJudge } from "../load-judge.ts";
+import { findStageWork, listWork } from "../kinds.rules.ts";
 import { loadHeldCounts } from "../stalls/load-held-counts.ts";
 import { findProvinceSilence, silentProvinceWork } from "../stalls/silent-province.rules.ts";
 import { overdueWork, stallWork } from "../stalls/stall-work.rules.ts";
 import { findCurrentStall } from "../stalls/stall.rules.ts";
-import { findResponsibleSeat, groupTasks, type ListedWork, markCut, type TaskRow, toTask } from "../task.rules.ts";
 import { loadBlockedWork, loadObjectionWork } from "./load-blocked-work.ts";
 import { addContacts } from "./load-contacts.ts";
 import { loadDossiers } from "./load-dossiers.ts";
@@ -39,9 +49,7 @@ import {
   loadUnitWork,
   loadUnsubmittedWork,
 } from "./load-registry-work.ts";
-import { loadOpenReplacements } from "./load-replacements.ts";
 import { maxRows, type PersonLists, queryLists } from "./query-lists.ts";
-import { listConflictingDecisionIds } from "./signer-conflicts.ts";
 import { withTotal } from "./totals.rules.ts";
 import type { WorkDeps } from "./work-deps.ts";
 

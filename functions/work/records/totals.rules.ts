@@ -1,8 +1,8 @@
+import type { TaskRow } from "#functions/who-may-act/asked/task.rules.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { OpenCount } from "#schemas/nominations/stage.ts";
 import type { Seat } from "#schemas/registry/registry.ts";
 import { selectReviewCounts, sumCounts, toOpenCount, isCountBlocked } from "#schemas/rules/open-counts.rules.ts";
-import type { TaskRow } from "../task.rules.ts";
 
 type Known = {
   readonly counts: readonly OpenCount[];

@@ -1,9 +1,8 @@
 import type { Deps } from "#functions/ports/deps.ts";
+import { loadAsked } from "#functions/who-may-act/asked/load-asked.ts";
+import { findResponsibleSeat, type Work } from "#functions/who-may-act/asked/task.rules.ts";
 import { areIndependent } from "#schemas/rules/registry/independence.rules.ts";
 import { administratorSeat, appointPath } from "#schemas/work/obligation.ts";
-import type { Work } from "../kinds.rules.ts";
-import { loadAsked } from "../load-asked.ts";
-import { findResponsibleSeat } from "../task.rules.ts";
 
 /** A review from which everybody is recused is a stall instead, because it can be reassigned. */
 const confirmations: readonly Work["kind"][] = ["join", "blocMeeting"];

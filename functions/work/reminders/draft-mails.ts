@@ -2,12 +2,12 @@ import { pendingHeadName } from "#functions/nominations/dossier/checklist.rules.
 import { buildMailsForOfficers } from "#functions/nominations/dossier/recipients.ts";
 import { loadSubmitObstacles } from "#functions/nominations/eligibility/submit-obstacles.ts";
 import { emptyGeneratedSlots } from "#functions/nominations/letters/report-documents.rules.ts";
+import { dueOf } from "#functions/who-may-act/asked/task.rules.ts";
 import { copyLink } from "#schemas/auth/link.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { ListedNomination, Nomination } from "#schemas/nominations/nomination.ts";
 import { addSeconds, dayBefore, toLocalDate } from "#schemas/values/dates.ts";
 import type { DossierRecord } from "#schemas/work/work-records.ts";
-import { dueOf } from "../task.rules.ts";
 import {
   draftMissedMail,
   type DraftProgress,

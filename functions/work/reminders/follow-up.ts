@@ -1,4 +1,14 @@
 import type { Deps } from "#functions/ports/deps.ts";
+import { loadAsked } from "#functions/who-may-act/asked/load-asked.ts";
+import {
+  findNewsTime,
+  findPassOnTime,
+  type ListedWork,
+  listRequests,
+  findResponsibleSeat,
+  isLateWithoutStall,
+  type Work,
+} from "#functions/who-may-act/asked/task.rules.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import type { RoleName } from "#schemas/registry/registry.ts";
 import { countDueReminders } from "#schemas/rules/deadline.rules.ts";
@@ -8,18 +18,9 @@ import { isWorkingHour } from "#schemas/values/working-days.ts";
 import { Escalation } from "#schemas/work/escalation.ts";
 import { type Party, seatKey } from "#schemas/work/obligation.ts";
 import type { WorkRecords, WorkRecordType } from "#schemas/work/work-records.ts";
-import { listWork, type Work } from "../kinds.rules.ts";
-import { loadAsked } from "../load-asked.ts";
+import { listWork } from "../kinds.rules.ts";
 import { maxEscalationsPerType } from "../records/load-escalated.ts";
 import { findAppointmentWork } from "../records/unassignable-work.ts";
-import {
-  findNewsTime,
-  findPassOnTime,
-  type ListedWork,
-  listRequests,
-  findResponsibleSeat,
-  isLateWithoutStall,
-} from "../task.rules.ts";
 import { ownMails } from "./own-mails.ts";
 import { passOnIfSilent } from "./pass-on.ts";
 import type { ReminderDeps } from "./reminder-round.ts";

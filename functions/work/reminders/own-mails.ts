@@ -2,11 +2,11 @@ import { buildPledgeInvitation } from "#functions/campaigns/pledge-invitations.t
 import { buildSignatureRequestMails } from "#functions/decisions/sign/ask-signer.ts";
 import { findEntrySeat } from "#functions/earlier-awards/earlier-award.rules.ts";
 import { buildJoinApprovalMails } from "#functions/registry/join/join-approval.ts";
+import type { WorkKind } from "#functions/who-may-act/asked/kinds.messages.ts";
+import { dueOf } from "#functions/who-may-act/asked/task.rules.ts";
+import { loadPeopleWho } from "#functions/who-may-act/load-people-who.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { WorkRecords, WorkRecordType } from "#schemas/work/work-records.ts";
-import type { WorkKind } from "../kinds.messages.ts";
-import { loadPeopleWho } from "../load-people-who.ts";
-import { dueOf } from "../task.rules.ts";
 import { remindHead, remindOfDraft, reportMissedSeason } from "./draft-mails.ts";
 import { earlierAwardReminderMail } from "./earlier-award-reminders.mails.ts";
 import { appointSignerMail, joinPassedOnMail } from "./pass-on.mails.ts";

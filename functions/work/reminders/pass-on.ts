@@ -5,6 +5,8 @@ import { submittedListId } from "#functions/nominations/people-list/people-list.
 import { applyReassignment } from "#functions/nominations/stages/reassignment.rules.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { NominationChange } from "#functions/ports/nominations/nominations.ts";
+import { isPaused, type Work } from "#functions/who-may-act/asked/task.rules.ts";
+import { loadRecusalCheck, loadRecusedHolders } from "#functions/who-may-act/recusals.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { StageRecord } from "#schemas/nominations/stage.ts";
@@ -15,9 +17,6 @@ import { toLocalDate } from "#schemas/values/dates.ts";
 import { isVoteObstacle } from "#schemas/values/wait.ts";
 import { extendedDueDate } from "#schemas/values/working-days.ts";
 import { administratorSeat, deskSeat } from "#schemas/work/obligation.ts";
-import type { Work } from "../kinds.rules.ts";
-import { loadRecusalCheck, loadRecusedHolders } from "../load-recusals.ts";
-import { isPaused } from "../task.rules.ts";
 import { passedOnMail, type PassOnNotice, takeOverMail } from "./pass-on.mails.ts";
 import { excludeStoredMails } from "./send-new-mails.ts";
 

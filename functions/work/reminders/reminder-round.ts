@@ -1,7 +1,7 @@
 import type { loadSubmitObstacles } from "#functions/nominations/eligibility/submit-obstacles.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import type { Work } from "../kinds.rules.ts";
-import type { AskedPeople } from "../load-asked.ts";
+import type { AskedPeople } from "#functions/who-may-act/asked/load-asked.ts";
+import type { Work } from "#functions/who-may-act/asked/task.rules.ts";
 import type { DossierDeps } from "../records/load-dossiers.ts";
 
 export type ReminderDeps = Parameters<typeof loadSubmitObstacles>[0] &

@@ -1,5 +1,6 @@
 import { signatureWork } from "#functions/decisions/sign/signature-work.rules.ts";
 import { isCoveredBySession } from "#functions/nominations/stages/waiting.rules.ts";
+import { findResponsibleSeat, isLate } from "#functions/who-may-act/asked/task.rules.ts";
 import { maxReminders, type WaitParty } from "#schemas/catalogue/reminder-policy.ts";
 import type { Decision } from "#schemas/decision.ts";
 import type { OpenCount } from "#schemas/nominations/stage.ts";
@@ -10,7 +11,6 @@ import { isCountOverdue, isDecisionBlocked } from "#schemas/rules/open-counts.ru
 import { endOfDay, toLocalDate } from "#schemas/values/dates.ts";
 import type { SessionSummary } from "#schemas/votes/session.ts";
 import { deskSeat, seatKey } from "#schemas/work/obligation.ts";
-import { findResponsibleSeat, isLate } from "../task.rules.ts";
 
 /** All units that have a returned dossier count as one holder. */
 export const returnedHolder = "returned";

@@ -4,6 +4,7 @@ import {
   type SignerReminderRefusal,
 } from "#functions/decisions/sign/signature-work.rules.ts";
 import { nominationFormId } from "#functions/nominations/stages/desk-actions.rules.ts";
+import { findResponsibleSeat, isLate, listRequests, type Work } from "#functions/who-may-act/asked/task.rules.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { ListedNomination, Nomination } from "#schemas/nominations/nomination.ts";
 import type { Stall } from "#schemas/nominations/stage.ts";
@@ -15,8 +16,6 @@ import { isProvincial } from "#schemas/rules/provincial.rules.ts";
 import { isOwnDeskCase, type Judge } from "#schemas/rules/registry/own-case.rules.ts";
 import { isInForce, toLocalDate } from "#schemas/values/dates.ts";
 import { appointPath, type ReminderRefusal, standInPath } from "#schemas/work/obligation.ts";
-import type { Work } from "../kinds.rules.ts";
-import { findResponsibleSeat, isLate, listRequests } from "../task.rules.ts";
 import type { DossierWait } from "./stall.rules.ts";
 import { stallMessages } from "./stalls.messages.ts";
 

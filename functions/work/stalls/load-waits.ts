@@ -4,6 +4,8 @@ import { votingScopes } from "#functions/nominations/stages/desk-actions.rules.t
 import { findUnreachedRecipients } from "#functions/platform/mails/unreached.rules.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { UndeliveredMails } from "#functions/ports/mail.ts";
+import { findResponsibleSeat } from "#functions/who-may-act/asked/task.rules.ts";
+import { findConflictingAwardees } from "#functions/who-may-act/signer-conflicts.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { PersonRole, SeatHolder } from "#schemas/registry/registry.ts";
 import { isBlocked } from "#schemas/rules/blocks.rules.ts";
@@ -14,8 +16,6 @@ import type { DossierRecord } from "#schemas/work/work-records.ts";
 import { manualReminderId } from "../digest/daily-digest.mails.ts";
 import { findStageWork } from "../kinds.rules.ts";
 import { type DossierDeps, type KnownRecords, loadDossiers } from "../records/load-dossiers.ts";
-import { findConflictingAwardees } from "../records/signer-conflicts.ts";
-import { findResponsibleSeat } from "../task.rules.ts";
 import type { DossierWait } from "./stall.rules.ts";
 
 export type WaitDeps = DossierDeps & Pick<Deps, "clock" | "mailRecords">;

@@ -1,14 +1,14 @@
 import * as providers from "#functions/adapters/providers.ts";
 import type { DepsFrom } from "#functions/platform/inject.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
+import { isLate } from "#functions/who-may-act/asked/task.rules.ts";
+import { listHolderIds } from "#functions/who-may-act/list-holder-ids.ts";
 import type { MailRecord } from "#schemas/messaging/mail.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { StageRecord } from "#schemas/nominations/stage.ts";
 import type { Seat } from "#schemas/registry/registry.ts";
 import { lacksCluster } from "#schemas/rules/registry/cluster.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
-import { listHolderIds } from "../list-holder-ids.ts";
-import { isLate } from "../task.rules.ts";
 import { loadWaits } from "./load-waits.ts";
 import { detectStallToRecord, findCurrentStall } from "./stall.rules.ts";
 

@@ -1,12 +1,12 @@
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { listUnreachedBlockingQuorum } from "#functions/votes/turnout/unreached.rules.ts";
+import { isPaused } from "#functions/who-may-act/asked/task.rules.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { StageRecord, Stall } from "#schemas/nominations/stage.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import type { SessionSummary } from "#schemas/votes/session.ts";
-import { isPaused } from "../task.rules.ts";
 import { loadWaits } from "./load-waits.ts";
 import type { StallDeps } from "./record-stalls.ts";
 import {

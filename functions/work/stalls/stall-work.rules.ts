@@ -1,6 +1,7 @@
 import { aboutNomination } from "#functions/nominations/dossier/dossier-work.rules.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
+import { type ListedWork, toTask, type Work } from "#functions/who-may-act/asked/task.rules.ts";
 import type { StallKind } from "#schemas/nominations/stage.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
@@ -11,8 +12,6 @@ import { endOfDay } from "#schemas/values/dates.ts";
 import { isVoteObstacle } from "#schemas/values/wait.ts";
 import { administratorSeat, deskSeat, type Obligation, seatKey } from "#schemas/work/obligation.ts";
 import type { DossierRecord } from "#schemas/work/work-records.ts";
-import type { Work } from "../kinds.rules.ts";
-import { type ListedWork, toTask } from "../task.rules.ts";
 import type { HeldCount } from "./held-counts.rules.ts";
 
 /** The stalls that only the desk or an administrator can remove. */

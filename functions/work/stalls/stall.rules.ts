@@ -4,6 +4,7 @@ import { currentStageName } from "#functions/nominations/dossier/dossier-work.ru
 import { isCouncilRequest } from "#functions/nominations/questions/council-requests.rules.ts";
 import { findUnansweredQuestions } from "#functions/nominations/questions/offices.rules.ts";
 import type { UnreachedRecipient } from "#functions/platform/mails/unreached.rules.ts";
+import { isLate, isPaused, type Work } from "#functions/who-may-act/asked/task.rules.ts";
 import type { Decision } from "#schemas/decision.ts";
 import type { EventKind } from "#schemas/nominations/event.ts";
 import type { ListedNomination, Nomination } from "#schemas/nominations/nomination.ts";
@@ -17,8 +18,6 @@ import { isVoteObstacle } from "#schemas/values/wait.ts";
 import { workingDaysBetween } from "#schemas/values/working-days.ts";
 import { deskSeat } from "#schemas/work/obligation.ts";
 import type { DossierRecord } from "#schemas/work/work-records.ts";
-import type { Work } from "../kinds.rules.ts";
-import { isLate, isPaused } from "../task.rules.ts";
 import { findProvinceSilence } from "./silent-province.rules.ts";
 
 /*

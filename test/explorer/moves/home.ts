@@ -1,4 +1,4 @@
-import { workLabels } from "#functions/work/kinds.messages.ts";
+import { workLabels } from "#functions/who-may-act/asked/kinds.messages.ts";
 import { type Form, type Link, type Page, readForms, readLinks, textOf } from "../forms/page.ts";
 import type { Browser } from "../world/browser.ts";
 import type { World } from "../world/world.ts";

@@ -1,7 +1,7 @@
 import { globSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { workLabels } from "#functions/work/kinds.messages.ts";
+import { workLabels } from "#functions/who-may-act/asked/kinds.messages.ts";
 import { rowTitle } from "#functions/work/row-text.rules.ts";
 import { codeRoot } from "#infra/installation.ts";
 import { withCount } from "#schemas/values/plural.ts";

@@ -11,7 +11,7 @@ import { transferAlliances } from "#functions/jobs/mergers/transfer-merged.ts";
 import { addToEarlierAward } from "#functions/nominations/documents/earlier-award-scan.ts";
 import { Forbidden } from "#functions/platform/pure/errors.ts";
 import { nameStandIn } from "#functions/registry/seats/stand-in/name-stand-in.ts";
-import { findConflictingAwardees } from "#functions/work/records/signer-conflicts.ts";
+import { findConflictingAwardees } from "#functions/who-may-act/signer-conflicts.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
 import { anAcceptedFile } from "#test/support/a-nomination.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";

@@ -13,7 +13,7 @@ import {
   listConflictedHeads,
 } from "#functions/registry/second-approval/ask-for-award-refusal.ts";
 import { proposeChange } from "#functions/registry/second-approval/propose-change.ts";
-import { isRecusedFromRefusing } from "#functions/work/load-recusals.ts";
+import { isRecusedFromRefusing } from "#functions/who-may-act/recusals.ts";
 import { shortAwardName } from "#schemas/catalogue/awards.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Person, PersonRole } from "#schemas/registry/registry.ts";

@@ -1,9 +1,8 @@
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { uiMessages } from "#functions/platform/messages/ui.messages.ts";
-import type { Work } from "#functions/work/kinds.rules.ts";
+import { dueOf, type TaskRow, type Work } from "#functions/who-may-act/asked/task.rules.ts";
 import { rowTitle, subjectName } from "#functions/work/row-text.rules.ts";
 import { stallMessages } from "#functions/work/stalls/stalls.messages.ts";
-import { dueOf, type TaskRow } from "#functions/work/task.rules.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
 

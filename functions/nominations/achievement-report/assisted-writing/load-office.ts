@@ -1,5 +1,5 @@
 import type { Deps } from "#functions/ports/deps.ts";
-import { excludeOwnCase } from "#functions/work/load-judge.ts";
+import { excludeOwnCase } from "#functions/who-may-act/own-case.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Person, SeatHolder } from "#schemas/registry/registry.ts";
 import { areOnePerson } from "#schemas/rules/registry/independence.rules.ts";

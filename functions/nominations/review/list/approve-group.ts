@@ -1,7 +1,7 @@
 import { InvalidInput } from "#functions/platform/pure/errors.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import { loadRecusalCheck } from "#functions/work/load-recusals.ts";
+import { loadRecusalCheck } from "#functions/who-may-act/recusals.ts";
 import type { Link } from "#schemas/auth/link.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import { addSeconds } from "#schemas/values/dates.ts";

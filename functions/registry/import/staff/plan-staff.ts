@@ -1,7 +1,7 @@
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { findSecondApprovers } from "#functions/who-may-act/second-approvers.ts";
 import { hasOpenedSession } from "#functions/work/has-opened-session.ts";
-import { findSecondApprovers } from "#functions/work/records/load-approvers.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { Language } from "#schemas/primitives.ts";
 import type { Organisation, Person } from "#schemas/registry/registry.ts";

@@ -8,7 +8,7 @@ import { NotFound } from "#functions/platform/pure/errors.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import { findSecondApprovers } from "#functions/work/records/load-approvers.ts";
+import { findSecondApprovers } from "#functions/who-may-act/second-approvers.ts";
 import { Seat, type Person, type SeatHolder } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";

@@ -4,7 +4,7 @@ import { afterEach, expect, it } from "vitest";
 import { buildPersonWrites } from "#functions/adapters/dynamodb/registry/registry-writes.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
 import { nameStandIn } from "#functions/registry/seats/stand-in/name-stand-in.ts";
-import { findSecondApprovers } from "#functions/work/records/load-approvers.ts";
+import { findSecondApprovers } from "#functions/who-may-act/second-approvers.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import { seatRules } from "#schemas/catalogue/seat-rules.ts";

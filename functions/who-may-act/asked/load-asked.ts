@@ -2,9 +2,8 @@ import type { Deps } from "#functions/ports/deps.ts";
 import type { Person, PersonRole } from "#schemas/registry/registry.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import type { Party } from "#schemas/work/obligation.ts";
-import type { Work } from "./kinds.rules.ts";
-import { excludeOwnCase } from "./load-judge.ts";
-import { findPassOnTime } from "./task.rules.ts";
+import { excludeOwnCase } from "../own-case.ts";
+import { findPassOnTime, type Work } from "./task.rules.ts";
 
 /** `role` is the seat through which the work reaches the person. It is absent if the work names them personally. */
 export type AskedPerson = { readonly person: Person; readonly role?: PersonRole };

@@ -5,7 +5,7 @@ import { showDesk } from "#functions/desk/board/show-desk.ts";
 import { reviewDossier } from "#functions/nominations/review/serve-review.ts";
 import { nominationFormId } from "#functions/nominations/stages/desk-actions.rules.ts";
 import { openStage } from "#functions/nominations/stages/open-stage.ts";
-import { loadRecusalCheck } from "#functions/work/load-recusals.ts";
+import { loadRecusalCheck } from "#functions/who-may-act/recusals.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import type { RoleName } from "#schemas/registry/registry.ts";

@@ -11,9 +11,9 @@ import { answerObjections } from "#functions/objections/answer/answer-objections
 import { answerDataRequest } from "#functions/personal-data/answer-data-request.ts";
 import { Forbidden } from "#functions/platform/pure/errors.ts";
 import { showDossier } from "#functions/tracking/show-dossier.ts";
-import { loadRecusalCheck } from "#functions/work/load-recusals.ts";
+import { loadRecusalCheck } from "#functions/who-may-act/recusals.ts";
+import { findConflictingAwardees } from "#functions/who-may-act/signer-conflicts.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
-import { findConflictingAwardees } from "#functions/work/records/signer-conflicts.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";

@@ -1,15 +1,15 @@
 import type { Deps } from "#functions/ports/deps.ts";
-import {
-  mayDeskApprove,
-  type ProposalParties,
-  rolesAskedAfterLapse,
-  selectSecondApprovers,
-} from "#functions/registry/second-approval/second-approval.rules.ts";
 import { seatRules } from "#schemas/catalogue/seat-rules.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
 import type { RoleName, Seat, SeatHolder } from "#schemas/registry/registry.ts";
 import { isDecidingRole, isGuardedSeat } from "#schemas/rules/registry/seat-log.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
+import {
+  mayDeskApprove,
+  type ProposalParties,
+  rolesAskedAfterLapse,
+  selectSecondApprovers,
+} from "./second-approval.rules.ts";
 
 /** Loads the people who may currently give the second approval for a proposal. For a refusal, call `findAwardRefusalApprovers`. */
 export async function findSecondApprovers(

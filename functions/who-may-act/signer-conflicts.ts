@@ -6,7 +6,7 @@ import type { Actor } from "#schemas/nominations/event.ts";
 import type { Person } from "#schemas/registry/registry.ts";
 import { areOnePerson } from "#schemas/rules/registry/independence.rules.ts";
 import { isOwnCase, type Judge, mayBeOwnCase } from "#schemas/rules/registry/own-case.rules.ts";
-import { loadJudge } from "../load-judge.ts";
+import { loadJudge } from "./own-case.ts";
 
 /**
  * Returns the awardees for whom a signer has a conflict of interest: the signer's own cases, and

@@ -1,4 +1,3 @@
-import { isRecused } from "#functions/nominations/stages/recusal.rules.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { StageName } from "#schemas/catalogue/stages.ts";
 import type { NominationEvent, Participant } from "#schemas/nominations/event.ts";
@@ -7,6 +6,7 @@ import type { StageRecord } from "#schemas/nominations/stage.ts";
 import type { Person, Seat, SeatHolder } from "#schemas/registry/registry.ts";
 import { listParticipants, mayHaveEvent } from "#schemas/rules/history-summary.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
+import { isRecused } from "./recusal.rules.ts";
 
 type RecusalDeps = Pick<Deps, "clock" | "nominations" | "registry">;
 

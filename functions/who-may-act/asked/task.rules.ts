@@ -3,8 +3,11 @@ import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import type { RoleName, Seat } from "#schemas/registry/registry.ts";
 import { isOwnDeskCase, type Judge } from "#schemas/rules/registry/own-case.rules.ts";
-import type { Party } from "#schemas/work/obligation.ts";
-import type { Work } from "./kinds.rules.ts";
+import type { Obligation, Party } from "#schemas/work/obligation.ts";
+import type { WorkKind } from "./kinds.messages.ts";
+
+/** An obligation of a kind that has labels. */
+export type Work = Obligation<WorkKind>;
 
 /** Work with what its list knows about it. */
 export type ListedWork = Work & {
