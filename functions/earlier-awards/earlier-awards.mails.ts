@@ -1,5 +1,5 @@
+import { buildRoleMail } from "#functions/auth/role-email.mails.ts";
 import { paragraph } from "#functions/platform/mails/mail-body.ts";
-import { buildRoleMail } from "#functions/registry/people/role-email.mails.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Organisation, Person } from "#schemas/registry/registry.ts";

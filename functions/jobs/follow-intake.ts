@@ -3,7 +3,6 @@ import { saveEdit } from "#functions/nominations/lifecycle/save-nomination.ts";
 import { isOnList } from "#functions/nominations/stages/waiting.rules.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { buildLeftOutMail } from "#functions/votes/session/open/deferred.mails.ts";
-import { sendNewMails } from "#functions/work/reminders/send-new-mails.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import type { Season } from "#schemas/registry/registry.ts";
@@ -11,6 +10,7 @@ import { extendDeadline } from "#schemas/rules/deadline.rules.ts";
 import { clusterVoteDue, isIntakeOpen } from "#schemas/rules/intake.rules.ts";
 import { awaitsVote } from "#schemas/rules/registry/cluster.rules.ts";
 import type { DossierRecord } from "#schemas/work/work-records.ts";
+import { sendNewMails } from "./reminders/send-new-mails.ts";
 
 /** Keeps the deadline of a cluster's or bloc's vote behind the end of intake, when the season's last day moves. Idempotent. */
 export async function followIntake(

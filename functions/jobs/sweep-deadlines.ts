@@ -19,8 +19,6 @@ import { followUpAwardRefusal } from "#functions/registry/second-approval/ask-fo
 import { followUpLapse, listLapsedProposals } from "#functions/registry/second-approval/lapse-proposal.ts";
 import { sendDailyDigestToHolders, sendDailyDigestsForHeldMails } from "#functions/work/digest/send-daily-digest.ts";
 import { loadDossiers } from "#functions/work/records/load-dossiers.ts";
-import { type Findings, saveEscalations } from "#functions/work/reminders/follow-up.ts";
-import { followUpDossier, workSources } from "#functions/work/reminders/sources.ts";
 import { createStallRecorder } from "#functions/work/stalls/scan-stalls.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Instant } from "#schemas/primitives.ts";
@@ -35,6 +33,8 @@ import { applyAllianceMergers, type ApplyMergers } from "./mergers/apply-mergers
 import { createClusterReassigner } from "./mergers/reassign-to-cluster.ts";
 import { moveFromDayOff } from "./move-from-day-off.ts";
 import { reconcileDecisions, reconcileSessions } from "./reconcile-workflows.ts";
+import { type Findings, saveEscalations } from "./reminders/follow-up.ts";
+import { followUpDossier, workSources } from "./reminders/sources.ts";
 import { submitWaiting } from "./submit-waiting.ts";
 import { createSweep, stepBudgetSeconds, type SweepSteps } from "./sweep-steps.ts";
 

@@ -1,10 +1,10 @@
 import { countDueWarnings } from "#functions/decisions/keys/certificate-work.rules.ts";
 import { certificateExpiryMail } from "#functions/decisions/keys/certificate.mails.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import { sendNewMails } from "#functions/work/reminders/send-new-mails.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { administratorSeat } from "#schemas/work/obligation.ts";
+import { sendNewMails } from "./reminders/send-new-mails.ts";
 
 /** Stores when the signing certificate expires, for the pages, and warns the administrators. Returns that time. */
 export async function watchCertificate(

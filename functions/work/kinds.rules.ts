@@ -18,9 +18,6 @@ import { scoreCheckWork } from "#functions/nominations/scores/score-check-work.r
 import { openSeasonWork } from "#functions/nominations/start/season-work.rules.ts";
 import { draftWork, revisionWork } from "#functions/nominations/submit/submit-work.rules.ts";
 import { objectionWork } from "#functions/objections/answer/objection-work.rules.ts";
-import { joinWork } from "#functions/registry/join/join-work.rules.ts";
-import { vacancyWork } from "#functions/registry/seats/appoint/vacancy-work.rules.ts";
-import { proposalWork } from "#functions/registry/second-approval/proposal-work.rules.ts";
 import { ballotWork } from "#functions/votes/ballot/ballot-work.rules.ts";
 import { voteOpeningWork } from "#functions/votes/session/open/opening-work.rules.ts";
 import { tieWork } from "#functions/votes/tie/tie-work.rules.ts";
@@ -28,6 +25,9 @@ import { turnoutWork } from "#functions/votes/turnout/turnout-work.rules.ts";
 import type { Work } from "#functions/who-may-act/asked/task.rules.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import type { DossierRecord, WorkRecords, WorkRecordType } from "#schemas/work/work-records.ts";
+import { joinWork } from "./registry/join-work.rules.ts";
+import { proposalWork } from "./registry/proposal-work.rules.ts";
+import { vacancyWork } from "./registry/vacancy-work.rules.ts";
 import { silentProvinceWork } from "./stalls/silent-province.rules.ts";
 
 /** Every kind of waiting work, by the type of record that it is derived from. */

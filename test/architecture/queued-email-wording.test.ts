@@ -8,7 +8,7 @@ const claimsOfSending = [
 ];
 
 /** These pages learn from the mailer whether the email has left, and have other words if it has not. */
-const informedPages = ["functions/votes/ballot/ballot.messages.ts", "functions/work/home/home.messages.ts"];
+const informedPages = ["functions/votes/ballot/ballot.messages.ts", "functions/home/home.messages.ts"];
 
 it("calls no email sent that may only be queued", () => {
   const files = globSync("functions/**/*.messages.ts").filter((file) => !informedPages.includes(file));

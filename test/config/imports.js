@@ -23,20 +23,27 @@ const subjects = [
   "votes",
   "decisions",
   "withdrawals",
-  "registry",
-  "seasons",
   "earlier-awards",
   "objections",
   "work",
+  "registry",
+  "seasons",
   "desk",
 ];
-/**
- * The model of waiting work and its views that pages and workflow steps call. They import only the
- * pure files of subjects, so any subject may import them.
- */
-const workModel = "^functions/work/([^/]+$|(digest|records|stalls)/)";
-/** These may import every subject, and no subject imports them. */
-const readers = ["tracking", "jobs", "reports", "audit", "api", "help", "personal-data", "migrations"];
+/** No subject imports these. They may import every subject, and likewise those before them. */
+const readers = [
+  "nomination-steps",
+  "home",
+  "tracking",
+  "jobs",
+  "reports",
+  "audit",
+  "api",
+  "help",
+  "personal-data",
+  "migrations",
+];
+const ordered = [...subjects, ...readers];
 const inFolders = (folders) => `^functions/(${folders.join("|")})/`;
 const handlerFiles = Object.values(manifest)
   .flatMap(({ entry, routes = {} }) => entry ?? Object.values(routes))
@@ -102,25 +109,21 @@ export default {
       { pathNot: "^functions/(nominations/lifecycle/save-nomination|ports/nominations/nominations)\\.ts$" },
       { path: "^functions/ports/nominations/save-permit\\.ts$" },
     ),
-    ...subjects.map((subject, index) =>
-      forbid(
-        `${subject}-imports-earlier-subjects`,
-        `A subject imports only those before it: ${subjects.join(", ")}; then ${readers.join(", ")}.`,
-        { path: inFolders([subject]) },
-        { path: inFolders([...subjects.slice(index + 1), ...readers]), pathNot: workModel },
+    ...ordered
+      .slice(0, -1)
+      .map((folder, index) =>
+        forbid(
+          `${folder}-imports-earlier-folders`,
+          `A folder imports only those before it: ${ordered.join(", ")}.`,
+          { path: inFolders([folder]) },
+          { path: inFolders(ordered.slice(index + 1)) },
+        ),
       ),
-    ),
-    forbid(
-      "work-model-imports-pure-files",
-      "Every subject may import the model of waiting work, so it imports only their rules, messages and emails.",
-      { path: workModel },
-      { path: inFolders(subjects), pathNot: [workModel, rulesAndMessages, "\\.mails\\.ts$"] },
-    ),
     forbid(
       "platform-imports-no-subject",
       "platform/ serves every feature, so it cannot depend on a subject.",
       { path: "^functions/platform/" },
-      { path: inFolders([...subjects, ...readers]) },
+      { path: inFolders(ordered) },
     ),
     forbid(
       "adapters-are-injected",

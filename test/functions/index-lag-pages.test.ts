@@ -3,6 +3,7 @@
 import { describe, expect, it, onTestFinished } from "vitest";
 import { draftDecision } from "#functions/decisions/draft/draft-decision.ts";
 import { listDecisions } from "#functions/decisions/draft/list-decisions.ts";
+import { showHome } from "#functions/home/show-home.ts";
 import { reviewDossier } from "#functions/nominations/review/serve-review.ts";
 import { httpHandler } from "#functions/platform/http/http-handler.ts";
 import type { Reply } from "#functions/platform/reply.ts";
@@ -12,7 +13,6 @@ import { editCluster } from "#functions/registry/clusters/edit-cluster.ts";
 import { correctPerson } from "#functions/registry/people/correct-person.ts";
 import { showRegistry } from "#functions/registry/show/show-registry.ts";
 import { openSeason } from "#functions/seasons/open-season.ts";
-import { showHome } from "#functions/work/home/show-home.ts";
 import { decisionFixture } from "#test/functions/decisions/decision-fixture.ts";
 import { anHttpEvent, lambdaContext } from "#test/functions/platform/an-http-event.ts";
 import { aReviewRequest, aSignedInRequest } from "#test/support/a-request.ts";

@@ -1,10 +1,10 @@
+import { awaitRevision } from "#functions/nomination-steps/await-revision.ts";
+import { openStage } from "#functions/nomination-steps/open-stage.ts";
 import { askToConfirm } from "#functions/nominations/achievement-report/assisted-writing/ask-to-confirm.ts";
 import { digestPaperCopy } from "#functions/nominations/achievement-report/assisted-writing/paper-copy.rules.ts";
 import { describeNomination } from "#functions/nominations/achievement-report/describe-nomination.ts";
 import { listConfirmableFacts } from "#functions/nominations/achievement-report/writing.rules.ts";
 import { recordAnswerAndResume } from "#functions/nominations/lifecycle/answer-stage.ts";
-import { awaitRevision } from "#functions/nominations/stages/await-revision.ts";
-import { openStage } from "#functions/nominations/stages/open-stage.ts";
 import { startNomination } from "#functions/nominations/start/start-nomination.ts";
 import { submitNomination } from "#functions/nominations/submit/submit-nomination.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";

@@ -1,6 +1,6 @@
+import type { ReminderDeps } from "#functions/jobs/reminders/reminder-round.ts";
+import { workSources } from "#functions/jobs/reminders/sources.ts";
 import { createSweepSteps } from "#functions/jobs/sweep-steps.ts";
-import type { ReminderDeps } from "#functions/work/reminders/reminder-round.ts";
-import { workSources } from "#functions/work/reminders/sources.ts";
 
 /** Runs one of the sweep's reminder steps alone, and returns the number of emails. */
 export function runWorkSource(deps: ReminderDeps, step: (typeof workSources)[number][0]): Promise<number> {

@@ -1,6 +1,5 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { takesPaperPledge } from "#functions/campaigns/pledge.rules.ts";
-import { locateUnitDossiers } from "#functions/nominations/list/load-located.ts";
 import { withErrors } from "#functions/platform/forms/form.rules.ts";
 import { serveForm } from "#functions/platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
@@ -11,6 +10,7 @@ import { findDeskSeat, findViewerSeat } from "#functions/platform/pure/permissio
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { locateUnitDossiers } from "#functions/work/located/load-located.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";

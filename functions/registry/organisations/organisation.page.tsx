@@ -1,5 +1,4 @@
 import { locatedMessages } from "#functions/nominations/list/located.messages.ts";
-import { type LocatedDossier, LocatedTable } from "#functions/nominations/list/located.page.tsx";
 import { DataTable } from "#functions/platform/components/data-table.tsx";
 import { EarlierAwardsLink } from "#functions/platform/components/earlier-awards-link.tsx";
 import { ButtonLink } from "#functions/platform/components/forms/button.tsx";
@@ -13,6 +12,7 @@ import type { FormState } from "#functions/platform/forms/form.rules.ts";
 import { linkMessages } from "#functions/platform/messages/links.messages.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
+import { type LocatedDossier, LocatedTable } from "#functions/work/located/located.page.tsx";
 import type { Instant } from "#schemas/primitives.ts";
 import { type CampaignYear } from "#schemas/registry/pledge.ts";
 import type { Organisation, PersonRole, SeatHolder } from "#schemas/registry/registry.ts";

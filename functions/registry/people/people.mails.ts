@@ -1,9 +1,9 @@
+import { buildRoleMail } from "#functions/auth/role-email.mails.ts";
 import type { MailBlock } from "#functions/platform/mails/mail-body.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Organisation, Person, RoleName } from "#schemas/registry/registry.ts";
 import { formatLongDate, formatShortDate } from "#schemas/values/dates.ts";
 import { registryMessages } from "../registry.messages.ts";
-import { buildRoleMail } from "./role-email.mails.ts";
 
 /** Emails are sent in Vietnamese, because most recipients have not chosen a language. */
 const messages = {

@@ -1,9 +1,9 @@
+import { messages, buildRoleMail } from "#functions/auth/role-email.mails.ts";
 import { type MailBlock, paragraph } from "#functions/platform/mails/mail-body.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Person, Seat } from "#schemas/registry/registry.ts";
 import type { Proposal } from "#schemas/registry/seat-change.ts";
 import { formatDateTime, formatLongDate, formatShortDate } from "#schemas/values/dates.ts";
-import { messages, buildRoleMail } from "../people/role-email.mails.ts";
 import { registryMessages } from "../registry.messages.ts";
 import { standInRow } from "./stand-in/stand-in.rules.ts";
 

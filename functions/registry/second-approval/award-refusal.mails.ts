@@ -1,9 +1,9 @@
+import { buildRoleMail } from "#functions/auth/role-email.mails.ts";
 import { type MailBlock, paragraph } from "#functions/platform/mails/mail-body.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Person } from "#schemas/registry/registry.ts";
 import type { Proposal } from "#schemas/registry/seat-change.ts";
 import { formatDateTime } from "#schemas/values/dates.ts";
-import { buildRoleMail } from "../people/role-email.mails.ts";
 import { approvalMessages } from "./agree.messages.ts";
 
 type MailContext = { readonly proposal: Proposal };

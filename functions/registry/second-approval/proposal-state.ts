@@ -1,12 +1,12 @@
 import type { Deps } from "#functions/ports/deps.ts";
 import type { ProposalState } from "#functions/who-may-act/second-approval.rules.ts";
 import { loadProposalFacts, type ProposalFactDeps } from "#functions/work/records/load-proposal.ts";
+import { isProposalObsolete } from "#functions/work/registry/proposal-work.rules.ts";
 import type { Proposal } from "#schemas/registry/seat-change.ts";
 import { findRegulationConflict } from "#schemas/rules/votes/regulation-conflicts.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { leavesNoAdministrator } from "../seats/last-administrator.rules.ts";
 import { haveProposalDetailsChanged, isProposalLogEntry } from "./proposal-binding.rules.ts";
-import { isProposalObsolete } from "./proposal-work.rules.ts";
 
 type ProposalStateDeps = ProposalFactDeps & Pick<Deps, "seatChanges">;
 

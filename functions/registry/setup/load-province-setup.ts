@@ -1,7 +1,7 @@
 import type { Deps } from "#functions/ports/deps.ts";
+import { findOwnAlliance } from "#functions/work/registry/vacancies.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import type { ProvinceSetup } from "./province-setup.rules.ts";
-import { findOwnAlliance } from "./vacancies.rules.ts";
 
 /** Returns undefined if a merger has ended the province's alliance. */
 export async function loadProvinceSetup(

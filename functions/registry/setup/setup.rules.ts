@@ -1,3 +1,4 @@
+import { findUnstaffedAlliances, isSeatHeld, type Staffing } from "#functions/work/registry/vacancies.rules.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import { sessionRules } from "#schemas/catalogue/votes/session-rules.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
@@ -7,7 +8,6 @@ import { isListedOrganisation } from "#schemas/rules/registry/join-status.rules.
 import type { OperatorSettings } from "#schemas/runtime/env.ts";
 import { isInForce } from "#schemas/values/dates.ts";
 import { appointPath } from "#schemas/work/obligation.ts";
-import { findUnstaffedAlliances, isSeatHeld, type Staffing } from "./vacancies.rules.ts";
 
 /** The registry data from which a new system's setup progress is derived. */
 export type SetupState = Staffing & {

@@ -1,3 +1,4 @@
+import { countVacantSeats, findVacancies, type Staffing } from "#functions/work/registry/vacancies.rules.ts";
 import { listRowsToConfirm } from "#schemas/law/legal-register.rules.ts";
 import type { LegalRegister } from "#schemas/law/legal-register.ts";
 import type { Language } from "#schemas/primitives.ts";
@@ -9,7 +10,6 @@ import type { VoteRegulation } from "#schemas/votes/vote-regulation.ts";
 import { daysOffMessages } from "../days-off/days-off.messages.ts";
 import { lawMessages } from "../law/law.messages.ts";
 import { registryMessages } from "../registry.messages.ts";
-import { countVacantSeats, findVacancies, type Staffing } from "../setup/vacancies.rules.ts";
 import { sectionMessages } from "./sections.messages.ts";
 import { authorityMessages } from "./sections/authority.messages.ts";
 

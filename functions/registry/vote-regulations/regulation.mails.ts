@@ -1,9 +1,9 @@
+import { buildRoleMail } from "#functions/auth/role-email.mails.ts";
 import type { MailBlock } from "#functions/platform/mails/mail-body.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Person } from "#schemas/registry/registry.ts";
 import type { Proposal } from "#schemas/registry/seat-change.ts";
 import { formatDateTime, formatShortDate } from "#schemas/values/dates.ts";
-import { buildRoleMail } from "../people/role-email.mails.ts";
 import { describeRegulationFields } from "./regulation.rules.ts";
 
 /** Emails are sent in Vietnamese, because most recipients have not chosen a language. */

@@ -1,5 +1,5 @@
+import { buildRoleMail } from "#functions/auth/role-email.mails.ts";
 import { paragraph } from "#functions/platform/mails/mail-body.ts";
-import { buildRoleMail } from "#functions/registry/people/role-email.mails.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Person, Season } from "#schemas/registry/registry.ts";
 import { formatLongDate, formatShortDate } from "#schemas/values/dates.ts";

@@ -1,8 +1,8 @@
-import { locateDossiers, maxLocatedPerList } from "#functions/nominations/list/load-located.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { findDeskSeat } from "#functions/platform/pure/permissions.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { loadManagedProvinces } from "#functions/registry/organisations/managed-provinces.ts";
+import { locateDossiers, maxLocatedPerList } from "#functions/work/located/load-located.ts";
 import type { WaitDeps } from "#functions/work/stalls/load-waits.ts";
 import { parseDecisionNumber, yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";

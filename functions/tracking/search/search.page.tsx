@@ -1,11 +1,11 @@
 import { locatedMessages } from "#functions/nominations/list/located.messages.ts";
-import { type LocatedDossier, LocatedTable } from "#functions/nominations/list/located.page.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { PhoneLink } from "#functions/platform/components/phone-link.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { linkMessages } from "#functions/platform/messages/links.messages.ts";
 import { findDeskSeat } from "#functions/platform/pure/permissions.ts";
 import { registryMessages } from "#functions/registry/registry.messages.ts";
+import { type LocatedDossier, LocatedTable } from "#functions/work/located/located.page.tsx";
 import type { DecisionNumber, Id, Instant, LocalDate } from "#schemas/primitives.ts";
 import type { Organisation, RoleName } from "#schemas/registry/registry.ts";
 import { awardsPath } from "#schemas/routes/awards-path.ts";

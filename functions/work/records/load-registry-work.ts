@@ -2,7 +2,6 @@ import { unitObstacles } from "#functions/nominations/eligibility/eligibility.ru
 import { loadMergedAlliances } from "#functions/nominations/eligibility/load-lineages.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
-import { findOwnAlliance } from "#functions/registry/setup/vacancies.rules.ts";
 import { type ListedWork, markCut, type Work } from "#functions/who-may-act/asked/task.rules.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import { nationalProvince } from "#schemas/registry/register-row.ts";
@@ -10,6 +9,7 @@ import type { Organisation, RoleName } from "#schemas/registry/registry.ts";
 import { getRegisterProvince } from "#schemas/rules/award-standing.rules.ts";
 import { toLocalDate, addSeconds } from "#schemas/values/dates.ts";
 import { listWork } from "../kinds.rules.ts";
+import { findOwnAlliance } from "../registry/vacancies.rules.ts";
 import { type PersonLists, queryUnsubmitted } from "./query-lists.ts";
 import type { WorkDeps } from "./work-deps.ts";
 

@@ -27,7 +27,7 @@ import { approveDecision } from "#functions/decisions/sign/approve-decision.ts";
 import { fingerprintDraft } from "#functions/decisions/sign/draft-fingerprint.rules.ts";
 import { signingSeat } from "#functions/decisions/sign/signature-work.rules.ts";
 import { manifest } from "#functions/manifest.ts";
-import { closeNomination } from "#functions/nominations/stages/close-nomination.ts";
+import { closeNomination } from "#functions/nomination-steps/close-nomination.ts";
 import { writeAuditCheckpoint } from "#functions/platform/audit-checkpoint.ts";
 import { buildBallotReceiptMail } from "#functions/votes/ballot/ballot.mails.ts";
 import { submitBallot } from "#functions/votes/ballot/submit-ballot.ts";

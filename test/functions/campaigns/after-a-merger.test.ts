@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
 import { mergeAlliances } from "#functions/registry/merge/merge-alliances.ts";
-import { homeFixture } from "#test/functions/work/home/home-fixture.ts";
+import { homeFixture } from "#test/functions/home/home-fixture.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { parsePage } from "#test/support/page-reader.ts";
 import { signedInAs } from "#test/support/sample-registry.ts";

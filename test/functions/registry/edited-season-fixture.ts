@@ -2,8 +2,8 @@ import { printCertificates } from "#functions/decisions/certificates/print-certi
 import { issueDecision } from "#functions/decisions/issue/issue-decision.ts";
 import { publishDecision } from "#functions/decisions/issue/publish-decision.ts";
 import { approveDecision } from "#functions/decisions/sign/approve-decision.ts";
-import { closeNomination } from "#functions/nominations/stages/close-nomination.ts";
-import { openStage } from "#functions/nominations/stages/open-stage.ts";
+import { closeNomination } from "#functions/nomination-steps/close-nomination.ts";
+import { openStage } from "#functions/nomination-steps/open-stage.ts";
 import { printMinutes } from "#functions/votes/minutes/print-minutes.ts";
 import type { Nominee } from "#schemas/nominations/nomination.ts";
 import { anApproval } from "#test/functions/decisions/decision-fixture.ts";

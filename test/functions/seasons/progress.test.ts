@@ -7,7 +7,7 @@ import { startAmendment } from "#functions/decisions/amend/start-amendment.ts";
 import { issueDecision } from "#functions/decisions/issue/issue-decision.ts";
 import { publishDecision } from "#functions/decisions/issue/publish-decision.ts";
 import { showPendingSignatures } from "#functions/decisions/sign/to-sign.ts";
-import { closeNomination } from "#functions/nominations/stages/close-nomination.ts";
+import { closeNomination } from "#functions/nomination-steps/close-nomination.ts";
 import { showSeason } from "#functions/reports/season/show-season.ts";
 import { openProvinceSeason } from "#functions/seasons/open-province-season.ts";
 import { listSessions } from "#functions/votes/session/view/list-sessions.ts";

@@ -16,7 +16,7 @@ import { amendDecision } from "#functions/decisions/amend/amend-decision.ts";
 import { type AmendmentInput, startAmendment } from "#functions/decisions/amend/start-amendment.ts";
 import { issueDecision } from "#functions/decisions/issue/issue-decision.ts";
 import { publishDecision } from "#functions/decisions/issue/publish-decision.ts";
-import { closeNomination } from "#functions/nominations/stages/close-nomination.ts";
+import { closeNomination } from "#functions/nomination-steps/close-nomination.ts";
 import { buildExport } from "#functions/personal-data/export.rules.ts";
 import { loadDataSubject } from "#functions/personal-data/load-data-subject.ts";
 import { withRequestCache } from "#functions/platform/request-cache.ts";

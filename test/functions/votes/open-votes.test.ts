@@ -1,12 +1,12 @@
 // @module-tag full
 
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
+import { showHome } from "#functions/home/show-home.ts";
 import { listNominations } from "#functions/nominations/list/list-nominations.ts";
 import { searchDossiers } from "#functions/tracking/search/search-dossiers.ts";
 import { showDossier } from "#functions/tracking/show-dossier.ts";
 import { nameDeputy } from "#functions/votes/ballot/deputy/give-mandate.ts";
 import { listSessions } from "#functions/votes/session/view/list-sessions.ts";
-import { showHome } from "#functions/work/home/show-home.ts";
 import { formatDateTime } from "#schemas/values/dates.ts";
 import { aBallotRequest, aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";

@@ -3,17 +3,17 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { showDecision } from "#functions/decisions/record/show-decision.ts";
 import { showDesk } from "#functions/desk/board/show-desk.ts";
+import { openTask } from "#functions/home/open-task.ts";
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
 import { resolveReviewerLink } from "#functions/nominations/review/resolve-review-link.ts";
 import { endRole } from "#functions/registry/seats/end-role/end-role.ts";
 import { nameStandIn } from "#functions/registry/seats/stand-in/name-stand-in.ts";
 import { showDossier } from "#functions/tracking/show-dossier.ts";
-import { openTask } from "#functions/work/home/open-task.ts";
+import { homeFixture } from "#test/functions/home/home-fixture.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
 import { parsePage } from "#test/support/page-reader.ts";
 import { signedInAs } from "#test/support/sample-registry.ts";
-import { homeFixture } from "./home/home-fixture.ts";
 import { play, type SeasonEvent } from "./season-events.ts";
 
 let deps: Awaited<ReturnType<typeof homeFixture>>;

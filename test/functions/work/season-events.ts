@@ -4,10 +4,10 @@ import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { addSeconds, dayBefore, toLocalDate } from "#schemas/values/dates.ts";
 import { dueAfterWorkingDays } from "#schemas/values/working-days.ts";
 import { deskSeat } from "#schemas/work/obligation.ts";
+import type { homeFixture } from "#test/functions/home/home-fixture.ts";
 import { aDraft, stageRecordFor } from "#test/support/a-nomination.ts";
 import { anId } from "#test/support/a-session.ts";
 import { sampleRegistry, signedInAs } from "#test/support/sample-registry.ts";
-import type { homeFixture } from "./home/home-fixture.ts";
 
 type Fixture = Awaited<ReturnType<typeof homeFixture>>;
 

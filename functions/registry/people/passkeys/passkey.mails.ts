@@ -1,8 +1,8 @@
+import { messages, buildRoleMail } from "#functions/auth/role-email.mails.ts";
 import { paragraph } from "#functions/platform/mails/mail-body.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Person } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { messages, buildRoleMail } from "../role-email.mails.ts";
 
 /**
  * Builds the email that tells a person that passkeys were removed. `occasion` makes the email's id

@@ -1,9 +1,9 @@
+import { buildRoleMail, messages as roleMessages } from "#functions/auth/role-email.mails.ts";
 import { type MailBlock, paragraph } from "#functions/platform/mails/mail-body.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
 import type { Person, Seat } from "#schemas/registry/registry.ts";
 import { formatDateTime, formatLongDate, formatShortDate } from "#schemas/values/dates.ts";
-import { buildRoleMail, messages as roleMessages } from "../../people/role-email.mails.ts";
 import { registryMessages } from "../../registry.messages.ts";
 import type { ProposalMailContext } from "../seat-changes.mails.ts";
 

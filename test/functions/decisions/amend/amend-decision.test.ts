@@ -10,9 +10,9 @@ import { publishDecision } from "#functions/decisions/issue/publish-decision.ts"
 import { cancelUnsignedDecision } from "#functions/decisions/record/end-decision.ts";
 import { showDecision } from "#functions/decisions/record/show-decision.ts";
 import { verifyDecision } from "#functions/decisions/verify/verify-decision.ts";
+import { describeSigned } from "#functions/home/sent.rules.ts";
 import { listNominations } from "#functions/nominations/list/list-nominations.ts";
 import { showDossier } from "#functions/tracking/show-dossier.ts";
-import { describeSigned } from "#functions/work/home/sent.rules.ts";
 import type { Decision } from "#schemas/decision.ts";
 import { formatDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { aViewer, aPageRequest, aSignedInRequest } from "#test/support/a-request.ts";

@@ -11,11 +11,11 @@ import { cancelUnsignedDecision } from "#functions/decisions/record/end-decision
 import { showDecision } from "#functions/decisions/record/show-decision.ts";
 import { requestSignature } from "#functions/decisions/sign/request-signature.ts";
 import { signDecision } from "#functions/decisions/sign/sign-decision.ts";
+import { showHome } from "#functions/home/show-home.ts";
+import { closeNomination } from "#functions/nomination-steps/close-nomination.ts";
 import { findRivals } from "#functions/nominations/eligibility/rivals.ts";
 import { listNominations } from "#functions/nominations/list/list-nominations.ts";
-import { closeNomination } from "#functions/nominations/stages/close-nomination.ts";
 import { showDossier } from "#functions/tracking/show-dossier.ts";
-import { showHome } from "#functions/work/home/show-home.ts";
 import type { Nomination, Nominee } from "#schemas/nominations/nomination.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
 import { isTypoCorrection } from "#schemas/rules/decisions/typo.rules.ts";

@@ -7,7 +7,7 @@ import { draftDecision, draftDecisionForGroup } from "#functions/decisions/draft
 import { listDecisions } from "#functions/decisions/draft/list-decisions.ts";
 import { issueDecision } from "#functions/decisions/issue/issue-decision.ts";
 import { publishDecision } from "#functions/decisions/issue/publish-decision.ts";
-import { openStage } from "#functions/nominations/stages/open-stage.ts";
+import { openStage } from "#functions/nomination-steps/open-stage.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { aViewer, aPageRequest, aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";

@@ -8,8 +8,8 @@ import { resolveDuplicate } from "#functions/desk/actions/duplicate/resolve-dupl
 import { freezeNomination } from "#functions/desk/actions/freeze/freeze-nomination.ts";
 import { refuseNomination } from "#functions/desk/actions/refuse/refuse-nomination.ts";
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
+import { closeNomination } from "#functions/nomination-steps/close-nomination.ts";
 import { refreshConcerns } from "#functions/nominations/concerns/refresh-concerns.ts";
-import { closeNomination } from "#functions/nominations/stages/close-nomination.ts";
 import { Forbidden, StaleWrite } from "#functions/platform/pure/errors.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import { withdrawProposal } from "#functions/registry/second-approval/withdraw-proposal.ts";

@@ -26,7 +26,7 @@ import { nominationSumDeltas } from "#schemas/rules/fairness-sums.rules.ts";
 import { sumCounts } from "#schemas/rules/open-counts.rules.ts";
 import { grantSumKey } from "#schemas/rules/result-sums.rules.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
-import { homeFixture } from "#test/functions/work/home/home-fixture.ts";
+import { homeFixture } from "#test/functions/home/home-fixture.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
 import { parsePage } from "#test/support/page-reader.ts";

@@ -20,7 +20,7 @@ import { sumCounts } from "#schemas/rules/open-counts.rules.ts";
 import { lacksSubmission } from "#schemas/submissions/unsubmitted.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
 import { deskSeat } from "#schemas/work/obligation.ts";
-import { homeFixture } from "#test/functions/work/home/home-fixture.ts";
+import { homeFixture } from "#test/functions/home/home-fixture.ts";
 import type { DatabaseInterceptor } from "#test/support/embedded-stores.ts";
 import { scanFromStart } from "#test/support/scan-from-start.ts";
 

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { resolveSignLink } from "#functions/decisions/sign/approve-decision.ts";
 import { requestSignature } from "#functions/decisions/sign/request-signature.ts";
-import { escalateStage } from "#functions/nominations/stages/escalate-stage.ts";
+import { escalateStage } from "#functions/nomination-steps/escalate-stage.ts";
 import { StaleWrite } from "#functions/platform/pure/errors.ts";
 import type { Decision } from "#schemas/decision.ts";
 import { loseRace, withoutWrites } from "#test/support/refusals.ts";

@@ -1,8 +1,8 @@
 // @module-tag full
 
 import { afterEach, beforeEach, expect, it } from "vitest";
+import { closeNomination } from "#functions/nomination-steps/close-nomination.ts";
 import { nominatePeople } from "#functions/nominations/people-list/nominate-people.ts";
-import { closeNomination } from "#functions/nominations/stages/close-nomination.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { stageRecordFor } from "#test/support/a-nomination.ts";

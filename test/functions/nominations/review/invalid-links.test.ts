@@ -2,12 +2,12 @@
 
 import { parse } from "node-html-parser";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { showPendingReviews } from "#functions/home/show-waiting.ts";
 import { recordAnswerAndResume } from "#functions/nominations/lifecycle/answer-stage.ts";
 import { openReviewedFile } from "#functions/nominations/review/files/open-reviewed-file.ts";
 import { reviewDossier } from "#functions/nominations/review/serve-review.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { sendDailyDigestNow } from "#functions/work/digest/send-daily-digest.ts";
-import { showPendingReviews } from "#functions/work/home/show-waiting.ts";
 import { aReviewRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
 import { deskFixture } from "#test/support/desk-fixture.ts";

@@ -1,11 +1,11 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { showPendingReviews } from "#functions/home/show-waiting.ts";
 import { answerLinkedReview } from "#functions/nominations/review/answer-linked-review.ts";
 import { redirectReviewedFile } from "#functions/nominations/review/files/redirect-reviewed-file.ts";
 import { reviewDossier } from "#functions/nominations/review/serve-review.ts";
 import { buildReviewPath } from "#functions/nominations/stages/waiting.rules.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { sendDailyDigestNow } from "#functions/work/digest/send-daily-digest.ts";
-import { showPendingReviews } from "#functions/work/home/show-waiting.ts";
 import { linkTokenPlaceholder } from "#schemas/messaging/mail.ts";
 import { aReviewRequest, linkRequestBuilder } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";

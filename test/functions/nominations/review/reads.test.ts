@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
+import { showPendingReviews } from "#functions/home/show-waiting.ts";
+import { openStage } from "#functions/nomination-steps/open-stage.ts";
 import { askByReview } from "#functions/nominations/questions/ask-by-review.ts";
 import { reviewTable } from "#functions/nominations/review/list/review-list.ts";
 import { reviewDossier } from "#functions/nominations/review/serve-review.ts";
-import { openStage } from "#functions/nominations/stages/open-stage.ts";
 import { withRequestCache } from "#functions/platform/request-cache.ts";
-import { showPendingReviews } from "#functions/work/home/show-waiting.ts";
 import { aReviewRequest } from "#test/support/a-request.ts";
 import { deskFixture } from "#test/support/desk-fixture.ts";
 import { pageReadBudget } from "#test/support/read-budget.ts";

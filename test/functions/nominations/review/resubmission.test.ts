@@ -1,12 +1,12 @@
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, expect, it } from "vitest";
+import { awaitRevision } from "#functions/nomination-steps/await-revision.ts";
+import { openStage } from "#functions/nomination-steps/open-stage.ts";
 import { diffLines } from "#functions/nominations/dossier/view/resubmission.rules.ts";
 import { recordAnswerAndResume } from "#functions/nominations/lifecycle/answer-stage.ts";
 import { applyMove } from "#functions/nominations/lifecycle/apply-move.rules.ts";
 import { toVerdict } from "#functions/nominations/review/review.rules.ts";
 import { reviewDossier } from "#functions/nominations/review/serve-review.ts";
-import { awaitRevision } from "#functions/nominations/stages/await-revision.ts";
-import { openStage } from "#functions/nominations/stages/open-stage.ts";
 import { buildDossierVersion } from "#functions/nominations/submit/dossier-version.rules.ts";
 import type { AcceptedFile } from "#schemas/files/dossier.ts";
 import type { Nomination, ReturnReason } from "#schemas/nominations/nomination.ts";

@@ -1,7 +1,7 @@
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
+import { handleStageTimeout } from "#functions/nomination-steps/wait.ts";
 import { reviewDossier } from "#functions/nominations/review/serve-review.ts";
-import { handleStageTimeout } from "#functions/nominations/stages/wait.ts";
 import { StaleWrite } from "#functions/platform/pure/errors.ts";
 import type { Nominee } from "#schemas/nominations/nomination.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";

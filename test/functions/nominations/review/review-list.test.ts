@@ -1,11 +1,11 @@
 // @module-tag full
 
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { closeNomination } from "#functions/nomination-steps/close-nomination.ts";
+import { openStage } from "#functions/nomination-steps/open-stage.ts";
 import { openReviewedFile } from "#functions/nominations/review/files/open-reviewed-file.ts";
 import { reviewTable } from "#functions/nominations/review/list/review-list.ts";
 import { reviewDossier } from "#functions/nominations/review/serve-review.ts";
-import { closeNomination } from "#functions/nominations/stages/close-nomination.ts";
-import { openStage } from "#functions/nominations/stages/open-stage.ts";
 import { buildReviewPath } from "#functions/nominations/stages/waiting.rules.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { aReviewRequest } from "#test/support/a-request.ts";

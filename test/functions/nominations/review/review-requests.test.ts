@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
+import { closeNomination } from "#functions/nomination-steps/close-nomination.ts";
+import { openStage } from "#functions/nomination-steps/open-stage.ts";
 import { listFilesIfAny } from "#functions/nominations/dossier/change-draft.ts";
 import { reviewDossier } from "#functions/nominations/review/serve-review.ts";
-import { closeNomination } from "#functions/nominations/stages/close-nomination.ts";
-import { openStage } from "#functions/nominations/stages/open-stage.ts";
 import { withRequestCache } from "#functions/platform/request-cache.ts";
 import { createStallRecorder } from "#functions/work/stalls/scan-stalls.ts";
 import type { EventKind } from "#schemas/nominations/event.ts";

@@ -2,11 +2,11 @@
 
 import { parse } from "node-html-parser";
 import { afterEach, beforeEach, expect, it } from "vitest";
+import { openTask } from "#functions/home/open-task.ts";
+import { showPendingReviews } from "#functions/home/show-waiting.ts";
 import { reviewTable } from "#functions/nominations/review/list/review-list.ts";
 import { showDossier } from "#functions/tracking/show-dossier.ts";
 import { sendDailyDigestNow } from "#functions/work/digest/send-daily-digest.ts";
-import { openTask } from "#functions/work/home/open-task.ts";
-import { showPendingReviews } from "#functions/work/home/show-waiting.ts";
 import type { NewEvent } from "#schemas/nominations/event.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { addSeconds } from "#schemas/values/dates.ts";

@@ -1,11 +1,11 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { refreshQueuedMail } from "#functions/jobs/email/refresh-queued-mail.ts";
+import { openStage } from "#functions/nomination-steps/open-stage.ts";
 import { reviewDossier } from "#functions/nominations/review/serve-review.ts";
 import { checkScores } from "#functions/nominations/scores/check-scores.ts";
 import { openScoredFile } from "#functions/nominations/scores/open-scored-file.ts";
 import { buildScoreCheckMails } from "#functions/nominations/scores/score-check-mails.ts";
 import { pickCrossChecker } from "#functions/nominations/scores/scores.rules.ts";
-import { openStage } from "#functions/nominations/stages/open-stage.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";

@@ -3,6 +3,7 @@
 import { afterEach, expect, it } from "vitest";
 import { moveBlocs } from "#functions/jobs/mergers/move-blocs.ts";
 import { createClusterReassigner } from "#functions/jobs/mergers/reassign-to-cluster.ts";
+import { passOnIfSilent } from "#functions/jobs/reminders/pass-on.ts";
 import { buildScoreCheckMails } from "#functions/nominations/scores/score-check-mails.ts";
 import { assignScoreChecker, loadScoringScale } from "#functions/nominations/scores/scoring-scale.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
@@ -15,7 +16,6 @@ import { editScale } from "#functions/registry/clusters/scale/edit-scale.ts";
 import { findStageWork } from "#functions/work/kinds.rules.ts";
 import { loadDossiers } from "#functions/work/records/load-dossiers.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
-import { passOnIfSilent } from "#functions/work/reminders/pass-on.ts";
 import { normaliseForSearch } from "#schemas/values/normalise-text.ts";
 import { aBloc, blocFixture, type BlocFixture, range, unitName } from "#test/support/bloc-fixture.ts";
 import { parsePage } from "#test/support/page-reader.ts";

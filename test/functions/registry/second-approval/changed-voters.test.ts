@@ -1,6 +1,7 @@
 // @module-tag full
 
 import { afterEach, expect, it } from "vitest";
+import { showHome } from "#functions/home/show-home.ts";
 import { reconcileSessions } from "#functions/jobs/reconcile-workflows.ts";
 import { loadRegistry } from "#functions/registry/import/load-registry.ts";
 import { correctPerson } from "#functions/registry/people/correct-person.ts";
@@ -11,7 +12,6 @@ import { nameStandIn } from "#functions/registry/seats/stand-in/name-stand-in.ts
 import { castBallot } from "#functions/votes/ballot/cast-ballot.ts";
 import { nameDeputy } from "#functions/votes/ballot/deputy/give-mandate.ts";
 import { showSession } from "#functions/votes/session/view/show-session.ts";
-import { showHome } from "#functions/work/home/show-home.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { sessionOpeningDigest } from "#schemas/rules/votes/session-digests.rules.ts";
 import { aBallotRequest } from "#test/support/a-request.ts";

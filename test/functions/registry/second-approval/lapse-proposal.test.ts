@@ -1,9 +1,9 @@
 // @module-tag full
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { showHome } from "#functions/home/show-home.ts";
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
 import { withdrawProposal } from "#functions/registry/second-approval/withdraw-proposal.ts";
-import { showHome } from "#functions/work/home/show-home.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { parsePage } from "#test/support/page-reader.ts";

@@ -14,7 +14,7 @@ import { publishDecision } from "#functions/decisions/issue/publish-decision.ts"
 import { downloadDesk } from "#functions/desk/board/download-desk.ts";
 import { applyAllianceMergers } from "#functions/jobs/mergers/apply-mergers.ts";
 import { createSweepSteps } from "#functions/jobs/sweep-steps.ts";
-import { closeNomination } from "#functions/nominations/stages/close-nomination.ts";
+import { closeNomination } from "#functions/nomination-steps/close-nomination.ts";
 import { showResults } from "#functions/reports/results/show-results.ts";
 import { showSeason } from "#functions/reports/season/show-season.ts";
 import type { Workbook } from "#schemas/documents/workbook.ts";

@@ -1,15 +1,15 @@
 // @module-tag full
 
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { showHome } from "#functions/home/show-home.ts";
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
+import { handleStageTimeout } from "#functions/nomination-steps/wait.ts";
 import { loadUploadDestination } from "#functions/nominations/documents/upload-destination.ts";
-import { handleStageTimeout } from "#functions/nominations/stages/wait.ts";
 import { showDossier } from "#functions/tracking/show-dossier.ts";
 import { answerMeeting } from "#functions/votes/bloc-meeting/answer-meeting.ts";
 import { recordMeeting } from "#functions/votes/bloc-meeting/record-meeting.ts";
 import { printMinutes } from "#functions/votes/minutes/print-minutes.ts";
 import { openSessionRoute } from "#functions/votes/session/open/open-session.ts";
-import { showHome } from "#functions/work/home/show-home.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";

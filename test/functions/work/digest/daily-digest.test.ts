@@ -1,10 +1,10 @@
 // @module-tag full
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { showPendingReviews } from "#functions/home/show-waiting.ts";
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
+import { escalateStage } from "#functions/nomination-steps/escalate-stage.ts";
 import { reviewDossier } from "#functions/nominations/review/serve-review.ts";
-import { escalateStage } from "#functions/nominations/stages/escalate-stage.ts";
-import { showPendingReviews } from "#functions/work/home/show-waiting.ts";
 import { aReviewRequest, linkRequestBuilder } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
 import { deskFixture } from "#test/support/desk-fixture.ts";

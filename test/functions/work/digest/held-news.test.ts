@@ -5,8 +5,8 @@ import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
 import { sendDailyDigestsForHeldMails } from "#functions/work/digest/send-daily-digest.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
 import type { Mail, MailRecord } from "#schemas/messaging/mail.ts";
+import { homeFixture } from "#test/functions/home/home-fixture.ts";
 import { anId } from "#test/support/a-session.ts";
-import { homeFixture } from "../home/home-fixture.ts";
 import { play } from "../season-events.ts";
 
 const newsFor = (personId: string): Mail => ({

@@ -1,8 +1,8 @@
 import { expect, it, onTestFinished } from "vitest";
 import { buildPendingMailRecord } from "#functions/adapters/dynamodb/messaging/mail-outbox.ts";
 import { buildProvinceNotice } from "#functions/decisions/issue/province-notice.mails.ts";
+import { closeNomination } from "#functions/nomination-steps/close-nomination.ts";
 import { returnedMail } from "#functions/nominations/dossier/nomination.mails.ts";
-import { closeNomination } from "#functions/nominations/stages/close-nomination.ts";
 import { nominationEndedMail } from "#functions/nominations/stages/stages.mails.ts";
 import { withMailLayout } from "#functions/platform/mails/mail-body.ts";
 import { buildBallotInvitationMail } from "#functions/votes/ballot/ballot-invitation.mails.ts";

@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { sendDailyDigestNow, sendDailyDigestToHolders } from "#functions/work/digest/send-daily-digest.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
+import { homeFixture } from "#test/functions/home/home-fixture.ts";
 import { sampleRegistry, signedInAs } from "#test/support/sample-registry.ts";
 import { runWorkSource } from "#test/support/work-sources.ts";
-import { homeFixture } from "../home/home-fixture.ts";
 
 let deps: Awaited<ReturnType<typeof homeFixture>>;
 beforeEach(async () => {

@@ -8,12 +8,12 @@ import { showDossier } from "#functions/tracking/show-dossier.ts";
 import { openSessionRoute } from "#functions/votes/session/open/open-session.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { deskSeat } from "#schemas/work/obligation.ts";
+import { homeFixture } from "#test/functions/home/home-fixture.ts";
 import { agreeTo } from "#test/functions/votes/vote-fixture.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
 import { parsePage } from "#test/support/page-reader.ts";
 import { sampleRegistry, signedInAs } from "#test/support/sample-registry.ts";
-import { homeFixture } from "../home/home-fixture.ts";
 
 let deps: Awaited<ReturnType<typeof homeFixture>>;
 beforeEach(async () => {

@@ -5,8 +5,8 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished }
 import { freezeNomination } from "#functions/desk/actions/freeze/freeze-nomination.ts";
 import { showDesk } from "#functions/desk/board/show-desk.ts";
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
+import { escalateStage } from "#functions/nomination-steps/escalate-stage.ts";
 import { reviewDossier } from "#functions/nominations/review/serve-review.ts";
-import { escalateStage } from "#functions/nominations/stages/escalate-stage.ts";
 import { showDossier } from "#functions/tracking/show-dossier.ts";
 import { aReviewRequest, aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";

@@ -1,10 +1,10 @@
 // @module-tag full
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { openStage } from "#functions/nomination-steps/open-stage.ts";
 import { askToConfirm } from "#functions/nominations/achievement-report/assisted-writing/ask-to-confirm.ts";
 import { confirmByLink } from "#functions/nominations/achievement-report/assisted-writing/confirm-by-link.ts";
 import { describeNomination } from "#functions/nominations/achievement-report/describe-nomination.ts";
-import { openStage } from "#functions/nominations/stages/open-stage.ts";
 import { startNomination } from "#functions/nominations/start/start-nomination.ts";
 import { submitNomination } from "#functions/nominations/submit/submit-nomination.ts";
 import { showDossier } from "#functions/tracking/show-dossier.ts";

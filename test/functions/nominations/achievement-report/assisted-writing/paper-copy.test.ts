@@ -1,12 +1,12 @@
 // @module-tag full
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { openStage } from "#functions/nomination-steps/open-stage.ts";
 import { askToConfirm } from "#functions/nominations/achievement-report/assisted-writing/ask-to-confirm.ts";
 import { describeNomination } from "#functions/nominations/achievement-report/describe-nomination.ts";
 import { writtenByRows } from "#functions/nominations/achievement-report/writing.messages.ts";
 import { listConfirmableFacts } from "#functions/nominations/achievement-report/writing.rules.ts";
 import { findSeparateReason } from "#functions/nominations/review/list/review-queue.rules.ts";
-import { openStage } from "#functions/nominations/stages/open-stage.ts";
 import { startNomination } from "#functions/nominations/start/start-nomination.ts";
 import { submitNomination } from "#functions/nominations/submit/submit-nomination.ts";
 import { handleQuestionsPage } from "#functions/tracking/questions/handle-questions-page.ts";

@@ -3,10 +3,10 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { freezeNomination } from "#functions/desk/actions/freeze/freeze-nomination.ts";
 import { unfrozenOwnerMail } from "#functions/nominations/eligibility/unfrozen.mails.ts";
-import { locateDossiers } from "#functions/nominations/list/load-located.ts";
 import { reviewDossier } from "#functions/nominations/review/serve-review.ts";
 import { showProvinceSeason } from "#functions/seasons/progress/show-province-season.ts";
 import { sendDailyDigestToHolders } from "#functions/work/digest/send-daily-digest.ts";
+import { locateDossiers } from "#functions/work/located/load-located.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
 import { aProvincialSeason } from "#test/support/a-provincial-season.ts";

@@ -7,11 +7,11 @@ import { usePageContext } from "#functions/platform/components/use-page-context.
 import { uiMessages } from "#functions/platform/messages/ui.messages.ts";
 import { workLabels } from "#functions/who-may-act/asked/kinds.messages.ts";
 import type { TaskRow } from "#functions/who-may-act/asked/task.rules.ts";
+import { rowGroup, rowSubjects, rowTitle } from "#functions/work/row-text.rules.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { formatDateTime, formatLongDate, formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
 import { workingDaysBetween } from "#schemas/values/working-days.ts";
-import { rowGroup, rowSubjects, rowTitle } from "../row-text.rules.ts";
 import { taskMessages } from "./home.messages.ts";
 
 type Props = {

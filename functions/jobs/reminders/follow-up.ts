@@ -9,6 +9,9 @@ import {
   isLateWithoutStall,
   type Work,
 } from "#functions/who-may-act/asked/task.rules.ts";
+import { listWork } from "#functions/work/kinds.rules.ts";
+import { maxEscalationsPerType } from "#functions/work/records/load-escalated.ts";
+import { findAppointmentWork } from "#functions/work/records/unassignable-work.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import type { RoleName } from "#schemas/registry/registry.ts";
 import { countDueReminders } from "#schemas/rules/deadline.rules.ts";
@@ -18,9 +21,6 @@ import { isWorkingHour } from "#schemas/values/working-days.ts";
 import { Escalation } from "#schemas/work/escalation.ts";
 import { type Party, seatKey } from "#schemas/work/obligation.ts";
 import type { WorkRecords, WorkRecordType } from "#schemas/work/work-records.ts";
-import { listWork } from "../kinds.rules.ts";
-import { maxEscalationsPerType } from "../records/load-escalated.ts";
-import { findAppointmentWork } from "../records/unassignable-work.ts";
 import { ownMails } from "./own-mails.ts";
 import { passOnIfSilent } from "./pass-on.ts";
 import type { ReminderDeps } from "./reminder-round.ts";

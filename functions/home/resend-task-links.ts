@@ -3,12 +3,12 @@ import { resentLinkMail } from "#functions/auth/resent-link.mails.ts";
 import type { DepsFrom } from "#functions/platform/inject.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import type { TaskRow } from "#functions/who-may-act/asked/task.rules.ts";
+import { dailyDigestId } from "#functions/work/digest/daily-digest.mails.ts";
+import { sendDailyDigestNow } from "#functions/work/digest/send-daily-digest.ts";
+import { workDependencies } from "#functions/work/records/work-deps.ts";
+import { rowTitle } from "#functions/work/row-text.rules.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
-import { dailyDigestId } from "../digest/daily-digest.mails.ts";
-import { sendDailyDigestNow } from "../digest/send-daily-digest.ts";
-import { workDependencies } from "../records/work-deps.ts";
-import { rowTitle } from "../row-text.rules.ts";
 import { findLinkedRow, loadOwnLinks } from "./own-links.ts";
 import type { ResendOutcome } from "./resend-outcome.rules.ts";
 

@@ -4,7 +4,7 @@ import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { page, type PageRequest } from "#functions/platform/page.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { HomePage } from "#functions/platform/site/home.page.tsx";
-import { workDependencies } from "../records/work-deps.ts";
+import { workDependencies } from "#functions/work/records/work-deps.ts";
 import { TasksPage } from "./home.page.tsx";
 import { loadHome } from "./load-home.ts";
 

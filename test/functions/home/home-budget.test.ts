@@ -2,10 +2,10 @@
 
 import { gzipSync } from "node:zlib";
 import { afterEach, beforeEach, expect, it } from "vitest";
+import { showHome } from "#functions/home/show-home.ts";
+import { showPendingReviews } from "#functions/home/show-waiting.ts";
 import { withRequestCache } from "#functions/platform/request-cache.ts";
 import { sendDailyDigestNow } from "#functions/work/digest/send-daily-digest.ts";
-import { showHome } from "#functions/work/home/show-home.ts";
-import { showPendingReviews } from "#functions/work/home/show-waiting.ts";
 import { createStallRecorder } from "#functions/work/stalls/scan-stalls.ts";
 import { endOfDay } from "#schemas/values/dates.ts";
 import { aDraft } from "#test/support/a-nomination.ts";

@@ -2,7 +2,7 @@ import type { loadSubmitObstacles } from "#functions/nominations/eligibility/sub
 import type { Deps } from "#functions/ports/deps.ts";
 import type { AskedPeople } from "#functions/who-may-act/asked/load-asked.ts";
 import type { Work } from "#functions/who-may-act/asked/task.rules.ts";
-import type { DossierDeps } from "../records/load-dossiers.ts";
+import type { DossierDeps } from "#functions/work/records/load-dossiers.ts";
 
 export type ReminderDeps = Parameters<typeof loadSubmitObstacles>[0] &
   DossierDeps &

@@ -1,10 +1,10 @@
 // @module-tag full
 
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { awaitRevision } from "#functions/nominations/stages/await-revision.ts";
-import { closeNomination } from "#functions/nominations/stages/close-nomination.ts";
-import { escalateStage } from "#functions/nominations/stages/escalate-stage.ts";
-import { openStage } from "#functions/nominations/stages/open-stage.ts";
+import { awaitRevision } from "#functions/nomination-steps/await-revision.ts";
+import { closeNomination } from "#functions/nomination-steps/close-nomination.ts";
+import { escalateStage } from "#functions/nomination-steps/escalate-stage.ts";
+import { openStage } from "#functions/nomination-steps/open-stage.ts";
 import type { StageOutcome } from "#schemas/nominations/nomination.ts";
 import type { StageRecord } from "#schemas/nominations/stage.ts";
 import { anId } from "#test/support/a-session.ts";

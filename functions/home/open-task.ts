@@ -10,6 +10,8 @@ import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import { type Reply, seeOther } from "#functions/platform/reply.ts";
 import { type TaskRow, toTask } from "#functions/who-may-act/asked/task.rules.ts";
+import { buildReviewerLink } from "#functions/work/digest/daily-digest.mails.ts";
+import { workDependencies } from "#functions/work/records/work-deps.ts";
 import { copyLink, maxOpenedLinksPerHour } from "#schemas/auth/link.ts";
 import { getStageRule, isStage } from "#schemas/catalogue/stages.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
@@ -18,8 +20,6 @@ import { linkRoutes } from "#schemas/routes/link-routes.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { isBlocked } from "#schemas/rules/blocks.rules.ts";
 import { selectReviewCounts } from "#schemas/rules/open-counts.rules.ts";
-import { buildReviewerLink } from "../digest/daily-digest.mails.ts";
-import { workDependencies } from "../records/work-deps.ts";
 import { findLinkedRow, loadOwnLinks } from "./own-links.ts";
 import { homeNoticeUrl } from "./resend-outcome.rules.ts";
 

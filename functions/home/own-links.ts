@@ -3,10 +3,10 @@ import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { selectCurrentLinks } from "#functions/votes/session/current-links.rules.ts";
 import type { TaskRow, Work } from "#functions/who-may-act/asked/task.rules.ts";
+import { loadWorkOfLink } from "#functions/work/records/load-linked-work.ts";
+import { loadTasks } from "#functions/work/records/load-tasks.ts";
+import type { WorkDeps } from "#functions/work/records/work-deps.ts";
 import { type Link, linkedTaskKinds } from "#schemas/auth/link.ts";
-import { loadWorkOfLink } from "../records/load-linked-work.ts";
-import { loadTasks } from "../records/load-tasks.ts";
-import type { WorkDeps } from "../records/work-deps.ts";
 
 /** Finds the viewer's row that a button names, among those that only a personal link opens. */
 export async function findLinkedRow(

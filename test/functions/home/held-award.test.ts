@@ -1,8 +1,8 @@
 import { afterEach, expect, it } from "vitest";
+import { showHome } from "#functions/home/show-home.ts";
 import { listNominations } from "#functions/nominations/list/list-nominations.ts";
 import { withRequestCache } from "#functions/platform/request-cache.ts";
 import { showDossier } from "#functions/tracking/show-dossier.ts";
-import { showHome } from "#functions/work/home/show-home.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";

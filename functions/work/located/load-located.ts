@@ -1,12 +1,12 @@
+import { mayReadNomination } from "#functions/nominations/dossier/find-nomination.ts";
+import { findVoteClosing } from "#functions/nominations/stages/waiting.rules.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { canContactHolder } from "#functions/platform/pure/permissions.ts";
 import type { Page } from "#functions/ports/paging.ts";
-import { loadWaits, type WaitDeps } from "#functions/work/stalls/load-waits.ts";
-import type { DossierWait } from "#functions/work/stalls/stall.rules.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import { findRevisingWriterId } from "#schemas/rules/provincial.rules.ts";
-import { mayReadNomination } from "../dossier/find-nomination.ts";
-import { findVoteClosing } from "../stages/waiting.rules.ts";
+import { loadWaits, type WaitDeps } from "../stalls/load-waits.ts";
+import type { DossierWait } from "../stalls/stall.rules.ts";
 import type { LocatedDossier } from "./located.page.tsx";
 
 export const maxLocatedPerList = 15;

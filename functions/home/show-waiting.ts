@@ -14,8 +14,8 @@ import { page, type PageRequest } from "#functions/platform/page.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { workDependencies } from "#functions/work/records/work-deps.ts";
 import { selectReviewCounts, toOpenCount } from "#schemas/rules/open-counts.rules.ts";
-import { workDependencies } from "../records/work-deps.ts";
 import { loadHome, loadLinkRecipient } from "./load-home.ts";
 import { PendingReviewsPage } from "./waiting.page.tsx";
 

@@ -1,4 +1,9 @@
 import * as providers from "#functions/adapters/providers.ts";
+import { withCurrentNotes } from "#functions/nominations/concerns/refresh-concerns.ts";
+import { buildNoReviewerAlerts } from "#functions/nominations/dossier/recipients.ts";
+import { buildScoreCheckMails } from "#functions/nominations/scores/score-check-mails.ts";
+import { determineNextHolder } from "#functions/nominations/stages/next-holder.ts";
+import { hasCouncilVote } from "#functions/nominations/stages/routes.rules.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { step } from "#functions/platform/step.ts";
 import type { Deps } from "#functions/ports/deps.ts";
@@ -10,11 +15,6 @@ import { getStageRule, type StageName } from "#schemas/catalogue/stages.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { OpenStageInput, TaskTokenStepOutput } from "#schemas/runtime/steps.ts";
 import { dueAfterWorkingDays, extendedDueDate } from "#schemas/values/working-days.ts";
-import { withCurrentNotes } from "../concerns/refresh-concerns.ts";
-import { buildNoReviewerAlerts } from "../dossier/recipients.ts";
-import { buildScoreCheckMails } from "../scores/score-check-mails.ts";
-import { determineNextHolder } from "./next-holder.ts";
-import { hasCouncilVote } from "./routes.rules.ts";
 import { parkTaskToken } from "./wait.ts";
 
 /** The desk is notified of a signature stage, because it drafts the decision. */

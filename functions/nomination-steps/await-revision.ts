@@ -1,12 +1,12 @@
 import * as providers from "#functions/adapters/providers.ts";
+import { returnedMail } from "#functions/nominations/dossier/nomination.mails.ts";
+import { buildMailsForOfficers } from "#functions/nominations/dossier/recipients.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { step } from "#functions/platform/step.ts";
 import { stallDependencies, recordStallOfStage } from "#functions/work/stalls/record-stalls.ts";
 import { revisionWorkingDays } from "#schemas/catalogue/stages.ts";
 import { AwaitRevisionInput, TaskTokenStepOutput } from "#schemas/runtime/steps.ts";
 import { dueAfterWorkingDays } from "#schemas/values/working-days.ts";
-import { returnedMail } from "../dossier/nomination.mails.ts";
-import { buildMailsForOfficers } from "../dossier/recipients.ts";
 import { parkTaskToken } from "./wait.ts";
 
 const dependencies = [

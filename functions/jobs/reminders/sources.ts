@@ -13,6 +13,7 @@ import { groupObjections } from "#functions/objections/answer/objection-work.rul
 import { completeUnitJoin } from "#functions/registry/join/complete-unit-join.ts";
 import { loadJoinRecord } from "#functions/registry/join/join-approval.ts";
 import { listNoticeRecipients } from "#functions/votes/session/notice-recipients.rules.ts";
+import { listWork } from "#functions/work/kinds.rules.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import type { Season } from "#schemas/registry/registry.ts";
 import { countDueReminders, deadlineFacts } from "#schemas/rules/deadline.rules.ts";
@@ -20,7 +21,6 @@ import { addSeconds, endOfDay, toLocalDate } from "#schemas/values/dates.ts";
 import { sum } from "#schemas/values/sum.ts";
 import { isWorkingHour, workingDaysBetween } from "#schemas/values/working-days.ts";
 import type { DossierRecord } from "#schemas/work/work-records.ts";
-import { listWork } from "../kinds.rules.ts";
 import { loadDraftProgress } from "./draft-mails.ts";
 import { type Findings, followUp } from "./follow-up.ts";
 import type { ReminderDeps } from "./reminder-round.ts";

@@ -1,9 +1,12 @@
+import { formatCurrentEnding, formatAmendedBy } from "#functions/nominations/dossier/nomination.messages.ts";
+import { RouteDots } from "#functions/nominations/dossier/view/route-dots.page.tsx";
+import { formatBlock } from "#functions/nominations/eligibility/freeze.messages.ts";
+import { locatedMessages } from "#functions/nominations/list/located.messages.ts";
 import { PhoneLink } from "#functions/platform/components/phone-link.tsx";
 import { StateTag } from "#functions/platform/components/state-tag.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { uiMessages } from "#functions/platform/messages/ui.messages.ts";
 import { isLate, type Work } from "#functions/who-may-act/asked/task.rules.ts";
-import { describeDelay } from "#functions/work/stalls/stalls.messages.ts";
 import { shortAwardName } from "#schemas/catalogue/awards.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { Instant, LocalDate } from "#schemas/primitives.ts";
@@ -17,10 +20,7 @@ import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import { type NamedUnit, nameNominee, nameWorkplace } from "#schemas/rules/registry/nominee-name.rules.ts";
 import { formatShortDate, toLocalDate, formatDateTime } from "#schemas/values/dates.ts";
 import { workingDaysBetween } from "#schemas/values/working-days.ts";
-import { formatCurrentEnding, formatAmendedBy } from "../dossier/nomination.messages.ts";
-import { RouteDots } from "../dossier/view/route-dots.page.tsx";
-import { formatBlock } from "../eligibility/freeze.messages.ts";
-import { locatedMessages } from "./located.messages.ts";
+import { describeDelay } from "../stalls/stalls.messages.ts";
 
 /** A nomination with what tells a caller where it is. A phone number is set only if the viewer may see it. */
 export type LocatedDossier = {

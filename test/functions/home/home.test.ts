@@ -2,10 +2,10 @@
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { requestSignInCode } from "#functions/auth/sign-in/request-sign-in-code.ts";
+import { resendOwnLinks } from "#functions/home/resend-links.ts";
 import { buildSubmitAttemptEvent } from "#functions/nominations/submit/timely-attempt.rules.ts";
 import { nameStandIn } from "#functions/registry/seats/stand-in/name-stand-in.ts";
 import { sendDailyDigestNow } from "#functions/work/digest/send-daily-digest.ts";
-import { resendOwnLinks } from "#functions/work/home/resend-links.ts";
 import { createStallRecorder } from "#functions/work/stalls/scan-stalls.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { endOfDay } from "#schemas/values/dates.ts";

@@ -1,4 +1,8 @@
 import * as providers from "#functions/adapters/providers.ts";
+import { buildMailsForOfficers, buildMailsForHolders } from "#functions/nominations/dossier/recipients.ts";
+import { saveMove } from "#functions/nominations/lifecycle/save-nomination.ts";
+import { discardedListReason } from "#functions/nominations/people-list/people-list.rules.ts";
+import { nominationEndedMail, awardRefusalNoticeMail } from "#functions/nominations/stages/stages.mails.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { step } from "#functions/platform/step.ts";
@@ -10,10 +14,6 @@ import type { Seat } from "#schemas/registry/registry.ts";
 import { isAwardRefusalByOverseer } from "#schemas/rules/blocks.rules.ts";
 import { isProvincial } from "#schemas/rules/provincial.rules.ts";
 import { CloseNominationInput, CloseNominationOutput } from "#schemas/runtime/steps.ts";
-import { buildMailsForOfficers, buildMailsForHolders } from "../dossier/recipients.ts";
-import { saveMove } from "../lifecycle/save-nomination.ts";
-import { discardedListReason } from "../people-list/people-list.rules.ts";
-import { nominationEndedMail, awardRefusalNoticeMail } from "./stages.mails.ts";
 
 type Input = CloseNominationInput;
 

@@ -7,6 +7,7 @@ import { formatAwardeeCount } from "#functions/nominations/letters/grant.rules.t
 import { findVoteClosing } from "#functions/nominations/stages/waiting.rules.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { findOwnerSeat, findViewerSeat } from "#functions/platform/pure/permissions.ts";
+import { shorten } from "#functions/work/row-text.rules.ts";
 import { shortAwardName } from "#schemas/catalogue/awards.ts";
 import type { Decision } from "#schemas/decision.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
@@ -24,7 +25,6 @@ import { proposedAward } from "#schemas/rules/registry/cluster.rules.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import { formatDateTime, formatLongDate, toLocalDate } from "#schemas/values/dates.ts";
 import type { SessionSummary } from "#schemas/votes/session.ts";
-import { shorten } from "../row-text.rules.ts";
 import { taskMessages } from "./home.messages.ts";
 
 /** Something that a person has sent on, and where it is now. */

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
+import { taskMessages } from "#functions/home/home.messages.ts";
+import { showHome } from "#functions/home/show-home.ts";
 import { recordAnswerAndResume } from "#functions/nominations/lifecycle/answer-stage.ts";
-import { taskMessages } from "#functions/work/home/home.messages.ts";
-import { showHome } from "#functions/work/home/show-home.ts";
 import { decisionFixture } from "#test/functions/decisions/decision-fixture.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";

@@ -1,3 +1,6 @@
+import { resumeWorkflow } from "#functions/nominations/lifecycle/answer-stage.ts";
+import { isListedIn } from "#functions/nominations/lifecycle/listing.rules.ts";
+import { saveEdit, saveMove } from "#functions/nominations/lifecycle/save-nomination.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { StageName } from "#schemas/catalogue/stages.ts";
@@ -11,9 +14,6 @@ import { isDecisionBlocked } from "#schemas/rules/open-counts.rules.ts";
 import type { EscalateStageInput, EscalateStageOutput, OpenStageInput } from "#schemas/runtime/steps.ts";
 import { secondsBetween } from "#schemas/values/dates.ts";
 import { dueAfterWorkingDays } from "#schemas/values/working-days.ts";
-import { resumeWorkflow } from "../lifecycle/answer-stage.ts";
-import { isListedIn } from "../lifecycle/listing.rules.ts";
-import { saveEdit, saveMove } from "../lifecycle/save-nomination.ts";
 
 /** The holder, kind and due date of a stage that is being opened. */
 type NewWait = Pick<StageRecord, "kind" | "holder" | "due" | "recused"> &

@@ -1,7 +1,7 @@
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
+import { showHome } from "#functions/home/show-home.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
-import { showHome } from "#functions/work/home/show-home.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { aDraft } from "#test/support/a-nomination.ts";
 import { aPageRequest } from "#test/support/a-request.ts";
