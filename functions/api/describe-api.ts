@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { ApiProblem } from "#functions/platform/http/problem-details.ts";
+import { ApiProblem } from "#functions/serving/http/problem-details.ts";
 import { WebhookPayload } from "#schemas/messaging/webhook.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { type Operation, defineOperation } from "./operation.ts";

@@ -5,7 +5,7 @@ import { signReplacements } from "#functions/decisions/replace/replacement-steps
 import { writeAuditCheckpoint } from "#functions/platform/audit-checkpoint.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
-import { step } from "#functions/platform/step.ts";
+import { step } from "#functions/serving/step.ts";
 import type { ChainHead } from "#schemas/audit/checkpoint.ts";
 import { ScheduledEvent, SealRecordsOutput } from "#schemas/runtime/steps.ts";
 import { boxCheckpointId } from "./checks/check-checkpoints.rules.ts";

@@ -1,7 +1,7 @@
-import { readBrowserId } from "#functions/platform/http/browser-cookie.ts";
-import type { PageRequest } from "#functions/platform/page.ts";
 import { seeOther, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { readBrowserId } from "#functions/serving/http/browser-cookie.ts";
+import type { PageRequest } from "#functions/serving/page.ts";
 import { webSessionSeconds } from "#schemas/auth/web-session.ts";
 import type { Person } from "#schemas/registry/registry.ts";
 

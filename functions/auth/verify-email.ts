@@ -1,7 +1,7 @@
-import { buildBrowserCookie, readBrowserId } from "#functions/platform/http/browser-cookie.ts";
-import type { PageRequest } from "#functions/platform/page.ts";
 import type { SetCookie } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { buildBrowserCookie, readBrowserId } from "#functions/serving/http/browser-cookie.ts";
+import type { PageRequest } from "#functions/serving/page.ts";
 import type { OneTimeCredential } from "#schemas/auth/web-session.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Instant } from "#schemas/primitives.ts";

@@ -3,13 +3,13 @@ import { listDeclaredAwards } from "#functions/nominations/eligibility/declared-
 import { pastAwardTitle } from "#functions/nominations/eligibility/past-awards.rules.ts";
 import { loadPastAwards } from "#functions/nominations/eligibility/past-awards.ts";
 import type { FieldInput } from "#functions/platform/forms/form.rules.ts";
-import { serveForm } from "#functions/platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { InvalidInput } from "#functions/platform/pure/errors.ts";
 import type { Reply } from "#functions/platform/reply.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
+import { page, type SignedInRequest } from "#functions/serving/page.ts";
+import { serveForm } from "#functions/serving/serve-form.ts";
 import { toPastAward } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import { Id } from "#schemas/primitives.ts";

@@ -1,7 +1,7 @@
-import { page, type PageRequest } from "#functions/platform/page.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { helpRoles } from "#functions/platform/site/navigation.rules.ts";
+import { page, type PageRequest } from "#functions/serving/page.ts";
 import { HelpPage } from "./help.page.tsx";
 
 export async function showHelp({ params, pageContext }: PageRequest<{ role: string }>): Promise<Reply> {

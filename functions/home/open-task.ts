@@ -5,10 +5,10 @@ import { isInReview } from "#functions/nominations/stages/desk-actions.rules.ts"
 import { findChangedReview, refreshRecusals } from "#functions/nominations/stages/refresh-recusals.ts";
 import { buildReviewPath } from "#functions/nominations/stages/waiting.rules.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import { type Reply, seeOther } from "#functions/platform/reply.ts";
+import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { type TaskRow, toTask } from "#functions/who-may-act/asked/task.rules.ts";
 import { buildReviewerLink } from "#functions/work/digest/daily-digest.mails.ts";
 import { workDependencies } from "#functions/work/records/work-deps.ts";

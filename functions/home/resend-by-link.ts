@@ -2,8 +2,8 @@ import { showDeadLink } from "#functions/auth/dead-link.ts";
 import { resolveReviewerLink } from "#functions/nominations/review/resolve-review-link.ts";
 import { pendingReviewsUrl } from "#functions/nominations/stages/waiting.rules.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type PageRequest } from "#functions/platform/page.ts";
 import { type Reply, seeOther } from "#functions/platform/reply.ts";
+import { page, type PageRequest } from "#functions/serving/page.ts";
 import { loadLinkRecipient } from "./load-home.ts";
 import { resendDependencies, resendLinks } from "./resend-task-links.ts";
 

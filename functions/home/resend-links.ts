@@ -1,6 +1,6 @@
 import { inject } from "#functions/platform/inject.ts";
-import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import { type Reply, seeOther } from "#functions/platform/reply.ts";
+import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { homeNoticeUrl } from "./resend-outcome.rules.ts";
 import { resendDependencies, type ResendDeps, resendLinks } from "./resend-task-links.ts";
 

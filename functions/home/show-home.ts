@@ -1,9 +1,9 @@
 import * as providers from "#functions/adapters/providers.ts";
-import { withBrowserCookie } from "#functions/platform/http/browser-cookie.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type PageRequest } from "#functions/platform/page.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { HomePage } from "#functions/platform/site/home.page.tsx";
+import { withBrowserCookie } from "#functions/serving/http/browser-cookie.ts";
+import { page, type PageRequest } from "#functions/serving/page.ts";
 import { workDependencies } from "#functions/work/records/work-deps.ts";
 import { TasksPage } from "./home.page.tsx";
 import { loadHome } from "./load-home.ts";

@@ -10,10 +10,10 @@ import {
   reviewPathOfLink,
 } from "#functions/nominations/stages/waiting.rules.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type PageRequest } from "#functions/platform/page.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { page, type PageRequest } from "#functions/serving/page.ts";
 import { workDependencies } from "#functions/work/records/work-deps.ts";
 import { selectReviewCounts, toOpenCount } from "#schemas/rules/open-counts.rules.ts";
 import { loadHome, loadLinkRecipient } from "./load-home.ts";

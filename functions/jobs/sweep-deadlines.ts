@@ -12,11 +12,11 @@ import { findVoteClosing } from "#functions/nominations/stages/waiting.rules.ts"
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { log } from "#functions/platform/logger.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
-import { step } from "#functions/platform/step.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { ExecutionRef } from "#functions/ports/workflows.ts";
 import { followUpAwardRefusal } from "#functions/registry/second-approval/ask-for-award-refusal.ts";
 import { followUpLapse, listLapsedProposals } from "#functions/registry/second-approval/lapse-proposal.ts";
+import { step } from "#functions/serving/step.ts";
 import { sendDailyDigestToHolders, sendDailyDigestsForHeldMails } from "#functions/work/digest/send-daily-digest.ts";
 import { loadDossiers } from "#functions/work/records/load-dossiers.ts";
 import { createStallRecorder } from "#functions/work/stalls/scan-stalls.ts";

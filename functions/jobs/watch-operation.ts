@@ -3,7 +3,7 @@ import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { log } from "#functions/platform/logger.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { recordMetric, reportFailure } from "#functions/platform/report-failure.ts";
-import { step } from "#functions/platform/step.ts";
+import { step } from "#functions/serving/step.ts";
 import { cutOffOutages, listOutages } from "#functions/votes/session/manage/downtime.rules.ts";
 import { extendForDowntime } from "#functions/votes/session/manage/extend-for-downtime.ts";
 import { findSilence, isTimeToWarn, silenceOf } from "#functions/votes/turnout/silence.rules.ts";

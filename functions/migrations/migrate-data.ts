@@ -1,10 +1,10 @@
 import * as providers from "#functions/adapters/providers.ts";
-import { deploymentStep } from "#functions/platform/deployment-step.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { log } from "#functions/platform/logger.ts";
 import { IllegalMove } from "#functions/platform/pure/errors.ts";
-import { step } from "#functions/platform/step.ts";
 import type { DataFormatStore, MigrationOptions } from "#functions/ports/migrations.ts";
+import { deploymentStep } from "#functions/serving/deployment-step.ts";
+import { step } from "#functions/serving/step.ts";
 import {
   currentDataFormat,
   type FormatMarker,

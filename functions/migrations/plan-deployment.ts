@@ -1,4 +1,4 @@
-import type { DeploymentPlan, DeploymentRequest } from "#functions/platform/deployment-step.ts";
+import type { DeploymentPlan, DeploymentRequest } from "#functions/serving/deployment-step.ts";
 import { currentDataFormat, MigrateDataInput } from "#schemas/runtime/data-format.ts";
 
 /** A revision is `format.migrationCount`. */

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import * as z from "zod";
-import { deploymentStep } from "#functions/platform/deployment-step.ts";
-import { step } from "#functions/platform/step.ts";
+import { deploymentStep } from "#functions/serving/deployment-step.ts";
+import { step } from "#functions/serving/step.ts";
 
 const Wait = z.object({ seconds: z.number().min(0).max(600) });
 

@@ -2,7 +2,7 @@ import * as providers from "#functions/adapters/providers.ts";
 import { returnedMail } from "#functions/nominations/dossier/nomination.mails.ts";
 import { buildMailsForOfficers } from "#functions/nominations/dossier/recipients.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { step } from "#functions/platform/step.ts";
+import { step } from "#functions/serving/step.ts";
 import { stallDependencies, recordStallOfStage } from "#functions/work/stalls/record-stalls.ts";
 import { revisionWorkingDays } from "#schemas/catalogue/stages.ts";
 import { AwaitRevisionInput, TaskTokenStepOutput } from "#schemas/runtime/steps.ts";

@@ -5,7 +5,7 @@ import { discardedListReason } from "#functions/nominations/people-list/people-l
 import { nominationEndedMail, awardRefusalNoticeMail } from "#functions/nominations/stages/stages.mails.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
-import { step } from "#functions/platform/step.ts";
+import { step } from "#functions/serving/step.ts";
 import { type AwardCode, isNationalAward } from "#schemas/catalogue/awards.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";

@@ -1,6 +1,6 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { step } from "#functions/platform/step.ts";
+import { step } from "#functions/serving/step.ts";
 import { EscalateStageInput, EscalateStageOutput } from "#schemas/runtime/steps.ts";
 import { handleStageTimeout } from "./wait.ts";
 

@@ -5,8 +5,8 @@ import { buildScoreCheckMails } from "#functions/nominations/scores/score-check-
 import { determineNextHolder } from "#functions/nominations/stages/next-holder.ts";
 import { hasCouncilVote } from "#functions/nominations/stages/routes.rules.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { step } from "#functions/platform/step.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { step } from "#functions/serving/step.ts";
 import { loadRecusedHolders } from "#functions/who-may-act/recusals.ts";
 import { sendDailyDigestToHolders } from "#functions/work/digest/send-daily-digest.ts";
 import { stallDependencies, recordStallOfStage } from "#functions/work/stalls/record-stalls.ts";

@@ -1,12 +1,12 @@
 import * as providers from "#functions/adapters/providers.ts";
-import { serveForm } from "#functions/platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { type AuthorisedRequest, page } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { IllegalMove, InvalidInput } from "#functions/platform/pure/errors.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import { downloadReply, htmlReply, type Reply, seeOther } from "#functions/platform/reply.ts";
+import { type AuthorisedRequest, page } from "#functions/serving/page.ts";
+import { serveForm } from "#functions/serving/serve-form.ts";
 import { workDependencies } from "#functions/work/records/work-deps.ts";
 import { Email } from "#schemas/primitives.ts";
 import { DataSubjectKey } from "#schemas/registry/data-subject-key.ts";

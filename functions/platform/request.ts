@@ -1,9 +1,9 @@
 import type { APIGatewayProxyEventV2 } from "aws-lambda";
 import type { Language } from "#schemas/primitives.ts";
 import { prefersJson } from "#schemas/runtime/prefers-json.ts";
-import { findVisitorAddress } from "./http/visitor-address.ts";
 import { InvalidInput } from "./pure/errors.ts";
 import { cookiePrefix, readTrustedProxies } from "./setting.ts";
+import { findVisitorAddress } from "./visitor-address.ts";
 
 /** A parsed HTTP request. HEAD is treated as GET. `Params` names the path parameters that are read. */
 export type ParsedRequest<Params = object> = {

@@ -1,13 +1,13 @@
 import * as providers from "#functions/adapters/providers.ts";
-import { serveForm } from "#functions/platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { type AuthorisedRequest, page } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { actorFromSeat, findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import type { Reply } from "#functions/platform/reply.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import { assertUnchanged } from "#functions/registry/assert-unchanged.ts";
+import { type AuthorisedRequest, page } from "#functions/serving/page.ts";
+import { serveForm } from "#functions/serving/serve-form.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { announceSeason } from "./announce-season.ts";

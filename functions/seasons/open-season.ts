@@ -1,13 +1,13 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { getChosenCampaign } from "#functions/campaigns/choose-campaign.rules.ts";
-import { serveForm } from "#functions/platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type AuthorisedRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import { seeOther, type Reply } from "#functions/platform/reply.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import { assertUnchanged } from "#functions/registry/assert-unchanged.ts";
+import { page, type AuthorisedRequest } from "#functions/serving/page.ts";
+import { serveForm } from "#functions/serving/serve-form.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { seasonPath } from "#schemas/routes/season-path.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";

@@ -7,7 +7,6 @@ import { loadUploadStatus } from "#functions/nominations/documents/pending/pendi
 import { isEditable } from "#functions/nominations/dossier/editing.rules.ts";
 import { loadReadableNomination } from "#functions/nominations/dossier/find-nomination.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import {
   findDeskSeat,
@@ -17,6 +16,7 @@ import {
   findWriterSeat,
 } from "#functions/platform/pure/permissions.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
+import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { loadRemindersFromQuery } from "#functions/work/stalls/reminded-today.ts";
 import { withAwaitedSeat } from "#functions/work/stalls/stall.rules.ts";
 import { routes } from "#schemas/routes/routes.ts";

@@ -6,9 +6,9 @@ import {
 } from "#functions/nominations/achievement-report/assisted-writing/paper-copy.rules.ts";
 import { loadNominationForAuthor } from "#functions/nominations/dossier/find-nomination.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
+import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { isPaperDossier } from "#schemas/nominations/assisted-writing.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";

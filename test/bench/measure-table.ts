@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { readSpreadsheet } from "#functions/adapters/spreadsheets/read-table.ts";
-import { readUploadedTable } from "#functions/platform/http/uploaded-table.ts";
 import { cooperativesTable } from "#functions/registry/import/cooperatives-table.rules.ts";
 import { readSheetRows } from "#functions/registry/import/read-sheet.rules.ts";
+import { readUploadedTable } from "#functions/serving/http/uploaded-table.ts";
 
 /** Runs as a child process: reads one list of cooperatives and prints the CPU time and peak memory. */
 const bytes = readFileSync(process.argv[2] ?? "");

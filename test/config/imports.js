@@ -120,9 +120,15 @@ export default {
         ),
       ),
     forbid(
-      "platform-imports-no-subject",
-      "platform/ serves every feature, so it cannot depend on a subject.",
-      { path: "^functions/platform/" },
+      "platform-imports-nothing-above",
+      "The adapters, serving/ and every subject import platform/, so it cannot depend on them.",
+      { path: inFolders(["platform"]) },
+      { path: inFolders(["adapters", "serving", ...ordered]) },
+    ),
+    forbid(
+      "serving-imports-no-subject",
+      "serving/ makes every handler, so it cannot depend on a subject.",
+      { path: inFolders(["serving"]) },
       { path: inFolders(ordered) },
     ),
     forbid(

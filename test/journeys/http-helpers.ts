@@ -1,4 +1,4 @@
-import { createCsrfToken } from "#functions/platform/http/authentication.ts";
+import { createCsrfToken } from "#functions/serving/http/authentication.ts";
 import { fetchEmailsTo } from "#infra/scenarios/demo/mailbox.ts";
 import { waitForReviewPath } from "#infra/scenarios/demo/steps/reviews.ts";
 

@@ -2,7 +2,7 @@ import { SFNClient, StartExecutionCommand } from "@aws-sdk/client-sfn";
 import { dynamoSessions } from "#functions/adapters/dynamodb/dynamo-sessions.ts";
 import { dynamoNominations } from "#functions/adapters/dynamodb/nominations/dynamo-nominations.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
-import { createCsrfToken } from "#functions/platform/http/authentication.ts";
+import { createCsrfToken } from "#functions/serving/http/authentication.ts";
 import { machineArn, localConfig } from "#infra/local/host/local-config.ts";
 import type { Session } from "#schemas/votes/session.ts";
 import { seedNominationAtCouncil } from "#test/functions/audit/new-nomination.ts";

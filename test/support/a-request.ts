@@ -1,9 +1,9 @@
 import { raw } from "hono/html";
-import type { AuthorisedRequest, PageRequest } from "#functions/platform/page.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { findDeskSeat } from "#functions/platform/pure/permissions.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { ParsedRequest } from "#functions/platform/request.ts";
+import type { AuthorisedRequest, PageRequest } from "#functions/serving/page.ts";
 import type { LinkPurpose } from "#schemas/auth/link.ts";
 import type { RoleName } from "#schemas/registry/registry.ts";
 

@@ -2,7 +2,7 @@ import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { StaleWrite } from "#functions/platform/pure/errors.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
-import { step } from "#functions/platform/step.ts";
+import { step } from "#functions/serving/step.ts";
 import type { Webhook, ChangeFeedEntry } from "#schemas/messaging/webhook.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { ScheduledEvent, CallHooksOutput } from "#schemas/runtime/steps.ts";

@@ -1,8 +1,8 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { archiveDependencies } from "#functions/decisions/archive/archived-decisions.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { step } from "#functions/platform/step.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { step } from "#functions/serving/step.ts";
 import { VerifyRecordInput, VerifyRecordOutput, type VerificationCheck } from "#schemas/audit/verification.ts";
 import type { Decision, DecisionReference } from "#schemas/decision.ts";
 import type { DecisionNumber } from "#schemas/primitives.ts";

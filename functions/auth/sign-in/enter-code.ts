@@ -1,13 +1,13 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { readCarriedInput } from "#functions/platform/forms/kept-input.ts";
-import { ResendPage } from "#functions/platform/forms/resend.page.tsx";
-import { createCsrfToken } from "#functions/platform/http/authentication.ts";
-import { readBrowserId, withBrowserCookie } from "#functions/platform/http/browser-cookie.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type PageRequest } from "#functions/platform/page.ts";
 import { readConsent } from "#functions/platform/pure/consent.ts";
 import { sameSitePath } from "#functions/platform/pure/same-site-path.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
+import { createCsrfToken } from "#functions/serving/http/authentication.ts";
+import { readBrowserId, withBrowserCookie } from "#functions/serving/http/browser-cookie.ts";
+import { ResendPage } from "#functions/serving/middleware/resend.page.tsx";
+import { page, type PageRequest } from "#functions/serving/page.ts";
 import { startWebSession } from "../start-web-session.ts";
 import { EnterCodePage } from "./sign-in.page.tsx";
 import { isLongSecret, sanitiseLinkCode, codeRateLimits, parseCode } from "./sign-in.rules.ts";

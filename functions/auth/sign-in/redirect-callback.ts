@@ -1,5 +1,5 @@
-import { page } from "#functions/platform/page.ts";
 import { seeOther, type Reply } from "#functions/platform/reply.ts";
+import { page } from "#functions/serving/page.ts";
 import { routes } from "#schemas/routes/routes.ts";
 
 /**

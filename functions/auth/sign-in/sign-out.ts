@@ -1,10 +1,10 @@
 import * as providers from "#functions/adapters/providers.ts";
-import { isValidCsrfToken } from "#functions/platform/http/authentication.ts";
-import { readBrowserId } from "#functions/platform/http/browser-cookie.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type PageRequest } from "#functions/platform/page.ts";
 import { Forbidden } from "#functions/platform/pure/errors.ts";
 import { seeOther, type Reply } from "#functions/platform/reply.ts";
+import { isValidCsrfToken } from "#functions/serving/http/authentication.ts";
+import { readBrowserId } from "#functions/serving/http/browser-cookie.ts";
+import { page, type PageRequest } from "#functions/serving/page.ts";
 import { routes } from "#schemas/routes/routes.ts";
 
 const dependencies = [providers.webSessions];

@@ -1,11 +1,11 @@
 import * as providers from "#functions/adapters/providers.ts";
-import { serveForm } from "#functions/platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { page, type SignedInRequest } from "#functions/serving/page.ts";
+import { serveForm } from "#functions/serving/serve-form.ts";
 import { loadJudge } from "#functions/who-may-act/own-case.ts";
 import { Line } from "#schemas/primitives.ts";
 import type { CampaignYear, Pledge } from "#schemas/registry/pledge.ts";

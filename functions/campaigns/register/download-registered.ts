@@ -1,12 +1,12 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { listAllPages } from "#functions/platform/pure/list-all-pages.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { xlsxReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import type { CampaignYear } from "#schemas/registry/pledge.ts";
 import { compareUnitNames } from "#schemas/values/name-order.ts";
 import { buildRegistrationsWorkbook } from "./registered-workbook.rules.ts";

@@ -1,10 +1,10 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { Page } from "#functions/ports/paging.ts";
+import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import type { CampaignYear } from "#schemas/registry/pledge.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
 import { cooperativeKinds } from "#schemas/rules/award-history.rules.ts";

@@ -1,10 +1,10 @@
 import { type FormState, withErrors } from "#functions/platform/forms/form.rules.ts";
-import type { PageRequest } from "#functions/platform/page.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import type { PageRequest } from "#functions/serving/page.ts";
 import { defaultPledgeTargets } from "#schemas/catalogue/default-targets.ts";
 import type { CampaignYear, Pledge } from "#schemas/registry/pledge.ts";
 import type { Organisation, Person } from "#schemas/registry/registry.ts";

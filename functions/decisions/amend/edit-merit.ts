@@ -1,11 +1,11 @@
 import { normaliseMerit, withMerit } from "#functions/nominations/achievement-report/merit.rules.ts";
 import type { StateOf } from "#functions/platform/forms/form.rules.ts";
-import type { AuthorisedRequest } from "#functions/platform/page.ts";
 import { InvalidInput, NotFound } from "#functions/platform/pure/errors.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import { htmlReply, type Reply, seeOther } from "#functions/platform/reply.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import type { AuthorisedRequest } from "#functions/serving/page.ts";
 import type { Awardee, Decision } from "#schemas/decision.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { loadDecision } from "../record/find-decision.ts";

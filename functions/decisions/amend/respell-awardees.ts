@@ -1,10 +1,10 @@
 import { UnsavedInputPage } from "#functions/platform/components/forms/unsaved-input.tsx";
-import { serveForm } from "#functions/platform/forms/serve-form.ts";
-import type { AuthorisedRequest } from "#functions/platform/page.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import { htmlReply, type Reply, seeOther } from "#functions/platform/reply.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import type { AuthorisedRequest } from "#functions/serving/page.ts";
+import { serveForm } from "#functions/serving/serve-form.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { loadCurrentText } from "../document/load-draft.ts";
 import { spellingMessages } from "../document/spelling.messages.ts";

@@ -1,10 +1,10 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { toFileSlug } from "#functions/platform/pure/files/file-name.ts";
 import { type Reply, xlsxReply } from "#functions/platform/reply.ts";
+import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { loadDecision } from "../record/find-decision.ts";
 import { buildAwardeeSheet, grantsAwards } from "./awardees.rules.ts";
 import { loadOwnAwardeeIds } from "./own-awardees.ts";

@@ -1,12 +1,12 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { refuseOwnCase } from "#functions/nominations/stages/refuse-own-case.ts";
 import { UnsavedInputPage } from "#functions/platform/components/forms/unsaved-input.tsx";
-import { serveForm } from "#functions/platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type AuthorisedRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
+import { page, type AuthorisedRequest } from "#functions/serving/page.ts";
+import { serveForm } from "#functions/serving/serve-form.ts";
 import { Line } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { amendMessages } from "../amend/amend.messages.ts";

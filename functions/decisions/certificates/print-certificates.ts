@@ -1,12 +1,12 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { loadReadableNomination } from "#functions/nominations/dossier/find-nomination.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { toFileSlug } from "#functions/platform/pure/files/file-name.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import { pdfReply, type Reply } from "#functions/platform/reply.ts";
+import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { Id } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { loadOwnAwardeeIds } from "../awardees/own-awardees.ts";

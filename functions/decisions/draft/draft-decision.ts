@@ -1,12 +1,12 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { withMerit } from "#functions/nominations/achievement-report/merit.rules.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type AuthorisedRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { InvalidInput } from "#functions/platform/pure/errors.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { seeOther, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { page, type AuthorisedRequest } from "#functions/serving/page.ts";
 import { AwardCodeSchema } from "#schemas/catalogue-codes.ts";
 import type { AwardCode } from "#schemas/catalogue/awards.ts";
 import type { Awardee } from "#schemas/decision.ts";

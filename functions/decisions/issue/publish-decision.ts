@@ -4,8 +4,8 @@ import { recordAnswerAndResume } from "#functions/nominations/lifecycle/answer-s
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { IllegalMove, NotFound, Unavailable } from "#functions/platform/pure/errors.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
-import { step } from "#functions/platform/step.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { step } from "#functions/serving/step.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { Awardee, Decision } from "#schemas/decision.ts";
 import { formatDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";

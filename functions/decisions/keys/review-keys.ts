@@ -1,6 +1,6 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { step } from "#functions/platform/step.ts";
+import { step } from "#functions/serving/step.ts";
 import { ReviewKeysInput, ReviewKeysOutput } from "#schemas/audit/signing-keys.ts";
 import { yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { archiveDependencies, isOwnFile } from "../archive/archived-decisions.ts";

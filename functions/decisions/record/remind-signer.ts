@@ -1,11 +1,11 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { latestMailPerRecipient } from "#functions/platform/mails/unreached.rules.ts";
-import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { StaleWrite } from "#functions/platform/pure/errors.ts";
 import { seeOther, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import type { Decision } from "#schemas/decision.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { listManualReminders } from "#schemas/rules/deadline.rules.ts";

@@ -1,10 +1,10 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { findUnreachedRecipients, latestMailPerRecipient } from "#functions/platform/mails/unreached.rules.ts";
-import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
+import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import type { Awardee, Decision } from "#schemas/decision.ts";
 import { findOwnAmendedCase } from "../cancel/find-own-amended-case.ts";
 import { loadAwardeeConcerns } from "../concerns/load-awardee-concerns.ts";

@@ -2,13 +2,13 @@ import * as providers from "#functions/adapters/providers.ts";
 import { uploadReturnQuery } from "#functions/nominations/documents/files.rules.ts";
 import { discardUpload, loadUploadStatus } from "#functions/nominations/documents/pending/pending-uploads.ts";
 import type { StateOf } from "#functions/platform/forms/form.rules.ts";
-import { serveForm } from "#functions/platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { htmlReply, type Reply, seeOther } from "#functions/platform/reply.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
+import { page, type SignedInRequest } from "#functions/serving/page.ts";
+import { serveForm } from "#functions/serving/serve-form.ts";
 import {
   type ReplacementProgress,
   signedCopySlots,

@@ -2,7 +2,7 @@ import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { withReplacedLinkNotice } from "#functions/platform/mails/mail-body.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
-import { step } from "#functions/platform/step.ts";
+import { step } from "#functions/serving/step.ts";
 import type { Decision } from "#schemas/decision.ts";
 import { TaskTokenStepOutput, RequestSignatureInput } from "#schemas/runtime/steps.ts";
 import { isUnsigned } from "../external/signing.rules.ts";

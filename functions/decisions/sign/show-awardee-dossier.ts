@@ -11,12 +11,12 @@ import { listStageResults } from "#functions/nominations/dossier/view/stage-resu
 import { loadAwardHistories } from "#functions/nominations/eligibility/past-awards.ts";
 import { parseSubmissionFileName } from "#functions/nominations/province-submission/province-submission.rules.ts";
 import { extractRequests, findAddendumFile } from "#functions/nominations/questions/council-requests.rules.ts";
-import { fileOpenerFor } from "#functions/platform/http/file-reply.ts";
-import { frameable, htmlReplyWithFrames } from "#functions/platform/http/framing.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type PageRequest } from "#functions/platform/page.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import type { Reply } from "#functions/platform/reply.ts";
+import { fileOpenerFor } from "#functions/serving/http/file-reply.ts";
+import { frameable, htmlReplyWithFrames } from "#functions/serving/http/framing.ts";
+import { page, type PageRequest } from "#functions/serving/page.ts";
 import { AwardeeDossierPage } from "./awardee-dossier.page.tsx";
 
 type LinkRequest = Pick<PageRequest<{ id: string; file?: string }>, "params" | "pageContext" | "query"> & {

@@ -1,9 +1,9 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { deadLinkReply } from "#functions/auth/dead-link.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type PageRequest } from "#functions/platform/page.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { pdfReply, seeOther, type Reply } from "#functions/platform/reply.ts";
+import { page, type PageRequest } from "#functions/serving/page.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { composeDecision } from "../document/compose-decision.ts";

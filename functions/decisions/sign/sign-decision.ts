@@ -1,11 +1,11 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { deadLinkReply } from "#functions/auth/dead-link.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type PageRequest } from "#functions/platform/page.ts";
 import { derivePasskeyChallenge } from "#functions/platform/pure/challenge.ts";
 import { InvalidInput } from "#functions/platform/pure/errors.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
+import { page, type PageRequest } from "#functions/serving/page.ts";
 import { loadLateRequests } from "#functions/votes/ballot/requests/late-requests.ts";
 import type { Link } from "#schemas/auth/link.ts";
 import type { Decision, DecisionApproval } from "#schemas/decision.ts";

@@ -1,11 +1,11 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { findUnreachedRecipients } from "#functions/platform/mails/unreached.rules.ts";
-import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { Forbidden } from "#functions/platform/pure/errors.ts";
 import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
+import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { listConflictingDecisionIds } from "#functions/who-may-act/signer-conflicts.ts";
 import type { Decision } from "#schemas/decision.ts";
 import { Id, Slug } from "#schemas/primitives.ts";

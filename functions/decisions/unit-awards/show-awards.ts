@@ -1,9 +1,9 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { loadLineages } from "#functions/nominations/eligibility/load-lineages.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type PageRequest } from "#functions/platform/page.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
+import { page, type PageRequest } from "#functions/serving/page.ts";
 import { Slug } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { organisationLineage } from "#schemas/rules/award-history.rules.ts";

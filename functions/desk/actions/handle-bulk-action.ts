@@ -1,12 +1,12 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { reconcileNomination } from "#functions/nominations/stages/reconcile-nomination.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type AuthorisedRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { StaleWrite } from "#functions/platform/pure/errors.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { reportFailure } from "#functions/platform/report-failure.ts";
+import { page, type AuthorisedRequest } from "#functions/serving/page.ts";
 import { loadJudge } from "#functions/who-may-act/own-case.ts";
 import { findReminderRefusal } from "#functions/work/stalls/help.rules.ts";
 import type { PersonRole } from "#schemas/registry/registry.ts";

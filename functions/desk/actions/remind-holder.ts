@@ -1,10 +1,10 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { nominationFormId } from "#functions/nominations/stages/desk-actions.rules.ts";
 import { inject } from "#functions/platform/inject.ts";
-import { page, type AuthorisedRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { seeOther, type Reply } from "#functions/platform/reply.ts";
+import { page, type AuthorisedRequest } from "#functions/serving/page.ts";
 import { buildOutcomeUrl, type RemindDeps, sendReminders } from "./remind.ts";
 
 /** Handles the desk's remind button: emails a nomination's holder, once a day and within the limit. */

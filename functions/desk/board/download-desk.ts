@@ -1,9 +1,9 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { inject, type DepsFrom } from "#functions/platform/inject.ts";
-import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { formatCsv } from "#functions/platform/pure/files/csv.ts";
 import { csvReply, xlsxReply, type Reply } from "#functions/platform/reply.ts";
+import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { formatDateTime, toLocalDate } from "#schemas/values/dates.ts";
 import { loadRowsWithStalls } from "./alerts/stalled-rows.ts";
 import { parseDeskFilter } from "./desk-filter.rules.ts";

@@ -4,13 +4,13 @@ import {
   loadOwnSubmission,
   selectSenderSeats,
 } from "#functions/nominations/province-submission/sender.ts";
-import { serveForm } from "#functions/platform/forms/serve-form.ts";
-import type { SignedInRequest } from "#functions/platform/page.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { type Reply, seeOther } from "#functions/platform/reply.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import type { SignedInRequest } from "#functions/serving/page.ts";
+import { serveForm } from "#functions/serving/serve-form.ts";
 import { grantedAs } from "#schemas/catalogue/awards.ts";
 import { isOpenEntry, isVoided } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";

@@ -3,12 +3,12 @@ import { type FieldChange, versionFieldName } from "#functions/platform/forms/co
 import { toFormInput } from "#functions/platform/forms/form.rules.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { numberMessages } from "#functions/platform/messages/numbers.messages.ts";
-import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { needsOnlyMerit } from "#schemas/catalogue/awards.ts";
 import { getReportOutline } from "#schemas/catalogue/documents/outlines.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";

@@ -1,9 +1,9 @@
 import { defineForm, withErrors } from "#functions/platform/forms/form.rules.ts";
-import { readUploadedTable } from "#functions/platform/http/uploaded-table.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import { htmlReply, type Reply, seeOther, xlsxReply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { readUploadedTable } from "#functions/serving/http/uploaded-table.ts";
 import { Slug } from "#schemas/primitives.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { nameCharacters } from "#schemas/values/printable.ts";

@@ -1,6 +1,6 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { step } from "#functions/platform/step.ts";
+import { step } from "#functions/serving/step.ts";
 import { FileCheckResult, ReceivedFile } from "#schemas/files/received-file.ts";
 import { deriveFileId } from "#schemas/files/upload-key.ts";
 import type { Id } from "#schemas/primitives.ts";

@@ -1,10 +1,10 @@
 import * as providers from "#functions/adapters/providers.ts";
-import { fileReply } from "#functions/platform/http/file-reply.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import type { Reply } from "#functions/platform/reply.ts";
+import { fileReply } from "#functions/serving/http/file-reply.ts";
+import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { loadOwnPeopleList } from "../people-list/find-people-list.ts";
 import { asRequested } from "./files.rules.ts";
 

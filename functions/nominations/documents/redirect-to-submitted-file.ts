@@ -1,7 +1,7 @@
-import { type FileOpener, fileReply } from "#functions/platform/http/file-reply.ts";
 import { Altered, NotFound } from "#functions/platform/pure/errors.ts";
 import type { Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { type FileOpener, fileReply } from "#functions/serving/http/file-reply.ts";
 import type { AcceptedFile, DossierVersion } from "#schemas/files/dossier.ts";
 import type { SubmissionReference } from "#schemas/submissions/submission-reference.ts";
 import { hashSubmission, type SubmissionPart } from "../province-submission/province-submission.rules.ts";

@@ -1,6 +1,6 @@
-import type { SignedInRequest } from "#functions/platform/page.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import type { SignedInRequest } from "#functions/serving/page.ts";
 import type { DossierFile } from "#schemas/files/dossier.ts";
 import type { Id } from "#schemas/primitives.ts";
 import type { SlotEntry } from "../dossier/checklist.rules.ts";

@@ -1,11 +1,11 @@
 import { UnsavedInputPage } from "#functions/platform/components/forms/unsaved-input.tsx";
 import { versionOf } from "#functions/platform/forms/concurrent-edit.rules.ts";
 import type { FormState } from "#functions/platform/forms/form.rules.ts";
-import type { PageRequest } from "#functions/platform/page.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { htmlReply, type Reply, seeOther } from "#functions/platform/reply.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import type { PageRequest } from "#functions/serving/page.ts";
 import type { DossierFile } from "#schemas/files/dossier.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Id } from "#schemas/primitives.ts";

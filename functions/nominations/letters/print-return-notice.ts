@@ -1,6 +1,5 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { toFileSlug } from "#functions/platform/pure/files/file-name.ts";
@@ -8,6 +7,7 @@ import { pdfReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { NominationStore } from "#functions/ports/nominations/nominations.ts";
 import type { Registry } from "#functions/ports/registry/registry.ts";
+import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import type { DossierVersion } from "#schemas/files/dossier.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { StageRecord } from "#schemas/nominations/stage.ts";

@@ -1,11 +1,11 @@
 import * as providers from "#functions/adapters/providers.ts";
-import { readUploadedTable } from "#functions/platform/http/uploaded-table.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { Forbidden, NotFound } from "#functions/platform/pure/errors.ts";
 import { seeOther, htmlReply, xlsxReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { readUploadedTable } from "#functions/serving/http/uploaded-table.ts";
+import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { getAward, isAwardCode } from "#schemas/catalogue/awards.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";

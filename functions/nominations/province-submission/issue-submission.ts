@@ -1,5 +1,4 @@
 import type { StateOf } from "#functions/platform/forms/form.rules.ts";
-import { serveForm } from "#functions/platform/forms/serve-form.ts";
 import { readConsent } from "#functions/platform/pure/consent.ts";
 import { Altered, NotFound } from "#functions/platform/pure/errors.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
@@ -7,6 +6,7 @@ import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import { htmlReply, type Reply, seeOther } from "#functions/platform/reply.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { serveForm } from "#functions/serving/serve-form.ts";
 import type { DossierFile } from "#schemas/files/dossier.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import type { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";

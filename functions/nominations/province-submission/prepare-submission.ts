@@ -1,7 +1,7 @@
-import { serveForm } from "#functions/platform/forms/serve-form.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import { htmlReply, type Reply, seeOther } from "#functions/platform/reply.ts";
 import type { Page } from "#functions/ports/paging.ts";
+import { serveForm } from "#functions/serving/serve-form.ts";
 import { isPaperAward } from "#schemas/catalogue/awards.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { Organisation, Season } from "#schemas/registry/registry.ts";

@@ -1,8 +1,8 @@
 import { showDeadLink } from "#functions/auth/dead-link.ts";
-import type { PageRequest } from "#functions/platform/page.ts";
 import { Forbidden, NotFound } from "#functions/platform/pure/errors.ts";
 import type { Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import type { PageRequest } from "#functions/serving/page.ts";
 import type { Actor } from "#schemas/nominations/event.ts";
 import { Id } from "#schemas/primitives.ts";
 import type { Organisation, RoleName, Seat } from "#schemas/registry/registry.ts";

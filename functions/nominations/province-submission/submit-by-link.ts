@@ -1,7 +1,7 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type PageRequest } from "#functions/platform/page.ts";
 import type { Reply } from "#functions/platform/reply.ts";
+import { page, type PageRequest } from "#functions/serving/page.ts";
 import { handleSubmissions, submissionProviders } from "./handle-submissions.ts";
 import { withLinkedSender } from "./sender.ts";
 

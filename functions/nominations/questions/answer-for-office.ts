@@ -1,12 +1,12 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { showDeadLink } from "#functions/auth/dead-link.ts";
 import { resolveLink } from "#functions/auth/resolve-link.ts";
-import { serveForm } from "#functions/platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type PageRequest } from "#functions/platform/page.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
+import { page, type PageRequest } from "#functions/serving/page.ts";
+import { serveForm } from "#functions/serving/serve-form.ts";
 import { AnswerForOfficePage } from "./answer-for-office.page.tsx";
 import { officeAnswerForm } from "./ask-forms.rules.ts";
 import { officeMessages } from "./offices.messages.ts";

@@ -1,10 +1,10 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { showDeadLink } from "#functions/auth/dead-link.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type PageRequest } from "#functions/platform/page.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import type { Reply } from "#functions/platform/reply.ts";
+import { page, type PageRequest } from "#functions/serving/page.ts";
 import { loadRecusalCheck } from "#functions/who-may-act/recusals.ts";
 import { resolveLinkToReview, type ReviewParams, reviewAddressFromParams } from "../review/resolve-review-link.ts";
 import { outdatedLinkReason } from "../stages/waiting.rules.ts";

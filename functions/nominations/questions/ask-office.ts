@@ -1,8 +1,8 @@
-import { serveForm } from "#functions/platform/forms/serve-form.ts";
-import type { PageRequest } from "#functions/platform/page.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import type { Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import type { PageRequest } from "#functions/serving/page.ts";
+import { serveForm } from "#functions/serving/serve-form.ts";
 import type { NewLink } from "#schemas/auth/link.ts";
 import { consultRules } from "#schemas/catalogue/consult-rules.ts";
 import { waitPolicies } from "#schemas/catalogue/reminder-policy.ts";

@@ -1,11 +1,11 @@
 import { UnsavedInputPage } from "#functions/platform/components/forms/unsaved-input.tsx";
 import type { FormState } from "#functions/platform/forms/form.rules.ts";
-import { serveForm } from "#functions/platform/forms/serve-form.ts";
-import type { PageRequest } from "#functions/platform/page.ts";
 import { type PageContext, pagePathname } from "#functions/platform/pure/page-context.ts";
 import { findPaperWriterSeat } from "#functions/platform/pure/permissions.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import type { PageRequest } from "#functions/serving/page.ts";
+import { serveForm } from "#functions/serving/serve-form.ts";
 import { linkTokenPlaceholder, type Mail } from "#schemas/messaging/mail.ts";
 import { isPaperDossier } from "#schemas/nominations/assisted-writing.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";

@@ -1,8 +1,8 @@
 import { showDeadLink } from "#functions/auth/dead-link.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type PageRequest } from "#functions/platform/page.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
+import { page, type PageRequest } from "#functions/serving/page.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { reviewPathOfLink } from "../stages/waiting.rules.ts";
 import { AnswerRefusedPage } from "./answer-refused.page.tsx";

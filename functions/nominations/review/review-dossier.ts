@@ -1,5 +1,5 @@
 import { inject } from "#functions/platform/inject.ts";
-import { page } from "#functions/platform/page.ts";
+import { page } from "#functions/serving/page.ts";
 import { reviewDossier, reviewProviders } from "./serve-review.ts";
 
 export const handler = page({

@@ -1,12 +1,12 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { showDeadLink } from "#functions/auth/dead-link.ts";
-import { htmlReplyWithFrames } from "#functions/platform/http/framing.ts";
 import type { DepsFrom } from "#functions/platform/inject.ts";
-import type { PageRequest } from "#functions/platform/page.ts";
 import { IllegalMove, NotFound } from "#functions/platform/pure/errors.ts";
 import { type PageContext, pagePathname } from "#functions/platform/pure/page-context.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { htmlReplyWithFrames } from "#functions/serving/http/framing.ts";
+import type { PageRequest } from "#functions/serving/page.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { isBlocked } from "#schemas/rules/blocks.rules.ts";
 import { refreshConcerns, type RefreshDeps, withCurrentNotes } from "../concerns/refresh-concerns.ts";

@@ -1,13 +1,13 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { showDeadLink } from "#functions/auth/dead-link.ts";
 import { resolveLink } from "#functions/auth/resolve-link.ts";
-import { serveForm } from "#functions/platform/forms/serve-form.ts";
-import { htmlReplyWithFrames } from "#functions/platform/http/framing.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type PageRequest } from "#functions/platform/page.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
+import { htmlReplyWithFrames } from "#functions/serving/http/framing.ts";
+import { page, type PageRequest } from "#functions/serving/page.ts";
+import { serveForm } from "#functions/serving/serve-form.ts";
 import { mayCheckScores } from "#functions/who-may-act/recusals.ts";
 import type { Link } from "#schemas/auth/link.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";

@@ -1,11 +1,11 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { showDeadLink } from "#functions/auth/dead-link.ts";
 import { resolveLink } from "#functions/auth/resolve-link.ts";
-import { fileOpenerFor } from "#functions/platform/http/file-reply.ts";
-import { frameable } from "#functions/platform/http/framing.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type PageRequest } from "#functions/platform/page.ts";
 import type { Reply } from "#functions/platform/reply.ts";
+import { fileOpenerFor } from "#functions/serving/http/file-reply.ts";
+import { frameable } from "#functions/serving/http/framing.ts";
+import { page, type PageRequest } from "#functions/serving/page.ts";
 import type { AcceptedFile } from "#schemas/files/dossier.ts";
 import { redirectToSubmittedFile } from "../documents/redirect-to-submitted-file.ts";
 

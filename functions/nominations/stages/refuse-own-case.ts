@@ -1,6 +1,6 @@
-import type { SignedInRequest } from "#functions/platform/page.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import type { SignedInRequest } from "#functions/serving/page.ts";
 import { loadOtherDeciders } from "#functions/who-may-act/own-case.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { OwnCasePage } from "./own-case.page.tsx";

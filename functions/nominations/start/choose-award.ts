@@ -1,9 +1,9 @@
 import { findPledgeObstacles } from "#functions/campaigns/find-pledge.ts";
-import type { SignedInRequest } from "#functions/platform/page.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { Registry } from "#functions/ports/registry/registry.ts";
+import type { SignedInRequest } from "#functions/serving/page.ts";
 import { getAward, isAwardCode } from "#schemas/catalogue/awards.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { Campaign, Organisation, PersonRole, Season } from "#schemas/registry/registry.ts";

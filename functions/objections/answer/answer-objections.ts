@@ -4,10 +4,10 @@ import { loadReadableNomination } from "#functions/nominations/dossier/find-nomi
 import { extractAnsweredObjections } from "#functions/nominations/dossier/objections.rules.ts";
 import { refuseOwnCase } from "#functions/nominations/stages/refuse-own-case.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type AuthorisedRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
+import { page, type AuthorisedRequest } from "#functions/serving/page.ts";
 import { objectionAnswerMessages } from "./answer.messages.ts";
 import { AnswerObjectionsPage } from "./answer.page.tsx";
 import { objectionAnswerForm } from "./answer.rules.ts";

@@ -1,8 +1,8 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type PageRequest } from "#functions/platform/page.ts";
 import { slicePage } from "#functions/platform/pure/slice-page.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
+import { page, type PageRequest } from "#functions/serving/page.ts";
 import { compareNames, compareNominees } from "#schemas/values/name-order.ts";
 import { NomineesPage } from "./nominees.page.tsx";
 

@@ -1,10 +1,10 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { type SignedInRequest, page } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { InvalidInput, NotFound } from "#functions/platform/pure/errors.ts";
 import { type Reply, seeOther } from "#functions/platform/reply.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
+import { type SignedInRequest, page } from "#functions/serving/page.ts";
 import { blocsPath } from "#functions/votes/session/bloc-paths.rules.ts";
 import { isInForce, toLocalDate } from "#schemas/values/dates.ts";
 import { findReviewedAlliance, parseBlocYear, saveBlocs } from "./bloc-alliance.ts";

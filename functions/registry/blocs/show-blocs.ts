@@ -1,10 +1,10 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { type SignedInRequest, page } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { type Reply, htmlReply } from "#functions/platform/reply.ts";
+import { type SignedInRequest, page } from "#functions/serving/page.ts";
 import { loadBlocsWithPledges } from "#functions/votes/session/bloc-pledges.ts";
 import { belongsToCluster, findOrganiserSeat } from "#functions/votes/session/session-body.rules.ts";
 import type { Organisation, Season } from "#schemas/registry/registry.ts";

@@ -1,12 +1,12 @@
 import * as providers from "#functions/adapters/providers.ts";
-import { openUploadedTable, readRecords } from "#functions/platform/http/uploaded-table.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { InvalidInput } from "#functions/platform/pure/errors.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import { seeOther, htmlReply, xlsxReply, type Reply } from "#functions/platform/reply.ts";
+import { openUploadedTable, readRecords } from "#functions/serving/http/uploaded-table.ts";
+import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { toLocalDate, formatShortDate } from "#schemas/values/dates.ts";
 import { loadManagedProvinces } from "../organisations/managed-provinces.ts";

@@ -1,10 +1,10 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { findDeskSeat, findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import type { Reply } from "#functions/platform/reply.ts";
+import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { loadManagedProvinces } from "../organisations/managed-provinces.ts";
 import { answerJoinRequest } from "./answer-request.ts";
 

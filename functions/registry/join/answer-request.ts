@@ -1,7 +1,7 @@
 import { toFormInput, withErrors, withoutConsent } from "#functions/platform/forms/form.rules.ts";
-import type { PageRequest } from "#functions/platform/page.ts";
 import { InvalidInput, NotFound, StaleWrite } from "#functions/platform/pure/errors.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
+import type { PageRequest } from "#functions/serving/page.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
 import { areIndependent } from "#schemas/rules/registry/independence.rules.ts";
 import { isSameFact } from "#schemas/rules/registry/replaced-facts.rules.ts";

@@ -1,12 +1,12 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { withErrors } from "#functions/platform/forms/form.rules.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type AuthorisedRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import { htmlReply, type Reply, seeOther } from "#functions/platform/reply.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
+import { page, type AuthorisedRequest } from "#functions/serving/page.ts";
 import { buildLegalRegister } from "#schemas/law/legal-register.rules.ts";
 import type { LegalRow } from "#schemas/law/legal-register.ts";
 import { Id, type Language } from "#schemas/primitives.ts";

@@ -1,12 +1,12 @@
 import * as providers from "#functions/adapters/providers.ts";
-import { serveForm } from "#functions/platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type AuthorisedRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { IllegalMove } from "#functions/platform/pure/errors.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { page, type AuthorisedRequest } from "#functions/serving/page.ts";
+import { serveForm } from "#functions/serving/serve-form.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { isPendingMerger, mergerLogFacts } from "#schemas/rules/registry/merger.rules.ts";

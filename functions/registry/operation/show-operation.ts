@@ -1,8 +1,8 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
+import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { OperationPage } from "./operation.page.tsx";
 
 const dependencies = [providers.mode, providers.operation];

@@ -1,15 +1,15 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { takesPaperPledge } from "#functions/campaigns/pledge.rules.ts";
 import { withErrors } from "#functions/platform/forms/form.rules.ts";
-import { serveForm } from "#functions/platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { Forbidden } from "#functions/platform/pure/errors.ts";
 import { findDeskSeat, findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { page, type SignedInRequest } from "#functions/serving/page.ts";
+import { serveForm } from "#functions/serving/serve-form.ts";
 import { locateUnitDossiers } from "#functions/work/located/load-located.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";

@@ -1,10 +1,10 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { findDeskSeat } from "#functions/platform/pure/permissions.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { compareUnitNames } from "#schemas/values/name-order.ts";
 import { loadManagedProvinces } from "./managed-provinces.ts";

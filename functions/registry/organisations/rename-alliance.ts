@@ -1,9 +1,9 @@
 import { field } from "#functions/platform/forms/field.rules.ts";
 import { defineForm, type FormState } from "#functions/platform/forms/form.rules.ts";
-import { serveForm } from "#functions/platform/forms/serve-form.ts";
-import type { SignedInRequest } from "#functions/platform/page.ts";
 import type { Markup, Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import type { SignedInRequest } from "#functions/serving/page.ts";
+import { serveForm } from "#functions/serving/serve-form.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { isInForce, toLocalDate } from "#schemas/values/dates.ts";

@@ -1,13 +1,13 @@
 import * as providers from "#functions/adapters/providers.ts";
-import { serveForm } from "#functions/platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { Forbidden, NotFound, StaleWrite } from "#functions/platform/pure/errors.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { actorFromSeat, findDeskSeat, findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import type { Reply } from "#functions/platform/reply.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
+import { page, type SignedInRequest } from "#functions/serving/page.ts";
+import { serveForm } from "#functions/serving/serve-form.ts";
 import { findVoteAsDeputy, findOpenVote } from "#functions/votes/seats/open-ballots.ts";
 import { findSecondApprovers } from "#functions/who-may-act/second-approvers.ts";
 import type { Person, PersonRole, SeatHolder } from "#schemas/registry/registry.ts";

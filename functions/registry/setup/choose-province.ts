@@ -1,9 +1,9 @@
 import * as providers from "#functions/adapters/providers.ts";
-import { serveForm } from "#functions/platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import type { Reply } from "#functions/platform/reply.ts";
+import { page, type SignedInRequest } from "#functions/serving/page.ts";
+import { serveForm } from "#functions/serving/serve-form.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { isInForce, toLocalDate } from "#schemas/values/dates.ts";
 import { ChooseProvincePage, provinceForm, wholeCountry } from "./choose-province.page.tsx";

@@ -1,9 +1,9 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { findSecondApprovers } from "#functions/who-may-act/second-approvers.ts";
 import { buildLegalRegister } from "#schemas/law/legal-register.rules.ts";
 import type { LocalDate } from "#schemas/primitives.ts";

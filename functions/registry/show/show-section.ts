@@ -1,9 +1,9 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
+import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { findVacancies } from "#functions/work/registry/vacancies.rules.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";

@@ -2,8 +2,8 @@ import * as z from "zod";
 import { inject } from "#functions/platform/inject.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
-import { step } from "#functions/platform/step.ts";
 import type { Page } from "#functions/ports/paging.ts";
+import { step } from "#functions/serving/step.ts";
 import {
   type ExportEntry,
   ExportPage,

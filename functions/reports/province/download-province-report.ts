@@ -1,11 +1,11 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { type AuthorisedRequest, page } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { InvalidInput, NotFound } from "#functions/platform/pure/errors.ts";
 import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import { docxReply, type Reply } from "#functions/platform/reply.ts";
 import { readYear } from "#functions/registry/show/registry-view.rules.ts";
+import { type AuthorisedRequest, page } from "#functions/serving/page.ts";
 import { loadBlocsWithPledges } from "#functions/votes/session/bloc-pledges.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";

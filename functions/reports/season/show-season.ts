@@ -1,7 +1,6 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { countHoldersToRemind } from "#functions/desk/board/holders/holder-reminder.rules.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { findDeskSeat } from "#functions/platform/pure/permissions.ts";
 import { slicePage } from "#functions/platform/pure/slice-page.ts";
@@ -11,6 +10,7 @@ import { loadSeasonView, recordsPerPage } from "#functions/seasons/progress/load
 import { loadYearPreparation } from "#functions/seasons/progress/preparation.ts";
 import { progressMessages } from "#functions/seasons/progress/progress.messages.ts";
 import { hasPapers } from "#functions/seasons/progress/progress.rules.ts";
+import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import type { HeldCount } from "#functions/work/stalls/held-counts.rules.ts";
 import { loadHeldCounts } from "#functions/work/stalls/load-held-counts.ts";
 import { isNationalAward } from "#schemas/catalogue/awards.ts";

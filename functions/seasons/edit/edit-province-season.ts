@@ -1,6 +1,6 @@
 import { inject } from "#functions/platform/inject.ts";
-import { page } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
+import { page } from "#functions/serving/page.ts";
 import { editDependencies, serveSeasonEdit } from "./serve-season-edit.ts";
 
 export const handler = page({

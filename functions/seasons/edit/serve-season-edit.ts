@@ -1,14 +1,14 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { resolveCampaign } from "#functions/campaigns/choose-campaign.rules.ts";
 import type { FormState } from "#functions/platform/forms/form.rules.ts";
-import { serveForm } from "#functions/platform/forms/serve-form.ts";
 import type { DepsFrom } from "#functions/platform/inject.ts";
-import type { AuthorisedRequest } from "#functions/platform/page.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { actorFromSeat, findDeskSeat, findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import type { Reply } from "#functions/platform/reply.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import { assertUnchanged } from "#functions/registry/assert-unchanged.ts";
+import type { AuthorisedRequest } from "#functions/serving/page.ts";
+import { serveForm } from "#functions/serving/serve-form.ts";
 import type { Campaign, PersonRole, Season } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { seasonPath } from "#schemas/routes/season-path.ts";

@@ -1,5 +1,5 @@
-import type { SignedInRequest } from "#functions/platform/page.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import type { SignedInRequest } from "#functions/serving/page.ts";
 import { maySeeSession } from "#functions/votes/session/session-body.rules.ts";
 import type { Season } from "#schemas/registry/registry.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";

@@ -1,8 +1,8 @@
-import type { SignedInRequest } from "#functions/platform/page.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import type { SignedInRequest } from "#functions/serving/page.ts";
 import { toHeldCount } from "#functions/work/stalls/held-counts.rules.ts";
 import { Id, Slug } from "#schemas/primitives.ts";
 import { listDrafts } from "../edit/season-drafts.ts";

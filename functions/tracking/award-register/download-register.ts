@@ -1,9 +1,9 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { toFileSlug } from "#functions/platform/pure/files/file-name.ts";
 import { type Reply, xlsxReply } from "#functions/platform/reply.ts";
+import { page } from "#functions/serving/page.ts";
 import { loadRegister, type RegisterRequest } from "./load-register.ts";
 import { registerMessages } from "./register.messages.ts";
 import { buildRegisterSheet } from "./register.rules.ts";

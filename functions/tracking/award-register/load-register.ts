@@ -3,13 +3,13 @@ import { loadOwnAwardeeIds } from "#functions/decisions/awardees/own-awardees.ts
 import { loadDecision } from "#functions/decisions/record/find-decision.ts";
 import { loadUnitAccess } from "#functions/earlier-awards/load-entries.ts";
 import { loadLineages } from "#functions/nominations/eligibility/load-lineages.ts";
-import type { SignedInRequest } from "#functions/platform/page.ts";
 import { InvalidInput, NotFound } from "#functions/platform/pure/errors.ts";
 import { findReportSeat, findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import { slicePage } from "#functions/platform/pure/slice-page.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { Page } from "#functions/ports/paging.ts";
 import type { AwardRegister, RegisterQuery } from "#functions/ports/registry/award-register.ts";
+import type { SignedInRequest } from "#functions/serving/page.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import { nationalProvince, type RegisterRow } from "#schemas/registry/register-row.ts";
 import { formatDecisionNumber, yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";

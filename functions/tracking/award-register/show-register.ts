@@ -1,8 +1,8 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
+import { page } from "#functions/serving/page.ts";
 import { loadRegister, type RegisterRequest } from "./load-register.ts";
 import { RegisterPage } from "./register.page.tsx";
 

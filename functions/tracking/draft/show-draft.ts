@@ -9,9 +9,9 @@ import {
 import { findNamesakeDossier } from "#functions/nominations/eligibility/duplicates.rules.ts";
 import { findFullGroup } from "#functions/nominations/eligibility/flag-places.ts";
 import { isAwardHeld } from "#functions/nominations/eligibility/is-award-held.ts";
-import type { SignedInRequest } from "#functions/platform/page.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import type { SignedInRequest } from "#functions/serving/page.ts";
 import type { NominationView } from "../status.rules.ts";
 import { DraftPage } from "./draft.page.tsx";
 

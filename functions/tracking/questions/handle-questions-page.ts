@@ -2,11 +2,11 @@ import * as providers from "#functions/adapters/providers.ts";
 import { loadReadableNomination } from "#functions/nominations/dossier/find-nomination.ts";
 import { askUnitOrOffice } from "#functions/nominations/questions/ask-office.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { findAllianceManagerSeat, findOwnerSeat, findPaperWriterSeat } from "#functions/platform/pure/permissions.ts";
 import type { Reply } from "#functions/platform/reply.ts";
+import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { handleUnitAnswer } from "./handle-unit-answer.ts";
 

@@ -19,10 +19,10 @@ import {
   recordQuestionOrAnswer,
   type QuestionParticipant,
 } from "#functions/nominations/questions/record-question.ts";
-import type { PageRequest } from "#functions/platform/page.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import type { PageRequest } from "#functions/serving/page.ts";
 import { notifyCouncilOfAnswer } from "#functions/votes/ballot/requests/notify-council.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { AnswerQuestionsPage, type AnswerPageProps, type Attachments } from "./answer.page.tsx";

@@ -1,11 +1,11 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { mayReadNomination } from "#functions/nominations/dossier/find-nomination.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { findDeskSeat } from "#functions/platform/pure/permissions.ts";
 import { htmlReply, type Reply, seeOther } from "#functions/platform/reply.ts";
+import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { locateDossiers, maxLocatedPerList } from "#functions/work/located/load-located.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";

@@ -1,11 +1,11 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { loadDeskContact, showDeadLink } from "#functions/auth/dead-link.ts";
-import { htmlReplyWithFrames } from "#functions/platform/http/framing.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type PageRequest } from "#functions/platform/page.ts";
 import { type PageContext, pagePathname } from "#functions/platform/pure/page-context.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { htmlReplyWithFrames } from "#functions/serving/http/framing.ts";
+import { page, type PageRequest } from "#functions/serving/page.ts";
 import type { Mandate } from "#schemas/ballots/ballot-box.ts";
 import { linkTokenPlaceholder } from "#schemas/messaging/mail.ts";
 import type { Session, Voter } from "#schemas/votes/session.ts";

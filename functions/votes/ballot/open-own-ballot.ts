@@ -1,7 +1,7 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import { type Reply, seeOther } from "#functions/platform/reply.ts";
+import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { maxOpenedLinksPerHour } from "#schemas/auth/link.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { buildBallotLink } from "./ballot-link.ts";

@@ -15,13 +15,13 @@ import { loadCandidateAwards } from "#functions/nominations/eligibility/past-awa
 import { parseSubmissionFileName } from "#functions/nominations/province-submission/province-submission.rules.ts";
 import { extractRequests, findAddendumFile } from "#functions/nominations/questions/council-requests.rules.ts";
 import { extractConsultations } from "#functions/nominations/questions/offices.rules.ts";
-import { fileOpenerFor } from "#functions/platform/http/file-reply.ts";
-import { frameable, htmlReplyWithFrames, isFramedRequest } from "#functions/platform/http/framing.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type PageRequest } from "#functions/platform/page.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import type { Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { fileOpenerFor } from "#functions/serving/http/file-reply.ts";
+import { frameable, htmlReplyWithFrames, isFramedRequest } from "#functions/serving/http/framing.ts";
+import { page, type PageRequest } from "#functions/serving/page.ts";
 import type { Candidate, Session } from "#schemas/votes/session.ts";
 import type { MinutedMeeting } from "../bloc-meeting/conference-minutes.page.tsx";
 import { isRoundOver, withBallotDraft } from "./ballot-draft.rules.ts";

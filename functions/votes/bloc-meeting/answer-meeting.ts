@@ -9,12 +9,12 @@ import {
 } from "#functions/nominations/documents/pending/pending-uploads.ts";
 import { isFrozen } from "#functions/nominations/eligibility/freeze.rules.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { type SignedInRequest, page } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { Forbidden, InvalidInput, NotFound, StaleWrite } from "#functions/platform/pure/errors.ts";
 import { findViewerSeat, findDeskSeat } from "#functions/platform/pure/permissions.ts";
 import { type Reply, htmlReply, seeOther } from "#functions/platform/reply.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
+import { type SignedInRequest, page } from "#functions/serving/page.ts";
 import type { DossierFile } from "#schemas/files/dossier.ts";
 import { Id } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";

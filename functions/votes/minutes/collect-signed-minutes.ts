@@ -4,10 +4,10 @@ import { currentFiles } from "#functions/nominations/documents/file-order.rules.
 import { uploadReturnQuery } from "#functions/nominations/documents/files.rules.ts";
 import { discardUpload, loadUploadStatus } from "#functions/nominations/documents/pending/pending-uploads.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { htmlReply, type Reply, seeOther } from "#functions/platform/reply.ts";
+import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { minutesUploadOwner } from "#schemas/files/upload-key.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { loadManagedSession } from "../session/find-session.ts";

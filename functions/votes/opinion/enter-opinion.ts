@@ -1,15 +1,15 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { findJustReceived, uploadReturnQuery } from "#functions/nominations/documents/files.rules.ts";
 import { discardUpload } from "#functions/nominations/documents/pending/pending-uploads.ts";
-import { fileOpenerFor } from "#functions/platform/http/file-reply.ts";
-import { frameable, htmlReplyWithFrames } from "#functions/platform/http/framing.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { type PageContext, pagePathname } from "#functions/platform/pure/page-context.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { fileOpenerFor } from "#functions/serving/http/file-reply.ts";
+import { frameable, htmlReplyWithFrames } from "#functions/serving/http/framing.ts";
+import { page } from "#functions/serving/page.ts";
 import type { OpinionScan, PinnedScan } from "#schemas/ballots/opinion.ts";
 import type { WrittenOpinion } from "#schemas/ballots/written-opinion.ts";
 import { sessionRules } from "#schemas/catalogue/votes/session-rules.ts";

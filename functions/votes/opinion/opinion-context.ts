@@ -1,7 +1,7 @@
 import type { UploadStatus } from "#functions/nominations/documents/files.rules.ts";
 import { loadUploadStatus } from "#functions/nominations/documents/pending/pending-uploads.ts";
-import type { SignedInRequest } from "#functions/platform/page.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import type { SignedInRequest } from "#functions/serving/page.ts";
 import type { OpinionScan, PinnedScan } from "#schemas/ballots/opinion.ts";
 import type { WrittenOpinion } from "#schemas/ballots/written-opinion.ts";
 import { roundCandidates } from "#schemas/rules/votes/rounds.rules.ts";

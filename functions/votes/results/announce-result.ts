@@ -7,8 +7,8 @@ import { tryWriteAuditCheckpoint } from "#functions/platform/audit-checkpoint.ts
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
-import { step } from "#functions/platform/step.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { step } from "#functions/serving/step.ts";
 import type { Actor, EventContent } from "#schemas/nominations/event.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { extendDeadline } from "#schemas/rules/deadline.rules.ts";

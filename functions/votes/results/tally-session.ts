@@ -1,7 +1,7 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { IllegalMove, NotFound } from "#functions/platform/pure/errors.ts";
-import { step } from "#functions/platform/step.ts";
+import { step } from "#functions/serving/step.ts";
 import { sessionRules } from "#schemas/catalogue/votes/session-rules.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { TallySessionInput, TallySessionOutput } from "#schemas/runtime/steps.ts";

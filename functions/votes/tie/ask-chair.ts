@@ -3,7 +3,7 @@ import { buildMailsForOfficers } from "#functions/nominations/dossier/recipients
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
-import { step } from "#functions/platform/step.ts";
+import { step } from "#functions/serving/step.ts";
 import { AskChairInput, TaskTokenStepOutput } from "#schemas/runtime/steps.ts";
 import type { Session } from "#schemas/votes/session.ts";
 import { findFinalTie } from "../results/results.rules.ts";

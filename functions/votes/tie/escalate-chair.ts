@@ -1,7 +1,7 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
-import { step } from "#functions/platform/step.ts";
+import { step } from "#functions/serving/step.ts";
 import { chairPolicy } from "#schemas/catalogue/reminder-policy.ts";
 import { EscalateChairInput, EscalateChairOutput } from "#schemas/runtime/steps.ts";
 import { secondsBetween } from "#schemas/values/dates.ts";

@@ -8,7 +8,7 @@ import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
 import { kmsRecordSigner, kmsRecordVerifierLoader } from "#functions/adapters/kms/kms-record-signing.ts";
 import { migrateData } from "#functions/migrations/migrate-data.ts";
 import { planDeployment } from "#functions/migrations/plan-deployment.ts";
-import { deploymentStep } from "#functions/platform/deployment-step.ts";
+import { deploymentStep } from "#functions/serving/deployment-step.ts";
 import { buildMigrationInputs, type MigrationSource } from "#infra/aws/constructs/data-migration.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
 import { Link } from "#schemas/auth/link.ts";

@@ -2,10 +2,10 @@
 
 import fc from "fast-check";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { admitViewer } from "#functions/platform/middleware/audience.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { Forbidden } from "#functions/platform/pure/errors.ts";
 import { answerProposal } from "#functions/registry/second-approval/answer-proposal.ts";
+import { admitViewer } from "#functions/serving/middleware/audience.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { RoleName } from "#schemas/registry/registry.ts";
 import { isDecidingRole } from "#schemas/rules/registry/seat-log.rules.ts";

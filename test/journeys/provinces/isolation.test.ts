@@ -2,7 +2,7 @@
 
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { type FunctionSpec, manifest } from "#functions/manifest.ts";
-import { createCsrfToken } from "#functions/platform/http/authentication.ts";
+import { createCsrfToken } from "#functions/serving/http/authentication.ts";
 import { demoUsers } from "#infra/scenarios/demo/demo-users.ts";
 import { fetchEmailsTo } from "#infra/scenarios/demo/mailbox.ts";
 import { extractCsrfToken, fetchSessionCookie, rawRequest } from "../http-helpers.ts";

@@ -19,7 +19,7 @@ export const gatedFunctions: Readonly<Record<string, FunctionSpec>> = {
       "GET|POST /echo/{id}": fixture("echo-request.ts"),
       "GET /forms": fixture("show-forms.ts"),
       "GET /large": fixture("send-bytes.ts"),
-      "GET /healthz": "functions/platform/site/report-health.ts",
+      "GET /healthz": "functions/serving/site/report-health.ts",
     },
   },
 };

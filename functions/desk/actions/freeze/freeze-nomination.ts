@@ -12,12 +12,12 @@ import { unfrozenOwnerMail } from "#functions/nominations/eligibility/unfrozen.m
 import { isListedIn } from "#functions/nominations/lifecycle/listing.rules.ts";
 import { refuseOwnCase } from "#functions/nominations/stages/refuse-own-case.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type AuthorisedRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { InvalidInput } from "#functions/platform/pure/errors.ts";
 import type { PageContext } from "#functions/platform/pure/page-context.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { page, type AuthorisedRequest } from "#functions/serving/page.ts";
 import { sendDailyDigestToHolders } from "#functions/work/digest/send-daily-digest.ts";
 import { getStageRule } from "#schemas/catalogue/stages.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";

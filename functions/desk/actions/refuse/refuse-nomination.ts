@@ -1,15 +1,15 @@
 import { loadReadableNomination } from "#functions/nominations/dossier/find-nomination.ts";
 import { mayEndAlone } from "#functions/nominations/lifecycle/chosen.rules.ts";
 import { findAwardRefusalSeat } from "#functions/nominations/stages/desk-actions.rules.ts";
-import { serveForm } from "#functions/platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { Forbidden } from "#functions/platform/pure/errors.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import { findAwardRefusalApprovers } from "#functions/registry/second-approval/ask-for-award-refusal.ts";
 import { findWithdrawalSeat } from "#functions/registry/second-approval/find-withdrawal-seat.ts";
+import { page, type SignedInRequest } from "#functions/serving/page.ts";
+import { serveForm } from "#functions/serving/serve-form.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { findAwardRefusalObstacle, awardRefusalDependencies, refuseDossier } from "./refuse-dossier.ts";
 import { awardRefusalForm, RefuseNominationPage } from "./refuse-nomination.page.tsx";

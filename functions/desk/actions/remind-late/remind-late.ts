@@ -1,9 +1,9 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { type AuthorisedRequest, page } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { htmlReply, type Reply, seeOther } from "#functions/platform/reply.ts";
+import { type AuthorisedRequest, page } from "#functions/serving/page.ts";
 import { loadHeldCounts } from "#functions/work/stalls/load-held-counts.ts";
 import type { Language } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";

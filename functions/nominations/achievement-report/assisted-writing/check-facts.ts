@@ -1,10 +1,10 @@
-import { serveForm } from "#functions/platform/forms/serve-form.ts";
-import type { PageRequest } from "#functions/platform/page.ts";
 import { Forbidden } from "#functions/platform/pure/errors.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import type { PageRequest } from "#functions/serving/page.ts";
+import { serveForm } from "#functions/serving/serve-form.ts";
 import { FactName } from "#schemas/nominations/assisted-writing.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Person, PersonRole } from "#schemas/registry/registry.ts";

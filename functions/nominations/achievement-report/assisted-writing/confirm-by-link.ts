@@ -2,10 +2,10 @@ import * as providers from "#functions/adapters/providers.ts";
 import { showDeadLink } from "#functions/auth/dead-link.ts";
 import { resolveLink } from "#functions/auth/resolve-link.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type PageRequest } from "#functions/platform/page.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import type { Reply } from "#functions/platform/reply.ts";
+import { page, type PageRequest } from "#functions/serving/page.ts";
 import { handleFactConfirmation } from "./check-facts.ts";
 
 const dependencies = [

@@ -1,10 +1,10 @@
 import type { StateOf } from "#functions/platform/forms/form.rules.ts";
 import { inject } from "#functions/platform/inject.ts";
-import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { actorFromSeat, findOwnerSeat } from "#functions/platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { generatedSlots } from "#schemas/catalogue/documents/slots.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";

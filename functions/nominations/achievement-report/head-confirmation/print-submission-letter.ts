@@ -1,10 +1,10 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { toFileSlug } from "#functions/platform/pure/files/file-name.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import { pdfReply, seeOther, type Reply } from "#functions/platform/reply.ts";
+import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { buildChecklist } from "../../dossier/checklist.rules.ts";
 import { loadNominationForAuthor } from "../../dossier/find-nomination.ts";

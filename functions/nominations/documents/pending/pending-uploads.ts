@@ -1,7 +1,7 @@
-import type { PageRequest } from "#functions/platform/page.ts";
 import { sanitiseFileName } from "#functions/platform/pure/files/file-name.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import type { PageRequest } from "#functions/serving/page.ts";
 import type { Slot } from "#schemas/catalogue/documents/slots.ts";
 import { parseUploadKey } from "#schemas/files/upload-key.ts";
 import { planRefresh, type RecordedFile, type UploadStatus } from "../files.rules.ts";

@@ -1,9 +1,9 @@
 import { showDeadLink } from "#functions/auth/dead-link.ts";
-import type { FileOpener } from "#functions/platform/http/file-reply.ts";
-import type { PageRequest } from "#functions/platform/page.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import type { Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import type { FileOpener } from "#functions/serving/http/file-reply.ts";
+import type { PageRequest } from "#functions/serving/page.ts";
 import { loadListForReviewer } from "../list/load-list-for-reviewer.ts";
 import { resolveReviewerLink } from "../resolve-review-link.ts";
 

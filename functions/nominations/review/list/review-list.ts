@@ -1,11 +1,11 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { showDeadLink } from "#functions/auth/dead-link.ts";
 import { withErrors } from "#functions/platform/forms/form.rules.ts";
-import { htmlReplyWithFrames } from "#functions/platform/http/framing.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type PageRequest } from "#functions/platform/page.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import { seeOther, type Reply } from "#functions/platform/reply.ts";
+import { htmlReplyWithFrames } from "#functions/serving/http/framing.ts";
+import { page, type PageRequest } from "#functions/serving/page.ts";
 import { buildReviewPath, pendingReviewsUrl, type PendingStage } from "../../stages/waiting.rules.ts";
 import { resolveReviewerLink } from "../resolve-review-link.ts";
 import { listReviewForm } from "../review-form.rules.ts";

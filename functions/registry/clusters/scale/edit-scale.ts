@@ -1,14 +1,14 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { versionFieldName } from "#functions/platform/forms/concurrent-edit.rules.ts";
-import { readUploadedTable } from "#functions/platform/http/uploaded-table.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { IllegalMove, NotFound, StaleWrite } from "#functions/platform/pure/errors.ts";
 import { actorFromSeat, findDeskSeat } from "#functions/platform/pure/permissions.ts";
 import { formatNotesQuery, parseNotesQuery } from "#functions/platform/pure/tables/table-notes.ts";
 import { seeOther, htmlReply, xlsxReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { readUploadedTable } from "#functions/serving/http/uploaded-table.ts";
+import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { findOrganiserSeat } from "#functions/votes/session/session-body.rules.ts";
 import type { TableNote } from "#schemas/documents/table.ts";
 import type { Criterion, ScoringScale } from "#schemas/nominations/scale.ts";

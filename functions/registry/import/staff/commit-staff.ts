@@ -1,9 +1,9 @@
-import { serveForm } from "#functions/platform/forms/serve-form.ts";
-import type { SignedInRequest } from "#functions/platform/page.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { actorFromSeat, findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import { htmlReply, type Reply, seeOther } from "#functions/platform/reply.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
+import type { SignedInRequest } from "#functions/serving/page.ts";
+import { serveForm } from "#functions/serving/serve-form.ts";
 import type { StaffImport } from "#schemas/registry/registry-sheet.ts";
 import type { Cluster } from "#schemas/registry/registry.ts";
 import type { StaffList } from "#schemas/registry/staff-list.ts";

@@ -1,10 +1,10 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import { derivePasskeyChallenge } from "#functions/platform/pure/challenge.ts";
 import { InvalidInput } from "#functions/platform/pure/errors.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
+import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import type { Passkey } from "#schemas/auth/passkey.ts";
 import type { Person, RoleName } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";

@@ -1,11 +1,11 @@
 import * as providers from "#functions/adapters/providers.ts";
-import { serveForm } from "#functions/platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { Forbidden, IllegalMove, NotFound, StaleWrite } from "#functions/platform/pure/errors.ts";
 import { actorFromSeat, findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
+import { page, type SignedInRequest } from "#functions/serving/page.ts";
+import { serveForm } from "#functions/serving/serve-form.ts";
 import { findSecondApprovers } from "#functions/who-may-act/second-approvers.ts";
 import { stallDependencies } from "#functions/work/stalls/record-stalls.ts";
 import { Seat } from "#schemas/registry/registry.ts";

@@ -1,10 +1,10 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { findDeskSeat } from "#functions/platform/pure/permissions.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import type { Language } from "#schemas/primitives.ts";
 import type { SeatEvent } from "#schemas/registry/seat-change.ts";
 import { seatsInLog } from "#schemas/rules/registry/seat-log.rules.ts";

@@ -1,12 +1,12 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { loadDeskContact, showDeadLink } from "#functions/auth/dead-link.ts";
 import type { StateOf } from "#functions/platform/forms/form.rules.ts";
-import { serveForm } from "#functions/platform/forms/serve-form.ts";
 import { inject } from "#functions/platform/inject.ts";
-import { page, type PageRequest } from "#functions/platform/page.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { page, type PageRequest } from "#functions/serving/page.ts";
+import { serveForm } from "#functions/serving/serve-form.ts";
 import type { Mandate } from "#schemas/ballots/ballot-box.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import type { Session, Voter } from "#schemas/votes/session.ts";

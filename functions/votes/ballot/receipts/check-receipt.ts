@@ -1,9 +1,9 @@
 import * as providers from "#functions/adapters/providers.ts";
-import { serveForm } from "#functions/platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type PageRequest } from "#functions/platform/page.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { page, type PageRequest } from "#functions/serving/page.ts";
+import { serveForm } from "#functions/serving/serve-form.ts";
 import type { Id } from "#schemas/primitives.ts";
 import type { Session } from "#schemas/votes/session.ts";
 import { ReceiptFormPage, ReceiptStatusPage, receiptForm } from "./receipts.page.tsx";

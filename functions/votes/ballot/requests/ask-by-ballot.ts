@@ -8,12 +8,12 @@ import {
   extractRequests,
 } from "#functions/nominations/questions/council-requests.rules.ts";
 import { recordQuestionOrAnswer } from "#functions/nominations/questions/record-question.ts";
-import { serveForm } from "#functions/platform/forms/serve-form.ts";
-import { frameable, isFramedRequest } from "#functions/platform/http/framing.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type PageRequest } from "#functions/platform/page.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
+import { frameable, isFramedRequest } from "#functions/serving/http/framing.ts";
+import { page, type PageRequest } from "#functions/serving/page.ts";
+import { serveForm } from "#functions/serving/serve-form.ts";
 import type { Id } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import type { Session } from "#schemas/votes/session.ts";

@@ -1,9 +1,9 @@
 import * as providers from "#functions/adapters/providers.ts";
 import type { FormState } from "#functions/platform/forms/form.rules.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { htmlReply, type Reply, seeOther } from "#functions/platform/reply.ts";
+import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import type { Session } from "#schemas/votes/session.ts";
 import { loadManagedSession } from "../find-session.ts";

@@ -1,15 +1,15 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { lacksConfirmedPrize } from "#functions/nominations/prize/prize.rules.ts";
 import type { FormState } from "#functions/platform/forms/form.rules.ts";
-import { serveForm } from "#functions/platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { abridgeNames } from "#functions/platform/messages/long-list.messages.ts";
-import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { type Consent, readConsent } from "#functions/platform/pure/consent.ts";
 import { Forbidden, IllegalMove, InvalidInput, NotFound } from "#functions/platform/pure/errors.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { page, type SignedInRequest } from "#functions/serving/page.ts";
+import { serveForm } from "#functions/serving/serve-form.ts";
 import { buildLegalRegister } from "#schemas/law/legal-register.rules.ts";
 import { Id, type Language } from "#schemas/primitives.ts";
 import type { Season } from "#schemas/registry/registry.ts";

@@ -1,8 +1,8 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { withCurrentHolders } from "#schemas/rules/votes/current-voters.rules.ts";
 import { sessionDisplayState, roundVoters } from "#schemas/rules/votes/rounds.rules.ts";
 import type { Session } from "#schemas/votes/session.ts";

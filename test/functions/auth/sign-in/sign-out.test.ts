@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from "vitest";
 import { signOut } from "#functions/auth/sign-in/sign-out.ts";
-import { createCsrfToken } from "#functions/platform/http/authentication.ts";
+import { createCsrfToken } from "#functions/serving/http/authentication.ts";
 import { aViewer, aPageRequest } from "#test/support/a-request.ts";
 import { stubDeps } from "#test/support/stub-deps.ts";
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { LinkProblemPage } from "#functions/auth/link-problem.page.tsx";
 import { Layout } from "#functions/platform/components/layout.tsx";
-import { ProblemPage, type Problem } from "#functions/platform/problem.page.tsx";
 import { HomePage } from "#functions/platform/site/home.page.tsx";
+import { ProblemPage, type Problem } from "#functions/serving/middleware/problem.page.tsx";
 import { LinkVoidReason } from "#schemas/auth/link.ts";
 import { aViewer, aPageRequest } from "#test/support/a-request.ts";
 import { renderComponent } from "#test/support/render-component.tsx";

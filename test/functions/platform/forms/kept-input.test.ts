@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
-import { createCsrfToken } from "#functions/platform/http/authentication.ts";
-import { verifyCsrfToken } from "#functions/platform/middleware/csrf.ts";
-import { page } from "#functions/platform/page.ts";
 import { StaleWrite, TooLarge, Unavailable } from "#functions/platform/pure/errors.ts";
 import { type Reply, seeOther } from "#functions/platform/reply.ts";
+import { createCsrfToken } from "#functions/serving/http/authentication.ts";
+import { verifyCsrfToken } from "#functions/serving/middleware/csrf.ts";
+import { page } from "#functions/serving/page.ts";
 import { aRequest, aViewer } from "#test/support/a-request.ts";
 import { parsePage } from "#test/support/page-reader.ts";
 import { anHttpEvent, lambdaContext } from "../an-http-event.ts";

@@ -1,8 +1,8 @@
 import { utils, write, type WorkBook, type WorkSheet } from "@e965/xlsx";
 import { strFromU8, strToU8, unzipSync, zipSync } from "fflate";
 import { readSpreadsheet } from "#functions/adapters/spreadsheets/read-table.ts";
-import { readUploadedTable } from "#functions/platform/http/uploaded-table.ts";
 import type { TableSpec } from "#functions/platform/pure/tables/rows-by-header.ts";
+import { readUploadedTable } from "#functions/serving/http/uploaded-table.ts";
 
 /** Reads a file as an upload of the given kind of table. */
 export const uploadTable = <Column extends string>(file: Uint8Array | string, spec: TableSpec<Column>) =>

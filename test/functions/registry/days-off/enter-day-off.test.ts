@@ -1,8 +1,8 @@
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
 import { Unavailable } from "#functions/platform/pure/errors.ts";
-import { createCalendarRefresher } from "#functions/platform/refresh-calendar.ts";
 import { enterDayOff } from "#functions/registry/days-off/enter-day-off.ts";
+import { createCalendarRefresher } from "#functions/serving/refresh-calendar.ts";
 import { extendSessionRoute } from "#functions/votes/session/manage/extend-session.ts";
 import { nominationDeadline } from "#schemas/rules/deadline.rules.ts";
 import { addSeconds, endOfDay, toLocalDate } from "#schemas/values/dates.ts";

@@ -3,7 +3,6 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { launchCampaign } from "#functions/campaigns/launch/launch-campaign.ts";
 import { registerUnit } from "#functions/campaigns/register/register-unit.ts";
-import type { SignedInRequest } from "#functions/platform/page.ts";
 import type { Reply } from "#functions/platform/reply.ts";
 import { editCluster } from "#functions/registry/clusters/edit-cluster.ts";
 import { joinForm, toJoinRequest } from "#functions/registry/join/join.rules.ts";
@@ -13,6 +12,7 @@ import { correctPerson } from "#functions/registry/people/correct-person.ts";
 import { enterRegulation } from "#functions/registry/vote-regulations/enter-regulation.ts";
 import { serveSeasonEdit } from "#functions/seasons/edit/serve-season-edit.ts";
 import { openSeason } from "#functions/seasons/open-season.ts";
+import type { SignedInRequest } from "#functions/serving/page.ts";
 import { setUpCampaign } from "#test/functions/campaigns/campaign-fixture.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { parsePage } from "#test/support/page-reader.ts";

@@ -1,0 +1,46 @@
+import { createHash, randomBytes } from "node:crypto";
+import * as providers from "#functions/adapters/providers.ts";
+import type { Viewer } from "#functions/platform/pure/page-context.ts";
+import { toLocalDate } from "#schemas/values/dates.ts";
+
+/**
+ * Loads the signed-in person and their current seats from the session cookie. Runs on every
+ * request, so a seat that was handed over stops granting access at once.
+ */
+export const loadViewer = async (cookie: string | undefined): Promise<Viewer | undefined> => {
+  if (cookie === undefined) return undefined;
+  const sessionLookup = providers.webSessions.get().find(cookie);
+  // Older cookies do not contain the person id, so the session has to be read first.
+  const personId = /^[\w-]{43}\.([\da-z-]{1,80})$/.exec(cookie)?.[1] ?? (await sessionLookup)?.personId;
+  if (personId === undefined) return undefined;
+  const [session, person, seats] = await Promise.all([
+    sessionLookup,
+    providers.registry.get().findPerson(personId),
+    providers.registry.get().listSeatsByPerson(personId, toLocalDate(providers.clock.get().now())),
+  ]);
+  if (!session || person?.id !== session.personId || person.email !== session.email) {
+    return undefined;
+  }
+  return { person, seats };
+};
+
+/**
+ * Makes a CSRF token from a secret that only the caller has: the session cookie or the link token.
+ * Nothing is stored. Each token is salted, so a compressed page's size does not leak it (BREACH).
+ */
+export const createCsrfToken = (secret: string): string => deriveToken(randomBytes(9), secret);
+
+/** Whether a CSRF token was derived from this secret. */
+export const isValidCsrfToken = (secret: string, token: string | null): boolean =>
+  token !== null &&
+  (token === deriveToken(Buffer.from(token.slice(0, 12), "base64url"), secret) || token === unsaltedToken(secret));
+
+/** The CSRF token of the first release, sent by a form that was opened before the upgrade. */
+const unsaltedToken = (secret: string): string =>
+  createHash("sha256").update(`form ${secret}`).digest("base64url").slice(0, 22);
+
+const deriveToken = (salt: Uint8Array, secret: string): string => {
+  const encodedSalt = Buffer.from(salt).toString("base64url");
+  const proof = createHash("sha256").update(`form ${encodedSalt} ${secret}`).digest("base64url");
+  return encodedSalt + proof.slice(0, 22);
+};

@@ -1,0 +1,44 @@
+import { gzipSync } from "node:zlib";
+import type { APIGatewayProxyEventV2, APIGatewayProxyStructuredResultV2 } from "aws-lambda";
+import type { Reply, SetCookie } from "#functions/platform/reply.ts";
+import { cookiePrefix } from "#functions/platform/setting.ts";
+
+/** A response in the format of API Gateway's HTTP API. */
+export type HttpResponse = APIGatewayProxyStructuredResultV2;
+
+/** Shorter text fits into one packet uncompressed. */
+const maxUncompressedLength = 1000;
+
+/**
+ * Serialises a reply. Text is gzipped if the client accepts that; files are already compressed.
+ * Nothing may be cached unless the reply sets its own `cache-control`.
+ */
+export const toHttpResponse = (reply: Reply, { headers }: Pick<APIGatewayProxyEventV2, "headers">): HttpResponse => {
+  const prefix = cookiePrefix();
+  const isText = typeof reply.body === "string";
+  const acceptsGzip = (headers["accept-encoding"] ?? "").includes("gzip");
+  const compress = isText && acceptsGzip && reply.body.length > maxUncompressedLength;
+  const body = compress ? gzipSync(reply.body) : reply.body;
+  return {
+    statusCode: reply.status,
+    headers: {
+      "cache-control": "no-store",
+      ...(isText && { vary: "accept-encoding" }),
+      ...(compress && { "content-encoding": "gzip" }),
+      ...reply.headers,
+    },
+    cookies: (reply.cookies ?? []).map((cookie) => serialiseCookie(cookie, prefix)),
+    body: typeof body === "string" ? body : Buffer.from(body).toString("base64"),
+    isBase64Encoded: typeof body !== "string",
+  };
+};
+
+const serialiseCookie = ({ name, value, maxAge, readableByScript = false }: SetCookie, prefix: string): string =>
+  [
+    `${prefix}${name}=${value}`,
+    "Path=/",
+    `Max-Age=${maxAge}`,
+    ...(readableByScript ? [] : ["HttpOnly"]),
+    "SameSite=Lax",
+    ...(prefix === "" ? [] : ["Secure"]),
+  ].join("; ");

@@ -1,0 +1,60 @@
+import * as z from "zod";
+import type { Reply } from "#functions/platform/reply.ts";
+
+/** The problem code that an API client gets for each status of an error page. */
+const problemCodeByStatus: Readonly<Record<number, string>> = {
+  400: "invalid-input",
+  401: "signed-out",
+  403: "forbidden",
+  404: "not-found",
+  409: "stale",
+  410: "void",
+  413: "too-large",
+  422: "incomplete",
+};
+
+/** Builds an RFC 9457 problem details response. `extra` can name the invalid parameter. */
+export const problemDetails = (
+  status: number,
+  kind: string,
+  extra: Pick<ApiProblem, "detail" | "parameter"> = {},
+  headers: Readonly<Record<string, string>> = {},
+): Reply => ({
+  status,
+  headers: { "content-type": "application/problem+json", ...headers },
+  body: JSON.stringify({ type: `about:blank#${kind}`, title: kind, status, ...extra }),
+});
+
+/**
+ * Replaces an HTML error page with problem details, for an API client. Other replies are returned
+ * unchanged.
+ */
+export const toApiReply = (reply: Reply): Reply => {
+  const isPage = reply.headers?.["content-type"]?.startsWith("text/html") === true;
+  if (reply.status < 400 || !isPage) return reply;
+  const { cookies } = reply;
+  const details = problemDetails(reply.status, problemCodeByStatus[reply.status] ?? "unexpected");
+  return cookies ? { ...details, cookies } : details;
+};
+
+/**
+ * Problem details (RFC 9457). `title` is the error code, and `parameter` names the invalid
+ * parameter.
+ */
+export const ApiProblem = z.object({
+  type: z.string(),
+  title: z.enum([
+    "invalid-input",
+    "signed-out",
+    "forbidden",
+    "not-found",
+    "method-not-allowed",
+    "stale",
+    "unavailable",
+    "unexpected",
+  ]),
+  status: z.int(),
+  detail: z.string().optional(),
+  parameter: z.string().optional(),
+});
+export type ApiProblem = z.infer<typeof ApiProblem>;

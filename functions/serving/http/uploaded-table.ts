@@ -1,0 +1,48 @@
+import { findHeader } from "#functions/platform/pure/tables/find-header.ts";
+import { readRowsByHeader, type TableReading, type TableSpec } from "#functions/platform/pure/tables/rows-by-header.ts";
+import { buildNote } from "#functions/platform/pure/tables/table-notes.ts";
+import type { ParsedRequest } from "#functions/platform/request.ts";
+import type { Deps } from "#functions/ports/deps.ts";
+import type { Table } from "#schemas/documents/table.ts";
+
+/** Room for titles, group headings, totals and numbered empty rows. */
+const maxOtherRows = 2_000;
+
+type UploadDeps = Pick<Deps, "readTable">;
+type OpenedTable = Awaited<ReturnType<typeof openUploadedTable>>;
+
+/** Reads the records of the table uploaded in a form's `file` field, or says why it cannot. */
+export const readUploadedTable = async <Column extends string>(
+  deps: UploadDeps,
+  readUpload: ParsedRequest["readUpload"],
+  spec: TableSpec<Column>,
+): Promise<TableReading<Column>> => readRecords(await openUploadedTable(deps, readUpload, [spec]), spec);
+
+/** For a form that takes several kinds of table. Of a workbook, it opens the sheet that fits one best. */
+export async function openUploadedTable(
+  { readTable }: UploadDeps,
+  readUpload: ParsedRequest["readUpload"],
+  specs: readonly TableSpec<string>[],
+) {
+  const upload = (await readUpload?.()) ?? { outcome: "none" as const };
+  if (upload.outcome !== "read") return { outcome: upload.outcome };
+  const fit = (table: Table, spec: TableSpec<string>): number =>
+    1 - (findHeader(table, spec)?.missing ?? spec.needed).length / spec.needed.length;
+  return readTable(upload.bytes, {
+    score: (table) => Math.max(...specs.map((spec) => fit(table, spec))),
+    helpSheets: specs.flatMap(({ helpSheets }) => helpSheets),
+    maxRows: Math.max(...specs.map(({ maxRows }) => maxRows)) + maxOtherRows,
+  });
+}
+
+export function readRecords<Column extends string>(table: OpenedTable, spec: TableSpec<Column>): TableReading<Column> {
+  if (table.outcome !== "read") return { ...table, notes: [] };
+  const reading = readRowsByHeader(table, spec);
+  const describeSheet = (text: string) => ({ at: "", text });
+  const notes = [
+    ...buildNote("hidden-sheets", table.hiddenSheets.map(describeSheet)),
+    ...buildNote("other-sheets", table.otherSheets.map(describeSheet)),
+    ...reading.notes,
+  ];
+  return { ...reading, notes };
+}

@@ -1,0 +1,71 @@
+import type middy from "@middy/core";
+import type { APIGatewayProxyEventV2 } from "aws-lambda";
+import { ActDonePage } from "#functions/platform/act-done.page.tsx";
+import type { KeptInput } from "#functions/platform/forms/kept-input.rules.ts";
+import { keepInput } from "#functions/platform/forms/kept-input.ts";
+import { InvalidInput } from "#functions/platform/pure/errors.ts";
+import { minimalPageContext } from "#functions/platform/pure/page-context.ts";
+import { htmlReply, type Reply } from "#functions/platform/reply.ts";
+import { parseHttpEvent } from "#functions/platform/request.ts";
+import { prefersJson } from "#schemas/runtime/prefers-json.ts";
+import { retryAfterSeconds } from "#schemas/runtime/retry-after.ts";
+import { followsOwnAct } from "../http/after-act.ts";
+import { toHttpResponse, type HttpResponse } from "../http/http-response.ts";
+import { problemDetails } from "../http/problem-details.ts";
+import { siteContactOf } from "../http/site-contact.ts";
+import { ProblemPage, type Problem } from "./problem.page.tsx";
+
+/** `negotiated` is an error page, or problem details for a client that prefers JSON. */
+export type ErrorFormat = "negotiated" | "json";
+
+type Mapping = {
+  readonly status: number;
+  readonly problem: Problem;
+};
+
+const mappingByErrorName: Readonly<Record<string, Mapping>> = {
+  InvalidInput: { status: 400, problem: "invalid-input" },
+  Forbidden: { status: 403, problem: "forbidden" },
+  NotFound: { status: 404, problem: "not-found" },
+  StaleWrite: { status: 409, problem: "stale" },
+  IllegalMove: { status: 409, problem: "stale" },
+  Altered: { status: 410, problem: "altered" },
+  TooLarge: { status: 413, problem: "too-large" },
+  Unavailable: { status: 503, problem: "unavailable" },
+};
+
+const unexpected: Mapping = { status: 500, problem: "unexpected" };
+
+/** Turns anything thrown into a response. The error's name decides the status. */
+export const mapErrors = (format: ErrorFormat): middy.MiddlewareObj<APIGatewayProxyEventV2, HttpResponse, unknown> => ({
+  onError: async (request) => {
+    const { event, error } = request;
+    const mapping = (error instanceof Error ? mappingByErrorName[error.name] : null) ?? unexpected;
+    const reply =
+      format === "json" || prefersJson(event.headers["accept"])
+        ? problemDetails(mapping.status, mapping.problem)
+        : await errorPage(event, mapping);
+    const retryAfter = mapping.status === 503 && { "retry-after": String(retryAfterSeconds) };
+    request.response = toHttpResponse({ ...reply, headers: { ...reply.headers, ...retryAfter } }, event);
+  },
+});
+
+/** Reads the raw event, because parsing the request may be what failed. */
+const errorPage = async (event: APIGatewayProxyEventV2, { status, problem }: Mapping): Promise<Reply> => {
+  const { cookies = [] } = event;
+  const language = cookies.some((cookie) => cookie.endsWith("language=en")) ? "en" : "vi";
+  const input = await readPostedForm(event);
+  const pageContext = minimalPageContext(language, siteContactOf(event));
+  if ((status === 403 || status === 404) && followsOwnAct(event)) return htmlReply(pageContext, ActDonePage, {});
+  return htmlReply(pageContext, ProblemPage, { problem, input }, status);
+};
+
+const readPostedForm = async (event: APIGatewayProxyEventV2): Promise<KeptInput | undefined> => {
+  try {
+    return await keepInput(parseHttpEvent(event, { files: true }));
+  } catch (error) {
+    // A body that is no form has nothing to keep.
+    if (error instanceof InvalidInput) return undefined;
+    throw error;
+  }
+};

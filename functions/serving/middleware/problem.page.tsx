@@ -1,0 +1,53 @@
+import { ButtonLink } from "#functions/platform/components/forms/button.tsx";
+import { ResendForm, TypedTexts } from "#functions/platform/components/forms/kept-input.tsx";
+import { Contact } from "#functions/platform/components/help-line.tsx";
+import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
+import { usePageContext } from "#functions/platform/components/use-page-context.ts";
+import type { KeptInput } from "#functions/platform/forms/kept-input.rules.ts";
+import { problemMessages } from "#functions/platform/messages/problems.messages.ts";
+import { routes } from "#schemas/routes/routes.ts";
+
+/** The kind of failure that an error page reports. */
+export type Problem =
+  | "invalid-input"
+  | "signed-out"
+  | "forbidden"
+  | "not-found"
+  | "stale"
+  | "altered"
+  | "too-large"
+  | "unavailable"
+  | "unexpected";
+
+type Props = {
+  readonly problem: Problem;
+
+  /** The submission that failed. */
+  readonly input?: KeptInput | undefined;
+};
+
+/**
+ * The error page: what happened, what was saved, what to do next and whom to contact. It shows no
+ * stored data. A submission is shown back, and can be sent again after a failure on our side.
+ */
+export const ProblemPage = ({ problem, input }: Props) => {
+  const { language } = usePageContext();
+  const messages = problemMessages[language];
+  const { title, kept, next } = messages.problems[problem];
+  return (
+    <Layout title={title}>
+      <PageHead title={title} lead={kept} />
+      <p>{next}</p>
+      {input && (problem === "unavailable" || problem === "unexpected") && <ResendForm kept={input} />}
+      <TypedTexts form={input?.fields} />
+      <p>
+        <Contact national={messages.contact} />
+      </p>
+      <div class="acts">
+        <ButtonLink href={routes.home()} kind="secondary">
+          {messages.home}
+        </ButtonLink>
+      </div>
+    </Layout>
+  );
+};

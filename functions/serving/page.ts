@@ -1,0 +1,123 @@
+import { confirmDraftSent, withoutDraftId } from "#functions/platform/forms/draft.ts";
+import type { Audience } from "#functions/platform/pure/audiences.ts";
+import { keepListFilter } from "#functions/platform/pure/list-filter.ts";
+import type { PageContext, Viewer } from "#functions/platform/pure/page-context.ts";
+import type { Reply } from "#functions/platform/reply.ts";
+import type { ParsedRequest } from "#functions/platform/request.ts";
+import type { PersonRole } from "#schemas/registry/registry.ts";
+import { trackOwnAct } from "./http/after-act.ts";
+import { buildPageContext } from "./http/build-page-context.ts";
+import { httpHandler, type HttpHandler } from "./http/http-handler.ts";
+import { type RouteParams, withRouteParams } from "./http/route-params.ts";
+import { admitViewer, requireAudience } from "./middleware/audience.ts";
+import { rejectCrossSitePost, verifyCsrfToken } from "./middleware/csrf.ts";
+import { linkTokenOf, requireLinkToken } from "./middleware/link-token.ts";
+import { parseRequest, parseUpload } from "./middleware/parse-request.ts";
+import { requestOf, type RouteEvent, type RouteMiddleware } from "./middleware/route-event.ts";
+import { loadSession, requireSignIn, sessionCookieOf } from "./middleware/session.ts";
+
+export type PageRequest<Params = object> = ParsedRequest<Params> & {
+  readonly pageContext: PageContext;
+};
+
+export type SignedInRequest<Params = object> = PageRequest<Params> & { readonly viewer: Viewer };
+
+/** A request by a member of the route's audience, with the seat that admitted them. */
+export type AuthorisedRequest<Params = object> = SignedInRequest<Params> & {
+  readonly seat: PersonRole;
+};
+
+type PageSpec<Name extends string, Params = RouteParams<NoInfer<Name>>> =
+  | {
+      readonly name: Name;
+      readonly for: "everyone";
+      /** Accepts a multipart form with a file. */
+      readonly files?: true;
+      readonly run: Run<PageRequest<Params>>;
+    }
+  | {
+      readonly name: Name;
+      readonly for: Audience;
+      readonly files?: true;
+      readonly run: Run<AuthorisedRequest<Params>>;
+    }
+  | {
+      readonly name: Name;
+      /** For a page that shows only what belongs to the viewer, who may hold no role. */
+      readonly for: "anyone-signed-in";
+      readonly files?: true;
+      readonly run: Run<SignedInRequest<Params>>;
+    }
+  | {
+      readonly name: Name;
+      readonly for: "link";
+      readonly files?: true;
+      readonly run: Run<PageRequest<Params> & { readonly token: string }>;
+    };
+
+type Run<Request> = (request: Request) => Promise<Reply>;
+
+/**
+ * Makes the Lambda handler of a page. `for` says who may call it, and selects the middlewares
+ * that enforce that; `httpHandler` adds logging, security headers, error mapping and the timeout.
+ *
+ * @example
+ * export const handler = page({
+ *   name: "show-desk",
+ *   for: audiences.desk,
+ *   run: inject([providers.nominations], showDesk),
+ * });
+ */
+export const page = <Name extends string>(spec: PageSpec<Name>): HttpHandler =>
+  httpHandler({
+    name: spec.name,
+    middlewares: middlewaresFor(spec),
+    remembersWrites: spec.for !== "everyone",
+    run: async (event) => {
+      const request = requestOf(event);
+      const reply = confirmDraftSent(request.form, await runPage(spec, event));
+      const isSignedInRoute = spec.for !== "everyone" && spec.for !== "link";
+      return isSignedInRoute ? trackOwnAct(event, keepFilterOnRedirect(request, reply)) : reply;
+    },
+  });
+
+function keepFilterOnRedirect(request: Pick<ParsedRequest, "method" | "path">, reply: Reply): Reply {
+  const location = reply.headers?.["location"];
+  if (request.method !== "POST" || location === undefined) return reply;
+  return { ...reply, headers: { ...reply.headers, location: keepListFilter(location, request) } };
+}
+
+const middlewaresFor = <Name extends string>(spec: PageSpec<Name>): RouteMiddleware[] => {
+  if (spec.for === "everyone") return [parseRequest({ files: spec.files }), rejectCrossSitePost(), loadSession()];
+  if (spec.for === "link") {
+    return [
+      parseRequest({ files: spec.files }),
+      rejectCrossSitePost(),
+      requireLinkToken(),
+      parseUpload(),
+      verifyCsrfToken(linkTokenOf),
+    ];
+  }
+  return [
+    parseRequest({ files: spec.files }),
+    rejectCrossSitePost(),
+    loadSession(),
+    requireSignIn(),
+    ...(spec.for === "anyone-signed-in" ? [] : [requireAudience(spec.for)]),
+    parseUpload(),
+    verifyCsrfToken(sessionCookieOf),
+  ];
+};
+
+const runPage = <Name extends string>(spec: PageSpec<Name>, event: RouteEvent): Promise<Reply> => {
+  const parsed = withRouteParams<Name>(requestOf(event));
+  const request = { ...parsed, form: withoutDraftId(parsed.form) };
+  const { viewer } = event;
+  const secret = spec.for === "link" ? linkTokenOf(requestOf(event)) : sessionCookieOf(request);
+  const pageContext = buildPageContext(request, secret, event);
+  if (spec.for === "everyone") return spec.run({ ...request, pageContext });
+  if (spec.for === "link") return spec.run({ ...request, pageContext, token: secret });
+  if (!viewer) throw new Error(`${spec.name} ran without the requireSignIn middleware`);
+  if (spec.for === "anyone-signed-in") return spec.run({ ...request, pageContext, viewer });
+  return spec.run({ ...request, pageContext, viewer, seat: admitViewer(spec.for, viewer) });
+};

@@ -1,0 +1,51 @@
+import middy from "@middy/core";
+import type { Context } from "aws-lambda";
+import * as z from "zod";
+import { withLogContext } from "#functions/platform/logger.ts";
+import { InvalidInput } from "#functions/platform/pure/errors.ts";
+import { withRequestCache } from "#functions/platform/request-cache.ts";
+import { logInvocation } from "./middleware/log-invocation.ts";
+import { refreshCalendar } from "./refresh-calendar.ts";
+
+type StepSpec<In extends z.ZodType, Out extends z.ZodType> = {
+  readonly name: string;
+  readonly input: In;
+  readonly output: Out;
+  readonly run: (input: z.output<In>) => Promise<z.input<Out>>;
+};
+
+/**
+ * Makes the Lambda handler of a workflow task, a schedule or an event. Input and output are
+ * validated. Errors are logged and rethrown, because the state machines match on their names.
+ */
+export const step = <In extends z.ZodType, Out extends z.ZodType>(spec: StepSpec<In, Out>) => {
+  const chain = middy<unknown, z.output<Out>>(
+    async (event: unknown) => {
+      const parsed = spec.input.safeParse(event);
+      if (!parsed.success) throw new InvalidInput(`${spec.name}: ${z.prettifyError(parsed.error)}`);
+      await refreshCalendar();
+      return spec.output.parseAsync(await withRequestCache(() => spec.run(parsed.data)));
+    },
+    // The state machines retry Lambda's timeout error but not middy's, which would come first and
+    // fail the whole execution over one slow call.
+    { timeoutEarlyInMillis: 0 },
+  ).use(logInvocation());
+
+  return (event: unknown, context: Context): Promise<z.output<Out>> =>
+    withLogContext(
+      {
+        handler: spec.name,
+        requestId: context.awsRequestId,
+        recordId: recordIdIn(event),
+      },
+      async () => chain(event, context),
+    );
+};
+
+/** Not `toMailId`: it ends in the recipient's id, which in an imported registry may be a name. */
+const recordIdFields = ["nominationId", "decisionId", "sessionId"];
+
+const recordIdIn = (event: unknown): string | undefined => {
+  if (typeof event !== "object" || event === null) return undefined;
+  return recordIdFields.map((field): unknown => Reflect.get(event, field)).find((value) => typeof value === "string");
+};
