@@ -26,43 +26,15 @@ const retryPolicy = [
   },
 ];
 
-const isAdvancing = "$states.result.outcome = 'advanced' and $current + 1 < $count($stages)";
-
-/**
- * What every stage of a nomination does: it waits for the holder's answer or the deadline. An advance makes the
- * route's next stage current. Anything else passes the remaining Choices and reaches `Stage decided`.
- */
-const waitAtStage = (Next: unknown) => ({
-  Resource: "arn:aws:states:::lambda:invoke.waitForTaskToken",
-  Arguments: {
-    FunctionName: "${OpenStageArn}",
-    Payload: {
-      nominationId: "{% $nominationId %}",
-      current: "{% $current %}",
-      visit: "{% $visit %}",
-      taskToken: "{% $states.context.Task.Token %}",
-    },
-  },
-  TimeoutSeconds: "{% $seconds %}",
-  Catch: [{ ErrorEquals: ["States.Timeout"], Output: { outcome: "timeout" }, Next }],
-  Assign: {
-    current: `{% ${isAdvancing} ? $current + 1 : $current %}`,
-    visit: `{% ${isAdvancing} ? $visit + 1 : $visit %}`,
-    seconds: `{% ${isAdvancing} ? $stages[$current + 1].secondsToAnswer : $seconds %}`,
-  },
-  // `Stage decided` must not count the same advance again.
-  Output: `{% ${isAdvancing} ? { 'outcome': 'waiting' } : $states.result %}`,
-});
-
-/** Completes a definition as both hosts deploy it. A task without a `Resource` is a nomination's stage. */
+/** Reads a definition and adds the retry policy, as both hosts deploy it. */
 const loadDefinition = (file: string): string =>
   JSON.stringify(
     JSON.parse(readFileSync(new URL(file, import.meta.url), "utf8"), (_, value: unknown) =>
-      isTask(value) ? { ...value, ...(!("Resource" in value) && waitAtStage(value.Next)), Retry: retryPolicy } : value,
+      isTask(value) ? { ...value, Retry: retryPolicy } : value,
     ),
   );
 
-const isTask = (value: unknown): value is { readonly Next?: unknown } =>
+const isTask = (value: unknown): value is object =>
   typeof value === "object" && value !== null && "Type" in value && value.Type === "Task";
 
 /**

@@ -10,7 +10,7 @@ const root = new URL("../../", import.meta.url);
 
 type Verdict = { readonly isValid: boolean; readonly errorsText: () => string };
 // The package has no type declarations.
-const aslValidator = createRequire(import.meta.url)("asl-validator") as (asl: unknown) => Verdict;
+const aslValidator = createRequire(import.meta.url)("asl-validator") as (asl: unknown, options?: object) => Verdict;
 
 const standardRetry = [
   {
@@ -94,7 +94,7 @@ const namesOfTask = (task: string) => {
   return { state: [capital, ...rest].join(" "), file: words.join("-") };
 };
 
-describe.each(machineFiles)("the $name machine", ({ machine, source, tasks: named }) => {
+describe.each(machineFiles)("the $name machine", ({ name: machineName, machine, source, tasks: named }) => {
   it("declares JSONata and has no other top-level fields than the expected ones", () => {
     expect(machine.QueryLanguage).toBe("JSONata");
     expect(Object.keys(machine).sort()).toEqual(["Comment", "QueryLanguage", "StartAt", "States"]);
@@ -106,6 +106,13 @@ describe.each(machineFiles)("the $name machine", ({ machine, source, tasks: name
       source.replaceAll(/\$\{(\w+)Arn\}/gu, "arn:aws:lambda:ap-southeast-1:123456789012:function:$1"),
     );
     const { isValid, errorsText } = aslValidator(definition);
+    expect(errorsText()).toBe("");
+    expect(isValid).toBe(true);
+  });
+
+  it("passes that validator as its file stands", () => {
+    const file = readFileSync(new URL(`workflows/${machineName}.asl.json`, root), "utf8");
+    const { isValid, errorsText } = aslValidator(JSON.parse(file), { checkArn: true, checkPaths: true });
     expect(errorsText()).toBe("");
     expect(isValid).toBe(true);
   });
@@ -164,6 +171,18 @@ describe("a wait for a task token", () => {
 
   it.each(waits)("passes its token to the Lambda: $state", ({ written }) => {
     expect(expressionsIn(written.Arguments)).toContain("$states.context.Task.Token");
+  });
+});
+
+describe("a nomination's stages", () => {
+  const stages = waits.filter(({ written }) => written.Arguments?.FunctionName === "${OpenStageArn}");
+
+  it("wait alike, and go on to the same state after an answer and after a timeout", () => {
+    const bodies = stages.map(({ written }) =>
+      JSON.stringify({ ...written, Comment: undefined }).replaceAll(`"Next":"${written.Next}"`, ""),
+    );
+    expect(bodies).toHaveLength(6);
+    expect([...new Set(bodies)]).toEqual([bodies[0]]);
   });
 });
 
