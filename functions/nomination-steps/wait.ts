@@ -6,14 +6,11 @@ import type { Deps } from "#functions/ports/deps.ts";
 import type { StageName } from "#schemas/catalogue/stages.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { StageRecord } from "#schemas/nominations/stage.ts";
-import { isWaiting } from "#schemas/nominations/submit-attempt.ts";
 import type { Instant } from "#schemas/primitives.ts";
-import { isBlocked } from "#schemas/rules/blocks.rules.ts";
-import { nominationDeadline } from "#schemas/rules/deadline.rules.ts";
 import { isDecisionBlocked } from "#schemas/rules/open-counts.rules.ts";
 import type { EscalateStageInput, EscalateStageOutput, OpenStageInput } from "#schemas/runtime/steps.ts";
 import { secondsBetween } from "#schemas/values/dates.ts";
-import { dueAfterWorkingDays } from "#schemas/values/working-days.ts";
+import { decideTimeout } from "./timeout.rules.ts";
 
 /** The holder, kind and due date of a stage that is being opened. */
 type NewWait = Pick<StageRecord, "kind" | "holder" | "due" | "recused"> &
@@ -77,15 +74,7 @@ export async function parkTaskToken(
   return stage ? { parked: true, nomination, stage } : { parked: false };
 }
 
-/** How often a nomination that may not lapse is looked at again. */
-const holdCheckWorkingDays = 5;
-
-/**
- * Handles a stage's timeout. An answer that arrived at the last moment wins. A missed deadline is
- * recorded once and stays as it is, while the sweep sends reminders and passes the task on. The
- * stage lapses when the reminder policy says so, unless it or its decision is blocked, or that
- * decision is approved. Never approves.
- */
+/** Handles a stage's timeout. An answer that arrived at the last moment wins. Never approves. */
 export async function handleStageTimeout(
   deps: Pick<Deps, "clock" | "decisions" | "nominations">,
   { nominationId, visit }: EscalateStageInput,
@@ -100,28 +89,22 @@ export async function handleStageTimeout(
   const now = deps.clock.now();
   const waitUntil = (moment: Instant) => ({ outcome: "waiting", seconds: secondsBetween(now, moment) }) as const;
   if (now < stage.due) return waitUntil(stage.due);
-  const { due = stage.due, lapsesAt } = nominationDeadline(before, now) ?? {};
   const decision = before.decisionId === undefined ? undefined : await deps.decisions.find(before.decisionId);
   const cannotBeSigned = decision !== undefined && isDecisionBlocked(decision, await deps.nominations.countOpen());
-  if (isBlocked(before) || cannotBeSigned || lapsesAt === undefined)
-    return waitUntil(dueAfterWorkingDays(now, holdCheckWorkingDays));
-
-  if (stage.escalations === 0) {
-    const facts = { stage: stage.stage, organisation: stage.holder.organisationId, due };
+  const listedIn = decision && isListedIn(decision, nominationId) ? decision : undefined;
+  const timeout = decideTimeout({ nomination: before, stage, cannotBeSigned, listedIn }, now);
+  if (timeout.act === "lapse") {
+    await saveMove(deps, { move: { name: "lapse" }, before, stage, actor, at: now, listedIn });
+    return { outcome: "lapsed" };
+  }
+  if (timeout.act === "escalate") {
+    const facts = { stage: stage.stage, organisation: stage.holder.organisationId, due: timeout.due };
     await saveEdit(deps, {
       before,
       after: { ...before, updatedAt: now },
       events: [{ kind: "stage-escalated", at: now, actor, facts }],
       stage: { ...stage, escalations: 1 },
     });
-    // After a long outage, the holder still gets a day.
-    return waitUntil(now < lapsesAt ? lapsesAt : dueAfterWorkingDays(now, 1));
   }
-  if (now < lapsesAt) return waitUntil(lapsesAt);
-  if (isWaiting(before.press)) return waitUntil(dueAfterWorkingDays(now, 1));
-  const listedIn = decision && isListedIn(decision, nominationId) ? decision : undefined;
-  // The signed paper names the nominee, however late the office brings it.
-  if (listedIn?.approval) return waitUntil(dueAfterWorkingDays(now, holdCheckWorkingDays));
-  await saveMove(deps, { move: { name: "lapse" }, before, stage, actor, at: now, listedIn });
-  return { outcome: "lapsed" };
+  return waitUntil(timeout.until);
 }
