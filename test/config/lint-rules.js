@@ -1,3 +1,5 @@
+import { readFileSync } from "node:fs";
+
 const withoutAssertion = (node) => (node.type === "TSAsExpression" ? node.expression : node);
 
 /** Rejects literals and unions that are nested only to keep their members on one line. */
@@ -50,7 +52,41 @@ const noLiteralPaths = {
   },
 };
 
+/** Every property name and quoted name in the two tables of facts. */
+const factNames = new Set(
+  ["nominations/event-facts.ts", "registry/seat-event-facts.ts"].flatMap((file) =>
+    readFileSync(new URL(`../../schemas/${file}`, import.meta.url), "utf8").match(/\w+(?=\??:|")/gu),
+  ),
+);
+
+/** Lists the properties that an expression can add to an object, through conditions and nested spreads. */
+function listProperties(node) {
+  const { type, properties, left, right, consequent, alternate } = withoutAssertion(node);
+  if (type === "LogicalExpression") return [left, right].flatMap(listProperties);
+  if (type === "ConditionalExpression") return [consequent, alternate].flatMap(listProperties);
+  if (type !== "ObjectExpression") return [];
+  return properties.flatMap((one) => (one.type === "SpreadElement" ? listProperties(one.argument) : [one]));
+}
+
+/** Rejects a misspelt fact inside a spread, where the type checker looks for no excess property. */
+const knownFacts = {
+  create(context) {
+    const check = (facts) => {
+      const spreads = withoutAssertion(facts).properties?.filter(({ type }) => type === "SpreadElement") ?? [];
+      for (const { key, computed } of spreads.flatMap(({ argument }) => listProperties(argument))) {
+        if (!computed && !factNames.has(key.name ?? key.value))
+          context.report({ node: key, message: "No table of event facts has this name." });
+      }
+    };
+    return {
+      "Property[key.name='facts']": ({ value }) => check(value),
+      "VariableDeclarator[id.name=/(^f|F)acts$/][init]": ({ init }) => check(init),
+      "VariableDeclarator[id.name=/(^f|F)acts$/] > ArrowFunctionExpression": ({ body }) => check(body),
+    };
+  },
+};
+
 export default {
   meta: { name: "project" },
-  rules: { "no-packed-lines": noPackedLines, "no-literal-paths": noLiteralPaths },
+  rules: { "known-facts": knownFacts, "no-packed-lines": noPackedLines, "no-literal-paths": noLiteralPaths },
 };
