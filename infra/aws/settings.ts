@@ -126,11 +126,25 @@ export const readRawSettings = (
     }),
   );
 
-/** Returns the only setting that a trial takes. Throws if it is malformed. */
-export function readTrialDomain({ domain }: Readonly<Record<string, unknown>>): string | undefined {
-  const { data, success } = Settings.shape.domain.optional().safeParse(domain);
-  if (!success) throw new Error("domain must be a host name, such as suyton.example");
-  return data;
+export type TrialSettings = {
+  readonly domain?: string | undefined;
+  /** The most megabytes that a function gets, for an account whose limit is below what the manifest asks for. */
+  readonly maxMemory?: number | undefined;
+};
+
+/** The lowest limit that new accounts are known to have. The rehearsal checks that a trial fits into it. */
+export const smallestMemoryMb = 512;
+
+/** Reads the only settings that a trial takes. Throws if one is malformed. */
+export function readTrialSettings(
+  context: (name: string) => unknown,
+  environment: Readonly<Record<string, string | undefined>>,
+): TrialSettings {
+  const domain = Settings.shape.domain.optional().safeParse(readRawSettings(context, environment)["domain"]);
+  if (!domain.success) throw new Error("domain must be a host name, such as suyton.example");
+  const maxMemory = z.coerce.number().int().min(smallestMemoryMb).optional().safeParse(context("maxMemory"));
+  if (!maxMemory.success) throw new Error(`maxMemory must be a whole number of megabytes, from ${smallestMemoryMb}`);
+  return { domain: domain.data, maxMemory: maxMemory.data };
 }
 
 /** Validates deployment settings. Returns them, or one message per missing or malformed setting. */

@@ -170,16 +170,17 @@ Variables:
     name: "trial",
     script: "infra/cli/trial",
     nodeOptions: [],
-    synopsis: "[-c domain=NAME] | mail [address] | destroy",
+    synopsis: "[-c domain=NAME] [-c maxMemory=MB] | mail [address] | destroy",
     flags: ["-c", "--context"],
     summary: "Try the product on AWS with invented people, or remove that trial",
     details: `Needs credentials, a region and a bootstrapped account. Deploys the stack suy-ton-trial
 without asking, carries one nomination to its decision, and saves it in out/trial.
 It emails nobody. Exits with 1 if a step fails.
 
-  -c domain=NAME  also check SES through its mailbox simulator (variable: DOMAIN)
-  mail [address]  print the trial's latest emails, such as a sign-in code
-  destroy         remove the trial and all its data`,
+  -c domain=NAME   also check SES through its mailbox simulator (variable: DOMAIN)
+  -c maxMemory=MB  cap each function's memory, at 512 or more, if the account limits it
+  mail [address]   print the trial's latest emails, such as a sign-in code
+  destroy          remove the trial and all its data`,
   },
   {
     name: "csr",

@@ -5,7 +5,7 @@ import { parseArgs } from "node:util";
 import * as z from "zod";
 import { exitWithError, parseContextPairs, printLines } from "#infra/aws/deployment/command-line.ts";
 import { asError } from "#infra/aws/deployment/preflight-issue.ts";
-import { readRawSettings, readTrialDomain } from "#infra/aws/settings.ts";
+import { readTrialSettings, type TrialSettings } from "#infra/aws/settings.ts";
 import { deployTrial } from "#infra/aws/trial/deploy-trial.ts";
 import { connectToTrial } from "#infra/aws/trial/deployed-trial.ts";
 import { destroyTrial } from "#infra/aws/trial/destroy-trial.ts";
@@ -23,8 +23,8 @@ function print(text: string): void {
   process.stdout.write(`${text}\n`);
 }
 
-async function runTrial(domain: string | undefined): Promise<void> {
-  await deployTrial(domain);
+async function runTrial(settings: TrialSettings): Promise<void> {
+  await deployTrial(settings);
   const trial = await connectToTrial();
   const plan = planTrial(String(randomInt(100_000, 1_000_000)), new Date().toISOString());
   const run = { trial, plan, step: createStepRunner(trial, print) };
@@ -34,7 +34,7 @@ async function runTrial(domain: string | undefined): Promise<void> {
   await mkdir(dirname(file), { recursive: true });
   await writeFile(file, pdf);
   print(`Saved ${file}, from ${trial.url}${path}`);
-  if (domain === undefined) print("SES was not tried. To try it, add -c domain=YOUR_DOMAIN.");
+  if (settings.domain === undefined) print("SES was not tried. To try it, add -c domain=YOUR_DOMAIN.");
   else await checkSes(run);
   print(`The trial passed. To look around, open ${trial.url}/sign-in as one of:
   ${[...Object.values(trialStaff), plan.officer].map(({ email }) => email).join(", ")}
@@ -66,7 +66,7 @@ function parseCommand(): () => Promise<void> {
     allowPositionals: true,
     options: { context: { type: "string", short: "c", multiple: true, default: [] } },
   });
-  const other = values.context.find((pair) => !/^(domain=|stage=trial$)/u.test(pair));
+  const other = values.context.find((pair) => !/^(domain=|maxMemory=|stage=trial$)/u.test(pair));
   if (other !== undefined) throw new Error(`a trial takes no setting ${other}`);
   const [action, address, ...rest] = positionals;
   if (action === "destroy" && address === undefined) return removeTrial;
@@ -74,8 +74,8 @@ function parseCommand(): () => Promise<void> {
     return () => printMails(address);
   if (action !== undefined) throw new Error(`unexpected arguments "${positionals.join(" ")}"`);
   const context = parseContextPairs(values.context);
-  const domain = readTrialDomain(readRawSettings((name) => context.get(name), process.env));
-  return () => runTrial(domain);
+  const settings = readTrialSettings((name) => context.get(name), process.env);
+  return () => runTrial(settings);
 }
 
 function exitWithFailure(error: unknown): never {

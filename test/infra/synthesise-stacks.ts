@@ -43,6 +43,7 @@ type Options = {
   /** Whether the stack is already deployed, which turns on deletion protection. */
   readonly isDeployed?: boolean;
   readonly isTrial?: boolean;
+  readonly maxMemory?: number;
   readonly upgrade?: UpgradeContext;
   /** Modifies the app before synthesis. */
   readonly prepare?: (app: App, product: Stack) => void;
@@ -57,7 +58,7 @@ let withDefaults: ReturnType<typeof synthesise> | undefined;
 export const synthesiseStacks = (options?: Options) =>
   options ? synthesise(options) : (withDefaults ??= synthesise({}));
 
-const synthesise = ({ settings, isDeployed, isTrial, upgrade, prepare }: Options) => {
+const synthesise = ({ settings, isDeployed, isTrial, maxMemory, upgrade, prepare }: Options) => {
   const folder = mkdtempSync(join(tmpdir(), "suy-ton-synth-"));
   // The CDK's template validator takes most of the time. `npm run synth` and the rehearsal run it.
   vi.stubEnv("CDK_VALIDATION", "false");
@@ -76,7 +77,7 @@ const synthesise = ({ settings, isDeployed, isTrial, upgrade, prepare }: Options
       },
     });
     const stacks = isTrial
-      ? addTrialStacks(app, bundles, settings?.domain)
+      ? addTrialStacks(app, bundles, { domain: settings?.domain, maxMemory })
       : addStacks(app, { ...sampleSettings, ...settings }, bundles, isDeployed, upgrade);
     prepare?.(app, stacks.product);
     const { directory } = app.synth();

@@ -46,6 +46,13 @@ describe("deploying a trial", () => {
     expect([status, output]).toEqual([1, expect.stringContaining("npm run trial -- destroy")]);
   });
 
+  it("names the memory cap after a failure, and passes it to the CDK", async () => {
+    const { output } = await trial([], { CDK_STATUS: "1" });
+    const [, setting = ""] = /MemorySize.* -c (\w+=\d+)/u.exec(output) ?? [];
+    const { cdkCalls } = await trial(["-c", setting], { CDK_STATUS: "1" });
+    expect(cdkCalls).toEqual([expect.stringContaining("-c stage=trial -c maxMemory=512")]);
+  });
+
   it("stops in an account without GuardDuty", async () => {
     aws.guardDutyError = "SubscriptionRequiredException";
     await expectRefusal([], "cannot use GuardDuty");
@@ -63,6 +70,8 @@ it.each([
   [["destroy", "suy-ton"], "unexpected arguments"],
   [["-c", "sealMode=configured"], "takes no setting"],
   [["-c", "domain=a b"], "must be a host name"],
+  [["-c", "maxMemory=256"], "whole number of megabytes, from 512"],
+  [["-c", "maxMemory=1GB"], "whole number of megabytes, from 512"],
 ])("rejects %j", (args, reason) => expectRefusal(args, reason, 2));
 
 it.each([[[]], [["destroy"]]])("%j refuses a stack that only has the trial's name", async (args) => {

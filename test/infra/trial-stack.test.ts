@@ -34,6 +34,14 @@ describe("the real stack", () => {
 describe("a trial", () => {
   const template = trial.files["suy-ton-trial.template.json"]!;
 
+  it("gives no function more memory than its cap, and otherwise what a real stack gives", () => {
+    const listSizes = ({ files }: typeof real) =>
+      new Set(Object.values(files).flatMap((text) => text.match(/(?<="MemorySize": ?)\d+/gu) ?? []));
+    expect(listSizes(trial)).toEqual(listSizes(real));
+    expect(listSizes(trial)).toContain("2048");
+    expect(listSizes(synthesiseStacks({ isTrial: true, maxMemory: 1024 }))).toEqual(new Set(["512", "1024"]));
+  });
+
   it("has the real stack's resources and a mail bucket, but nothing that emails a person", () => {
     // A permission's id contains the name of its stack.
     const listMissing = (from: typeof real, other: typeof real) =>

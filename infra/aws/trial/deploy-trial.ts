@@ -5,12 +5,13 @@ import { exitUnlessVerified, findSesIdentity } from "../deployment/find-identity
 import { checkStackStatus } from "../deployment/find-stack.ts";
 import { stop } from "../deployment/preflight-issue.ts";
 import { checkAccount } from "../deployment/preflight.ts";
+import { smallestMemoryMb, type TrialSettings } from "../settings.ts";
 import { findTrialStack, trialMailStackName } from "./find-trial-stack.ts";
 
 const destroyCommand = `${commandLine("trial")} destroy`;
 
 /** Creates or updates the trial, or exits with the reason. */
-export async function deployTrial(domain: string | undefined): Promise<void> {
+export async function deployTrial({ domain, maxMemory }: TrialSettings): Promise<void> {
   reportIssues((await checkAccount(trialStackName)).issues);
   const stacks = await Promise.all([trialStackName, trialMailStackName].map(findTrialStack));
   reportIssues(
@@ -22,10 +23,11 @@ export async function deployTrial(domain: string | undefined): Promise<void> {
     ),
   );
   const deploy = async (stack: string) => {
-    const context = { stage: "trial", domain };
+    const context = { stage: "trial", domain, maxMemory };
     if (await tryCdk(["deploy", stack, "--require-approval", "never"], context)) return;
     exitWithError(
-      `Deploying ${stack} failed; see above. An error about MemorySize means that AWS Support must raise this account's Lambda memory limit.`,
+      `Deploying ${stack} failed; see above.`,
+      `If the error is about MemorySize, this account limits a function's memory: add -c maxMemory=${smallestMemoryMb}.`,
       `Run this again, or remove what is left: ${destroyCommand}`,
     );
   };

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { mkdirSync, readFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
+import { smallestMemoryMb } from "#infra/aws/settings.ts";
 import { fetchEmailsTo } from "#infra/scenarios/demo/mailbox.ts";
 import { trialStackName } from "#schemas/runtime/trial.ts";
 import { readDeployedRoutes } from "#test/infra/deployed-routes.ts";
@@ -26,7 +27,7 @@ const refusals = [
 export async function rehearseTrial(folder: string, report: (fault: string) => void): Promise<void> {
   mkdirSync(folder);
   const assembly = join(folder, "cdk.out");
-  synthesise(assembly, { stage: "trial", domain });
+  synthesise(assembly, { stage: "trial", domain, maxMemory: String(smallestMemoryMb) });
   const template = readFileSync(join(assembly, `${trialStackName}.template.json`), "utf8");
   const functions = readDeployedFunctions(assembly, folder, trialStackName);
   const routes = await readDeployedRoutes((name) => readFile(join(assembly, name), "utf8"), trialStackName);
@@ -50,7 +51,9 @@ export async function rehearseTrial(folder: string, report: (fault: string) => v
     assert.deepEqual(new Set(sent.map(({ to }) => /@([\w.]+)/u.exec(to)?.[1])), new Set(["simulator.amazonses.com"]));
   } finally {
     // Before the refusals, whose errors are intended.
-    for (const fault of coverage.summarise().faults) report(fault);
+    const { faults, largestProcessMb } = coverage.summarise();
+    for (const fault of faults) report(fault);
+    console.error(`The trial's largest process took ${largestProcessMb} of ${smallestMemoryMb} MB.`);
   }
   for (const [service, step, name] of refusals) {
     const error = service === "s3" ? "AccessDenied" : "AccessDeniedException";
