@@ -10,7 +10,6 @@ import {
   findViewerSeat,
   findWriterSeat,
 } from "#functions/platform/pure/permissions.ts";
-import { listWarnedSeats } from "#functions/votes/turnout/turnout-work.rules.ts";
 import {
   findResponsibleSeat,
   groupTasks,
@@ -25,7 +24,7 @@ import { listConflictingDecisionIds } from "#functions/who-may-act/signer-confli
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { MissedDrafts } from "#schemas/nominations/stage.ts";
 import type { Instant } from "#schemas/primitives.ts";
-import type { Organisation, Seat } from "#schemas/registry/registry.ts";
+import type { Organisation } from "#schemas/registry/registry.ts";
 import { isBlocked } from "#schemas/rules/blocks.rules.ts";
 import { isCountOverdue, isCountBlocked, isDecisionBlocked } from "#schemas/rules/open-counts.rules.ts";
 import { addSeconds, endOfDay, isInForce, toLocalDate } from "#schemas/values/dates.ts";
@@ -42,6 +41,7 @@ import { addContacts } from "./load-contacts.ts";
 import { loadDossiers } from "./load-dossiers.ts";
 import { loadEscalatedWork } from "./load-escalated.ts";
 import { loadLinkedWork } from "./load-linked-work.ts";
+import { loadOperationWork } from "./load-operation-work.ts";
 import {
   loadInheritedSubmissionWork,
   loadRegistryWork,
@@ -231,18 +231,6 @@ async function loadSilentReviewerWork(
     dossiers.flatMap((dossier) => silentProvinceWork(dossier, now)),
     silent.length >= maxRows.stalls,
   );
-}
-
-async function loadOperationWork({ clock, taskSources }: WorkDeps, viewer: Viewer): Promise<Work[]> {
-  const holds = ({ role, organisationId }: Seat) => findViewerSeat(viewer, [role], organisationId);
-  const { silentVotes = [], certificateExpiresAt: expiresAt } = (await taskSources.findOperationStatus()) ?? {};
-  const votes = silentVotes.filter((vote) => !vote.closed && listWarnedSeats(vote).some(holds));
-  const perVote = votes.map(async (vote) => {
-    const session = await taskSources.findSessionHead(vote.sessionId);
-    return session ? listWork("turnout", { vote, session }, clock.now()) : [];
-  });
-  const renewal = expiresAt === undefined ? [] : listWork("certificate", { expiresAt }, clock.now());
-  return [...renewal, ...(await Promise.all(perVote)).flat()];
 }
 
 async function loadReplacementWork(deps: WorkDeps, { seats }: Viewer): Promise<ListedWork[]> {
