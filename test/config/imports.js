@@ -144,7 +144,7 @@ export default {
       [
         ...sharedPure,
         "^functions/(ports|adapters)/",
-        "^functions/platform/(inject|own-writes|request-cache|setting|report-failure|retry-on-conflict|mails/.*)\\.ts$",
+        "^functions/platform/(inject|own-writes|request-cache|setting|report-failure|retry-on-conflict|try-write|mails/.*)\\.ts$",
         "node_modules/",
         nodeBuiltins,
       ],

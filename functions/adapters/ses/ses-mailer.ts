@@ -1,7 +1,7 @@
 import * as z from "zod";
 import { createAtFirstCall } from "#functions/platform/inject.ts";
-import { StaleWrite } from "#functions/platform/pure/errors.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
+import { tryWrite } from "#functions/platform/try-write.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { Mailer } from "#functions/ports/mail.ts";
 import { type Mail, MailRecord } from "#schemas/messaging/mail.ts";
@@ -82,15 +82,10 @@ export const sesMailer = (
     outcome: Partial<MailRecord>,
     extraWrites: TableWrite[] = [],
   ) => {
-    try {
-      await table.write([
-        { put: buildMailItem({ ...record, ...outcome }), when: { state: "pending" } },
-        ...extraWrites,
-      ]);
-    } catch (error) {
-      if (!(error instanceof StaleWrite)) throw error;
-      if (extraWrites.length > 0) await table.write(extraWrites);
-    }
+    const isSaved = await tryWrite(
+      table.write([{ put: buildMailItem({ ...record, ...outcome }), when: { state: "pending" } }, ...extraWrites]),
+    );
+    if (!isSaved && extraWrites.length > 0) await table.write(extraWrites);
   };
 
   /**

@@ -1,7 +1,7 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { StaleWrite } from "#functions/platform/pure/errors.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
+import { tryWrite } from "#functions/platform/try-write.ts";
 import { step } from "#functions/serving/step.ts";
 import type { Webhook, ChangeFeedEntry } from "#schemas/messaging/webhook.ts";
 import type { Instant } from "#schemas/primitives.ts";
@@ -64,7 +64,8 @@ const deliverPending = async (deps: DeliveryDeps, webhook: Webhook, deadline: In
       }),
     };
     taken += delivered.length;
-    if (!(await saveProgress(deps, next))) return { taken, failed: false };
+    // An administrator may have just removed the webhook.
+    if (!(await tryWrite(deps.webhooks.save(next)))) return { taken, failed: false };
     if (failureReason !== undefined || at >= deadline) return { taken, failed: failureReason !== undefined };
     current = { ...next, version: next.version + 1 };
   }
@@ -90,20 +91,6 @@ const deliverBatch = async (deps: DeliveryDeps, webhook: Webhook, batch: readonl
     delivered.push(change);
   }
   return { delivered };
-};
-
-/**
- * Saves the webhook's cursor. Returns false on a write conflict, for example when an administrator
- * has just removed the webhook.
- */
-const saveProgress = async ({ webhooks }: DeliveryDeps, webhook: Webhook): Promise<boolean> => {
-  try {
-    await webhooks.save(webhook);
-    return true;
-  } catch (error) {
-    if (error instanceof StaleWrite) return false;
-    throw error;
-  }
 };
 
 export const handler = step({

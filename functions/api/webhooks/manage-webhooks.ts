@@ -1,10 +1,10 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
-import { StaleWrite } from "#functions/platform/pure/errors.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { seeOther, type Reply } from "#functions/platform/reply.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
+import { tryWrite } from "#functions/platform/try-write.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { serveForm } from "#functions/serving/serve-form.ts";
 import type { Webhook } from "#schemas/messaging/webhook.ts";
@@ -90,15 +90,8 @@ const removeOrTestWebhook = async (
   webhook: Webhook,
   form: URLSearchParams,
 ): Promise<string> => {
-  if (form.get("act") === "end") {
-    try {
-      await deps.webhooks.save({ ...webhook, ended: true });
-      return "ended";
-    } catch (error) {
-      if (error instanceof StaleWrite) return "changed";
-      throw error;
-    }
-  }
+  if (form.get("act") === "end")
+    return (await tryWrite(deps.webhooks.save({ ...webhook, ended: true }))) ? "ended" : "changed";
   const at = deps.clock.now();
   const body = JSON.stringify({ type: "test", timestamp: at, data: {} });
   const failureReason = await deps.callWebhook(webhook, { id: deps.random.id("h"), at, body });

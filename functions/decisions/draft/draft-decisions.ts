@@ -1,9 +1,10 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { saveEdit } from "#functions/nominations/lifecycle/save-nomination.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { NotFound, StaleWrite } from "#functions/platform/pure/errors.ts";
+import { NotFound } from "#functions/platform/pure/errors.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
+import { tryWrite } from "#functions/platform/try-write.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { step } from "#functions/serving/step.ts";
 import { finalResults } from "#functions/votes/results/results.rules.ts";
@@ -97,8 +98,9 @@ async function saveHeldDecision(
   const season = await registry.findSeason(draft.seasonId);
   if (!season) throw new NotFound(draft.seasonId);
   const at = clock.now();
-  try {
-    await decisions.save({
+  // An earlier attempt may have saved it.
+  await tryWrite(
+    decisions.save({
       ...draft,
       year: season.year,
       state: "cancelled",
@@ -106,10 +108,8 @@ async function saveHeldDecision(
       resumed: true,
       openedAt: at,
       version: 0,
-    });
-  } catch (error) {
-    if (!(error instanceof StaleWrite)) throw error; // Saved by an earlier attempt.
-  }
+    }),
+  );
 }
 
 /** A nomination that the council chose, with its awardee entry. */

@@ -1,4 +1,5 @@
-import { NotFound, StaleWrite } from "#functions/platform/pure/errors.ts";
+import { NotFound } from "#functions/platform/pure/errors.ts";
+import { tryWrite } from "#functions/platform/try-write.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { getStageRule } from "#schemas/catalogue/stages.ts";
 import type { Awardee, Decision } from "#schemas/decision.ts";
@@ -23,8 +24,9 @@ export async function startDecision(
   const season = await registry.findSeason(draft.seasonId);
   if (!season) throw new NotFound(draft.seasonId);
   const now = clock.now();
-  try {
-    await decisions.save({
+  // An earlier attempt may have saved it.
+  await tryWrite(
+    decisions.save({
       ...draft,
       awardees: draft.awardees.toSorted(compareAwardees),
       year: season.year,
@@ -33,10 +35,8 @@ export async function startDecision(
       openedAt: now,
       due: dueAfterWorkingDays(now, workingDays),
       version: 0,
-    });
-  } catch (error) {
-    if (!(error instanceof StaleWrite)) throw error; // Saved by an earlier attempt.
-  }
+    }),
+  );
   await executions.startDecision(draft, workingDaysToTimeoutSeconds(workingDays));
 }
 

@@ -2,8 +2,8 @@ import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { latestMailPerRecipient } from "#functions/platform/mails/unreached.rules.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
-import { StaleWrite } from "#functions/platform/pure/errors.ts";
 import { seeOther, type Reply } from "#functions/platform/reply.ts";
+import { tryWrite } from "#functions/platform/try-write.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import type { Decision } from "#schemas/decision.ts";
@@ -48,14 +48,10 @@ export async function remindSigner(
   // A reminder that replaces a bounced one does not count again.
   const earlier = listManualReminders(decision);
   const reminderTimes = [...(hasBounced ? earlier.slice(0, -1) : earlier), now];
-  try {
-    await deps.decisions.save({ ...decision, remindedAt: now, reminderTimes }, mails);
-    await deps.mailer.sendQueued(...mails);
-    return redirectWith("reminded");
-  } catch (error) {
-    if (!(error instanceof StaleWrite)) throw error;
-    return redirectWith("changed");
-  }
+  const isSaved = await tryWrite(deps.decisions.save({ ...decision, remindedAt: now, reminderTimes }, mails));
+  if (!isSaved) return redirectWith("changed");
+  await deps.mailer.sendQueued(...mails);
+  return redirectWith("reminded");
 }
 
 /** The board also counts a bounced digest, which is recorded under its recipient. */

@@ -2,6 +2,7 @@ import { findResponsibleAlliance } from "#functions/campaigns/home-alliance.ts";
 import { NotFound, StaleWrite } from "#functions/platform/pure/errors.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
+import { tryWrite } from "#functions/platform/try-write.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Nomination, NominationSummary } from "#schemas/nominations/nomination.ts";
@@ -142,16 +143,14 @@ const createDrafts = async (deps: PeopleListDeps, { list, people, seat, purpose 
       },
       by,
     );
-    try {
-      // The whole list shares one timestamp, so that pagination can skip past it.
-      await saveDraft(deps, {
+    // The whole list shares one timestamp, so that pagination can skip past it.
+    await tryWrite(
+      saveDraft(deps, {
         ...created,
         after: { ...created.after, createdAt: list.at },
         exclusive: buildNameClaim(purpose.season, created.after),
-      });
-    } catch (error) {
-      if (!(error instanceof StaleWrite)) throw error;
-    }
+      }),
+    );
   });
 };
 

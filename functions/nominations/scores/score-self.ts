@@ -1,9 +1,10 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
-import { NotFound, StaleWrite } from "#functions/platform/pure/errors.ts";
+import { NotFound } from "#functions/platform/pure/errors.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
+import { tryWrite } from "#functions/platform/try-write.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { routes } from "#schemas/routes/routes.ts";
@@ -62,12 +63,8 @@ export async function scoreSelf(
   };
   // The forms of earlier releases name no scale.
   if (form.has("scale") && form.get("scale") !== pageProps.scaleHash) return showChanged(scale);
-  try {
-    if (groupScale) await deps.registry.markScaleUsed(groupScale);
-  } catch (error) {
-    if (!(error instanceof StaleWrite)) throw error;
+  if (groupScale && !(await tryWrite(deps.registry.markScaleUsed(groupScale))))
     return showChanged((await loadScoringScale(deps, nomination)) ?? scale);
-  }
   const by = { actor: actorFromSeat(seat), at: deps.clock.now() };
   const parseAgainst = ({ scoreSheet }: Nomination) => definition.parse(form, toSelfScoreTexts(scoreSheet));
   const applyScores = (current: Nomination): NominationUpdate | undefined => {

@@ -1,6 +1,7 @@
 import { toFormInput, withErrors, withoutConsent } from "#functions/platform/forms/form.rules.ts";
-import { InvalidInput, NotFound, StaleWrite } from "#functions/platform/pure/errors.ts";
+import { InvalidInput, NotFound } from "#functions/platform/pure/errors.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
+import { tryWrite } from "#functions/platform/try-write.ts";
 import type { PageRequest } from "#functions/serving/page.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
 import { areIndependent } from "#schemas/rules/registry/independence.rules.ts";
@@ -83,18 +84,16 @@ export async function answerJoinRequest(
     return htmlReply(pageContext, JoinRequestPage, { ...pageProps, form: asked }, 422);
   }
   const isDistinct = matchedBy !== "number" && details?.identity === "distinct";
-  try {
-    if (refusal?.values) await refuseRequest(deps, view, refusal.values.reason, manager);
-    if (details)
-      await confirmRequest(deps, view, details, {
+  // If another manager answered concurrently, the redirect shows the recorded answer.
+  if (refusal?.values) await tryWrite(refuseRequest(deps, view, refusal.values.reason, manager));
+  if (details)
+    await tryWrite(
+      confirmRequest(deps, view, details, {
         manager,
         duplicate: isDistinct ? undefined : duplicate,
         officers,
-      });
-  } catch (error) {
-    // Another manager answered concurrently; the redirect shows the recorded answer.
-    if (!(error instanceof StaleWrite)) throw error;
-  }
+      }),
+    );
   return redirect;
 }
 

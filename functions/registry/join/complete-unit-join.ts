@@ -1,6 +1,6 @@
 import type { NominationUpdate } from "#functions/nominations/dossier/editing.rules.ts";
 import { saveEdit } from "#functions/nominations/lifecycle/save-nomination.ts";
-import { StaleWrite } from "#functions/platform/pure/errors.ts";
+import { tryWrite } from "#functions/platform/try-write.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
@@ -29,15 +29,13 @@ export async function completeUnitJoin(
   }
   const seats = knownAs === undefined ? [] : await deps.registry.listSeatsByOrganisation(applicant.id);
   const next = { ...joining, version: joining.version + 1, answer: { ...answer, settled: true } };
-  try {
-    await deps.registry.saveJoinRequest(
+  // A concurrent call may have just done the same.
+  await tryWrite(
+    deps.registry.saveJoinRequest(
       { ...applicant, joining: next },
       { roles: seats.map((seat) => ({ ...seat, until: dayBefore(today) })) },
-    );
-  } catch (error) {
-    // A concurrent call has just done the same.
-    if (!(error instanceof StaleWrite)) throw error;
-  }
+    ),
+  );
 }
 
 /**

@@ -5,8 +5,8 @@ import { VerifyEmailPage } from "#functions/auth/verify-email.page.tsx";
 import { redeemVerificationCode } from "#functions/auth/verify-email.ts";
 import { withErrors, carryInput } from "#functions/platform/forms/form.rules.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { StaleWrite } from "#functions/platform/pure/errors.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
+import { tryWrite } from "#functions/platform/try-write.ts";
 import { page, type PageRequest } from "#functions/serving/page.ts";
 import { loadAsked } from "#functions/who-may-act/asked/load-asked.ts";
 import { joinWork } from "#functions/work/registry/join-work.rules.ts";
@@ -122,18 +122,15 @@ const submitJoinRequest = async (
   const [work] = joinWork(await loadJoinRecord(deps, unit, person), deps.clock.now());
   const approvers = work ? (await loadAsked(deps, work)).responsible : [];
   const mails = buildJoinApprovalMails(deps, { unit, requester: person }, approvers, "1");
-  try {
-    await registry.saveJoinRequest(unit, {
+  const isSaved = await tryWrite(
+    registry.saveJoinRequest(unit, {
       people: [person],
       mails,
       roles: existing ? [] : [{ ...seat, from: today }],
-    });
-  } catch (error) {
-    // The request was stored or answered concurrently; the next page shows its state.
-    if (error instanceof StaleWrite) return true;
-    throw error;
-  }
-  await deps.mailer.sendQueued(...mails);
+    }),
+  );
+  // Otherwise the request was stored or answered concurrently, and the next page shows its state.
+  if (isSaved) await deps.mailer.sendQueued(...mails);
   return true;
 };
 

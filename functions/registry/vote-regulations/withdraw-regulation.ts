@@ -1,10 +1,11 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
-import { NotFound, StaleWrite } from "#functions/platform/pure/errors.ts";
+import { NotFound } from "#functions/platform/pure/errors.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
+import { tryWrite } from "#functions/platform/try-write.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { page, type AuthorisedRequest } from "#functions/serving/page.ts";
 import { serveForm } from "#functions/serving/serve-form.ts";
@@ -71,13 +72,9 @@ export async function withdrawRegulation(
         const at = clock.now();
         const refused = { given: "refused", by: { personId, name }, at } as const;
         const event = { kind: "withdrawn", at, actor, facts: { regulates: facts.regulates, reason } } as const;
-        try {
-          await seatChanges.save({ ...proposal, answer: refused }, event, mails);
-        } catch (error) {
-          // The proposal was answered concurrently; the registry page shows the outcome.
-          if (!(error instanceof StaleWrite)) throw error;
-          return `${routes.registry()}#regulations`;
-        }
+        const isSaved = await tryWrite(seatChanges.save({ ...proposal, answer: refused }, event, mails));
+        // The proposal was answered concurrently; the registry page shows the outcome.
+        if (!isSaved) return `${routes.registry()}#regulations`;
       }
       await mailer.send(...mails);
       return `${routes.registry()}?said=withdrawn`;

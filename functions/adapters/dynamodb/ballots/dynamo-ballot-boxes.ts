@@ -1,4 +1,5 @@
 import { NotFound, StaleWrite, Unavailable } from "#functions/platform/pure/errors.ts";
+import { tryWrite } from "#functions/platform/try-write.ts";
 import type { BallotBoxStore, CastOutcome } from "#functions/ports/votes/ballots.ts";
 import { BallotBox, EncryptedBallot, VoterMarker } from "#schemas/ballots/ballot-box.ts";
 import type { Id } from "#schemas/primitives.ts";
@@ -118,11 +119,8 @@ export const dynamoBallotBoxes = (ballotTable: BallotTable, workTable: string): 
 
     open: async (box) => {
       const Item = { ...boxKeys(box.sessionId, box.round).box, ...box };
-      try {
-        await callAws(client.put({ TableName, Item, ConditionExpression: "attribute_not_exists(PK)" }));
-      } catch (error) {
-        if (!(error instanceof StaleWrite)) throw error; // The box was already created.
-      }
+      // An earlier attempt may have created the box.
+      await tryWrite(callAws(client.put({ TableName, Item, ConditionExpression: "attribute_not_exists(PK)" })));
     },
 
     cast: async (ballot, ...castArgs): Promise<CastOutcome> => {

@@ -1,4 +1,4 @@
-import { StaleWrite } from "#functions/platform/pure/errors.ts";
+import { tryWrite } from "#functions/platform/try-write.ts";
 import type { OpinionScanStore } from "#functions/ports/files.ts";
 import { OpinionScan } from "#schemas/ballots/opinion.ts";
 import { keys } from "../keys.ts";
@@ -14,10 +14,7 @@ export const dynamoOpinionScans = (table: WorkTable): OpinionScanStore => ({
 
   save: async (scan) => {
     const key = keys.opinionScan(scan.sessionId, scan.personId, scan.id);
-    try {
-      await table.write([{ put: { ...key, ...scan }, when: "absent" }]);
-    } catch (error) {
-      if (!(error instanceof StaleWrite)) throw error; // The scan was already recorded.
-    }
+    // An earlier attempt may have recorded the scan.
+    await tryWrite(table.write([{ put: { ...key, ...scan }, when: "absent" }]));
   },
 });

@@ -1,6 +1,6 @@
 import * as z from "zod";
-import { StaleWrite } from "#functions/platform/pure/errors.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
+import { tryWrite } from "#functions/platform/try-write.ts";
 import type { WaitingCountStore } from "#functions/ports/work/desk.ts";
 import { type Id, Instant } from "#schemas/primitives.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
@@ -69,12 +69,6 @@ async function replaceRow(
   row: CountRow | undefined,
 ): Promise<boolean> {
   if (canonicalJson(counters) === canonicalJson(row?.counters ?? {})) return false;
-  try {
-    await table.write([buildCountRowWrite(rowId, counters, row)]);
-    return true;
-  } catch (error) {
-    // A nomination moved during the sweep, so the row is left to the next one.
-    if (error instanceof StaleWrite) return false;
-    throw error;
-  }
+  // If a nomination moved during the sweep, the row is left to the next one.
+  return tryWrite(table.write([buildCountRowWrite(rowId, counters, row)]));
 }

@@ -1,5 +1,6 @@
 import { StaleWrite } from "#functions/platform/pure/errors.ts";
 import { mapInBatches, splitIntoBatches } from "#functions/platform/pure/map-in-batches.ts";
+import { tryWrite } from "#functions/platform/try-write.ts";
 import { isNoticeToFormerAddress, type Mail, MailRecord } from "#schemas/messaging/mail.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { indexPartitions } from "../index-partitions.ts";
@@ -91,14 +92,8 @@ export async function storeMails(table: WorkTable, mails: readonly Mail[], at: I
  * Takes the right to send an email. Returns false if its row is missing, is no longer pending or was claimed since it
  * was read. It is an update, because the caller's copy may hold a secret.
  */
-export async function claimMail(table: WorkTable, { id, version }: MailRecord, triedAt: Instant): Promise<boolean> {
-  try {
-    await table.write([
-      { at: keys.mail(id), set: { triedAt }, add: { version: 1 }, when: { state: "pending", version } },
-    ]);
-    return true;
-  } catch (error) {
-    if (error instanceof StaleWrite) return false;
-    throw error;
-  }
+export function claimMail(table: WorkTable, { id, version }: MailRecord, triedAt: Instant): Promise<boolean> {
+  return tryWrite(
+    table.write([{ at: keys.mail(id), set: { triedAt }, add: { version: 1 }, when: { state: "pending", version } }]),
+  );
 }

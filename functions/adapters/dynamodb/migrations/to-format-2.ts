@@ -4,8 +4,8 @@
  */
 
 import * as z from "zod";
-import { StaleWrite } from "#functions/platform/pure/errors.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
+import { tryWrite } from "#functions/platform/try-write.ts";
 import type { MigrationOptions, MigrationProgress } from "#functions/ports/migrations.ts";
 import type { Clock } from "#functions/ports/system.ts";
 import { Link } from "#schemas/auth/link.ts";
@@ -99,12 +99,8 @@ export const indexOpenNominations = async (
   const open = page.filter(({ state }) => state !== "closed");
   await mapInBatches(open, async (nomination) => {
     const { id, version } = nomination;
-    try {
-      await table.write([{ at: keys.nomination(id), set: buildIndexKeys(nomination), when: { version } }]);
-    } catch (error) {
-      // A nomination that was saved since the scan already has the new index keys.
-      if (!(error instanceof StaleWrite)) throw error;
-    }
+    // A nomination that was saved since the scan already has the new index keys.
+    await tryWrite(table.write([{ at: keys.nomination(id), set: buildIndexKeys(nomination), when: { version } }]));
   });
 };
 

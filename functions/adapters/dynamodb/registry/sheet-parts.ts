@@ -1,7 +1,7 @@
 import { deflateRawSync, inflateRawSync } from "node:zlib";
 import * as z from "zod";
-import { StaleWrite } from "#functions/platform/pure/errors.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
+import { tryWrite } from "#functions/platform/try-write.ts";
 import { RegistryImport, RegistryImportChange } from "#schemas/registry/registry-sheet.ts";
 import { forceClaims, isClaimWrite } from "../indexes/claims.ts";
 import { type ItemKey, keys } from "../keys.ts";
@@ -143,16 +143,14 @@ const applyPart = async (table: WorkTable, part: SheetPart, committedAt = part.a
   const early = all.length > maxWritesPerPart ? all.filter(isLookup) : [];
   await indexEditedUnits(table, kept.organisations);
   await mapInBatches(early, (write) => table.write([write]));
-  try {
-    await table.write([
+  // A concurrent caller may have applied this part.
+  await tryWrite(
+    table.write([
       {
         put: { ...key, at, ...(ttl !== undefined && { ttl }), state: "written" },
         when: { state: "waiting" },
       },
       ...all.filter((write) => !early.includes(write)),
-    ]);
-  } catch (error) {
-    // A concurrent caller already applied this part.
-    if (!(error instanceof StaleWrite)) throw error;
-  }
+    ]),
+  );
 };

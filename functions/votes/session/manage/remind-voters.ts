@@ -1,9 +1,9 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { inject, type DepsFrom } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
-import { StaleWrite } from "#functions/platform/pure/errors.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
+import { tryWrite } from "#functions/platform/try-write.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { maxReminders } from "#schemas/catalogue/reminder-policy.ts";
@@ -116,12 +116,8 @@ export async function remindVoters(
       round: session.round,
       ...(sends === "invitations" && { invitationsOnly: true }),
     };
-    try {
-      await sessions.save({ ...session, reminders: [...reminders, reminder] });
-    } catch (error) {
-      if (error instanceof StaleWrite) return "changed";
-      throw error;
-    }
+    const isSaved = await tryWrite(sessions.save({ ...session, reminders: [...reminders, reminder] }));
+    if (!isSaved) return "changed";
   }
   const invitations = await buildRepeatedInvitations(deps, session, number);
   const reminderMails = reminder.invitationsOnly ? [] : await buildReminderMails(deps, session, number);
