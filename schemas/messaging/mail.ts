@@ -83,6 +83,8 @@ export const MailKind = z.enum([
   "earlier-award-asked",
   "earlier-award-answered",
   "link-resent",
+  "notice",
+  "award-lost",
 ]);
 export type MailKind = z.infer<typeof MailKind>;
 

@@ -1,0 +1,41 @@
+import type { Mail } from "#schemas/messaging/mail.ts";
+import type { Person } from "#schemas/registry/registry.ts";
+import { paragraph, renderMailBody } from "./mail-body.ts";
+
+/** News for somebody whom another's act affects. A long digest keeps only `subject` and `summary`. */
+export type Notice = {
+  /** Identifies the event. The reader's id is appended and the whole is cut at 120 characters, so keep it short. */
+  readonly id: string;
+  /** Reads "topic: name". A digest joins the notices of one topic under it. */
+  readonly subject: string;
+  /** What changed and when, any reason that the reader may see, and who can act now. */
+  readonly summary: string;
+  readonly items?: readonly string[];
+  /** The digest drops a notice whose page its reader cannot open, so link the home page instead of such a one. */
+  readonly button: { readonly label: string; readonly url: string };
+  /** A digest names only ten of each kind, so a lost award has its own. */
+  readonly kind?: "award-lost" | "notice";
+  /** Sends it at once, instead of holding it for the daily digest. */
+  readonly isUrgent?: boolean;
+  /** The dossier whose page lists the email. */
+  readonly nominationId?: string;
+};
+
+export function buildNoticeMail(to: Person, notice: Notice): Mail {
+  const { id, subject, summary, items = [], button, kind = "notice", isUrgent, nominationId } = notice;
+  return {
+    id: `${id}-${to.id}`.slice(0, 120),
+    kind,
+    to: { personId: to.id, name: to.name, email: to.email },
+    subject: subject.slice(0, 200),
+    summary,
+    ...renderMailBody([
+      paragraph(`Kính gửi ông/bà ${to.name},`),
+      paragraph(summary),
+      ...(items.length > 0 ? [{ kind: "list", items } as const] : []),
+      { kind: "button", ...button },
+    ]),
+    about: nominationId === undefined ? [] : [nominationId],
+    ...(!isUrgent && { mayWait: true }),
+  };
+}
