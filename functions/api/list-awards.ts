@@ -8,7 +8,7 @@ import {
   NationalStageNameSchema,
 } from "#schemas/catalogue-codes.ts";
 import { nationalAwardCodes, getAward } from "#schemas/catalogue/awards.ts";
-import { slotNames, slots } from "#schemas/catalogue/documents/slots.ts";
+import { singleSlots, slots } from "#schemas/catalogue/documents/slots.ts";
 import { getStageRule, nationalStageNames } from "#schemas/catalogue/stages.ts";
 import { Bilingual, LocalDate } from "#schemas/primitives.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
@@ -54,7 +54,7 @@ export const listAwards = ({ clock, registry }: Pick<Deps, "clock" | "registry">
           },
         };
       }),
-      papers: slotNames.map((code) => ({ code, name: slots[code] })),
+      papers: singleSlots.map((code) => ({ code, name: slots[code] })),
       stages: nationalStageNames.map((code) => {
         const { title, kind, workingDays } = getStageRule(code);
         return { code, name: title, kind, workingDays };

@@ -117,6 +117,7 @@ const taskStates = {
   refused: "fix",
   fix: "fix",
   optional: "waiting",
+  covered: "done",
 } as const satisfies Record<ChecklistEntryState, TaskListItem["state"]>;
 
 const textTask = (
@@ -153,7 +154,7 @@ const slotTasks = ({ slots: entries }: Checklist, language: Language, nomination
 
 /** Returns a slot's hint: why it was returned or refused, which files it has, or how to fill it. */
 const slotHint = (
-  { slot, files, reasons, refused, byScale }: SlotEntry,
+  { slot, files, reasons, refused, byScale, isCovered }: SlotEntry,
   language: Language,
   nomination: Nomination,
 ): string | undefined => {
@@ -163,5 +164,5 @@ const slotHint = (
   }
   if (byScale) return getScaleMessages(language, nomination.award).task;
   if (files.length > 0) return files.map(({ name }) => name).join(", ");
-  return isGeneratedSlot(slot) ? reportStatusHint(nomination, language) : undefined;
+  return isGeneratedSlot(slot) && !isCovered ? reportStatusHint(nomination, language) : undefined;
 };

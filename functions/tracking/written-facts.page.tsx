@@ -1,11 +1,11 @@
 import {
-  acceptsPaperCopy,
   findPaperObstacle,
-  isDeclared,
+  listOpenFacts,
   isTypedLate,
 } from "#functions/nominations/achievement-report/assisted-writing/paper-copy.rules.ts";
 import { writingMessages } from "#functions/nominations/achievement-report/writing.messages.ts";
 import type { ConfirmableFact } from "#functions/nominations/achievement-report/writing.rules.ts";
+import { hasWholeScan } from "#functions/nominations/documents/whole-scan.rules.ts";
 import { nominationMessages } from "#functions/nominations/dossier/nomination.messages.ts";
 import { Button, ButtonLink } from "#functions/platform/components/forms/button.tsx";
 import { CsrfField } from "#functions/platform/components/forms/field.tsx";
@@ -13,6 +13,7 @@ import { type TaskListItem, TaskList } from "#functions/platform/components/task
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { isPaperDossier } from "#schemas/nominations/assisted-writing.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { acceptsPaperCopy } from "#schemas/rules/provincial.rules.ts";
 import { formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
 import type { NominationView } from "./status.rules.ts";
 
@@ -32,9 +33,10 @@ export const FactConfirmationSection = (view: NominationView) => {
   const confirmUrl = routes.nominationConfirm(nomination.id);
   // After the last day, only the writer's declaration counts.
   const isLate = isTypedLate(view.season, nomination, toLocalDate(view.now));
-  const isOpen = facts.some((fact) => (isLate ? !isDeclared(fact) : fact.state !== "confirmed"));
-  const hasUnconfirmed = isOpen && !isLate;
-  const isPaper = isLate || isPaperDossier(nomination);
+  const isOpen = listOpenFacts(facts, view.files, isLate).length > 0;
+  const needsDeclaration = isLate || hasWholeScan(view.files);
+  const hasUnconfirmed = isOpen && !needsDeclaration;
+  const isPaper = needsDeclaration || isPaperDossier(nomination);
   if (facts.length === 0) return null;
   return (
     <section class="card" aria-labelledby="written">
@@ -83,7 +85,7 @@ const PaperDeclaration = (props: NominationView & { readonly isLate: boolean }) 
   const obstacle = findPaperObstacle(facts, files);
   return (
     <>
-      {!isLate && !isPaperDossier(nomination) && <h3>{messages.title}</h3>}
+      {!isLate && !hasWholeScan(files) && !isPaperDossier(nomination) && <h3>{messages.title}</h3>}
       <p>
         {comparers ? `${messages.mustCompare} ${messages.compareHow}` : messages.offer}{" "}
         {obstacle && <strong>{messages[obstacle]}</strong>}

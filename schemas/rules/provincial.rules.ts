@@ -81,3 +81,7 @@ export const findRevisingWriterId = (nomination: Placed & Pick<Nomination, "stat
 /** The appraisal is such a dossier's first stage, and a return does not lead through it again. */
 export const isAppraisedOfficeDossier = (nomination: Placed & Pick<Nomination, "current" | "writing">): boolean =>
   isOfficeDossier(nomination) && nomination.current > 0;
+
+/** Only a province's own season accepts a copy of signed papers. Giấy khen needs none, and is granted by list. */
+export const acceptsPaperCopy = (nomination: Placed): boolean =>
+  isProvincial(nomination) && getAward(nomination.award).required.includes("submission-letter");

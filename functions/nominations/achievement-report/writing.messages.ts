@@ -22,6 +22,13 @@ export const writingMessages = defineMessages({
       check: "Xin kiểm tra ngày đến của hồ sơ giấy.",
     },
     cameBy: (closes: string) => `Người lập xác nhận hồ sơ giấy đến chậm nhất ngày ${closes}.`,
+    whole: {
+      upload: (papers: string) =>
+        `Nếu đơn vị nộp hồ sơ giấy đã ký, chỉ cần một bản chụp (PDF hoặc ảnh) gồm: ${papers}. Tệp Word không thay được bản chụp.`,
+      covered: "Giấy tờ này nằm trong bản chụp toàn bộ. Sửa bản chụp đó, hoặc tải riêng ở đây.",
+      separately: "Tải riêng từng giấy tờ",
+      check: (papers: string) => `Các giấy tờ nằm chung một bản chụp. Xin kiểm tra có đủ: ${papers}.`,
+    },
     label: "Người lập hồ sơ",
     written: (by: string, confirmedBy: string) => `${by} lập giúp hợp tác xã. ${confirmedBy} đã xác nhận từng mục.`,
     copied: (by: string) =>
@@ -44,6 +51,13 @@ export const writingMessages = defineMessages({
       check: "Please check when they arrived.",
     },
     cameBy: (closes) => `The writer declared that the papers came by ${closes}.`,
+    whole: {
+      upload: (papers) =>
+        `If the unit sent signed papers, one scan (PDF or photos) is enough. It must hold: ${papers}. A Word file is no scan.`,
+      covered: "This paper is in the whole scan. Change that scan, or upload the paper here.",
+      separately: "Upload papers separately",
+      check: (papers) => `The papers are in one scan. Check that each is there: ${papers}.`,
+    },
     label: "Written by",
     written: (by: string, confirmedBy: string) => `${by}, for the cooperative. ${confirmedBy} confirmed each part.`,
     copied: (by: string) =>

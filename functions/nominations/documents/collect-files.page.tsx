@@ -106,6 +106,7 @@ const shapes: Readonly<Record<ChecklistEntryState, IconName>> = {
   refused: "alert",
   fix: "back",
   optional: "half",
+  covered: "tick",
 };
 
 type EntryTagProps = {

@@ -7,9 +7,11 @@ import type { ScoringScale } from "#schemas/nominations/scale.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { isTextEdit } from "#schemas/rules/history-summary.rules.ts";
+import { acceptsPaperCopy } from "#schemas/rules/provincial.rules.ts";
 import { hasOnlyMeritLine } from "../achievement-report/merit.rules.ts";
 import { meritEditPath } from "../achievement-report/parts.rules.ts";
 import { currentFiles } from "../documents/file-order.rules.ts";
+import { hasWholeScan, isWholeScan } from "../documents/whole-scan.rules.ts";
 import { isSelfScored } from "../scores/scores.rules.ts";
 import { type DetailField, getNominationDetails } from "./editing.rules.ts";
 
@@ -17,9 +19,9 @@ export type RefusedFile = Extract<DossierFile, { state: "refused" }>;
 
 /**
  * The status of a checklist entry. `refused`: the last upload was refused; `fix`: a return asks for
- * a new version; `asked`: waiting for the unit's head to confirm.
+ * a new version; `asked`: waiting for the unit's head to confirm; `covered`: it is in the whole scan.
  */
-export type ChecklistEntryState = "done" | "missing" | "asked" | "refused" | "fix" | "optional";
+export type ChecklistEntryState = "done" | "missing" | "asked" | "refused" | "fix" | "optional" | "covered";
 
 /** The checklist entry for one document slot of a dossier, with its files and status. */
 export type SlotEntry = {
@@ -35,6 +37,8 @@ export type SlotEntry = {
   /** The slot is filled by scoring each criterion of the cluster's scale, not by a file. */
   readonly byScale: boolean;
   readonly filled: boolean;
+  /** It has no file of its own, and a scan of the whole dossier stands for it. */
+  readonly isCovered: boolean;
 };
 
 type TextEntry = {
@@ -59,9 +63,10 @@ export type DossierGap =
 /** Returns the path of the page where a document slot is filled. */
 export const slotEditPath = (
   { id, state: dossierState }: Pick<Nomination, "id" | "state">,
-  { slot, byScale, files: [file] = [], state }: Pick<SlotEntry, "slot"> & Partial<SlotEntry>,
+  { slot, byScale, isCovered, files: [file] = [], state }: Pick<SlotEntry, "slot"> & Partial<SlotEntry>,
 ): string => {
   if (byScale === true) return routes.nominationScores(id);
+  if (isCovered === true) return `${routes.nominationFiles(id)}#whole-dossier`;
   if (!file && dossierState === "draft") return `${routes.nomination(id)}#${slot}`;
   // Generated documents come from the text, unless the unit uploaded its own file.
   if (!isGeneratedSlot(slot) || (file && !file.confirmed)) return `${routes.nominationFiles(id)}#${slot}`;
@@ -86,7 +91,12 @@ type ChecklistInput = {
 /** Builds a dossier's checklist: what the award requires, compared with what is present. */
 export const buildChecklist = ({ nomination, files, textEditedAt, scale }: ChecklistInput): Checklist => ({
   texts: buildTextEntries(nomination),
-  slots: buildSlotEntries(nomination, files, scale),
+  slots: [
+    ...(nomination.writing && acceptsPaperCopy(nomination)
+      ? [buildSlotEntry(nomination, files, "whole-dossier", false)]
+      : []),
+    ...buildSlotEntries(nomination, files, scale),
+  ],
   textReasons:
     nomination.state === "returned" && (textEditedAt ?? "") <= nomination.since
       ? nomination.returnReasons.flatMap(({ slot, reason }) => (slot === undefined ? [reason] : []))
@@ -165,14 +175,18 @@ const buildSlotEntry = (
   const slotFiles = allFiles.filter((file) => file.slot === slot && !file.removed);
   const files = currentFiles(slotFiles);
   const refused = slotFiles.filter((file) => file.state === "refused");
-  const isAddressed = nomination.state !== "returned" || files.some((file) => file.receivedAt > nomination.since);
+  const isCovered = required && files.length === 0 && hasWholeScan(allFiles);
+  const isAddressed =
+    nomination.state !== "returned" ||
+    [...files, ...currentFiles(allFiles).filter(isWholeScan)].some((file) => file.receivedAt > nomination.since);
   const reasons = isAddressed
     ? []
     : nomination.returnReasons.flatMap((returnReason) => (returnReason.slot === slot ? [returnReason.reason] : []));
   const state = (): ChecklistEntryState => {
     if (reasons.length > 0) return "fix";
     if (refused.length > 0) return "refused";
-    if (files.length > 0) return "done";
+    if (files.length > 0) return slot === "whole-dossier" && !hasWholeScan(files) ? "refused" : "done";
+    if (isCovered) return "covered";
     if (isGeneratedSlot(slot) && pendingHeadName(nomination) !== undefined) return "asked";
     return required ? "missing" : "optional";
   };
@@ -185,7 +199,8 @@ const buildSlotEntry = (
     refused,
     reasons,
     byScale: false,
-    filled: files.length > 0,
+    filled: files.length > 0 || isCovered,
+    isCovered,
   };
 };
 
@@ -206,6 +221,7 @@ const toScoredEntry = (
   return {
     ...entry,
     byScale: true,
+    isCovered: false,
     filled,
     reasons,
     state: reasons.length > 0 ? "fix" : filled ? "done" : "missing",

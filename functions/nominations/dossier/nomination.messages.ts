@@ -78,7 +78,7 @@ export const nominationMessages = defineMessages({
           "Nếu đơn vị nộp hồ sơ giấy đã ký, ông/bà tự xác nhận bốn mục trên, không cần đơn vị trả lời thư. Người thẩm định sẽ đối chiếu với bản chụp.",
         declare: "Tôi đã nhập đúng theo hồ sơ giấy đã ký",
         declareLate: (closes: string) => `Tôi đã nhập đúng theo hồ sơ giấy đã ký, đến chậm nhất ngày ${closes}`,
-        "no-scan": "Trước hết, tải lên bản chụp tờ trình có chữ ký của đơn vị (ảnh hoặc PDF).",
+        "no-scan": "Trước hết, tải lên bản chụp tờ trình có chữ ký của đơn vị, hoặc toàn bộ hồ sơ (ảnh hoặc PDF).",
         disputed: "Đơn vị đã báo có mục chưa đúng. Xin sửa mục đó trước.",
       },
       takeOver: {
@@ -212,7 +212,8 @@ export const nominationMessages = defineMessages({
           "If the unit sent signed papers, you can confirm these four parts yourself, without an email. The reviewer will compare them with the scans.",
         declare: "I have entered a true copy of the signed papers",
         declareLate: (closes) => `I have entered a true copy of signed papers that came by ${closes}`,
-        "no-scan": "First upload a scan of the unit’s signed submission letter, as a picture or PDF.",
+        "no-scan":
+          "First upload a scan of the unit’s signed submission letter or of the whole dossier, as a picture or PDF.",
         disputed: "The unit has disputed a part. Correct it first.",
       },
       takeOver: {

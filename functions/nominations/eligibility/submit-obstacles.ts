@@ -7,8 +7,8 @@ import type { Instant } from "#schemas/primitives.ts";
 import { mayHaveEvent } from "#schemas/rules/history-summary.rules.ts";
 import { isListedOrganisation } from "#schemas/rules/registry/join-status.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
-import { findLastDay, isDeclared, isTypedLate } from "../achievement-report/assisted-writing/paper-copy.rules.ts";
-import { type ConfirmableFact, listConfirmableFacts } from "../achievement-report/writing.rules.ts";
+import { findLastDay, isTypedLate, listOpenFacts } from "../achievement-report/assisted-writing/paper-copy.rules.ts";
+import { listConfirmableFacts } from "../achievement-report/writing.rules.ts";
 import { buildChecklist, findDossierGaps, type DossierGap } from "../dossier/checklist.rules.ts";
 import { loadIndexedNominations, loadOtherDossiers, findFirstDossier } from "../dossier/season-nominations.ts";
 import { loadScoringScale } from "../scores/scoring-scale.ts";
@@ -37,11 +37,11 @@ export const loadSubmitObstacles = async (
   ]);
   const gaps = findDossierGaps(buildChecklist({ nomination, files, scale }));
   const facts = listConfirmableFacts(nomination, files, hasher);
-  const requireFacts = (isDone: (fact: ConfirmableFact) => boolean) => {
-    const open = facts.filter((fact) => !isDone(fact)).map(({ name }) => name);
+  const requireFacts = (isLate: boolean) => {
+    const open = listOpenFacts(facts, files, isLate).map(({ name }) => name);
     return open.length > 0 ? [{ kind: "facts-unconfirmed", facts: open } as const] : [];
   };
-  const unconfirmed = requireFacts(({ state }) => state === "confirmed");
+  const unconfirmed = requireFacts(false);
   const { award, nominee, state } = nomination;
   if (state !== "draft" && state !== "returned") return { gaps, obstacles: unconfirmed };
   const { season, owner } = await loadSeasonAndOwner(registry, nomination);
@@ -73,7 +73,7 @@ export const loadSubmitObstacles = async (
   return {
     gaps,
     obstacles: [
-      ...(isTypedLate(season, nomination, pressDay) ? requireFacts(isDeclared) : unconfirmed),
+      ...requireFacts(isTypedLate(season, nomination, pressDay)),
       ...duplicate,
       ...(isListedOrganisation(owner) ? [] : [{ kind: "unit-unconfirmed", province, refused } as const]),
       ...unitObstacles(owner, day),

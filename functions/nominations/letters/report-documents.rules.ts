@@ -17,12 +17,14 @@ import {
   missingAnswerPath,
 } from "../achievement-report/report.rules.ts";
 import type { NominationFilesUpdate } from "../documents/files.rules.ts";
+import { hasWholeScan } from "../documents/whole-scan.rules.ts";
 import { dossierMessages } from "../dossier/dossier.messages.ts";
 import { buildAchievementReport, outlineFor } from "./achievement-report.rules.ts";
 import { buildSubmissionLetter, type SubmissionDocumentInput } from "./submission-letter.rules.ts";
 
 /** Checks whether the unit uploaded its own achievement report, which replaces the questionnaire. */
 export const hasOwnReport = (files: readonly DossierFile[]): boolean =>
+  hasWholeScan(files) ||
   files.some(
     (file) => file.slot === "achievement-report" && file.state === "accepted" && !file.removed && !file.confirmed,
   );
@@ -117,11 +119,12 @@ export const findConfirmingHead = (files: readonly DossierFile[]): string | unde
 
 /**
  * Returns the report and letter slots that have no file. Nothing is generated for a slot with the
- * unit's own upload.
+ * unit's own upload, or beside a scan of the whole dossier.
  */
 export const emptyGeneratedSlots = (files: readonly DossierFile[]): readonly GeneratedSlot[] =>
   generatedSlots.filter(
-    (slot) => !files.some((file) => file.slot === slot && file.state === "accepted" && !file.removed),
+    (slot) =>
+      !hasWholeScan(files) && !files.some((file) => file.slot === slot && file.state === "accepted" && !file.removed),
   );
 
 /**

@@ -96,7 +96,8 @@ const slotRow = ({ nomination, uploadStatus }: Props, entry: SlotEntry): Summary
     };
   }
   const isPending = uploadStatus.pending.some((upload) => upload.slot === slot);
-  const absent = required ? messages.noFile : dossierMessages[language].none;
+  const { states, none } = dossierMessages[language];
+  const absent = entry.isCovered ? states.covered : required ? messages.noFile : none;
   return {
     label: slots[slot][language],
     value:

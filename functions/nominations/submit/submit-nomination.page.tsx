@@ -11,13 +11,14 @@ import type { Instant } from "#schemas/primitives.ts";
 import type { Organisation, Season } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
-import { toLocalDate, formatLongDate } from "#schemas/values/dates.ts";
+import { toLocalDate, formatLongDate, formatShortDate } from "#schemas/values/dates.ts";
 import type { Doubt } from "../achievement-report/doubts.rules.ts";
 import type { UploadStatus } from "../documents/files.rules.ts";
 import { PendingUploads } from "../documents/pending/pending-uploads.page.tsx";
 import { FileRefusalNotice } from "../documents/slot-files.page.tsx";
 import type { Checklist, DossierGap } from "../dossier/checklist.rules.ts";
 import { dossierMessages } from "../dossier/dossier.messages.ts";
+import { nominationMessages } from "../dossier/nomination.messages.ts";
 import { DoubtNotice } from "../dossier/view/dossier-parts.page.tsx";
 import type { NominationObstacle } from "../eligibility/eligibility.rules.ts";
 import { formatObstacle } from "../eligibility/start.messages.ts";
@@ -27,6 +28,9 @@ import { InformNominee } from "./inform-nominee.page.tsx";
 import { submitMessages } from "./submit.messages.ts";
 import { TimelyAttemptNotice } from "./timely-attempt.page.tsx";
 import { excludeAwaitedGaps, type SubmitAttemptStatus, willBeSubmitted } from "./timely-attempt.rules.ts";
+
+/** A writer's declaration that the dossier copies signed papers. It has no `digest` while an upload is being checked. */
+export type Declaration = { readonly digest: string | undefined; readonly isLate: boolean };
 
 type Props = {
   readonly nomination: Nomination;
@@ -39,6 +43,7 @@ type Props = {
   readonly press: SubmitAttemptStatus | undefined;
   readonly isSeasonClosed: boolean;
   readonly seen: string;
+  readonly declaration: Declaration | undefined;
   readonly doubts: readonly Doubt[];
   readonly next: { readonly holderName: string; readonly due: Instant };
   /** The dossier changed between showing the page and submitting it. */
@@ -50,13 +55,15 @@ type Props = {
  */
 export const SubmitNominationPage = (props: Props) => {
   const { language } = usePageContext();
-  const { nomination, obstacles, doubts, list, next, changed } = props;
+  const { nomination, obstacles, doubts, list, next, changed, declaration } = props;
   const messages = submitMessages[language];
   const isResubmission = nomination.dossierVersion > 0;
   const title = isResubmission ? messages.titleAgain : messages.title;
   const { pending } = props.uploadStatus;
   const gaps = excludeAwaitedGaps(props.gaps, pending);
-  const ready = gaps.length === 0 && obstacles.length === 0;
+  const awaitsCheck = declaration !== undefined && declaration.digest === undefined;
+  const ready = gaps.length === 0 && obstacles.length === 0 && !awaitsCheck;
+  const { declare, declareLate } = nominationMessages[language].writing.paper;
   const filesUrl = routes.nominationFiles(nomination.id);
   return (
     <Layout title={title}>
@@ -97,13 +104,25 @@ export const SubmitNominationPage = (props: Props) => {
           <h2>{messages.nextTitle}</h2>
           <p>{messages.next(next.holderName, formatLongDate(toLocalDate(next.due), language))}</p>
           {pending.length > 0 && !willBeSubmitted(props.press) && <p>{messages.press.invite}</p>}
+          {declaration && (
+            <p>
+              <strong>{declaration.isLate ? declareLate(formatShortDate(props.season.closes)) : declare}.</strong>
+            </p>
+          )}
           <ConfirmStep
             action={routes.nominationSubmit(nomination.id)}
-            submitLabel={isResubmission ? messages.actAgain : messages.act}
-            values={{ seen: props.seen }}
+            submitLabel={declaration ? messages.declareAndAct : isResubmission ? messages.actAgain : messages.act}
+            values={{ seen: props.seen, ...(declaration?.digest !== undefined && { onPaper: declaration.digest }) }}
             back={{ href: routes.nomination(nomination.id), label: dossierMessages[language].back }}
           />
         </>
+      )}
+      {awaitsCheck && (
+        <p>
+          <a class="action" href={routes.nominationSubmit(nomination.id)}>
+            {messages.declareAfterCheck}
+          </a>
+        </p>
       )}
       {!ready && (
         <p>

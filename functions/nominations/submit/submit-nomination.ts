@@ -20,6 +20,7 @@ import { loadSubmitObstacles, loadSeasonAndOwner } from "../eligibility/submit-o
 import { loadScoringScale } from "../scores/scoring-scale.ts";
 import { determineNextHolder } from "../stages/next-holder.ts";
 import { getStageRoute } from "../stages/routes.rules.ts";
+import { declareAsChecked, offerDeclaration } from "./declare-and-submit.ts";
 import { submitDossier, type SubmitDossierDeps } from "./submit-dossier.ts";
 import { SubmitNominationPage } from "./submit-nomination.page.tsx";
 import { digestSeen, judgeDossierSubmitAttempt } from "./timely-attempt.rules.ts";
@@ -39,6 +40,8 @@ export async function submitNomination(
     await cancelSubmitAttempt(deps, nomination.id, seat);
     return seeOther(nominationUrl);
   }
+  if (request.form.has("onPaper") && isEditable(nomination) && !(await declareAsChecked(deps, nomination, request)))
+    return showSummary(deps, request, nomination, "changed-meanwhile");
   const seen = request.form.get("seen") ?? undefined;
   const result = await submitDossier(deps, {
     nominationId: nomination.id,
@@ -54,12 +57,11 @@ export async function submitNomination(
     case "waiting":
       return seeOther(nominationUrl);
     case "changed-meanwhile":
+    case "refused":
     case "uploads-pending": {
       const reloaded = await loadNominationForAuthor(deps, request.viewer, nomination.id);
       return showSummary(deps, request, reloaded.nomination, result.outcome);
     }
-    case "refused":
-      return showSummary(deps, request, nomination, result.outcome);
   }
 }
 
@@ -87,6 +89,9 @@ const showSummary = async (
     loadScoringScale(deps, nomination),
     loadUploadStatus(deps, request, { ownerId: nomination.id, files, isOpen: true }),
   ]);
+  const { pending } = uploadStatus;
+  const declaration = offerDeclaration(deps, request.viewer, { nomination, season, files, pending });
+  const standing = obstacles.obstacles.filter(({ kind }) => !declaration || kind !== "facts-unconfirmed");
   return htmlReply(
     request.pageContext,
     SubmitNominationPage,
@@ -95,7 +100,9 @@ const showSummary = async (
       season,
       owner,
       list: buildChecklist({ nomination, files, textEditedAt: textEditedAt(events), scale }),
-      ...obstacles,
+      gaps: obstacles.gaps,
+      obstacles: standing,
+      declaration,
       uploadStatus,
       doubts,
       next: { holderName: body?.name ?? holder.organisationId, due },
@@ -103,8 +110,8 @@ const showSummary = async (
       isSeasonClosed:
         nomination.state === "draft" &&
         findLastDay(season, nomination.award, nomination.writing !== undefined) < toLocalDate(deps.clock.now()),
-      seen: digestSeen(deps.hasher, nomination, { files, events, pending: uploadStatus.pending }),
-      changed: failure === "changed-meanwhile" && obstacles.obstacles.length === 0,
+      seen: digestSeen(deps.hasher, nomination, { files, events, pending }),
+      changed: failure === "changed-meanwhile" && standing.length === 0,
     },
     failure === undefined ? 200 : failure === "refused" ? 422 : 409,
   );

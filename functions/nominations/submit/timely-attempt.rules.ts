@@ -93,7 +93,12 @@ export const noteRemoval = (press: SubmitAttempt | undefined, id: string | null)
 export const excludeAwaitedGaps = (
   gaps: readonly DossierGap[],
   pending: readonly UnrecordedUpload[],
-): readonly DossierGap[] => gaps.filter((gap) => gap.kind !== "slot" || !pending.some(({ slot }) => slot === gap.slot));
+): readonly DossierGap[] =>
+  gaps.filter(
+    (gap) =>
+      gap.kind !== "slot" ||
+      !pending.some(({ slot }) => slot === gap.slot || (slot === "whole-dossier" && !gap.byScale)),
+  );
 
 export type StopCause = "changed" | "expired" | "obstacle" | "refused";
 

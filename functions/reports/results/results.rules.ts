@@ -1,5 +1,5 @@
 import { type AwardCode, awardCodes, nationalAwardCodes, isAwardCode } from "#schemas/catalogue/awards.ts";
-import { type Slot, slotNames } from "#schemas/catalogue/documents/slots.ts";
+import { type Slot, singleSlots } from "#schemas/catalogue/documents/slots.ts";
 import { nationalStageNames } from "#schemas/catalogue/stages.ts";
 import type { DecisionReference } from "#schemas/decision.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
@@ -115,7 +115,7 @@ export const buildResultsReport = (data: ResultsData): ResultsReport => {
     ...groupByPlace(data),
     stateAwards: groupStateAwards(data),
     stages: summariseStages(dealtWith),
-    lacking: ([...slotNames, "text"] as const)
+    lacking: ([...singleSlots, "text"] as const)
       .map((what) => ({ what, count: sum(dealtWith.map((a) => a[what])) }))
       .filter(({ count }) => count > 0)
       .sort((a, b) => b.count - a.count),

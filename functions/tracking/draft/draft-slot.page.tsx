@@ -1,7 +1,9 @@
+import { writingMessages } from "#functions/nominations/achievement-report/writing.messages.ts";
 import { SlotCard } from "#functions/nominations/documents/collect-files.page.tsx";
 import type { UploadStatus } from "#functions/nominations/documents/files.rules.ts";
 import { SlotFiles } from "#functions/nominations/documents/slot-files.page.tsx";
 import { type SlotUploadForm, SlotUploads } from "#functions/nominations/documents/slot-uploads.page.tsx";
+import { nameScannedPapers } from "#functions/nominations/documents/whole-scan.rules.ts";
 import { type SlotEntry, textEditPath } from "#functions/nominations/dossier/checklist.rules.ts";
 import { generationPath } from "#functions/nominations/letters/report-documents.rules.ts";
 import { reportMessages, reportStatusHint } from "#functions/nominations/letters/report.messages.ts";
@@ -28,6 +30,9 @@ type Props = DraftDocumentsProps & {
 export const DraftSlot = (props: Props) => {
   const { nomination, entry, uploadStatus } = props;
   const { slot, byScale } = entry;
+  const { language } = usePageContext();
+  const { whole } = writingMessages[language];
+  const isScored = props.checklist.slots.some((one) => one.byScale);
   const uploadUrl = routes.nominationFiles(nomination.id);
   // The page reloads itself just after an upload, which would lose a chosen file.
   const takesFiles = !uploadStatus.refresh && !byScale && !entry.files[0]?.confirmed;
@@ -38,6 +43,8 @@ export const DraftSlot = (props: Props) => {
     : undefined;
   return (
     <SlotCard entry={entry} uploadStatus={uploadStatus}>
+      {slot === "whole-dossier" && <p>{whole.upload(nameScannedPapers(nomination.award, isScored, language))}</p>}
+      {entry.isCovered && <p>{whole.covered}</p>}
       <SlotFiles uploadUrl={uploadUrl} entry={entry} forms={forms} />
       {forms && <SlotUploads uploadUrl={uploadUrl} entry={entry} forms={forms} isNext={props.isNext} />}
       {isGeneratedSlot(slot) && <Generation {...props} />}

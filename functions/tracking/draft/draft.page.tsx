@@ -1,6 +1,7 @@
 import { LateTypingNotice } from "#functions/nominations/achievement-report/assisted-writing/late-typing.page.tsx";
 import { meritMessages } from "#functions/nominations/achievement-report/merit.messages.ts";
 import { hasOnlyMeritLine } from "#functions/nominations/achievement-report/merit.rules.ts";
+import { writingMessages } from "#functions/nominations/achievement-report/writing.messages.ts";
 import { ReceivedNotice } from "#functions/nominations/documents/collect-files.page.tsx";
 import { filesMessages } from "#functions/nominations/documents/files.messages.ts";
 import { PendingUploads } from "#functions/nominations/documents/pending/pending-uploads.page.tsx";
@@ -59,7 +60,13 @@ export const DraftPage = (props: Props) => {
   const { refresh } = uploadStatus;
   const messages = draftMessages[language];
   const required = checklist.slots.filter((entry) => entry.required).toSorted(reportFirst);
+  // Only the writer can declare a whole scan, so nobody else is asked for one.
+  const whole = checklist.slots.filter(
+    ({ slot, state }) => slot === "whole-dossier" && (is.writer || state !== "optional"),
+  );
   const missing = required.find(({ filled, state }) => state === "fix" || (!filled && state !== "asked"));
+  const startsWithScan = missing?.isCovered === true || required.every(({ filled, byScale }) => !filled || byScale);
+  const next = (startsWithScan ? whole[0] : undefined) ?? missing;
   const isReturned = nomination.state === "returned";
   const today = toLocalDate(props.now);
   const isPressed = willBeSubmitted(props.press?.status);
@@ -94,10 +101,19 @@ export const DraftPage = (props: Props) => {
       <UnlistedNotice unit={props.owner} />
       <UnpledgedNotice obstacles={props.unpledged} canRegister={!is.writer} hasDraft />
       <UploadExpiryNote />
-      {required.map((entry) => (
-        <DraftSlot {...props} entry={entry} isNext={entry === missing && !isBlocked} />
+      {[...whole, ...required.filter(({ state }) => state !== "covered")].map((entry) => (
+        <DraftSlot {...props} entry={entry} isNext={entry === next && !isBlocked} />
       ))}
-      <OptionalDocuments {...props} />
+      <FoldedSlots
+        {...props}
+        title={writingMessages[language].whole.separately}
+        entries={required.filter(({ state }) => state === "covered")}
+      />
+      <FoldedSlots
+        {...props}
+        title={messages.optional}
+        entries={checklist.slots.filter((entry) => !entry.required && entry.slot !== "whole-dossier")}
+      />
       {isReturned ? (
         <Resubmission {...props} />
       ) : (
@@ -135,19 +151,22 @@ const DraftEnding = (props: Props & { readonly isNext: boolean }) => {
 const reportFirst = (one: SlotEntry, other: SlotEntry) =>
   Number(other.slot === "achievement-report") - Number(one.slot === "achievement-report");
 
-const OptionalDocuments = (props: Props) => {
+const FoldedSlots = ({
+  title,
+  entries,
+  ...props
+}: Props & { readonly title: string; readonly entries: SlotEntry[] }) => {
   const { language } = usePageContext();
-  const optional = props.checklist.slots.filter(({ required }) => !required);
   const isUsed = ({ slot, state }: SlotEntry) =>
-    state !== "optional" || props.uploadStatus.pending.some((upload) => upload.slot === slot);
-  return optional.length === 0 ? null : (
+    !["optional", "covered"].includes(state) || props.uploadStatus.pending.some((upload) => upload.slot === slot);
+  return entries.length === 0 ? null : (
     <div class="card">
       <Fold
-        title={draftMessages[language].optional}
-        result={optional.map(({ slot }) => slots[slot][language]).join(" · ")}
-        open={optional.some(isUsed)}
+        title={title}
+        result={entries.map(({ slot }) => slots[slot][language]).join(" · ")}
+        open={entries.some(isUsed)}
       >
-        {optional.map((entry) => (
+        {entries.map((entry) => (
           <DraftSlot {...props} entry={entry} isNext={false} />
         ))}
       </Fold>

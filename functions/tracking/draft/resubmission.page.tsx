@@ -1,3 +1,4 @@
+import { listOpenFacts } from "#functions/nominations/achievement-report/assisted-writing/paper-copy.rules.ts";
 import { findDossierGaps, isOpenPoint, textEditPath } from "#functions/nominations/dossier/checklist.rules.ts";
 import { ReturnReasonsNotice } from "#functions/nominations/dossier/view/dossier-parts.page.tsx";
 import { ButtonLink } from "#functions/platform/components/forms/button.tsx";
@@ -16,6 +17,7 @@ export const Resubmission = (props: DraftDocumentsProps) => {
   const isReady =
     uploadStatus.pending.length === 0 &&
     findDossierGaps(checklist).length === 0 &&
+    listOpenFacts(props.facts, props.files).length === 0 &&
     checklist.slots.every(({ refused }) => refused.length === 0) &&
     !nomination.returnReasons.some((point) => isOpenPoint(checklist, point));
   return (

@@ -2,6 +2,7 @@ import type { Bilingual } from "../../primitives.ts";
 
 /** The slots of a dossier, one per kind of document, with their labels. */
 export const slots = {
+  "whole-dossier": { vi: "Toàn bộ hồ sơ giấy", en: "Whole paper dossier" },
   "submission-letter": { vi: "Tờ trình", en: "Submission letter" },
   "achievement-report": { vi: "Báo cáo thành tích", en: "Achievement report" },
   minutes: { vi: "Biên bản bình xét của đơn vị", en: "Minutes of the unit’s own vote" },
@@ -17,8 +18,8 @@ export const slots = {
 /** The position in a dossier for one kind of document, such as the submission letter. */
 export type Slot = keyof typeof slots;
 
-/** The slots in the dossier's reading order. */
-export const slotNames: readonly Slot[] = [
+/** The slots that hold one paper each, which an award can require and a reviewer can return. */
+export const singleSlots: readonly Exclude<Slot, "whole-dossier">[] = [
   "submission-letter",
   "achievement-report",
   "minutes",
@@ -27,6 +28,9 @@ export const slotNames: readonly Slot[] = [
   "tax-confirmation",
   "evidence",
 ];
+
+/** The slots in the dossier's reading order. */
+export const slotNames: readonly Slot[] = ["whole-dossier", ...singleSlots];
 
 /**
  * The slots whose documents the system generates from form input. A unit may upload its own

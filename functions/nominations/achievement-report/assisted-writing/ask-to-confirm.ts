@@ -37,11 +37,11 @@ type ConfirmationDeps = DepsFrom<typeof dependencies>;
  */
 export async function askToConfirm(deps: ConfirmationDeps, request: SignedInRequest<{ id: string }>): Promise<Reply> {
   const { viewer, params, method, form } = request;
-  if (method === "POST" && form.has("onPaper"))
-    return declarePaperCopy(deps, await loadReadableNomination(deps, viewer, params.id), {
-      viewer,
-      seen: form.get("onPaper"),
-    });
+  if (method === "POST" && form.has("onPaper")) {
+    const declared = await loadReadableNomination(deps, viewer, params.id);
+    const said = await declarePaperCopy(deps, declared, { viewer, seen: form.get("onPaper") });
+    return seeOther(`${routes.nomination(declared.id)}?said=${said}`);
+  }
   if (method === "POST" && form.has("takeOver"))
     return takeOverDossier(deps, await loadReadableNomination(deps, viewer, params.id), {
       viewer,

@@ -1,29 +1,29 @@
 import { Forbidden } from "#functions/platform/pure/errors.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { actorFromSeat, findWriterSeat } from "#functions/platform/pure/permissions.ts";
-import { type Reply, seeOther } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { FactName } from "#schemas/nominations/assisted-writing.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
-import { routes } from "#schemas/routes/routes.ts";
-import { isAppraisedOfficeDossier } from "#schemas/rules/provincial.rules.ts";
+import { acceptsPaperCopy, isAppraisedOfficeDossier } from "#schemas/rules/provincial.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { changeDraft } from "../../dossier/change-draft.ts";
 import { digestText } from "../../submit/timely-attempt.rules.ts";
 import { listConfirmableFacts } from "../writing.rules.ts";
 import { loadComparers } from "./load-office.ts";
-import { acceptsPaperCopy, digestPaperCopy, findPaperObstacle, isDeclared, isTypedLate } from "./paper-copy.rules.ts";
+import { digestPaperCopy, findPaperObstacle, isDeclared, isTypedLate } from "./paper-copy.rules.ts";
+
+type DeclarationOutcome = "compared" | "declared" | "sealed" | "undeclared";
 
 /** Confirms every fact in the viewer's name, as a copy of the unit's signed papers. A repeat writes nothing. */
 export async function declarePaperCopy(
   deps: Pick<Deps, "clock" | "hasher" | "nominations" | "registry">,
   nomination: Nomination,
   { viewer, seen }: { readonly viewer: Viewer; readonly seen: string | null },
-): Promise<Reply> {
+): Promise<DeclarationOutcome> {
   const { id } = nomination;
   if (!acceptsPaperCopy(nomination)) throw new Forbidden(`Nomination ${id} needs its unit's own confirmation`);
   const isComparison = isAppraisedOfficeDossier(nomination);
-  let said = isComparison ? "compared" : "declared";
+  let said: DeclarationOutcome = isComparison ? "compared" : "declared";
   const { outcome } = await changeDraft(deps, id, async (latest) => {
     const seat = isAppraisedOfficeDossier(latest)
       ? (await loadComparers(deps, latest)).find(({ person }) => person.id === viewer.person.id)?.role
@@ -48,5 +48,5 @@ export async function declarePaperCopy(
       events: [{ kind: "facts-confirmed", at, actor: actorFromSeat(seat), facts: recorded }],
     };
   });
-  return seeOther(`${routes.nomination(id)}?said=${outcome === "not-editable" ? "sealed" : said}`);
+  return outcome === "not-editable" ? "sealed" : said;
 }

@@ -1,20 +1,17 @@
-import { type AwardCode, getAward } from "#schemas/catalogue/awards.ts";
+import type { AwardCode } from "#schemas/catalogue/awards.ts";
 import type { DossierFile } from "#schemas/files/dossier.ts";
 import { isPaperDossier } from "#schemas/nominations/assisted-writing.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
 import type { PersonRole, Season } from "#schemas/registry/registry.ts";
 import { endOfIntake } from "#schemas/rules/intake.rules.ts";
-import { isAppraisedOfficeDossier, isProvincial } from "#schemas/rules/provincial.rules.ts";
+import { acceptsPaperCopy, isAppraisedOfficeDossier } from "#schemas/rules/provincial.rules.ts";
 import { awaitsVote } from "#schemas/rules/registry/cluster.rules.ts";
 import { currentFiles } from "../../documents/file-order.rules.ts";
+import { hasWholeScan } from "../../documents/whole-scan.rules.ts";
 import { mayEndAlone } from "../../lifecycle/chosen.rules.ts";
 import { digestText } from "../../submit/timely-attempt.rules.ts";
 import type { ConfirmableFact } from "../writing.rules.ts";
-
-/** Only a province's own season accepts a copy of signed papers. Giấy khen needs none, and is granted by list. */
-export const acceptsPaperCopy = (nomination: Pick<Nomination, "allianceId" | "award">): boolean =>
-  isProvincial(nomination) && getAward(nomination.award).required.includes("submission-letter");
 
 /** Returns the last day to start or submit a draft. The province's office has longer to type what came on paper. */
 export function findLastDay(
@@ -37,6 +34,19 @@ export const isTypedLate = (
 
 export const isDeclared = ({ state, onPaper }: ConfirmableFact): boolean => state === "confirmed" && onPaper === true;
 
+/**
+ * Lists the facts that keep a dossier from being submitted. The unit's confirmation is not enough for papers that were
+ * typed late, or for one scan of them all, because only a declared dossier is appraised by itself.
+ */
+export function listOpenFacts(
+  facts: readonly ConfirmableFact[],
+  files: readonly DossierFile[],
+  isLate = false,
+): ConfirmableFact[] {
+  const needsDeclaration = isLate || hasWholeScan(files);
+  return facts.filter((fact) => (needsDeclaration ? !isDeclared(fact) : fact.state !== "confirmed"));
+}
+
 /** Returns why nobody can declare the dossier a copy of the unit's signed papers. */
 export function findPaperObstacle(
   facts: readonly ConfirmableFact[],
@@ -46,7 +56,7 @@ export function findPaperObstacle(
   // Neither a generated letter nor a Word file shows a signature.
   const isScan = ({ slot, type, confirmed }: ReturnType<typeof currentFiles>[number]) =>
     slot === "submission-letter" && type !== "docx" && !confirmed;
-  return currentFiles(files).some(isScan) ? undefined : "no-scan";
+  return hasWholeScan(files) || currentFiles(files).some(isScan) ? undefined : "no-scan";
 }
 
 /** The form posts this, so that a declaration covers only what its page showed. */

@@ -17,8 +17,9 @@ import type { Language } from "#schemas/primitives.ts";
 import type { Pledge } from "#schemas/registry/pledge.ts";
 import { isAboutHistory } from "#schemas/rules/concerns.rules.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
-import { writtenByRows } from "../../achievement-report/writing.messages.ts";
+import { writingMessages, writtenByRows } from "../../achievement-report/writing.messages.ts";
 import { ConcernNotice } from "../../concerns/concerns.page.tsx";
+import { isWholeScan, nameScannedPapers } from "../../documents/whole-scan.rules.ts";
 import { type RecordedAward, summariseDeclaredAwards } from "../../eligibility/declared-awards.rules.ts";
 import { formatAwardHistory } from "../../eligibility/past-awards.rules.ts";
 import { submissionFileName, type SubmissionPart } from "../../province-submission/province-submission.rules.ts";
@@ -75,6 +76,9 @@ export const DossierReading = (props: Props) => {
             <strong>{label}:</strong> {value}
           </p>
         ))}
+        {files.some(isWholeScan) && (
+          <p>{writingMessages[language].whole.check(nameScannedPapers(props.award, scores !== undefined, language))}</p>
+        )}
         <AchievementsFold text={achievements} />
         {nomination && <SubmissionFold nomination={nomination} at={at} />}
         <DocumentFolds files={files} at={at} />

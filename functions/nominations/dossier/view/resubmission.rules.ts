@@ -5,6 +5,7 @@ import type { NominationEvent } from "#schemas/nominations/event.ts";
 import type { ReturnReason } from "#schemas/nominations/nomination.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { filesOfVersion } from "../../documents/file-order.rules.ts";
+import { isWholeScan } from "../../documents/whole-scan.rules.ts";
 
 const textFields = ["nomineeName", "position", "merit", "achievements", "earlierAwards"] as const;
 
@@ -65,7 +66,11 @@ export function compareVersions(
     filesOfVersion(version, files).filter((file) => file.slot === slot);
   // A version from before format 5 did not record the position.
   const fields = textFields.filter((field) => field !== "position" || previous[field] !== undefined);
-  return [undefined, ...slotNames]
+  const scanIn = (version: DossierVersion) => filesOfVersion(version, files).filter(isWholeScan);
+  // A change to the whole scan answers each paper that was asked for, and is shown beside those requests.
+  const inScan = reasons.flatMap(({ slot }) => (!slot || (slot === "score-sheet" && current.scores) ? [] : slot));
+  const scanChanges = inScan.length > 0 ? compareFiles(scanIn(previous), scanIn(current)) : [];
+  return [undefined, ...slotNames.filter((slot) => slot !== "whole-dossier" || scanChanges.length === 0)]
     .map((slot) => ({
       slot,
       requests: reasons.filter((request) => request.slot === slot).map(({ reason }) => reason),
@@ -74,6 +79,7 @@ export function compareVersions(
           ? fields.flatMap((field) => compareText(field, previous[field], current[field]))
           : [
               ...compareFiles(filesIn(previous, slot), filesIn(current, slot)),
+              ...(inScan.includes(slot) ? scanChanges : []),
               ...(slot === "score-sheet" ? compareText("scores", listScores(previous), listScores(current)) : []),
             ],
     }))
