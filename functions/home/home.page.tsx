@@ -1,5 +1,6 @@
 import type { Child } from "hono/jsx";
 import { RouteDots } from "#functions/nominations/dossier/view/route-dots.page.tsx";
+import { Actions } from "#functions/platform/components/actions.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
@@ -156,14 +157,5 @@ const FurtherLinks = ({ viewer, linkPath = "" }: Props) => {
     [listCoveredSeats(viewer.seats).length > 0, routes.standIn(), messages.nameStandIn],
     [isHead, routes.registryOrganisationPeople(nationalAllianceId), messages.proposeAdministrator],
   ];
-  const shown = links.filter(([isShown]) => isShown);
-  return shown.length === 0 ? null : (
-    <ul class="home-links">
-      {shown.map(([, href, label]) => (
-        <li>
-          <a href={href}>{label}</a>
-        </li>
-      ))}
-    </ul>
-  );
+  return <Actions links={links.map(([isShown, href, text]) => isShown && { href, text })} />;
 };

@@ -68,6 +68,60 @@ globalThis.layoutProblems = () => {
   return problems;
 };
 
+const listVisible = (selector) => [...document.querySelectorAll(selector)].filter((one) => one.checkVisibility());
+const quote = (elements) => elements.map(({ textContent }) => `“${textContent.trim().slice(0, 30)}”`).join(", ");
+
+/** Reports a header or a demonstration's bar that takes more than one row. */
+globalThis.headerProblems = () =>
+  listVisible("body > header, .tour-bar")
+    .filter(({ offsetHeight }) => offsetHeight > 64)
+    .map(({ offsetHeight }) => `the header is ${offsetHeight} px high`);
+
+const markerProblems = () =>
+  listVisible("summary")
+    .filter((summary) => {
+      const { display, listStyleType } = getComputedStyle(summary);
+      return display === "list-item" && listStyleType !== "none";
+    })
+    .map((summary) => `${quote([summary])} has the browser's marker`);
+
+/** A primary button is one whose fill stands out from the page. */
+const buttonProblems = () => {
+  const readFill = (element) => getComputedStyle(element).backgroundColor.match(/[\d.]+/g).map(Number);
+  const buttons = listVisible("button, .button").filter((button) => getComputedStyle(button).visibility === "visible");
+  const filled = buttons.filter((button) => {
+    const [red, green, blue, alpha = 1] = readFill(button);
+    return alpha > 0 && Math.min(red, green, blue) < 200;
+  });
+  const reds = filled.filter((button) => {
+    const [red, green, blue] = readFill(button);
+    return red > 2 * Math.max(green, blue);
+  });
+  return [
+    ...(filled.length > 1 ? [`several primary buttons: ${quote(filled)}`] : []),
+    ...(reds.length > 0 ? [`filled with red: ${quote(reds)}`] : []),
+  ];
+};
+
+/** A link stands alone if its block holds no other text. A file's name and a contact keep their underline. */
+const looseLinkProblems = () => {
+  const loose = listVisible("main a[href]").filter((link) => {
+    if (!getComputedStyle(link).textDecorationLine.includes("underline") || link.matches(":hover")) return false;
+    if (link.closest(".card, table, .notice, .file, dl") || /^(tel|mailto):/.test(link.href)) return false;
+    return [...link.parentElement.childNodes].every((node) => node.nodeName === "A" || node.textContent.trim() === "");
+  });
+  return loose.length > 1 ? [`underlined links stand alone: ${quote(loose)}`] : [];
+};
+
+const rawTextProblems = () =>
+  [...document.querySelector("main").innerText.matchAll(/(?<![\d/])0\s*\/\s*0(?![\d/])|\b[\da-f]{64}\b/gi)].map(
+    ([text]) => `shows “${text}”`,
+  );
+
+/** Reports what breaks the rules of functions/platform/README.md, "Style a page". Needs the light colours. */
+globalThis.styleProblems = () =>
+  [globalThis.headerProblems, markerProblems, buttonProblems, looseLinkProblems, rawTextProblems].flatMap((check) => check());
+
 /** Reports text in a column so narrow that it has only a few letters on each line. */
 globalThis.squeezedTextProblems = () => {
   const problems = [];

@@ -188,7 +188,7 @@ const OtherActions = ({ content: { nomination } }: SectionProps) => {
     [listUrl, pendingReviewMessages[language].back],
   ];
   return (
-    <ul class="other-actions">
+    <ul class="action other-actions">
       {links.map(([href, title]) => (
         <li>
           <a href={href}>{title}</a>

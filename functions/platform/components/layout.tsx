@@ -4,6 +4,7 @@ import { assetPaths } from "../assets/paths.ts";
 import { formMessages } from "../forms/form.messages.ts";
 import { uiMessages } from "../messages/ui.messages.ts";
 import { findCurrentItem, helpRoleFor, navigationItemsFor } from "../site/navigation.rules.ts";
+import { type ActionLinks, Actions, Menu } from "./actions.tsx";
 import { CsrfField } from "./forms/field.tsx";
 import { HeadBasics } from "./head-basics.tsx";
 import { Contact } from "./help-line.tsx";
@@ -101,7 +102,9 @@ const SiteFooter = () => {
   );
 };
 
-/** The header. On a phone a signed-in person's menu opens by `:target`, so it needs no script. */
+const maxHeaderLinks = 6;
+
+/** The header. Where its links do not fit in the row, they open by `:target`, which needs no script. */
 const SiteHeader = () => {
   const { language, viewer, path, ownAlliance } = usePageContext();
   const messages = uiMessages[language];
@@ -111,50 +114,47 @@ const SiteHeader = () => {
   const ariaCurrent = (href: string) => (href === pathname ? "page" : href === current?.href ? "true" : undefined);
   return (
     <header class="site">
-      <div class="bar">
+      <div class={items.length > maxHeaderLinks ? "bar crowded" : "bar"}>
         <a class="brand" href={routes.home()}>
           <Emblem />
           <strong>{messages.product}</strong>
         </a>
-        <SiteSearch />
-        <a class="to-help" href={routes.help(helpRoleFor(usePageContext()))}>
-          {messages.toHelp}
-        </a>
-        {viewer ? (
-          <a class="to-menu" href="#menu">
-            {messages.mainMenu}
-          </a>
-        ) : (
-          <div class="visitor">
-            <LanguageSwitch />
-          </div>
-        )}
         {viewer && (
-          <nav id="menu" aria-label={messages.mainMenu}>
-            <ul>
-              {items.map(({ labelKey, href }) => (
-                <li>
-                  <a href={href} aria-current={ariaCurrent(href)}>
-                    {messages.nav[labelKey]}
-                  </a>
-                </li>
-              ))}
-              <li class="visitor">
-                <a href={routes.passkeys()}>{viewer.person.name}</a>
+          <>
+            <a class="to-menu" href="#menu">
+              {messages.mainMenu}
+            </a>
+            <nav id="menu" aria-label={messages.mainMenu}>
+              <ul>
+                {items.map(({ labelKey, href }) => (
+                  <li>
+                    <a href={href} aria-current={ariaCurrent(href)}>
+                      {messages.nav[labelKey]}
+                    </a>
+                  </li>
+                ))}
+              </ul>
+              <SiteSearch />
+              <Menu label={viewer.person.name}>
+                <a href={routes.passkeys()}>{messages.passkeys}</a>
+                <LanguageSwitch />
                 <form method="post" action={routes.signOut()}>
                   <CsrfField />
                   <button class="plain" type="submit">
                     {messages.signOut}
                   </button>
                 </form>
-                <LanguageSwitch />
-              </li>
-              <li class="close-menu">
-                <a href="#main">{messages.closeMenu}</a>
-              </li>
-            </ul>
-          </nav>
+              </Menu>
+              <a class="close-menu" href="#main">
+                {messages.closeMenu}
+              </a>
+            </nav>
+          </>
         )}
+        <a class="to-help" href={routes.help(helpRoleFor(usePageContext()))}>
+          {messages.toHelp}
+        </a>
+        {!viewer && <LanguageSwitch />}
       </div>
     </header>
   );
@@ -187,15 +187,22 @@ const LanguageSwitch = () => {
 type PageHeadProps = {
   readonly title: string;
   readonly lead?: Child;
-  /** A small caption above the title that names the page's context. */
+  /** A small caption above the title that names the page's context, or links back to it. */
   readonly caption?: Child;
+  /** A `StateTag`, which precedes the lead. */
+  readonly status?: Child;
+  /** The actions on the whole page. */
+  readonly actions?: ActionLinks;
 };
 
 /** The page's `h1`, with an optional lead sentence. */
-export const PageHead = ({ title, lead, caption }: PageHeadProps) => (
+export const PageHead = ({ title, lead, caption, status, actions = [] }: PageHeadProps) => (
   <div class="page-head">
-    {caption !== undefined && <p class="over">{caption}</p>}
-    <h1>{title}</h1>
-    {lead !== undefined && <p class="lead">{lead}</p>}
+    <div>
+      {caption !== undefined && <p class="over">{caption}</p>}
+      <h1>{title}</h1>
+      {(status ?? lead) !== undefined && <p class="lead">{status === undefined ? lead : [status, " ", lead]}</p>}
+    </div>
+    <Actions links={actions} />
   </div>
 );

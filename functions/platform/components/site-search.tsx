@@ -3,6 +3,7 @@ import { uiMessages } from "../messages/ui.messages.ts";
 import { audiences } from "../pure/audiences.ts";
 import { pagePathname } from "../pure/page-context.ts";
 import { findViewerSeat } from "../pure/permissions.ts";
+import { Icon } from "./state-tag.tsx";
 import { usePageContext } from "./use-page-context.ts";
 
 /** The header's search field, for those who may search. On the results it keeps what was typed. */
@@ -21,8 +22,8 @@ export const SiteSearch = () => {
         placeholder={hint}
         value={new URLSearchParams(query).get("q") ?? ""}
       />
-      <button class="button secondary" type="submit">
-        {act}
+      <button class="plain" type="submit" aria-label={act}>
+        <Icon name="search" />
       </button>
     </form>
   );

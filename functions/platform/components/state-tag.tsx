@@ -1,7 +1,7 @@
 /** The name of a status icon. Each has one meaning on all pages and always appears beside text. */
-export type IconName = "tick" | "check" | "dot" | "ring" | "half" | "cross" | "back" | "alert" | "info" | "pause";
+export type IconName = keyof typeof iconPaths;
 
-const iconPaths: Readonly<Record<IconName, string>> = {
+const iconPaths = {
   tick: "M8 1a7 7 0 1 0 0 14A7 7 0 0 0 8 1Zm-1 9.8L3.9 7.7l1.2-1.2L7 8.4l4-4 1.2 1.2Z",
   check: "M6.3 12.4 1.9 8l1.4-1.4 3 3 6.4-6.4 1.4 1.4Z",
   dot: "M8 3a5 5 0 1 0 0 10A5 5 0 0 0 8 3Z",
@@ -13,6 +13,7 @@ const iconPaths: Readonly<Record<IconName, string>> = {
   alert: "M8 1 15.5 14.5H.5Zm-.9 4.8v4.2h1.8V5.8Zm0 5.3v1.8h1.8v-1.8Z",
   pause: "M8 1a7 7 0 1 0 0 14A7 7 0 0 0 8 1ZM5.2 5h2v6h-2Zm3.6 0h2v6h-2Z",
   info: "M8 1a7 7 0 1 0 0 14A7 7 0 0 0 8 1Zm-.9 3h1.8v1.8H7.1Zm0 3h1.8v5H7.1Z",
+  search: "M7 1a6 6 0 1 0 3.5 10.9l3.1 3.1 1.4-1.4-3.1-3.1A6 6 0 0 0 7 1Zm0 2a4 4 0 1 1 0 8 4 4 0 0 1 0-8Z",
 };
 
 /** An SVG icon in the current text colour, hidden from screen readers. */

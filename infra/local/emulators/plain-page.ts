@@ -39,17 +39,17 @@ ${locale && markup`<link rel="icon" href="${assetPaths.icon}">`}
 </head>
 <body>
 <header>${locale ? renderToolBar(locale) : markup`<strong class="brand">Suy Tôn</strong>`}</header>
-<main>${body}</main>
+<main>${locale && markup`<p><small>${localMessages[locale.language].trial}</small></p>`}${body}</main>
 </body>
 </html>
 `.html;
 
 export const brand: Markup = {
-  html: `<a class="brand" href="/"><img src="${assetPaths.icon}" width="30" height="30" alt=""><strong>Suy Tôn</strong></a>`,
+  html: `<a class="brand" href="/" aria-label="Suy Tôn"><img src="${assetPaths.icon}" width="30" height="30" alt=""><strong>Suy Tôn</strong></a>`,
 };
 
 const renderToolBar = ({ language, path }: Locale) =>
-  markup`${brand}<small>${localMessages[language].trial}</small>${renderToolLinks(language)}${renderLanguageSwitch(language, path)}`;
+  markup`${brand}${renderToolLinks(language)}${renderLanguageSwitch(language, path)}`;
 
 export function renderToolLinks(language: Language): Markup {
   const { mail, people, clock } = localMessages[language].links;
@@ -87,24 +87,25 @@ const fontFaces = [
 
 const commonStyle = `
 :root { --ink: #231c19; --muted: #655b54; --line: #e8e0d4; --paper: #faf7f2; --wash: #f4efe6;
-  --red: #a5161d; --link: #a5161d; --focus: #0b63ce; }
+  --red: #a5161d; --gold: #b98e35; --focus: #0b63ce; }
 @media (prefers-color-scheme: dark) {
   :root { --ink: #f2ece5; --muted: #bdb1a6; --line: #3d3530; --paper: #181412; --wash: #2d2622;
-    --red: #ff9a94; --link: #ff9f98; --focus: #8dbbff; } }
+    --red: #ff9a94; --focus: #8dbbff; } }
 * { box-sizing: border-box; }
 body { margin: 0; background: var(--paper); color: var(--ink); overflow-wrap: anywhere;
   font: 17px/1.55 "Be Vietnam Pro", system-ui, -apple-system, "Segoe UI", Roboto, sans-serif; }
 .plain { min-block-size: 44px; border: 0; background: none; color: inherit; font: inherit;
-  text-decoration: underline; cursor: pointer; }
-header { display: flex; flex-wrap: wrap; gap: 0 20px; align-items: center; min-block-size: 56px;
-  padding: 0 16px; border-bottom: 1px solid var(--line); font-size: 15px; }
-header small { flex: 1 1 auto; }
-.brand { display: flex; gap: 8px; align-items: center; color: var(--red); font-size: 20px; text-decoration: none; }
+  padding: 0; cursor: pointer; }
+header { display: flex; gap: min(20px, 3vw); align-items: center; min-block-size: 61px; padding: 0 16px;
+  border-bottom: 1px solid var(--line); font-size: 14px; line-height: 1.2; overflow-wrap: normal; }
+header > a { display: flex; align-items: center; min-block-size: 44px; padding: 0; text-decoration: none; }
+@media (max-width: 30rem) { a.brand strong { display: none; } }
+.brand { display: flex; gap: 8px; margin-inline-end: auto; color: var(--red); font-size: 20px; }
 main { max-inline-size: 44rem; margin: 0 auto; padding: 24px 16px 64px; }
 h1 { margin: 0 0 8px; font-size: 28px; line-height: 1.25; font-weight: 600; }
 h2 { margin: 32px 0 8px; font-size: 19px; font-weight: 600; }
 p { margin: 0 0 16px; }
-a { padding-block: 13px; color: var(--link); }
+a { padding-block: 13px; color: inherit; }
 small, .muted { color: var(--muted); font-size: 15px; }
 ul { margin: 0; padding: 0; list-style: none; }
 dl { display: grid; grid-template-columns: max-content 1fr; gap: 4px 16px; margin: 0 0 24px; }
@@ -116,20 +117,25 @@ dd { margin: 0; }
 .row { display: block; inline-size: 100%; min-block-size: 44px; padding: 12px 8px; border: 0;
   background: none; color: inherit; font: inherit; text-align: start; text-decoration: none;
   cursor: pointer; }
-:is(a, button).row b { color: var(--link); }
+:is(a, button).row b::after, summary::after { content: ""; display: inline-block; inline-size: 7px; block-size: 7px;
+  margin: 0 -13px 2px 6px; border: solid var(--gold); border-width: 2px 2px 0 0; transform: rotate(45deg); }
 .row:hover { background: var(--wash); }
 .row b { display: block; font-weight: 600; }
 .row small { display: block; }
 .filters { display: flex; flex-wrap: wrap; gap: 0 20px; }
-.filters [aria-current] { color: inherit; font-weight: 600; text-decoration: none; }
+.filters a { text-decoration: none; }
+.filters [aria-current] { font-weight: 600; box-shadow: inset 0 -3px var(--red); }
 .range { margin-block-start: 16px; }
-summary { min-block-size: 44px; padding: 10px 0; cursor: pointer; }
+summary { display: block; min-block-size: 44px; padding: 10px 16px 10px 0; font-weight: 600; cursor: pointer; }
+summary::-webkit-details-marker { display: none; }
+details > summary::after { border-color: var(--muted); transform: rotate(135deg); }
+[open] > summary::after { transform: rotate(-45deg); }
 label { display: block; margin: 0 0 4px; font-weight: 600; }
 input { display: block; inline-size: 100%; max-inline-size: 26rem; min-block-size: 44px;
   margin: 0 0 12px; padding: 8px 12px; border: 1px solid var(--muted); border-radius: 4px;
   background: var(--paper); color: inherit; font: inherit; }
 .button { min-block-size: 44px; padding: 8px 20px; border: 0; border-radius: 4px;
-  background: #a5161d; color: #fff; font: inherit; font-weight: 600; cursor: pointer; }
+  background: var(--ink); color: var(--paper); font: inherit; font-weight: 600; cursor: pointer; }
 a.button { display: inline-block; text-decoration: none; }
 .error { margin: 0 0 8px; color: var(--red); font-weight: 600; }
 iframe { inline-size: 100%; block-size: 70vh; min-block-size: 24rem;

@@ -55,7 +55,8 @@ export function addTourToPage(
   const html = run && step === "submit" ? addDraftHint(request, page, run) : page;
   const radio =
     request.method === "GET" && run?.mode === "on" ? findSampleAnswer(pathOf(request), html, run) : undefined;
-  const bar = renderTourBar(readLanguage(request), run?.mode === "off" ? undefined : run, step);
+  const locale = { language: readLanguage(request), path: request.url ?? "/" };
+  const bar = renderTourBar(locale, run?.mode === "off" ? undefined : run, step);
   const isOwnTurn = radio !== undefined && html.includes(radio);
   const isSubmitting = step === "submit" && pathOf(request) === `/nominations/${run?.nominationId}/submit`;
   const body = (radio === undefined ? html : html.replace(radio, `${radio} checked`))

@@ -1,8 +1,10 @@
+import { uiMessages } from "#functions/platform/messages/ui.messages.ts";
 import { assetPaths } from "#functions/platform/assets/paths.ts";
 import {
   brand,
   type Markup,
   markup,
+  type Locale,
   renderLanguageSwitch,
   renderToolLinks,
 } from "#infra/local/emulators/plain-page.ts";
@@ -162,7 +164,7 @@ export function renderDraftHint(language: Language, run: TourRun, next: "upload"
 }
 
 /** The slim bar above every product page of the demonstration. `run` is undefined outside the tour. */
-export function renderTourBar(language: Language, run: TourRun | undefined, step: StepName | undefined): Markup {
+export function renderTourBar({ language, path }: Locale, run: TourRun | undefined, step: StepName | undefined): Markup {
   // The chairman ends on the product's page of the signed decision, not on the tour's.
   const isAtEnd = run?.mode === "on" && (step === undefined || step === "decision");
   const messages = tourMessages[language];
@@ -170,8 +172,9 @@ export function renderTourBar(language: Language, run: TourRun | undefined, step
   return markup`<aside class="tour-bar" aria-label="${messages.demo}"><div class="bar">
 <a href="${tourPath}">${place ?? (run ? messages.back : messages.bar)}</a>
 <p>${step ? messages.youAre(nameOf(step)) : messages.demo}</p>
-${isAtEnd && markup`<a href="${executionPathOf(run)}">${messages.executions[0]}</a>`}
+<div id="tools">${isAtEnd && markup`<a href="${executionPathOf(run)}">${messages.executions[0]}</a>`}
 ${renderToolLinks(language)}
-${step && renderAction("play", messages.play, "plain", step)}${run && renderAction("leave", messages.leave, "plain")}
+${step && renderAction("play", messages.play, "plain", step)}${run && renderAction("leave", messages.leave, "plain")}</div>
+${renderLanguageSwitch(language, path)}<a href="#tools">${uiMessages[language].otherActions}</a>
 </div></aside>`;
 }

@@ -8,7 +8,7 @@ export const tourStyle = `
 .tour > iframe { display: block; inline-size: 100%; block-size: 7rem; margin-block-end: 0.5rem; border: 0; }
 html:has(.preparation), .preparation { display: block; min-block-size: 0; background: none; }
 .preparation { font-size: var(--small); }
-.preparation progress { display: block; inline-size: 100%; accent-color: var(--red); }
+.preparation progress { display: block; inline-size: 100%; accent-color: var(--gold); }
 .turn, .ending { margin: var(--pad) calc(var(--pad) * -1) 0; border-block-start: 1px solid var(--line); }
 .card > .turn { display: grid; grid-template-columns: minmax(0, 1fr); margin-block-end: calc(var(--pad) * -1); }
 .turn > div { padding: var(--pad); }
@@ -24,14 +24,19 @@ html:has(.preparation), .preparation { display: block; min-block-size: 0; backgr
 .tiles .card:hover { border-color: var(--edge); }
 .tiles .facts { display: block; }
 .tour-bar, .tour-hint { --focus: var(--gold-light); background: #2a211d; color: var(--on-deep); font-size: var(--small); }
-.tour-bar a { display: flex; align-items: center; min-block-size: var(--target); font-weight: 600; }
+.tour-bar .bar, #tools { display: flex; column-gap: 1rem; align-items: center; line-height: 1.2; overflow-wrap: normal; }
+.tour-bar :is(a, .plain) { display: flex; align-items: center; min-block-size: var(--target); text-decoration: none; }
+.tour-bar .bar > :first-child { flex: 1 1 5rem; max-inline-size: max-content; margin-inline-end: auto; font-weight: 600; }
+.tour-bar [href="#tools"], .tour-bar + header .bar > form { display: none; }
 .tour-hint { margin-block: 0 var(--gap); padding: 0.8rem 1rem; border-radius: 0.5rem; }
 .tour-hint a { color: var(--gold-light); font-weight: 600; }
 .ballot input:target, .slot-of-dossier:target { scroll-margin-block-start: 55vh; }
-.tour-bar p { flex: 1 1 10rem; margin: 0; }
-.tour-bar .plain:hover { color: var(--gold-light); }
-@media (max-width: 37.49rem) { .tour-bar p { display: none; } }
+.tour-bar p { flex: 1 1 0; margin: 0; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
+.tour-bar :is(a, .plain):hover { color: var(--gold-light); }
 @media (max-width: 59.99rem) {
+  .tour-bar p, #tools:not(:target) { display: none; }
+  .tour-bar [href="#tools"] { display: flex; }
+  #tools { flex-basis: 100%; flex-wrap: wrap; order: 1; }
   .tour .track > li:not(.is-yours) .facts { display: none; }
   .tour .track > li:not(:last-child) { padding-block-end: 0.5rem; }
   .tour .track > li::before { display: none; }
