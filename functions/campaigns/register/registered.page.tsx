@@ -1,6 +1,5 @@
 import { BulletList } from "#functions/platform/components/bullet-list.tsx";
 import { DataTable } from "#functions/platform/components/data-table.tsx";
-import { ButtonLink } from "#functions/platform/components/forms/button.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { LinkList } from "#functions/platform/components/link-list.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
@@ -55,21 +54,15 @@ export const RegisteredPage = (props: Props) => {
   const { years, year, view, today, sentCount } = props;
   const { language } = pageContext;
   const messages = registeredMessages[language];
-  const launchButton = findDeskSeat(pageContext.viewer) && (
-    <p>
-      <ButtonLink href={keepListFilter(routes.newCampaign(), pageContext)} kind={year ? "secondary" : "primary"}>
-        {year ? messages.launch : messages.launchFirst}
-      </ButtonLink>
-    </p>
-  );
+  const isDesk = findDeskSeat(pageContext.viewer) !== undefined;
+  const launchHref = keepListFilter(routes.newCampaign(), pageContext);
   if (!year) {
     return (
       <Layout title={messages.none}>
-        <PageHead title={messages.none} />
+        <PageHead title={messages.none} actions={[isDesk && { href: launchHref, text: messages.launchFirst, isPrimary: true }]} />
         <Notice kind="info" title={messages.noneYet}>
           <p>{messages.noneNext(pageContext.ownAlliance?.name)}</p>
         </Notice>
-        {launchButton}
       </Layout>
     );
   }
@@ -87,11 +80,14 @@ export const RegisteredPage = (props: Props) => {
         title={messages.title(year.year)}
         caption={year.name}
         lead={today > year.until ? messages.closed(until) : messages.open(until)}
+        actions={[
+          { href: `${routes.campaignsSheet()}?year=${year.id}${allianceParam}`, text: messages.download },
+          view.alliance && view.unpledged && { href: "#unpledged", text: messages.unpledged.title },
+          isDesk && { href: keepListFilter(`${routes.newCampaign()}?year=${year.id}`, pageContext), text: messages.extend },
+          isDesk && today > year.until && { href: keepListFilter(routes.campaignLate(year.id), pageContext), text: lateAdmissionMessages[language].title },
+          isDesk && { href: launchHref, text: messages.launch },
+        ]}
       />
-      <div class="acts links">
-        <a href={`${routes.campaignsSheet()}?year=${year.id}${allianceParam}`}>{messages.download}</a>
-        {view.alliance && view.unpledged && <a href="#unpledged">{messages.unpledged.title}</a>}
-      </div>
       {view.alliance ? (
         <UnitsTable {...props} year={year} {...view} />
       ) : (
@@ -100,25 +96,10 @@ export const RegisteredPage = (props: Props) => {
       {view.alliance && view.unpledged && (
         <UnpledgedUnits {...props} year={year} alliance={view.alliance} {...view.unpledged} />
       )}
-      {findDeskSeat(pageContext.viewer) && (
-        <ul>
-          <li>
-            <a href={keepListFilter(`${routes.newCampaign()}?year=${year.id}`, pageContext)}>{messages.extend}</a>
-          </li>
-          {today > year.until && (
-            <li>
-              <a href={keepListFilter(routes.campaignLate(year.id), pageContext)}>
-                {lateAdmissionMessages[language].title}
-              </a>
-            </li>
-          )}
-        </ul>
-      )}
-      {launchButton}
       {otherYears.length > 0 && (
         <>
           <p>{messages.otherYears}</p>
-          <ul>
+          <ul class="action">
             {otherYears.map((other) => (
               <li>
                 <a href={`${routes.campaigns()}?year=${other.id}`}>

@@ -1,9 +1,11 @@
-import { Button, ButtonLink } from "#functions/platform/components/forms/button.tsx";
+import type { ActionLinks } from "#functions/platform/components/actions.tsx";
+import { Button } from "#functions/platform/components/forms/button.tsx";
 import { CsrfField } from "#functions/platform/components/forms/field.tsx";
 import { LinkList } from "#functions/platform/components/link-list.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import type { Decision } from "#schemas/decision.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { findAmendmentObstacle, unrevokedAwardees } from "../archive/legal-status.rules.ts";
 import { awardeeMessages } from "../awardees/awardees.messages.ts";
 import { grantsAwards } from "../awardees/awardees.rules.ts";
@@ -87,34 +89,30 @@ export const DecisionActions = ({ decision, mayCancel, reminderRefusal }: Props)
   );
 };
 
-export function SigningActions({ decision, mayCancel }: Props) {
+export function listSigningActions({ decision, mayCancel }: Props): ActionLinks {
   const { language, viewer } = usePageContext();
   const { id, external } = decision;
   const { title, filedTitle } = signingMessages[language];
   const mayConfirm = viewer && external?.filing && isSecondPerson(decision, external.filing, viewer.person);
-  return (
-    <div class="acts">
-      {mayConfirm ? (
-        <ButtonLink href={routes.decisionConfirm(id)}>{confirmCopyMessages[language].title}</ButtonLink>
-      ) : (
-        <ButtonLink href={routes.decisionIssue(id)}>{external?.filing ? filedTitle : title}</ButtonLink>
-      )}
-      {mayCancel && <a href={routes.decisionCancel(id)}>{decisionDetailMessages[language].cancel}</a>}
-    </div>
-  );
+  return [
+    mayConfirm
+      ? { href: routes.decisionConfirm(id), text: confirmCopyMessages[language].title, isPrimary: true }
+      : { href: routes.decisionIssue(id), text: external?.filing ? filedTitle : title, isPrimary: true },
+    mayCancel && { href: routes.decisionCancel(id), text: decisionDetailMessages[language].cancel },
+  ];
 }
 
-export function AwardeeDownloads({ decision }: Props) {
+export function listIssuedActions(decision: Decision): ActionLinks {
   const { language } = usePageContext();
-  const count = unrevokedAwardees(decision).length;
-  return grantsAwards(decision) && count > 0 ? (
-    <>
-      <ButtonLink href={routes.decisionAwardeesSheet(decision.id)} kind="secondary" download>
-        {awardeeMessages[language].download}
-      </ButtonLink>
-      <ButtonLink href={routes.decisionCertificatesPdf(decision.id)} kind="secondary" download>
-        {decisionListMessages[language].certificates(count)}
-      </ButtonLink>
-    </>
-  ) : null;
+  const { id, file, number, date } = decision;
+  if (!file || number === undefined || date === undefined) return [];
+  const messages = decisionDetailMessages[language];
+  const count = grantsAwards(decision) ? unrevokedAwardees(decision).length : 0;
+  const certificates = decisionListMessages[language].certificates(count);
+  return [
+    { href: routes.verifyDecisionPdf(number, yearOf(date)), text: messages.file, isPrimary: true },
+    count > 0 && { href: routes.decisionAwardeesSheet(id), text: awardeeMessages[language].download, download: true },
+    count > 0 && { href: routes.decisionCertificatesPdf(id), text: certificates, download: true },
+    { href: routes.verifyDecision(number, yearOf(date)), text: messages.check },
+  ];
 }

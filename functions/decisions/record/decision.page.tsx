@@ -2,7 +2,6 @@ import { formatAwardeeCount } from "#functions/nominations/letters/grant.rules.t
 import { UnconfirmedPrizeNotice } from "#functions/nominations/prize/unconfirmed-prize.page.tsx";
 import { DataTable } from "#functions/platform/components/data-table.tsx";
 import { FoldedList } from "#functions/platform/components/folded-list.tsx";
-import { ButtonLink } from "#functions/platform/components/forms/button.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
 import { SummaryList } from "#functions/platform/components/summary-list.tsx";
@@ -15,7 +14,7 @@ import type { LegalRowOf } from "#schemas/law/legal-register.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { signatureDue } from "#schemas/rules/deadline.rules.ts";
-import { formatDecisionNumber, yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
+import { formatDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { formatDateTime } from "#schemas/values/dates.ts";
 import { decisionLegalStatus, unrevokedAwardees } from "../archive/legal-status.rules.ts";
 import { awardeeMessages } from "../awardees/awardees.messages.ts";
@@ -30,7 +29,7 @@ import { UnconfirmedTextsNotice } from "../document/unconfirmed-texts.page.tsx";
 import { SigningHoldNotice } from "../external/hold-notice.page.tsx";
 import { ExpiredCertificateNotice } from "../keys/certificate-notice.page.tsx";
 import type { SignerReminderRefusal } from "../sign/signature-work.rules.ts";
-import { DecisionActions, SigningActions, AwardeeDownloads } from "./decision-actions.page.tsx";
+import { DecisionActions, listIssuedActions, listSigningActions } from "./decision-actions.page.tsx";
 import { DecisionHistory } from "./decision-history.page.tsx";
 import { decisionDetailMessages } from "./decision.messages.ts";
 import { decisionListMessages } from "./decisions.messages.ts";
@@ -86,7 +85,15 @@ export const DecisionPage = (view: DecisionView) => {
           <p>{messages.notices[notice].next}</p>
         </Notice>
       )}
-      <PageHead title={title} caption={`${decisionCaption(decision, language)} · ${season}`} lead={subject} />
+      <PageHead
+        title={title}
+        caption={[
+          <a href={`${routes.decisions()}?season=${decision.seasonId}`}>{messages.back}</a>,
+          ` · ${decisionCaption(decision, language)} · ${season}`,
+        ]}
+        lead={subject}
+        actions={isInOffice ? listSigningActions(view) : listIssuedActions(decision)}
+      />
       <SpellingNotice decision={decision} lines={view.lines} names={[season, view.signer]} />
       {!decision.file && !decision.cancelled && !decision.external && (
         <ExpiredCertificateNotice expiresAt={view.certificateExpiresAt} />
@@ -108,22 +115,9 @@ export const DecisionPage = (view: DecisionView) => {
       <UnconfirmedTextsNotice texts={view.unconfirmedTexts} />
       <AwardeeConcernsCard decision={decision} listed={view.listed} />
       <DecisionSummary {...view} />
-      {isInOffice && <SigningActions {...view} />}
-      {decision.file && decision.number !== undefined && decision.date !== undefined && (
-        <div class="acts">
-          <ButtonLink href={routes.verifyDecisionPdf(decision.number, yearOf(decision.date))}>
-            {messages.file}
-          </ButtonLink>
-          <AwardeeDownloads decision={decision} />
-          <a href={routes.verifyDecision(decision.number, yearOf(decision.date))}>{messages.check}</a>
-        </div>
-      )}
       <AwardeeTable {...view} />
       <DecisionHistory decision={decision} replacement={view.replacement} />
       <DecisionActions {...view} />
-      <p>
-        <a href={`${routes.decisions()}?season=${decision.seasonId}`}>{messages.back}</a>
-      </p>
     </Layout>
   );
 };

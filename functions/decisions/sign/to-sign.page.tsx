@@ -62,7 +62,7 @@ export const PendingSignaturesPage = ({ email, waiting, next, seasonName, now, n
         </Notice>
       )}
       <PageHead title={title} caption={seasonName} lead={isEmpty ? messages.noneLead : messages.lead(email)} />
-      {waiting.map(({ decision, missed }) => (
+      {waiting.map(({ decision, missed }, index) => (
         <section aria-labelledby={decision.id}>
           <h2 id={decision.id}>{decisionLabel(decision, language)}</h2>
           <SummaryList
@@ -80,7 +80,7 @@ export const PendingSignaturesPage = ({ email, waiting, next, seasonName, now, n
             <CsrfField />
             <input type="hidden" name="decision" value={decision.id} />
             <div class="acts">
-              <Button>
+              <Button kind={index === 0 ? "primary" : "secondary"}>
                 {messages.ask}
                 <span class="hidden">{`: ${decisionLabel(decision, language)}`}</span>
               </Button>

@@ -1,7 +1,6 @@
 import { decisionLabel } from "#functions/decisions/document/decision-names.rules.ts";
 import { ActionList } from "#functions/platform/components/action-list.tsx";
 import { Fold } from "#functions/platform/components/fold.tsx";
-import { ButtonLink } from "#functions/platform/components/forms/button.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
 import { PageLinks } from "#functions/platform/components/page-links.tsx";
@@ -19,6 +18,7 @@ import type { Objection } from "#schemas/nominations/objection.ts";
 import type { Season } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { sumCounts } from "#schemas/rules/open-counts.rules.ts";
+import { bulkUrl } from "../actions/bulk-action.rules.ts";
 import { remindLateMessages } from "../actions/remind-late/remind-late.messages.ts";
 import { LateWork } from "./alerts/late-work.page.tsx";
 import { OpenObjections } from "./alerts/objections.page.tsx";
@@ -63,25 +63,32 @@ type Props = HolderListProps & {
 export const DeskPage = (props: Props) => {
   const pageContext = usePageContext();
   const { language } = pageContext;
-  const { notice, queue } = props;
+  const { notice, queue, filter } = props;
   const messages = deskMessages[language];
   const worst = queue ? undefined : props.rows[0];
+  const hasSheet = !queue && props.rows.length > 0;
   const toRemind = queue ? 0 : countHoldersToRemind(props.counts, props.now);
   return (
     <Layout title={messages.title} width="board">
       {notice !== undefined && <ActionNotice {...props} notice={notice} />}
       {props.remindedBefore && <AlreadyRemindedNotice mails={props.remindedBefore} />}
-      <div class="lead-head">
-        <PageHead title={messages.title} />
-        {toRemind > 1 && (
-          <ButtonLink href={keepListFilter(routes.deskRemind(), pageContext)} kind="secondary">
-            {remindLateMessages[language].button(toRemind)}
-          </ButtonLink>
-        )}
-      </div>
+      <PageHead
+        title={messages.title}
+        caption={queue && <a href={deskUrl(filter)}>{messages.holders.back}</a>}
+        actions={[
+          toRemind > 1 && {
+            href: keepListFilter(routes.deskRemind(), pageContext),
+            text: remindLateMessages[language].button(toRemind),
+          },
+          queue && queue.items.length > 1 && { href: keepListFilter(bulkUrl(queue.items), pageContext), text: messages.holders.bulk },
+          !queue && { href: `${routes.deskSeason()}?forecast=yes`, text: messages.season },
+          hasSheet && { href: deskUrl(filter, {}, routes.deskSheet()), text: messages.download },
+          hasSheet && { href: deskUrl(filter, { as: "csv" }, routes.deskSheet()), text: messages.csv },
+        ]}
+      />
       {/* Shown only where a notice pushes the rows off a phone's first screen. */}
       {worst && worst.late > 0 && (
-        <p class="worst-holder narrow-only">
+        <p class="action worst-holder narrow-only">
           <a href="#stalled">{`${worst.name}: ${messages.pipeline.overdue(worst.late)}`}</a>
         </p>
       )}
@@ -126,11 +133,6 @@ const AllHolders = (props: Props) => {
           <FilterForm {...props} />
         </>
       )}
-      <div class="acts">
-        <a href={`${routes.deskSeason()}?forecast=yes`}>{messages.season}</a>
-        {rows.length > 0 && <a href={deskUrl(filter, {}, routes.deskSheet())}>{messages.download}</a>}
-        {rows.length > 0 && <a href={deskUrl(filter, { as: "csv" }, routes.deskSheet())}>{messages.csv}</a>}
-      </div>
     </>
   );
 };

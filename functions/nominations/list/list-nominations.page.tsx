@@ -1,5 +1,4 @@
-import { EarlierAwardsLink } from "#functions/platform/components/earlier-awards-link.tsx";
-import { ButtonLink } from "#functions/platform/components/forms/button.tsx";
+import { earlierAwardsAction } from "#functions/platform/components/earlier-awards-link.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
 import { PageLinks } from "#functions/platform/components/page-links.tsx";
@@ -64,46 +63,36 @@ export const ListNominationsPage = (props: Props) => {
   const invited = props.registrations.filter(({ state }) => state !== "signed");
   return (
     <Layout title={title}>
-      <PageHead title={title} {...(mine && !isLaterPage && { lead: leadText(mine, props.isToDoCut) })} />
+      <PageHead
+        title={title}
+        lead={mine && !isLaterPage ? leadText(mine, props.isToDoCut) : undefined}
+        actions={[
+          mine && { href: routes.newNomination(), text: messages.start, isPrimary: mine.toDo.length === 0 && invited.length === 0 },
+          waiting && { href: routes.submissions(), text: submissionFactMessages[language].open },
+          props.ownOrganisations.some(({ kind }) => kind !== "unit" && kind !== "national-alliance") && { href: routes.blocs(), text: messages.bloc },
+          ...props.ownOrganisations.filter(wasAwarded(mine)).map(({ id, name }) => ({ href: routes.unitAwards(id), text: messages.awards(name) })),
+          earlierAwardsAction(language),
+        ]}
+      />
       {props.ownOrganisations.map((unit) => (
         <UnlistedNotice unit={unit} />
       ))}
       <RegistrationNotices {...props} registrations={invited} />
       {mine && <Section {...props} title={messages.toDo} id="to-do" nominations={mine.toDo} />}
-      {mine && !isEmpty(mine) && (
-        <p>
-          <ButtonLink href={routes.newNomination()} kind={mine.toDo.length > 0 ? "secondary" : "primary"}>
-            {messages.start}
-          </ButtonLink>
-        </p>
-      )}
-      {props.ownOrganisations.some(({ kind }) => kind !== "unit" && kind !== "national-alliance") && (
-        <p>
-          <a href={routes.blocs()}>{messages.bloc}</a>
-        </p>
-      )}
       {waiting && (
         <section aria-labelledby="waiting">
           <h2 id="waiting">{messages.waiting}</h2>
           <p class="hint">{waiting.length > 0 ? messages.waitingHint : messages.noneWaiting}</p>
           <Rows {...props} nominations={waiting} />
           <PageLinks next={props.nextWaiting} parameter="waiting" label={messages.waiting} />
-          <p>
-            <ButtonLink href={routes.submissions()} kind="secondary">
-              {submissionFactMessages[language].open}
-            </ButtonLink>
-          </p>
         </section>
       )}
       <Section {...props} title={messages.written} id="written" nominations={props.written} />
       <PageLinks next={props.nextWritten} parameter="written" label={messages.written} />
       {mine && isEmpty(mine) && (
-        <>
           <Notice kind="info" title={messages.none}>
             <p>{messages.noneNext}</p>
           </Notice>
-          <ButtonLink href={routes.newNomination()}>{messages.start}</ButtonLink>
-        </>
       )}
       {mine && <Section {...props} title={messages.underWay} id="under-way" nominations={mine.underWay} />}
       {mine && <Section {...props} title={messages.ended} id="ended" nominations={mine.ended} />}
@@ -114,12 +103,6 @@ export const ListNominationsPage = (props: Props) => {
         )}
         {isLaterPage && <a href={routes.nominations()}>{messages.newest}</a>}
       </div>
-      {props.ownOrganisations.filter(wasAwarded(mine)).map(({ id, name }) => (
-        <p>
-          <a href={routes.unitAwards(id)}>{messages.awards(name)}</a>
-        </p>
-      ))}
-      <EarlierAwardsLink />
     </Layout>
   );
 };

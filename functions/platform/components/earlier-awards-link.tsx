@@ -1,5 +1,7 @@
+import type { Language } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { linkMessages } from "../messages/links.messages.ts";
+import type { ActionLink } from "./actions.tsx";
 import { usePageContext } from "./use-page-context.ts";
 
 type Props = {
@@ -7,13 +9,16 @@ type Props = {
   readonly unitId?: string | undefined;
 };
 
+export const earlierAwardsAction = (language: Language, unitId?: string): ActionLink => ({
+  href: unitId === undefined ? routes.earlierAwards() : routes.unitEarlierAwards(unitId),
+  text: linkMessages[language].earlierAwards,
+});
+
 export const EarlierAwardsLink = ({ unitId }: Props) => {
-  const { language } = usePageContext();
+  const { href, text } = earlierAwardsAction(usePageContext().language, unitId);
   return (
     <p>
-      <a href={unitId === undefined ? routes.earlierAwards() : routes.unitEarlierAwards(unitId)}>
-        {linkMessages[language].earlierAwards}
-      </a>
+      <a href={href}>{text}</a>
     </p>
   );
 };

@@ -1,7 +1,7 @@
+import type { ActionLinks } from "#functions/platform/components/actions.tsx";
 import { locatedMessages } from "#functions/nominations/list/located.messages.ts";
 import { DataTable } from "#functions/platform/components/data-table.tsx";
-import { EarlierAwardsLink } from "#functions/platform/components/earlier-awards-link.tsx";
-import { ButtonLink } from "#functions/platform/components/forms/button.tsx";
+import { earlierAwardsAction } from "#functions/platform/components/earlier-awards-link.tsx";
 import { ConfirmStep } from "#functions/platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
@@ -66,6 +66,7 @@ export const OrganisationPage = (props: Props) => {
         title={title}
         caption={existing && `${registryMessages[language].kinds[existing.kind]}, ${existing.province}`}
         lead={existing ? existing.until && messages.ended(formatShortDate(existing.until)) : messages.newLead}
+        actions={existing ? listActions(existing, props.pledgeYears) : []}
       />
       {existing && <RoleHoldersSection {...props} existing={existing} />}
       {dossiers?.items[0] && (
@@ -82,7 +83,20 @@ export const OrganisationPage = (props: Props) => {
   );
 };
 
-const RoleHoldersSection = ({ people, existing, pledgeYears }: Props & { existing: Organisation }) => {
+function listActions(unit: Organisation, pledgeYears: readonly CampaignYear[]): ActionLinks {
+  const { language, viewer } = usePageContext();
+  const messages = organisationMessages[language];
+  const roles = assignableRoles(unit, findViewerSeat(viewer, ["administrator"]) !== undefined);
+  return [
+    roles.length > 0 && { href: routes.registryOrganisationPeople(unit.id), text: messages.appoint },
+    isEditableOrganisation(unit) && { href: `${routes.newNomination()}?unit=${unit.id}`, text: messages.write },
+    { href: awardsPath({ unit: unit.id }), text: linkMessages[language].unitRegister },
+    ...pledgeYears.map(({ id, year }) => ({ href: routes.campaignUnit(id, unit.id), text: messages.paperPledge(year) })),
+    earlierAwardsAction(language, unit.id),
+  ];
+}
+
+const RoleHoldersSection = ({ people, existing }: Props & { existing: Organisation }) => {
   const { language, viewer } = usePageContext();
   const messages = organisationMessages[language];
   const { roles, roleNames } = registryMessages[language];
@@ -118,27 +132,6 @@ const RoleHoldersSection = ({ people, existing, pledgeYears }: Props & { existin
         }))}
         empty={messages.nobody}
       />
-      <div class="acts">
-        {assignableRoles(existing, isAdministrator).length > 0 && (
-          <ButtonLink href={routes.registryOrganisationPeople(existing.id)} kind="secondary">
-            {messages.appoint}
-          </ButtonLink>
-        )}
-        {isEditableOrganisation(existing) && (
-          <ButtonLink href={`${routes.newNomination()}?unit=${existing.id}`} kind="secondary">
-            {messages.write}
-          </ButtonLink>
-        )}
-        {pledgeYears.map(({ id, year }) => (
-          <ButtonLink href={routes.campaignUnit(id, existing.id)} kind="secondary">
-            {messages.paperPledge(year)}
-          </ButtonLink>
-        ))}
-      </div>
-      <p>
-        <a href={awardsPath({ unit: existing.id })}>{linkMessages[language].unitRegister}</a>
-      </p>
-      <EarlierAwardsLink unitId={existing.id} />
     </section>
   );
 };

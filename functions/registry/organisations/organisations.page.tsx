@@ -1,6 +1,5 @@
 import { DataTable } from "#functions/platform/components/data-table.tsx";
-import { EarlierAwardsLink } from "#functions/platform/components/earlier-awards-link.tsx";
-import { ButtonLink } from "#functions/platform/components/forms/button.tsx";
+import { earlierAwardsAction } from "#functions/platform/components/earlier-awards-link.tsx";
 import { SelectField, TextField } from "#functions/platform/components/forms/field.tsx";
 import { FilterRow } from "#functions/platform/components/forms/filter-row.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
@@ -50,15 +49,12 @@ export const OrganisationsPage = (props: Props) => {
   const visibleUnits = found.slice(0, maxUnitsShown);
   return (
     <Layout title={messages.title} width="board">
-      <PageHead title={messages.title} lead={messages.lead} />
+      <PageHead title={messages.title} lead={messages.lead} actions={[
+          { href: keepListFilter(routes.registryOrganisation("new"), pageContext), text: messages.add },
+          { href: keepListFilter(routes.registryUpload(), pageContext), text: messages.sheet },
+          earlierAwardsAction(language),
+        ]} />
       {(props.asking.units.length > 0 || props.asking.next !== undefined) && <JoinRequestsSection {...props} />}
-      <div class="acts">
-        <ButtonLink href={keepListFilter(routes.registryOrganisation("new"), pageContext)}>{messages.add}</ButtonLink>
-        <ButtonLink href={keepListFilter(routes.registryUpload(), pageContext)} kind="secondary">
-          {messages.sheet}
-        </ButtonLink>
-      </div>
-      <EarlierAwardsLink />
       <FilterRow action={routes.registryOrganisations()} label={messages.filter} filtered={search !== ""}>
         {provinces.length > 1 ? (
           <SelectField

@@ -1,3 +1,4 @@
+import type { ActionLinks } from "#functions/platform/components/actions.tsx";
 import type { Child } from "hono/jsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
@@ -7,22 +8,19 @@ import { readYear } from "./registry-view.rules.ts";
 
 type Props = {
   readonly title: string;
+  readonly actions?: ActionLinks;
   readonly children?: Child;
 };
 
 /** Renders a page below the registry's start page, with the link back to it. */
-export const SectionLayout = ({ title, children }: Props) => {
+export const SectionLayout = ({ title, actions = [], children }: Props) => {
   const { language, path } = usePageContext();
   const year = readYear(new URLSearchParams(path.split("?")[1]));
+  const back = routes.registry() + (year === undefined ? "" : `?year=${year}`);
   return (
     <Layout title={title} width="board">
-      <PageHead title={title} />
+      <PageHead title={title} caption={<a href={back}>{registryMessages[language].handOver.back}</a>} actions={actions} />
       {children}
-      <div class="acts">
-        <a href={routes.registry() + (year === undefined ? "" : `?year=${year}`)}>
-          {registryMessages[language].handOver.back}
-        </a>
-      </div>
     </Layout>
   );
 };

@@ -1,5 +1,4 @@
 import { DataTable } from "#functions/platform/components/data-table.tsx";
-import { ButtonLink } from "#functions/platform/components/forms/button.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import type { PageContext } from "#functions/platform/pure/page-context.ts";
 import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
@@ -65,10 +64,7 @@ export const RolesPage = (props: RolesProps & { readonly vacancies: readonly Vac
 export const SeasonsPage = ({ page, campaigns }: ListProps<Season> & { readonly campaigns: readonly Campaign[] }) => {
   const { language } = usePageContext();
   return (
-    <SectionLayout title={registryMessages[language].seasons.title}>
-      <p>
-        <ButtonLink href={routes.newSeason()}>{sectionMessages[language].links.newSeason}</ButtonLink>
-      </p>
+    <SectionLayout title={registryMessages[language].seasons.title} actions={[{ href: routes.newSeason(), text: sectionMessages[language].links.newSeason }]}>
       <SeasonsTable seasons={page.items} campaigns={campaigns} />
       <Pager page={page} />
     </SectionLayout>
@@ -78,7 +74,7 @@ export const SeasonsPage = ({ page, campaigns }: ListProps<Season> & { readonly 
 export const ClustersPage = ({ view }: { readonly view: ClustersView }) => {
   const { language } = usePageContext();
   return (
-    <SectionLayout title={sectionMessages[language].titles.clusters}>
+    <SectionLayout title={sectionMessages[language].titles.clusters} actions={[{ href: routes.registryCluster(view.year, "new"), text: registryMessages[language].clusters.add(view.year) }]}>
       <RegistryClusters view={view} />
     </SectionLayout>
   );
@@ -87,12 +83,9 @@ export const ClustersPage = ({ view }: { readonly view: ClustersView }) => {
 export const CampaignsPage = ({ day, page }: ListProps<Campaign>) => {
   const { language } = usePageContext();
   return (
-    <SectionLayout title={registryMessages[language].campaigns.title}>
+    <SectionLayout title={registryMessages[language].campaigns.title} actions={[{ href: routes.campaigns(), text: sectionMessages[language].links.pledges }]}>
       <CampaignsTable day={day} campaigns={page.items} />
       <Pager page={page} />
-      <div class="acts">
-        <a href={routes.campaigns()}>{sectionMessages[language].links.pledges}</a>
-      </div>
     </SectionLayout>
   );
 };
@@ -105,11 +98,7 @@ export const RegulationsPage = ({
 }: ListProps<VoteRegulation> & { readonly regulations: readonly VoteRegulation[] }) => {
   const { language } = usePageContext();
   return (
-    <SectionLayout title={sectionMessages[language].titles.regulations}>
-      <div class="acts">
-        <ButtonLink href={routes.newRegulation()}>{regulationMessages[language].title}</ButtonLink>
-        <a href={routes.registryLaw()}>{lawMessages[language].title}</a>
-      </div>
+    <SectionLayout title={sectionMessages[language].titles.regulations} actions={[{ href: routes.newRegulation(), text: regulationMessages[language].title }, { href: routes.registryLaw(), text: lawMessages[language].title }]}>
       {page.total > 0 && (
         <>
           <h2>{registryMessages[language].regulations.title}</h2>
@@ -133,12 +122,7 @@ export const MergersPage = ({
   const { titles, mergers: messages } = sectionMessages[language];
   const canMerge = isAdministrator(pageContext);
   return (
-    <SectionLayout title={titles.mergers}>
-      {canMerge && (
-        <p>
-          <ButtonLink href={routes.newMerger()}>{mergeMessages[language].title}</ButtonLink>
-        </p>
-      )}
+    <SectionLayout title={titles.mergers} actions={[canMerge && { href: routes.newMerger(), text: mergeMessages[language].title }]}>
       <DataTable
         caption={titles.mergers}
         captionHidden

@@ -1,6 +1,5 @@
 import { BulletList } from "#functions/platform/components/bullet-list.tsx";
 import { DataTable } from "#functions/platform/components/data-table.tsx";
-import { ButtonLink } from "#functions/platform/components/forms/button.tsx";
 import { SelectField } from "#functions/platform/components/forms/field.tsx";
 import { FilterRow } from "#functions/platform/components/forms/filter-row.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
@@ -44,7 +43,10 @@ export const FairnessReportPage = ({ report, years }: Props) => {
           <p>{messages.shortened.next(from, to)}</p>
         </Notice>
       )}
-      <PageHead title={messages.title} caption={messages.over(awardLabel, from, to)} lead={messages.lead} />
+      <PageHead title={messages.title} caption={messages.over(awardLabel, from, to)} lead={messages.lead} actions={[
+          { href: `${routes.fairnessSheet()}?${fairnessPeriodQuery(period)}`, text: messages.download },
+          { href: routes.resultsReport(), text: messages.other },
+        ]} />
       <PeriodFilter report={report} years={years} />
       {isEmpty && (
         <Notice kind="info" title={messages.nothing.title}>
@@ -53,12 +55,6 @@ export const FairnessReportPage = ({ report, years }: Props) => {
       )}
       <p>{messages.basis(nominated, report.awards, formatShortDate(asOf))}</p>
       {withoutProvince > 0 && <p>{messages.withoutProvince(withoutProvince)}</p>}
-      <p class="acts">
-        <ButtonLink kind="secondary" href={`${routes.fairnessSheet()}?${fairnessPeriodQuery(period)}`}>
-          {messages.download}
-        </ButtonLink>
-        <a href={routes.resultsReport()}>{messages.other}</a>
-      </p>
       {!isEmpty && (
         <>
           <RotationSection report={report} />

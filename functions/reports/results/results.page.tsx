@@ -1,5 +1,4 @@
 import { DataTable } from "#functions/platform/components/data-table.tsx";
-import { ButtonLink } from "#functions/platform/components/forms/button.tsx";
 import { SelectField } from "#functions/platform/components/forms/field.tsx";
 import { FilterRow } from "#functions/platform/components/forms/filter-row.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
@@ -30,7 +29,11 @@ export const ResultsPage = ({ results, years }: Props) => {
   const query = resultsPeriodQuery(period);
   return (
     <Layout title={messages.title} width="board">
-      <PageHead title={messages.title} caption={messages.period(period)} lead={messages.lead} />
+      <PageHead title={messages.title} caption={messages.period(period)} lead={messages.lead} actions={[
+          { href: `${routes.resultsFile("report.docx")}?${query}`, text: messages.word, isPrimary: true },
+          { href: `${routes.resultsFile("sheet.xlsx")}?${query}`, text: messages.sheet },
+          { href: routes.fairnessReport(), text: messages.other },
+        ]} />
       <FilterRow action={routes.resultsReport()} label={messages.filter.label}>
         <SelectField
           name="year"
@@ -45,13 +48,6 @@ export const ResultsPage = ({ results, years }: Props) => {
           options={yearParts.map((part) => ({ value: part, label: messages.parts[part] }))}
         />
       </FilterRow>
-      <p class="acts">
-        <ButtonLink href={`${routes.resultsFile("report.docx")}?${query}`}>{messages.word}</ButtonLink>
-        <ButtonLink kind="secondary" href={`${routes.resultsFile("sheet.xlsx")}?${query}`}>
-          {messages.sheet}
-        </ButtonLink>
-        <a href={routes.fairnessReport()}>{messages.other}</a>
-      </p>
       {asOf < lastDayOfPeriod(period) && <p class="hint">{messages.running(formatShortDate(asOf))}</p>}
       {results.changes.length > 0 && (
         <Notice kind="warning" title={messages.changed}>

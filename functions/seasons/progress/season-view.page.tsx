@@ -64,11 +64,12 @@ export const SeasonLayout = ({ view, parent, edits, notice, aside, children }: P
         title={season.name}
         caption={[<a href={parent.href}>{parent.text}</a>, ` · ${registryMessages[language].seasonKinds[season.kind]}`]}
         lead={`${intake}${result} ${lead.open(sumCounts(counts))}`}
+        actions={edits}
       />
       <div class="dossier season">
         <div>
           <div class="card">
-            <div class={next.kind === "late" ? "status lead-head is-stalled" : "status lead-head"}>
+            <div class={next.kind === "late" ? "status next-step is-stalled" : "status next-step"}>
               <div>
                 <p class="over">{heads[next.kind]}</p>
                 <h2>{next.title}</h2>
@@ -87,7 +88,7 @@ export const SeasonLayout = ({ view, parent, edits, notice, aside, children }: P
           {hasPapers(season) && <Papers {...view} />}
           <Votes {...view} />
           {aside}
-          <About {...view} edits={edits} />
+          <About {...view} />
         </div>
       </div>
       {children}
@@ -137,7 +138,7 @@ export const RecordsCard = ({ title, none, items, next, parameter }: RecordsProp
   </section>
 );
 
-const About = ({ season, campaignName, edits }: SeasonView & Pick<Props, "edits">) => {
+const About = ({ season, campaignName }: SeasonView) => {
   const { language } = usePageContext();
   const { about } = progressMessages[language];
   const awards = season.awards.filter(isAwardCode).map((award) => shortAwardName(award)[language]);
@@ -155,13 +156,6 @@ const About = ({ season, campaignName, edits }: SeasonView & Pick<Props, "edits"
           {value}
         </p>
       ))}
-      {edits.length > 0 && (
-        <div class="acts links">
-          {edits.map(({ href, text }) => (
-            <a href={href}>{text}</a>
-          ))}
-        </div>
-      )}
     </section>
   );
 };

@@ -1,6 +1,5 @@
 import { awardeeMessages } from "#functions/decisions/awardees/awardees.messages.ts";
-import { EarlierAwardsLink } from "#functions/platform/components/earlier-awards-link.tsx";
-import { ButtonLink } from "#functions/platform/components/forms/button.tsx";
+import { earlierAwardsAction } from "#functions/platform/components/earlier-awards-link.tsx";
 import { SelectField } from "#functions/platform/components/forms/field.tsx";
 import { FilterRow } from "#functions/platform/components/forms/filter-row.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
@@ -36,30 +35,20 @@ export function RegisterPage({ title, caption, note, view, choices = [], hasCert
   const ordered = "unit" in view ? lines : lines.toSorted((a, b) => compareNames(a.province, b.province));
   return (
     <Layout title={title} width="board">
-      <div class="lead-head">
-        <PageHead title={title} caption={caption} lead={messages.lead} />
-        <div class="row-acts">
-          {"decision" in view && hasCertificates && (
-            <ButtonLink href={routes.decisionCertificatesPdf(view.decision)} download>
-              {messages.certificates}
-            </ButtonLink>
-          )}
-          {"decision" in view && (
-            <ButtonLink href={routes.decisionAwardeesSheet(view.decision)} kind="secondary" download>
-              {awardeeMessages[language].download}
-            </ButtonLink>
-          )}
-          {"year" in view &&
-            [view.year - 1, view.year + 1].map((year) => (
-              <a href={awardsPath({ ...view, year })}>{messages.year(year)}</a>
-            ))}
-          {!("decision" in view) && lines.length > 0 && (
-            <a href={awardsPath(view, routes.awardsSheet)} download>
-              {messages.download}
-            </a>
-          )}
-        </div>
-      </div>
+      <PageHead
+        title={title}
+        caption={caption}
+        lead={messages.lead}
+        actions={[
+          "decision" in view && hasCertificates && { href: routes.decisionCertificatesPdf(view.decision), text: messages.certificates, download: true, isPrimary: true },
+          "decision" in view
+            ? { href: routes.decisionAwardeesSheet(view.decision), text: awardeeMessages[language].download, download: true }
+            : lines.length > 0 && { href: awardsPath(view, routes.awardsSheet), text: messages.download, download: true },
+          ...("year" in view ? [view.year - 1, view.year + 1].map((year) => ({ href: awardsPath({ ...view, year }), text: messages.year(year) })) : []),
+          "unit" in view && earlierAwardsAction(language, view.unit),
+          "year" in view && note === undefined && earlierAwardsAction(language),
+        ]}
+      />
       {"year" in view && choices.length > 1 && (
         <FilterRow action={routes.awards()} label={messages.filter}>
           <input type="hidden" name="year" value={view.year} />
@@ -73,8 +62,6 @@ export function RegisterPage({ title, caption, note, view, choices = [], hasCert
         <RegisterTable caption={title} groups={Map.groupBy(ordered, getGroup)} />
       )}
       <PageLinks next={next} />
-      {"unit" in view && <EarlierAwardsLink unitId={view.unit} />}
-      {"year" in view && note === undefined && <EarlierAwardsLink />}
     </Layout>
   );
 }

@@ -41,13 +41,16 @@ export const DraftSlot = (props: Props) => {
   const forms = takesFiles
     ? props.forms.filter((form) => form.slot === slot && !(isPending && form.replaces === "all"))
     : undefined;
+  // Who is awaited comes before the alternative of a signed paper.
+  const isAwaited = entry.state === "asked";
   return (
     <SlotCard entry={entry} uploadStatus={uploadStatus}>
       {slot === "whole-dossier" && <p>{whole.upload(nameScannedPapers(nomination.award, isScored, language))}</p>}
       {entry.isCovered && <p>{whole.covered}</p>}
       <SlotFiles uploadUrl={uploadUrl} entry={entry} forms={forms} />
+      {isAwaited && <Generation {...props} />}
       {forms && <SlotUploads uploadUrl={uploadUrl} entry={entry} forms={forms} isNext={props.isNext} />}
-      {isGeneratedSlot(slot) && <Generation {...props} />}
+      {isGeneratedSlot(slot) && !isAwaited && <Generation {...props} />}
       {byScale && <Points {...props} />}
     </SlotCard>
   );

@@ -1,6 +1,7 @@
 import { locatedMessages } from "#functions/nominations/list/located.messages.ts";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { PhoneLink } from "#functions/platform/components/phone-link.tsx";
+import { SiteSearch } from "#functions/platform/components/site-search.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { linkMessages } from "#functions/platform/messages/links.messages.ts";
 import { findDeskSeat } from "#functions/platform/pure/permissions.ts";
@@ -57,18 +58,23 @@ type Props = {
 };
 
 export const SearchPage = ({ text, now, problem, results }: Props) => {
-  const messages = searchMessages[usePageContext().language];
+  const { language, viewer } = usePageContext();
+  const messages = searchMessages[language];
+  const offersRegistry = results && !results.decisions?.[0] && findDeskSeat(viewer) !== undefined;
+  const registryHref = `${routes.registry()}?q=${encodeURIComponent(text)}&anywhere=yes#units`;
   const title = problem === "empty" || problem === "long" ? messages.title : messages.results(text);
   return (
     <Layout title={title} width="board">
-      <PageHead title={title} lead={problem && messages.problems[problem]} />
+      <PageHead title={title} lead={problem && messages.problems[problem]} actions={[offersRegistry && { href: registryHref, text: messages.inRegistry }]} />
+      {/* On a phone, the header's field is inside its menu. */}
+      <div class="narrow-only"><SiteSearch /></div>
       {results && <Results {...results} text={text} now={now} />}
     </Layout>
   );
 };
 
 const Results = (props: SearchResults & Pick<Props, "now" | "text">) => {
-  const { language, viewer } = usePageContext();
+  const { language } = usePageContext();
   const { decisions = [], units, people, nominees, awards = [], hasMore, text, now } = props;
   const { withoutDossier, year: formatYear } = registerMessages[language];
   const messages = searchMessages[language];
@@ -110,11 +116,6 @@ const Results = (props: SearchResults & Pick<Props, "now" | "text">) => {
         </section>
       )}
       {hasMore && <p>{messages.more}</p>}
-      {decisions.length === 0 && findDeskSeat(viewer) && (
-        <p>
-          <a href={`${routes.registry()}?q=${encodeURIComponent(text)}&anywhere=yes#units`}>{messages.inRegistry}</a>
-        </p>
-      )}
     </>
   );
 };
@@ -126,7 +127,7 @@ const DecisionSection = ({ id, number, date, dossiers, dossierCount, now }: Deci
   const href = findDeskSeat(viewer) ? routes.decision(id) : routes.verifyDecision(number, yearOf(date));
   return (
     <section>
-      <h2>
+      <h2 class="action">
         <a href={href}>{title}</a>
       </h2>
       {dossiers.length > 0 && <LocatedTable caption={title} dossiers={dossiers} now={now} />}
@@ -149,7 +150,7 @@ const UnitSection = ({
   return (
     <section>
       <h2>
-        <a href={href}>{unit.name}</a>, {unit.province}
+        <a class="action" href={href}>{`${unit.name}, ${unit.province}`}</a>
       </h2>
       {unit.calledBefore?.[0] && <p class="muted">{messages.formerly(unit.calledBefore.join("; "))}</p>}
       {successor && <p>{messages.mergedInto(successor.name)}</p>}

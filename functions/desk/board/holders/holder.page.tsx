@@ -1,8 +1,6 @@
 import { PageLinks } from "#functions/platform/components/page-links.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
-import { keepListFilter } from "#functions/platform/pure/list-filter.ts";
 import { sumCounts } from "#schemas/rules/open-counts.rules.ts";
-import { bulkUrl } from "../../actions/bulk-action.rules.ts";
 import { deskUrl, toFilterStage } from "../desk-filter.rules.ts";
 import { DeskTable } from "../desk-table.page.tsx";
 import { deskMessages } from "../desk.messages.ts";
@@ -14,8 +12,7 @@ export type OpenedQueue = { readonly items: readonly DeskRow[]; readonly next: s
 
 /** Renders one holder's row, and below it a page of that holder's nominations. */
 export const OpenedHolder = (props: HolderListProps & { readonly queue: OpenedQueue }) => {
-  const pageContext = usePageContext();
-  const { language } = pageContext;
+  const { language } = usePageContext();
   const { rows, filter, queue } = props;
   const messages = deskMessages[language];
   const [row] = rows;
@@ -35,12 +32,6 @@ export const OpenedHolder = (props: HolderListProps & { readonly queue: OpenedQu
       )}
       {queue.items.length > 0 && <DeskTable rows={queue.items} />}
       <PageLinks next={queue.next} />
-      <div class="acts">
-        {queue.items.length > 1 && (
-          <a href={keepListFilter(bulkUrl(queue.items), pageContext)}>{messages.holders.bulk}</a>
-        )}
-        <a href={deskUrl(filter)}>{messages.holders.back}</a>
-      </div>
     </>
   );
 };

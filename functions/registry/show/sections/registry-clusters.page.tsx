@@ -56,7 +56,7 @@ export const RegistryClusters = ({ view: { year, years, clusters, missingCluster
       {missingClusters.length > 0 && (
         <>
           <p>{messages.again(year - 1)}</p>
-          <ul>
+          <ul class="action">
             {missingClusters.map(({ id, name }) => (
               <li>
                 <a href={routes.registryCluster(year, id)}>{name}</a>
@@ -65,9 +65,6 @@ export const RegistryClusters = ({ view: { year, years, clusters, missingCluster
           </ul>
         </>
       )}
-      <p>
-        <a href={routes.registryCluster(year, "new")}>{messages.add(year)}</a>
-      </p>
       {otherYears.length > 0 && (
         <p>
           {messages.otherYears}{" "}
