@@ -44,6 +44,7 @@ import { ActionNotice, StatusSummary } from "./status.page.tsx";
 import type { NominationView } from "./status.rules.ts";
 import { TakeOverCard } from "./take-over.page.tsx";
 import { HistoryCard } from "./timeline/history.page.tsx";
+import { isAlarming } from "./trace/trace.rules.ts";
 import { DossierTrack } from "./track.page.tsx";
 import { FactConfirmationSection } from "./written-facts.page.tsx";
 
@@ -89,7 +90,7 @@ export const ShowNominationPage = (view: Props) => {
       <OpenQuestionNotice {...view} />
       <div class="card">
         {!award && (
-          <div class={`status ${isReturned ? "is-returned" : view.trace?.stall ? "is-stalled" : ""}`}>
+          <div class={`status ${isReturned ? "is-returned" : isAlarming(view.trace?.stall) ? "is-stalled" : ""}`}>
             <StatusSummary {...view} />
             {hasTasks && <NextCorrectionButton {...view} />}
           </div>
@@ -197,7 +198,7 @@ const FrozenNotice = (view: NominationView) => {
   const lines = is.desk && !is.owner ? [fact] : [fact, ...advice];
   return (
     <>
-      <Notice kind="info" title={messages.notice.title}>
+      <Notice kind="warning" title={messages.notice.title}>
         {lines.map((line) => (
           <p>{line}</p>
         ))}

@@ -12,6 +12,7 @@ import { formatLongDate, formatShortDate, toLocalDate } from "#schemas/values/da
 import { workingDaysBetween } from "#schemas/values/working-days.ts";
 import type { NominationView } from "./status.rules.ts";
 import { traceMessages } from "./trace/trace.messages.ts";
+import { isAlarming } from "./trace/trace.rules.ts";
 
 type Step = NominationView["trackSteps"][number];
 
@@ -55,7 +56,7 @@ function describeCurrentStep(view: NominationView): Omit<TrackStage, "title"> {
   const mayAct = viewer !== undefined && trace?.work?.mayAct?.(viewer) !== false;
   const isYours =
     nomination.state === "in-stage" ? mayAct && holders.some(({ id }) => id === viewer.person.id) : is.owner;
-  const state = isYours ? "yours" : trace?.stall || isBlocked(nomination) ? "stalled" : "current";
+  const state = isYours ? "yours" : isAlarming(trace?.stall) ? "stalled" : isBlocked(nomination) ? "held" : "current";
   const who = holder ? [trace?.people[0]?.name ?? holder.person ?? holder.organisationName] : [];
   if (!trace?.deadline) return { state, notes: who };
   const { due, isOverdue } = trace.deadline;

@@ -170,6 +170,7 @@ it("restores a draft after a closed tab, beside text saved since, until it is di
   await page.locator("#methods").fill(texts.methods);
   expect(await countDrafts(page)).toBe(1);
   await page.getByRole("link", { name: "Mục lục", exact: true }).click();
+  await page.locator("#menu summary").click();
   await Promise.all([page.waitForEvent("load"), page.getByRole("button", { name: "Đăng xuất" }).click()]);
   expect(await countDrafts(page)).toBe(0);
 });

@@ -124,7 +124,7 @@ export const SignDecisionPage = (props: Props) => {
         </div>
         <section aria-label={messages.textTitle}>
           <p>{messages.asks(due)}</p>
-          <p class="narrow-only">
+          <p class="action narrow-only">
             <a href="#your-answer">{messages.toAnswer}</a>
           </p>
           <DecisionText paper={paper} />

@@ -14,9 +14,9 @@ export const Pipeline = ({ piles, unit }: { readonly piles: readonly Pile[]; rea
     <ol class="roster pipeline" aria-label={deskMessages[usePageContext().language].pipeline.label}>
       {piles
         .filter(({ runs }) => countMarks(runs) > 0)
-        .map(({ title, notes = [], href, runs }) => {
+        .map(({ title, notes = [], heldNote, href, runs }) => {
           const scaled = scaleRuns(runs, unit);
-          const label = [title, ...notes.map((note) => [" ", <span class="marks">{note}</span>])];
+          const label = [title, ...notes.map((note) => [" ", <span class="marks">{note}</span>]), heldNote && [" ", <span class="marks is-held">{heldNote}</span>]];
           return (
             <li>
               <b>{countMarks(runs)}</b> {href === undefined ? <span>{label}</span> : <a href={href}>{label}</a>}

@@ -10,6 +10,8 @@ import { deskMessages } from "./desk.messages.ts";
 export type Pile = {
   readonly title: string;
   readonly notes?: readonly string[];
+  /** Counts the dossiers on hold, which are not late. */
+  readonly heldNote?: string | undefined;
   readonly href: string | undefined;
   readonly runs: MarkRuns;
 };
@@ -32,8 +34,8 @@ export const buildPipeline = (
       notes: [
         ...(overdue > 0 ? [messages.overdue(overdue)] : []),
         ...(undecided > 0 ? [messages.stalled(undecided)] : []),
-        ...(held > 0 ? [messages.held(held)] : []),
       ],
+      heldNote: held > 0 ? messages.held(held) : undefined,
       href: hrefOf(stage),
       runs: [
         ["open", sumCounts(here) - overdue],

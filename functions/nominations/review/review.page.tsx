@@ -77,7 +77,7 @@ export const ReviewPage = (props: Props) => {
       />
       <OnHoldNotice {...props} />
       <NoFlagNotice group={props.fullGroup} />
-      <p class="narrow-only">
+      <p class="action narrow-only">
         <a href="#your-answer">{messages.toAnswer}</a>
       </p>
       <Beside documents={<Dossier {...props} />} title={messages.answer} isScoring={isScoring}>

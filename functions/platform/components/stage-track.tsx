@@ -5,8 +5,8 @@ import { usePageContext } from "./use-page-context.ts";
 
 export type TrackStage = {
   readonly title: string;
-  /** `yours` and `stalled` are kinds of `current`. */
-  readonly state: "done" | "current" | "yours" | "stalled" | "returned" | "todo" | "stopped";
+  /** `yours`, `stalled` and `held` are kinds of `current`. */
+  readonly state: "done" | "current" | "yours" | "stalled" | "held" | "returned" | "todo" | "stopped";
   /** Short lines below the title: the result and date, or the holder and deadline. */
   readonly notes?: readonly string[];
   readonly tag?: Child;
@@ -16,6 +16,7 @@ export type TrackStage = {
 const icons: Readonly<Partial<Record<TrackStage["state"], IconName>>> = {
   done: "check",
   stalled: "alert",
+  held: "pause",
   returned: "back",
   stopped: "cross",
 };
@@ -28,7 +29,7 @@ export const StageTrack = ({ stages }: Props) => {
     <ol class="track">
       {stages.map(({ title, state, notes = [], tag }, index) => {
         const icon = icons[state];
-        const isCurrent = state === "current" || state === "yours" || state === "stalled";
+        const isCurrent = ["current", "yours", "stalled", "held"].includes(state);
         return (
           <li class={`is-${state}`} aria-current={isCurrent ? "step" : undefined}>
             <span class="node" aria-hidden="true">

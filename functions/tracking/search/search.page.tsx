@@ -68,14 +68,14 @@ export const SearchPage = ({ text, now, problem, results }: Props) => {
       <PageHead title={title} lead={problem && messages.problems[problem]} actions={[offersRegistry && { href: registryHref, text: messages.inRegistry }]} />
       {/* On a phone, the header's field is inside its menu. */}
       <div class="narrow-only"><SiteSearch /></div>
-      {results && <Results {...results} text={text} now={now} />}
+      {results && <Results {...results} now={now} />}
     </Layout>
   );
 };
 
-const Results = (props: SearchResults & Pick<Props, "now" | "text">) => {
+const Results = (props: SearchResults & Pick<Props, "now">) => {
   const { language } = usePageContext();
-  const { decisions = [], units, people, nominees, awards = [], hasMore, text, now } = props;
+  const { decisions = [], units, people, nominees, awards = [], hasMore, now } = props;
   const { withoutDossier, year: formatYear } = registerMessages[language];
   const messages = searchMessages[language];
   const isEmpty = decisions.length + units.length + people.length + nominees.length + awards.length === 0;

@@ -19,7 +19,7 @@ import { workingDaysBetween } from "#schemas/values/working-days.ts";
 import type { Deadline } from "#schemas/work/obligation.ts";
 import type { NominationView } from "../status.rules.ts";
 import { traceMessages } from "./trace.messages.ts";
-import { describeWait, type HolderContact } from "./trace.rules.ts";
+import { describeWait, type HolderContact, isAlarming } from "./trace.rules.ts";
 
 const shortDay = (at: Instant) => formatShortDate(toLocalDate(at));
 
@@ -68,7 +68,7 @@ export const TraceSection = (view: NominationView) => {
     <section class="trace" aria-labelledby="trace">
       <h2 id="trace">
         {stall ? (
-          <StateTag shape="alert" text={formatStallReason(stall, nomination, language)} />
+          <StateTag shape={isAlarming(stall) ? "alert" : "info"} text={formatStallReason(stall, nomination, language)} />
         ) : (
           describeWait(nomination, trace, language)
         )}

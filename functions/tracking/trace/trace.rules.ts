@@ -39,6 +39,9 @@ export type Trace = {
   readonly isOwnCase: boolean;
 };
 
+/** A question to a unit or an office is an ordinary wait. Past the stage's deadline, the stall is `overdue`. */
+export const isAlarming = (stall: Stall | undefined): boolean => stall !== undefined && stall.kind !== "asked";
+
 /** Says what a nomination that has not stalled is waiting for. */
 export const describeWait = (nomination: Nomination, { work, session }: Trace, language: Language): string => {
   const { waitsFor } = traceMessages[language];
