@@ -33,7 +33,7 @@ export const VerifyEmailPage = ({ paths, formInput, code = "", refused }: Props)
       <section aria-labelledby="no-mail">
         <h2 id="no-mail">{messages.missingTitle}</h2>
         {email === "" ? (
-          <p>
+          <p class="action">
             <a href={paths.form}>{messages.startAgain}</a>
           </p>
         ) : (

@@ -129,12 +129,12 @@ export const EntriesToConfirmPage = ({ units, waiting }: ToConfirmProps) => {
       <PageHead title={title} />
       {waiting && <EntryTable rows={waiting} caption={title} empty={messages.nothingToConfirm} />}
       {units.map(({ id, name }) => (
-        <p>
+        <p class="action">
           <a href={routes.unitEarlierAwards(id)}>{messages.forUnit(name)}</a>
         </p>
       ))}
       {waiting && (
-        <p>
+        <p class="action">
           <a href={routes.registryOrganisations()}>{messages.otherUnits}</a>
         </p>
       )}

@@ -62,7 +62,7 @@ export const EntryPage = (props: Props) => {
       <PendingUploads status={uploadStatus} />
       <PageHead title={title} caption={corrects ? correcting.title : messages.title} />
       {replacedBy !== undefined && (
-        <p>
+        <p class="action">
           <a href={routes.earlierAward(replacedBy)}>{correcting.replaced}</a>
         </p>
       )}
@@ -105,21 +105,21 @@ export const EntryPage = (props: Props) => {
       <Scan {...props} />
       <Actions {...props} />
       {props.correctionPath !== undefined && (
-        <p>
+        <p class="action">
           <a href={props.correctionPath}>{correcting.start}</a>
         </p>
       )}
       {/* A paper's award that is declared again would be missing from the year's report. */}
       {entry.state !== "draft" && !entry.source && !corrects && !props.actions.includes("confirm") && (
-        <p>
+        <p class="action">
           <a href={`${unitPath}?from=${entry.id}#add`}>{isVoided(entry) ? messages.again : messages.another}</a>
         </p>
       )}
-      <p>
+      <p class="action">
         <a href={unitPath}>{messages.forUnit(unit.name)}</a>
       </p>
       {entry.answered?.by.id === pageContext.viewer?.person.id && (
-        <p>
+        <p class="action">
           <a href={routes.earlierAwards()}>{messages.toConfirm}</a>
         </p>
       )}

@@ -47,7 +47,7 @@ export const NewAwards = ({ awards, isCut, caption, isFirst }: Props) => {
                     <span class="facts optional">{`${number} ${first.decisionNumber ?? ""}`}</span>
                   </h2>
                   {id !== undefined && (
-                    <p>
+                    <p class="action">
                       <a href={routes.decisionCertificatesPdf(id)} download="">
                         {downloadCertificate}
                       </a>

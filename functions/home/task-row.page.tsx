@@ -45,7 +45,7 @@ export const TaskListItem = (props: Props) => {
         {notes.length > 0 && <p>{notes.join(" ")}</p>}
         {task.kind === "bloc" && <AwardRefusalLinks task={task} />}
         {task.kind === "noPlace" && task.nomination && (
-          <p>
+          <p class="action">
             <a href={routes.provinceSeason(task.nomination.seasonId)}>{messages.allowMorePlaces}</a>
           </p>
         )}
@@ -74,7 +74,7 @@ const AwardRefusalLinks = ({ task }: Pick<Props, "task">) => {
   return (
     <>
       {others.slice(0, maxAwardRefusalLinks).map(({ subject }) => (
-        <p>
+        <p class="action">
           <a href={routes.deskNominationRefuse(subject.id)}>{taskMessages[language].refuseWithoutBloc(subject.name)}</a>
         </p>
       ))}

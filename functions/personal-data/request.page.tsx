@@ -90,7 +90,7 @@ export const DataSubjectPage = ({ subject, obstacle, form }: DataSubjectProps) =
       ) : (
         <p>{messages.obstacles[obstacle]}</p>
       )}
-      <p>
+      <p class="action">
         <a href={path}>{messages.back}</a>
       </p>
     </Layout>

@@ -50,7 +50,7 @@ export const Proposed = ({ nomination, is }: NominationView) => {
         <p>{formatAnswerCitation(answer, language)}.</p>
         <p>{voidedNext}</p>
         {(is.desk || is.reviewer || (is.owner && !is.writer)) && (
-          <p>
+          <p class="action">
             <a href={routes.earlierAward(voidedGrantId)}>{voidedWhy}</a>
           </p>
         )}

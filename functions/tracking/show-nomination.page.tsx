@@ -124,7 +124,7 @@ export const ShowNominationPage = (view: Props) => {
       {is.owner &&
         nomination.state !== "closed" &&
         (!is.writer || nomination.state === "draft" || isPaperDossier(nomination)) && (
-          <p>
+          <p class="action">
             <a href={routes.nominationWithdraw(nomination.id)}>
               {nomination.state === "draft" ? messages.discard : messages.withdraw}
             </a>
@@ -172,7 +172,7 @@ const StaffAwardPage = (view: Props & { readonly decision: Decision }) => {
             <QuestionsSection {...view} />
             <SubmittedVersions {...view} />
           </div>
-          <p>
+          <p class="action">
             <a href={awardsPath({ decision: decision.id })}>{messages.seeDecision}</a>
           </p>
         </div>

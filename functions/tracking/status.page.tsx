@@ -120,7 +120,7 @@ const Returned = (view: NominationView) => {
           </p>
         )}
         {is.owner && stage && <p>{messages.returnedLead(getStageTitles(stage.name, nomination).title[language])}</p>}
-        <p>
+        <p class="action">
           <a href={routes.nominationReturnNoticePdf(nomination.id, nomination.visit)}>{messages.returnNotice}</a>
         </p>
       </section>
@@ -166,7 +166,7 @@ const InStage = (view: NominationView) => {
         <Notice kind="info" title={messages.noCluster(season.year)}>
           <p>{messages.noClusterNext}</p>
           {is.desk && (
-            <p>
+            <p class="action">
               <a href={`${routes.registry()}?year=${season.year}#clusters`}>{messages.seeClusters}</a>
             </p>
           )}
@@ -196,12 +196,12 @@ const Closed = ({ nomination, amended }: NominationView) => {
       )}
       {!revoked && <p>{messages.endedNext[ending]}</p>}
       {number !== undefined && (
-        <p>
+        <p class="action">
           <a href={verifyPathForCitation(number, toLocalDate(nomination.since))}>{messages.seeDecision(number)}</a>
         </p>
       )}
       {state === "held" && (
-        <p>
+        <p class="action">
           <a href={routes.nominationCertificatePdf(nomination.id)}>{messages.certificate}</a>
         </p>
       )}

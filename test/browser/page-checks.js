@@ -87,7 +87,10 @@ const markerProblems = () =>
 
 /** A primary button is one whose fill stands out from the page. */
 const buttonProblems = () => {
-  const readFill = (element) => getComputedStyle(element).backgroundColor.match(/[\d.]+/g).map(Number);
+  const readFill = (element) =>
+    getComputedStyle(element)
+      .backgroundColor.match(/[\d.]+/g)
+      .map(Number);
   const buttons = listVisible("button, .button").filter((button) => getComputedStyle(button).visibility === "visible");
   const filled = buttons.filter((button) => {
     const [red, green, blue, alpha = 1] = readFill(button);
@@ -120,7 +123,9 @@ const rawTextProblems = () =>
 
 /** Reports what breaks the rules of functions/platform/README.md, "Style a page". Needs the light colours. */
 globalThis.styleProblems = () =>
-  [globalThis.headerProblems, markerProblems, buttonProblems, looseLinkProblems, rawTextProblems].flatMap((check) => check());
+  [globalThis.headerProblems, markerProblems, buttonProblems, looseLinkProblems, rawTextProblems].flatMap((check) =>
+    check(),
+  );
 
 /** Reports text in a column so narrow that it has only a few letters on each line. */
 globalThis.squeezedTextProblems = () => {

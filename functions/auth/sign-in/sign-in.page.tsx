@@ -116,12 +116,12 @@ const NoEmailHelp = (props: CodeProps) => {
           <Button kind="secondary">{messages.another}</Button>
         </form>
       )}
-      <p>
+      <p class="action">
         <a href={routes.signIn()} target={props.kept && "_blank"}>
           {email === "" ? messages.another : messages.otherAddress}
         </a>
       </p>
-      <p>
+      <p class="action">
         <a href={routes.join()}>{homeMessages[language].join}</a>
       </p>
     </section>
@@ -165,7 +165,7 @@ export const PasskeySignInPage = ({ returnTo, challenge, refused }: PasskeyProps
         <p role="alert" data-failed></p>
         <Button>{messages.signIn}</Button>
       </form>
-      <p>
+      <p class="action">
         <a href={`${routes.signIn()}?${new URLSearchParams({ to: returnTo }).toString()}`}>{messages.byMail}</a>
       </p>
     </Layout>

@@ -71,7 +71,7 @@ export const LateAdmissionPage = ({ year, search, where, found, own, more, form 
       </form>
       {search !== "" && (more || found.length === 0) && <p role="status">{more ? messages.more : messages.none}</p>}
       {search !== "" && where === "end" && (
-        <p>
+        <p class="action">
           <a href={`${pagePathname(pageContext)}?q=${encodeURIComponent(search)}&anywhere=yes`}>{messages.anywhere}</a>
         </p>
       )}

@@ -37,7 +37,7 @@ export const LaunchCampaignPage = ({ form, yearWithoutClusters }: Props) => {
         <ChooseCampaign form={form} />
         <FormField form={form} name="year" />
         {yearWithoutClusters !== undefined && (
-          <p>
+          <p class="action">
             <a href={`${routes.registry()}?year=${yearWithoutClusters}#clusters`}>
               {messages.clusters(String(yearWithoutClusters))}
             </a>

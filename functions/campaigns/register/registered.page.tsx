@@ -59,7 +59,10 @@ export const RegisteredPage = (props: Props) => {
   if (!year) {
     return (
       <Layout title={messages.none}>
-        <PageHead title={messages.none} actions={[isDesk && { href: launchHref, text: messages.launchFirst, isPrimary: true }]} />
+        <PageHead
+          title={messages.none}
+          actions={[isDesk && { href: launchHref, text: messages.launchFirst, isPrimary: true }]}
+        />
         <Notice kind="info" title={messages.noneYet}>
           <p>{messages.noneNext(pageContext.ownAlliance?.name)}</p>
         </Notice>
@@ -83,8 +86,15 @@ export const RegisteredPage = (props: Props) => {
         actions={[
           { href: `${routes.campaignsSheet()}?year=${year.id}${allianceParam}`, text: messages.download },
           view.alliance && view.unpledged && { href: "#unpledged", text: messages.unpledged.title },
-          isDesk && { href: keepListFilter(`${routes.newCampaign()}?year=${year.id}`, pageContext), text: messages.extend },
-          isDesk && today > year.until && { href: keepListFilter(routes.campaignLate(year.id), pageContext), text: lateAdmissionMessages[language].title },
+          isDesk && {
+            href: keepListFilter(`${routes.newCampaign()}?year=${year.id}`, pageContext),
+            text: messages.extend,
+          },
+          isDesk &&
+            today > year.until && {
+              href: keepListFilter(routes.campaignLate(year.id), pageContext),
+              text: lateAdmissionMessages[language].title,
+            },
           isDesk && { href: launchHref, text: messages.launch },
         ]}
       />

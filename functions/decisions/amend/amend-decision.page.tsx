@@ -60,7 +60,7 @@ export const AmendDecisionPage = (view: AmendView) => {
         </div>
       </Form>
       {only && (
-        <p>
+        <p class="action">
           <a href={routes.decisionAmendment(decisionId, act)}>{messages.one.several}</a>
         </p>
       )}

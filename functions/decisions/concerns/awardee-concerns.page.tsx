@@ -47,7 +47,7 @@ export function toRoster({ listed, dossierUrl }: Omit<Props, "decision">, pageCo
         <>
           {!isOwnCase && <ResolveDuplicateLink id={id} noted={[...concerns]} />}
           {isDesk && concerns.some(({ kind }) => kind === "abolished-address") && (
-            <p>
+            <p class="action">
               <a href={routes.registryOrganisation(nominee.organisationId)}>
                 {awardeeConcernMessages[pageContext.language].correctAddress}
               </a>

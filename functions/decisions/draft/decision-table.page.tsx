@@ -80,7 +80,7 @@ export const DecisionTable = (props: Props) => {
       />
       <PageLinks next={props.nextWaiting} parameter="waiting" label={messages.waitingTitle} />
       {earlierHref !== undefined && (
-        <p>
+        <p class="action">
           <a href={earlierHref}>{messages.earlier}</a>
         </p>
       )}

@@ -66,7 +66,7 @@ export const DecisionsPage = ({ groups, blocked, nextPages, nextSeasons, result,
             <DraftDecisionForm group={group} isFirst={index === 0} />
           ))}
           {nextPages.map(({ name, href }) => (
-            <p>
+            <p class="action">
               <a href={href}>{messages.gatherMore(name)}</a>
             </p>
           ))}

@@ -55,7 +55,7 @@ export function ConfirmCopyPage({ decision, filing, checked, upload, paper, list
       {replacementReason && (
         <Notice kind="warning" title={replacing.confirmTitle}>
           <p>{`${replacing.reason}: ${replacementReason}`}</p>
-          <p>
+          <p class="action">
             <a href={routes.verifyDecisionPdf(decision.number ?? 0, yearOf(decision.date ?? ""))} target="_blank">
               {replacing.current}
             </a>
@@ -69,7 +69,7 @@ export function ConfirmCopyPage({ decision, filing, checked, upload, paper, list
       <div class="even">
         <section aria-labelledby="signed-copy">
           <h2 id="signed-copy">{signedCopy}</h2>
-          <p>
+          <p class="action">
             <a href={href} target="_blank">
               {messages.open}
             </a>

@@ -91,7 +91,7 @@ export function FileCopyPage(props: Props) {
       ) : (
         steps
       )}
-      <p>
+      <p class="action">
         <a href={routes.decision(id)}>{messages.back}</a>
       </p>
     </Layout>

@@ -33,7 +33,7 @@ export const DecisionActions = ({ decision, mayCancel, reminderRefusal }: Props)
   if (state === "signing" || state === "approved") return null;
   if (state === "cancelled") {
     return decision.amends ? null : (
-      <p>
+      <p class="action">
         <a href={`${routes.decisions()}?season=${decision.seasonId}`}>{messages.drawUpAnother}</a>
       </p>
     );

@@ -91,7 +91,7 @@ export function ReplaceCopyPage(props: Props) {
         )}
       </section>
       <ReplacementList replacements={props.replacements} staffPath={path} />
-      <p>
+      <p class="action">
         <a href={routes.decision(decision.id)}>{signing.back}</a>
       </p>
     </Layout>

@@ -116,7 +116,7 @@ const RecordCard = ({ decision: { approval, external }, passkeyCount }: Props) =
       {passkeyCount === 0 && (
         <Fold title={messages.passkey.title}>
           <p>{messages.passkey.why}</p>
-          <p>
+          <p class="action">
             <a href={routes.passkeys()}>{messages.passkey.add}</a>
           </p>
         </Fold>

@@ -28,7 +28,7 @@ export const ComparisonNotice = ({ compared }: ComparisonNoticeProps) => {
     return (
       <Notice kind="warning" title={title}>
         <p>{next(number)}</p>
-        <p>
+        <p class="action">
           <a href={path}>{messages.seeOther(number)}</a>
         </p>
       </Notice>

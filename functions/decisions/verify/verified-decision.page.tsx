@@ -69,7 +69,7 @@ export const VerifiedDecisionPage = (props: Props) => {
       )}
       <ReplacementList replacements={facts?.replacements ?? []} />
       {file && <CompareForm action={pagePathname(pageContext)} size={file.size} />}
-      <p>
+      <p class="action">
         <a href={routes.verify()}>{messages.again}</a>
       </p>
     </Layout>

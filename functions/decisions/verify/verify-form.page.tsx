@@ -149,7 +149,7 @@ export const FileProblemPage = ({ action, message }: FileProblemPageProps) => {
       <ErrorSummary errors={errors} />
       <PageHead title={messages.compareAct} />
       <CompareForm action={action} errors={errors} />
-      <p>
+      <p class="action">
         <a href={routes.verify()}>{messages.again}</a>
       </p>
     </Layout>

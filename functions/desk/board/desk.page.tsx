@@ -80,7 +80,11 @@ export const DeskPage = (props: Props) => {
             href: keepListFilter(routes.deskRemind(), pageContext),
             text: remindLateMessages[language].button(toRemind),
           },
-          queue && queue.items.length > 1 && { href: keepListFilter(bulkUrl(queue.items), pageContext), text: messages.holders.bulk },
+          queue &&
+            queue.items.length > 1 && {
+              href: keepListFilter(bulkUrl(queue.items), pageContext),
+              text: messages.holders.bulk,
+            },
           !queue && { href: `${routes.deskSeason()}?forecast=yes`, text: messages.season },
           hasSheet && { href: deskUrl(filter, {}, routes.deskSheet()), text: messages.download },
           hasSheet && { href: deskUrl(filter, { as: "csv" }, routes.deskSheet()), text: messages.csv },

@@ -16,7 +16,11 @@ export const Pipeline = ({ piles, unit }: { readonly piles: readonly Pile[]; rea
         .filter(({ runs }) => countMarks(runs) > 0)
         .map(({ title, notes = [], heldNote, href, runs }) => {
           const scaled = scaleRuns(runs, unit);
-          const label = [title, ...notes.map((note) => [" ", <span class="marks">{note}</span>]), heldNote && [" ", <span class="marks is-held">{heldNote}</span>]];
+          const label = [
+            title,
+            ...notes.map((note) => [" ", <span class="marks">{note}</span>]),
+            heldNote && [" ", <span class="marks is-held">{heldNote}</span>],
+          ];
           return (
             <li>
               <b>{countMarks(runs)}</b> {href === undefined ? <span>{label}</span> : <a href={href}>{label}</a>}

@@ -31,7 +31,7 @@ export function CorrectionPage({ unit, submission, line, form, openId }: Props) 
       <FormProblems form={form} />
       <PageHead title={messages.title} caption={unit.name} lead={messages.lead} />
       {openId !== undefined && (
-        <p>
+        <p class="action">
           <a href={routes.earlierAward(openId)}>{messages.openIt}</a>
         </p>
       )}

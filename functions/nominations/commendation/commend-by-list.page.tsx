@@ -80,7 +80,7 @@ export const CommendByListPage = (props: CommendByListProps) => {
           <Button>{prepare.act}</Button>
         </div>
       </form>
-      <p>
+      <p class="action">
         <a href={pagePathname(pageContext)}>{issue.back}</a>
       </p>
     </Layout>

@@ -7,7 +7,7 @@ import { warningMessages } from "../eligibility/warnings.messages.ts";
 export const ResolveDuplicateLink = ({ id, noted = [] }: Pick<Nomination, "id" | "noted">) => {
   const { language, viewer } = usePageContext();
   return findDeskSeat(viewer) && noted.some(({ kind }) => kind === "duplicate" || kind === "namesake") ? (
-    <p>
+    <p class="action">
       <a href={routes.deskNominationDuplicate(id)}>{warningMessages[language].resolve}</a>
     </p>
   ) : null;

@@ -67,10 +67,19 @@ export const ListNominationsPage = (props: Props) => {
         title={title}
         lead={mine && !isLaterPage ? leadText(mine, props.isToDoCut) : undefined}
         actions={[
-          mine && { href: routes.newNomination(), text: messages.start, isPrimary: mine.toDo.length === 0 && invited.length === 0 },
+          mine && {
+            href: routes.newNomination(),
+            text: messages.start,
+            isPrimary: mine.toDo.length === 0 && invited.length === 0,
+          },
           waiting && { href: routes.submissions(), text: submissionFactMessages[language].open },
-          props.ownOrganisations.some(({ kind }) => kind !== "unit" && kind !== "national-alliance") && { href: routes.blocs(), text: messages.bloc },
-          ...props.ownOrganisations.filter(wasAwarded(mine)).map(({ id, name }) => ({ href: routes.unitAwards(id), text: messages.awards(name) })),
+          props.ownOrganisations.some(({ kind }) => kind !== "unit" && kind !== "national-alliance") && {
+            href: routes.blocs(),
+            text: messages.bloc,
+          },
+          ...props.ownOrganisations
+            .filter(wasAwarded(mine))
+            .map(({ id, name }) => ({ href: routes.unitAwards(id), text: messages.awards(name) })),
           earlierAwardsAction(language),
         ]}
       />
@@ -90,9 +99,9 @@ export const ListNominationsPage = (props: Props) => {
       <Section {...props} title={messages.written} id="written" nominations={props.written} />
       <PageLinks next={props.nextWritten} parameter="written" label={messages.written} />
       {mine && isEmpty(mine) && (
-          <Notice kind="info" title={messages.none}>
-            <p>{messages.noneNext}</p>
-          </Notice>
+        <Notice kind="info" title={messages.none}>
+          <p>{messages.noneNext}</p>
+        </Notice>
       )}
       {mine && <Section {...props} title={messages.underWay} id="under-way" nominations={mine.underWay} />}
       {mine && <Section {...props} title={messages.ended} id="ended" nominations={mine.ended} />}

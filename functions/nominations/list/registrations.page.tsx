@@ -32,7 +32,7 @@ export const RegistrationNotices = ({ registrations, ownOrganisations }: Props) 
         const unit = ownOrganisations.find(({ id }) => id === unitId)?.name ?? "";
         const href = routes.campaignUnit(year.id, unitId);
         return state === "signed" ? (
-          <p>
+          <p class="action">
             <a href={href}>{messages.registered(year.year, unit)}</a>
           </p>
         ) : (

@@ -160,11 +160,11 @@ const CreatedNominationsPage = (props: CreatedProps) => {
       <CertificateLinks nominations={created} />
       <ListMembers members={created} />
       {created.some(({ state, current }) => state !== "closed" && current === 0) && (
-        <p>
+        <p class="action">
           <a href={`${routes.peopleList(list.id)}?discard`}>{messages.discard.act}</a>
         </p>
       )}
-      <p>
+      <p class="action">
         <a href={routes.nominations()}>{messages.mine}</a>
       </p>
     </Layout>
@@ -247,7 +247,7 @@ export const PeopleListProgressPage = ({ list }: Pick<Props, "list">) => {
   return (
     <Layout title={messages.writing}>
       <PageHead title={messages.writing} lead={messages.writingNext(list.done, list.people)} />
-      <p>
+      <p class="action">
         <a href={pagePathname(pageContext)}>{messages.look}</a>
       </p>
     </Layout>

@@ -66,7 +66,7 @@ export const UploadPeopleListPage = (props: Props) => {
       ) : (
         <UploadSteps {...props} errors={errors} />
       )}
-      <p>
+      <p class="action">
         <a href={routes.newNomination()}>{messages.back}</a>
       </p>
     </Layout>

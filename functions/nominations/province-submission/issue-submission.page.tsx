@@ -103,7 +103,7 @@ export const DrawnSubmissionPage = (props: DrawnProps) => {
         {messages.wordSigning} {messages.wordLimits}
       </p>
       <CertificatesLink {...props} />
-      <p>
+      <p class="action">
         <a href={redrawUrl(props)}>{messages.redraw}</a>
       </p>
       {renderUploads("signed")}

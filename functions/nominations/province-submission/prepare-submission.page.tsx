@@ -104,12 +104,12 @@ export const SubmissionsPage = ({ groups, submissions, listSeasons, preparing, n
       {section(messages.others, others)}
       <PageLinks next={next} />
       {listSeasons.map(({ id, name }) => (
-        <p>
+        <p class="action">
           <a href={`${pagePathname(pageContext)}?commend=${id}`}>{messages.commendByList(name)}</a>
         </p>
       ))}
       {section(messages.sent, submissions.filter(({ state }) => state === "issued").map(toTask))}
-      <p>
+      <p class="action">
         <a href={backUrl}>{messages.backToReviews}</a>
       </p>
     </Layout>

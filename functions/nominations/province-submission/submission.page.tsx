@@ -61,7 +61,7 @@ export const SubmissionLayout = (props: LayoutProps) => {
       <PendingUploads status={uploadStatus} />
       {!uploadStatus?.refresh && <ErrorSummary errors={props.errors} />}
       {props.children}
-      <p>
+      <p class="action">
         <a href={listUrlOf(pageContext)}>{messagesOf(props).issue.back}</a>
       </p>
     </Layout>

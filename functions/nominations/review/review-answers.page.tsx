@@ -55,7 +55,7 @@ export const ReviewAnswers = (props: Props) => {
     <Form form={form} draftChoices>
       {content.stage.stage === "dispatch" && <p>{atDispatch}</p>}
       {!mayRejectInReview(nomination) && (
-        <p>
+        <p class="action">
           <a href={routes.deskNominationRefuse(nomination.id)}>{freezeMessages[language].links.refuse}</a>
         </p>
       )}

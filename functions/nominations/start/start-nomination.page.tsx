@@ -65,7 +65,7 @@ export const StartNominationPage = (props: Props) => {
         <Notice kind="info" title={messages.grantedByOthers}>
           <p>{formatObstacle(props.grantedByOthers, language)}</p>
         </Notice>
-        <p>
+        <p class="action">
           <a href={chooserUrl}>{messages.otherAward}</a>
         </p>
       </Layout>
@@ -176,7 +176,7 @@ const PeopleListLinks = ({ season, choices, award }: Props) => {
       <LinkList items={choices.map((choice) => ({ href: urlIn(choice), title: choice.name }))} />
     </details>
   ) : (
-    <p>
+    <p class="action">
       <a href={urlIn(season)}>{many}</a>
     </p>
   );

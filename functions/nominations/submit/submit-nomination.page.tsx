@@ -125,7 +125,7 @@ export const SubmitNominationPage = (props: Props) => {
         </p>
       )}
       {!ready && (
-        <p>
+        <p class="action">
           <a href={routes.nomination(nomination.id)}>{dossierMessages[language].back}</a>
         </p>
       )}

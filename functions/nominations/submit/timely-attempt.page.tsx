@@ -16,7 +16,7 @@ export const TimelyAttemptNotice = ({ status, isSeasonClosed, submitUrl }: Submi
   const { press, title } = submitMessages[language];
   const at = formatDateTime(status.pressedAt, language);
   const link = pagePathname(pageContext) !== submitUrl && (
-    <p>
+    <p class="action">
       <a href={submitUrl}>{title}</a>
     </p>
   );

@@ -78,7 +78,7 @@ export const ObjectionOutcomePage = ({ outcome, unsaved }: OutcomeProps) => {
         </p>
       )}
       {unsaved && <UnsavedInput form={unsaved} />}
-      <p>
+      <p class="action">
         <a href={routes.nominees()}>{messages.back}</a>
       </p>
     </Layout>

@@ -17,7 +17,7 @@ export const earlierAwardsAction = (language: Language, unitId?: string): Action
 export const EarlierAwardsLink = ({ unitId }: Props) => {
   const { href, text } = earlierAwardsAction(usePageContext().language, unitId);
   return (
-    <p>
+    <p class="action">
       <a href={href}>{text}</a>
     </p>
   );

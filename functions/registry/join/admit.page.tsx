@@ -154,7 +154,7 @@ const BackLink = () => {
   const pageContext = usePageContext();
   const { viewer, language } = pageContext;
   return viewer ? (
-    <p>
+    <p class="action">
       <a href={keepListFilter(routes.registryOrganisations(), pageContext)}>{admitMessages[language].back}</a>
     </p>
   ) : null;

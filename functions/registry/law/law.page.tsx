@@ -88,7 +88,7 @@ export const LawPage = (props: Props) => {
           empty={messages.noSeason}
         />
       </section>
-      <p>
+      <p class="action">
         <a href={routes.registry()}>{messages.registry}</a>
       </p>
     </Layout>

@@ -52,7 +52,7 @@ export const OperationPage = ({ isExternal, certificateExpiresAt }: Props) => {
         )}
       </section>
       <OperatorSection />
-      <p>
+      <p class="action">
         <a href={routes.registry()}>{messages.back}</a>
       </p>
     </Layout>
@@ -67,7 +67,7 @@ const OperatorSection = () => {
     <section aria-labelledby="privacy">
       <h2 id="privacy">{messages.privacy}</h2>
       <Notice kind={isNamed ? "done" : "warning"} title={isNamed ? messages.operatorNamed : messages.operatorMissing}>
-        <p>
+        <p class="action">
           <a href={routes.privacy()}>{messages.readNotice}</a>
         </p>
       </Notice>

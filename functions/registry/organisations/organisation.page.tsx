@@ -1,5 +1,5 @@
-import type { ActionLinks } from "#functions/platform/components/actions.tsx";
 import { locatedMessages } from "#functions/nominations/list/located.messages.ts";
+import type { ActionLinks } from "#functions/platform/components/actions.tsx";
 import { DataTable } from "#functions/platform/components/data-table.tsx";
 import { earlierAwardsAction } from "#functions/platform/components/earlier-awards-link.tsx";
 import { ConfirmStep } from "#functions/platform/components/forms/confirm-step.tsx";
@@ -91,7 +91,10 @@ function listActions(unit: Organisation, pledgeYears: readonly CampaignYear[]): 
     roles.length > 0 && { href: routes.registryOrganisationPeople(unit.id), text: messages.appoint },
     isEditableOrganisation(unit) && { href: `${routes.newNomination()}?unit=${unit.id}`, text: messages.write },
     { href: awardsPath({ unit: unit.id }), text: linkMessages[language].unitRegister },
-    ...pledgeYears.map(({ id, year }) => ({ href: routes.campaignUnit(id, unit.id), text: messages.paperPledge(year) })),
+    ...pledgeYears.map(({ id, year }) => ({
+      href: routes.campaignUnit(id, unit.id),
+      text: messages.paperPledge(year),
+    })),
     earlierAwardsAction(language, unit.id),
   ];
 }

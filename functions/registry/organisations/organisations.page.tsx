@@ -49,11 +49,15 @@ export const OrganisationsPage = (props: Props) => {
   const visibleUnits = found.slice(0, maxUnitsShown);
   return (
     <Layout title={messages.title} width="board">
-      <PageHead title={messages.title} lead={messages.lead} actions={[
+      <PageHead
+        title={messages.title}
+        lead={messages.lead}
+        actions={[
           { href: keepListFilter(routes.registryOrganisation("new"), pageContext), text: messages.add },
           { href: keepListFilter(routes.registryUpload(), pageContext), text: messages.sheet },
           earlierAwardsAction(language),
-        ]} />
+        ]}
+      />
       {(props.asking.units.length > 0 || props.asking.next !== undefined) && <JoinRequestsSection {...props} />}
       <FilterRow action={routes.registryOrganisations()} label={messages.filter} filtered={search !== ""}>
         {provinces.length > 1 ? (

@@ -121,7 +121,7 @@ export const ProposalPage = (props: Props) => {
         <SimulationResults
           simulation={props.rehearsal}
           more={
-            <p>
+            <p class="action">
               <a href={`?after=${encodeURIComponent(props.rehearsal.next ?? "")}`}>{messages.regulation.more}</a>
             </p>
           }

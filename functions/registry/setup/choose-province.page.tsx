@@ -38,7 +38,7 @@ export const ChooseProvincePage = ({ form }: { readonly form: FormState }) => {
         <FormFields form={form} />
         <Button>{messages.save}</Button>
       </Form>
-      <p>
+      <p class="action">
         <a href={routes.registry()}>{messages.back}</a>
       </p>
     </Layout>

@@ -30,19 +30,19 @@ export const SetupChecklist = ({ tasks, seats, unconfirmedTexts }: Props) => {
     <section aria-labelledby="setup">
       <h2 id="setup">{messages.title}</h2>
       <p>{messages.lead(doneCount, tasks.length)}</p>
-      <p>
+      <p class="action">
         <a href={routes.registryProvince()}>
           {ownAlliance ? messages.changeProvince(ownAlliance.province) : messages.oneProvince}
         </a>
       </p>
       {!ownAlliance && (
-        <p>
+        <p class="action">
           <a href={`${routes.registryUpload()}#staff`}>{messages.staffSheet}</a>
         </p>
       )}
       <TaskList items={tasks.map((task) => toListItem(task, language))} />
       {seats.filter(({ role }) => role === "administrator").length < 2 && (
-        <p>
+        <p class="action">
           <a href={appointPath(nationalAllianceId, "administrator")}>{messages.secondAdministrator}</a>
         </p>
       )}

@@ -80,11 +80,11 @@ const FoundUnits = ({ search, units, hasMore, isByEnd, alliances }: FormProps & 
       {hasMore && <p role="status">{messages.moreUnits}</p>}
       {items.length === 0 && !hasMore && <p class="empty">{isByEnd ? messages.noUnitsByEnd : messages.noUnits}</p>}
       {isByEnd && (
-        <p>
+        <p class="action">
           <a href={`${routes.registry()}?q=${encodeURIComponent(search)}&anywhere=yes#units`}>{messages.anywhere}</a>
         </p>
       )}
-      <p>
+      <p class="action">
         <a href={listUrl("q", search)}>{messages.byProvince}</a>
       </p>
     </section>

@@ -103,7 +103,7 @@ const CompletedAction = ({ handedOver, proposed, notice, selectedYear }: Props) 
         <Notice kind="done" title={messages.notices[notice].title}>
           <p>{messages.notices[notice].next}</p>
           {notice === "cluster" && selectedYear && selectedYear.missingClusters.length > 0 && (
-            <p>
+            <p class="action">
               <a href="#clusters">{messages.clusters.next(selectedYear.year)}</a>
             </p>
           )}

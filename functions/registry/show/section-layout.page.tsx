@@ -1,5 +1,5 @@
-import type { ActionLinks } from "#functions/platform/components/actions.tsx";
 import type { Child } from "hono/jsx";
+import type { ActionLinks } from "#functions/platform/components/actions.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { routes } from "#schemas/routes/routes.ts";
@@ -19,7 +19,11 @@ export const SectionLayout = ({ title, actions = [], children }: Props) => {
   const back = routes.registry() + (year === undefined ? "" : `?year=${year}`);
   return (
     <Layout title={title} width="board">
-      <PageHead title={title} caption={<a href={back}>{registryMessages[language].handOver.back}</a>} actions={actions} />
+      <PageHead
+        title={title}
+        caption={<a href={back}>{registryMessages[language].handOver.back}</a>}
+        actions={actions}
+      />
       {children}
     </Layout>
   );

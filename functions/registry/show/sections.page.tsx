@@ -64,7 +64,10 @@ export const RolesPage = (props: RolesProps & { readonly vacancies: readonly Vac
 export const SeasonsPage = ({ page, campaigns }: ListProps<Season> & { readonly campaigns: readonly Campaign[] }) => {
   const { language } = usePageContext();
   return (
-    <SectionLayout title={registryMessages[language].seasons.title} actions={[{ href: routes.newSeason(), text: sectionMessages[language].links.newSeason }]}>
+    <SectionLayout
+      title={registryMessages[language].seasons.title}
+      actions={[{ href: routes.newSeason(), text: sectionMessages[language].links.newSeason }]}
+    >
       <SeasonsTable seasons={page.items} campaigns={campaigns} />
       <Pager page={page} />
     </SectionLayout>
@@ -74,7 +77,12 @@ export const SeasonsPage = ({ page, campaigns }: ListProps<Season> & { readonly 
 export const ClustersPage = ({ view }: { readonly view: ClustersView }) => {
   const { language } = usePageContext();
   return (
-    <SectionLayout title={sectionMessages[language].titles.clusters} actions={[{ href: routes.registryCluster(view.year, "new"), text: registryMessages[language].clusters.add(view.year) }]}>
+    <SectionLayout
+      title={sectionMessages[language].titles.clusters}
+      actions={[
+        { href: routes.registryCluster(view.year, "new"), text: registryMessages[language].clusters.add(view.year) },
+      ]}
+    >
       <RegistryClusters view={view} />
     </SectionLayout>
   );
@@ -83,7 +91,10 @@ export const ClustersPage = ({ view }: { readonly view: ClustersView }) => {
 export const CampaignsPage = ({ day, page }: ListProps<Campaign>) => {
   const { language } = usePageContext();
   return (
-    <SectionLayout title={registryMessages[language].campaigns.title} actions={[{ href: routes.campaigns(), text: sectionMessages[language].links.pledges }]}>
+    <SectionLayout
+      title={registryMessages[language].campaigns.title}
+      actions={[{ href: routes.campaigns(), text: sectionMessages[language].links.pledges }]}
+    >
       <CampaignsTable day={day} campaigns={page.items} />
       <Pager page={page} />
     </SectionLayout>
@@ -98,7 +109,13 @@ export const RegulationsPage = ({
 }: ListProps<VoteRegulation> & { readonly regulations: readonly VoteRegulation[] }) => {
   const { language } = usePageContext();
   return (
-    <SectionLayout title={sectionMessages[language].titles.regulations} actions={[{ href: routes.newRegulation(), text: regulationMessages[language].title }, { href: routes.registryLaw(), text: lawMessages[language].title }]}>
+    <SectionLayout
+      title={sectionMessages[language].titles.regulations}
+      actions={[
+        { href: routes.newRegulation(), text: regulationMessages[language].title },
+        { href: routes.registryLaw(), text: lawMessages[language].title },
+      ]}
+    >
       {page.total > 0 && (
         <>
           <h2>{registryMessages[language].regulations.title}</h2>
@@ -122,7 +139,10 @@ export const MergersPage = ({
   const { titles, mergers: messages } = sectionMessages[language];
   const canMerge = isAdministrator(pageContext);
   return (
-    <SectionLayout title={titles.mergers} actions={[canMerge && { href: routes.newMerger(), text: mergeMessages[language].title }]}>
+    <SectionLayout
+      title={titles.mergers}
+      actions={[canMerge && { href: routes.newMerger(), text: mergeMessages[language].title }]}
+    >
       <DataTable
         caption={titles.mergers}
         captionHidden

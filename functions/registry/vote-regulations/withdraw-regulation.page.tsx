@@ -51,7 +51,7 @@ export const WithdrawRegulationPage = (props: Props) => {
       {inForce ? (
         <Notice kind="info" title={messages.inForce}>
           <p>{messages.inForceNext}</p>
-          <p>
+          <p class="action">
             <a href={routes.newRegulation()}>{regulationText.title}</a>
           </p>
         </Notice>

@@ -18,7 +18,7 @@ export const MinutesPendingPage = ({ sessionId, bloc, pending, backUrl }: Props)
   return (
     <Layout title={messages.checking}>
       <PageHead title={messages.checking} caption={bloc} lead={messages.checkingNext} />
-      <p>
+      <p class="action">
         <a href={routes.sessionMinutes(sessionId)}>{pending.map(({ name }) => name).join(", ")}</a>
       </p>
       <ButtonLink href={backUrl}>{messages.tryAgain}</ButtonLink>

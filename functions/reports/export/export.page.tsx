@@ -52,7 +52,7 @@ export function buildIndexPages({ at, seasons, allianceName, year }: IndexProps)
       </p>
       <h2>{messages.awards}</h2>
       {year !== undefined && <p>{messages.yearOnly(year)}</p>}
-      <p>
+      <p class="action">
         <a href={namesPath}>{messages.names}</a>
       </p>
     </>
@@ -107,7 +107,7 @@ export const buildWorkbookLink = (path: string, number: number): ExportEntry =>
   buildLine(
     indexPath,
     String(number).padStart(3, "0"),
-    <p>
+    <p class="action">
       <a href={path}>{messages.workbook(number)}</a>
     </p>,
   );

@@ -43,10 +43,15 @@ export const FairnessReportPage = ({ report, years }: Props) => {
           <p>{messages.shortened.next(from, to)}</p>
         </Notice>
       )}
-      <PageHead title={messages.title} caption={messages.over(awardLabel, from, to)} lead={messages.lead} actions={[
+      <PageHead
+        title={messages.title}
+        caption={messages.over(awardLabel, from, to)}
+        lead={messages.lead}
+        actions={[
           { href: `${routes.fairnessSheet()}?${fairnessPeriodQuery(period)}`, text: messages.download },
           { href: routes.resultsReport(), text: messages.other },
-        ]} />
+        ]}
+      />
       <PeriodFilter report={report} years={years} />
       {isEmpty && (
         <Notice kind="info" title={messages.nothing.title}>

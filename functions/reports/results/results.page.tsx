@@ -29,11 +29,16 @@ export const ResultsPage = ({ results, years }: Props) => {
   const query = resultsPeriodQuery(period);
   return (
     <Layout title={messages.title} width="board">
-      <PageHead title={messages.title} caption={messages.period(period)} lead={messages.lead} actions={[
+      <PageHead
+        title={messages.title}
+        caption={messages.period(period)}
+        lead={messages.lead}
+        actions={[
           { href: `${routes.resultsFile("report.docx")}?${query}`, text: messages.word, isPrimary: true },
           { href: `${routes.resultsFile("sheet.xlsx")}?${query}`, text: messages.sheet },
           { href: routes.fairnessReport(), text: messages.other },
-        ]} />
+        ]}
+      />
       <FilterRow action={routes.resultsReport()} label={messages.filter.label}>
         <SelectField
           name="year"

@@ -33,7 +33,7 @@ export const ResendPage = ({ kept }: Props) => {
       <PageHead title={messages.resendTitle} lead={messages.resendLead} />
       <TypedTexts form={kept.fields} />
       <ResendForm kept={kept} csrfToken={csrfToken} />
-      <p>
+      <p class="action">
         <a href={routes.home()}>{messages.dontResend}</a>
       </p>
     </Layout>

@@ -40,11 +40,30 @@ export function RegisterPage({ title, caption, note, view, choices = [], hasCert
         caption={caption}
         lead={messages.lead}
         actions={[
-          "decision" in view && hasCertificates && { href: routes.decisionCertificatesPdf(view.decision), text: messages.certificates, download: true, isPrimary: true },
+          "decision" in view &&
+            hasCertificates && {
+              href: routes.decisionCertificatesPdf(view.decision),
+              text: messages.certificates,
+              download: true,
+              isPrimary: true,
+            },
           "decision" in view
-            ? { href: routes.decisionAwardeesSheet(view.decision), text: awardeeMessages[language].download, download: true }
-            : lines.length > 0 && { href: awardsPath(view, routes.awardsSheet), text: messages.download, download: true },
-          ...("year" in view ? [view.year - 1, view.year + 1].map((year) => ({ href: awardsPath({ ...view, year }), text: messages.year(year) })) : []),
+            ? {
+                href: routes.decisionAwardeesSheet(view.decision),
+                text: awardeeMessages[language].download,
+                download: true,
+              }
+            : lines.length > 0 && {
+                href: awardsPath(view, routes.awardsSheet),
+                text: messages.download,
+                download: true,
+              },
+          ...("year" in view
+            ? [view.year - 1, view.year + 1].map((year) => ({
+                href: awardsPath({ ...view, year }),
+                text: messages.year(year),
+              }))
+            : []),
           "unit" in view && earlierAwardsAction(language, view.unit),
           "year" in view && note === undefined && earlierAwardsAction(language),
         ]}

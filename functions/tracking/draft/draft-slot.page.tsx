@@ -62,7 +62,7 @@ const Generation = ({ nomination, files, entry, isNext }: Props) => {
   const confirmed = entry.files[0]?.confirmed;
   if (!entry.filled)
     return (
-      <p>
+      <p class="action">
         <a href={generationPath(nomination, files)}>{reportStatusHint(nomination, language)}</a>
       </p>
     );

@@ -140,7 +140,7 @@ const DraftEnding = (props: Props & { readonly isNext: boolean }) => {
         <StageDots current={0} count={props.trackSteps.length} />
         {draftMessages[language].notSubmitted}
       </p>
-      <p>
+      <p class="action">
         <a href={routes.nominationWithdraw(nomination.id)}>{nominationMessages[language].discard}</a>
       </p>
     </>

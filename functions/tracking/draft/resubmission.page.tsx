@@ -23,7 +23,7 @@ export const Resubmission = (props: DraftDocumentsProps) => {
   return (
     <>
       <ReturnReasonsNotice reasons={checklist.textReasons} />
-      <p>
+      <p class="action">
         <a href={textEditPath(nomination)}>{messages.editText}</a>
       </p>
       <FactConfirmationSection {...props} />

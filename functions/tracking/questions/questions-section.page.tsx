@@ -48,7 +48,7 @@ export const QuestionsSection = ({ nomination, questions, is, ...view }: Nominat
             <QuestionList questions={questions} fileUrl={(file) => routes.nominationFile(nomination.id, file)} />
           )}
           {canAsk && (
-            <p>
+            <p class="action">
               <a href={askUrl}>{messages.ask}</a>
             </p>
           )}

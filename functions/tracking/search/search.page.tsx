@@ -65,9 +65,15 @@ export const SearchPage = ({ text, now, problem, results }: Props) => {
   const title = problem === "empty" || problem === "long" ? messages.title : messages.results(text);
   return (
     <Layout title={title} width="board">
-      <PageHead title={title} lead={problem && messages.problems[problem]} actions={[offersRegistry && { href: registryHref, text: messages.inRegistry }]} />
+      <PageHead
+        title={title}
+        lead={problem && messages.problems[problem]}
+        actions={[offersRegistry && { href: registryHref, text: messages.inRegistry }]}
+      />
       {/* On a phone, the header's field is inside its menu. */}
-      <div class="narrow-only"><SiteSearch /></div>
+      <div class="narrow-only">
+        <SiteSearch />
+      </div>
       {results && <Results {...results} now={now} />}
     </Layout>
   );
@@ -161,14 +167,14 @@ const UnitSection = ({
       {dossiers?.length === 0 && <p class="muted">{locatedMessages[language].none}</p>}
       {dossiers?.[0] && <LocatedTable caption={unit.name} dossiers={dossiers} now={now} isOfOneUnit />}
       {(!dossiers || hasMore) && (
-        <p>
+        <p class="action">
           <a href={`${href}#dossiers`}>
             {hasMore ? locatedMessages[language].older : messages.dossiers}
             <span class="hidden"> – {unit.name}</span>
           </a>
         </p>
       )}
-      <p>
+      <p class="action">
         <a href={awardsPath({ unit: unit.id })}>
           {linkMessages[language].unitRegister}
           <span class="hidden"> – {unit.name}</span>

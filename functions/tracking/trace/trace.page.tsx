@@ -68,7 +68,10 @@ export const TraceSection = (view: NominationView) => {
     <section class="trace" aria-labelledby="trace">
       <h2 id="trace">
         {stall ? (
-          <StateTag shape={isAlarming(stall) ? "alert" : "info"} text={formatStallReason(stall, nomination, language)} />
+          <StateTag
+            shape={isAlarming(stall) ? "alert" : "info"}
+            text={formatStallReason(stall, nomination, language)}
+          />
         ) : (
           describeWait(nomination, trace, language)
         )}

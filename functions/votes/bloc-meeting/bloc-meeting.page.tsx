@@ -102,14 +102,14 @@ export const BlocMeetingPage = (props: MeetingPageProps) => {
       {meeting.entries.some(({ withdrawn }) => withdrawn) && <p>{messages.withdrawalRule}</p>}
       <ListedConcerns nominees={props.nominees} />
       {state === "draft" && (
-        <p>
+        <p class="action">
           <a href={newMeetingPath(season, bloc)}>{messages.edit}</a>
         </p>
       )}
       <MinutesFiles {...props} path={routes.meeting(meeting.id)} />
       {(props.isOrganiser || (props.mayConfirm && props.meeting.state !== "draft")) && <Actions {...props} />}
       {!conference && pageContext.viewer?.seats.some(({ role }) => role === "officer" || role === "reviewer") && (
-        <p>
+        <p class="action">
           <a href={blocsPath(bloc)}>{messages.back}</a>
         </p>
       )}

@@ -17,7 +17,7 @@ export const ConferenceMinutes = ({ meeting, minutes, at }: MinutedMeeting & { r
       <h2>{messages.fromMeeting}</h2>
       <p>{messages.minutesLead(formatShortDate(meeting.date), meeting.present, meeting.members)}</p>
       {minutes.map(({ id, name }) => (
-        <p>
+        <p class="action">
           <a href={`${at}/${id}`} target="_blank" rel="noopener">
             {messages.openMinutes(name)}
           </a>

@@ -35,7 +35,7 @@ export const RecordMeetingPage = ({ season, bloc, ineligible, early, nominees = 
       />
       {obstacle && <p class="empty">{messages.obstacles[obstacle]}</p>}
       {obstacle && obstacle !== "empty" && (
-        <p>
+        <p class="action">
           <a href={newBlocSessionPath(season, bloc)}>{messages.ballotInstead}</a>
         </p>
       )}
@@ -48,7 +48,7 @@ export const RecordMeetingPage = ({ season, bloc, ineligible, early, nominees = 
         </ConfirmStep>
       )}
       {bloc.allianceId !== undefined && (
-        <p>
+        <p class="action">
           <a href={blocsPath(bloc)}>{messages.back}</a>
         </p>
       )}

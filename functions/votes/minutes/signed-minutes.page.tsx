@@ -30,7 +30,7 @@ export const SignedMinutesPage = ({ session, files, uploadStatus, uploadForm }: 
         </ButtonLink>
       </p>
       <MinutesFiles path={path} files={files} uploadForm={uploadForm} />
-      <p>
+      <p class="action">
         <a href={routes.session(session.id)}>{messages.back}</a>
       </p>
     </Layout>

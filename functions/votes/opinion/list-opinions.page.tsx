@@ -53,7 +53,7 @@ export const ListOpinionsPage = ({ session, reader, open, counted, members }: Pr
               : messages.deputed(deputy),
         }))}
       />
-      <p>
+      <p class="action">
         <a href={routes.session(session.id)}>{messages.backToSession}</a>
       </p>
     </Layout>

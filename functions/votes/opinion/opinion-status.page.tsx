@@ -97,7 +97,7 @@ export const OpinionStatusPage = ({ scan, uploadStatus, ...rest }: OpinionStatus
       <PageHead title={messages.of(member.name)} caption={session.title} />
       <OpinionStatusNotice {...rest} />
       {scan !== undefined && <ScanLinks {...scan} />}
-      <p>
+      <p class="action">
         <a href={routes.sessionOpinions(session.id)}>{messages.back}</a>
       </p>
     </Layout>

@@ -86,7 +86,7 @@ export const OpinionPage = (props: Props) => {
           <OpinionAnswers {...props} scan={scan} form={{ ...props.form, errors: problems }} />
         )}
       </Beside>
-      <p>
+      <p class="action">
         <a href={routes.sessionOpinions(session.id)}>{messages.back}</a>
       </p>
     </Layout>

@@ -76,7 +76,7 @@ export const OwnOpinionPage = (props: Props) => {
           </div>
         </form>
       ) : null}
-      <p>
+      <p class="action">
         <a href={ballotPath}>{open ? own.otherwise : own.back}</a>
       </p>
     </Layout>

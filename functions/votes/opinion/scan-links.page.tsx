@@ -14,7 +14,7 @@ export const ScanLinks = ({ href, scan }: Props) => {
   return (
     <>
       {scanPages(scan).map((_, index, pages) => (
-        <p>
+        <p class="action">
           <a href={scanPageUrl(href, index)} target="_blank" rel="noopener noreferrer">
             {opinionMessages[language].seeScan}
             {pages.length > 1 && ` – ${filesMessages[language].pageOf(index + 1, pages.length)}`}

@@ -19,7 +19,7 @@ export const SilentVoteNotice = ({ silence, title, sessionId }: NoticeProps) => 
     <Notice kind="warning" title={messages[silence].title(title)}>
       <p>{messages[silence].advice}</p>
       {sessionId !== undefined && (
-        <p>
+        <p class="action">
           <a href={routes.session(sessionId)}>{messages.openSession}</a>
         </p>
       )}

@@ -1,5 +1,5 @@
-import { uiMessages } from "#functions/platform/messages/ui.messages.ts";
 import { assetPaths } from "#functions/platform/assets/paths.ts";
+import { uiMessages } from "#functions/platform/messages/ui.messages.ts";
 import {
   brand,
   type Markup,
@@ -164,7 +164,11 @@ export function renderDraftHint(language: Language, run: TourRun, next: "upload"
 }
 
 /** The slim bar above every product page of the demonstration. `run` is undefined outside the tour. */
-export function renderTourBar({ language, path }: Locale, run: TourRun | undefined, step: StepName | undefined): Markup {
+export function renderTourBar(
+  { language, path }: Locale,
+  run: TourRun | undefined,
+  step: StepName | undefined,
+): Markup {
   // The chairman ends on the product's page of the signed decision, not on the tour's.
   const isAtEnd = run?.mode === "on" && (step === undefined || step === "decision");
   const messages = tourMessages[language];

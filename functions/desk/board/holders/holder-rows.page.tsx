@@ -140,7 +140,7 @@ const CauseLine = ({ cause: { text, notes = [], examples, actions }, row, isPrim
           {text} {first && formatStallSince(first.stall, language)}
         </p>
         {examples.slice(0, maxExamples).map(({ nomination }) => (
-          <p>
+          <p class="action">
             <a href={routes.nomination(nomination.id)}>{labelNominee(nomination.nominee)}</a>
           </p>
         ))}

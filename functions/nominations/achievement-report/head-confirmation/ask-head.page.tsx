@@ -99,7 +99,7 @@ export const AskHeadPage = (props: Props) => {
               <LetterText paper={props.documents[slot]} />
             </details>
           ))}
-          <p>
+          <p class="action">
             <a href={textEditPath(nomination)}>{messages.change}</a>
           </p>
         </section>
@@ -151,7 +151,7 @@ const ConfirmationStatus = (props: Props) => {
       {head?.returned !== undefined && (
         <Notice kind="warning" title={messages.link.sendBack.forOfficer(head.name)}>
           <p class="as-typed">“{head.returned}”</p>
-          <p>
+          <p class="action">
             <a href={textEditPath(nomination)}>{messages.change}</a>
           </p>
         </Notice>

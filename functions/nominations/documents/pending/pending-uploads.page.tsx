@@ -36,7 +36,7 @@ export const PendingUploads = ({ status, action }: Props) => {
               </button>
             </form>
           ))}
-          <p>
+          <p class="action">
             <a href={path}>{messages.lookAgain}</a>
           </p>
         </Notice>

@@ -146,7 +146,7 @@ export const AnswerRecordedNotice = ({
   return done === undefined ? null : (
     <Notice kind="done" title={pendingReviewMessages[language].recorded}>
       {left !== undefined && <p>{pendingReviewMessages[language].left(left)}</p>}
-      <p>
+      <p class="action">
         <a href={done}>{pendingReviewMessages[language].recordedShow}</a>
       </p>
     </Notice>

@@ -209,7 +209,7 @@ export const SubmissionFold = ({ nomination, at }: SubmissionProps) => {
       const title = count > 1 ? `${name} (${index + 1}/${count})` : name;
       return (
         <>
-          <p>
+          <p class="action">
             <a href={href} target="_blank">
               {title}
             </a>

@@ -97,7 +97,7 @@ export const ConsultationsSection = ({
       <h2 id="offices">{messages.title}</h2>
       {listProps.consulted.length > 0 && <ConsultationList {...listProps} />}
       {askAt !== undefined && (
-        <p>
+        <p class="action">
           <a href={`${askAt}?whom=office`}>{messages.ask}</a>
         </p>
       )}
@@ -157,7 +157,7 @@ type AnswerObjectionLinkProps = { readonly nomination: Nomination };
 export const AnswerObjectionLink = ({ nomination: { id, objected } }: AnswerObjectionLinkProps) => {
   const { language } = usePageContext();
   return objected === undefined ? null : (
-    <p>
+    <p class="action">
       <a href={routes.deskNominationObjections(id)}>{objectionMessages[language].toAnswer}</a>
     </p>
   );

@@ -82,7 +82,7 @@ const Change = ({ change, at }: Pick<Props, "at"> & { readonly change: DossierCh
         </p>
       ))}
       {added.map(({ id, name }) => (
-        <p>
+        <p class="action">
           <a href={`${at}/${id}`} target="_blank">
             {name}
           </a>

@@ -24,7 +24,7 @@ export const UnlistedNotice = ({ unit }: Props) => {
     <Notice kind="warning" title={messages.refused(name)}>
       <p>{messages.why(answer.by.name, answer.reason ?? "")}</p>
       <p>{messages.kept}</p>
-      <p>
+      <p class="action">
         <a href={routes.join()}>{messages.again}</a>
       </p>
     </Notice>
@@ -32,7 +32,7 @@ export const UnlistedNotice = ({ unit }: Props) => {
     <Notice kind="info" title={messages.waiting(name)}>
       <p>{messages[isMissed(due, pageContext) ? "missed" : "who"](province, day(at), day(due))}</p>
       <p>{messages.meanwhile}</p>
-      <p>
+      <p class="action">
         <a href={routes.join()}>{messages.change}</a>
       </p>
     </Notice>

@@ -93,7 +93,7 @@ export const LastAnswerNotice = ({ query }: { readonly query: URLSearchParams })
     return (
       <Notice kind="done" title={messages.approved(Number(approved))}>
         {/^[\w-]+$/u.test(kept) && (
-          <p>
+          <p class="action">
             <a href={`${pendingReviewsUrl(pageContext)}/${kept}`}>{messages.kept}</a>
           </p>
         )}

@@ -43,7 +43,7 @@ export const DocumentViewer = ({ href, title, isPdf }: DocumentViewerProps) => {
   const name = href.split("/").slice(-3).join("-");
   return (
     <div class={isPdf ? "viewer pdf" : "viewer"} data-src={src}>
-      <p>
+      <p class="action">
         <a href={src} target={name} data-new-page={viewerMessages[language].newPage}>
           {viewerMessages[language].showHere}
         </a>

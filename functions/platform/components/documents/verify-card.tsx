@@ -15,7 +15,7 @@ export const VerifyCard = ({ url, code }: Props) => {
         <div>
           <h2>{messages.verifyTitle}</h2>
           <p class="muted">{messages.verifyLead}</p>
-          <p>
+          <p class="action">
             <a href={url}>{url}</a>
           </p>
         </div>

@@ -36,18 +36,18 @@ export const SignInForm = ({ returnTo, form, kept }: Props) => {
         <Button>{messages.requestCode}</Button>
       </form>
       {kept && <p class="hint">{formMessages[language].otherTab}</p>}
-      <p>
+      <p class="action">
         <a href={`${routes.signInPasskey()}${returnTo === "/" ? "" : query}`} target={target}>
           {messages.byPasskey}
         </a>
       </p>
-      <p>
+      <p class="action">
         <a href={routes.join()} target={target}>
           {messages.join}
         </a>
       </p>
       {demoPeople !== "" && (
-        <p>
+        <p class="action">
           <a href={demoPeople} target={target}>
             {messages.choosePerson}
           </a>

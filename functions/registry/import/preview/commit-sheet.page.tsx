@@ -84,7 +84,7 @@ export const CommitSheetPage = ({ sheet, lines, form: posted, stale = false }: P
             }))}
           />
           {isDone && findViewerSeat(pageContext.viewer, ["reviewer"], firstBloc.allianceId) && (
-            <p>
+            <p class="action">
               <a href={blocsPath(firstBloc)}>{messages.seeBlocs}</a>
             </p>
           )}
@@ -120,7 +120,7 @@ export const SheetProgressPage = ({ progress }: { readonly progress: number }) =
   return (
     <Layout title={messages.writing}>
       <PageHead title={messages.writing} lead={messages.writingNext(Math.floor(progress * 100))} />
-      <p>
+      <p class="action">
         <a href={pagePathname(pageContext)}>{messages.checkProgress}</a>
       </p>
     </Layout>

@@ -61,7 +61,7 @@ export const CommitStaffPage = ({ sheet, lines, form, isStale = false, remaining
       <PageHead caption={messages.title} title={title} lead={isDone ? messages.doneNext : shared.previewLead} />
       {isDone && counts.proposed > 0 && (
         <Notice kind="done" title={messages.proposalsSent}>
-          <p>
+          <p class="action">
             <a href={routes.registrySection("proposals")}>{messages.seeProposals}</a>
           </p>
         </Notice>

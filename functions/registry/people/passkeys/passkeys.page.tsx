@@ -50,7 +50,7 @@ export const PasskeysPage = (props: Props) => {
       <AddForm {...props} />
       {passkeys.length > 0 && <LostForm {...props} />}
       {listCoveredSeats(viewer?.seats ?? []).length > 0 && (
-        <p>
+        <p class="action">
           <a href={routes.standIn()}>{standInMessages[language].title}</a>
         </p>
       )}

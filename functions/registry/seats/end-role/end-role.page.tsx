@@ -52,14 +52,14 @@ export const EndRolePage = (props: Props) => {
         lead={messages.lead}
       />
       {props.canHandOver && (
-        <p>
+        <p class="action">
           <a href={routes.registryRole(seat.organisationId, seat.role)}>{messages.handOver}</a>
         </p>
       )}
       {obstacle ? (
         <Notice kind="info" title={messages[obstacle]}>
           <p>{messages[`${obstacle}Next`]}</p>
-          <p>
+          <p class="action">
             <a href={props.back}>{messages.back}</a>
           </p>
         </Notice>

@@ -34,7 +34,7 @@ export const HandOverPage = (props: Props) => {
       <FormProblems form={form} />
       <PageHead title={messages.title} lead={messages.lead(registryText.roleNames[seat.role], organisation)} />
       {holders.length > 0 && (
-        <p>
+        <p class="action">
           <a href={routes.registryRoleEnd(seat.organisationId, seat.role)}>{messages.endWithoutSuccessor}</a>
         </p>
       )}
@@ -55,7 +55,7 @@ type BlockedNoticeProps = { readonly title: string; readonly next: string; reado
 const BlockedNotice = ({ title, next, back }: BlockedNoticeProps) => (
   <Notice kind="info" title={title}>
     <p>{next}</p>
-    <p>
+    <p class="action">
       <a href={routes.registry()}>{back}</a>
     </p>
   </Notice>

@@ -98,7 +98,7 @@ export const WiderSearchLink = ({ filter }: Pick<RolesProps, "filter">) => {
   if (search === "" || where === "anywhere" || (role !== "" && role !== "officer")) return null;
   const query = new URLSearchParams(toFilterParameters({ ...filter, where: "anywhere" }));
   return (
-    <p>
+    <p class="action">
       <a href={`${routes.registrySection("roles")}?${query.toString()}`}>{sectionMessages[language].search.anywhere}</a>
     </p>
   );

@@ -51,7 +51,7 @@ export const SeatLogPage = ({ events, next, end, names }: Props) => {
       />
       <PageLinks next={next} />
       {findDeskSeat(pageContext.viewer) && (
-        <p>
+        <p class="action">
           <a href={routes.registry()}>{messages.back}</a>
         </p>
       )}
@@ -106,7 +106,7 @@ const EventDetail = ({ event, names }: DetailProps) => {
   }
   if (facts["nomination"])
     return (
-      <p>
+      <p class="action">
         <a href={routes.nomination(facts["nomination"])}>{facts["nomination"]}</a>
       </p>
     );

@@ -89,7 +89,7 @@ export const AuthoritySummary = () => {
         <li>{messages.signatures}</li>
         <li>{messages.passkeys}</li>
       </ul>
-      <p>
+      <p class="action">
         <a href={routes.registryLog()}>{messages.log}</a>
       </p>
     </>

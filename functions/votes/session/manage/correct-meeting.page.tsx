@@ -31,7 +31,7 @@ export const CorrectMeetingPage = ({ session, form, isClosed }: Props) => {
         <Notice kind="problem" title={messages.closed}>
           <p>{messages.closedNext}</p>
           {pageContext.postedForm && <UnsavedInput form={form} />}
-          <p>
+          <p class="action">
             <a href={back.href}>{back.label}</a>
           </p>
         </Notice>

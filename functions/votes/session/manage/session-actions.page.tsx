@@ -149,7 +149,7 @@ export const RemindVotersPage = ({ session, changed, sentCount, sends }: RemindV
         </Notice>
       )}
       {sends === "nothing" ? (
-        <p>
+        <p class="action">
           <a href={back}>{messages.back}</a>
         </p>
       ) : (

@@ -91,7 +91,7 @@ export const OpenSessionPage = (props: Props) => {
       {eligible.length === 0 && pageContext.postedForm && <UnsavedInput form={form} />}
       {eligible.length === 0 && <IneligibleNominationList ineligible={ineligible} />}
       {meetingPath && (
-        <p>
+        <p class="action">
           <a href={meetingPath}>{blocVoteMessages[language].recordInstead}</a>
         </p>
       )}

@@ -108,19 +108,19 @@ export const SessionsPage = (props: Props) => {
           .map(({ session, season }) => toRow(session, season))}
       />
       {earlierUrl !== undefined && (
-        <p>
+        <p class="action">
           <a href={earlierUrl}>{messages.earlier}</a>
         </p>
       )}
       {listOpenable(seasons)
         .filter(({ isVoting }) => isVoting)
         .map(({ season, href }) => (
-          <p>
+          <p class="action">
             <a href={href}>{messages.openAnother(season.name)}</a>
           </p>
         ))}
       {ledClusters.map(({ id, year, name }) => (
-        <p>
+        <p class="action">
           <a href={routes.registryClusterScale(year, id)}>{messages.scale(year, name)}</a>
         </p>
       ))}
