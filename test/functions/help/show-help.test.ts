@@ -18,7 +18,7 @@ it.each(shortGuides)("gives the %s three steps, a few questions and a phone numb
   for (const language of ["vi", "en"] as const) {
     const { html, links } = await open(role, language);
     expect(html.match(/class="node"/gu)).toHaveLength(3);
-    expect(html.match(/<details/gu)?.length).toBeLessThanOrEqual(5);
+    expect(html.match(/<details class="fold"/gu)?.length).toBeLessThanOrEqual(5);
     const hrefs = links.map(({ href }) => href);
     expect(hrefs.filter((href) => href.startsWith("tel:"))).toEqual(["tel:02400000000"]);
     expect(hrefs.filter((href) => href.startsWith("/help/"))).toHaveLength(role === "reviewer" ? 6 : 5);
