@@ -14,6 +14,7 @@ import { PublishedVoteLists } from "../results/entry-lists.page.tsx";
 import { FoldedResults } from "../results/folded-results.page.tsx";
 import { describeResult } from "../results/results.rules.ts";
 import { ChangedVoters } from "../seats/changed-voters/changed-voters.page.tsx";
+import { labelOpenRound } from "../session/view/open-round.rules.ts";
 import { ownBallotMessages } from "../session/view/own-ballot.messages.ts";
 import { voteMessages } from "../session/votes.messages.ts";
 import { ballotMessages } from "./ballot.messages.ts";
@@ -44,6 +45,7 @@ export const receiptMailStatuses = ["new", "sent", "failed", "held", "offered"] 
 type Props = {
   readonly session: Session;
   readonly status: BallotStatus;
+  readonly linkRound?: number;
   /** The member's deputy, if any. */
   readonly mandate?: { readonly name: string; readonly position: string } | undefined;
   /** Set if this link cast the ballot: the receipt email's status and recipient. */
@@ -112,7 +114,13 @@ export const BallotStatePage = (props: Props) => {
       {session.state === "announced" ? (
         <AnnouncedResults session={session} />
       ) : (
-        <p>{status === "closed" ? messages.result : messages.until(closesAt)}</p>
+        <p
+          data-open-round={
+            status === "already-cast" && props.linkRound === session.round ? labelOpenRound(session) : undefined
+          }
+        >
+          {status === "closed" ? messages.result : messages.until(closesAt)}
+        </p>
       )}
       <ChangedVoters voterChanges={session.voterChanges} />
       {status !== "closed" && <RequestLinks session={session} />}

@@ -86,6 +86,7 @@ export async function castBallot(deps: DepsFrom<typeof dependencies>, request: L
   const state = {
     session,
     status: outcome,
+    linkRound: resolved.round,
     mandate,
     contact,
     receipt: mail,

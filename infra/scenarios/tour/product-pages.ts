@@ -7,7 +7,7 @@ import { hasSamplePaper, sampleSlot } from "./tour-dossier.ts";
 import { renderDraftHint, renderTourBar, tourStyleLink } from "./tour-page.ts";
 import type { TourRun } from "./tour-run.ts";
 
-const pathOf = ({ url = "" }: IncomingMessage): string => url.split("?")[0] ?? "";
+export const pathOf = ({ url = "" }: IncomingMessage): string => url.split("?")[0] ?? "";
 
 const isOwnReview = (path: string, { nominationId }: TourRun): boolean =>
   new RegExp(`^/review/[^/]+/${nominationId}/[^/]+$`).test(path);
@@ -48,10 +48,11 @@ export function addTourToPage(
   reply: Reply,
   run: TourRun | undefined,
   step: StepName | undefined,
+  addOffer: (request: IncomingMessage, html: string) => string,
 ): Reply {
   if (reply.headers["content-type"]?.startsWith("text/html") !== true) return reply;
   const isGzipped = reply.headers["content-encoding"] === "gzip";
-  const page = (isGzipped ? gunzipSync(reply.body) : reply.body).toString();
+  const page = addOffer(request, (isGzipped ? gunzipSync(reply.body) : reply.body).toString());
   const html = run && step === "submit" ? addDraftHint(request, page, run) : page;
   const radio =
     request.method === "GET" && run?.mode === "on" ? findSampleAnswer(pathOf(request), html, run) : undefined;

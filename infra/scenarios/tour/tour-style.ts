@@ -29,6 +29,7 @@ html:has(.preparation), .preparation { display: block; min-block-size: 0; backgr
 .tour-bar .bar > :first-child { flex: 1 1 5rem; max-inline-size: max-content; margin-inline-end: auto; font-weight: 600; }
 .tour-bar [href="#tools"], .tour-bar + header .bar > form { display: none; }
 .tour-hint { margin-block: 0 var(--gap); padding: 0.8rem 1rem; border-radius: 0.5rem; }
+.tour-hint p { margin-block-end: var(--step); }
 .tour-hint a { color: var(--gold-light); font-weight: 600; }
 .ballot input:target, .slot-of-dossier:target { scroll-margin-block-start: 55vh; }
 .tour-bar p { flex: 1 1 0; margin: 0; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
@@ -53,9 +54,7 @@ html:has(.preparation), .preparation { display: block; min-block-size: 0; backgr
     flex-direction: row-reverse; margin: 0; padding: 0.7rem max(1rem, 50vw - 35rem);
     border-block-start: 1px solid var(--line); background: var(--paper); }
   .tour-turn .send .button { inline-size: auto; }
-  .tour-turn .beside:has(.ballot) { grid-template-columns: minmax(0, 4fr) minmax(0, 7fr); }
-  .tour-turn .ballot .wide-only { display: none; }
   .ballot input:target { scroll-margin-block-start: calc(100vh - 6.5rem); }
 }
-@media print { .tour-bar { display: none; } }
+@media print { .tour-bar, .tour-hint { display: none; } }
 `;

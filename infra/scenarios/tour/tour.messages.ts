@@ -83,6 +83,11 @@ const vi = {
   leave: "Thôi tham quan",
   bar: "Tham quan",
   demo: "Bản trình diễn",
+  others: {
+    lead: "Chỉ có trong bản trình diễn: ông/bà không cần chờ những thành viên chưa bỏ phiếu.",
+    copy: "Cho các thành viên khác trả lời như tôi",
+    agree: "Cho các thành viên khác đồng ý",
+  },
   preparing: {
     title: "Đang chuẩn bị bản trình diễn",
     progress: (done: number, all: number) => `xong ${done} trong ${all} cảnh.`,
@@ -199,6 +204,11 @@ const en: typeof vi = {
   leave: "Leave the tour",
   bar: "Tour",
   demo: "Demonstration",
+  others: {
+    lead: "Only in the demonstration: you need not wait for the members who have not voted.",
+    copy: "Let the other members answer as I did",
+    agree: "Let the other members agree",
+  },
   preparing: {
     title: "Preparing the demonstration",
     progress: (done, all) => `${done} of ${withCount(all, "scene")} played.`,

@@ -9,6 +9,7 @@ import { closeBrowsers, signedInBrowser } from "../demo/browser.ts";
 import { demoUsers } from "../demo/demo-users.ts";
 import { advanceClockTo } from "../demo/scenario.ts";
 import type { UnfinishedDemo } from "../demo/scenarios.ts";
+import { createOtherVoters } from "./other-voters.ts";
 import { addTourToPage, finishesStep } from "./product-pages.ts";
 import { actors, type Progress, readProgress } from "./progress.ts";
 import { findStepMail } from "./step-mail.ts";
@@ -36,6 +37,7 @@ type PlayingDemo = Pick<UnfinishedDemo, "listScenes"> & { readonly played: Promi
  * `demo` plays, the front page shows its progress, and the visitor's actions wait for its end.
  */
 export function createTour(host: Host, demo?: PlayingDemo): HostExtension {
+  const otherVoters = createOtherVoters(host);
   let signedInAt = 0;
   let playing = demo;
   let lastWork: Promise<unknown> = Promise.resolve(demo?.played).then(() => (playing = undefined));
@@ -99,6 +101,13 @@ export function createTour(host: Host, demo?: PlayingDemo): HostExtension {
           return goTo(`/nominations/${run.nominationId}`, actors.submit);
         case "trace":
           return goTo(await findStalledDossier(host), demoUsers.administrator, "aside");
+        case "others": {
+          const [round, back] = [form.get("round") ?? "", form.get("back") ?? ""];
+          if (!/^s-\w+ \d+$/u.test(round) || !/^\/(?:ballot|sessions)\/[\w-]+$/u.test(back))
+            return problemReply(400, request.headers.accept);
+          await otherVoters.cast(round, form.get("member") ?? "");
+          return seeOther(back);
+        }
         case "leave":
           return goTo("/", undefined, "off");
         default:
@@ -132,11 +141,11 @@ export function createTour(host: Host, demo?: PlayingDemo): HostExtension {
       if (!isPage || "x-forwarded-for" in request.headers) return invokeRoute();
       if (opensHome(request) && (playing || isFirstVisit(request))) return seeOther(tourPath);
       const run = playing ? undefined : readRun(request);
-      if (run?.mode !== "on") return addTourToPage(request, await invokeRoute(), run, undefined);
-      const progress = await currentProgress(run);
+      const progress = run?.mode === "on" ? await currentProgress(run) : undefined;
       const reply = await invokeRoute();
-      if (!finishesStep(request, body, reply, run, progress.step))
-        return addTourToPage(request, reply, run, progress.step);
+      if (!playing) otherVoters.notePost(request, body, reply.status);
+      if (!run || !progress || !finishesStep(request, body, reply, run, progress.step))
+        return addTourToPage(request, reply, run, progress?.step, otherVoters.addOffer);
       return act(request, run, async () => {
         await finishStep(host, run, progress);
         return seeOther(tourPath);

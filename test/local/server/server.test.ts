@@ -60,6 +60,7 @@ it("goes from the first email to a signed decision with delivered emails only", 
     expect((await fetch(`${site}/_local${path}`)).status, path).toBe(404);
   for (const path of [
     "/_local/sign-in",
+    "/_local/tour",
     "/2015-03-31/functions/VerifyRecord/invocations",
     "/VerifyRecord",
     "/v2/email/outbound-emails",

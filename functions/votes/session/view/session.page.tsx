@@ -21,6 +21,7 @@ import { canCorrectMeeting, describeMeeting, withCorrectedMeeting } from "../mee
 import { sessionMessages } from "../sessions.messages.ts";
 import { CancelledNotice } from "./cancelled-notice.page.tsx";
 import { NomineeList } from "./nominee-list.page.tsx";
+import { labelOpenRound } from "./open-round.rules.ts";
 import { OwnBallot } from "./own-ballot.page.tsx";
 import { SessionAbsence, SessionActions } from "./session-actions.page.tsx";
 import { buildSessionHistory } from "./session-history.rules.ts";
@@ -63,7 +64,7 @@ export type SessionAction = "extend" | "remind" | "invite" | "close" | "cancel" 
 
 /** Renders a session: its turnout while it is open, and the full result once it is announced. */
 export const SessionPage = (props: Props) => {
-  const { language } = usePageContext();
+  const { language, viewer } = usePageContext();
   const {
     session,
     seasonName,
@@ -132,7 +133,15 @@ export const SessionPage = (props: Props) => {
               ]),
         ]}
       />
-      {session.state === "open" && <p class="hint">{show.turnoutSecret}</p>}
+      {session.state === "open" && (
+        <p
+          class="hint"
+          data-open-round={displayState === "open" && !ended ? labelOpenRound(session) : undefined}
+          data-member={viewer?.person.id}
+        >
+          {show.turnoutSecret}
+        </p>
+      )}
       {props.mayManage === true && canCorrectMeeting(session) && (
         <p>
           <a href={routes.sessionMeeting(session.id)}>{meetingMessages[language].correct.title}</a>

@@ -94,13 +94,20 @@ function fillBallot(html: string, chooseVote: ChooseVote): Record<string, string
 }
 
 /** Casts the ballot at a link. Returns false if it was already cast. */
-export const castByLink = async (baseUrl: string, link: string, chooseVote: ChooseVote): Promise<boolean> => {
+export const castByLink = (baseUrl: string, link: string, chooseVote: ChooseVote): Promise<boolean> =>
+  castFilledBallot(baseUrl, link, (html) => fillBallot(html, chooseVote));
+
+export const castFilledBallot = async (
+  baseUrl: string,
+  link: string,
+  fill: (html: string) => Record<string, string>,
+): Promise<boolean> => {
   const voter = createBrowser(baseUrl);
   const ballot = await voter.open(link);
   const form = ballot.forms.find(({ action }) => action === baseUrl + link);
   // The page of a cast ballot also has a form, which resends the receipt.
   if (!form || !ballot.html.includes('value="review"')) return false;
-  const choices = { step: "review", ...fillBallot(ballot.html, chooseVote) };
+  const choices = { step: "review", ...fill(ballot.html) };
   const review = await voter.send(ballot, (candidate) => candidate === form, choices);
   if (review.status !== 200) throw new Error(`Submitting the choices on “${ballot.title}” failed: ${review.text}`);
   const cast = await voter.send(review, ({ action }) => action === baseUrl + link, {
