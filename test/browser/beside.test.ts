@@ -4,7 +4,8 @@ import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, it } from "vitest";
 import { launchBrowser } from "./browser.ts";
 import { findFramedProblems, findPageProblems } from "./find-page-problems.ts";
-import { openBrowserPage } from "./open-browser-page.ts";
+import { openLongBallot } from "./long-ballot.ts";
+import { openBrowserPage, phoneViewport } from "./open-browser-page.ts";
 import { watchPage } from "./watch-page.ts";
 
 const { url, links } = inject("stage");
@@ -43,13 +44,40 @@ it.each([true, false])("shows a Word report beside a half-written answer (script
   expect(consoleErrors).toEqual([]);
 });
 
-it("shows a nominee's dossier beside the ballot without script, and keeps the choices", async () => {
+it.each([phoneViewport, wide])(
+  "has a short ballot's first answer on the first screen, at $width px",
+  async (viewport) => {
+    await using visit = await openBrowserPage(browser, url, { viewport, javaScriptEnabled: false });
+    const { page } = visit;
+    await page.goto(links.ballot);
+    expect(await page.locator("form.ballot section").count()).toBe(2);
+    const answer = page.locator(".choice").first();
+    const box = (await answer.boundingBox())!;
+    // Unlike a locator's click, the mouse does not scroll.
+    await page.mouse.click(box.x + box.width / 2, box.y + box.height - 8);
+    expect(await answer.locator("input").isChecked()).toBe(true);
+  },
+);
+
+it("unfolds a dossier under a short ballot's answers, with its papers", async () => {
+  await using visit = await openBrowserPage(browser, url, { viewport: wide });
+  const { page } = visit;
+  await page.goto(links.ballot);
+  expect(await page.locator("iframe").count()).toBe(0);
+  const nominee = page.getByRole("region", { name: "Liên minh HTX tỉnh Đắk Lắk" });
+  await nominee.locator("summary").click();
+  const fold = wordFold(nominee.frameLocator("iframe"));
+  await fold.locator("summary").click();
+  expect(await fold.frameLocator("iframe").locator("main .as-typed").innerText()).toMatch(/báo cáo thành tích/i);
+});
+
+it("shows a nominee's dossier beside a long ballot without script, and keeps the choices", async () => {
   await using visit = await openBrowserPage(browser, url, {
     viewport: wide,
     javaScriptEnabled: false,
   });
   const { page } = visit;
-  await page.goto(links.ballot);
+  await openLongBallot(page, links.ballot);
   await page.locator("input[value=disagree]").first().check();
   const nominee = page.locator("form.ballot section").last();
   const name = (await nominee.locator("h2").innerText()).replace(/^\d+\. /, "");
@@ -64,7 +92,7 @@ it.each([
 ] as const)("keeps the $link accessible with its documents in frames", async ({ link, scope }) => {
   await using visit = await openBrowserPage(browser, url, { viewport: wide });
   const { page } = visit;
-  await page.goto(links[link]);
+  await (link === "ballot" ? openLongBallot(page, links.ballot) : page.goto(links[link]));
   if (link === "ballot") {
     // The other nominee typed its report.
     const nominee = page.getByRole("region", { name: "Liên minh HTX tỉnh Đắk Lắk" });
@@ -86,7 +114,7 @@ it.each([
     viewport: { width: 1366, height: 768 },
   });
   const { page } = visit;
-  await page.goto(links[link]);
+  await (link === "ballot" ? openLongBallot(page, links.ballot) : page.goto(links[link]));
   const columns = async () =>
     Promise.all((await page.locator(".beside > *").all()).map(async (cell) => (await cell.boundingBox())?.x));
   const before = await columns();
@@ -120,7 +148,7 @@ it("lets only the framed replies be framed, and only by this site", async () => 
   await using visit = await openBrowserPage(browser, url);
   const { page } = visit;
   await page.goto(links.ballot);
-  const framed = (await page.locator("iframe").getAttribute("src")) ?? "";
+  const framed = (await page.locator(".viewer").first().getAttribute("data-src")) ?? "";
   const ancestorsOf = async (path: string) => {
     const policy = (await page.request.get(path)).headers()["content-security-policy"] ?? "";
     return /frame-ancestors ([^;]*)/.exec(policy)?.[1];

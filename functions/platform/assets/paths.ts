@@ -2,7 +2,7 @@
 
 /** The URL paths of the stylesheet, scripts, icon and fonts. */
 export const assetPaths = {
-  stylesheet: "/assets/stylesheet.a89693ffede1.css",
+  stylesheet: "/assets/stylesheet.5d9d9fab2c20.css",
   upload: "/assets/upload.ec25deab7611.js",
   compare: "/assets/compare.87722795690f.js",
   back: "/assets/back.e9ad3fce9875.js",
@@ -10,7 +10,7 @@ export const assetPaths = {
   passkey: "/assets/passkey.4afd56fb0160.js",
   pending: "/assets/pending.d00f34ccb9b7.js",
   points: "/assets/points.53998647550f.js",
-  viewer: "/assets/viewer.cc26bf72b9ad.js",
+  viewer: "/assets/viewer.0b44fca72a87.js",
   icon: "/assets/icon.dbb6f9855ca9.svg",
   regularVietnamese: "/assets/regular-vietnamese.dc085e2fba34.woff2",
   regularLatin: "/assets/regular-latin.03d1b589cff1.woff2",

@@ -8,7 +8,7 @@
       if (!viewer.offsetParent) continue;
       // On a phone, a frame inside a frame is too narrow to read.
       const link = viewer.querySelector("[data-new-page]");
-      if (link && frameElement?.closest(".narrow-only")) {
+      if (link && frameElement && top.innerWidth < 960) {
         Object.assign(link, { target: "_blank", textContent: link.dataset.newPage });
         viewer.querySelector("iframe")?.remove();
         continue;

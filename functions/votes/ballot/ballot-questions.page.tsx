@@ -24,6 +24,8 @@ type Props = {
   readonly explainNoVote: (nominationId: string) => string;
   /** What the voter reads before answering. A folded nominee is one of hundreds. */
   readonly renderEvidence?: (candidate: Candidate, isFolded: boolean) => Child;
+  /** What unfolds under the answers of a nominee's card. */
+  readonly renderFolds?: (candidate: Candidate) => Child;
 };
 
 type NomineeProps = Props & { readonly candidate: Candidate };
@@ -59,6 +61,11 @@ const listRoster = (paper: BallotPaper, candidates: readonly Candidate[]) =>
 
 export const listUngrouped = (paper: BallotPaper): readonly Candidate[] =>
   sortGravestFirst(listRoster(paper, orderByAward(votableCandidates(paper).filter((one) => !isGrouped(paper, one)))));
+
+/** Otherwise the overview says only whether anybody has complained. */
+export const hasOverviewConcern = (paper: BallotPaper): boolean =>
+  splitShared(listRoster(paper, paper.candidates)).shared.length > 0 ||
+  votableCandidates(paper).some((one) => concernsOf(paper, one).some(needsOwnAnswer));
 
 /** For the first screen: who needs a second look, and what is true of all. */
 export const BallotOverview = ({ paper }: Pick<Props, "paper">) => {
@@ -195,7 +202,8 @@ const NomineeFold = ({ isTagged = false, ...props }: NomineeProps & { readonly i
         .map((sentence) => (
           <p>{sentence}</p>
         ))}
-      <NomineeAnswer {...props} isFolded />
+      {!paper.withdrawn.has(candidate.nominationId) && props.renderEvidence?.(candidate, true)}
+      <NomineeAnswer {...props} />
     </details>
   );
 };
@@ -206,33 +214,26 @@ const NomineeCard = ({ number, ...props }: NomineeProps & { readonly number?: nu
   const { nominationId: id, name, award } = candidate;
   const className = hasLimitedPlaces(candidate) ? "card limited" : "card";
   const facts = [shortAwardName(award)[language], ...listPost(candidate), candidate.province].join(" · ");
+  const isWithdrawn = paper.withdrawn.has(id);
   return (
-    <section class={paper.withdrawn.has(id) ? "card withdrawn" : className} aria-labelledby={`name-${id}`}>
-      {number === undefined ? <h3 id={`name-${id}`}>{name}</h3> : <h2 id={`name-${id}`}>{`${number}. ${name}`}</h2>}
-      <p class="facts">{withReference(facts, candidate, language)}</p>
-      {!paper.withdrawn.has(id) && <ConcernList concerns={concernsOf(paper, candidate)} />}
-      <NomineeAnswer {...props} isFolded={false} />
+    <section class={isWithdrawn ? "card withdrawn" : className} aria-labelledby={`name-${id}`}>
+      <div class="about">
+        {number === undefined ? <h3 id={`name-${id}`}>{name}</h3> : <h2 id={`name-${id}`}>{`${number}. ${name}`}</h2>}
+        <p class="facts">{withReference(facts, candidate, language)}</p>
+        {!isWithdrawn && <ConcernList concerns={concernsOf(paper, candidate)} />}
+        {!isWithdrawn && props.renderEvidence?.(candidate, false)}
+      </div>
+      <NomineeAnswer {...props} />
+      {!isWithdrawn && props.renderFolds?.(candidate)}
     </section>
   );
 };
 
-const NomineeAnswer = (props: NomineeProps & { readonly isFolded: boolean }) => {
-  const { paper, form, candidate } = props;
-  const id = candidate.nominationId;
-  return (
-    <>
-      {!paper.withdrawn.has(id) && props.renderEvidence?.(candidate, props.isFolded)}
-      {whyNotVotable(paper, id) ? (
-        <p>
-          <strong>{props.explainNoVote(id)}</strong>
-        </p>
-      ) : (
-        <FormField
-          form={form}
-          name={`choice-${id}`}
-          more={{ return: <FormField form={form} name={`reason-${id}`} /> }}
-        />
-      )}
-    </>
+const NomineeAnswer = ({ paper, form, candidate: { nominationId: id }, explainNoVote }: NomineeProps) =>
+  whyNotVotable(paper, id) ? (
+    <p>
+      <strong>{explainNoVote(id)}</strong>
+    </p>
+  ) : (
+    <FormField form={form} name={`choice-${id}`} more={{ return: <FormField form={form} name={`reason-${id}`} /> }} />
   );
-};

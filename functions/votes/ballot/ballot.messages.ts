@@ -27,10 +27,11 @@ export const ballotMessages = defineMessages({
     reason: "Lý do trả lại",
     reasonHint:
       "Đơn vị chỉ nhận lý do này, không kèm tên ông/bà, nếu hồ sơ không đạt và từ một phần ba số thành viên chọn “Trả lại hồ sơ”.",
-    askNow: "Cần bổ sung ngay, xin gửi đề nghị ở trên và chưa bỏ phiếu.",
+    askNow: "Cần bổ sung ngay, xin gửi đề nghị bổ sung và chưa bỏ phiếu.",
     asksForMore:
       "Hồ sơ chỉ được trả lại sau khi kiểm phiếu, nếu không đạt và từ một phần ba số thành viên chọn “Trả lại hồ sơ”.",
     dossier: "Đọc hồ sơ",
+    hasDeclared: "Có khen thưởng tự khai, chưa xác nhận",
     showBeside: "Hiện hồ sơ ở bên trái",
     pane: "Hồ sơ của đối tượng được chọn",
     score: (score: number) => `Điểm thẩm định: ${score}/100`,
@@ -140,10 +141,11 @@ export const ballotMessages = defineMessages({
     reason: "Reason for returning",
     reasonHint:
       "The unit gets this reason, without your name, only if the nominee fails and a third of the members choose “Return the dossier”.",
-    askNow: "To get something now, send a request above and do not vote yet.",
+    askNow: "To get something now, send a request and do not vote yet.",
     asksForMore:
       "A dossier is returned only after the count, if the nominee fails and a third of the members choose “Return the dossier”.",
     dossier: "Read the dossier",
+    hasDeclared: "It declares awards that are not yet confirmed",
     showBeside: "Show the dossier on the left",
     pane: "Dossier of the selected nominee",
     score: (score: number) => `Appraised score: ${score}/100`,

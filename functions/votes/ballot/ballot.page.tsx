@@ -1,6 +1,7 @@
 import { concernMessages } from "#functions/nominations/concerns/concerns.messages.ts";
 import { requestMessages } from "#functions/nominations/questions/council-requests.messages.ts";
 import { Fold } from "#functions/platform/components/fold.tsx";
+import { maxUnfoldedItems } from "#functions/platform/components/folded-list.tsx";
 import { Button } from "#functions/platform/components/forms/button.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
@@ -14,11 +15,17 @@ import { formatDateTime } from "#schemas/values/dates.ts";
 import type { Session, SessionSummary } from "#schemas/votes/session.ts";
 import { ChangedVoters } from "../seats/changed-voters/changed-voters.page.tsx";
 import { orderByAward } from "./award-groups.rules.ts";
-import { BallotOverview, BallotProgress, BallotQuestions, listUngrouped } from "./ballot-questions.page.tsx";
+import {
+  BallotOverview,
+  BallotProgress,
+  BallotQuestions,
+  hasOverviewConcern,
+  listUngrouped,
+} from "./ballot-questions.page.tsx";
 import { ballotMessages } from "./ballot.messages.ts";
-import { type BallotPaper, explainNoVote } from "./ballot.rules.ts";
+import { type BallotPaper, canExceedPlaces, explainNoVote } from "./ballot.rules.ts";
 import { groupMessages } from "./groups/groups.messages.ts";
-import { paneName, dossierUrl, NomineeEvidence } from "./nominee-evidence.page.tsx";
+import { paneName, dossierUrl, NomineeEvidence, NomineeFolds } from "./nominee-evidence.page.tsx";
 
 type Props = {
   readonly session: SessionSummary & Pick<Session, "voterChanges">;
@@ -53,6 +60,9 @@ export const BallotPage = (props: Props) => {
   const messages = ballotMessages[pageContext.language];
   const candidates = [...listUngrouped(paper), ...orderByAward(paper.candidates)];
   const first = candidates.find(({ nominationId }) => !paper.withdrawn.has(nominationId));
+  const hasPane = paper.candidates.length > maxUnfoldedItems;
+  const isOverviewFolded = !hasPane && !hasOverviewConcern(paper);
+  const isNoteFolded = session.note.length > maxUnfoldedNoteChars;
   return (
     <Layout title={messages.title} width="board" script="viewer">
       <FormProblems form={form} />
@@ -62,8 +72,8 @@ export const BallotPage = (props: Props) => {
         </Notice>
       )}
       <PageHead
-        title={session.title}
-        caption={session.round > 1 ? messages.round(session.round) : session.bodyName}
+        title={messages.title}
+        caption={session.round > 1 ? `${session.title} · ${messages.round(session.round)}` : session.title}
         lead={messages.lead(formatDateTime(session.closesAt, pageContext.language))}
       />
       {representedMember !== undefined && (
@@ -79,27 +89,28 @@ export const BallotPage = (props: Props) => {
           </p>
         </Notice>
       )}
-      <BallotOverview paper={paper} />
+      {!isOverviewFolded && <BallotOverview paper={paper} />}
       <ChangedVoters voterChanges={session.voterChanges} />
-      <Fold title={messages.howTitle}>
+      <Fold title={messages.howTitle} result={isNoteFolded ? undefined : session.note || undefined}>
         <p>{(paper.groups ? groupMessages[pageContext.language] : messages).how}</p>
+        {isOverviewFolded && <BallotOverview paper={paper} />}
         <p>{concernMessages[pageContext.language].checked}</p>
         <p>{messages.secret}</p>
         <p>{messages.asksForMore}</p>
         {session.body === "council" && <p>{requestMessages[pageContext.language].noBallot}</p>}
       </Fold>
-      {session.note !== "" && (
-        <Fold title={messages.note} open={session.note.length <= maxUnfoldedNoteChars}>
+      {isNoteFolded && (
+        <Fold title={messages.note}>
           <p class="detail">{session.note}</p>
         </Fold>
       )}
-      {paper.places !== undefined && (
+      {canExceedPlaces(paper) && (
         <p class="places">
           <StateTag shape="info" text={(paper.inBloc ? messages.bloc : messages).places(paper.places)} />
         </p>
       )}
-      <div class="beside">
-        {first && (
+      <div class={hasPane ? "beside" : "short"}>
+        {hasPane && first && (
           <iframe
             class="wide-only"
             name={paneName}
@@ -114,8 +125,9 @@ export const BallotPage = (props: Props) => {
             form={form}
             explainNoVote={(id) => explainNoVote(paper, id, pageContext.language)}
             renderEvidence={(candidate, isFolded) => (
-              <NomineeEvidence {...props} candidate={candidate} isFolded={isFolded} />
+              <NomineeEvidence {...props} candidate={candidate} isFolded={isFolded} hasPane={hasPane} />
             )}
+            renderFolds={(candidate) => <NomineeFolds {...props} candidate={candidate} hasPane={hasPane} />}
           />
           <div class="tally">
             <div>

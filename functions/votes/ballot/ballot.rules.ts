@@ -58,6 +58,10 @@ export const concernsOf = ({ concerns }: BallotPaper, { nominationId }: Candidat
 export const votableCandidates = (paper: BallotPaper): readonly Candidate[] =>
   paper.candidates.filter(({ nominationId }) => !whyNotVotable(paper, nominationId));
 
+/** The limit needs explaining only if the voter could agree to more nominees than it allows. */
+export const canExceedPlaces = (paper: BallotPaper): paper is BallotPaper & { readonly places: number } =>
+  paper.places !== undefined && votableCandidates(paper).filter(hasLimitedPlaces).length > paper.places;
+
 /** Tells a voter why a nominee's question is left out of the ballot. */
 export function explainNoVote(paper: BallotPaper, id: string, language: Language): string {
   const messages = ballotMessages[language];

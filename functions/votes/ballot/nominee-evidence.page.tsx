@@ -14,7 +14,7 @@ import { ballotMessages, formatCandidateScores } from "./ballot.messages.ts";
 import { type BallotPaper, concernsOf } from "./ballot.rules.ts";
 import { RequestsFold, requestsUrl } from "./requests/requests.page.tsx";
 
-/** The frame in which a wide screen shows one dossier at a time. */
+/** The frame in which a wide screen shows one dossier of a long ballot at a time. */
 export const paneName = "dossier";
 
 export const dossierUrl = (pageContext: PageContext, { nominationId }: Candidate): string =>
@@ -25,16 +25,17 @@ type NomineeProps = {
   readonly paper: BallotPaper;
   readonly requestCounts?: readonly RequestCount[];
   readonly candidate: Candidate;
-  readonly isFolded: boolean;
+  readonly hasPane: boolean;
 };
 
-export const NomineeEvidence = (props: NomineeProps) => {
-  const { session, paper, candidate, isFolded, requestCounts = [] } = props;
+export const NomineeEvidence = (props: NomineeProps & { readonly isFolded: boolean }) => {
+  const { paper, candidate, isFolded, hasPane } = props;
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = ballotMessages[language];
-  const { nominationId: id, name, declaredAwards = "" } = candidate;
-  const scores = formatCandidateScores(candidate, language);
+  const { name, declaredAwards = "" } = candidate;
+  const history = concernsOf(paper, candidate).some(isAboutHistory) ? "" : formatAwardHistory([], language);
+  const facts = [formatCandidateScores(candidate, language), history].filter(Boolean).join(" · ");
   const url = dossierUrl(pageContext, candidate);
   return (
     <>
@@ -52,20 +53,21 @@ export const NomineeEvidence = (props: NomineeProps) => {
         </p>
       )}
       {candidate.clusterVotes?.meetingId && <p class="facts">{blocMeetingMessages[language].fromMeeting}</p>}
-      {scores !== "" && <p class="facts">{scores}</p>}
-      {!concernsOf(paper, candidate).some(isAboutHistory) && <p class="facts">{formatAwardHistory([], language)}</p>}
-      {declaredAwards !== "" && (
+      {facts !== "" && <p class="facts">{facts}</p>}
+      {hasPane && declaredAwards !== "" && (
         <p>
           {summaryCardMessages[language].declaredAwards}: <span lang="vi">{declaredAwards}</span>
         </p>
       )}
-      <p class="wide-only">
-        <a href={`${url}?framed`} target={paneName}>
-          {messages.showBeside}
-          <span class="hidden"> – {name}</span>
-        </a>
-      </p>
-      {isFolded ? (
+      {hasPane && (
+        <p class="wide-only">
+          <a href={`${url}?framed`} target={paneName}>
+            {messages.showBeside}
+            <span class="hidden"> – {name}</span>
+          </a>
+        </p>
+      )}
+      {isFolded && (
         <p class="row-acts">
           <a class="narrow-only" href={url} target="_blank">
             {messages.dossier}
@@ -74,22 +76,34 @@ export const NomineeEvidence = (props: NomineeProps) => {
             {requestMessages[language].title}
           </a>
         </p>
-      ) : (
-        <div class="narrow-only">
-          <Fold title={messages.dossier}>
-            {/* viewer.js replaces the link with a frame. Hundreds of empty frames would be slow. */}
-            <div class="viewer" data-src={`${url}?framed`} data-title={name}>
-              <p>
-                <a href={url} target="_blank">
-                  {viewerMessages[language].newPage}
-                  <span class="hidden"> – {name}</span>
-                </a>
-              </p>
-            </div>
-          </Fold>
-        </div>
       )}
-      {!isFolded && session.body === "council" && (
+    </>
+  );
+};
+
+export const NomineeFolds = ({ session, candidate, hasPane, requestCounts = [] }: NomineeProps) => {
+  const pageContext = usePageContext();
+  const { language } = pageContext;
+  const messages = ballotMessages[language];
+  const { nominationId: id, name, declaredAwards = "" } = candidate;
+  const url = dossierUrl(pageContext, candidate);
+  const dossier = (
+    <Fold title={messages.dossier} result={hasPane || declaredAwards === "" ? undefined : messages.hasDeclared}>
+      {/* viewer.js replaces the link with a frame. Hundreds of empty frames would be slow. */}
+      <div class="viewer" data-src={`${url}?framed`} data-title={name}>
+        <p>
+          <a href={url} target="_blank">
+            {viewerMessages[language].newPage}
+            <span class="hidden"> – {name}</span>
+          </a>
+        </p>
+      </div>
+    </Fold>
+  );
+  return (
+    <>
+      {hasPane ? <div class="narrow-only">{dossier}</div> : dossier}
+      {session.body === "council" && (
         <RequestsFold candidate={candidate} count={requestCounts.find(({ nominationId }) => nominationId === id)} />
       )}
     </>
