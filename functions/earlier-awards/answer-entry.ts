@@ -15,7 +15,7 @@ import { listScanPages } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import type { Person } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { confirmOthersOfAnswer, findNextInLine, loadWaitingTogether } from "./confirm-together.ts";
+import { confirmOthersOfAnswer } from "./confirm-together.ts";
 import { prepareCorrection } from "./correction/confirm-correction.ts";
 import { earlierAwardWork } from "./earlier-award-work.rules.ts";
 import {
@@ -23,18 +23,21 @@ import {
   findEntrySeat,
   findOverseerSeat,
   listEntryActions,
+  selectConfirmable,
   summariseEntry,
   type UnitScope,
 } from "./earlier-award.rules.ts";
 import { earlierAwardMail } from "./earlier-awards.mails.ts";
 import { confirmForm, reasonForm } from "./entry-form.rules.ts";
 import { EntryPage } from "./entry.page.tsx";
-import { findRecordedDuplicate, loadEntry } from "./load-entries.ts";
+import { findRecordedDuplicate, loadEntry, markIfInRegistryFile } from "./load-entries.ts";
+import { findNextInLine, loadPaperLines } from "./paper-lines.ts";
 import { markVoidedGrant } from "./void-grant.ts";
 
 const dependencies = [
   providers.clock,
   providers.earlierAwards,
+  providers.hasher,
   providers.mailer,
   providers.nominations,
   providers.publicUrl,
@@ -65,12 +68,12 @@ export function answerEntry(
     const path = routes.earlierAward(entry.id);
     const actions = listEntryActions(viewer, scope, entry);
     const definition = reasonForm(pageContext.language);
-    const together = await loadWaitingTogether(deps, entry);
+    const lines = await loadPaperLines(deps, viewer, scope, entry);
     const props = {
       entry,
       unit: scope.unit,
       actions,
-      together,
+      lines,
       form: definition.blank(),
     };
     if (form.has("remove")) {
@@ -80,7 +83,7 @@ export function answerEntry(
       return seeOther(path);
     }
     if (!form.has("action") && actions.includes("confirm")) {
-      const confirmation = confirmForm(pageContext.language, together.length).parse(form);
+      const confirmation = confirmForm(pageContext.language, selectConfirmable(entry, lines).length).parse(form);
       return htmlReply(pageContext, EntryPage, { ...props, confirmation }, 422);
     }
     const move = moves.find(({ action }) => action === form.get("action"));
@@ -102,17 +105,20 @@ export function answerEntry(
       if (uploadStatus.pending.length > 0) return htmlReply(pageContext, EntryPage, { ...props, uploadStatus }, 409);
       if (listScanPages(entry).length === 0) return seeOther(`${path}?said=no-scan`);
     }
-    // This entry's page offers to confirm the rest, so it is confirmed last.
-    if (action === "confirm" && form.get("together") === "yes" && !(await confirmOthersOfAnswer(deps, viewer, entry)))
-      return seeOther(`${path}?said=more`);
     const isDuplicate = async () => action === "confirm" && (await findRecordedDuplicate(deps, entry)) !== undefined;
+    // A duplicate stops its correction of a whole paper, but not the confirmation of the other waiting lines.
+    const takesOthers = entry.corrects ? !(await isDuplicate()) : form.get("together") === "yes";
+    // This entry's page offers to confirm the rest, so it is confirmed last.
+    if (action === "confirm" && takesOthers && !(await confirmOthersOfAnswer(deps, viewer, entry)))
+      return seeOther(`${path}?said=more`);
     if (await isDuplicate()) return htmlReply(pageContext, EntryPage, { ...props, problem: "duplicate" }, 409);
     const needsReason = action === "refuse" || entry.state === "confirmed";
     const posted = needsReason ? definition.parse(form) : undefined;
     if (posted && !posted.values) return htmlReply(pageContext, EntryPage, { ...props, form: posted }, posted.status);
 
     const act = { by: viewer.person, at: deps.clock.now(), ...posted?.values };
-    const next = { ...entry, state, [recordedAs]: act };
+    const mark = action === "confirm" && (await markIfInRegistryFile(deps, entry));
+    const next = { ...entry, ...mark, state, [recordedAs]: act };
     const recipients = await (action === "send" ? listConfirmers(deps, scope, next) : listAuthors(deps, scope, next));
     const mails = recipients
       .filter(({ id }) => id !== viewer.person.id)

@@ -32,11 +32,19 @@ export const toEntryCase = (entry: EarlierAward, { id, kind }: Organisation): Ca
 const findJudgeSeat = (viewer: Judge, scope: UnitScope, entry: EarlierAward): PersonRole | undefined =>
   isOwnDeskCase(toEntryCase(entry, scope.unit), viewer) ? undefined : findOverseerSeat(viewer, scope);
 
-/** Returns the seat with which the viewer may confirm or refuse an entry. They must be independent of its authors. */
+/**
+ * Returns the seat with which the viewer may confirm or refuse an entry. They must be independent of its authors,
+ * who include the recorder of a corrected line that nobody else has checked.
+ */
 export const findConfirmerSeat = (viewer: Judge, scope: UnitScope, entry: EarlierAward): PersonRole | undefined =>
-  [entry.entered, entry.sent ?? entry.entered].every(({ by, at }) => areIndependent(by, viewer.person, at))
+  [entry.entered, entry.sent, entry.corrects?.recorder].every(
+    (act) => !act || areIndependent(act.by, viewer.person, act.at),
+  )
     ? findJudgeSeat(viewer, scope, entry)
     : undefined;
+
+/** An entry among the lines of its paper, named with its unit. */
+export type PaperLine = { readonly entry: EarlierAward; readonly label: string; readonly mayConfirm: boolean };
 
 /** What can be done with an entry. The names are the posted values of `action`. */
 export type EntryAction = "send" | "confirm" | "refuse" | "withdraw";
@@ -67,3 +75,7 @@ export const resolveAwardName = (name: string): string => {
 
 export const summariseEntry = (entry: EarlierAward, unit: Organisation): string =>
   `${entry.nominee}${entry.nomineeKind === "individual" ? `, ${unit.name}` : ""}: ${pastAwardTitle(entry, "vi")} năm ${entry.year}, Quyết định số ${entry.number} ngày ${formatShortDate(entry.date)} của ${entry.issuer}`;
+
+/** Selects the waiting lines that one tick confirms with an entry. A correction has no such tick. */
+export const selectConfirmable = ({ corrects }: EarlierAward, lines: readonly PaperLine[]): PaperLine[] =>
+  corrects ? [] : lines.filter(({ mayConfirm }) => mayConfirm);

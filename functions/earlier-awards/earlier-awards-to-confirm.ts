@@ -1,5 +1,3 @@
-import { findResponsibleAlliance } from "#functions/campaigns/home-alliance.ts";
-import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import type { Deps } from "#functions/ports/deps.ts";
@@ -7,6 +5,7 @@ import { loadJudge } from "#functions/who-may-act/own-case.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
 import { findConfirmerSeat } from "./earlier-award.rules.ts";
+import { loadUnitScopes } from "./load-entries.ts";
 
 /** An earlier award that waits for confirmation, with its organisation. Its page is `/earlier-awards/{id}`. */
 export type EarlierAwardToConfirm = { readonly entry: EarlierAward; readonly unit: Organisation };
@@ -21,14 +20,10 @@ export async function listEarlierAwardsToConfirm(
 ): Promise<EarlierAwardToConfirm[]> {
   if (!findViewerSeat(viewer, ["reviewer", "desk", "administrator"])) return [];
   const waiting = await deps.earlierAwards.listByState("waiting");
-  const ids = [...new Set(waiting.map(({ organisationId }) => organisationId))];
-  const scopes = await mapInBatches(await deps.registry.findOrganisations(ids), async (unit) => ({
-    unit,
-    allianceId: (await findResponsibleAlliance(deps, unit))?.allianceId,
-  }));
+  const scopes = await loadUnitScopes(deps, waiting);
   const judge = await loadJudge(deps, viewer);
   return waiting.flatMap((entry) => {
-    const scope = scopes.find(({ unit }) => unit.id === entry.organisationId);
+    const scope = scopes.get(entry.organisationId);
     return scope && findConfirmerSeat(judge, scope, entry) ? [{ entry, unit: scope.unit }] : [];
   });
 }

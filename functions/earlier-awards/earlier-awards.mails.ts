@@ -30,6 +30,7 @@ const messages = {
 };
 
 const aboutCorrection = {
+  wholePaper: "Số và ngày mới cũng được ghi cho các tên khác của văn bản này.",
   waiting: {
     subject: "Đề nghị xác nhận đính chính khen thưởng",
     intro: "Đề nghị ông/bà đối chiếu đính chính sau với văn bản. Khi chưa được xác nhận, kết quả cũ vẫn giữ nguyên.",
@@ -61,6 +62,7 @@ export const earlierAwardMail = (
       ...(before
         ? [paragraph(`Trước khi đính chính: ${formatLine(before.name, before.award, "vi", before.paper)}.`)]
         : []),
+      ...(corrects?.wholePaper && state === "waiting" ? [paragraph(aboutCorrection.wholePaper)] : []),
       ...(reason === undefined ? [] : [paragraph(messages.reason(reason))]),
       { kind: "button", label: messages.open, url: `${publicUrl}${routes.earlierAward(id)}` },
     ]),

@@ -108,7 +108,7 @@ export const reasonForm = (language: Language) =>
     reason: field.prose({ label: earlierAwardMessages[language].reason, maxChars: 500, rows: 3 }),
   });
 
-/** `grantedCount` is how many awards were recorded with the entry's decision. */
+/** `grantedCount` is how many awards of the entry's decision the viewer may confirm. */
 export const confirmForm = (language: Language, grantedCount = 0) =>
   defineForm(language, {
     together: field.when(

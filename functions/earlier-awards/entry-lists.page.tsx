@@ -11,6 +11,7 @@ import type { Organisation } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
+import type { PaperLine } from "./earlier-award.rules.ts";
 import { earlierAwardMessages } from "./earlier-awards.messages.ts";
 import type { entryForm } from "./entry-form.rules.ts";
 
@@ -25,6 +26,19 @@ const stateShapes = {
 export const EntryStateTag = ({ entry: { state } }: { readonly entry: EarlierAward }) => {
   const { language } = usePageContext();
   return <StateTag shape={stateShapes[state]} text={earlierAwardMessages[language].states[state]} />;
+};
+
+export const LineList = ({ lines }: { readonly lines: readonly PaperLine[] }) => {
+  const { language } = usePageContext();
+  return lines.length === 0 ? null : (
+    <ol>
+      {lines.map(({ entry, label }) => (
+        <li>
+          <a href={routes.earlierAward(entry.id)}>{label}</a>: {pastAwardTitle(entry, language)}
+        </li>
+      ))}
+    </ol>
+  );
 };
 
 type Row = { readonly entry: EarlierAward; readonly unit?: Organisation };

@@ -12,7 +12,7 @@ import { SummaryList } from "#functions/platform/components/summary-list.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { Form, FormFields, FormProblems } from "#functions/platform/forms/form.page.tsx";
 import type { FormState } from "#functions/platform/forms/form.rules.ts";
-import { isVoided, listScanPages } from "#schemas/earlier-awards/earlier-award.rules.ts";
+import { isOpenEntry, isVoided, listScanPages } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
@@ -20,17 +20,17 @@ import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import { formatDateTime, formatShortDate } from "#schemas/values/dates.ts";
 import { correctionMessages } from "./correction/correction.messages.ts";
 import { formatLine } from "./correction/correction.rules.ts";
-import type { EntryAction } from "./earlier-award.rules.ts";
+import { type EntryAction, type PaperLine, selectConfirmable } from "./earlier-award.rules.ts";
 import { earlierAwardMessages } from "./earlier-awards.messages.ts";
 import { confirmForm } from "./entry-form.rules.ts";
-import { EntryStateTag } from "./entry-lists.page.tsx";
+import { EntryStateTag, LineList } from "./entry-lists.page.tsx";
 
 type Props = {
   readonly entry: EarlierAward;
   readonly unit: Organisation;
   readonly actions: readonly EntryAction[];
-  /** The waiting entries of the same answer, this one included. */
-  readonly together: readonly EarlierAward[];
+  /** The waiting entries of the same answer, or those that a correction of their whole paper has yet to reach. */
+  readonly lines: readonly PaperLine[];
   /** Set if the viewer may correct the line of the paper that it was recorded from. */
   readonly correctionPath?: string | undefined;
   readonly hasMoreToConfirm?: boolean;
@@ -46,7 +46,7 @@ type Props = {
 /** Renders an entered award: its facts, its scan, who handled it, and the viewer's actions. */
 export const EntryPage = (props: Props) => {
   const pageContext = usePageContext();
-  const { entry, unit, form, upload, uploadStatus, problem } = props;
+  const { entry, unit, lines, form, upload, uploadStatus, problem } = props;
   const { language } = pageContext;
   const messages = earlierAwardMessages[language];
   const { fields } = messages;
@@ -59,6 +59,7 @@ export const EntryPage = (props: Props) => {
       <FormProblems form={props.confirmation ?? form} />
       {problem && <Notice kind="problem" title={messages[problem]} />}
       {props.hasMoreToConfirm && <Notice kind="info" title={messages.moreToConfirm} />}
+      <LinesLeft {...props} />
       <PendingUploads status={uploadStatus} />
       <PageHead title={title} caption={corrects ? correcting.title : messages.title} />
       {replacedBy !== undefined && (
@@ -103,12 +104,18 @@ export const EntryPage = (props: Props) => {
         ]}
       />
       <Scan {...props} />
-      <Actions {...props} />
+      {corrects && isOpenEntry(entry) && lines.length > 0 && (
+        <>
+          <p>{correcting.alsoFor}</p>
+          <LineList lines={lines} />
+        </>
+      )}
       {props.correctionPath !== undefined && (
         <p class="action">
           <a href={props.correctionPath}>{correcting.start}</a>
         </p>
       )}
+      <Actions {...props} />
       {/* A paper's award that is declared again would be missing from the year's report. */}
       {entry.state !== "draft" && !entry.source && !corrects && !props.actions.includes("confirm") && (
         <p class="action">
@@ -124,6 +131,19 @@ export const EntryPage = (props: Props) => {
         </p>
       )}
     </Layout>
+  );
+};
+
+/** Tells a confirmer which lines of the paper her answer has not reached. */
+const LinesLeft = ({ entry, lines }: Props) => {
+  const { language } = usePageContext();
+  const { left, leftWhy } = correctionMessages[language];
+  if (isOpenEntry(entry) || lines.length === 0) return null;
+  return (
+    <Notice kind="warning" title={(entry.corrects ? left : earlierAwardMessages[language].stillWaiting)(lines.length)}>
+      {entry.corrects && <p>{leftWhy}</p>}
+      <LineList lines={lines} />
+    </Notice>
   );
 };
 
@@ -182,14 +202,18 @@ const Scan = ({ entry, form, upload }: Props) => {
 const Actions = (props: Props) => {
   const { language } = usePageContext();
   const { entry, actions, form } = props;
-  const { together, confirmation = confirmForm(language, together.length).blank({ together: "yes" }) } = props;
+  const together = selectConfirmable(entry, props.lines);
+  const forOthers = entry.corrects ? [] : props.lines.filter(({ mayConfirm }) => !mayConfirm);
+  const { confirmation = confirmForm(language, together.length).blank({ together: "yes" }) } = props;
   const messages = earlierAwardMessages[language];
+  const { refuseLine, refuseHint } = correctionMessages[language];
+  const labels = { ...messages, ...(entry.source && { refuse: refuseLine }) };
   const renderForm = (action: EntryAction, kind: ButtonKind, needsReason = false) => (
     <Form form={form}>
       {needsReason && <FormFields form={form} />}
       <div class="acts">
         <Button kind={kind} name="action" value={action}>
-          {messages[action]}
+          {labels[action]}
         </Button>
       </div>
     </Form>
@@ -201,16 +225,10 @@ const Actions = (props: Props) => {
       {entry.state === "waiting" && <p>{actions.includes("confirm") ? messages.confirmHint : messages.waitingNext}</p>}
       {actions.includes("confirm") && (
         <Form form={confirmation}>
-          {together.length > 1 && (
-            <ol>
-              {together.map((one) => (
-                <li>
-                  {one.nominee}: {pastAwardTitle(one, language)}
-                </li>
-              ))}
-            </ol>
-          )}
+          {together.length > 1 && <LineList lines={together} />}
           <FormFields form={confirmation} />
+          {forOthers.length > 0 && <p>{messages.needAnother(forOthers.length)}</p>}
+          <LineList lines={forOthers} />
           <div class="acts">
             <Button>{messages.confirm}</Button>
           </div>
@@ -218,7 +236,8 @@ const Actions = (props: Props) => {
       )}
       {actions.includes("refuse") && (
         <details open={hasErrors}>
-          <summary>{messages.refuse}</summary>
+          <summary>{labels.refuse}</summary>
+          {entry.source && <p>{refuseHint}</p>}
           {renderForm("refuse", "danger", true)}
         </details>
       )}

@@ -18,13 +18,30 @@ type EntryDeps = Pick<Deps, "clock" | "earlierAwards" | "registry">;
 /** A unit whose earlier awards the viewer may see, and the seat that allows it. */
 export type UnitAccess = UnitScope & { readonly seat: PersonRole };
 
+export const loadUnitScope = async (
+  deps: Pick<Deps, "clock" | "registry">,
+  unit: Organisation,
+): Promise<UnitScope> => ({
+  unit,
+  allianceId: (await findResponsibleAlliance(deps, unit))?.allianceId,
+});
+
+/** Loads the scope of each entry's unit, by the unit's id. The units are read in one batch. */
+export async function loadUnitScopes(
+  deps: Pick<Deps, "clock" | "registry">,
+  entries: readonly EarlierAward[],
+): Promise<ReadonlyMap<string, UnitScope>> {
+  const units = await deps.registry.findOrganisations([...new Set(entries.map((entry) => entry.organisationId))]);
+  return new Map(await mapInBatches(units, async (unit) => [unit.id, await loadUnitScope(deps, unit)] as const));
+}
+
 const findAccess = async (
   deps: EntryDeps,
   viewer: Viewer,
   unit: Organisation | undefined,
 ): Promise<UnitAccess | undefined> => {
   if (!unit) return undefined;
-  const scope = { unit, allianceId: (await findResponsibleAlliance(deps, unit))?.allianceId };
+  const scope = await loadUnitScope(deps, unit);
   const seat = findEntrySeat(viewer, scope);
   return seat && { ...scope, seat };
 };
@@ -68,11 +85,21 @@ export async function listUnitEntries(deps: EntryDeps, unitId: string): Promise<
 }
 
 /** Finds an entry's award in the nominee's history, or among the given entries that are still open. */
-export async function findRecordedDuplicate(
+export const findRecordedDuplicate = async (
   deps: EntryDeps,
   entry: EarlierAward,
   others: readonly EarlierAward[] = [],
-): Promise<PastAward | undefined> {
+): Promise<PastAward | undefined> => (await compareWithHistory(deps, entry, others)).duplicate;
+
+/** The mark for an entry that is being confirmed, if a registry file has already listed its award. */
+export const markIfInRegistryFile = async (
+  deps: EntryDeps,
+  entry: EarlierAward,
+): Promise<Pick<EarlierAward, "isInRegistryFile">> =>
+  (await compareWithHistory(deps, entry, [])).fileRow ? { isInRegistryFile: true } : {};
+
+/** A registry file may have listed a grant before its paper was recorded. That row is public, and cannot change. */
+async function compareWithHistory(deps: EntryDeps, entry: EarlierAward, others: readonly EarlierAward[]) {
   const nominee = {
     kind: entry.nomineeKind,
     name: entry.nominee,
@@ -80,26 +107,32 @@ export async function findRecordedDuplicate(
     organisationId: entry.organisationId,
   };
   const { awards, names } = await loadUnitAwards(deps, nominee);
-  const records = [...awards, ...others.filter(isOpenEntry).map(toPastAward)].filter(
-    (past) => !past.entry || ![entry.id, entry.corrects?.before.entryId].includes(past.entry.id),
-  );
   const find = (record: PastAward, among: readonly PastAward[]) =>
     findSameAward(record, selectOwnAwards({ ...nominee, name: record.nominee }, among, names));
-  // A registry file may have listed the line before its paper was recorded.
+  const own = toPastAward(entry);
+  const { source, corrects, year } = entry;
+  const isAsRecorded = corrects
+    ? corrects.before.name === entry.nominee && corrects.before.award === corrects.award
+    : source !== undefined;
+  const isFileRow = (past: PastAward) =>
+    !past.entry && !past.decidedHere && past.revokedBy === undefined && past.year === year;
+  const fileRow = isAsRecorded ? find(own, awards.filter(isFileRow)) : undefined;
+  // One row stands for one grant, and the history omits the entry that it already stands for.
+  const omitted = (fileRow ? await listUnitEntries(deps, entry.organisationId) : []).filter(
+    ({ state, isInRegistryFile }) => state === "confirmed" && isInRegistryFile,
+  );
+  const records = [...awards, ...[...others.filter(isOpenEntry), ...omitted].map(toPastAward)].filter(
+    (past) => past !== fileRow && (!past.entry || ![entry.id, corrects?.before.entryId].includes(past.entry.id)),
+  );
+  // The file's row would keep the wording that a correction replaces.
   const [before] = listFormerWordings([entry]);
-  if (before)
-    return (
-      find(toPastAward(entry), records) ??
-      find(
-        before,
-        records.filter((past) => !past.entry),
-      )
-    );
+  const rows = records.filter((past) => !past.entry);
+  if (before) return { fileRow, duplicate: find(own, records) ?? find(before, rows) };
   // A recorded paper may rightly list the name that another of its lines has lost.
-  if (entry.source) return find(toPastAward(entry), records);
+  if (source) return { fileRow, duplicate: find(own, records) };
   // As in `listFormerWordings`, the mark of a revocation makes the old name match only its own paper.
   const renamed = awards.flatMap(({ correctedTo, ...past }) =>
     correctedTo === undefined ? [] : { ...past, revokedBy: correctedTo },
   );
-  return find(toPastAward(entry), [...records, ...renamed, ...(await loadFormerWordings(deps, awards))]);
+  return { fileRow, duplicate: find(own, [...records, ...renamed, ...(await loadFormerWordings(deps, awards))]) };
 }

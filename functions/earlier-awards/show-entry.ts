@@ -8,12 +8,12 @@ import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { loadJudge } from "#functions/who-may-act/own-case.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { loadWaitingTogether } from "./confirm-together.ts";
 import { findCorrectionPath } from "./correction/enter-correction.ts";
 import { listEntryActions } from "./earlier-award.rules.ts";
 import { reasonForm } from "./entry-form.rules.ts";
 import { EntryPage } from "./entry.page.tsx";
 import { loadEntry } from "./load-entries.ts";
+import { loadPaperLines } from "./paper-lines.ts";
 
 const dependencies = [
   providers.clock,
@@ -33,7 +33,8 @@ export async function showEntry(
   const { entry, ...scope } = await loadEntry(deps, viewer, params.id);
   const path = routes.earlierAward(entry.id);
   const uploadPath = `${path}?${uploadReturnQuery("evidence", entry.files)}`;
-  const actions = listEntryActions(await loadJudge(deps, viewer), scope, entry);
+  const judge = await loadJudge(deps, viewer);
+  const actions = listEntryActions(judge, scope, entry);
   const isDraft = actions.includes("send");
   const uploadOwner = { ownerId: entry.id, files: entry.files, isOpen: isDraft };
   const uploadStatus = await loadUploadStatus(deps, { pageContext, query }, uploadOwner);
@@ -41,8 +42,8 @@ export async function showEntry(
     entry,
     unit: scope.unit,
     actions,
-    correctionPath: await findCorrectionPath(deps, viewer, entry),
-    together: entry.state === "waiting" ? await loadWaitingTogether(deps, entry) : [],
+    correctionPath: await findCorrectionPath(deps, judge, scope, entry),
+    lines: await loadPaperLines(deps, judge, scope, entry),
     hasMoreToConfirm: entry.state === "waiting" && query.get("said") === "more",
     form: reasonForm(pageContext.language).blank(),
     upload:

@@ -48,10 +48,16 @@ export const EarlierAward = z.object({
         entryId: Id.optional(),
         paper: NumberAndDate.optional(),
       }),
+      /** Its confirmation gives its number and date to every granted line that cites `before.paper`. */
+      wholePaper: z.literal(true).optional(),
+      /** Who recorded the line, if it still waited and its corrector could not have confirmed it. */
+      recorder: Act.optional(),
     })
     .optional(),
   /** The confirmed correction that took its place. */
   replacedBy: Id.optional(),
+  /** A registry file's row stood for this grant when it was confirmed, so only that row is listed. */
+  isInRegistryFile: z.literal(true).optional(),
   entered: Act,
   sent: Act.optional(),
   answered: Act.optional(),

@@ -85,7 +85,8 @@ function dossierAwardState(dossier: StandingFields): DossierAwardState {
  * A draft, a mistake and a declaration that nobody has checked are not in the register. A paper's confirmed grant
  * stays after its withdrawal, which one person can do, unless a correction has taken its place.
  */
-export function isListedEntry({ state, source, answered, replacedBy }: EarlierAward): boolean {
+export function isListedEntry({ state, source, answered, replacedBy, isInRegistryFile }: EarlierAward): boolean {
+  if (isInRegistryFile) return false;
   const wasGranted = state === "withdrawn" && answered !== undefined && replacedBy === undefined;
   return state === "confirmed" || (source !== undefined && (state === "waiting" || wasGranted));
 }

@@ -47,12 +47,10 @@ export const mapAnsweredLines = (answers: readonly SubmissionAnswer[]): Readonly
       .flatMap((answer) => answer.outcomes.map((outcome) => [outcome.entry, { ...outcome, answer }] as const)),
   );
 
-/** An answer's number and date as they stand: the corrected ones, once all its granted lines agree on them. */
+/** An answer's number and date as they stand: the corrected ones, once most of its granted lines cite them. */
 export function citeAnswer(answer: SubmissionAnswer, lines: ReadonlyMap<number, AnsweredLine>): NumberAndDate {
-  const [first = answer, ...others] = answer.outcomes.flatMap(({ entry, granted }) =>
-    granted ? (lines.get(entry)?.answer ?? []) : [],
-  );
-  return others.every((other) => isSamePaper(first, other)) ? first : answer;
+  const papers = answer.outcomes.flatMap(({ entry, granted }) => (granted ? (lines.get(entry)?.answer ?? []) : []));
+  return papers.find((paper) => papers.filter((one) => isSamePaper(one, paper)).length > papers.length / 2) ?? answer;
 }
 
 /** Lists the earlier awards that an answer creates, each with its nomination if it has one. */

@@ -12,7 +12,7 @@ import type { Actor } from "#schemas/nominations/event.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { mapAnsweredLines, type SubmissionAnswer } from "#schemas/submissions/submission-answer.ts";
 import { paperIfDifferent } from "#schemas/submissions/submission-reference.ts";
-import { findNextInLine } from "../confirm-together.ts";
+import { findNextInLine } from "../paper-lines.ts";
 
 type ConfirmDeps = Pick<Deps, "clock" | "earlierAwards" | "nominations" | "publicUrl" | "registry" | "submissions">;
 

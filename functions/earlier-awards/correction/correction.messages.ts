@@ -1,9 +1,10 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import { withCount } from "#schemas/values/plural.ts";
 
 export const correctionMessages = defineMessages({
   vi: {
     title: "Đính chính khen thưởng đã ghi nhận",
-    lead: "Sửa mục đã ghi sai. Mỗi tên được đính chính riêng. Kết quả chỉ thay đổi sau khi người thứ hai xác nhận.",
+    lead: "Sửa mục đã ghi sai. Kết quả chỉ thay đổi sau khi người thứ hai xác nhận.",
     paper: "Văn bản",
     before: "Trước khi đính chính",
     after: "Đính chính thành",
@@ -11,6 +12,14 @@ export const correctionMessages = defineMessages({
     name: "Tên đúng",
     award: "Hình thức khen thưởng đúng",
     reason: "Lý do đính chính",
+    wholePaper: (count: number) => `Nếu sửa số hoặc ngày, sửa cho cả ${count} tên khác của văn bản, ghi dưới đây`,
+    alsoFor: "Số và ngày mới cũng được ghi cho các tên sau. Xin đối chiếu từng tên với bản chụp.",
+    left: (count: number) => `Còn ${count} tên vẫn ghi số, ngày cũ`,
+    leftWhy:
+      "Tên đã bị rút, bị trùng, đang có đính chính khác hoặc cần người khác xác nhận thì không được sửa cùng. Xin mở từng tên.",
+    refuseLine: "Tên này không được khen thưởng",
+    refuseHint:
+      "Chỉ tên này bị hủy kết quả; các tên khác giữ nguyên. Nếu ghi sai tên, hình thức, số hoặc ngày, cần đính chính.",
     unchanged: "Nội dung chưa khác với kết quả đã ghi nhận. Xin sửa ít nhất một mục",
     alreadyOpen: "Tên này đã có một đính chính chưa xử lý xong, nên nội dung vừa ghi chưa được lưu",
     openIt: "Xem đính chính đó",
@@ -22,7 +31,7 @@ export const correctionMessages = defineMessages({
   },
   en: {
     title: "Correct a recorded award",
-    lead: "Change what was recorded wrongly. Each name is corrected separately. Nothing changes until a second person confirms it.",
+    lead: "Change what was recorded wrongly. Nothing changes until a second person confirms it.",
     paper: "Paper",
     before: "Before the correction",
     after: "Corrected to",
@@ -30,6 +39,15 @@ export const correctionMessages = defineMessages({
     name: "Right name",
     award: "Right award",
     reason: "Reason for the correction",
+    wholePaper: (count) =>
+      `Give a changed number or date to this paper’s ${withCount(count, "other name")} too, listed below`,
+    alsoFor: "These names get the new number and date too. Compare each with the scan.",
+    left: (count) => `Names that still cite the old number or date: ${count}`,
+    leftWhy:
+      "A name is left out if it was voided, is a duplicate, has another open correction or needs another confirmer. Open each one.",
+    refuseLine: "This name was not granted the award",
+    refuseHint:
+      "This voids only this name, and the others stay. A wrong name, award, number or date needs a correction instead.",
     unchanged: "Everything is as recorded. Change at least one field",
     alreadyOpen: "This name already has an open correction, so yours was not saved",
     openIt: "Open that correction",

@@ -9,23 +9,21 @@ import type { Id } from "#schemas/primitives.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
 import { correctionPath } from "#schemas/routes/correction-path.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import type { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
-import type { AnsweredLine } from "#schemas/submissions/submission-answer.ts";
+import { LineList } from "../entry-lists.page.tsx";
 import { correctionMessages } from "./correction.messages.ts";
-import { formatLine } from "./correction.rules.ts";
+import { type CorrectedLine, formatLine } from "./correction.rules.ts";
 
-type Props = {
+type Props = CorrectedLine & {
   readonly unit: Organisation;
-  readonly submission: ProvinceSubmission;
-  readonly line: AnsweredLine;
   readonly form: FormState;
   /** A correction of this line that somebody entered meanwhile. */
   readonly openId: Id | undefined;
 };
 
-export function CorrectionPage({ unit, submission, line, form, openId }: Props) {
+export function CorrectionPage({ unit, submission, line, others, isPaperOnly, form, openId }: Props) {
   const { language } = usePageContext();
   const messages = correctionMessages[language];
+  const citation = formatAnswerCitation(line.answer, language);
   return (
     <Layout title={messages.title}>
       <FormProblems form={form} />
@@ -39,13 +37,15 @@ export function CorrectionPage({ unit, submission, line, form, openId }: Props) 
         rows={[
           {
             label: messages.paper,
-            value: <a href={routes.submission(submission.id)}>{formatAnswerCitation(line.answer, language)}</a>,
+            value: isPaperOnly ? citation : <a href={routes.submission(submission.id)}>{citation}</a>,
           },
           { label: messages.before, value: formatLine(line.name, line.granted?.award, language) },
         ]}
       />
       <Form form={form} action={correctionPath(submission, line.entry)}>
-        <FormFields form={form} />
+        <FormFields form={form} names={["name", "award", "number", "date", "wholePaper"]} />
+        <LineList lines={others} />
+        <FormFields form={form} names={["reason"]} />
         <div class="acts">
           <Button>{messages.act}</Button>
         </div>

@@ -8,33 +8,43 @@ import type { ProvinceSubmission, SubmissionEntry } from "#schemas/submissions/p
 import type { AnsweredLine } from "#schemas/submissions/submission-answer.ts";
 import type { NumberAndDate } from "#schemas/submissions/submission-reference.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
+import type { PaperLine } from "../earlier-award.rules.ts";
 import { correctionMessages } from "./correction.messages.ts";
 
-/**
- * A grantor may give another award than the proposed one. An alliance's own decision has only one, and
- * its number is printed on it. A refused line keeps its citation, because every correction grants.
- */
+/** An alliance's own decision has its number printed on it. A refused line keeps its citation, because every correction grants. */
+export const asksPaper = ({ kind }: ProvinceSubmission, { granted }: AnsweredLine): boolean =>
+  kind === "proposal" && granted !== undefined;
+
+export type CorrectedLine = {
+  readonly submission: ProvinceSubmission;
+  readonly line: AnsweredLine;
+  /** The other granted lines that cite the same paper. */
+  readonly others: readonly PaperLine[];
+  /** The viewer may correct only the number and date. */
+  readonly isPaperOnly: boolean;
+};
+
+/** A grantor may give another award than the proposed one. An alliance's own decision has only one. */
 export function correctionForm(
   language: Language,
-  { submission, listed, line }: { submission: ProvinceSubmission; listed: SubmissionEntry; line: AnsweredLine },
+  { submission, listed, line, others, isPaperOnly }: CorrectedLine & { readonly listed: SubmissionEntry },
   today: LocalDate,
 ) {
   const { kind } = submission;
   const paper = paperFields(language, submission, today);
-  const asksPaper = kind === "proposal" && line.granted !== undefined;
   const messages = correctionMessages[language];
   const codes = [...(listed.award ? [listed.award] : []), ...(kind === "proposal" ? listOtherAwards(listed) : [])];
+  const name =
+    listed.nominee?.kind === "individual"
+      ? field.personName({ label: messages.name, maxChars: 120 })
+      : field.line({ label: messages.name, maxChars: 200 });
+  const options = codes.map((value) => ({ value, label: getAward(value).name[language] }));
   return defineForm(language, {
-    name:
-      listed.nominee?.kind === "individual"
-        ? field.personName({ label: messages.name, maxChars: 120 })
-        : field.line({ label: messages.name, maxChars: 200 }),
-    award: field.choice({
-      label: messages.award,
-      options: codes.map((value) => ({ value, label: getAward(value).name[language] })),
-    }),
-    number: field.when(asksPaper, field.ifAbsent(line.answer.number, paper.number)),
-    date: field.when(asksPaper, field.ifAbsent(line.answer.date, paper.date)),
+    name: field.when(!isPaperOnly, name),
+    award: field.when(!isPaperOnly, field.choice({ label: messages.award, options })),
+    number: field.when(asksPaper(submission, line), field.ifAbsent(line.answer.number, paper.number)),
+    date: field.when(asksPaper(submission, line), field.ifAbsent(line.answer.date, paper.date)),
+    wholePaper: field.when(others.length > 0, field.checkbox({ label: messages.wholePaper(others.length) })),
     reason: field.prose({ label: messages.reason, maxChars: 500, rows: 3 }),
   });
 }

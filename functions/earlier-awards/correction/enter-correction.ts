@@ -1,29 +1,29 @@
 import { pastAwardTitle } from "#functions/nominations/eligibility/past-awards.rules.ts";
-import {
-  findSenderSeat,
-  loadOwnSubmission,
-  selectSenderSeats,
-} from "#functions/nominations/province-submission/sender.ts";
+import { findSenderSeat, selectSenderSeats } from "#functions/nominations/province-submission/sender.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
-import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { type Reply, seeOther } from "#functions/platform/reply.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { SignedInRequest } from "#functions/serving/page.ts";
 import { serveForm } from "#functions/serving/serve-form.ts";
-import { grantedAs } from "#schemas/catalogue/awards.ts";
+import { loadJudge } from "#functions/who-may-act/own-case.ts";
 import { isOpenEntry, isVoided } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
+import { Id } from "#schemas/primitives.ts";
 import { correctionPath } from "#schemas/routes/correction-path.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { mapAnsweredLines } from "#schemas/submissions/submission-answer.ts";
-import { isSamePaper, paperIfDifferent } from "#schemas/submissions/submission-reference.ts";
+import type { Judge } from "#schemas/rules/registry/own-case.rules.ts";
+import type { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
+import { isSamePaper } from "#schemas/submissions/submission-reference.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
+import { findConfirmerSeat, type UnitScope } from "../earlier-award.rules.ts";
 import { earlierAwardMessages } from "../earlier-awards.messages.ts";
 import { findRecordedDuplicate, loadUnitAccess } from "../load-entries.ts";
+import { describeLines, loadLinesCiting } from "../paper-lines.ts";
+import { buildCorrection, findRecordedLine } from "./build-correction.ts";
 import { correctionMessages } from "./correction.messages.ts";
 import { CorrectionPage } from "./correction.page.tsx";
-import { correctionForm } from "./correction.rules.ts";
+import { asksPaper, correctionForm } from "./correction.rules.ts";
 
 type CorrectionDeps = Pick<Deps, "clock" | "earlierAwards" | "hasher" | "registry" | "submissions">;
 type CorrectionRequest = SignedInRequest<{ unit: string }>;
@@ -33,29 +33,40 @@ export function enterCorrection(deps: CorrectionDeps, request: CorrectionRequest
   const { pageContext, viewer, method } = request;
   const { language } = pageContext;
   return retryOnConflict(async () => {
-    const { unit, submission, listed, nominee, year, line } = await loadLine(deps, request);
-    const entries = await deps.earlierAwards.listByOrganisation(unit.id);
-    const earlier = entries.filter(
-      ({ corrects }) => corrects?.submissionId === submission.id && corrects.line === line.entry,
-    );
-    const open = earlier.find(isOpenEntry);
+    const judge = await loadJudge(deps, viewer);
+    const { recorded, right } = await loadLine(deps, judge, request);
+    const { submission, listed, line, scope, entries, old } = recorded;
+    const open = recorded.earlier.find(isOpenEntry);
     if (open && method === "GET") return seeOther(routes.earlierAward(open.id));
-    const old = entries.find(({ id }) => id === line.granted?.earlierAwardId);
     const { answer } = line;
     const messages = correctionMessages[language];
+    const citing = asksPaper(submission, line)
+      ? await loadLinesCiting(deps, { submissionId: submission.id, line: line.entry }, answer)
+      : [];
+    const others = await describeLines(
+      deps,
+      judge,
+      citing.map(({ entry }) => entry),
+    );
+    const shown = { submission, line, others, isPaperOnly: right === "paper" };
     return serveForm(request, {
-      form: correctionForm(language, { submission, listed, line }, toLocalDate(deps.clock.now())),
+      form: correctionForm(language, { ...shown, listed }, toLocalDate(deps.clock.now())),
       defaults: {
         name: line.name,
         award: line.granted?.award ?? listed.award,
         number: answer.number,
         date: answer.date,
+        wholePaper: "yes",
       },
-      render: (form) => CorrectionPage({ unit, submission, line, form, openId: open?.id }),
-      save: async ({ name, award, reason, number = answer.number, date = answer.date }) => {
+      render: (form) => CorrectionPage({ ...shown, unit: scope.unit, form, openId: open?.id }),
+      save: async (values) => {
+        const { name = line.name, award = line.granted?.award, number = answer.number, date = answer.date } = values;
+        if (!award) throw new NotFound(`Line ${line.entry} of submission ${submission.id} has no award`);
+        const { reason, wholePaper: isForWholePaper } = values;
+        const refuse = (error: string) => ({ errors: shown.isPaperOnly ? { number: error } : { name: error } });
         const isRepeated = open?.nominee === name && open.corrects?.award === award && open.entered.reason === reason;
         if (isRepeated && isSamePaper(open, { number, date })) return routes.earlierAward(open.id);
-        if (open) return { errors: { name: messages.alreadyOpen }, status: 409 };
+        if (open) return { ...refuse(messages.alreadyOpen), status: 409 };
         if (
           old &&
           !isVoided(old) &&
@@ -63,35 +74,13 @@ export function enterCorrection(deps: CorrectionDeps, request: CorrectionRequest
           award === line.granted?.award &&
           isSamePaper(answer, { number, date })
         )
-          return { errors: { name: messages.unchanged } };
-        const { issuer, scan } = answer;
-        const before = {
-          name: line.name,
-          ...(old && { award: line.granted?.award, entryId: old.id }),
-          ...paperIfDifferent(answer, { number, date }),
-        };
-        const entry: EarlierAward = {
-          // Two corrections that are entered at once get one id, so only one is saved.
-          id: `e-${deps.hasher(`correction ${submission.id} ${line.entry} ${earlier.length}`).slice(0, 16)}`,
-          organisationId: unit.id,
-          nomineeKind: nominee.kind,
-          nominee: name,
-          ...(nominee.namesake !== undefined && { namesake: nominee.namesake }),
-          award: grantedAs(award),
-          year,
-          number,
-          date,
-          issuer,
-          files: scan,
-          state: "draft",
-          corrects: { submissionId: submission.id, line: line.entry, award, before },
-          entered: { by: viewer.person, at: deps.clock.now(), reason },
-          version: 0,
-        };
+          return refuse(messages.unchanged);
+        const entered = { by: viewer.person, at: deps.clock.now(), reason };
+        const entry = await buildCorrection(deps, recorded, { name, award, number, date, entered, isForWholePaper });
         const duplicate = await findRecordedDuplicate(deps, entry, entries);
         if (duplicate) {
           const { errors } = earlierAwardMessages[language];
-          return { errors: { name: errors.duplicate(pastAwardTitle(duplicate, language), duplicate.year) } };
+          return refuse(errors.duplicate(pastAwardTitle(duplicate, language), duplicate.year));
         }
         await deps.earlierAwards.save(entry);
         return routes.earlierAward(entry.id);
@@ -100,26 +89,40 @@ export function enterCorrection(deps: CorrectionDeps, request: CorrectionRequest
   });
 }
 
-/** Throws `NotFound` unless the viewer may record the paper's answers, and the line's answer is fully recorded. */
-async function loadLine(deps: CorrectionDeps, { viewer, params, query }: CorrectionRequest) {
-  const seats = selectSenderSeats(viewer.seats);
-  const [{ unit }, { submission }] = await Promise.all([
-    loadUnitAccess(deps, viewer, params.unit),
-    loadOwnSubmission(deps, { params: { id: query.get("submission") ?? "" }, seats }),
-  ]);
-  const { id, entries, year } = submission;
+/** Throws `NotFound` unless the viewer may correct the line, and its answer is fully recorded. */
+async function loadLine(deps: CorrectionDeps, viewer: Judge, { viewer: signedIn, params, query }: CorrectionRequest) {
+  const { unit } = await loadUnitAccess(deps, signedIn, params.unit);
+  const id = Id.safeParse(query.get("submission")).data;
   const index = Number(/^\d+$/u.exec(query.get("line") ?? "")?.[0]);
-  const listed = entries[index];
-  const line = mapAnsweredLines(await deps.submissions.listAnswers(id)).get(index);
-  if (listed?.nominee?.organisationId !== unit.id || line?.answer.state !== "recorded" || year === undefined)
-    throw new NotFound(`Submission ${id} has no such line with a recorded answer`);
-  return { unit, submission, listed, nominee: listed.nominee, year, line };
+  const recorded = id === undefined ? undefined : await findRecordedLine(deps, id, index);
+  const right = recorded && (await findRight(deps, viewer, recorded));
+  if (!right || recorded.scope.unit.id !== unit.id)
+    throw new NotFound("The URL names no line with a recorded answer that the viewer may correct");
+  return { recorded, right };
+}
+
+type Correctable = {
+  readonly submission: ProvinceSubmission;
+  readonly scope: UnitScope;
+  readonly old: EarlierAward | undefined;
+};
+
+/** Whoever may record a paper's answers corrects anything. A line's confirmer corrects only its number and date. */
+async function findRight(
+  deps: Pick<Deps, "clock" | "registry">,
+  viewer: Judge,
+  { submission, scope, old }: Correctable,
+): Promise<"line" | "paper" | undefined> {
+  if (await findSenderSeat(deps, selectSenderSeats(viewer.seats), submission)) return "line";
+  const mayConfirm = old?.state === "waiting" && findConfirmerSeat(viewer, scope, old);
+  return submission.kind === "proposal" && mayConfirm ? "paper" : undefined;
 }
 
 /** Returns the form's address for an entry's line, if the viewer may correct that line now. */
 export async function findCorrectionPath(
   deps: Pick<Deps, "clock" | "registry" | "submissions">,
-  viewer: Viewer,
+  viewer: Judge,
+  scope: UnitScope,
   entry: EarlierAward,
 ): Promise<string | undefined> {
   const { id, source, corrects, replacedBy } = entry;
@@ -131,6 +134,6 @@ export async function findCorrectionPath(
   ]);
   if (!submission || answer?.state === "recording") return undefined;
   const line = corrects?.line ?? answer?.outcomes.find(({ granted }) => granted?.earlierAwardId === id)?.entry;
-  const seat = await findSenderSeat(deps, selectSenderSeats(viewer.seats), submission);
-  return seat && line !== undefined ? correctionPath(submission, line) : undefined;
+  const right = await findRight(deps, viewer, { submission, scope, old: entry });
+  return right && line !== undefined ? correctionPath(submission, line) : undefined;
 }

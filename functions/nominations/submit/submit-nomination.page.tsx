@@ -118,10 +118,8 @@ export const SubmitNominationPage = (props: Props) => {
         </>
       )}
       {awaitsCheck && (
-        <p>
-          <a class="action" href={routes.nominationSubmit(nomination.id)}>
-            {messages.declareAfterCheck}
-          </a>
+        <p class="action">
+          <a href={routes.nominationSubmit(nomination.id)}>{messages.declareAfterCheck}</a>
         </p>
       )}
       {!ready && (

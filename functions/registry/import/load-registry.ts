@@ -69,7 +69,7 @@ export async function loadRegistry(
   };
 }
 
-/** A file must skip these awards. Its row would make the grant a duplicate, which nobody could then confirm. */
+/** A file must skip these awards. Its row would take the place of the grant, which has a scan and can be corrected. */
 async function loadWaitingGrants({ earlierAwards }: LoadRegistryDeps, unitId: string): Promise<PastAward[]> {
   const entries = await earlierAwards.listByOrganisation(unitId);
   return entries.filter((entry) => entry.source && isUnconfirmedAward(entry)).map(toPastAward);

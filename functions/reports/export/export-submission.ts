@@ -98,8 +98,8 @@ async function exportGrants(
     deps.registry.findOrganisations([...new Set(grants.map(({ organisationId }) => organisationId))]),
   ]);
   const rows = entries.flatMap(
-    ({ id, year, award, nominee, organisationId, number, date, state, corrects, replacedBy }) => {
-      if (replacedBy !== undefined) return [];
+    ({ id, year, award, nominee, organisationId, number, date, state, corrects, replacedBy, isInRegistryFile }) => {
+      if (replacedBy !== undefined || isInRegistryFile) return [];
       const unit = units.find((one) => one.id === organisationId);
       const exported: ExportedAward = {
         key: id,

@@ -40,6 +40,16 @@ export function labelNominee({ name, position }: Pick<Nominee, "name" | "positio
   return position === undefined || position === "" || name.includes(`(${position}`) ? name : `${name} (${position})`;
 }
 
+/** Names a line of a paper. A person has her unit too, because a paper lists people of many. */
+export function labelLine(
+  name: string,
+  nominee: Pick<Nominee, "kind" | "namesake" | "organisationId"> | undefined,
+  units: readonly { readonly id: string; readonly name: string }[],
+): string {
+  const unit = nominee?.kind === "individual" ? units.find(({ id }) => id === nominee.organisationId) : undefined;
+  return labelNominee({ name, position: [nominee?.namesake, unit?.name].filter(Boolean).join(", ") });
+}
+
 type Listed = Pick<Candidate, "name" | "organisationName" | "position" | "province">;
 
 /** Adds to each name that repeats in a list the fewest facts that tell its bearers apart. */

@@ -14,7 +14,7 @@ function readConfirmation({ kind, before, after }: Change): Confirmation | undef
   if (kind === "earlierAward" && after.state === "confirmed" && before?.state !== "confirmed")
     return {
       what: `the earlier award ${after.id}`,
-      authors: [after.entered.by.id, after.sent?.by.id],
+      authors: [after.entered.by.id, after.sent?.by.id, after.corrects?.recorder?.by.id],
       by: after.answered?.by.id,
       writtenAt: (after.sent ?? after.entered).at,
     };

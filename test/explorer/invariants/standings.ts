@@ -8,7 +8,7 @@ function findRows({ records }: World, { id, nominee, provinceSubmission }: Nomin
     return records.all("pastAward").filter(({ dossier }) => dossier?.id === id);
   return records
     .all("earlierAward")
-    .filter((entry) => isListedEntry(entry) && entry.state !== "withdrawn")
+    .filter((entry) => (isListedEntry(entry) || entry.isInRegistryFile) && entry.state !== "withdrawn")
     .filter((entry) => entry.source?.submissionId === provinceSubmission.id)
     .filter((entry) => entry.organisationId === nominee.organisationId && entry.namesake === nominee.namesake)
     .filter((entry) => nominee.kind === "collective" || entry.nominee === name);

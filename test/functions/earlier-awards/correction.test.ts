@@ -164,7 +164,7 @@ it("keeps a corrected giấy khen in the report, and the rest of its list waitin
   expect((await deps.earlierAwards.listByState("waiting")).map(({ id }) => id)).toEqual([second]);
   expect((await readReport()).filter((text) => text.startsWith("Lê "))).toEqual(["Lê Ân", "Lê Bảy"]);
   const paper = parsePage(await deps.request("lan", paperId));
-  expect(paper.text).toMatch(/Lê Ân: Giấy khen[^]*danh sách ghi: Lê Ánh[^]*vẫn ghi như cũ/u);
+  expect(paper.text).toMatch(/Lê Ân \(HTX Pô Kô\): Giấy khen[^]*danh sách ghi: Lê Ánh[^]*vẫn ghi như cũ/u);
   expect(paper.text).not.toContain("không được xác nhận");
   const names = readTable(await exportStored(deps), "khen-thuong").map((row) => row["Đối tượng"]);
   expect(names).toEqual(["Lê Bảy", "Lê Ân"]);
@@ -412,7 +412,7 @@ it("frees a mistyped number for the paper that really bears it", async () => {
   await act("lan", id, "send");
   await act("desk", id, "confirm");
   expect(await record(ids[1]!)).toBe(303);
-  expect(parsePage(await deps.request("lan", paperId)).text).toMatch(/số 614\/QĐ[^]*Lê Bảy: Bằng khen/u);
+  expect(parsePage(await deps.request("lan", paperId)).text).toMatch(/số 614\/QĐ[^]*Lê Bảy \(HTX Pô Kô\): Bằng khen/u);
 });
 
 it("skips a file's row for a recorded grant that still waits, which can then be confirmed", async () => {

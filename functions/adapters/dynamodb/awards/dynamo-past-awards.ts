@@ -52,7 +52,7 @@ export const createPastAwardMethods = (table: WorkTable): Pick<Registry, "listPa
       const rows = await listAwardHistory(table, organisationId);
       return rows.flatMap((row) => {
         if (row.state === undefined) return [row];
-        return row.state === "confirmed" ? [toPastAward(row)] : [];
+        return row.state === "confirmed" && !row.isInRegistryFile ? [toPastAward(row)] : [];
       });
     },
     recordAwards: async (awards) => {

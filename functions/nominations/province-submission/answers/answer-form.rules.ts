@@ -3,7 +3,8 @@ import { field } from "#functions/platform/forms/field.rules.ts";
 import { defineForm } from "#functions/platform/forms/form.rules.ts";
 import { type AwardCode, awardCodes, getAward, shortAwardName, isPaperAward } from "#schemas/catalogue/awards.ts";
 import type { Language, LocalDate } from "#schemas/primitives.ts";
-import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
+import type { Organisation } from "#schemas/registry/registry.ts";
+import { labelLine } from "#schemas/rules/registry/namesakes.rules.ts";
 import type { ProvinceSubmission, SubmissionEntry } from "#schemas/submissions/province-submission.ts";
 import type { NumberAndDate } from "#schemas/submissions/submission-reference.ts";
 import { normaliseForSearch } from "#schemas/values/normalise-text.ts";
@@ -35,11 +36,16 @@ export function paperFields(language: Language, submission: ProvinceSubmission, 
 }
 
 /** The form that records one answering document. It accepts every entry, answered or not. */
-export function answerForm(language: Language, submission: ProvinceSubmission, today: LocalDate) {
+export function answerForm(
+  language: Language,
+  submission: ProvinceSubmission,
+  units: readonly Organisation[],
+  today: LocalDate,
+) {
   const messages = answerMessages[language];
   const options = submission.entries.map((entry, index) => ({
     value: entryKey(entry, index),
-    label: labelNominee({ name: entry.name, position: entry.nominee?.namesake }),
+    label: labelLine(entry.name, entry.nominee, units),
     hint: entry.award && shortAwardName(entry.award)[language],
   }));
   const names = (label: string, hint?: string): FieldDefinition<readonly string[]> => {

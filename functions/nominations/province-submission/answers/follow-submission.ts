@@ -42,7 +42,9 @@ export async function followSubmission(
 ): Promise<Reply> {
   const { id, kind, addressee, entries } = submission;
   const path = pagePathname(pageContext);
-  const [answers, parts, uploadStatus] = await Promise.all([
+  const employerIds = entries.flatMap(({ nominee }) => (nominee?.kind === "individual" ? nominee.organisationId : []));
+  const [units, answers, parts, uploadStatus] = await Promise.all([
+    deps.registry.findOrganisations([...new Set(employerIds)]),
     kind ? deps.submissions.listAnswers(id) : [],
     kind === "proposal" ? deps.submissions.listBundleParts(id) : [],
     loadUploadStatus(
@@ -65,6 +67,7 @@ export async function followSubmission(
       submission,
       remaining,
       files,
+      units,
       answers,
       parts,
       answering,
@@ -74,7 +77,7 @@ export async function followSubmission(
     };
     return htmlReply(pageContext, SettledSubmissionPage, props, status);
   };
-  const definition = () => answerForm(pageContext.language, submission, toLocalDate(deps.clock.now()));
+  const definition = () => answerForm(pageContext.language, submission, units, toLocalDate(deps.clock.now()));
   // The addressee may only pass a State award on.
   const usualIssuer = entries.some(({ award }) => award && isStateAward(award)) ? "" : addressee;
   if (method === "GET")

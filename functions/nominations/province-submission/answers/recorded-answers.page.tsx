@@ -4,8 +4,10 @@ import { Notice } from "#functions/platform/components/notice.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import { getAward } from "#schemas/catalogue/awards.ts";
+import type { Organisation } from "#schemas/registry/registry.ts";
 import { correctionPath } from "#schemas/routes/correction-path.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { labelLine } from "#schemas/rules/registry/namesakes.rules.ts";
 import type { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import { citeAnswer, mapAnsweredLines, type SubmissionAnswer } from "#schemas/submissions/submission-answer.ts";
 import { isSamePaper, type NumberAndDate } from "#schemas/submissions/submission-reference.ts";
@@ -15,18 +17,19 @@ import { answerMessages } from "./answers.messages.ts";
 type Props = {
   readonly submission: ProvinceSubmission;
   readonly answers: readonly SubmissionAnswer[];
+  readonly units: readonly Organisation[];
   readonly voided: readonly { readonly id: string }[];
 };
 
 /** Renders what a paper granted and refused, as it stands after corrections. */
-export const RecordedAnswers = ({ submission, answers, voided }: Props) => {
+export const RecordedAnswers = ({ submission, answers, units, voided }: Props) => {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = answerMessages[language];
   const isProposal = submission.kind === "proposal";
   const current = mapAnsweredLines(answers);
-  const describe = ({ name, granted }: SubmissionAnswer["outcomes"][number]) =>
-    `${name}: ${granted ? getAward(granted.award).name[language] : messages.notGranted}`;
+  const describe = ({ entry, name, granted }: SubmissionAnswer["outcomes"][number]) =>
+    `${labelLine(name, submission.entries[entry]?.nominee, units)}: ${granted ? getAward(granted.award).name[language] : messages.notGranted}`;
   const cite = ({ number, date }: NumberAndDate) => messages.answer(number, formatShortDate(date));
   const corrected = [...current.values()].filter(({ answer }) => answer.revision !== undefined);
   return (

@@ -9,7 +9,9 @@ import { Form, FormField, FormFields } from "#functions/platform/forms/form.page
 import type { StateOf } from "#functions/platform/forms/form.rules.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
+import type { Organisation } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { labelLine } from "#schemas/rules/registry/namesakes.rules.ts";
 import type { BundlePart } from "#schemas/submissions/bundle-part.ts";
 import { awaitsAnswer } from "#schemas/submissions/province-submission.ts";
 import type { SubmissionAnswer } from "#schemas/submissions/submission-answer.ts";
@@ -45,6 +47,8 @@ type Props = SubmissionProps &
     readonly uploadStatus: UploadStatus;
     readonly unsignedBallots: UnsignedMinutesProps["unsignedBallots"];
     readonly answers: readonly SubmissionAnswer[];
+    /** The units of the people whom it lists. */
+    readonly units: readonly Organisation[];
     readonly parts: readonly BundlePart[];
     /** The awards of its answers that were refused or withdrawn since. */
     readonly voided: readonly EarlierAward[];
@@ -73,9 +77,11 @@ export const SettledSubmissionPage = (props: Props) => {
       {props.voided.length > 0 && (
         <Notice kind="warning" title={facts.voided}>
           <ul>
-            {props.voided.map(({ id, nominee }) => (
+            {props.voided.map((entry) => (
               <li>
-                <a href={routes.earlierAward(id)}>{nominee}</a>
+                <a href={routes.earlierAward(entry.id)}>
+                  {labelLine(entry.nominee, { ...entry, kind: entry.nomineeKind }, props.units)}
+                </a>
               </li>
             ))}
           </ul>

@@ -32,13 +32,13 @@ const submission = {
 } as ProvinceSubmission;
 
 it("tells apart two proposals of one unit where an answer grants another award", () => {
-  const form = JSON.stringify(answerForm("vi", submission, "2022-10-10").blank());
+  const form = JSON.stringify(answerForm("vi", submission, [], "2022-10-10").blank());
   expect(form).toContain("HTX Pô Kô, được trình Cờ thi đua của UBND tỉnh");
   expect(form).toContain("HTX Pô Kô, được trình Bằng khen của Thủ tướng Chính phủ");
 });
 
 it("reports only the name that was not proposed, not the valid ticks beside it", () => {
   const posted = new URLSearchParams("number=1&date=2022-10-10&issuer=UBND&granted=1&granted=9&award-1=MERIT_PROVINCE");
-  const { errors } = answerForm("vi", submission, "2022-10-10").parse(posted);
+  const { errors } = answerForm("vi", submission, [], "2022-10-10").parse(posted);
   expect(errors).toHaveLength(1);
 });

@@ -1,0 +1,104 @@
+import { NotFound } from "#functions/platform/pure/errors.ts";
+import type { Deps } from "#functions/ports/deps.ts";
+import { loadJudge } from "#functions/who-may-act/own-case.ts";
+import { type AwardCode, grantedAs } from "#schemas/catalogue/awards.ts";
+import { isOpenEntry, isVoided } from "#schemas/earlier-awards/earlier-award.rules.ts";
+import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
+import type { Id } from "#schemas/primitives.ts";
+import { mapAnsweredLines } from "#schemas/submissions/submission-answer.ts";
+import { isSamePaper, type NumberAndDate, paperIfDifferent } from "#schemas/submissions/submission-reference.ts";
+import { findConfirmerSeat } from "../earlier-award.rules.ts";
+import { loadUnitScope } from "../load-entries.ts";
+
+type BuildDeps = Pick<Deps, "clock" | "earlierAwards" | "hasher" | "registry" | "submissions">;
+
+export type RecordedLine = NonNullable<Awaited<ReturnType<typeof findRecordedLine>>>;
+
+/** Loads a line of a paper as it stands, with its entry and its corrections. Undefined until it is fully recorded. */
+export async function findRecordedLine(deps: BuildDeps, submissionId: Id, index: number) {
+  const [submission, answers] = await Promise.all([
+    deps.submissions.find(submissionId),
+    deps.submissions.listAnswers(submissionId),
+  ]);
+  const listed = submission?.entries[index];
+  const line = mapAnsweredLines(answers).get(index);
+  if (submission?.year === undefined || !listed?.nominee || line?.answer.state !== "recorded") return undefined;
+  const { nominee } = listed;
+  const [unit, entries] = await Promise.all([
+    deps.registry.findOrganisation(nominee.organisationId),
+    deps.earlierAwards.listByOrganisation(nominee.organisationId),
+  ]);
+  if (!unit) throw new NotFound(`Line ${index} of submission ${submissionId} names no unit of the registry`);
+  return {
+    submission,
+    year: submission.year,
+    listed,
+    nominee,
+    line,
+    scope: await loadUnitScope(deps, unit),
+    entries,
+    old: entries.find(({ id }) => id === line.granted?.earlierAwardId),
+    earlier: entries.filter(({ corrects }) => corrects?.submissionId === submissionId && corrects.line === index),
+  };
+}
+
+type Change = NumberAndDate & {
+  readonly name: string;
+  readonly award: AwardCode;
+  readonly entered: EarlierAward["entered"];
+  readonly isForWholePaper?: boolean | undefined;
+};
+
+/** Builds the draft that corrects a line, with its paper's scan. */
+export async function buildCorrection(
+  deps: BuildDeps,
+  { submission, year, nominee, line, scope, old, earlier }: RecordedLine,
+  { name, award, number, date, entered, isForWholePaper }: Change,
+): Promise<EarlierAward> {
+  const paper = paperIfDifferent(line.answer, { number, date });
+  // Otherwise a recorder could have her own line confirmed, by confirming a friend's correction of it.
+  const isUnchecked =
+    old?.state === "waiting" && !findConfirmerSeat(await loadJudge(deps, { person: entered.by }), scope, old);
+  return {
+    // Two corrections that are entered at once get one id, so only one is saved.
+    id: `e-${deps.hasher(`correction ${submission.id} ${line.entry} ${earlier.length}`).slice(0, 16)}`,
+    organisationId: nominee.organisationId,
+    nomineeKind: nominee.kind,
+    nominee: name,
+    ...(nominee.namesake !== undefined && { namesake: nominee.namesake }),
+    award: grantedAs(award),
+    year,
+    number,
+    date,
+    issuer: line.answer.issuer,
+    files: line.answer.scan,
+    state: "draft",
+    corrects: {
+      submissionId: submission.id,
+      line: line.entry,
+      award,
+      before: { name: line.name, ...(old && { award: line.granted?.award, entryId: old.id }), ...paper },
+      ...(isForWholePaper && paper.paper && { wholePaper: true }),
+      ...(isUnchecked && { recorder: old.entered }),
+    },
+    entered,
+    version: 0,
+  };
+}
+
+/**
+ * Builds the correction that gives another line the number and date of a whole paper's correction, as if its authors
+ * had sent that too. Undefined if the line is voided, has an open correction or no longer cites the old paper.
+ */
+export async function extendCorrection(
+  deps: BuildDeps,
+  { corrects, number, date, entered, sent }: EarlierAward,
+  { line: index }: { readonly line: number },
+): Promise<EarlierAward | undefined> {
+  const recorded = corrects && (await findRecordedLine(deps, corrects.submissionId, index));
+  if (!recorded?.old || isVoided(recorded.old) || recorded.earlier.some(isOpenEntry)) return undefined;
+  const { name, granted, answer } = recorded.line;
+  if (!granted || !corrects?.before.paper || !isSamePaper(answer, corrects.before.paper)) return undefined;
+  const draft = await buildCorrection(deps, recorded, { name, award: granted.award, number, date, entered });
+  return { ...draft, state: "waiting", ...(sent && { sent }) };
+}

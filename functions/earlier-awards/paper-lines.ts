@@ -1,0 +1,103 @@
+import { findAllianceManagerSeat } from "#functions/platform/pure/permissions.ts";
+import type { Deps } from "#functions/ports/deps.ts";
+import { isVoided } from "#schemas/earlier-awards/earlier-award.rules.ts";
+import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
+import type { Id } from "#schemas/primitives.ts";
+import { labelLine } from "#schemas/rules/registry/namesakes.rules.ts";
+import type { Judge } from "#schemas/rules/registry/own-case.rules.ts";
+import { listGrantedEntries, mapAnsweredLines } from "#schemas/submissions/submission-answer.ts";
+import { isSamePaper, type NumberAndDate } from "#schemas/submissions/submission-reference.ts";
+import { findConfirmerSeat, type PaperLine, type UnitScope } from "./earlier-award.rules.ts";
+import { loadUnitScopes } from "./load-entries.ts";
+
+type LineDeps = Pick<Deps, "clock" | "earlierAwards" | "registry" | "submissions">;
+
+/** Loads the entries that still wait of the answer that an entry was recorded with, in its order. */
+export async function loadWaitingTogether(
+  { earlierAwards, submissions }: Pick<Deps, "earlierAwards" | "submissions">,
+  { source }: EarlierAward,
+): Promise<EarlierAward[]> {
+  if (!source) return [];
+  const [submission, answer] = await Promise.all([
+    submissions.find(source.submissionId),
+    submissions.findAnswer(source.submissionId, source.answerId),
+  ]);
+  const grants = submission && answer ? listGrantedEntries(submission, answer) : [];
+  const found = new Map((await earlierAwards.findMany(grants)).map((one) => [one.id, one]));
+  return grants.flatMap(({ id }) => found.get(id) ?? []).filter(({ state }) => state === "waiting");
+}
+
+/** If an entry stands for its answer in the list of waiting work, returns the one that takes over. */
+export async function findNextInLine(
+  deps: Pick<Deps, "earlierAwards" | "submissions">,
+  entry: EarlierAward,
+): Promise<EarlierAward | undefined> {
+  if (entry.state !== "waiting" || !entry.source?.isFirst) return undefined;
+  const next = (await loadWaitingTogether(deps, entry)).find(({ id }) => id !== entry.id);
+  return next && { ...next, source: entry.source };
+}
+
+/** Loads the entries of a submission's other granted lines that cite a paper today, in their order. */
+export async function loadLinesCiting(
+  { earlierAwards, submissions }: Pick<Deps, "earlierAwards" | "submissions">,
+  { submissionId, line }: { readonly submissionId: Id; readonly line: number },
+  paper: NumberAndDate,
+): Promise<{ readonly line: number; readonly entry: EarlierAward }[]> {
+  const [submission, answers] = await Promise.all([
+    submissions.find(submissionId),
+    submissions.listAnswers(submissionId),
+  ]);
+  const grants = [...mapAnsweredLines(answers).values()].flatMap(({ entry, granted, answer }) => {
+    const organisationId = submission?.entries[entry]?.nominee?.organisationId;
+    const isCiting = entry !== line && granted && organisationId !== undefined && isSamePaper(answer, paper);
+    return isCiting ? { line: entry, id: granted.earlierAwardId, organisationId } : [];
+  });
+  const found = new Map((await earlierAwards.findMany(grants)).map((one) => [one.id, one]));
+  return grants.flatMap((grant) => {
+    const entry = found.get(grant.id);
+    return entry ? { line: grant.line, entry } : [];
+  });
+}
+
+/** Loads the lines of a correction of a whole paper that still cite the old number or date. */
+export const loadUncorrectedLines = async (
+  deps: Pick<Deps, "earlierAwards" | "submissions">,
+  { corrects }: EarlierAward,
+): ReturnType<typeof loadLinesCiting> =>
+  corrects?.wholePaper && corrects.before.paper ? await loadLinesCiting(deps, corrects, corrects.before.paper) : [];
+
+export async function describeLines(
+  deps: LineDeps,
+  viewer: Judge,
+  entries: readonly EarlierAward[],
+): Promise<PaperLine[]> {
+  const scopes = await loadUnitScopes(deps, entries);
+  return entries.map((entry) => {
+    const scope = scopes.get(entry.organisationId);
+    return {
+      entry,
+      label: labelLine(entry.nominee, { ...entry, kind: entry.nomineeKind }, scope ? [scope.unit] : []),
+      mayConfirm: scope !== undefined && findConfirmerSeat(viewer, scope, entry) !== undefined,
+    };
+  });
+}
+
+/** Loads the lines that an entry's confirmation concerns too, or that it has left. A unit sees none of the others. */
+export async function loadPaperLines(
+  deps: LineDeps,
+  viewer: Judge,
+  { allianceId }: UnitScope,
+  entry: EarlierAward,
+): Promise<PaperLine[]> {
+  if (!findAllianceManagerSeat(viewer, allianceId)) return [];
+  if (entry.corrects) {
+    const lines = isVoided(entry) ? [] : await loadUncorrectedLines(deps, entry);
+    return describeLines(
+      deps,
+      viewer,
+      lines.map((one) => one.entry),
+    );
+  }
+  const isConcerned = entry.state === "waiting" || entry.answered?.by.id === viewer.person.id;
+  return describeLines(deps, viewer, isConcerned ? await loadWaitingTogether(deps, entry) : []);
+}
