@@ -25,6 +25,7 @@ const archivedAt = {
   "format-8-open-vote": "2022-10-10T02:38:20Z",
   "format-9-open-vote": "2022-10-18T02:44:07Z",
   "format-10-open-vote": "2022-10-10T04:52:33Z",
+  "format-11-open-vote": "2022-10-10T03:02:24Z",
 };
 
 export type FixtureName = keyof typeof archivedAt;

@@ -299,6 +299,7 @@ const samples: readonly Sample[] = [
     nextDecision: 7,
     checks: [showsUnsignedPledge, confirmsFiledCopy, countsTimelyPress],
   },
+  { ...plain, name: "format-11-open-vote", seats: 37 },
 ];
 
 describe.each(samples)(
