@@ -3,6 +3,7 @@ import { earlierAwardMessages } from "#functions/earlier-awards/earlier-awards.m
 import { nominationMessages } from "#functions/nominations/dossier/nomination.messages.ts";
 import { answerMessages } from "#functions/nominations/province-submission/answers/answers.messages.ts";
 import { getSubmissionMessages } from "#functions/nominations/province-submission/submission.messages.ts";
+import { submitMessages } from "#functions/nominations/submit/submit.messages.ts";
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
 import { uiMessages } from "#functions/platform/messages/ui.messages.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
@@ -41,6 +42,7 @@ const nameProvinceButtons = (language: Language) => ({
   unit: organisationMessages[language],
   savePledge: registerMessages[language].paper.save,
   dossier: nominationMessages[language],
+  declareAndSubmit: submitMessages[language].declareAndAct,
   bloc: blocMessages[language].actions,
   commend: provinceSeasonMessages[language].commend,
   submission: getSubmissionMessages(language),
@@ -65,7 +67,8 @@ const vi = (page = nameProvincePages("vi"), button = nameProvinceButtons("vi")) 
       Hết hạn, người quản trị chọn ${button.admitLate} ở đó.`,
     "Mở đợt xét": lines`
       Ở trang ${page.province}, chọn ngày, các hình thức khen thưởng và số cờ của mỗi khối.
-      Bấm ${button.season.act}. Đơn vị tự nộp hồ sơ, hoặc gửi hồ sơ giấy để ông/bà nhập.`,
+      Bấm ${button.season.act}. Đơn vị tự nộp hồ sơ, hoặc gửi hồ sơ giấy để ông/bà nhập.
+      Muốn đề nghị cho cán bộ của chính Liên minh tỉnh, cần có vai trò cán bộ đơn vị ở Liên minh.`,
     "Thẩm định": lines`
       Ở trang ${page.home}, bấm ${button.openReview} hoặc ${button.beginReviews}. Ông/bà có ${reviewDays} ngày làm việc.
       Chọn ý kiến rồi bấm ${button.review.approve.act}. Hồ sơ đề nghị cờ của Ủy ban nhân dân cần có điểm.`,
@@ -85,14 +88,14 @@ const vi = (page = nameProvincePages("vi"), button = nameProvinceButtons("vi")) 
       Người thẩm định khác hoặc người quản trị xác nhận ở trang ${page.earlierAwards}, cả với giấy khen.
       Tra cứu ai đã được khen ở trang ${page.awards}.`,
     "Báo cáo, nộp lưu": lines`
-      Tải báo cáo năm (Word) ở trang ${page.province}, rồi viết tiếp những chỗ được đánh dấu.
+      Tải báo cáo năm (Word) ở trang ${page.province}, rồi viết tiếp những chỗ được đánh dấu. Tải vào tháng 6 thì có số liệu sáu tháng.
       Nhờ người vận hành máy chủ chạy lệnh ${"npx suy-ton export"} để lưu hồ sơ của năm.`,
   },
   paper: {
     "Nhập một hồ sơ giấy": lines`
       Mở đơn vị ở trang ${page.units}, bấm ${button.unit.write} và chọn hình thức khen thưởng.
-      Tải lên bản chụp các giấy tờ, trong đó có tờ trình đã ký của đơn vị, và ghi thành tích.
-      Ở cuối trang hồ sơ, bấm ${button.dossier.writing.paper.declare}, rồi nộp. Hồ sơ giấy đến kịp hạn thì còn nhập được trong mười ngày làm việc sau hạn.`,
+      Tải lên một bản chụp toàn bộ hồ sơ đã ký, và ghi thành tích. Khối có thang điểm thì nhập điểm.
+      Xem lại rồi bấm ${button.declareAndSubmit}. Hồ sơ giấy đến kịp hạn thì còn nhập được trong mười ngày làm việc sau hạn.`,
     "Ai thẩm định hồ sơ giấy": lines`
       Một người thẩm định khác đối chiếu nội dung với bản chụp. Người nhập trả lời câu hỏi thay đơn vị.
       Tỉnh chỉ có một người thẩm định thì cứ nộp cho kịp hạn. Người quản trị mở Liên minh tỉnh ở trang ${page.units}, bấm ${button.unit.appoint}.`,
@@ -117,7 +120,7 @@ const vi = (page = nameProvincePages("vi"), button = nameProvinceButtons("vi")) 
       Chưa gửi tờ trình thì mở hồ sơ, bấm ${button.reconsider}. Hồ sơ đã được khối chọn thì cần người thứ hai đồng ý mới không khen thưởng được.
       Soạn lại ở trang ${page.submissions}: tờ trình mới thay bản chưa gửi.`,
     "Ghi sai khen thưởng đã được tặng": lines`
-      Sai tên, hình thức, số hay ngày của văn bản trả lời, hoặc được khen mà ghi là không: mở văn bản ở trang ${page.submissions}, chọn ${button.answer.correct}, sửa rồi bấm ${button.entry.send}. Người thứ hai xác nhận. Sau đó in lại được giấy khen; văn bản đã ký vẫn như cũ.
+      Sai tên, hình thức, số hay ngày của văn bản trả lời, hoặc được khen mà ghi là không: mở văn bản ở trang ${page.submissions}, chọn ${button.answer.correct}, sửa rồi bấm ${button.entry.send}. Số và ngày chỉ cần sửa một lần cho cả văn bản. Người thứ hai xác nhận. Sau đó in lại được giấy khen; văn bản đã ký vẫn như cũ.
       Không được khen mà ghi là được khen: mở dòng đó ở trang ${page.awards}, chọn ${button.entry.withdraw}.`,
   },
 });
@@ -137,7 +140,8 @@ const en = (page = nameProvincePages("en"), button = nameProvinceButtons("en")) 
       After the deadline, the administrator chooses ${button.admitLate} there.`,
     "Open the season": lines`
       At ${page.province}, choose the dates, the awards and each bloc’s number of flags.
-      Press ${button.season.act}. Units submit their dossiers, or send papers for you to enter.`,
+      Press ${button.season.act}. Units submit their dossiers, or send papers for you to enter.
+      To nominate the alliance’s own staff, you need an officer’s role at the alliance.`,
     Review: lines`
       At ${page.home}, press ${button.openReview} or ${button.beginReviews}. You have ${reviewDays} working days.
       Choose your answer and press ${button.review.approve.act}. A dossier for the People’s Committee’s flag needs a score.`,
@@ -157,14 +161,14 @@ const en = (page = nameProvincePages("en"), button = nameProvinceButtons("en")) 
       Another reviewer or the administrator confirms at ${page.earlierAwards}, also for letters of commendation.
       Look up who holds an award at ${page.awards}.`,
     "Report and archive": lines`
-      Download the year’s report (Word) at ${page.province}, and complete its marked places.
+      Download the year’s report (Word) at ${page.province}, and complete its marked places. In June it gives the half-year’s figures.
       Ask the server’s operator to run ${"npx suy-ton export"} to archive the year.`,
   },
   paper: {
     "Enter a paper dossier": lines`
       Open the unit at ${page.units}, press ${button.unit.write} and choose the award.
-      Upload scans of the papers, including the unit’s signed submission letter, and enter the achievements.
-      At the end of the dossier’s page, press ${button.dossier.writing.paper.declare}, and submit it. Papers that came in time can be entered for ten working days after the last day.`,
+      Upload one scan of all the signed papers, and enter the achievements. If the bloc has a scale, enter the points.
+      Check it and press ${button.declareAndSubmit}. Papers that came in time can be entered for ten working days after the last day.`,
     "Who reviews it": lines`
       Another reviewer compares the text with the scans. The writer answers questions for the unit.
       If there is only one reviewer, submit it in time anyway. The administrator opens the alliance at ${page.units} and presses ${button.unit.appoint}.`,
@@ -189,7 +193,7 @@ const en = (page = nameProvincePages("en"), button = nameProvinceButtons("en")) 
       Until the submission is sent, open the dossier and press ${button.reconsider}. Refusing a bloc’s winner needs a second person.
       Prepare it again at ${page.submissions}. The new one replaces the unsent one.`,
     "A granted award was recorded wrongly": lines`
-      For a wrong name or award, an answer’s wrong number or date, or a winner recorded as refused, open the paper at ${page.submissions}, choose ${button.answer.correct} and then ${button.entry.send}. A second person confirms. The certificate can then be printed again; signed papers stay as they were.
+      For a wrong name or award, an answer’s wrong number or date, or a winner recorded as refused, open the paper at ${page.submissions}, choose ${button.answer.correct} and then ${button.entry.send}. One correction changes a number or date for the whole paper. A second person confirms. The certificate can then be printed again; signed papers stay as they were.
       If somebody was recorded as a winner by mistake, open that line at ${page.awards} and choose ${button.entry.withdraw}.`,
   },
 });

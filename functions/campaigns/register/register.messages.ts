@@ -32,6 +32,7 @@ export const registerMessages = defineMessages({
       entering: (name: string) => `Hệ thống ghi ${name} là người nhập. Xin lưu bản giấy.`,
       choice: "Tôi đã đối chiếu với bản giấy",
       save: "Lưu giao ước",
+      closed: "Đơn vị chưa ký giao ước. Xin đề nghị người quản trị cho đơn vị đăng ký muộn, rồi nhập bản giấy.",
       officers: "Đơn vị đã tự ký trên hệ thống, nên chỉ cán bộ của đơn vị sửa được.",
     },
     errors: {
@@ -83,6 +84,7 @@ export const registerMessages = defineMessages({
       entering: (name) => `The record will say that ${name} entered it. Keep the paper.`,
       choice: "I have compared this with the paper",
       save: "Save the pledge",
+      closed: "The unit has not signed. Ask the administrator to admit it late, and then enter its paper.",
       officers: "The unit signed here itself, so only its officers can change the pledge.",
     },
     errors: {

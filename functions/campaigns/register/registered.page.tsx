@@ -204,11 +204,11 @@ const UnpledgedUnits = ({
   next,
 }: SectionProps & Unpledged & { readonly alliance: Organisation }) => {
   const { language, viewer, ownAlliance } = usePageContext();
-  const { title, none, enter } = registeredMessages[language].unpledged;
-  const mayEnter = today <= year.until && findViewerSeat(viewer, ["reviewer"], alliance.id) !== undefined;
+  const { title, none, enter, late } = registeredMessages[language].unpledged;
+  const mayEnter = findViewerSeat(viewer, ["reviewer"], alliance.id) !== undefined;
   const toItem = (unit: Organisation) =>
     mayEnter && takesPaperPledge(unit, ownAlliance)
-      ? { title: unit.name, href: routes.campaignUnit(year.id, unit.id), hint: enter }
+      ? { title: unit.name, href: routes.campaignUnit(year.id, unit.id), hint: today <= year.until ? enter : late }
       : { title: unit.name, href: routes.registryOrganisation(unit.id) };
   return (
     <section aria-labelledby="unpledged">

@@ -19,10 +19,11 @@ type Props = {
   readonly open: boolean;
   /** A reviewer views a pledge that the unit made itself. */
   readonly isOfficers: boolean;
+  readonly isOnPaper: boolean;
 };
 
 /** Renders a unit's signed pledge, or a notice that registration closed before the unit signed. */
-export const PledgeStatusPage = ({ year, unit, pledge, open, isOfficers }: Props) => {
+export const PledgeStatusPage = ({ year, unit, pledge, open, isOfficers, isOnPaper }: Props) => {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = registerMessages[language];
@@ -42,7 +43,7 @@ export const PledgeStatusPage = ({ year, unit, pledge, open, isOfficers }: Props
         </Notice>
       ) : (
         <Notice kind="warning" title={messages.closedTitle(formatShortDate(year.until))}>
-          <p>{messages.closed(pageContext.ownAlliance?.name)}</p>
+          <p>{isOnPaper ? messages.paper.closed : messages.closed(pageContext.ownAlliance?.name)}</p>
         </Notice>
       )}
       <PageHead title={title} caption={unit.name} />

@@ -59,7 +59,7 @@ export function signPledge(
       return htmlReply(
         pageContext,
         PledgeStatusPage,
-        { year, unit, pledge, open, isOfficers },
+        { year, unit, pledge, open, isOfficers, isOnPaper },
         method === "POST" && (isOfficers || !pledge?.signed) ? 409 : 200,
       );
     const pageProps = {
