@@ -14,10 +14,10 @@ function findRows({ records }: World, { id, nominee, provinceSubmission }: Nomin
     .filter((entry) => nominee.kind === "collective" || entry.nominee === name);
 }
 
-/** A dossier that was awarded has a row in the register, and both give the same name, award and standing. */
+/** A dossier that was awarded has a row in the register, and both give the same name, award, standing and grantor's number. */
 export function checkStandings(world: World) {
   for (const dossier of world.records.all("nomination")) {
-    const { state, name, award } = awardStanding(dossier);
+    const { state, name, award, paper } = awardStanding(dossier);
     if (state !== "held" && state !== "revoked") continue;
     const rows = findRows(world, dossier, name).map(awardRowStanding);
     // A paper prints the name that a unit has on its day, and the dossier keeps the submitted one.
@@ -26,6 +26,7 @@ export function checkStandings(world: World) {
       (row) =>
         (row.state === "revoked") === (state === "revoked") &&
         row.award === grantedAs(award) &&
+        (!dossier.grantorAnswer || row.paper?.number === paper?.number) &&
         (mayBeRenamed || row.name === name),
     );
     if (!agrees)

@@ -98,10 +98,12 @@ export async function completeDossier(play: Play, id: string, isSubmitted: boole
   // Saved points are looked at again only if the product refuses the dossier.
   if (award.startsWith("FLAG") && !scoreSheet) await fillIn("scores");
   // A draft that has no letter yet can have the product write one, which the unit's head confirms.
-  const slots = getAward(award).required.filter((slot) => isSubmitted || slot !== "submission-letter");
+  const papers = getAward(award).required.filter((slot) => isSubmitted || slot !== "submission-letter");
+  const isOneScan = writer !== undefined && play.chooser.chance("one scan", 0.7);
+  const slots = isOneScan ? (["whole-dossier"] as const) : papers;
   const files = await Promise.all(
     slots.map(async (slot) => {
-      const isReturned = returnReasons.some((reason) => reason.slot === slot);
+      const isReturned = returnReasons.some((reason) => (isOneScan ? reason.slot : reason.slot === slot));
       return { slot, ...(await createSampleScan(isReturned ? `${slot} ${visit}` : slot)) };
     }),
   );
@@ -110,6 +112,8 @@ export async function completeDossier(play: Play, id: string, isSubmitted: boole
   if (!isSubmitted) return;
   const which = state === "returned" ? "again" : "first";
   const confirmFacts = async () => {
+    // The final check offers the writer's declaration too.
+    if (isOneScan && nomination.current === 0) return;
     if (writer) {
       for (const personId of nomination.current > 0 ? office : [writer.id]) await declareCopy(play, id, personId);
       return;

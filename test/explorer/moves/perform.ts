@@ -4,6 +4,7 @@ import { checkLists } from "../invariants/counts.ts";
 import { checkHome, checkTaskPage } from "../invariants/offers.ts";
 import { describePerson, findByAddress, findPerson, seatHolders } from "../world/directory.ts";
 import { needsLink } from "../world/routes.ts";
+import { correctAnswer } from "./answers.ts";
 import { submitAtClosing } from "./closing-night.ts";
 import { completeDossier, nominate } from "./dossiers.ts";
 import { openHome, pressButton, sendsEmail, standingKinds } from "./home.ts";
@@ -46,6 +47,8 @@ export async function perform(play: Play, move: Exclude<Move, MoveOf<"finish">>)
       return filePaper(play, move.decision);
     case "replace-paper":
       return replacePaper(play);
+    case "correct-answer":
+      return correctAnswer(play);
     case "roll-call":
       return callRoll(play);
   }

@@ -144,6 +144,14 @@ const proposalScene: Scene = (world, chooser) => {
   ];
 };
 
+/** An answer is recorded with a wrong number, and its correction is left to wait for a second person. */
+const correctionScene: Scene = (world, chooser) => {
+  const { season, units, reviewer } = pickProvince(world, chooser, "MERIT_PROVINCE");
+  const nominated = units.slice(0, 3).map(({ id }) => nominate(chooser, id, season, "MERIT_PROVINCE"));
+  const steps = ["review", "dispatch", "answer"].map((kind) => task(reviewer, kind));
+  return [[...nominated, ...steps, { move: "correct-answer" }]];
+};
+
 const commendationScene: Scene = (world, chooser) => {
   const { season, reviewer } = pickProvince(world, chooser, "COMMENDATION");
   const intent = { goal: "/submissions", sending: "once" } as const;
@@ -291,6 +299,7 @@ const scenes: Record<string, Scene> = {
   peopleList: peopleListScene,
   assisted: assistedScene,
   paper: paperScene,
+  correction: correctionScene,
   newcomer: newcomerScene,
   campaign: campaignScene,
   tie: tieScene,
