@@ -67,5 +67,10 @@ export type UnreadableFile =
   | { readonly outcome: "damaged" | "interrupted" | "not-a-table" | "ods" | "old" | "password" | "too-large" }
   | { readonly outcome: "encoding" | "quote"; readonly row: number };
 
-/** An invalid cell: its address, its content (`found`) and the expected content (`right`). */
-export type CellError = { readonly cell: string; readonly found: string; readonly right: string };
+/** An invalid cell: its address, its content (`found`) and the expected content (`right`), which may link to its cause. */
+export type CellError = {
+  readonly cell: string;
+  readonly found: string;
+  readonly right: string;
+  readonly href?: string;
+};

@@ -63,6 +63,8 @@ export const ProvinceSubmission = z.object({
   signer: z.object({ name: NonEmptyString, signsAs: z.enum(["own", "deputy", "acting"]) }),
   /** How a decision cites the alliance's own rules on awards (`Quy chế`), without `Căn cứ`. */
   statute: NonEmptyString.optional(),
+  /** What a list's decision prints for the lines that have no merit of their own. */
+  sharedMerit: NonEmptyString.optional(),
   entries: z.array(SubmissionEntry).min(1),
   /** The ballots in which blocs ranked its entries. Absent before data format 6. */
   ballots: z.array(z.object({ sessionId: Id, bloc: NonEmptyString })).optional(),

@@ -1,11 +1,13 @@
-import type { Nominee } from "#schemas/nominations/nomination.ts";
+import type { Nomination, Nominee } from "#schemas/nominations/nomination.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
+import { routes } from "#schemas/routes/routes.ts";
 import { mayBeSameSpelling, normaliseRegistrationNumber, normaliseUnitName } from "#schemas/values/normalise-text.ts";
 import { namesTeam, readPersonName } from "#schemas/values/person-name.ts";
 import { isPrintable } from "#schemas/values/printable.ts";
 import { isMeritTooLong, normaliseMerit } from "../achievement-report/merit.rules.ts";
 import type { Listed } from "../province-submission/draw/submission-document.rules.ts";
 import { type commendationMessages, maxNameChars } from "./commendation.messages.ts";
+import type { DossierFinder } from "./list-dossiers.rules.ts";
 import { identifyListed, type KnownPerson } from "./list-namesakes.rules.ts";
 import type { ListColumn, ListRow } from "./list-sheet.rules.ts";
 
@@ -16,6 +18,7 @@ export type ListProblem = {
   readonly found: string;
   readonly problem: Problem;
   readonly choices?: readonly string[];
+  readonly href?: string;
 };
 
 export type UnitFinder = (text: string) => readonly Organisation[];
@@ -42,8 +45,13 @@ export function listEmployerIds(rows: readonly ListRow[], findUnits: UnitFinder)
 }
 
 /** Turns rows into nominees. A row that names a unit is a collective, and any other a person. */
-export function checkListRows(rows: readonly ListRow[], findUnits: UnitFinder, known: readonly KnownPerson[] = []) {
-  const listed: Listed[] = [];
+export function checkListRows(
+  rows: readonly ListRow[],
+  findUnits: UnitFinder,
+  known: readonly KnownPerson[] = [],
+  findDossier?: DossierFinder,
+) {
+  const listed: (Listed & Partial<Pick<Nomination, "dossierVersion" | "id">>)[] = [];
   const problems: ListProblem[] = [];
   const read = rows.map((row) => ({ row, nominee: readNominee(row, findUnits) }));
   const nominees = read.flatMap(({ nominee }) => ("kind" in nominee ? [nominee] : []));
@@ -61,7 +69,16 @@ export function checkListRows(rows: readonly ListRow[], findUnits: UnitFinder, k
     const identity = "kind" in nominee ? identities.next().value : undefined;
     if (identity?.outcome === "identified") {
       const award = "COMMENDATION";
-      listed.push({ award, nominee: identity.nominee, ...(merit !== "" && { merit }) });
+      const dossier = findDossier?.(identity.nominee);
+      const taken = dossier && { id: dossier.id, dossierVersion: dossier.dossierVersion };
+      listed.push({ award, nominee: identity.nominee, ...(merit !== "" && { merit }), ...taken });
+      if (dossier?.isReady === false)
+        problems.push({
+          cell: row.at("name"),
+          found: row.name,
+          problem: "open-dossier",
+          href: routes.nomination(dossier.id),
+        });
     } else if (identity) {
       const { outcome: problem, ...choices } = identity;
       problems.push({ cell: row.at("name"), found: row.name, problem, ...choices });

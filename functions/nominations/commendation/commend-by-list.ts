@@ -1,12 +1,15 @@
+import { field } from "#functions/platform/forms/field.rules.ts";
 import { defineForm, withErrors } from "#functions/platform/forms/form.rules.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import { htmlReply, type Reply, seeOther, xlsxReply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { readUploadedTable } from "#functions/serving/http/uploaded-table.ts";
+import { maxMeritChars } from "#schemas/nominations/merit.ts";
 import { Slug } from "#schemas/primitives.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { nameCharacters } from "#schemas/values/printable.ts";
+import { normaliseMerit } from "../achievement-report/merit.rules.ts";
 import { refuseContradictions } from "../people-list/contradictions.rules.ts";
 import { drawAndStore, type DrawDeps } from "../province-submission/draw/draw-and-store.ts";
 import { listOwnSubmissions, type SenderRequest } from "../province-submission/sender.ts";
@@ -15,6 +18,7 @@ import { getSubmissionMessages } from "../province-submission/submission.message
 import { checkListRows, createUnitFinder, listEmployerIds } from "./check-list.rules.ts";
 import { CommendByListPage, type CommendByListProps } from "./commend-by-list.page.tsx";
 import { commendationMessages, listSheetText } from "./commendation.messages.ts";
+import { createDossierFinder } from "./list-dossiers.rules.ts";
 import {
   buildListTemplate,
   collectivesTable,
@@ -29,7 +33,8 @@ type ListDeps = DrawDeps & Pick<Deps, "makeWorkbook" | "nominations" | "readTabl
 
 /**
  * Draws a decision and its certificates from a list, for the season in `?commend=`. The rows become
- * no nominations, so a long list starts no workflow and fills no shared queue.
+ * no nominations, so a long list starts no workflow and fills no shared queue. A row takes its
+ * nominee's waiting dossier, so that the decision ends it.
  */
 export async function commendByList(deps: ListDeps, request: SenderRequest): Promise<Reply> {
   const { pageContext, query } = request;
@@ -42,7 +47,12 @@ export async function commendByList(deps: ListDeps, request: SenderRequest): Pro
   const statute = findLatestStatute(existing, alliance.id);
   const definition = defineForm(
     language,
-    headingFields(language, today, { kind: "decision", statute }),
+    {
+      sharedMerit: field.optional(
+        field.line({ label: messages.sharedMerit, hint: messages.sharedMeritHint, maxChars: maxMeritChars }),
+      ),
+      ...headingFields(language, today, { kind: "decision", statute }),
+    },
     ({ date = today }) => ({
       date: date < `${season.year}-01-01` && messages.dateTooEarly(season.year),
     }),
@@ -55,6 +65,7 @@ export async function commendByList(deps: ListDeps, request: SenderRequest): Pro
     const signer = (draft ?? existing[0])?.signer;
     const form = definition.blank({
       number: draft && String(draft.number),
+      sharedMerit: draft?.sharedMerit,
       date: today,
       signer: signer?.name,
       signsAs: signer?.signsAs ?? "own",
@@ -74,7 +85,8 @@ export async function commendByList(deps: ListDeps, request: SenderRequest): Pro
   const show = (shown: Partial<CommendByListProps>, status = 422) =>
     htmlReply(pageContext, CommendByListPage, { ...props, form, notes, lines: typed, ...shown }, status);
   if (table.outcome !== "read" && table.outcome !== "none") return show({ refusal: table });
-  const findUnits = createUnitFinder(await deps.registry.listOrganisations(alliance.province, today));
+  const units = await deps.registry.listOrganisations(alliance.province, today);
+  const findUnits = createUnitFinder(units);
   const rows =
     table.outcome === "read"
       ? table.rows.map(fromSheetRow)
@@ -83,14 +95,14 @@ export async function commendByList(deps: ListDeps, request: SenderRequest): Pro
   if (rows.length === 0) return show({ linesError: messages.noList });
   // A browser forgets the chosen file, so its rows come back as lines.
   const lines = table.outcome === "read" ? formatListLines(rows) : typed;
-  const known = await loadKnownPeople(deps, season, listEmployerIds(rows, findUnits), existing);
-  const { listed, problems } = checkListRows(rows, findUnits, known);
+  const { known, dossiers } = await loadKnownPeople(deps, season, listEmployerIds(rows, findUnits), existing);
+  const { listed, problems } = checkListRows(rows, findUnits, known, createDossierFinder(dossiers, units));
   if (problems.length > 0) return show({ lines, problems, linesError: messages.wrongLines });
   if (!form.values) return show({ lines });
   // A skipped row or column could hold someone's name or merit.
   if (notes.length > 0) return show({ lines }, 200);
 
-  const { signer, signsAs, ...head } = form.values;
+  const { signer, signsAs, sharedMerit = "", ...head } = form.values;
   const result = await drawAndStore(deps, {
     ...head,
     kind: "decision",
@@ -99,6 +111,7 @@ export async function commendByList(deps: ListDeps, request: SenderRequest): Pro
     signer: { name: signer, signsAs },
     listed,
     listText: lines,
+    sharedMerit: normaliseMerit(sharedMerit) || undefined,
     existing,
   });
   if (result.outcome === "drawn") return seeOther(`${pagePathname(pageContext)}/${result.id}`);

@@ -29,6 +29,9 @@ export const commendationMessages = defineMessages({
     linesHint:
       "Tập thể: Tên đơn vị; Thành tích. Cá nhân: Họ và tên; Đơn vị; Chức vụ; Thành tích. Có thể bỏ trống thành tích.",
     orFile: "Hoặc chọn một bảng tính. Tệp được dùng thay cho các dòng ở trên.",
+    sharedMerit: "Thành tích chung",
+    sharedMeritHint:
+      "In cho những tên không ghi thành tích riêng. Ví dụ: Đã có thành tích xuất sắc tại Hội chợ năm 2022",
     template: "Tải bảng tính mẫu",
     noList: "Xin gõ danh sách hoặc chọn một bảng tính",
     wrongLines: "Danh sách có chỗ chưa đúng. Xin sửa ở đây, hoặc sửa tệp rồi tải lên lại",
@@ -52,6 +55,8 @@ export const commendationMessages = defineMessages({
       unprintable: "Có ký tự không in được, như biểu tượng cảm xúc. Xin xóa",
       "which-person":
         "Đơn vị đã có người trùng họ tên này; người mới phải có chức vụ khác. Để nói rõ là ai, ghi thêm sau họ tên một trong các chữ:",
+      "open-dossier":
+        "Tên này có hồ sơ đề nghị giấy khen chưa thẩm định xong hoặc đang tạm dừng. Xin giải quyết hồ sơ đó trước, hoặc xóa dòng này",
       repeated: "Tên này đã có ở trên. Xin xóa một dòng",
     },
   },
@@ -61,6 +66,9 @@ export const commendationMessages = defineMessages({
     lines: "The list, one commendation a line",
     linesHint: "A collective: Unit; Merit. A person: Full name; Unit; Position; Merit. The merit may be left out.",
     orFile: "Or choose a spreadsheet. It is used instead of the lines above.",
+    sharedMerit: "Shared merit",
+    sharedMeritHint:
+      "Printed for each name without its own. For example: Đã có thành tích xuất sắc tại Hội chợ năm 2022",
     template: "Download the template",
     noList: "Type the list or choose a spreadsheet",
     wrongLines: "The list has errors. Correct them here, or correct the file and upload it again",
@@ -84,6 +92,8 @@ export const commendationMessages = defineMessages({
       unprintable: "A character, such as an emoji, cannot be printed. Remove it",
       "which-person":
         "The unit already has people of this name; a new one needs another position. To say who is meant, add one of these after the name:",
+      "open-dossier":
+        "This name has a dossier for a commendation that is under review or on hold. Settle that first, or remove this line",
       repeated: "This name is already listed above. Remove one line",
     },
   },

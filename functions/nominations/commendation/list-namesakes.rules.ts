@@ -7,7 +7,10 @@ import {
 } from "#schemas/values/normalise-text.ts";
 import { peopleSheetText } from "../people-list/people-list.messages.ts";
 
-export type KnownPerson = Pick<Nominee, "name" | "namesake" | "organisationId" | "position">;
+export type KnownPerson = Pick<Nominee, "name" | "namesake" | "organisationId" | "position"> & {
+  /** A list that names this person ends her dossier, so her name alone is not enough. */
+  readonly hasDossier?: boolean;
+};
 
 /** `choices` are what a row may add to the name, in brackets, to say who is meant. */
 export type ListIdentity =
@@ -18,6 +21,7 @@ export type ListIdentity =
 /** The known people of one name in one unit. The first of them has no mark. */
 type Namesakes = {
   readonly marks: readonly string[];
+  readonly hasDossier: boolean;
   readonly markByPosition: ReadonlyMap<string, string | undefined>;
 };
 
@@ -33,6 +37,7 @@ function summarise(people: readonly KnownPerson[] = []): Namesakes {
   );
   return {
     marks: [...new Set(people.flatMap(({ namesake }) => namesake ?? []))],
+    hasDossier: people.some(({ hasDossier }) => hasDossier === true),
     markByPosition: new Map(byPosition),
   };
 }
@@ -41,7 +46,7 @@ const isChoice = (answer: string, choice: string): boolean => normaliseForSearch
 
 /**
  * Decides which of a unit's people of one name each nominee of a list is. A known position is that
- * person's. If the unit has namesakes, any other position needs an answer after the name.
+ * person's. If the unit has namesakes, or a dossier of that name, any other position needs an answer after the name.
  */
 export function identifyListed(nominees: readonly Nominee[], known: readonly KnownPerson[]): ListIdentity[] {
   const groups = new Map([...Map.groupBy(known, toKey)].map(([key, people]) => [key, summarise(people)]));
@@ -90,13 +95,13 @@ function splitAnswer(written: Nominee, groups: ReadonlyMap<string, Namesakes>) {
 function match(
   { position = "" }: Nominee,
   answer: string | undefined,
-  { marks, markByPosition }: Namesakes,
+  { marks, markByPosition, hasDossier }: Namesakes,
 ): { readonly namesake: string | undefined } | "doubtful" | "unknown" {
   const positionKey = normaliseUnitForMatch(position);
   const isKnownPosition = markByPosition.has(positionKey);
   if (answer === undefined) {
     if (isKnownPosition) return { namesake: markByPosition.get(positionKey) };
-    return marks.length > 0 ? "doubtful" : "unknown";
+    return marks.length > 0 || hasDossier ? "doubtful" : "unknown";
   }
   if (isChoice(answer, first)) return { namesake: undefined };
   if (isChoice(answer, another)) return isKnownPosition ? "doubtful" : { namesake: position };

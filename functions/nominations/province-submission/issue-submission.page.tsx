@@ -87,6 +87,7 @@ export const DrawnSubmissionPage = (props: DrawnProps) => {
       <LegalWarnings {...props} />
       <UnsignedMinutes {...props} />
       <RepeatedNames {...props} />
+      <TakenDossiers {...props} />
       <h2>{messages.download}</h2>
       <p>{messages.downloadLead}</p>
       <p>
@@ -139,6 +140,16 @@ function redrawUrl({ submission }: SubmissionProps): string {
     : { alliance: allianceId, season: seasonId, ...(kind && { kind }), draft: id };
   return `${listUrlOf(pageContext)}?${new URLSearchParams(query).toString()}`;
 }
+
+const TakenDossiers = ({ submission: { listSource, entries } }: SubmissionProps) => {
+  const { takenDossiers } = answerMessages[usePageContext().language];
+  const names = listSource ? entries.flatMap(({ name, nominationId }) => (nominationId === undefined ? [] : name)) : [];
+  return names.length === 0 ? null : (
+    <Notice kind="info" title={takenDossiers}>
+      <BulletList items={names} />
+    </Notice>
+  );
+};
 
 const RepeatedNames = ({ submission }: SubmissionProps) => {
   const { repeated } = answerMessages[usePageContext().language];

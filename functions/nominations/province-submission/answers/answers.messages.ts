@@ -62,6 +62,7 @@ export const answerMessages = defineMessages({
         `${name}: đã có tên trong quyết định số ${number} ngày ${date}.`,
       next: "Nếu là cùng một thành tích, xin soạn lại và bỏ tên đó trước khi trình ký. Nếu là thành tích khác hoặc người khác, ông/bà vẫn gửi được quyết định.",
     },
+    takenDossiers: "Quyết định này cũng giải quyết hồ sơ đề nghị giấy khen đang chờ của:",
     warningsTitle: "Xin kiểm tra điều kiện trước khi trình",
     warningsLead:
       "Hệ thống chỉ biết những khen thưởng đã được ghi nhận, và Luật còn có căn cứ khác. Ông/bà vẫn gửi được tờ trình.",
@@ -129,6 +130,7 @@ export const answerMessages = defineMessages({
       line: (name, number, date) => `${name}: also in decision ${number} of ${date}.`,
       next: "If it is the same merit, draw the decision again without the name before it is signed. If it is another merit or another person, you can still send it.",
     },
+    takenDossiers: "This decision also settles the waiting dossiers of:",
     warningsTitle: "Check the conditions before sending",
     warningsLead:
       "The system knows only the recorded awards, and the Law has other grounds too. You can still send the submission.",

@@ -1,7 +1,7 @@
 import { provincialDecisionCode } from "#schemas/catalogue/documents/letter-templates.ts";
 import type { CertificateHolder, PrintedCertificates } from "#schemas/documents/certificate-document.ts";
 import type { Article, DecisionDocument } from "#schemas/documents/document.ts";
-import { upperFirst } from "#schemas/values/letter-case.ts";
+import { lowerFirst, upperFirst } from "#schemas/values/letter-case.ts";
 import { normaliseMerit } from "../../achievement-report/merit.rules.ts";
 import { stateLegalBases } from "../../letters/bases.rules.ts";
 import {
@@ -28,7 +28,7 @@ export function buildCommendationDocuments(facts: SubmissionFacts): {
   readonly decision: DecisionDocument;
   readonly certificates: PrintedCertificates;
 } {
-  const { alliance, season, nominations, number, date, register, statute } = facts;
+  const { alliance, season, nominations, number, date, register, statute, sharedMerit } = facts;
   const issuer = formatIssuerName(alliance.name);
   const decidedBy = `Chủ tịch ${issuer}`;
   const shared = {
@@ -39,9 +39,14 @@ export function buildCommendationDocuments(facts: SubmissionFacts): {
     code: provincialDecisionCode,
     date,
   } as const;
-  const merits = formatMerits({ award: "COMMENDATION", year: season.year }, season.kind);
+  const standardMerits = formatMerits({ award: "COMMENDATION", year: season.year }, season.kind);
+  // An abbreviation such as `HTX` keeps its capital inside a sentence.
+  const merits = sharedMerit?.replace(/^.(?!\p{Lu})/u, lowerFirst) ?? standardMerits;
   const hasOwnMerits = nominations.some(({ merit }) => merit !== undefined);
-  const lines = nominations.map((listed) => ({ ...listed, ...buildRow(listed, facts) }));
+  const lines = nominations.map((listed) => ({
+    ...listed,
+    ...buildRow({ ...listed, merit: listed.merit ?? sharedMerit }, facts),
+  }));
   const isAnnexed = lines.length > maxInlineAwardees;
   const rows = lines.map(({ name, unit, merit }) => ({
     name,

@@ -28,7 +28,10 @@ export type DrawDeps = Pick<
   | "submissions"
 >;
 
-type DrawInput = Pick<ProvinceSubmission, "addressee" | "date" | "kind" | "number" | "signer" | "statute"> & {
+type DrawInput = Pick<
+  ProvinceSubmission,
+  "addressee" | "date" | "kind" | "number" | "sharedMerit" | "signer" | "statute"
+> & {
   readonly alliance: Organisation;
   readonly season: Season;
   readonly listed: readonly (Listed & Partial<Pick<UnsubmittedNomination, "blocResult" | "dossierVersion" | "id">>)[];
@@ -49,7 +52,7 @@ type DrawResult =
  */
 export async function drawAndStore(deps: DrawDeps, input: DrawInput): Promise<DrawResult> {
   const { submissions, hasher, registry } = deps;
-  const { alliance, season, listed, listText, kind, addressee, number, date, statute } = input;
+  const { alliance, season, listed, listText, kind, addressee, number, date, statute, sharedMerit } = input;
   if (await submissions.isNumberTaken({ allianceId: alliance.id, kind, date, number }))
     return { outcome: "number-taken" };
   const signer = { ...input.signer, name: withoutAcademicTitles(input.signer.name) };
@@ -76,6 +79,7 @@ export async function drawAndStore(deps: DrawDeps, input: DrawInput): Promise<Dr
     signer,
     organisations,
     statute,
+    sharedMerit,
     nominations: listed.map((one) => ({ ...one, ranking: rankings.get(one.id ?? "") })),
     earlier: ofSeason
       .filter((one) => one.issue && one.allianceId === alliance.id && one.addressee === addressee)
@@ -128,6 +132,7 @@ export async function drawAndStore(deps: DrawDeps, input: DrawInput): Promise<Dr
       date,
       signer,
       ...(statute !== undefined && { statute }),
+      ...(sharedMerit !== undefined && { sharedMerit }),
       entries,
       ...(ballots.length > 0 && { ballots }),
       contentHash,

@@ -39,7 +39,10 @@ export type Listed = Pick<Nomination, "award" | "merit" | "nominee"> & {
 
 type Alliance = Pick<Organisation, "name" | "province"> & { readonly id?: string };
 
-export type SubmissionFacts = Pick<ProvinceSubmission, "addressee" | "date" | "number" | "signer" | "statute"> & {
+export type SubmissionFacts = Pick<
+  ProvinceSubmission,
+  "addressee" | "date" | "number" | "sharedMerit" | "signer" | "statute"
+> & {
   readonly alliance: Alliance;
   readonly season: Pick<Season, "kind" | "year">;
   readonly nominations: readonly Listed[];

@@ -53,9 +53,9 @@ export const CellErrorTable = (props: { readonly invalidCells: readonly CellErro
           { key: "found", title: messages.found },
           { key: "right", title: messages.right },
         ]}
-        rows={shown.map(({ cell, found, right }) => ({
+        rows={shown.map(({ cell, found, right, href }) => ({
           cell,
-          right,
+          right: href === undefined ? right : <a href={href}>{right}</a>,
           found: found === "" ? messages.nothing : found.slice(0, 200),
         }))}
       />

@@ -72,5 +72,5 @@ it("tells a person from a namesake whom a list has just nominated", async () => 
 
 it("lets a list know a person who has just been nominated", async () => {
   await nominate(1, "Giám đốc");
-  expect(await loadKnownPeople(deps, season, [owner.id], [])).toMatchObject([{ name }]);
+  expect(await loadKnownPeople(deps, season, [owner.id], [])).toMatchObject({ known: [{ name }] });
 });
