@@ -20,6 +20,6 @@ export async function openLongBallot(page: Page, link: string): Promise<void> {
     { session, paper, form: ballotForm("vi", paper).blank() },
     { language: "vi", path: link, csrfToken: link, mock: true },
   );
-  await page.route(`**${link}`, (route) => route.fulfill({ contentType: "text/html", body }));
+  await page.route(`**${link}`, (route) => route.fulfill({ contentType: "text/html", body: `<!doctype html>${body}` }));
   await page.goto(link);
 }

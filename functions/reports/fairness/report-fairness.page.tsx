@@ -1,3 +1,4 @@
+import { Bar } from "#functions/platform/components/bar.tsx";
 import { BulletList } from "#functions/platform/components/bullet-list.tsx";
 import { DataTable } from "#functions/platform/components/data-table.tsx";
 import { SelectField } from "#functions/platform/components/forms/field.tsx";
@@ -16,7 +17,7 @@ import { fairnessMessages } from "./fairness.messages.ts";
 import { shareFindings } from "./findings.rules.ts";
 import { fairnessPeriodQuery } from "./period.rules.ts";
 import { SelfScoresSection } from "./report-own-scores.page.tsx";
-import { ProvincesSection, RotationSection, ShareBar } from "./report-provinces.page.tsx";
+import { ProvincesSection, RotationSection } from "./report-provinces.page.tsx";
 import { VotesSection } from "./report-votes.page.tsx";
 import { shareRows } from "./shares.rules.ts";
 
@@ -172,10 +173,11 @@ const SharesSection = ({ report }: SharesSectionProps) => {
               part: partOf(part),
               percent: percent === undefined ? unknown : inPercent(percent),
               chart: percent !== undefined && (
-                <ShareBar
-                  percent={percent}
+                <Bar
+                  parts={[["gold", percent]]}
+                  whole={100}
                   label={partOf(part)}
-                  {...(compared && { mark: cooperativeShare.percent })}
+                  needed={compared ? cooperativeShare.percent : undefined}
                 />
               ),
             }))}

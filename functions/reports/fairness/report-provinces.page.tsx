@@ -1,3 +1,4 @@
+import { Bar, type BarTone } from "#functions/platform/components/bar.tsx";
 import { BulletList } from "#functions/platform/components/bullet-list.tsx";
 import { DataTable } from "#functions/platform/components/data-table.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
@@ -58,8 +59,8 @@ type ProvinceTableProps = {
 const ProvinceTable = ({ caption, provinces, maxCount, empty }: ProvinceTableProps) => {
   const { language } = usePageContext();
   const { province, provinces: messages } = fairnessMessages[language];
-  const bar = (count: number, title: string) => (
-    <ShareBar percent={Math.round((100 * count) / maxCount)} label={`${title}: ${count}`} />
+  const bar = (tone: BarTone, count: number, title: string) => (
+    <Bar parts={[[tone, count]]} whole={maxCount} label={`${title}: ${count}`} />
   );
   return (
     <DataTable
@@ -79,8 +80,8 @@ const ProvinceTable = ({ caption, provinces, maxCount, empty }: ProvinceTablePro
         won: line.won,
         chart: (
           <div class="bars">
-            {bar(line.nominated, messages.nominated)}
-            {bar(line.won, messages.won)}
+            {bar("gold", line.nominated, messages.nominated)}
+            {bar("agree", line.won, messages.won)}
           </div>
         ),
       }))}
@@ -104,27 +105,6 @@ const ProvinceName = ({ line }: ProvinceNameProps) => {
     </>
   );
 };
-
-type ShareBarProps = {
-  /** From 0 to 100. */
-  readonly percent: number;
-  /** Accessible text alternative. */
-  readonly label: string;
-  /** A benchmark percentage, drawn as a vertical line. */
-  readonly mark?: number;
-};
-
-/**
- * Renders a percentage bar for a table row. It uses SVG attributes, because the content security
- * policy forbids inline styles.
- */
-export const ShareBar = ({ percent, label, mark }: ShareBarProps) => (
-  <svg class="bar-chart" viewBox="0 0 100 16" preserveAspectRatio="none" role="img" aria-label={label}>
-    <rect class="track" y="3" width="100" height="10" />
-    <rect class="fill" y="3" width={Math.max(0, Math.min(100, percent))} height="10" />
-    {mark !== undefined && <rect class="mark" x={mark - 0.5} width="1" height="16" />}
-  </svg>
-);
 
 type RotationSectionProps = { readonly report: FairnessReport };
 

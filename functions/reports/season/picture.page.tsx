@@ -1,16 +1,17 @@
 import type { Child } from "hono/jsx";
 import { deskMessages } from "#functions/desk/board/desk.messages.ts";
+import { Bar } from "#functions/platform/components/bar.tsx";
 import { DataTable } from "#functions/platform/components/data-table.tsx";
+import { Fold } from "#functions/platform/components/fold.tsx";
 import { Marks, markShapes } from "#functions/platform/components/marks.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { countMarks, scaleRuns } from "#functions/platform/pure/marks.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
-import { type Axis, placeMilestones } from "./calendar.rules.ts";
 import { seasonMessages } from "./season.messages.ts";
 import type { PlaceTally, SeasonPicture, SeasonTally, Tally } from "./season.rules.ts";
 
-const Legend = ({ lead, keys }: { readonly lead?: string; readonly keys: readonly (readonly [Child, string])[] }) => (
+const Legend = ({ lead, keys }: { readonly lead: string; readonly keys: readonly (readonly [Child, string])[] }) => (
   <p class="facts legend">
     {lead}
     {keys.map(([shape, text]) => (
@@ -31,61 +32,18 @@ const Share = ({ awarded, nominated }: Tally) => (
   </span>
 );
 
-export const CalendarLegend = () => {
+/** How much of the intake has passed. A deadline within it is left out, because it would read as the last day. */
+export const Intake = ({ season, today }: { readonly season: SeasonTally; readonly today: LocalDate }) => {
   const messages = seasonMessages[usePageContext().language].calendar;
+  const { opens, closes, due } = season;
+  const countDays = (last: LocalDate) => (Date.parse(last) - Date.parse(opens)) / 86_400_000 + 1;
+  const first = formatShortDate(opens).slice(0, opens.slice(0, 4) === closes.slice(0, 4) ? 5 : undefined);
   return (
-    <Legend
-      keys={[
-        [<rect class="as-span" y="1" width="10" height="8" />, messages.intake],
-        [<rect class="as-ink" x="4" width="1.4" height="10" />, messages.today],
-        [markShapes.open(), messages.due],
-      ]}
-    />
-  );
-};
-
-export const Timeline = ({
-  season,
-  axis,
-  today,
-}: {
-  readonly season: SeasonTally;
-  readonly axis: Axis;
-  readonly today: LocalDate;
-}) => {
-  const messages = seasonMessages[usePageContext().language].calendar;
-  const { all, labelled } = placeMilestones(season, axis);
-  const dots = all.filter(({ kind }) => kind === "due");
-  const start = axis(season.opens);
-  // Within the intake, a whole line could strike through the last day's label.
-  const isOpen = season.opens <= today && today <= season.closes;
-  const todayParts = isOpen ? [0, 19].map((y) => ({ y, height: 5 })) : [{ height: 24 }];
-  const description = [
-    `${messages.intake} ${formatShortDate(season.opens)} – ${formatShortDate(season.closes)}`,
-    ...dots.map(({ day }) => `${messages.due} ${formatShortDate(day)}`),
-  ];
-  return (
-    <svg height="24" role="img" aria-label={description.join("; ")}>
-      <rect
-        class="as-span"
-        x={`${start}%`}
-        y="11"
-        width={`${Math.max(...all.map(({ x }) => x)) - start}%`}
-        height="2"
-      />
-      <rect class="as-span" x={`${start}%`} y="2" width={`${axis(season.closes) - start || 1}%`} height="20" rx="4" />
-      {todayParts.map((part) => (
-        <rect class="as-ink" x={`${axis(today)}%`} width="2" {...part} />
-      ))}
-      {dots.map(({ x }) => (
-        <circle class="as-open" cx={`${x}%`} cy="12" r="8" />
-      ))}
-      {labelled.map(({ kind, day, x }) => (
-        <text x={`${x}%`} y="17" {...(kind === "closes" ? { dx: -9, "text-anchor": "end" } : { dx: 12 })}>
-          {formatShortDate(day).slice(0, 5)}
-        </text>
-      ))}
-    </svg>
+    <div>
+      <Bar parts={[["gold", countDays(today)]]} whole={countDays(closes)} />
+      <p class="facts">{`${messages.intake} ${first} – ${formatShortDate(closes)}`}</p>
+      {due !== undefined && due > closes && <p class="facts">{`${messages.due} ${formatShortDate(due)}`}</p>}
+    </div>
   );
 };
 
@@ -101,10 +59,13 @@ type ProvincesProps = {
 export const ProvinceGrid = ({ places, unit, hrefOf }: ProvincesProps) => {
   const { language } = usePageContext();
   const { provinces: messages, states } = seasonMessages[language];
+  const named = places.filter(({ nominated }) => nominated > 0);
+  const silent = places.flatMap(({ province, nominated }) => (nominated > 0 ? [] : (province ?? [])));
+  const count = named.filter(({ province }) => province !== undefined).length;
   return (
     <>
       <div class="slot-head">
-        <h2>{messages.title(places.filter(({ province }) => province !== undefined).length)}</h2>
+        <h2>{count > 0 ? messages.title(count) : messages.national}</h2>
         <Legend
           lead={messages.unit(unit)}
           keys={[
@@ -116,7 +77,7 @@ export const ProvinceGrid = ({ places, unit, hrefOf }: ProvincesProps) => {
         />
       </div>
       <ul class="roster provinces">
-        {places.map((place) => {
+        {named.map((place) => {
           const { province, awarded, notAwarded, open, late } = place;
           const runs = scaleRuns(
             [
@@ -139,6 +100,11 @@ export const ProvinceGrid = ({ places, unit, hrefOf }: ProvincesProps) => {
           );
         })}
       </ul>
+      {silent.length > 0 && (
+        <Fold title={messages.without(silent.length)}>
+          <p>{silent.join(", ")}</p>
+        </Fold>
+      )}
     </>
   );
 };

@@ -7,7 +7,8 @@ export const seasonMessages = defineMessages({
     headline: (awarded: number, all: number, open: number) =>
       `${awarded} trong ${all} hồ sơ đã được khen thưởng${open > 0 ? `, ${open} hồ sơ đang xét` : ""}.`,
     none: "Năm này chưa có đợt xét nào.",
-    cut: "Danh sách có nhiều trang. Số liệu bên dưới chỉ tính các đợt xét ở trang này.",
+    cut: (count: number) =>
+      `Danh sách ${count} đợt xét có nhiều trang. Số liệu bên dưới chỉ tính các đợt xét ở trang này.`,
     asOf: (day: string) => `Tính đến ${day}`,
     phases: { future: "Chưa đến ngày", intake: "Đang nhận hồ sơ", awaited: "Chờ kết quả", finished: "Đã xong" },
     open: (count: number) => `${count} hồ sơ đang xét`,
@@ -28,13 +29,12 @@ export const seasonMessages = defineMessages({
     },
     note: "Chỉ tính khen thưởng của Liên minh HTX Việt Nam. “Không được khen” gồm hồ sơ không được chọn, không được chấp thuận, đã rút, hết hạn, hoặc khen thưởng đã bị thu hồi. Tỉnh đã sáp nhập được tính vào tỉnh mới.",
     calendar: {
-      title: (count: number) => `${count} đợt xét`,
       intake: "Nhận hồ sơ",
-      today: "Hôm nay",
       due: "Hạn bước đang xét",
     },
     provinces: {
-      title: (count: number) => `${count} tỉnh, thành phố`,
+      title: (count: number) => `${count} tỉnh, thành phố có hồ sơ`,
+      without: (count: number) => `${count} tỉnh, thành phố chưa có hồ sơ`,
       unit: (count: number) => `Mỗi dấu là ${count === 1 ? "một" : `đến ${count}`} hồ sơ:`,
       fold: "Theo tỉnh",
       result: (count: number, late: number) => (late > 0 ? `${late} tỉnh có hồ sơ quá hạn` : `${count} tỉnh có hồ sơ`),
@@ -69,7 +69,8 @@ export const seasonMessages = defineMessages({
     headline: (awarded, all, open) =>
       `${awarded} of ${withCount(all, "nomination")} awarded${open > 0 ? `, ${open} open` : ""}.`,
     none: "This year has no season yet.",
-    cut: "The list has several pages. The figures below count only the seasons on this one.",
+    cut: (count) =>
+      `The list of ${count} seasons has several pages. The figures below count only the seasons on this one.`,
     asOf: (day) => `As of ${day}`,
     phases: { future: "Not yet open", intake: "Intake", awaited: "Awaits an answer", finished: "Finished" },
     open: (count) => `${count} open`,
@@ -84,13 +85,12 @@ export const seasonMessages = defineMessages({
     states: { nominated: "Nominated", awarded: "Awarded", notAwarded: "Not awarded", open: "Open", late: "Overdue" },
     note: "Only the national Alliance’s own awards count. “Not awarded” includes nominations that were not chosen, rejected, withdrawn or lapsed, and revoked awards. A merged province counts under its successor.",
     calendar: {
-      title: (count) => withCount(count, "season"),
       intake: "Intake",
-      today: "Today",
       due: "Current deadline",
     },
     provinces: {
-      title: (count) => withCount(count, "province"),
+      title: (count) => `${withCount(count, "province")} with nominations`,
+      without: (count) => `${withCount(count, "province")} without nominations`,
       unit: (count) => `A mark is ${count === 1 ? "one nomination" : `up to ${count} nominations`}:`,
       fold: "By province",
       result: (count, late) => (late > 0 ? `${late} with overdue dossiers` : `${count} with dossiers`),

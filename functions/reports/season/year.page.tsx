@@ -2,8 +2,8 @@ import { toFilterStage } from "#functions/desk/board/desk-filter.rules.ts";
 import { deskMessages } from "#functions/desk/board/desk.messages.ts";
 import { Pipeline } from "#functions/desk/board/pipeline.page.tsx";
 import { buildPipeline, type Pile } from "#functions/desk/board/pipeline.rules.ts";
+import type { ActionLinks } from "#functions/platform/components/actions.tsx";
 import { Fold } from "#functions/platform/components/fold.tsx";
-import { ButtonLink } from "#functions/platform/components/forms/button.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
 import { PageLinks } from "#functions/platform/components/page-links.tsx";
@@ -28,8 +28,7 @@ import { seasonPath } from "#schemas/routes/season-path.ts";
 import { sumCounts } from "#schemas/rules/open-counts.rules.ts";
 import { countAwaitedEntries, type ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
-import { createAxis } from "./calendar.rules.ts";
-import { CalendarLegend, ProvinceGrid, ProvinceTable, Timeline } from "./picture.page.tsx";
+import { Intake, ProvinceGrid, ProvinceTable } from "./picture.page.tsx";
 import { seasonMessages } from "./season.messages.ts";
 import type { SeasonPicture, SeasonTally } from "./season.rules.ts";
 
@@ -53,8 +52,7 @@ type Props = {
 };
 
 export const YearPage = (props: Props) => {
-  const pageContext = usePageContext();
-  const { language, viewer } = pageContext;
+  const { language } = usePageContext();
   const { today, year, seasonCount, picture, preparation } = props;
   const { total } = picture;
   const messages = seasonMessages[language];
@@ -69,23 +67,13 @@ export const YearPage = (props: Props) => {
           <p>{removed.next}</p>
         </Notice>
       )}
-      <div class="lead-head">
-        <PageHead
-          title={messages.title(year)}
-          caption={messages.asOf(formatShortDate(today))}
-          lead={seasonCount === 0 ? messages.none : isCut ? messages.cut : headline}
-        />
-        {findDeskSeat(viewer) && (
-          <ButtonLink
-            href={keepListFilter(routes.newSeason(), pageContext)}
-            kind={seasonCount === 0 ? "primary" : "secondary"}
-          >
-            {sectionMessages[language].links.newSeason}
-          </ButtonLink>
-        )}
-      </div>
+      <PageHead
+        title={messages.title(year)}
+        caption={messages.asOf(formatShortDate(today))}
+        lead={seasonCount === 0 ? messages.none : isCut ? messages.cut(seasonCount) : headline}
+        actions={listActions(props)}
+      />
       {seasonCount > 0 && <Seasons {...props} />}
-      <FurtherLinks {...props} />
       {preparation.length > 0 && (
         <section class="preparation">
           <h2>{messages.preparation(year)}</h2>
@@ -102,48 +90,32 @@ export const YearPage = (props: Props) => {
         </section>
       )}
       {total.nominated > 0 && <Overview {...props} />}
-      {total.open > 0 && (
-        <div class="acts">
-          <a href={`${routes.deskSeason()}?forecast=yes${props.isYearAsked ? `&year=${year}` : ""}`}>
-            {messages.late.title}
-          </a>
-        </div>
-      )}
     </Layout>
   );
 };
 
-const Seasons = ({ picture: { seasons }, papers, seasonCount, nextSeasons, today }: Props) => {
-  const axis = createAxis(seasons, today);
-  return (
-    <section aria-labelledby="seasons">
-      <div class="slot-head">
-        <h2 id="seasons">{seasonMessages[usePageContext().language].calendar.title(seasonCount)}</h2>
-        <CalendarLegend />
-      </div>
-      <div class="card">
-        <ul class="tasks seasons">
-          {seasons.map((season) => (
-            <li>
-              <div>
-                <a class="task-title" href={seasonPath(season)}>
-                  {season.name}
-                </a>
-                <SeasonState
-                  season={season}
-                  today={today}
-                  awaited={countAwaitedEntries(papers.filter(({ seasonId }) => seasonId === season.id))}
-                />
-              </div>
-              <Timeline season={season} axis={axis} today={today} />
-            </li>
-          ))}
-        </ul>
-        <PageLinks next={nextSeasons} />
-      </div>
-    </section>
-  );
-};
+const Seasons = ({ picture: { seasons }, papers, nextSeasons, today }: Props) => (
+  <div class="card folds year">
+    <ul class="tasks seasons">
+      {seasons.map((season) => (
+        <li>
+          <div>
+            <a class="task-title" href={seasonPath(season)}>
+              {season.name}
+            </a>
+            <SeasonState
+              season={season}
+              today={today}
+              awaited={countAwaitedEntries(papers.filter(({ seasonId }) => seasonId === season.id))}
+            />
+          </div>
+          <Intake season={season} today={today} />
+        </li>
+      ))}
+    </ul>
+    <PageLinks next={nextSeasons} />
+  </div>
+);
 
 type StateProps = { readonly season: SeasonTally; readonly today: LocalDate; readonly awaited: number };
 
@@ -176,35 +148,34 @@ const SeasonState = ({ season, today, awaited }: StateProps) => {
   );
 };
 
-const FurtherLinks = ({ year, otherYears, picture, campaignYearId }: Props) => {
-  const { language, viewer } = usePageContext();
+function listActions({ year, otherYears, picture, campaignYearId, seasonCount, isYearAsked }: Props): ActionLinks {
+  const pageContext = usePageContext();
+  const { language, viewer } = pageContext;
+  const isDesk = findDeskSeat(viewer) !== undefined;
   const { nav } = uiMessages[language];
   const messages = seasonMessages[language];
   const own = picture.seasons.filter((season) => season.year === year);
   // The decisions' page shows one season at a time.
   const decided = own.find(({ awarded }) => awarded > 0) ?? own[0];
   const linkIn = (path: string, title: string, parameter: string, id: string | undefined) =>
-    id === undefined ? (
-      <a href={path}>{messages.ofOtherYears(title)}</a>
-    ) : (
-      <a href={`${path}?${parameter}=${id}`}>{title}</a>
-    );
-  return (
-    <div class="acts links">
-      <a href={`${routes.sessions()}?year=${year}`}>{nav.sessions}</a>
-      {findDeskSeat(viewer) && (
-        <>
-          {linkIn(routes.decisions(), nav.decisions, "season", decided?.id)}
-          {linkIn(routes.campaigns(), nav.campaigns, "year", campaignYearId)}
-          <a href={routes.registrySection("seasons")}>{messages.all}</a>
-        </>
-      )}
-      {otherYears.map((other) => (
-        <a href={`${routes.deskSeason()}?year=${other}`}>{messages.otherYear(other)}</a>
-      ))}
-    </div>
-  );
-};
+    id === undefined
+      ? { href: path, text: messages.ofOtherYears(title) }
+      : { href: `${path}?${parameter}=${id}`, text: title };
+  const forecast = `${routes.deskSeason()}?forecast=yes${isYearAsked ? `&year=${year}` : ""}`;
+  return [
+    isDesk && {
+      href: keepListFilter(routes.newSeason(), pageContext),
+      text: sectionMessages[language].links.newSeason,
+      isPrimary: seasonCount === 0,
+    },
+    { href: `${routes.sessions()}?year=${year}`, text: nav.sessions },
+    isDesk && linkIn(routes.decisions(), nav.decisions, "season", decided?.id),
+    isDesk && linkIn(routes.campaigns(), nav.campaigns, "year", campaignYearId),
+    picture.total.open > 0 && { href: forecast, text: messages.late.title },
+    isDesk && { href: routes.registrySection("seasons"), text: messages.all },
+    ...otherYears.map((other) => ({ href: `${routes.deskSeason()}?year=${other}`, text: messages.otherYear(other) })),
+  ];
+}
 
 const Overview = ({ picture, year, allOpen }: Props) => {
   const { language, viewer } = usePageContext();

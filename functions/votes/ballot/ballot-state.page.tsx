@@ -11,12 +11,10 @@ import { routes } from "#schemas/routes/routes.ts";
 import { formatDateTime } from "#schemas/values/dates.ts";
 import type { Session, SessionSummary } from "#schemas/votes/session.ts";
 import { PublishedVoteLists } from "../results/entry-lists.page.tsx";
-import { FoldedResults } from "../results/folded-results.page.tsx";
-import { describeResult } from "../results/results.rules.ts";
+import { ResultCard } from "../results/result-rows.page.tsx";
 import { ChangedVoters } from "../seats/changed-voters/changed-voters.page.tsx";
 import { labelOpenRound } from "../session/view/open-round.rules.ts";
 import { ownBallotMessages } from "../session/view/own-ballot.messages.ts";
-import { voteMessages } from "../session/votes.messages.ts";
 import { ballotMessages } from "./ballot.messages.ts";
 import { receiptMessages } from "./receipts/receipts.messages.ts";
 import { RequestLinks } from "./requests/requests.page.tsx";
@@ -82,13 +80,15 @@ export const BallotStatePage = (props: Props) => {
   return (
     <Layout title={title}>
       <PageHead title={session.title} caption={session.bodyName} />
+      {receipt?.mailStatus === "sent" && <Notice kind="done" title={messages.receiptSent} />}
+      {receipt?.mailStatus === "failed" && <Notice kind="warning" title={messages.receiptFailed} />}
+      {receipt?.mailStatus === "held" && <Notice kind="warning" title={messages.receiptHeld} />}
+      {/* Voters have no account, so their ballot link shows the result. */}
+      {session.state === "announced" && <ResultCard session={session} />}
       <Notice kind={kind} title={title}>
         <p>{tell(status === "not-yet" ? opensAt : closesAt, deputy)}</p>
       </Notice>
       {isNew && <p>{messages.mailed(receipt.to)}</p>}
-      {receipt?.mailStatus === "sent" && <Notice kind="done" title={messages.receiptSent} />}
-      {receipt?.mailStatus === "failed" && <Notice kind="warning" title={messages.receiptFailed} />}
-      {receipt?.mailStatus === "held" && <Notice kind="warning" title={messages.receiptHeld} />}
       {receipt && ["offered", "failed", "held"].includes(receipt.mailStatus) && (
         <form method="post" action={pagePathname(pageContext)}>
           <CsrfField />
@@ -102,17 +102,19 @@ export const BallotStatePage = (props: Props) => {
       )}
       <OtherVotes {...props} />
       {status === "deputed" && (
-        <p>
+        <p class="action">
           <a href={`${pagePathname(pageContext)}/deputy`}>{messages.seeDeputy}</a>
         </p>
       )}
       {status === "compared" && (
-        <p>
+        <p class="action">
           <a href={`${pagePathname(pageContext)}/opinion`}>{messages.seeOpinion}</a>
         </p>
       )}
       {session.state === "announced" ? (
-        <AnnouncedResults session={session} />
+        <div class="card folds">
+          <PublishedVoteLists session={session} />
+        </div>
       ) : (
         <p
           data-open-round={
@@ -176,37 +178,6 @@ const OtherVotes = ({ otherVotes = [], isInvitationSent = false }: Props) => {
         </form>
       ))}
     </section>
-  );
-};
-
-/**
- * Renders the result and the list of counted votes. Voters have no account, so their ballot link
- * shows these.
- */
-const AnnouncedResults = ({ session }: { readonly session: Session }) => {
-  const { language } = usePageContext();
-  const messages = receiptMessages[language];
-  return (
-    <>
-      <h2>{messages.results}</h2>
-      <FoldedResults
-        session={session}
-        render={(part) => (
-          <ul>
-            {part.map((result) => (
-              <li>
-                {messages.resultOf(
-                  result.name,
-                  voteMessages[language].outcomes[result.outcome],
-                  describeResult(result, session.results.length, language),
-                )}
-              </li>
-            ))}
-          </ul>
-        )}
-      />
-      <PublishedVoteLists session={session} />
-    </>
   );
 };
 

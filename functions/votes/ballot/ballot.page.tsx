@@ -84,7 +84,7 @@ export const BallotPage = (props: Props) => {
       {hasOpinion && (
         <Notice kind="warning" title={messages.hasOpinion}>
           <p>{messages.opinionNext}</p>
-          <p>
+          <p class="action">
             <a href={`${pagePathname(pageContext)}/opinion`}>{messages.checkOpinion}</a>
           </p>
         </Notice>
@@ -145,7 +145,7 @@ export const BallotPage = (props: Props) => {
         </Form>
       </div>
       {mayNameDeputy && (
-        <p>
+        <p class="action">
           <a href={`${pagePathname(pageContext)}/deputy`}>{messages.nameDeputy}</a>
         </p>
       )}

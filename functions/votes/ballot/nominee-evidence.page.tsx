@@ -60,7 +60,7 @@ export const NomineeEvidence = (props: NomineeProps & { readonly isFolded: boole
         </p>
       )}
       {hasPane && (
-        <p class="wide-only">
+        <p class="action wide-only">
           <a href={`${url}?framed`} target={paneName}>
             {messages.showBeside}
             <span class="hidden"> – {name}</span>
@@ -68,7 +68,7 @@ export const NomineeEvidence = (props: NomineeProps & { readonly isFolded: boole
         </p>
       )}
       {isFolded && (
-        <p class="row-acts">
+        <p class="action row-acts">
           <a class="narrow-only" href={url} target="_blank">
             {messages.dossier}
           </a>
@@ -91,7 +91,7 @@ export const NomineeFolds = ({ session, candidate, hasPane, requestCounts = [] }
     <Fold title={messages.dossier} result={hasPane || declaredAwards === "" ? undefined : messages.hasDeclared}>
       {/* viewer.js replaces the link with a frame. Hundreds of empty frames would be slow. */}
       <div class="viewer" data-src={`${url}?framed`} data-title={name}>
-        <p>
+        <p class="action">
           <a href={url} target="_blank">
             {viewerMessages[language].newPage}
             <span class="hidden"> – {name}</span>

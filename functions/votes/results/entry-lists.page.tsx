@@ -1,9 +1,10 @@
+import { Fold } from "#functions/platform/components/fold.tsx";
 import { FoldedList } from "#functions/platform/components/folded-list.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import type { Session } from "#schemas/votes/session.ts";
 import { receiptMessages } from "../ballot/receipts/receipts.messages.ts";
 import { voteMessages } from "../session/votes.messages.ts";
-import { provinceLookup } from "./folded-results.page.tsx";
+import { provinceLookup } from "./result-rows.page.tsx";
 import { publishedResults } from "./secrecy.rules.ts";
 
 type Props = {
@@ -21,8 +22,7 @@ export const PublishedVoteLists = ({ session, ownCodes }: Props) => {
   const messages = receiptMessages[language];
   const { choices, noQuorum, withheld } = voteMessages[language];
   return (
-    <>
-      <h2>{messages.entries}</h2>
+    <Fold title={messages.entries} open={ownCodes !== undefined}>
       {session.results.some(({ quorate }) => quorate) && <p>{messages.entriesLead}</p>}
       {session.results.map((result) => (
         <>
@@ -57,6 +57,6 @@ export const PublishedVoteLists = ({ session, ownCodes }: Props) => {
           )}
         </>
       ))}
-    </>
+    </Fold>
   );
 };

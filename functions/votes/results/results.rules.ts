@@ -22,6 +22,16 @@ export const finalResults = (session: CountedSession): PublishedResult[] =>
 export const resultAward = ({ award, runnerUp }: Pick<CandidateResult, "award" | "runnerUp">): AwardCode =>
   (runnerUp && runnerUpOf(award)) ?? award;
 
+/** The chosen, then the runners-up, then the others. Each part is ordered by award and rank. */
+export function sortChosenFirst(results: readonly PublishedResult[]): PublishedResult[] {
+  const awards = [...new Set(results.map(({ award }) => award))];
+  const partOf = ({ outcome, runnerUp }: PublishedResult) => (outcome === "chosen" ? Number(runnerUp === true) : 2);
+  const rankOf = ({ rank }: PublishedResult) => rank ?? results.length + 1;
+  return results.toSorted(
+    (a, b) => partOf(a) - partOf(b) || awards.indexOf(a.award) - awards.indexOf(b.award) || rankOf(a) - rankOf(b),
+  );
+}
+
 /**
  * Returns each nominee's final result with nothing withheld. For audits only, never for display.
  */

@@ -35,11 +35,9 @@ export const sessionMessages = defineMessages({
       cancelled: "Đã hủy",
     },
     show: {
-      season: "Đợt xét",
       opens: "Nhận phiếu từ",
       closes: "Đóng lúc",
       closesBy: "Đóng chậm nhất",
-      state: "Tình trạng",
       round: "Vòng",
       members: "Số thành viên",
       turnout: "Đã bỏ phiếu",
@@ -74,10 +72,10 @@ export const sessionMessages = defineMessages({
       endedNext: "Phiên không nhận phiếu nữa. Xin tải lại trang sau ít phút để xem kết quả.",
       results: "Kết quả",
       winners: (count: number) => `${count} đối tượng được chọn`,
-      resultsOf: (award: string) => `Kết quả: ${award}`,
+      rank: (rank: number) => `Xếp thứ ${rank}.`,
+      method: "Cách tính kết quả",
+      facts: "Thông tin phiên",
       columns: {
-        name: "Đối tượng",
-        rank: "Xếp thứ",
         score: "Điểm thẩm định",
         agree: "Đồng ý",
         disagree: "Không đồng ý",
@@ -86,9 +84,7 @@ export const sessionMessages = defineMessages({
         recused: "Không xét",
         absent: "Vắng",
         needed: "Cần đạt",
-        outcome: "Kết luận, và vì sao",
       },
-      neededOf: (needed: number, basis: number) => `${needed}/${basis}`,
       quorum: (present: number, mayVote: number, quorum: number) =>
         mayVote === 0
           ? "Không thành viên nào được bỏ phiếu, vì mọi thành viên đều có liên quan đến các đối tượng trong danh sách."
@@ -139,11 +135,9 @@ export const sessionMessages = defineMessages({
       cancelled: "Cancelled",
     },
     show: {
-      season: "Season",
       opens: "Voting opens",
       closes: "Closes",
       closesBy: "Closes at the latest",
-      state: "State",
       round: "Round",
       members: "Members",
       turnout: "Turnout",
@@ -175,10 +169,10 @@ export const sessionMessages = defineMessages({
       endedNext: "Voting has ended. Reload this page in a few minutes to see the result.",
       results: "Result",
       winners: (count: number) => `Chosen: ${count}`,
-      resultsOf: (award: string) => `Result: ${award}`,
+      rank: (rank) => `Rank ${rank}.`,
+      method: "How the result is calculated",
+      facts: "About the session",
       columns: {
-        name: "Nominee",
-        rank: "Rank",
         score: "Appraised score",
         agree: "Agree",
         disagree: "Do not agree",
@@ -187,9 +181,7 @@ export const sessionMessages = defineMessages({
         recused: "May not vote",
         absent: "Absent",
         needed: "Needed",
-        outcome: "Outcome, and why",
       },
-      neededOf: (needed: number, basis: number) => `${needed}/${basis}`,
       quorum: (present: number, mayVote: number, quorum: number) =>
         mayVote === 0
           ? "No member may vote, because each is connected with every nominee on the list."

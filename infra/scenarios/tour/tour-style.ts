@@ -29,6 +29,7 @@ html:has(.preparation), .preparation { display: block; min-block-size: 0; backgr
 .tour-bar .bar > :first-child { flex: 1 1 5rem; max-inline-size: max-content; margin-inline-end: auto; font-weight: 600; }
 .tour-bar [href="#tools"], .tour-bar + header .bar > form { display: none; }
 .tour-hint { margin-block: 0 var(--gap); padding: 0.8rem 1rem; border-radius: 0.5rem; }
+.card > .tour-hint { margin-block-start: var(--step); }
 .tour-hint p { margin-block-end: var(--step); }
 .tour-hint a { color: var(--gold-light); font-weight: 600; }
 .ballot input:target, .slot-of-dossier:target { scroll-margin-block-start: 55vh; }

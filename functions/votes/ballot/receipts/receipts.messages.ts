@@ -48,8 +48,6 @@ export const receiptMessages = defineMessages({
     noVote: (why: string) => `Không bỏ phiếu (${why})`,
     withdrawn: "đã rút hồ sơ",
     noCode: "–",
-    results: "Kết quả",
-    resultOf: (name: string, outcome: string, why: string) => `${name}: ${outcome}. ${why}`,
     round: (round: number) => `Vòng ${round}`,
     entries: "Từng phiếu đã đếm",
     entriesLead:
@@ -102,8 +100,6 @@ export const receiptMessages = defineMessages({
     noVote: (why) => `No vote (${why})`,
     withdrawn: "withdrawn",
     noCode: "–",
-    results: "Result",
-    resultOf: (name: string, outcome: string, why: string) => `${name}: ${outcome}. ${why}`,
     round: (round: number) => `Round ${round}`,
     entries: "All counted ballots",
     entriesLead:

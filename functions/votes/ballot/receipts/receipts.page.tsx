@@ -128,7 +128,7 @@ export const ReceiptStatusPage = ({ session, result }: ReceiptStatusPageProps) =
           <PublishedVoteLists session={session} ownCodes={new Set(result.votes.map(({ code }) => code))} />
         </>
       )}
-      <p>
+      <p class="action">
         <a href={`${routes.receipts()}?session=${session.id}`}>{messages.again}</a>
       </p>
     </Layout>

@@ -91,7 +91,7 @@ export const RequestsFold = ({ candidate, count }: FoldProps) => {
   return (
     <Fold title={messages.title} result={count && messages.count(count.asked, count.open)}>
       <div class="viewer fitted" data-src={`${url}?framed`} data-title={`${messages.title}: ${candidate.name}`}>
-        <p>
+        <p class="action">
           <a href={url} target="_blank">
             {viewerMessages[language].newPage}
             <span class="hidden">

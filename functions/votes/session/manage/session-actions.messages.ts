@@ -7,7 +7,6 @@ import { agreeWith, withCount } from "#schemas/values/plural.ts";
  */
 export const sessionActionMessages = defineMessages({
   vi: {
-    heading: "Điều hành phiên",
     lead: "Hệ thống không hiện tên người đã hoặc chưa bỏ phiếu, với ai cũng vậy: xem danh sách ấy nhiều lần sẽ lộ ai bỏ phiếu lúc nào. Vì thế thư nhắc được gửi tới mọi thành viên.",
     back: "Về trang phiên",
     closed: {
@@ -20,7 +19,6 @@ export const sessionActionMessages = defineMessages({
     },
     extend: {
       link: "Gia hạn",
-      hint: "Lùi giờ đóng phiên; mọi thành viên được báo qua thư.",
       title: "Gia hạn phiên bỏ phiếu",
       lead: (now: string) => `Hiện phiên đóng lúc ${now}.`,
       date: "Ngày đóng mới",
@@ -37,7 +35,6 @@ export const sessionActionMessages = defineMessages({
     },
     remind: {
       link: "Nhắc bỏ phiếu",
-      hint: "Gửi thư với đường dẫn mới cho mọi thành viên.",
       title: "Nhắc bỏ phiếu",
       consequence:
         "Mọi thành viên, và người được họ cử bỏ phiếu thay, đều nhận thư, để không lộ ai đã bỏ phiếu. Thư có đường dẫn mới; đường dẫn cũ vẫn dùng được. Ai mà thư mời chưa tới được gửi lại thư mời, dù đã bỏ phiếu hay chưa.",
@@ -56,7 +53,6 @@ export const sessionActionMessages = defineMessages({
     },
     close: {
       link: "Đóng phiên và kiểm phiếu ngay",
-      hint: "Không còn phiếu nào chưa bỏ có thể làm thay đổi kết quả.",
       title: "Đóng phiên trước giờ",
       lead: (missing: number) =>
         missing === 0
@@ -71,7 +67,6 @@ export const sessionActionMessages = defineMessages({
     },
     cancel: {
       link: "Hủy phiên",
-      hint: "Không kiểm phiếu; các đề nghị trở lại chờ phiên sau.",
       title: "Hủy phiên bỏ phiếu",
       lead: "Phiên kết thúc mà không kiểm phiếu. Không phiếu nào được mở; khóa mở phiếu bị xóa. Các đề nghị trở lại danh sách chờ. Không thể khôi phục phiên đã hủy.",
       reason: "Lý do hủy",
@@ -122,7 +117,6 @@ export const sessionActionMessages = defineMessages({
     },
   },
   en: {
-    heading: "Manage the session",
     lead: "The system does not show who has or has not voted, because watching such a list would reveal who voted when. Reminders therefore go to every member.",
     back: "Back to the session",
     closed: {
@@ -135,7 +129,6 @@ export const sessionActionMessages = defineMessages({
     },
     extend: {
       link: "Extend",
-      hint: "Moves the closing time. Every member is notified by email.",
       title: "Extend the session",
       lead: (now: string) => `The session closes at ${now}.`,
       date: "New closing day",
@@ -152,7 +145,6 @@ export const sessionActionMessages = defineMessages({
     },
     remind: {
       link: "Remind the members to vote",
-      hint: "Emails a new link to every member.",
       title: "Remind the members to vote",
       consequence:
         "Every member and deputy gets the reminder, so that it does not show who has voted. It contains a new link, and earlier links keep working. Anyone who did not receive the invitation gets it again, whether or not they have voted.",
@@ -171,7 +163,6 @@ export const sessionActionMessages = defineMessages({
     },
     close: {
       link: "Close and count now",
-      hint: "The outstanding ballots cannot change any result.",
       title: "Close the session early",
       lead: (missing: number) =>
         missing === 0
@@ -186,7 +177,6 @@ export const sessionActionMessages = defineMessages({
     },
     cancel: {
       link: "Cancel the session",
-      hint: "Nothing is counted; the nominations wait for a later session.",
       title: "Cancel the session",
       lead: "The session ends without a count. No ballot is opened, and the key that opens them is deleted. The nominations go back to waiting for a session. Cancelling cannot be undone.",
       reason: "Reason",

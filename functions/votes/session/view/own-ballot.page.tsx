@@ -33,7 +33,7 @@ const OwnBallotForm = ({ sessionId, sentTo }: FormProps) => {
   const messages = ownBallotMessages[language];
   const id = `own-ballot-${sessionId}`;
   return (
-    <section aria-labelledby={id}>
+    <section class="card" aria-labelledby={id}>
       <h2 id={id}>{messages.title}</h2>
       {sentTo !== undefined && <Notice kind="done" title={messages.sent(sentTo)} />}
       <ConfirmStep action={routes.sessionBallot(sessionId)} submitLabel={messages.open}>

@@ -1,98 +1,88 @@
+import type { ActionLinks } from "#functions/platform/components/actions.tsx";
 import { BulletList } from "#functions/platform/components/bullet-list.tsx";
 import { Fold } from "#functions/platform/components/fold.tsx";
-import { LinkList } from "#functions/platform/components/link-list.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import type { Mandate } from "#schemas/ballots/ballot-box.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import type { SessionDisplayState } from "#schemas/rules/votes/rounds.rules.ts";
 import type { Session } from "#schemas/votes/session.ts";
+import { receiptMessages } from "../../ballot/receipts/receipts.messages.ts";
+import { signedMinutesMessages } from "../../minutes/signed-minutes.messages.ts";
 import { withCountedElectorate } from "../../seats/seats.rules.ts";
 import { findCancelRestriction } from "../cancellation.rules.ts";
 import { sessionActionMessages } from "../manage/session-actions.messages.ts";
+import { meetingMessages } from "../meeting.messages.ts";
+import { canCorrectMeeting } from "../meeting.rules.ts";
 import { sessionMessages } from "../sessions.messages.ts";
 
-const actionRoutes = {
-  close: routes.sessionClose,
-  remind: routes.sessionRemind,
-  extend: routes.sessionExtend,
-  cancel: routes.sessionCancel,
-};
-
-type SessionAbsenceProps = {
+type DeputiesProps = {
   readonly session: Session;
   /** The deputies of the current or last round. */
   readonly mandates: readonly Pick<Mandate, "memberId" | "name" | "position">[];
-  /** The viewer may enter or check written opinions. */
-  readonly mayRead: boolean;
 };
 
-/**
- * Renders the list of deputies and the link to the written opinions. Never shows whether anyone has
- * voted.
- */
-export const SessionAbsence = ({ session, mandates, mayRead }: SessionAbsenceProps) => {
-  const { language } = usePageContext();
-  const messages = sessionMessages[language].absence;
+/** Never shows whether anyone has voted. */
+export const Deputies = ({ session, mandates }: DeputiesProps) => {
+  const messages = sessionMessages[usePageContext().language].absence;
   const lastResult = session.results.at(-1);
   const { electorate } = lastResult ? withCountedElectorate(session, lastResult) : session;
   const memberName = (id: string) => electorate.find(({ personId }) => personId === id)?.name ?? id;
-  return (
+  return mandates.length === 0 ? null : (
     <>
-      {mandates.length > 0 && (
-        <>
-          <h2>{messages.deputies}</h2>
-          <BulletList
-            items={mandates.map(({ memberId, name, position }) =>
-              messages.standsIn(name, position, memberName(memberId)),
-            )}
-          />
-        </>
-      )}
-      {mayRead && (
-        <p>
-          <a href={routes.sessionOpinions(session.id)}>{messages.opinions}</a>
-        </p>
-      )}
+      <h2>{messages.deputies}</h2>
+      <BulletList
+        items={mandates.map(({ memberId, name, position }) => messages.standsIn(name, position, memberName(memberId)))}
+      />
     </>
   );
 };
 
-type SessionActionsProps = {
-  readonly session: Session;
-  /** Whether the outstanding ballots can no longer affect the result. */
-  readonly canCloseEarly: boolean;
-  /** Voting has not opened yet, so reminders are not offered. */
-  readonly isBeforeOpening: boolean;
-  readonly hasBallots: boolean;
+type CancelProps = { readonly session: Session; readonly hasBallots: boolean };
+
+function findCancelRefusal({ session, hasBallots }: CancelProps) {
+  const { language, viewer } = usePageContext();
+  const restriction =
+    session.round === 1 && hasBallots && viewer ? findCancelRestriction(session, viewer.person.id) : undefined;
+  return restriction && sessionActionMessages[language].cancel.refused[restriction];
+}
+
+export const CancelRefusal = (props: CancelProps) => {
+  const refusal = findCancelRefusal(props);
+  return refusal ? (
+    <Fold title={refusal.title}>
+      <p>{refusal.next}</p>
+    </Fold>
+  ) : null;
 };
 
-/** Renders the links for managing an open session. */
-export const SessionActions = ({ session, canCloseEarly, isBeforeOpening, hasBallots }: SessionActionsProps) => {
-  const { language, viewer } = usePageContext();
-  const isFirstRound = session.round === 1;
-  const restriction =
-    isFirstRound && hasBallots && viewer ? findCancelRestriction(session, viewer.person.id) : undefined;
-  const messages = sessionActionMessages[language];
-  const refusal = restriction && messages.cancel.refused[restriction];
-  const actions = [
-    ...(canCloseEarly ? (["close"] as const) : isBeforeOpening ? [] : (["remind"] as const)),
-    "extend" as const,
-    ...(isFirstRound && !refusal ? (["cancel"] as const) : []),
-  ];
-  return (
-    <section aria-labelledby="acts">
-      <h2 id="acts">{messages.heading}</h2>
-      <LinkList
-        items={actions.map((action) => ({
-          href: actionRoutes[action](session.id),
-          title: messages[action].link,
-          hint: messages[action].hint,
-        }))}
-      />
-      {refusal && (
-        <Fold title={refusal.title}>
-          <p>{refusal.next}</p>
-        </Fold>
-      )}
-    </section>
-  );
+type ActionProps = CancelProps & {
+  readonly displayState: SessionDisplayState;
+  /** Set if the session takes ballots and the viewer may manage it. */
+  readonly management: { readonly canCloseEarly: boolean } | undefined;
+  readonly mayManage?: boolean;
+  readonly readsOpinions?: boolean;
 };
+
+export function listSessionActions(props: ActionProps): ActionLinks {
+  const { language } = usePageContext();
+  const { session, management, mayManage = false, readsOpinions = false } = props;
+  const { id } = session;
+  const { show, absence } = sessionMessages[language];
+  const { close, remind, extend, cancel } = sessionActionMessages[language];
+  const isAnnounced = session.state === "announced";
+  return [
+    isAnnounced && { href: routes.sessionMinutesPdf(id), text: show.minutes, isPrimary: true },
+    isAnnounced && mayManage && { href: routes.sessionMinutes(id), text: signedMinutesMessages[language].title },
+    management?.canCloseEarly === true && { href: routes.sessionClose(id), text: close.link },
+    management?.canCloseEarly === false &&
+      props.displayState !== "called" && { href: routes.sessionRemind(id), text: remind.link },
+    management && { href: routes.sessionExtend(id), text: extend.link },
+    readsOpinions && { href: routes.sessionOpinions(id), text: absence.opinions },
+    mayManage &&
+      canCorrectMeeting(session) && { href: routes.sessionMeeting(id), text: meetingMessages[language].correct.title },
+    management &&
+      session.round === 1 &&
+      !findCancelRefusal(props) && { href: routes.sessionCancel(id), text: cancel.link },
+    isAnnounced && { href: `${routes.receipts()}?session=${id}`, text: receiptMessages[language].link },
+  ];
+}

@@ -1,15 +1,17 @@
+import { Bar } from "#functions/platform/components/bar.tsx";
+import { Fold } from "#functions/platform/components/fold.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
 import { StateTag } from "#functions/platform/components/state-tag.tsx";
 import { SummaryList } from "#functions/platform/components/summary-list.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import type { BallotBox, Mandate } from "#schemas/ballots/ballot-box.ts";
-import { routes } from "#schemas/routes/routes.ts";
 import { remainingCandidates, withdrawnIds, type SessionDisplayState } from "#schemas/rules/votes/rounds.rules.ts";
 import { formatDateTime } from "#schemas/values/dates.ts";
 import type { Session } from "#schemas/votes/session.ts";
 import { summarizeOpinions, type OpinionSummary } from "../../opinion/opinion-summary.rules.ts";
 import { opinionMessages } from "../../opinion/opinion.messages.ts";
+import { ResultCard } from "../../results/result-rows.page.tsx";
 import { findFinalTie } from "../../results/results.rules.ts";
 import { ChangedVoters } from "../../seats/changed-voters/changed-voters.page.tsx";
 import { SilentVoteNotice } from "../../turnout/silence.page.tsx";
@@ -17,15 +19,15 @@ import type { Silence } from "../../turnout/silence.rules.ts";
 import { blocVoteMessages } from "../bloc-votes.messages.ts";
 import { sessionActionMessages } from "../manage/session-actions.messages.ts";
 import { meetingMessages } from "../meeting.messages.ts";
-import { canCorrectMeeting, describeMeeting, withCorrectedMeeting } from "../meeting.rules.ts";
+import { describeMeeting, withCorrectedMeeting } from "../meeting.rules.ts";
 import { sessionMessages } from "../sessions.messages.ts";
 import { CancelledNotice } from "./cancelled-notice.page.tsx";
 import { NomineeList } from "./nominee-list.page.tsx";
 import { labelOpenRound } from "./open-round.rules.ts";
 import { OwnBallot } from "./own-ballot.page.tsx";
-import { SessionAbsence, SessionActions } from "./session-actions.page.tsx";
+import { CancelRefusal, Deputies, listSessionActions } from "./session-actions.page.tsx";
 import { buildSessionHistory } from "./session-history.rules.ts";
-import { SessionResultSection, WinnersCard } from "./session-result.page.tsx";
+import { ResultDetails } from "./session-result.page.tsx";
 import { labelSessionState, sessionStateShapes } from "./sessions.page.tsx";
 import { UndeliveredMailNotice } from "./unreached.page.tsx";
 
@@ -64,104 +66,105 @@ export type SessionAction = "extend" | "remind" | "invite" | "close" | "cancel" 
 
 /** Renders a session: its turnout while it is open, and the full result once it is announced. */
 export const SessionPage = (props: Props) => {
-  const { language, viewer } = usePageContext();
-  const {
-    session,
-    seasonName,
-    openedBy,
-    box,
-    management,
-    confirmedAction,
-    displayState,
-    mandates = [],
-    opinions = [],
-    readsOpinions = false,
-    names = new Map(),
-  } = props;
-  const opinionSummary = summarizeOpinions(opinions, names, language);
-  const messages = sessionMessages[language];
-  const { show } = messages;
-  const members = box?.members ?? session.electorate.length;
+  const { language } = usePageContext();
+  const { session, box, confirmedAction, displayState } = props;
+  const { show } = sessionMessages[language];
   const ended = hasVotingEnded(props);
+  const isOpen = session.state === "open" && !ended;
+  const management = isOpen ? props.management : undefined;
+  const hasBallots = (box?.cast ?? 0) > 0;
+  const turnout = `${show.turnout}: ${show.turnoutOf(box?.cast ?? 0, box?.members ?? session.electorate.length)}`;
+  const facts = (
+    <Fold title={show.facts} result={session.state === "open" ? props.seasonName : `${props.seasonName} · ${turnout}`}>
+      <SessionFacts {...props} />
+    </Fold>
+  );
   return (
     <Layout title={session.title} width="board">
-      <PageHead title={session.title} caption={session.bodyName} />
+      <PageHead
+        title={session.title}
+        caption={session.bodyName}
+        status={
+          <StateTag
+            shape={ended ? "half" : sessionStateShapes[displayState]}
+            text={ended ? show.ended : labelSessionState(session, displayState, language)}
+          />
+        }
+        lead={`${isOpen ? show.closesBy : show.closes} ${formatDateTime(session.closesAt, language)}`}
+        actions={listSessionActions({ ...props, management, hasBallots })}
+      />
       {confirmedAction !== undefined && (
         <Notice kind="done" title={sessionActionMessages[language][confirmedAction].success} />
       )}
-      {session.state === "announced" && <WinnersCard session={session} />}
+      {session.state === "announced" && <ResultCard session={session} />}
+      {session.state === "open" && <Turnout {...props} title={turnout} />}
       <StateNotice {...props} />
-      {session.state === "open" && !ended && <OwnBallot session={session} isSent={props.isLinkSent === true} />}
+      {isOpen && <OwnBallot session={session} isSent={props.isLinkSent === true} />}
       {props.silence && <SilentVoteNotice silence={props.silence} title={session.title} />}
       <ChangedVoters voterChanges={session.voterChanges} />
       <UndeliveredMailNotice session={session} names={props.unreached} />
-      <SummaryList
-        rows={[
-          {
-            label: show.state,
-            value: (
-              <StateTag
-                shape={ended ? "half" : sessionStateShapes[displayState]}
-                text={ended ? show.ended : labelSessionState(session, displayState, language)}
-              />
-            ),
-          },
-          { label: show.season, value: seasonName },
-          { label: show.opens, value: formatDateTime(session.opensAt, language) },
-          {
-            label: session.state === "open" && !ended ? show.closesBy : show.closes,
-            value: formatDateTime(session.closesAt, language),
-          },
-          ...(session.round > 1 ? [{ label: show.round, value: String(session.round) }] : []),
-          { label: show.members, value: String(session.electorate.length) },
-          { label: show.turnout, value: show.turnoutOf(box?.cast ?? 0, members) },
-          { label: show.openedBy, value: openedBy },
-          ...(session.note === "" ? [] : [{ label: show.note, value: session.note }]),
-          ...describeMeeting(withCorrectedMeeting(session), language),
-          ...(session.meetingCorrections ?? []).map(({ by, at }) => ({
-            label: meetingMessages[language].correct.corrected,
-            value: `${names.get(by) ?? by}, ${formatDateTime(at, language)}`,
-          })),
-          ...buildSessionHistory(session, names, language),
-          ...(opinionSummary.length === 0
-            ? []
-            : [
-                {
-                  label: opinionMessages[language].summary.label,
-                  value: opinionSummary.join(".\n"),
-                },
-              ]),
-        ]}
-      />
-      {session.state === "open" && (
-        <p
-          class="hint"
-          data-open-round={displayState === "open" && !ended ? labelOpenRound(session) : undefined}
-          data-member={viewer?.person.id}
-        >
-          {show.turnoutSecret}
-        </p>
-      )}
-      {props.mayManage === true && canCorrectMeeting(session) && (
-        <p>
-          <a href={routes.sessionMeeting(session.id)}>{meetingMessages[language].correct.title}</a>
-        </p>
-      )}
-      <SessionAbsence session={session} mandates={mandates} mayRead={readsOpinions} />
-      {management && session.state === "open" && !ended && (
-        <SessionActions
-          session={session}
-          canCloseEarly={management.canCloseEarly}
-          isBeforeOpening={displayState === "called"}
-          hasBallots={box !== undefined && box.cast > 0}
-        />
-      )}
+      <Deputies session={session} mandates={props.mandates ?? []} />
       {session.state === "announced" ? (
-        <SessionResultSection session={session} mayManage={props.mayManage === true} />
+        <ResultDetails session={session} facts={facts} />
       ) : (
-        <NomineeList session={session} />
+        <>
+          <NomineeList session={session} />
+          <div class="card folds">
+            {facts}
+            {management && <CancelRefusal session={session} hasBallots={hasBallots} />}
+          </div>
+        </>
       )}
     </Layout>
+  );
+};
+
+const Turnout = (props: Props & { readonly title: string }) => {
+  const { language, viewer } = usePageContext();
+  const { session, box, title } = props;
+  const { show } = sessionMessages[language];
+  const takesBallots = props.displayState === "open" && !hasVotingEnded(props);
+  return (
+    <div class="card winners">
+      <h2>{title}</h2>
+      <Bar parts={[["gold", box?.cast ?? 0]]} whole={box?.members ?? 0} />
+      {takesBallots && (
+        <p>{session.round > 1 ? show.secondRound(remainingCandidates(session, session.round).length) : show.notYet}</p>
+      )}
+      <p
+        class="facts"
+        data-open-round={takesBallots ? labelOpenRound(session) : undefined}
+        data-member={viewer?.person.id}
+      >
+        {show.turnoutSecret}
+      </p>
+    </div>
+  );
+};
+
+const SessionFacts = ({ session, openedBy, opinions = [], names = new Map() }: Props) => {
+  const { language } = usePageContext();
+  const { show } = sessionMessages[language];
+  const opinionSummary = summarizeOpinions(opinions, names, language);
+  return (
+    <SummaryList
+      rows={[
+        { label: show.opens, value: formatDateTime(session.opensAt, language) },
+        ...(session.round > 1 ? [{ label: show.round, value: String(session.round) }] : []),
+        { label: show.members, value: String(session.electorate.length) },
+        { label: show.openedBy, value: openedBy },
+        ...(session.note === "" ? [] : [{ label: show.note, value: session.note }]),
+        ...describeMeeting(withCorrectedMeeting(session), language),
+        ...(session.meetingCorrections ?? []).map(({ by, at }) => ({
+          label: meetingMessages[language].correct.corrected,
+          value: `${names.get(by) ?? by}, ${formatDateTime(at, language)}`,
+        })),
+        ...buildSessionHistory(session, names, language),
+        ...(opinionSummary.length === 0
+          ? []
+          : [{ label: opinionMessages[language].summary.label, value: opinionSummary.join(".\n") }]),
+      ]}
+    />
   );
 };
 
@@ -187,13 +190,7 @@ const StateNotice = (props: Props) => {
         <Notice kind="info" title={show.ended}>
           <p>{show.endedNext}</p>
         </Notice>
-      ) : (
-        <Notice kind="info" title={states.open}>
-          <p>
-            {session.round > 1 ? show.secondRound(remainingCandidates(session, session.round).length) : show.notYet}
-          </p>
-        </Notice>
-      );
+      ) : null;
     case "tied":
       return (
         <Notice kind="info" title={labelSessionState(session, "tied", language)}>

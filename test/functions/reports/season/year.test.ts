@@ -84,7 +84,7 @@ it("pages through a year of many seasons, and says that its figures are the page
   const first = await open();
   const next = first.querySelector("a[rel=next]")?.getAttribute("href")?.split("?")[1];
   expect(new Set([...(await listSeasons()), ...(await listSeasons(next))]).size).toBe(14);
-  expect(first.querySelector("#seasons")?.text).toBe("14 đợt xét");
+  expect(first.querySelector(".lead")?.text).toContain("14 đợt xét");
   expect(first.querySelector(".lead")?.text).toContain("chỉ tính các đợt xét ở trang này");
   expect((await meter.measure(() => open())).requests).toBeLessThanOrEqual(pageReadBudget.requests);
 });
@@ -105,4 +105,26 @@ it("links a new year before it has a season, so that the desk can prepare it", a
   expect((await open()).querySelectorAll("main a").map((link) => link.getAttribute("href"))).toContain(
     "/desk/season?year=2023",
   );
+});
+
+it("draws how much of an intake has passed, with its dates below and no text inside", async () => {
+  await addSeasons({ id: "sau", name: "Năm sau", year: 2023, opens: "2023-02-01", closes: "2023-02-10" });
+  const readIntake = async (now: string) => {
+    deps.setNow(`${now}T03:00:00.000Z`);
+    const row = (await open("year=2023")).querySelector(".seasons li");
+    expect(row?.querySelector(".facts")?.text).toBe("Nhận hồ sơ 01/02 – 10/02/2023");
+    expect(row?.querySelector(".bar-chart")?.text).toBe("");
+    return row?.querySelector(".as-gold")?.getAttribute("width");
+  };
+  expect(await readIntake("2023-01-20")).toBeUndefined();
+  expect(await readIntake("2023-02-04")).toBe("40%");
+  expect(await readIntake("2023-03-01")).toBe("100%");
+});
+
+it("folds the provinces without nominations, instead of counting 0/0 for each", async () => {
+  await deps.nominate(1);
+  const page = await open();
+  expect(page.querySelectorAll(".provinces > li")).toHaveLength(1);
+  expect(page.querySelector(".provinces + .fold summary")?.text).toMatch(/^\d+ tỉnh, thành phố chưa có hồ sơ/u);
+  expect(page.text).not.toContain("0/0");
 });

@@ -25,10 +25,12 @@ const readResult = async () =>
   parsePage(await showSession(deps, deps.request("can-bo-2", "/", undefined, { id: deps.sessionId })));
 
 it("shows the scores that ranked the nominees", async () => {
-  const cells = (await readResult()).html.matchAll(/data-label="Điểm thẩm định"[^>]*>([^<]*)</gu);
-  expect(Array.from(cells, ([, score]) => score)).toEqual(["71", "98"]);
+  const cells = (await readResult()).text.matchAll(/Điểm thẩm định (\d+)/gu);
+  expect(Array.from(cells, ([, score]) => score)).toEqual(["98", "71"]);
 });
 
 it("names the flag's winner before the runner-up", async () => {
-  expect((await readResult()).text).toMatch(/2 đối tượng được chọn HTX mẫu 03 Cờ thi đua.*?HTX mẫu 02 Bằng khen/u);
+  expect((await readResult()).text).toMatch(
+    /2 đối tượng được chọn .*?Cờ thi đua của Ủy ban nhân dân tỉnh HTX mẫu 03 .*?Bằng khen của Chủ tịch Ủy ban nhân dân tỉnh HTX mẫu 02/u,
+  );
 });

@@ -169,6 +169,6 @@ describe("a cluster's vote on flags, end to end, in order", { shuffle: false }, 
     }
     const opened = await deps.ballotRoute(aBallotRequest(deps.ballotToken("an-kon-tum")));
     expect(opened.status).toBe(200);
-    expect(opened.body).toContain("HTX dak-lak: Không được chọn");
+    expect(String(opened.body).replaceAll(/<[^>]+>/g, "")).toContain("HTX dak-lak Không được chọn");
   });
 });

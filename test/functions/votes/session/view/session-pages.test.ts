@@ -249,8 +249,7 @@ describe("one session, in order", { shuffle: false }, () => {
       await deps.steps.announce({ sessionId: anId("s", 1) });
       const page = String((await showSessionAs("desk", `/sessions/${anId("s", 1)}`)).body);
       expect(page).toContain("Đạt: 4/4 phiếu đồng ý, cần ít nhất 3.");
-      const ranks = [...page.matchAll(/data-label="Xếp thứ"[^>]*>([^<]*)</g)].map(([, rank]) => rank);
-      expect(ranks).toEqual(["–", "1"]);
+      expect(page.match(/Xếp thứ \d+/g)).toEqual(["Xếp thứ 1"]);
       expect(page).toContain("Không đạt: 2/4 phiếu đồng ý, cần ít nhất 3.");
       expect(page).toContain("Mọi phiếu đều giống nhau đối với: HTX kon-tum");
       const { results } = await deps.loadSession(1);

@@ -1,0 +1,39 @@
+import { parse } from "node-html-parser";
+import { expect, it } from "vitest";
+import { ResultCard } from "#functions/votes/results/result-rows.page.tsx";
+import { aSessionWithResults, type Vote } from "#test/support/a-session-with-results.ts";
+import { aSession } from "#test/support/a-session.ts";
+import { renderPage } from "#test/support/render-component.tsx";
+
+function renderRows(votes: readonly Vote[]) {
+  const session = aSessionWithResults(aSession({ voters: votes.length }, { flagPlaces: 2 }), [{ votes }]);
+  return parse(renderPage(ResultCard, { session }, { language: "en" })).querySelectorAll(".result");
+}
+
+const votes = [["agree", "agree"], ["disagree", "agree"], ["disagree", "agree"], ["abstain", "agree"], undefined];
+
+it("names every nominee, the chosen first", () => {
+  expect(renderRows(votes).map((row) => row.querySelector("strong")?.text)).toEqual(["HTX số 2", "HTX số 1"]);
+});
+
+it("draws each answer's share and the number needed, and leaves out a count of zero", () => {
+  const [, row] = renderRows(votes);
+  const parts = row
+    ?.querySelectorAll(".bar-chart rect[x]")
+    .map(({ attributes: one }) => [one["class"], one["x"], one["width"]]);
+  expect(parts).toEqual([
+    ["as-agree", "0%", "20%"],
+    ["as-disagree", "20%", "40%"],
+    ["as-abstain", "60%", "20%"],
+  ]);
+  expect(row?.querySelector("line")?.getAttribute("x1")).toBe("80%");
+  expect(row?.querySelector(".legend")?.text.trim()).toBe("Agree 1 Do not agree 2 Abstain 1 Absent 1 Needed 4/5");
+});
+
+it("gives withheld counts neither a bar nor a figure", () => {
+  const rows = renderRows([["agree", "disagree"], undefined, undefined, undefined, undefined]);
+  expect(rows.map((row) => [row.querySelector(".bar-chart"), row.querySelector(".legend")?.text.trim()])).toEqual([
+    [null, "Absent 4 Needed 4/5"],
+    [null, "Absent 4 Needed 4/5"],
+  ]);
+});
