@@ -100,7 +100,6 @@ const Returned = (view: NominationView) => {
   const returnedOn = formatLongDate(toLocalDate(nomination.since), language);
   return (
     <>
-      {trace?.missedVote && <MissedVoteNotice {...trace.missedVote} />}
       {(!is.owner || is.desk) && <TraceSection {...view} />}
       <section aria-labelledby="returned">
         <h2 id="returned">
@@ -124,6 +123,7 @@ const Returned = (view: NominationView) => {
           <a href={routes.nominationReturnNoticePdf(nomination.id, nomination.visit)}>{messages.returnNotice}</a>
         </p>
       </section>
+      {trace?.missedVote && <MissedVoteNotice {...trace.missedVote} />}
     </>
   );
 };
@@ -141,7 +141,6 @@ const InStage = (view: NominationView) => {
     is.owner && !mustDispatch && !hasQuestionToAnswer(view) && !isFrozen(nomination) && trace?.stall?.kind !== "places";
   return (
     <>
-      {trace?.missedVote && <MissedVoteNotice {...trace.missedVote} />}
       {hasNothingToDo && <h2>{messages.ownerRests}</h2>}
       {nomination.visit === 0 && holder && <p>{messages.movingTo(holder.organisationName)}</p>}
       {hasNothingToDo && (
@@ -162,6 +161,7 @@ const InStage = (view: NominationView) => {
           {trace.actions.some(({ name }) => name === "remind") && traceMessages[language].remindNow}
         </p>
       )}
+      {trace?.missedVote && <MissedVoteNotice {...trace.missedVote} />}
       {lacksCluster(nomination) && (
         <Notice kind="info" title={messages.noCluster(season.year)}>
           <p>{messages.noClusterNext}</p>

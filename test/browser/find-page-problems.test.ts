@@ -30,3 +30,21 @@ it.each([
   expect(await problemsOf('<p class="pale">Text</p>')).toContain("360 px, dark: color-contrast");
   expect(await problemsOf('<button class="wide"></button>')).toContain("1280 px, light: button-name");
 });
+
+const looseLink = '<p><a href="/">Home</a></p>';
+
+it.each([
+  ["a header of two rows", '<header style="height: 65px"></header><main>', "the header is 65 px high"],
+  ["the browser's triangle", "<main><details><summary>More</summary></details>", "has the browser's marker"],
+  ["two primary buttons", `<main>${'<button style="background: #222">Send</button>'.repeat(2)}`, "several primary"],
+  ["a red button", '<main><button style="background: #a5161d">Send</button>', "filled with red"],
+  ["two loose links", `<main>${looseLink.repeat(2)}`, "underlined links stand alone"],
+  ["an empty share", "<main><p><b>0</b>/0</p>", "shows “0/0”"],
+  ["an unfolded hash", `<main><code>${"a1".repeat(32)}</code>`, "shows “a1a1"],
+])("finds %s on a phone and in a wide window", async (_fault, body, problem) => {
+  await using browser = await launchBrowser();
+  const page = await browser.newPage();
+  await page.setContent(`<!doctype html><html lang="en"><title>Page</title>${body}`);
+  const found = (await findPageProblems(page)).filter((text) => text.includes(problem));
+  expect(found.map((text) => text.split(":")[0])).toEqual(["360 px", "1280 px"]);
+});

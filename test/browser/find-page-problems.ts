@@ -20,7 +20,7 @@ export async function preloadPageChecks(page: Page): Promise<void> {
 /**
  * Returns the accessibility, layout and `<head>` problems of an open page.
  *
- * Every page gets the layout check at three widths, and all of axe on a phone. What changes in dark
+ * Every page gets the layout check at three widths, the style check at two, and all of axe on a phone. What changes in dark
  * mode and in a wide window follows from the stylesheet and the kinds of elements. Those two runs
  * of axe are therefore left out if every kind is in `checkedMarkup`, to which a page without problems adds
  * its own.
@@ -31,9 +31,10 @@ export async function findPageProblems(page: Page, checkedMarkup = new Set<strin
   if (!isLoaded) await page.evaluate(axe + checksScript);
   const call = async (expression: string) => Strings.parse(await page.evaluate(expression));
   const problems = await call("headProblems()");
-  const checkLayout = async (width: number) => {
+  const checkLayout = async (width: number, checks = "[...layoutProblems(), ...styleProblems()]") => {
     await page.setViewportSize({ width, height: 800 });
-    problems.push(...(await call("layoutProblems()")).map((problem) => `${width} px: ${problem}`));
+    await page.emulateMedia({ colorScheme: "light", reducedMotion: "reduce" });
+    problems.push(...(await call(checks)).map((problem) => `${width} px: ${problem}`));
   };
   const runAxe = async (colorScheme: "light" | "dark") => {
     await page.emulateMedia({ colorScheme, reducedMotion: "reduce" });
@@ -44,7 +45,7 @@ export async function findPageProblems(page: Page, checkedMarkup = new Set<strin
   const markup = await call("markupKinds()");
   const hasNewMarkup = markup.some((kind) => !checkedMarkup.has(kind));
 
-  await checkLayout(320);
+  await checkLayout(320, "layoutProblems()");
   await checkLayout(360);
   await runAxe("light");
   // Colours do not depend on width, so dark mode is checked at one width.

@@ -115,7 +115,7 @@ export const EvidenceCard = ({ decision, session, absent }: Props) => {
           {list}
         </>
       )}
-      <ul class="other-actions">
+      <ul class="action other-actions">
         {session && (
           <li>
             <a href={`${pagePathname(pageContext)}/minutes.pdf`}>{messages.minutes}</a>

@@ -20,7 +20,7 @@ export const RecognisedFileNotice = ({ file }: Props) => {
         </p>
       )}
       <p>{isOnRecord ? messages.unchanged : messages.notOnRecord}</p>
-      <p>{decision ? <a href={decision.path}>{messages.see(decision.number)}</a> : messages.private}</p>
+      <p class="action">{decision ? <a href={decision.path}>{messages.see(decision.number)}</a> : messages.private}</p>
     </Notice>
   );
 };

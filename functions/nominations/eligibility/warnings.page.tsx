@@ -25,7 +25,7 @@ export const DuplicateNotice = ({ kind, nominee, first, isHeld = false }: Duplic
       </p>
       {nominee.kind === "individual" && <p>{messages.namesake}</p>}
       {first && (
-        <p>
+        <p class="action">
           {first.isOwn ? (
             <a href={routes.nomination(first.nominationId)}>{messages.openFirst}</a>
           ) : (

@@ -2,6 +2,7 @@ import { earlierAwardsAction } from "#functions/platform/components/earlier-awar
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
 import { PageLinks } from "#functions/platform/components/page-links.tsx";
+import { StateTag } from "#functions/platform/components/state-tag.tsx";
 import { TaskList, type TaskListItem } from "#functions/platform/components/task-list.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { formatDeadline } from "#functions/platform/messages/deadline.messages.ts";
@@ -70,7 +71,7 @@ export const ListNominationsPage = (props: Props) => {
           mine && {
             href: routes.newNomination(),
             text: messages.start,
-            isPrimary: mine.toDo.length === 0 && invited.length === 0,
+            isPrimary: mine.toDo.length === 0,
           },
           waiting && { href: routes.submissions(), text: submissionFactMessages[language].open },
           props.ownOrganisations.some(({ kind }) => kind !== "unit" && kind !== "national-alliance") && {
@@ -190,7 +191,8 @@ const toTask = (nomination: Nomination, { seasons, organisations, votes, now, by
         }
       : {
           state: state === "returned" ? "fix" : state === "draft" ? "missing" : "waiting",
-          stateLabel: isBlocked(nomination) ? formatBlock(nomination, language) : messages.states[state],
+          stateLabel: messages.states[state],
+          badge: isBlocked(nomination) ? <StateTag shape="pause" text={formatBlock(nomination, language)} /> : undefined,
         }),
   };
 };

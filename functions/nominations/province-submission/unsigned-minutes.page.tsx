@@ -11,7 +11,7 @@ export const UnsignedMinutes = ({ unsignedBallots = [] }: UnsignedMinutesProps) 
   const messages = answerMessages[usePageContext().language];
   return unsignedBallots.length === 0 ? null : (
     <Notice kind="warning" title={messages.unsignedTitle}>
-      <ul>
+      <ul class="action">
         {unsignedBallots.map(({ sessionId, bloc }) => (
           <li>
             <a href={routes.sessionMinutes(sessionId)}>{bloc}</a>

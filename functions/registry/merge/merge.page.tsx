@@ -40,7 +40,7 @@ export const MergePage = ({ form, unmergeable, planned }: Props) => {
       {planned.length > 0 && (
         <section aria-labelledby="planned">
           <h2 id="planned">{messages.planned}</h2>
-          <ul>
+          <ul class="action">
             {planned.map(({ id, name, from }) => (
               <li>
                 <a href={routes.registryMerger(id)}>{`${name}, ${formatShortDate(from)}`}</a>

@@ -44,7 +44,7 @@ export const RolesPage = (props: RolesProps & { readonly vacancies: readonly Vac
       {vacancies.length > 0 && (
         <details>
           <summary>{messages.vacancies(countVacantSeats(vacancies))}</summary>
-          <ul>
+          <ul class="action">
             {vacancies.map(({ id, name = kinds["national-alliance"], roles }) => {
               const text = `${name}: ${roles.map((role) => roleNames[role]).join(", ")}`;
               // One person may hold both seats of a province, but not all the national ones.

@@ -83,7 +83,7 @@ export const AnswerQuestionsPage = ({
         caption={labelNominee(nomination.nominee)}
         lead={openQuestions.length > 0 ? messages.answerLead : messages.nothingOpen}
       />
-      {openQuestions.map((question) => {
+      {openQuestions.map((question, index) => {
         const { number, text, from, at } = question;
         const [request] = toCouncilRequests([question]);
         const attached = attachments.find((one) => one.question === number);
@@ -100,7 +100,7 @@ export const AnswerQuestionsPage = ({
             {refresh === undefined && (
               <ConfirmStep
                 action={pagePathname(pageContext)}
-                submitLabel={messages.answerAct}
+                submitLabel={messages.answerAct} kind={index === 0 ? "primary" : "secondary"}
                 values={{ to: String(number) }}
               >
                 <FormFields

@@ -132,10 +132,11 @@ details > summary::after { border-color: var(--muted); transform: rotate(135deg)
 [open] > summary::after { transform: rotate(-45deg); }
 label { display: block; margin: 0 0 4px; font-weight: 600; }
 input { display: block; inline-size: 100%; max-inline-size: 26rem; min-block-size: 44px;
-  margin: 0 0 12px; padding: 8px 12px; border: 1px solid var(--muted); border-radius: 4px;
+  margin: 0 0 12px; padding: 8px 12px; border: 1px solid var(--muted); border-radius: 9px;
   background: var(--paper); color: inherit; font: inherit; }
-.button { min-block-size: 44px; padding: 8px 20px; border: 0; border-radius: 4px;
+.button { min-block-size: 44px; padding: 8px 20px; border: 0; border-radius: 9px;
   background: var(--ink); color: var(--paper); font: inherit; font-weight: 600; cursor: pointer; }
+.button.secondary { border: 1px solid var(--muted); background: none; color: inherit; }
 a.button { display: inline-block; text-decoration: none; }
 .error { margin: 0 0 8px; color: var(--red); font-weight: 600; }
 iframe { inline-size: 100%; block-size: 70vh; min-block-size: 24rem;

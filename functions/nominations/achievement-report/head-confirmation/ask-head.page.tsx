@@ -1,3 +1,4 @@
+import { Fold } from "#functions/platform/components/fold.tsx";
 import { Button, ButtonLink } from "#functions/platform/components/forms/button.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
@@ -69,18 +70,7 @@ export const AskHeadPage = (props: Props) => {
         </>
       )}
       {needsConfirmation && !isAwaitingHead && <HeadForm {...props} />}
-      {needsConfirmation && isAwaitingHead && (
-        <>
-          <div class="acts">
-            <ButtonLink href={nominationUrl}>{messages.back}</ButtonLink>
-          </div>
-          <details>
-            <summary>{messages.askAgain}</summary>
-            <HeadForm {...props} />
-          </details>
-        </>
-      )}
-      {open.length === 0 && (
+      {(open.length === 0 || (needsConfirmation && isAwaitingHead)) && (
         <div class="acts">
           <ButtonLink href={nominationUrl}>{messages.back}</ButtonLink>
         </div>
@@ -92,33 +82,36 @@ export const AskHeadPage = (props: Props) => {
         </div>
       )}
       {missing.length === 0 && (
-        <section aria-label={messages.title}>
+        <section class="card" aria-label={messages.title}>
           {props.toConfirm.map((slot) => (
-            <details>
-              <summary>{messages.read[slot]}</summary>
+            <Fold title={messages.read[slot]}>
               <LetterText paper={props.documents[slot]} />
-            </details>
+            </Fold>
           ))}
+          {needsConfirmation && isAwaitingHead && (
+            <Fold title={messages.askAgain}>
+              <HeadForm {...props} />
+            </Fold>
+          )}
+          {needsConfirmation && (
+            <Fold title={messages.own}>
+              <p>{messages.ownLead}</p>
+              <ul class="action">
+                {props.toConfirm.map((slot) => (
+                  <li>
+                    <a href={`${routes.nominationReport(nomination.id)}?print=${slot}`}>{messages.download[slot]}</a>
+                  </li>
+                ))}
+                <li>
+                  <a href={`${routes.nominationFiles(nomination.id)}#submission-letter`}>{messages.upload}</a>
+                </li>
+              </ul>
+            </Fold>
+          )}
           <p class="action">
             <a href={textEditPath(nomination)}>{messages.change}</a>
           </p>
         </section>
-      )}
-      {needsConfirmation && (
-        <details>
-          <summary>{messages.own}</summary>
-          <p>{messages.ownLead}</p>
-          <ul>
-            {props.toConfirm.map((slot) => (
-              <li>
-                <a href={`${routes.nominationReport(nomination.id)}?print=${slot}`}>{messages.download[slot]}</a>
-              </li>
-            ))}
-            <li>
-              <a href={`${routes.nominationFiles(nomination.id)}#submission-letter`}>{messages.upload}</a>
-            </li>
-          </ul>
-        </details>
       )}
     </Layout>
   );

@@ -76,7 +76,7 @@ export const SettledSubmissionPage = (props: Props) => {
       <RemainingNotice {...props} />
       {props.voided.length > 0 && (
         <Notice kind="warning" title={facts.voided}>
-          <ul>
+          <ul class="action">
             {props.voided.map((entry) => (
               <li>
                 <a href={routes.earlierAward(entry.id)}>

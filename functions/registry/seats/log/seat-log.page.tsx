@@ -1,4 +1,5 @@
 import { BulletList } from "#functions/platform/components/bullet-list.tsx";
+import { Fold } from "#functions/platform/components/fold.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { PageLinks } from "#functions/platform/components/page-links.tsx";
 import { Timeline } from "#functions/platform/components/timeline.tsx";
@@ -37,8 +38,7 @@ export const SeatLogPage = ({ events, next, end, names }: Props) => {
         <p>
           {events[0]?.number === end.version
             ? messages.latest(events.length, end.version)
-            : messages.earlier(events.length, end.version)}{" "}
-          {messages.end}: <code>{end.chainHead}</code>
+            : messages.earlier(events.length, end.version)}
         </p>
       )}
       <Timeline
@@ -55,6 +55,7 @@ export const SeatLogPage = ({ events, next, end, names }: Props) => {
           <a href={routes.registry()}>{messages.back}</a>
         </p>
       )}
+      {events.length > 0 && (<Fold title={messages.end}><code>{end.chainHead}</code></Fold>)}
     </Layout>
   );
 };

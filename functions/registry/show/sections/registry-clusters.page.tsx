@@ -28,15 +28,11 @@ export const RegistryClusters = ({ view: { year, years, clusters, missingCluster
           { key: "leader", title: messages.leader },
           ...(hasDeputies ? [{ key: "deputy" as const, title: messages.deputy }] : []),
           { key: "members", title: messages.members },
+          { key: "scale", title: registryMessages[language].roles.act },
         ]}
         rows={clusters.map(({ id: cluster, name, leader, deputy, members }) => ({
-          name: (
-            <>
-              <a href={routes.registryCluster(year, cluster)}>{name}</a>
-              <br />
-              <a href={routes.registryClusterScale(year, cluster)}>{scaleMessages[language].title(year)}</a>
-            </>
-          ),
+          name: <a href={routes.registryCluster(year, cluster)}>{name}</a>,
+          scale: <a href={routes.registryClusterScale(year, cluster)}>{scaleMessages[language].title(year)}</a>,
           leader: nameOf(leader),
           deputy: nameOf(deputy),
           members: (

@@ -121,14 +121,14 @@ main { max-inline-size: 62rem; }
 .graph .edge text { font-size: 12px; }
 .graph .state rect { fill: var(--paper); stroke-dasharray: 3 3; }
 .graph .state text { text-anchor: middle; font-size: 14px; }
-.graph :is(.taken, .current) :is(rect, path) { stroke: var(--red); stroke-width: 2; stroke-dasharray: none; }
-.graph .edge.taken, .graph .current rect { fill: var(--red); }
+.graph :is(.taken, .current) :is(rect, path) { stroke: var(--ink); stroke-width: 2; stroke-dasharray: none; }
+.graph .edge.taken, .graph .current rect { fill: var(--ink); }
 .graph .state.taken text { fill: var(--ink); font-weight: 600; }
 .graph .state.current text { fill: var(--paper); font-weight: 600; }
 .graph .state.current path { stroke: var(--paper); }
 .waits li { padding: 6px 8px; }
 .waits small { display: block; }
-.waits [aria-current] { border-inline-start: 4px solid var(--red); background: var(--wash); }
+.waits [aria-current] { border-inline-start: 4px solid var(--gold); background: var(--wash); }
 .history small { display: inline-block; }
 .history p { margin: 8px 0 4px; }
 .history pre { margin-block-end: 12px; }

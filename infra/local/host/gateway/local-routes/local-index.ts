@@ -23,7 +23,7 @@ export function renderLocalIndex(
     markup`<li><a class="row" href="${href}"><b>${title}</b><small>${hint}</small></a></li>`;
   const buttons = Object.entries(messages.durations).map(
     ([advance, label]) =>
-      markup`<p><button class="button" name="advance" value="${advance}">${messages.advance(label)}</button></p>`,
+      markup`<p><button class="button secondary" name="advance" value="${advance}">${messages.advance(label)}</button></p>`,
   );
   const body = renderPlainPage({
     locale,

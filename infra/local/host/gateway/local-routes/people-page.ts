@@ -51,7 +51,7 @@ ${[...groups].map(([roles, members]) => renderGroup(locale, roles, members))}
 ${unknownEmail !== undefined && markup`<p class="error" id="wrong">${messages.unknown(unknownEmail)}</p>`}
 <label for="email">${messages.email}</label>
 <input id="email" name="email" type="email" autocomplete="username" required${unknownEmail !== undefined && markup` aria-invalid="true" aria-describedby="wrong" value="${unknownEmail}"`}>
-<button class="button">${messages.signIn}</button>
+<button class="button secondary">${messages.signIn}</button>
 </form>`,
   });
 };
