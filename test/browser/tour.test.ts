@@ -20,7 +20,14 @@ afterAll(async () => {
   await host[Symbol.asyncDispose]();
 });
 
+/** On a phone, the demonstration's bar keeps its tools behind a link. */
+async function openTools(page: Page) {
+  const opener = page.locator(".tour-bar [href='#tools']");
+  if (await opener.isVisible()) await opener.click();
+}
+
 async function press(page: Page, name: string) {
+  if ((await page.locator("#tools").getByText(name).count()) > 0) await openTools(page);
   const loaded = page.waitForEvent("domcontentloaded");
   await page.getByRole("button", { name }).click();
   await loaded;
@@ -104,6 +111,7 @@ it.each(Object.entries(clicks))(
     expect(bytes.subarray(0, 5).toString()).toBe("%PDF-");
     expect(await findPageProblems(page)).toEqual([]);
 
+    await openTools(page);
     await page.getByRole("link", { name: /Watch the state machine|Xem máy trạng thái/ }).click();
     await page.locator(".graph").waitFor();
     expect(await page.locator(".waits li").count()).toBe(5);
@@ -156,6 +164,8 @@ it("is finished by six presses without script, after two returns and after leavi
     "Mailbox",
     "Switch person",
     "Clock",
+    "Tiếng Việt",
+    "More",
   ]);
   await page.goto("/_local/tour");
   for (const step of [2, 3, 4, 5]) {

@@ -1,3 +1,4 @@
+import { Fold } from "#functions/platform/components/fold.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import type { PublishedReplacement } from "#schemas/documents/copy-replacement.ts";
 import { formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
@@ -18,10 +19,10 @@ export function ReplacementList({ replacements, staffPath }: Props) {
         {replacements.map(({ at, reason, replaces }) => (
           <li>
             <p>{`${messages.replacedOn(formatShortDate(toLocalDate(at)))} ${reason}`}</p>
-            <p class="hint">
-              {messages.replacedDigest} <code>{replaces}</code>{" "}
-              {staffPath && <a href={`${staffPath}?file=${replaces}`}>{messages.openReplaced}</a>}
-            </p>
+            {staffPath && <a class="action" href={`${staffPath}?file=${replaces}`}>{messages.openReplaced}</a>}
+            <Fold title={messages.replacedDigest}>
+              <code>{replaces}</code>
+            </Fold>
           </li>
         ))}
       </ol>

@@ -19,7 +19,7 @@ export const replacementMessages = defineMessages({
       "Ghi số và ngày ông/bà đọc được trên tệp mới. Xác nhận xong, trang tra cứu dùng tệp này, ghi ngày và lý do thay. Tệp cũ vẫn được lưu trữ.",
     listTitle: "Các lần thay tệp đã ký",
     replacedOn: (day: string) => `Thay ngày ${day}. Lý do:`,
-    replacedDigest: "Mã SHA-256 của tệp cũ:",
+    replacedDigest: "Mã SHA-256 của tệp cũ",
     openReplaced: "Mở tệp cũ",
   },
   en: {
@@ -41,7 +41,7 @@ export const replacementMessages = defineMessages({
       "Type the number and date that you read on the new file. The verification page then serves it, with the day and reason of the replacement. The earlier file stays in the archive.",
     listTitle: "Replacements of the signed copy",
     replacedOn: (day) => `Replaced on ${day}. Reason:`,
-    replacedDigest: "SHA-256 of the earlier file:",
+    replacedDigest: "SHA-256 of the earlier file",
     openReplaced: "Open the earlier file",
   },
 });

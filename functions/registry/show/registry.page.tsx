@@ -15,7 +15,7 @@ import { sectionMessages } from "./sections.messages.ts";
 import { authorityMessages } from "./sections/authority.messages.ts";
 import { ProposalsTable } from "./sections/registry-authority.page.tsx";
 import { SeasonsTable } from "./sections/registry-calendar.page.tsx";
-import { RegistryClusters } from "./sections/registry-clusters.page.tsx";
+import { addClusterAction, RegistryClusters } from "./sections/registry-clusters.page.tsx";
 
 type Props = {
   readonly facts: RegistryFacts;
@@ -41,7 +41,7 @@ export const RegistryPage = (props: Props) => {
   return (
     <Layout title={title} width="board">
       <CompletedAction {...props} />
-      <PageHead title={title} />
+      <PageHead title={title} actions={[selectedYear && addClusterAction(selectedYear, language)]} />
       <SetupChecklist
         tasks={props.setup}
         seats={props.facts.seats}

@@ -24,7 +24,7 @@ import { sectionMessages } from "./sections.messages.ts";
 import { authorityMessages } from "./sections/authority.messages.ts";
 import { AuthoritySummary, ProposalsTable } from "./sections/registry-authority.page.tsx";
 import { CampaignsTable, SeasonsTable } from "./sections/registry-calendar.page.tsx";
-import { RegistryClusters } from "./sections/registry-clusters.page.tsx";
+import { addClusterAction, RegistryClusters } from "./sections/registry-clusters.page.tsx";
 import { RegulationsTable } from "./sections/registry-regulations.page.tsx";
 import { RulesInForce } from "./sections/rules-in-force.page.tsx";
 
@@ -79,9 +79,7 @@ export const ClustersPage = ({ view }: { readonly view: ClustersView }) => {
   return (
     <SectionLayout
       title={sectionMessages[language].titles.clusters}
-      actions={[
-        { href: routes.registryCluster(view.year, "new"), text: registryMessages[language].clusters.add(view.year) },
-      ]}
+      actions={[addClusterAction(view, language)]}
     >
       <RegistryClusters view={view} />
     </SectionLayout>

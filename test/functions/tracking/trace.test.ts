@@ -10,6 +10,7 @@ import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
 import { deskFixture } from "#test/support/desk-fixture.ts";
+import { freezeAsDesk } from "#test/support/freezing.ts";
 import { signedInAs } from "#test/support/sample-registry.ts";
 
 let deps: Awaited<ReturnType<typeof deskFixture>>;
@@ -210,5 +211,27 @@ describe("a council vote that has not been opened", () => {
     deps = { ...deps, registry: { ...deps.registry, findSeasonCampaign: ended } };
     deps.setNow("2022-12-20T03:00:00.000Z");
     expect((await readTrace()).buttons).toContain("Mở phiên bỏ phiếu");
+  });
+});
+
+describe("the colour of a wait", () => {
+  const listAlarms = async () => (await openPage()).querySelectorAll(".is-stalled, .is-alert");
+  beforeEach(() => deps.nominate(1));
+
+  it("is red for a question to another office only after the deadline", async () => {
+    const before = await deps.nomination(1);
+    const facts = { office: "Chi cục Thuế", question: "Còn nợ thuế không?", due: "2022-10-14T16:59:59.999Z" };
+    const asked = { kind: "office-asked", at: before.since, actor: { kind: "system" }, facts } as const;
+    await deps.nominations.save({ before, after: before, events: [asked] });
+    expect((await readTrace()).why).toBe("Đang chờ ý kiến của Chi cục Thuế");
+    expect(await listAlarms()).toEqual([]);
+    deps.setNow("2022-10-20T03:00:00.000Z");
+    expect(await listAlarms()).not.toEqual([]);
+  });
+
+  it("is not red for a hold", async () => {
+    await freezeAsDesk(deps, params.id, "Có đơn phản ánh");
+    expect((await openPage()).querySelector(".track [aria-current]")?.textContent).toContain("Đang tạm dừng");
+    expect(await listAlarms()).toEqual([]);
   });
 });

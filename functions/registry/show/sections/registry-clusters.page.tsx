@@ -1,6 +1,8 @@
+import type { ActionLink } from "#functions/platform/components/actions.tsx";
 import { BulletList } from "#functions/platform/components/bullet-list.tsx";
 import { DataTable } from "#functions/platform/components/data-table.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
+import type { Language } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { compareAlliances } from "#schemas/values/name-order.ts";
 import { scaleMessages } from "../../clusters/scale/scale.messages.ts";
@@ -9,6 +11,11 @@ import type { ClustersView } from "../registry-view.rules.ts";
 import { sectionMessages } from "../sections.messages.ts";
 
 type Props = { readonly view: ClustersView };
+
+export const addClusterAction = ({ year }: ClustersView, language: Language): ActionLink => ({
+  href: routes.registryCluster(year, "new"),
+  text: registryMessages[language].clusters.add(year),
+});
 
 /** Renders one year's clusters with their leaders and members. */
 export const RegistryClusters = ({ view: { year, years, clusters, missingClusters, alliances } }: Props) => {

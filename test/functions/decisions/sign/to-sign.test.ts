@@ -44,6 +44,11 @@ it("promises no more decisions of a season on a page that may hold none", async 
   expect((await showPage("season=nam-2022")).text).toContain("Danh sách có thể còn tiếp.");
 });
 
+it("has one primary button, however many decisions wait", async () => {
+  await deps.decisions.save({ ...decision, id: anId("d", 100), version: 0 });
+  expect((await showPage()).html.match(/button (primary|secondary)/gu)).toEqual(["button primary", "button secondary"]);
+});
+
 it("reports that the email with the link bounced", async () => {
   expect((await showPage()).text).not.toContain("Bị trả lại");
   const mail = deps.mails.find(({ link }) => link?.purpose === "sign")!;

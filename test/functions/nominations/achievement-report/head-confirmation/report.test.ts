@@ -166,7 +166,9 @@ describe("the report and the letter of a unit", () => {
   it("are confirmed by the head through an emailed link, and the officer is notified", async () => {
     await callPage(describeNomination, answers);
     expect((await callPage(manageReportConfirmation, director)).location).toBe(`${nominationPath}?said=headAsked`);
-    expect((await callPage(showDossier)).text).toContain("Đang chờ A Khai xác nhận");
+    const draft = (await callPage(showDossier)).text;
+    expect(draft).toContain("Đang chờ A Khai xác nhận");
+    expect(draft.indexOf("Đang chờ A Khai xác nhận")).toBeLessThan(draft.indexOf("Gửi bản đã ký tay"));
     const [token = ""] = tokens();
     const before = await deps.nomination(1);
     const lines = sampleCriteria.map((criterion) => ({
