@@ -39,7 +39,7 @@ const vi = (page = namePages("vi"), button = nameButtons("vi")) => ({
       Xem nơi nào chậm ở trang ${page.board}.
       Nhắc tất cả ở trang ${page.remind}. Mỗi việc được nhắc tối đa ${maxReminders} lần, kể cả thư tự động.
       Sau đó gọi điện, hoặc bấm ${button.stall.reassign}. Tỉnh trễ ${takeOverDays} ngày làm việc thì hồ sơ tự chuyển về Ban.
-      Có người hỏi thì gõ mã hồ sơ hoặc tên đơn vị vào ô tìm ở đầu trang.`,
+      Có người hỏi thì gõ mã hồ sơ hoặc tên đơn vị vào ô tìm ở đầu trang; trên điện thoại, ô này ở trong “Mục lục”.`,
     "Thẩm định": lines`
       Ở trang ${page.home}, bấm ${button.openReview} hoặc ${button.beginReviews}. Ban có ${deskDays} ngày làm việc.
       Chọn ý kiến rồi bấm ${button.review.approve.act}. Hồ sơ đề nghị cờ cần có điểm.
@@ -138,7 +138,7 @@ const en = (page = namePages("en"), button = nameButtons("en")) => ({
       See who is late on ${page.board}.
       Remind them all on ${page.remind}. A task gets at most ${maxReminders} reminders, including automatic ones.
       After that, phone, or press ${button.stall.reassign}. A province’s review moves to the desk once it is ${takeOverDays} working days late.
-      When someone asks, type the dossier’s reference or the unit’s name into the search field at the top.`,
+      When someone asks, type the dossier’s reference or the unit’s name into the search field at the top, or under “Menu” on a phone.`,
     "Appraise the dossiers": lines`
       On ${page.home}, press ${button.openReview} or ${button.beginReviews}. The desk has ${deskDays} working days.
       Choose your answer and press ${button.review.approve.act}. A flag needs a score.

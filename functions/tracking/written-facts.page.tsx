@@ -52,7 +52,11 @@ export const FactConfirmationSection = (view: NominationView) => {
           stateLabel: messages.states[state],
         }))}
       />
-      {hasUnconfirmed && is.confirmer && <ButtonLink href={confirmUrl} kind="secondary">{messages.confirm}</ButtonLink>}
+      {hasUnconfirmed && is.confirmer && (
+        <ButtonLink href={confirmUrl} kind="secondary">
+          {messages.confirm}
+        </ButtonLink>
+      )}
       {hasUnconfirmed && is.owner && !is.writer && !is.confirmer && <p>{messages.affiliated}</p>}
       {hasUnconfirmed && is.writer && (
         <form method="post" action={confirmUrl}>

@@ -19,7 +19,11 @@ export function ReplacementList({ replacements, staffPath }: Props) {
         {replacements.map(({ at, reason, replaces }) => (
           <li>
             <p>{`${messages.replacedOn(formatShortDate(toLocalDate(at)))} ${reason}`}</p>
-            {staffPath && <a class="action" href={`${staffPath}?file=${replaces}`}>{messages.openReplaced}</a>}
+            {staffPath && (
+              <a class="action" href={`${staffPath}?file=${replaces}`}>
+                {messages.openReplaced}
+              </a>
+            )}
             <Fold title={messages.replacedDigest}>
               <code>{replaces}</code>
             </Fold>

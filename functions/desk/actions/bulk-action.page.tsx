@@ -62,7 +62,9 @@ export const BulkActionPage = (props: Props) => {
       <HoldersTable {...props} />
       {options.length === 0 ? (
         <Notice kind="info" title={messages.idle}>
-          <a class="action" href={back.href}>{back.label}</a>
+          <a class="action" href={back.href}>
+            {back.label}
+          </a>
         </Notice>
       ) : (
         <ConfirmStep

@@ -192,7 +192,9 @@ const toTask = (nomination: Nomination, { seasons, organisations, votes, now, by
       : {
           state: state === "returned" ? "fix" : state === "draft" ? "missing" : "waiting",
           stateLabel: messages.states[state],
-          badge: isBlocked(nomination) ? <StateTag shape="pause" text={formatBlock(nomination, language)} /> : undefined,
+          badge: isBlocked(nomination) ? (
+            <StateTag shape="pause" text={formatBlock(nomination, language)} />
+          ) : undefined,
         }),
   };
 };

@@ -13,7 +13,7 @@ const messages = {
   button: "Vào Suy Tôn",
   until: (until: string) =>
     `Đường dẫn dùng được một lần, đến ${until}. Sau đó ông/bà đăng nhập bằng chính địa chỉ này: mỗi lần, một mã được gửi qua thư.`,
-  next: "Trang đầu tiên có danh sách việc cần làm để mở nhận hồ sơ, xếp theo thứ tự. Cũng nên bấm vào tên của ông/bà ở đầu trang để thêm khóa truy cập.",
+  next: "Trang đầu tiên có danh sách việc cần làm để mở nhận hồ sơ, xếp theo thứ tự. Cũng nên bấm vào tên của ông/bà ở đầu trang, rồi chọn “Khóa truy cập” để thêm một khóa.",
 };
 
 /**

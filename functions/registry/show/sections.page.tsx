@@ -77,10 +77,7 @@ export const SeasonsPage = ({ page, campaigns }: ListProps<Season> & { readonly 
 export const ClustersPage = ({ view }: { readonly view: ClustersView }) => {
   const { language } = usePageContext();
   return (
-    <SectionLayout
-      title={sectionMessages[language].titles.clusters}
-      actions={[addClusterAction(view, language)]}
-    >
+    <SectionLayout title={sectionMessages[language].titles.clusters} actions={[addClusterAction(view, language)]}>
       <RegistryClusters view={view} />
     </SectionLayout>
   );

@@ -100,7 +100,8 @@ export const AnswerQuestionsPage = ({
             {refresh === undefined && (
               <ConfirmStep
                 action={pagePathname(pageContext)}
-                submitLabel={messages.answerAct} kind={index === 0 ? "primary" : "secondary"}
+                submitLabel={messages.answerAct}
+                kind={index === 0 ? "primary" : "secondary"}
                 values={{ to: String(number) }}
               >
                 <FormFields

@@ -55,7 +55,11 @@ export const SeatLogPage = ({ events, next, end, names }: Props) => {
           <a href={routes.registry()}>{messages.back}</a>
         </p>
       )}
-      {events.length > 0 && (<Fold title={messages.end}><code>{end.chainHead}</code></Fold>)}
+      {events.length > 0 && (
+        <Fold title={messages.end}>
+          <code>{end.chainHead}</code>
+        </Fold>
+      )}
     </Layout>
   );
 };
