@@ -59,11 +59,11 @@ describe("a cluster of five with a tie at the last place", () => {
   it("fills its places in round two, which only ranks, closing once everyone has voted", async () => {
     const text = await pageOf(cluster, leader);
     for (const line of [
-      /Công bằng Pô Kô\s+[\d–]\s+4\s+0\s+0\s+0\s+1\s+0\s+1\/4\s+Được chọn/,
-      /Liên minh HTX tỉnh Đắk Lắk\s+[\d–]\s+3\s+0\s+0\s+0\s+2\s+0\s+1\/3\s+Được chọn/,
-      /đan len Quý Anh\s+[\d–]\s+3\s+0\s+0\s+0\s+2\s+0\s+1\/3\s+Được chọn/,
-      /Thuận An\s+[\d–]\s+0\s+4\s+0\s+0\s+1\s+0\s+3\/4\s+Không được chọn/,
-      /Diên Hồng\s+[\d–]\s+2\s+1\s+0\s+0\s+2\s+0\s+1\/3\s+Không được chọn. Đủ phiếu \(2\/3\)/,
+      /Công bằng Pô Kô Được chọn\n.*\nĐồng ý 4 Không xét 1 Cần đạt 1\/4/,
+      /Liên minh HTX tỉnh Đắk Lắk Được chọn\n.*\nĐồng ý 3 Không xét 2 Cần đạt 1\/3/,
+      /đan len Quý Anh Được chọn\n.*\nĐồng ý 3 Không xét 2 Cần đạt 1\/3/,
+      /Thuận An Không được chọn\n.*\nKhông đồng ý 4 Không xét 1 Cần đạt 3\/4/,
+      /Diên Hồng Không được chọn\nĐủ phiếu \(2\/3\).*\nĐồng ý 2 Không đồng ý 1 Không xét 2 Cần đạt 1\/3/,
     ]) {
       expect(text).toMatch(line);
     }
@@ -84,8 +84,8 @@ describe("a cluster of five with a tie at the last place", () => {
 describe("a tie that remains after the second round", () => {
   it("is settled once, through a link, by a chair from no tied nominee's province", async () => {
     const text = await pageOf(tie, leader);
-    expect(text).toMatch(/Nam Yang[\s\d/]+Được chọn. Vẫn xếp ngang nhau \(3\/3 phiếu đồng ý\)/);
-    expect(text).toMatch(/Quý Anh[\s\d/]+Không được chọn. Vẫn xếp ngang nhau \(3\/3 phiếu đồng ý\)/);
+    expect(text).toMatch(/Nam Yang Được chọn\nVẫn xếp ngang nhau \(3\/3 phiếu đồng ý\)/);
+    expect(text).toMatch(/Quý Anh Không được chọn\nVẫn xếp ngang nhau \(3\/3 phiếu đồng ý\)/);
     await expect(settleTie(season.url, tie.chair, chosenByChair(), "Ý khác.")).rejects.toThrow("no such form");
     expect((await rawRequest(season.url + tie.chair)).text).toContain(chairReason);
   });
@@ -103,9 +103,9 @@ describe("a council of fifteen", () => {
     expect(council.afterNaming.text).toContain("Lê Thị Thay, Phó Trưởng ban Kế hoạch");
     const text = await pageOf(council, demoUsers.desk);
     expect(text).toContain("14 trên 15");
-    expect(text).toMatch(/Siu Được\s+11\s+2\s+0\s+0\s+1\s+1\s+8\/14\s+Được chọn/);
-    expect(text).toMatch(/Y Bổ Sung\s+7\s+0\s+5\s+2\s+0\s+1\s+8\/15\s+Trả lại để bổ sung/);
-    expect(text).toMatch(/K’ Chưa Đạt\s+6\s+8\s+0\s+0\s+0\s+1\s+8\/15\s+Không được chọn/);
+    expect(text).toMatch(/Siu Được Được chọn\n.*\nĐồng ý 11 Không đồng ý 2 Không xét 1 Vắng 1 Cần đạt 8\/14/);
+    expect(text).toMatch(/Y Bổ Sung Trả lại để bổ sung\n.*\nĐồng ý 7 Bổ sung 5 Không ý kiến 2 Vắng 1 Cần đạt 8\/15/);
+    expect(text).toMatch(/K’ Chưa Đạt Không được chọn\n.*\nĐồng ý 6 Không đồng ý 8 Vắng 1 Cần đạt 8\/15/);
   });
 
   it("records written opinions, who entered them, the deputy and the totals in the minutes", async () => {
@@ -132,7 +132,7 @@ describe("an early closing by the desk", () => {
     expect(early.refused.text).toContain("Chưa thể đóng trước giờ");
     const text = await pageOf(early, demoUsers.desk);
     for (const name of ["Siu Còn Lại", "Y Xin Rút"])
-      expect(text).toMatch(new RegExp(`${name}[\\s\\d/–]+Không được chọn. Hồ sơ đã được rút`));
+      expect(text).toMatch(new RegExp(`${name} Không được chọn\nHồ sơ đã được rút`));
     expect(await minutesOf(early, demoUsers.desk)).toMatch(
       /Đóng trước giờ: lúc .*, thay cho 17 giờ 00, ngày 31 tháng 10 năm 2022/,
     );
