@@ -3,6 +3,7 @@ import { publishedResults, type PublishedResult } from "#functions/votes/results
 import { tallyRound } from "#functions/votes/results/tally.rules.ts";
 import { withCountedElectorate } from "#functions/votes/seats/seats.rules.ts";
 import { applyRegulation, sessionRule } from "#functions/votes/session/applicable-rule.rules.ts";
+import { overridesContestedRule, withoutContestedRule } from "#functions/votes/session/contested-list.rules.ts";
 import { remainingFlagPlaces } from "#functions/votes/session/places.rules.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
 import { roundCandidates, hasLimitedPlaces, withPlaceKinds } from "#schemas/rules/votes/rounds.rules.ts";
@@ -60,7 +61,8 @@ const recountSession = (session: Session, regulation: VoteRegulation): Session =
   const day = toLocalDate(session.opensAt);
   const rules = Object.fromEntries(
     session.candidates.map(({ award }) => {
-      const rule = sessionRule(session, award, day);
+      const stored = sessionRule(session, award, day);
+      const rule = overridesContestedRule(regulation, award) ? withoutContestedRule(stored) : stored;
       return [award, regulation.awards.includes(award) ? applyRegulation(rule, regulation) : rule];
     }),
   );

@@ -4,7 +4,7 @@ import { toLocalDate } from "#schemas/values/dates.ts";
 import type { Session } from "#schemas/votes/session.ts";
 import type { VoteRule } from "#schemas/votes/vote-rule.ts";
 import { sessionRule } from "../session/applicable-rule.rules.ts";
-import { blocVoteMessages } from "../session/bloc-votes.messages.ts";
+import { describeBasis } from "../session/describe-rule.rules.ts";
 import { voteMessages } from "../session/votes.messages.ts";
 import { minutesMessages as messages } from "./minutes.messages.ts";
 
@@ -15,10 +15,7 @@ import { minutesMessages as messages } from "./minutes.messages.ts";
 export const describeThresholds = (session: Session): string[] => {
   const day = toLocalDate(session.opensAt);
   const awards = [...new Set(session.candidates.map(({ award }) => award))];
-  const awardsByBasis = Map.groupBy(awards, (award) => {
-    const { absent, basis } = sessionRule(session, award, day);
-    return session.allianceId === undefined ? voteMessages.vi.basis[absent][basis] : blocVoteMessages.vi.basis;
-  });
+  const awardsByBasis = Map.groupBy(awards, (award) => describeBasis(sessionRule(session, award, day), session, "vi"));
   return [
     ...awards.flatMap((award) => describeAwardThreshold(session, award)),
     ...Array.from(awardsByBasis, ([basis, own]) =>

@@ -24,6 +24,16 @@ export const describeRuleSource = ({ citation, source, unconfirmed }: VoteRule, 
   return [messages.source(source), ...(unconfirmed === undefined ? [] : [messages.unconfirmed])].join(" ");
 };
 
+/** Says of whom the passing share is taken. A bloc words its own recusals. */
+export const describeBasis = (
+  { absent, basis }: VoteRule,
+  { allianceId }: Pick<Session, "allianceId">,
+  language: Language,
+): string =>
+  allianceId !== undefined && absent === "counted"
+    ? blocVoteMessages[language].basis
+    : voteMessages[language].basis[absent][basis];
+
 /** Names the score only where a nominee has one: a national cluster votes before the appraisal. */
 export function describeRanking(
   { ranking, ties }: VoteRule,

@@ -45,6 +45,12 @@ export const defaultClusterRule = {
   unconfirmed: "no decree sets a share for clusters, and no regulation has been entered",
 } as const;
 
+/**
+ * Replaces a cluster's or bloc's defaults if there are more nominees than places. A ballot must then refuse
+ * a worthy nominee, so two thirds would often reject them all.
+ */
+export const contestedListRule = { passing: { parts: 1, of: 2 }, absent: "left-out" } as const;
+
 /** How a province's bloc differs from a cluster: it votes once, and its reviewer breaks a tie. */
 export const blocRule = { rounds: 1, source: "default for blocs" } as const;
 

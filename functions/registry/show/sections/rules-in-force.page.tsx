@@ -3,9 +3,11 @@ import { DataTable } from "#functions/platform/components/data-table.tsx";
 import { StateTag } from "#functions/platform/components/state-tag.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { resolveVoteRule } from "#functions/votes/session/applicable-rule.rules.ts";
+import { overridesContestedRule } from "#functions/votes/session/contested-list.rules.ts";
 import { describePassingShare, describeRuleSource } from "#functions/votes/session/describe-rule.rules.ts";
 import { nationalAwardCodes } from "#schemas/catalogue/awards.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
+import { regulationAppliesTo } from "#schemas/rules/votes/regulation-scope.rules.ts";
 import type { VoteRegulation } from "#schemas/votes/vote-regulation.ts";
 import { regulationMessages } from "../../vote-regulations/regulate.messages.ts";
 import { votingBodiesOf } from "../../vote-regulations/regulation.rules.ts";
@@ -33,6 +35,10 @@ export const RulesInForce = ({ day, regulations }: Props) => {
         confirmed: rule.unconfirmed === undefined,
       };
     }),
+  );
+  const ofClusters = regulations.filter((one) => one.from <= day && regulationAppliesTo(one, { body: "cluster" }));
+  const hasContestedRule = rules.some(
+    ({ award, body }) => body === "cluster" && !ofClusters.some((one) => overridesContestedRule(one, award)),
   );
   const groups = Map.groupBy(rules, ({ body, passing, source }) => `${body} ${passing} ${source}`);
   return (
@@ -68,6 +74,7 @@ export const RulesInForce = ({ day, regulations }: Props) => {
           })),
         )}
       />
+      {hasContestedRule && <p>{messages.contested}</p>}
     </>
   );
 };

@@ -5,6 +5,7 @@ import type { Season } from "#schemas/registry/registry.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import { addSeconds, toLocalDate, secondsBetween } from "#schemas/values/dates.ts";
 import type { Session } from "#schemas/votes/session.ts";
+import { selectListRules } from "../contested-list.rules.ts";
 import { loadEarlyVote } from "../early/load-early-vote.ts";
 import { toMeeting, validateAttendees } from "../meeting-form.rules.ts";
 import type { SessionBody } from "../session-body.rules.ts";
@@ -84,7 +85,7 @@ export async function prepareSession(
     ...programmeFields(form, agenda),
     ...findEarlierCancellations(waiting.earlier, selectedIds),
     ...(regulations.length > 0 && { regulations }),
-    rules: Object.fromEntries(candidates.map(({ award }) => [award, list.rules[award]])),
+    rules: selectListRules(placed, list.rules, regulations),
     ...(keptBack.length > 0 && {
       keptBack: {
         reason: parsed.form.keptReason,

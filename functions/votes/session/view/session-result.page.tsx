@@ -8,8 +8,7 @@ import type { Session } from "#schemas/votes/session.ts";
 import { PublishedVoteLists } from "../../results/entry-lists.page.tsx";
 import { finalResults } from "../../results/results.rules.ts";
 import { sessionRule } from "../applicable-rule.rules.ts";
-import { blocVoteMessages } from "../bloc-votes.messages.ts";
-import { describeRanking } from "../describe-rule.rules.ts";
+import { describeBasis, describeRanking } from "../describe-rule.rules.ts";
 import { sessionMessages } from "../sessions.messages.ts";
 import { voteMessages } from "../votes.messages.ts";
 
@@ -25,12 +24,7 @@ export const ResultDetails = ({ session, facts }: Props) => {
   const anyQuorum = session.results.some(({ quorate }) => quorate);
   const ranked = results.find(({ rank }) => rank !== undefined);
   const bases = new Set(
-    awards.map((award) => {
-      const { absent, basis } = sessionRule(session, award, toLocalDate(session.opensAt));
-      return session.allianceId === undefined
-        ? voteMessages[language].basis[absent][basis]
-        : blocVoteMessages[language].basis;
-    }),
+    awards.map((award) => describeBasis(sessionRule(session, award, toLocalDate(session.opensAt)), session, language)),
   );
   return (
     <>

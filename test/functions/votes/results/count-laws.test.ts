@@ -6,6 +6,7 @@ import { describeResult, finalResults, findFinalTie } from "#functions/votes/res
 import { tallyRound } from "#functions/votes/results/tally.rules.ts";
 import { resolveVoteRule } from "#functions/votes/session/applicable-rule.rules.ts";
 import { describeRanking } from "#functions/votes/session/describe-rule.rules.ts";
+import { contestedListRule } from "#schemas/catalogue/votes/vote-rules.ts";
 import { freePlacesInRound } from "#schemas/rules/votes/rounds.rules.ts";
 import { compareVotesWithScores } from "#schemas/rules/votes/votes-and-scores.rules.ts";
 import type { Session } from "#schemas/votes/session.ts";
@@ -16,6 +17,7 @@ import { aCandidate, anId, aSession, aVoter } from "#test/support/a-session.ts";
 const day = "2022-10-10";
 const clusterRule = resolveVoteRule({ body: "cluster" }, "FLAG_VCA", day, []);
 const blocRule = resolveVoteRule({ body: "cluster", allianceId: "lm-1" }, "FLAG_VCA", day, []);
+const contestedRule = { ...clusterRule, ...contestedListRule };
 const { ranking: _ranking, ...releasedRule } = clusterRule;
 const regulatedRules = [{ parts: 2, of: 3 }, { percent: 75 }, "majority"].flatMap((passing) =>
   ["counted", "left-out"].flatMap((absent) =>
@@ -85,6 +87,7 @@ const unanimous = (seats: number, nominees: number) => repeat(seats, repeat(nomi
 describe.each([
   ["cluster", clusterRule],
   ["bloc", blocRule],
+  ["contested list", contestedRule],
 ])("a %s's ballot", (_body, rule) => {
   const cases = range(4, 7).flatMap((seats) => listVotes(seats).map((votes) => ({ seats, votes })));
 
@@ -135,7 +138,7 @@ describe.each([
 });
 
 it("rejects nobody in a unanimous ballot with a quorum, under any regulation", () => {
-  const quorate = regulatedRules.flatMap((rule) =>
+  const quorate = [...regulatedRules, contestedRule].flatMap((rule) =>
     product([range(4, 7), range(1, 3)]).flatMap(([seats, nominees]) => {
       const session = aVote(rule, seats, repeat(nominees, 90), { flagPlaces: nominees });
       const rows = product<Vote>(unanimous(seats, nominees).map((vote) => [vote, undefined]));
@@ -153,6 +156,56 @@ it.each([
   [12, 2, 9],
 ])("asks %i seats with %i nominees for %i ballots, and no more", (seats, nominees, quorum) => {
   expect(count(aVote(clusterRule, seats, repeat(nominees, 90)), []).quorum).toBe(quorum);
+});
+
+describe("a contested list", () => {
+  /** Every way in which the seats can cast one of `ballots` or stay silent. Seats without a nominee are interchangeable. */
+  const listChoices = (seats: number, ballots: readonly (readonly string[])[]): Vote[][] => {
+    const answers = [undefined, ...ballots];
+    const nominees = ballots[0].length;
+    return product(repeat(seats, range(0, ballots.length)))
+      .filter((row) => row.slice(nominees).join() === row.slice(nominees).toSorted().join())
+      .map((row) => row.map((index) => answers[index]));
+  };
+
+  it("passes a nominee exactly if half of the ballots cast on it agree", () => {
+    const ballots = product(repeat(2, [yes, no, "return", "abstain"])).filter((one) => one.some((is) => is !== yes));
+    const counted = [
+      ...listChoices(4, ballots).map((votes) => count(aVote(contestedRule, 4, [71, 98]), votes)),
+      ...range(4, 7).flatMap((seats) =>
+        listChoices(
+          seats,
+          [0, 1, 2, 3].map((chosen) => [0, 1, 2].map((one) => (one === chosen ? yes : no))),
+        ).map((votes) => count(aVote(contestedRule, seats, [71, 98, 80]), votes)),
+      ),
+    ].flatMap(({ quorate, candidates }) => (quorate ? candidates : []));
+    expect(counted.length).toBeGreaterThan(10_000);
+    const wrong = counted.filter(
+      ({ agree, disagree, returned, abstain, rank }) =>
+        (rank !== undefined) !== agree * 2 >= agree + disagree + returned + abstain,
+    );
+    expect(wrong).toEqual([]);
+  });
+
+  it("gives or ties the one place of two nominees if every ballot agrees to one", () => {
+    const results = range(4, 8).flatMap((seats) =>
+      listChoices(seats, [
+        [yes, no],
+        [no, yes],
+      ])
+        // A nominee's own seat answers only on the rival.
+        .filter(([first, second]) => first?.[1] !== no && second?.[0] !== no)
+        .flatMap((votes) =>
+          [
+            [71, 98],
+            [90, 90],
+          ].map((scores) => count(aVote(contestedRule, seats, scores), votes)),
+        )
+        .filter(({ quorate }) => quorate),
+    );
+    expect(results.length).toBeGreaterThan(100);
+    expect(results.filter(({ candidates }) => candidates.every(({ outcome }) => outcome === "not-chosen"))).toEqual([]);
+  });
 });
 
 describe("a second round that splits", () => {
