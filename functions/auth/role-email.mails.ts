@@ -19,7 +19,7 @@ export const messages = {
   proposed: {
     subject: (until: string, role: string) => `Cần ý kiến, hạn ${until}: thay người giữ vai trò ${role}`,
     proposedIntro: (by: string) =>
-      `${by} đề nghị thay người giữ vai trò dưới đây. Đây là vai trò quyết định, nên cần thêm một người đồng ý. Ông/bà là một trong những người có quyền trả lời.`,
+      `${by} đề nghị thay người giữ vai trò dưới đây. Người giữ vai trò này quyết định hoặc bỏ phiếu, nên cần thêm một người đồng ý. Ông/bà là một trong những người có quyền trả lời.`,
     button: "Xem và trả lời",
     ifUnanswered: (isRenewable: boolean) =>
       `Trước khi có người đồng ý, không có gì thay đổi. Nếu không ai trả lời đến hết hạn, đề nghị ${isRenewable ? "được gửi lại một lần và hỏi thêm người" : "tự hết hiệu lực"}. Nếu thấy đề nghị này bất thường, xin chọn “Không đồng ý” và gọi ngay số điện thoại ở cuối thư.`,
@@ -28,6 +28,10 @@ export const messages = {
     subject: (until: string, role: string) => `Cần ý kiến, hạn ${until}: thêm người giữ vai trò ${role}`,
     proposedIntro: (by: string) =>
       `${by} đề nghị giao vai trò dưới đây cho thêm một người. Đây là vai trò quyết định hoặc có quyền bỏ phiếu, nên cần thêm một người đồng ý. Ông/bà là một trong những người có quyền trả lời.`,
+    refused: {
+      subject: (role: string) => `Không được đồng ý: thêm người giữ vai trò ${role}`,
+      intro: (by: string) => `${by} không đồng ý với đề nghị dưới đây của ông/bà. Không có gì thay đổi.`,
+    },
   },
   record: {
     subject: (until: string, name: string) => `Cần ý kiến, hạn ${until}: sửa tên, địa chỉ thư của ${name}`,
@@ -62,7 +66,7 @@ export const messages = {
     first: {
       subject: (name: string) => `${name} vừa có khóa truy cập đầu tiên`,
       intro: (name: string) =>
-        `Khóa truy cập đầu tiên của ${name} vừa được thêm. Xin gọi điện hỏi chính người đó trong ngày: nếu người đó không thêm, có người đang đọc thư của họ. Khi đó người đó xin gỡ khóa trên trang “Khóa truy cập của tôi”, và ông/bà nhận thư để đồng ý.`,
+        `Khóa truy cập đầu tiên của ${name} vừa được thêm. Xin gọi điện hỏi chính người đó trong ngày: nếu người đó không thêm, có người đang đọc thư của họ. Khi đó người đó xin gỡ khóa trên trang “Khóa truy cập của tôi”, và một người thứ hai nhận thư để đồng ý.`,
     },
     removed: {
       subject: "Đã gỡ khóa truy cập của ông/bà",

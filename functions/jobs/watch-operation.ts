@@ -6,7 +6,7 @@ import { recordMetric, reportFailure } from "#functions/platform/report-failure.
 import { step } from "#functions/serving/step.ts";
 import { cutOffOutages, listOutages } from "#functions/votes/session/manage/downtime.rules.ts";
 import { extendForDowntime } from "#functions/votes/session/manage/extend-for-downtime.ts";
-import { findSilence, isTimeToWarn, silenceOf } from "#functions/votes/turnout/silence.rules.ts";
+import { countWarnedExtensions, findSilence, isTimeToWarn, silenceOf } from "#functions/votes/turnout/silence.rules.ts";
 import { loadOrganisers, warnOfSilence } from "#functions/votes/turnout/warn-of-silence.ts";
 import type { Id, Instant } from "#schemas/primitives.ts";
 import { type SilentVote, WatchOperationInput, WatchOperationOutput } from "#schemas/runtime/operation.ts";
@@ -153,8 +153,9 @@ const findSilentVotes = async (
     if (!silence) return [];
     const atRiskUntil = silence === "at-risk" ? session.closesAt : undefined;
     const organisers = await loadOrganisers(deps, session);
-    if (before && silenceOf(before) === silence && before.atRiskUntil === atRiskUntil)
-      return [{ ...before, ...organisers }];
+    const isWarned = before && countWarnedExtensions(session, before.since) === countWarnedExtensions(session, now);
+    if (isWarned && silenceOf(before) === silence)
+      return [{ ...before, ...organisers, ...(atRiskUntil && { atRiskUntil }) }];
     await warnOfSilence(deps, session, organisers, silence);
     const vote = {
       sessionId: id,

@@ -1,11 +1,10 @@
 import { missingAnswerPath, type MissingAnswer } from "#functions/nominations/achievement-report/report.rules.ts";
 import { describeFileRefusal } from "#functions/nominations/documents/refusals.messages.ts";
 import {
-  pendingHeadName,
+  awaitsHead,
   findDossierGaps,
   type Checklist,
   type ChecklistEntryState,
-  type DossierGap,
   type SlotEntry,
   slotEditPath,
   textEditPath,
@@ -60,12 +59,18 @@ const planTasks = (view: NominationView) => {
   const gaps = findDossierGaps(checklist).length;
   const [unanswered] = pendingReportAnswers(view);
   const hasRequiredText = checklist.texts.every(({ state }) => state !== "missing");
-  const openCount = unanswered && hasRequiredText ? gaps + 1 : gaps;
+  const missing = findDossierGaps(checklist).filter((gap) => !awaitsHead(nomination, gap)).length;
+  const openCount = unanswered && hasRequiredText ? missing + 1 : missing;
   const next = nextTaskUrl(checklist, nomination, unanswered);
   const submitTask: TaskListItem = {
     title: messages.answer,
     ...(gaps === 0 && { href: routes.nominationSubmit(id) }),
-    hint: gaps === 0 ? messages.completeNext : messages.gaps(openCount),
+    hint:
+      gaps === 0
+        ? messages.completeNext
+        : openCount === 0
+          ? reportStatusHint(nomination, language)
+          : messages.gaps(openCount),
     state: next === undefined ? "missing" : "waiting",
     stateLabel: gaps > 0 ? messages.notYet : next ? messages.mendFirst : messages.complete,
   };
@@ -97,16 +102,14 @@ const nextTaskUrl = (
   unanswered: MissingAnswer | undefined,
 ): string | undefined => {
   const { id } = nomination;
-  const isHeadAsked = pendingHeadName(nomination) !== undefined;
   if (list.textReasons.length > 0) return textEditPath(nomination);
   const slotToFix = list.slots.find(({ state }) => state === "fix");
   if (slotToFix) return slotEditPath(nomination, slotToFix);
   if (unanswered) return missingAnswerPath(id, unanswered);
   const gaps = findDossierGaps(list);
-  const isAsked = (gap: DossierGap) => isHeadAsked && gap.kind === "slot" && isGeneratedSlot(gap.slot);
   // Scoring comes first, because the points are part of the report that the head confirms.
   const toScore = gaps.find((candidate) => candidate.kind === "text" || candidate.byScale);
-  const gap = toScore ?? gaps.find((candidate) => !isAsked(candidate)) ?? gaps[0];
+  const gap = toScore ?? gaps.find((candidate) => !awaitsHead(nomination, candidate)) ?? gaps[0];
   return gap && (gap.kind === "slot" ? slotEditPath(nomination, gap) : textEditPath(nomination));
 };
 

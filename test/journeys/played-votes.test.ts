@@ -62,7 +62,7 @@ describe("a cluster of five with a tie at the last place", () => {
       /Công bằng Pô Kô Được chọn\n.*\nĐồng ý 4 Không xét 1 Cần đạt 1\/4/,
       /Liên minh HTX tỉnh Đắk Lắk Được chọn\n.*\nĐồng ý 3 Không xét 2 Cần đạt 1\/3/,
       /đan len Quý Anh Được chọn\n.*\nĐồng ý 3 Không xét 2 Cần đạt 1\/3/,
-      /Thuận An Không được chọn\n.*\nKhông đồng ý 4 Không xét 1 Cần đạt 3\/4/,
+      /Thuận An Không được chọn\n.*\nKhông đồng ý 4 Không xét 1 Cần đạt 2\/4/,
       /Diên Hồng Không được chọn\nĐủ phiếu \(2\/3\).*\nĐồng ý 2 Không đồng ý 1 Không xét 2 Cần đạt 1\/3/,
     ]) {
       expect(text).toMatch(line);
@@ -76,7 +76,7 @@ describe("a cluster of five with a tie at the last place", () => {
     expect(text).toContain("Số vòng bỏ phiếu: 02");
     expect(text).toMatch(/Vòng 1 .*Vào vòng hai; hạng \d.*Vòng 2 /);
     expect(text).toMatch(/Diên Hồng, Gia Lai 3 0 0 0 0 02\/03 .*Diên Hồng, Gia Lai 2 1 0 0 0 01\/03/);
-    expect(text).toContain("xét trên 04 thành viên: cần 03 phiếu đồng ý");
+    expect(text).toContain("xét trên 04 thành viên: cần 02 phiếu đồng ý");
     expect(text).toContain("từ vòng 2, chỉ để xếp hạng: cần 01 phiếu đồng ý");
   });
 });

@@ -73,15 +73,17 @@ const inspect = async ({ bytes, declaredType, limits }: UploadedFile): Promise<F
 const detectAllowedType = (content: Buffer, declaredType: string): FileType => {
   const declared = parseDeclaredType(declaredType);
   const sniffed = sniffContent(content);
-  if (!sniffed) throw new InvalidFile("unknown-type");
+  // Whoever sent an allowed type is not helped by being told to send one.
+  if (!sniffed) throw new InvalidFile(isAllowedType(declared) ? "damaged" : "unknown-type");
   if ("unsupported" in sniffed) throw buildUnsupportedRefusal(content, sniffed.unsupported, declared);
   return sniffed.kind;
 };
 
+const isAllowedType = (declared: string): boolean => declared !== "none" && declared !== "other";
+
 const buildUnsupportedRefusal = (content: Buffer, format: string, declared: string) => {
   if (format === "ole") return buildOleRefusal(content);
-  const claimed = declared !== "none" && declared !== "other";
-  return new InvalidFile(claimed ? "type-mismatch" : "unknown-type", format);
+  return new InvalidFile(isAllowedType(declared) ? "type-mismatch" : "unknown-type", format);
 };
 
 /** An encrypted .docx is also an OLE container. Stream names are UTF-16. */

@@ -61,7 +61,9 @@ export function UploadStep({ title, hint, files, path, uploadForm }: UploadProps
   const refusal = last?.state === "refused" && describeFileRefusal(last.reason, language, last.details);
   // The usual advice for these is to send Word or a photo, which cannot be filed here.
   const isOtherType = last?.state === "refused" && ["unknown-type", "legacy-word"].includes(last.reason);
-  const advice = isOtherType ? messages.refusals["not-pdf"] : refusal && `${refusal.why} ${refusal.next}`;
+  const advice = isOtherType
+    ? messages.refusals["not-pdf"]
+    : refusal && `${refusal.why} ${last.reason === "damaged" ? messages.rescan : refusal.next}`;
   return (
     <section class="card" aria-labelledby="upload">
       <h2 id="upload">{title}</h2>

@@ -58,6 +58,7 @@ export const signingMessages = defineMessages({
       "former-signer":
         "Người đã đồng ý ban hành không còn giữ vai trò ký. Nếu văn bản đã ký, xin tải lên và gửi xác nhận. Nếu chưa ký, xin hủy và lập lại dự thảo.",
     },
+    rescan: "Xin quét lại, hoặc lấy lại tệp vừa ký số, rồi tải lên.",
     refusedTitle: "Chưa gửi xác nhận",
     refusals: {
       changed: "Tệp vừa được thay hoặc chưa được tải lên. Xin xem lại tệp rồi gửi.",
@@ -132,6 +133,7 @@ export const signingMessages = defineMessages({
       "former-signer":
         "The person who approved it no longer holds the seat that signs. If the paper is signed, upload it and send it for confirmation. If not, cancel and draft again.",
     },
+    rescan: "Scan it again, or fetch the digitally signed file again, and upload that.",
     refusedTitle: "It was not sent",
     refusals: {
       changed: "The file has just been replaced, or is missing. Check it, then send.",

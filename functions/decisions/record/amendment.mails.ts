@@ -1,5 +1,5 @@
 import type { NominationMailContext } from "#functions/nominations/dossier/nomination.mails.ts";
-import { renderMailBody } from "#functions/platform/mails/mail-body.ts";
+import { type MailBlock, paragraph, renderMailBody } from "#functions/platform/mails/mail-body.ts";
 import { getAward } from "#schemas/catalogue/awards.ts";
 import type { Amendment, Decision } from "#schemas/decision.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
@@ -22,9 +22,9 @@ export const amendmentMessages = {
   },
   body: {
     correct: (number: string) =>
-      `Quyết định số ${number} đính chính nội dung ghi về đối tượng dưới đây. Khen thưởng vẫn còn hiệu lực; bản quyết định cũ được giữ nguyên và ghi rõ đã được đính chính. Ông/bà không cần làm gì thêm.`,
+      `Quyết định số ${number} đính chính nội dung ghi về đối tượng dưới đây. Khen thưởng vẫn còn hiệu lực; bản quyết định cũ được giữ nguyên và ghi rõ đã được đính chính.`,
     change: (number: string) =>
-      `Quyết định số ${number} sửa đổi, bổ sung nội dung về đối tượng dưới đây. Khen thưởng vẫn còn hiệu lực; bản quyết định cũ được giữ nguyên và ghi rõ đã được sửa đổi. Ông/bà không cần làm gì thêm.`,
+      `Quyết định số ${number} sửa đổi, bổ sung nội dung về đối tượng dưới đây. Khen thưởng vẫn còn hiệu lực; bản quyết định cũ được giữ nguyên và ghi rõ đã được sửa đổi.`,
     revoke: (number: string) =>
       `Quyết định số ${number} hủy bỏ khen thưởng của đối tượng dưới đây; bản quyết định cũ được giữ nguyên và ghi rõ điều này. Ban Tổ chức cán bộ sẽ liên hệ với đơn vị về việc thu hồi hiện vật và tiền thưởng. Nếu không đồng ý, đơn vị có quyền khiếu nại theo quy định của pháp luật.`,
   },
@@ -33,6 +33,8 @@ export const amendmentMessages = {
   nominee: "Đối tượng",
   award: "Hình thức khen thưởng",
   button: "Xem quyết định",
+  reprint: "Xin mở hồ sơ để tải bản in theo nội dung mới, thay cho bản đã tải trước đây.",
+  certificate: "Mở hồ sơ và tải bản in mới",
 };
 
 /** Builds the email that notifies an officer that an award was corrected, changed or revoked. */
@@ -43,6 +45,19 @@ export const awardAmendedMail = (
 ): Mail => {
   const { act, reason } = amends;
   const subject = amendmentMessages.subjects[act](printedNominee(nomination).name);
+  const closing: MailBlock[] =
+    act === "revoke"
+      ? [
+          {
+            kind: "button",
+            label: amendmentMessages.button,
+            url: publicUrl + routes.verifyDecision(number, yearOf(date)),
+          },
+        ]
+      : [
+          paragraph(amendmentMessages.reprint),
+          { kind: "button", label: amendmentMessages.certificate, url: publicUrl + routes.nomination(nomination.id) },
+        ];
   return {
     id: `amended-${id}-${nomination.id}-${to.id}`.slice(0, 120),
     kind: "amended",
@@ -61,14 +76,13 @@ export const awardAmendedMail = (
           { label: amendmentMessages.award, value: getAward(nomination.award).name.vi },
           { label: amendmentMessages.old, value: formatShortCitation(amends) },
           { label: amendmentMessages.number, value: formatDecisionNumber(number) },
+          ...amends.changes
+            .filter(({ nominationId }) => nominationId === nomination.id)
+            .map(({ from, to }) => ({ label: amendmentMessages.act, value: `Sửa “${from}” thành “${to}”` })),
           { label: amendmentMessages.reason, value: reason },
         ],
       },
-      {
-        kind: "button",
-        label: amendmentMessages.button,
-        url: `${publicUrl}${routes.verifyDecision(number, yearOf(date))}`,
-      },
+      ...closing,
     ]),
     about: [nomination.id],
     mayWait: true,

@@ -47,7 +47,11 @@ const messages = {
   },
   decided: {
     subject: (number: string, award: string) => `Đã ban hành Quyết định số ${number}: ${award}`,
-    body: "Quyết định dưới đây đã được ký, cấp số, lưu trữ và công bố. Kết quả đã được ghi vào từng hồ sơ và báo cho cán bộ của các đơn vị. Ông/bà không cần làm gì thêm.",
+    body: "Quyết định dưới đây đã được ký, cấp số, lưu trữ và công bố. Kết quả đã được ghi vào từng hồ sơ và báo cho cán bộ của các đơn vị.",
+    nothingNext: "Ông/bà không cần làm gì thêm.",
+    recover:
+      "Đơn vị đã được báo rằng Ban Tổ chức cán bộ sẽ liên hệ. Xin liên hệ với từng đơn vị về việc thu hồi hiện vật và tiền thưởng.",
+    recoverButton: "Xem các đối tượng bị thu hồi",
     wrong: "Quyết định này ghi tên ông/bà là người ký. Nếu ông/bà không ký, xin gọi ngay số điện thoại ở cuối thư.",
     wrongApproval:
       "Quyết định này ghi ông/bà là người đồng ý ban hành. Nếu không đúng, xin gọi ngay số điện thoại ở cuối thư.",
@@ -56,9 +60,11 @@ const messages = {
   sentBack: {
     subject: (award: string) => `Dự thảo bị trả lại, chưa ký: ${award}`,
     body: (signer: string) =>
-      `Ông/bà ${signer} chưa ký quyết định dưới đây và trả lại Ban Tổ chức cán bộ. Dự thảo đã hủy; các hồ sơ vẫn chờ quyết định.`,
+      `Ông/bà ${signer} chưa ký quyết định dưới đây và trả lại Ban Tổ chức cán bộ. Dự thảo đã hủy.`,
     reason: "Lý do trả lại",
-    next: "Xin xử lý theo lý do trên, rồi lập lại quyết định và trình ký. Nếu có đối tượng không đủ điều kiện, trước hết xin mở hồ sơ đó và chọn “Không khen thưởng”.",
+    nextForAmendment:
+      "Quyết định khen thưởng đã ban hành vẫn giữ nguyên. Nếu vẫn cần sửa hoặc thu hồi, xin lập lại dự thảo.",
+    next: "Các hồ sơ vẫn chờ quyết định. Xin xử lý theo lý do trên, rồi lập lại quyết định và trình ký. Nếu có đối tượng không đủ điều kiện, trước hết xin mở hồ sơ đó và chọn “Không khen thưởng”.",
   },
   /** For a signed decision that was not issued because a listed nomination was frozen. */
   held: {
@@ -121,13 +127,15 @@ export const decisionPublishedMail = (facts: DecisionMailFacts, publicUrl: strin
   const { decision, to } = facts;
   const { number = 0, date = "", approval, signedCopy } = decision;
   const isSigner = approval?.personId === to.id;
+  const mustRecover = decision.amends?.act === "revoke" && !isSigner;
+  const { body, nothingNext, recover, button, recoverButton } = messages.decided;
   const mail = buildDecisionMail(
     "decided",
     `decided-${decision.id}-${to.id}`.slice(0, 120),
     facts,
     messages.decided.subject(formatDecisionNumber(number), decisionMailLabel(decision)),
     [
-      paragraph(messages.decided.body),
+      paragraph(`${body} ${mustRecover ? recover : nothingNext}`),
       decisionFactsBlock(facts, [
         { label: messages.number, value: formatDecisionNumber(number) },
         { label: messages.date, value: formatLongDate(date, "vi") },
@@ -135,13 +143,14 @@ export const decisionPublishedMail = (facts: DecisionMailFacts, publicUrl: strin
       ]),
       {
         kind: "button",
-        label: messages.decided.button,
-        url: `${publicUrl}${routes.verifyDecision(number, yearOf(date))}`,
+        label: mustRecover ? recoverButton : button,
+        url: publicUrl + (mustRecover ? routes.decision(decision.id) : routes.verifyDecision(number, yearOf(date))),
       },
       ...(isSigner ? [paragraph(messages.decided[signedCopy ? "wrongApproval" : "wrong"])] : []),
     ],
   );
-  return isSigner ? mail : { ...mail, mayWait: true };
+  // A long digest would keep only the subject.
+  return isSigner || mustRecover ? mail : { ...mail, mayWait: true };
 };
 
 /**
@@ -178,7 +187,7 @@ export function draftSentBackMail(
     [
       paragraph(sentBack.body(signer)),
       decisionFactsBlock(facts, [{ label: sentBack.reason, value: reason }]),
-      paragraph(sentBack.next),
+      paragraph(decision.amends ? sentBack.nextForAmendment : sentBack.next),
       { kind: "button", label: held.button, url: `${publicUrl}${routes.decision(decision.id)}` },
     ],
   );

@@ -70,7 +70,7 @@ export const decisionListMessages = defineMessages({
       `One decision for ${count} goes to the chairman for signature. Until it is signed it can be cancelled on its page.`,
     gather: (count: string) => `Draw up the decision for ${count}`,
     waitingTitle: "Waiting for a signature, or being issued",
-    all: "All decisions",
+    all: "Decisions",
     none: "No decision is in progress, and this season has none yet.",
     day: "Date",
     cancelledOn: "Cancelled on",

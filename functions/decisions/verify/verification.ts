@@ -6,7 +6,7 @@ import { listSignedLines } from "../archive/signed-awards.rules.ts";
 import { loadSignedCopies } from "../archive/signed-copies.ts";
 import { type SignedFileDeps, loadVerifiedDecision } from "../archive/signed-file.ts";
 import { type FileComparison, compareFileDigests, type FileDigests } from "./file-comparison.rules.ts";
-import { type DecisionVerification, buildPublishedFacts } from "./published-facts.rules.ts";
+import { listLineChanges, type DecisionVerification, buildPublishedFacts } from "./published-facts.rules.ts";
 import type { VisitorFileIdentity } from "./recognised-file.rules.ts";
 
 export type VerificationDeps = SignedFileDeps & Pick<Deps, "decisions" | "nominations">;
@@ -46,6 +46,7 @@ export async function loadDecisionVerification(
     facts: paper && buildPublishedFacts(paper, amendedBy, decision?.state, copies),
     honoured: (paper?.record.awardees ?? []).map(({ nominee: kind }) => ({ nominee: { kind } })),
     units,
+    changes: paper ? listLineChanges(paper, amendedBy) : [],
   };
 }
 

@@ -1,3 +1,4 @@
+import type { Child } from "hono/jsx";
 import { amendmentMessages } from "#functions/nominations/dossier/nomination.messages.ts";
 import { DataTable } from "#functions/platform/components/data-table.tsx";
 import { FoldedList } from "#functions/platform/components/folded-list.tsx";
@@ -7,6 +8,7 @@ import { Notice } from "#functions/platform/components/notice.tsx";
 import { SummaryList } from "#functions/platform/components/summary-list.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
+import type { AwardeeLinePart } from "#schemas/decision.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { formatLongDate, formatShortDate } from "#schemas/values/dates.ts";
 import { findingMessages } from "../external/findings.messages.ts";
@@ -20,7 +22,7 @@ import { CompareForm, compareScriptProps } from "./verify-form.page.tsx";
 import { verifyMessages } from "./verify.messages.ts";
 
 type Props = DecisionVerification & {
-  /** Localised count of the awardees. */
+  /** Localised count of the awardees whose award stands. */
   readonly count: string;
   /** The comparison result, if the visitor supplied a file. */
   readonly compared: FileComparison | undefined;
@@ -77,10 +79,11 @@ export const VerifiedDecisionPage = (props: Props) => {
 };
 
 type FactsProps = { readonly facts: PublishedFacts };
-type AwardeesProps = FactsProps & Pick<Props, "count" | "units">;
+type AwardeesProps = FactsProps & Pick<Props, "changes" | "count" | "units">;
 
 /** Renders the facts of the signed file, with amendments applied. */
-const DecisionFactsSection = ({ facts, count, units }: AwardeesProps) => {
+const DecisionFactsSection = (props: AwardeesProps) => {
+  const { facts, count } = props;
   const { language } = usePageContext();
   const messages = verifyMessages[language];
   return (
@@ -102,7 +105,7 @@ const DecisionFactsSection = ({ facts, count, units }: AwardeesProps) => {
       <AmendedDecisionLink facts={facts} />
       <h2>{facts.amends ? messages.concerned(count) : messages.awardees(count)}</h2>
       {facts.amendedBy.length > 0 && <p class="hint">{messages.asNow}</p>}
-      <AwardeeTable facts={facts} count={count} units={units} />
+      <AwardeeTable {...props} />
     </>
   );
 };
@@ -129,12 +132,15 @@ const IssuedBy = ({ facts: { date, signer, signedExternally } }: FactsProps) => 
 const AmendmentsNotice = ({ facts }: FactsProps) => {
   const { language } = usePageContext();
   const messages = verifyMessages[language];
+  const isPartial = facts.standing === "partly-revoked";
+  const revoked = facts.awardees.filter(({ revokedBy }) => revokedBy !== undefined).length;
   return (
     <Notice kind={facts.standing === "amended" ? "warning" : "problem"} title={messages.changedTitles[facts.standing]}>
       <IssuedBy facts={facts} />
+      {isPartial && <p>{messages.revokedAndStanding(revoked, facts.awardees.length - revoked)}</p>}
       {facts.amendedBy.map(({ act, number, date, path }) => (
         <p>
-          {amendmentMessages[language].amendedBy[act]}{" "}
+          {isPartial && act === "revoke" ? messages.partlyRevokedBy : amendmentMessages[language].amendedBy[act]}{" "}
           <a href={path}>{amendmentMessages[language].related(number, formatShortDate(date))}</a>.
         </p>
       ))}
@@ -165,7 +171,7 @@ const VerificationNotice = ({ facts, proof }: Props) => {
   );
 };
 
-const AwardeeTable = ({ facts, count, units }: AwardeesProps) => {
+const AwardeeTable = ({ facts, count, units, changes = [] }: AwardeesProps) => {
   const { language } = usePageContext();
   const messages = verifyMessages[language];
   const { awardees } = facts;
@@ -175,12 +181,25 @@ const AwardeeTable = ({ facts, count, units }: AwardeesProps) => {
     ...(awardees.some(({ place }) => place) ? [{ key: "place", title: messages.place } as const] : []),
     ...(awardees.some(({ merit }) => merit) ? [{ key: "merit", title: messages.merit } as const] : []),
   ] as const;
-  const rows = awardees.map(({ name, kind = "", place = "", merit = "", revokedBy }, index) => ({
+  // A visitor may hold the paper from before a correction, or from after it.
+  const showPart = (part: AwardeeLinePart, index: number, render = (text: string): Child => text) => {
+    const own = changes[index]?.filter((change) => change.part === part) ?? [];
+    const former = own.map(({ from }) => from).filter((text) => text !== "");
+    return (
+      <>
+        {render(own.at(-1)?.to ?? awardees[index]?.[part] ?? "")}
+        {former.length > 0 && <span class="facts"> {messages.formerly(former.join("; "))}</span>}
+      </>
+    );
+  };
+  const rows = awardees.map(({ name, merit = "", revokedBy }, index) => ({
     name:
       revokedBy === undefined ? (
         <>
           {`${index + 1}. `}
-          <AwardeeName name={name} unit={units[index]} />
+          {showPart("name", index, (text) => (
+            <AwardeeName name={text} unit={units[index]} />
+          ))}
         </>
       ) : (
         <>
@@ -189,15 +208,15 @@ const AwardeeTable = ({ facts, count, units }: AwardeesProps) => {
           {` – ${messages.revokedLine(revokedBy)}`}
         </>
       ),
-    kind,
-    place,
+    kind: showPart("kind", index),
+    place: showPart("place", index),
     merit,
-    revokedBy,
+    isChanged: revokedBy !== undefined || Boolean(changes[index]?.length),
   }));
   return (
     <FoldedList
       items={rows}
-      isException={({ revokedBy }) => revokedBy !== undefined}
+      isException={({ isChanged }) => isChanged}
       render={(part) => (
         <DataTable
           caption={facts.amends ? messages.concerned(count) : messages.awardees(count)}

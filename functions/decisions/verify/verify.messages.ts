@@ -1,4 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import { withCount } from "#schemas/values/plural.ts";
 
 export const verifyMessages = defineMessages({
   vi: {
@@ -87,6 +88,10 @@ export const verifyMessages = defineMessages({
       revoke: "Quyết định này thu hồi khen thưởng tại",
     },
     asNow: "Danh sách dưới đây ghi theo nội dung hiện nay, sau các quyết định sửa.",
+    formerly: (text: string) => `Trước khi sửa: ${text}`,
+    partlyRevokedBy: "Đã bị thu hồi một phần bởi",
+    revokedAndStanding: (revoked: number, standing: number) =>
+      `${revoked} khen thưởng đã bị thu hồi; ${standing} khen thưởng vẫn còn hiệu lực.`,
     revokedLine: (number: string) => `đã bị thu hồi theo Quyết định số ${number}`,
     concerned: (count: string) => `Đối tượng: ${count}`,
     ownPapers: (alliance: string) =>
@@ -190,6 +195,10 @@ export const verifyMessages = defineMessages({
       revoke: "This decision revokes awards of",
     },
     asNow: "The list below includes all later amendments.",
+    formerly: (text) => `Before the change: ${text}`,
+    partlyRevokedBy: "Revoked in part by",
+    revokedAndStanding: (revoked, standing) =>
+      `${withCount(revoked, "award is", "awards are")} revoked, and ${withCount(standing, "stands", "stand")}.`,
     revokedLine: (number: string) => `revoked by decision ${number}`,
     concerned: (count: string) => `Concerned: ${count}`,
     ownPapers: (alliance) => `This page cannot check the papers of ${alliance}. Ask its office.`,

@@ -81,7 +81,7 @@ export const concernMessages = defineMessages({
     checked:
       "The system checked objections, questions, duplicates, earlier awards, figures, citations, submissions, and each unit’s name and address.",
     marked: (count, total) => `Points to note on ${count} of ${withCount(total, "nominee")}`,
-    noneMarked: "No warnings about any nominee",
+    noneMarked: "No nominee has a warning of its own",
     noComplaints: "There are no complaints.",
     shared: (total, mark) => `${total === 2 ? "Both" : `All ${total}`} dossiers: ${mark}.`,
     findings: { upheld: "objection upheld", dismissed: "objection dismissed" },

@@ -110,6 +110,10 @@ export const buildChecklist = ({ nomination, files, textEditedAt, scale }: Check
 export const pendingHeadName = ({ head }: Pick<Nomination, "head">): string | undefined =>
   head?.answered ? undefined : head?.name;
 
+/** Whether a gap is a generated paper that only waits for the confirmation of the unit's head. */
+export const awaitsHead = (owner: Pick<Nomination, "head">, gap: DossierGap): boolean =>
+  gap.kind === "slot" && isGeneratedSlot(gap.slot) && pendingHeadName(owner) !== undefined;
+
 /** What documents belong to: a nomination or a people list. */
 type DocumentOwner = Pick<Nomination, "award" | "head" | "state" | "since" | "returnReasons" | "scoreSheet">;
 

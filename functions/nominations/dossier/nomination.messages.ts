@@ -33,8 +33,8 @@ export const nominationMessages = defineMessages({
     endedNext: {
       decided: "Xin chúc mừng! Quyết định có mã để ai cũng kiểm tra được.",
       rejected: "Hồ sơ vẫn được lưu ở đây.",
-      "not-chosen": "Hồ sơ vẫn được lưu; đợt sau có thể đề nghị lại.",
-      withdrawn: "Không ai phải xử lý gì thêm. Hồ sơ vẫn được lưu ở đây.",
+      "not-chosen": "Đợt sau, đơn vị có thể đề nghị lại bằng hồ sơ mới.",
+      withdrawn: "Đơn vị không cần làm gì thêm. Hồ sơ vẫn được lưu ở đây.",
       lapsed: "Đã quá hạn nhiều lần mà chưa có trả lời. Có thể tạo đề nghị mới.",
       proposed: "Đơn vị không cần làm gì thêm. Khi có trả lời, kết quả sẽ hiện ở đây.",
     },
@@ -167,8 +167,8 @@ export const nominationMessages = defineMessages({
     endedNext: {
       decided: "Congratulations! Anyone can verify the decision.",
       rejected: "The dossier is kept here.",
-      "not-chosen": "The dossier is kept; you may nominate again next season.",
-      withdrawn: "No further action is needed. The dossier is kept here.",
+      "not-chosen": "The unit may nominate again next season, with a new dossier.",
+      withdrawn: "The unit need not do anything more. The dossier is kept here.",
       lapsed: "Several due dates passed without an answer. You may start a new nomination.",
       proposed: "There is nothing left for you to do. The answer will appear here.",
     },

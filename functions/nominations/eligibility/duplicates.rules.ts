@@ -52,3 +52,6 @@ export function listCertainRepeats<Entry extends Proposed>(
   const taken = new Set(earlier.map(keyOf));
   return [...Map.groupBy(entries, keyOf)].flatMap(([key, alike]) => alike.slice(taken.has(key) ? 0 : 1));
 }
+
+/** An award that a nominee has. An imported one, or a predecessor's, has no page that the unit may open. */
+export type HeldAward = { readonly citation: string | undefined; readonly href: string | undefined };

@@ -18,6 +18,7 @@ export const warningMessages = defineMessages({
     sameName: (person: string) => `Đã có hồ sơ của người cùng tên: ${person}`,
     sameNameNext: "Hai hồ sơ được tính là của hai người khác nhau. Nếu là một người, xin chỉ nộp một hồ sơ.",
     resolve: "Xử lý hồ sơ trùng",
+    openAward: "Xem khen thưởng đã có",
     openFirst: "Mở hồ sơ đã có",
     noFlag: (group: string) => `${group} đã đề nghị đủ số Cờ thi đua của năm`,
     noPlace:
@@ -42,6 +43,7 @@ export const warningMessages = defineMessages({
     sameName: (person) => `A person of this name already has a dossier: ${person}`,
     sameNameNext: "They count as two people. If they are one person, submit only one dossier.",
     resolve: "Resolve the duplicate",
+    openAward: "See the award",
     openFirst: "Open the existing dossier",
     noFlag: (group) => `${group} has proposed all its flags of the year`,
     noPlace:

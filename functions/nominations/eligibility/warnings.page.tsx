@@ -3,34 +3,44 @@ import { usePageContext } from "#functions/platform/components/use-page-context.
 import type { NominationSummary, Nominee } from "#schemas/nominations/nomination.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
-import type { FirstDossier } from "./duplicates.rules.ts";
+import type { FirstDossier, HeldAward } from "./duplicates.rules.ts";
 import { warningMessages } from "./warnings.messages.ts";
 
 type DuplicateProps = {
   readonly kind: "problem" | "warning";
   readonly nominee: Nominee;
   readonly first: FirstDossier | undefined;
-  /** The nominee has the award already. Without `first`, it is on record. */
-  readonly isHeld?: boolean;
 };
 
-export const DuplicateNotice = ({ kind, nominee, first, isHeld = false }: DuplicateProps) => {
+export const DuplicateNotice = ({ kind, nominee, first }: DuplicateProps) => {
   const messages = warningMessages[usePageContext().language];
-  return first === undefined && !isHeld ? null : (
-    <Notice kind={kind} title={isHeld ? messages.held : messages.duplicate}>
+  return first === undefined ? null : (
+    <Notice kind={kind} title={messages.duplicate}>
       <p>
-        {first && messages.scopes[first.scope]} {first?.isOwn && first.isOpen && messages.useFirst}
-        {isHeld && messages.heldNext}
-        {first?.awaitsAnswer && messages.recordAnswer}
+        {messages.scopes[first.scope]} {first.isOwn && first.isOpen && messages.useFirst}
+        {first.awaitsAnswer && messages.recordAnswer}
       </p>
       {nominee.kind === "individual" && <p>{messages.namesake}</p>}
-      {first && (
+      <p class="action">
+        {first.isOwn ? (
+          <a href={routes.nomination(first.nominationId)}>{messages.openFirst}</a>
+        ) : (
+          messages.ofPredecessor(first.reference ?? first.nominationId)
+        )}
+      </p>
+    </Notice>
+  );
+};
+
+export const HeldAwardNotice = ({ nominee, held }: { readonly nominee: Nominee; readonly held: HeldAward }) => {
+  const messages = warningMessages[usePageContext().language];
+  return (
+    <Notice kind="warning" title={[messages.held, held.citation].filter(Boolean).join(": ")}>
+      <p>{messages.heldNext}</p>
+      {nominee.kind === "individual" && <p>{messages.namesake}</p>}
+      {held.href !== undefined && (
         <p class="action">
-          {first.isOwn ? (
-            <a href={routes.nomination(first.nominationId)}>{messages.openFirst}</a>
-          ) : (
-            messages.ofPredecessor(first.reference ?? first.nominationId)
-          )}
+          <a href={held.href}>{messages.openAward}</a>
         </p>
       )}
     </Notice>

@@ -66,7 +66,7 @@ export const ListNominationsPage = (props: Props) => {
     <Layout title={title}>
       <PageHead
         title={title}
-        lead={mine && !isLaterPage ? leadText(mine, props.isToDoCut) : undefined}
+        lead={mine && !isLaterPage ? leadText(mine, invited.length, props.isToDoCut) : undefined}
         actions={[
           mine && {
             href: routes.newNomination(),
@@ -124,11 +124,10 @@ const wasAwarded =
   ({ id }: Organisation): boolean =>
     mine?.ended.some(({ ownerId, ending }) => ownerId === id && ending === "decided") ?? false;
 
-const leadText = ({ toDo }: NominationGroups, isCut = false) => {
+const leadText = ({ toDo }: NominationGroups, unsignedPledges: number, isCut = false) => {
   const { language } = usePageContext();
-  return toDo.length > 0
-    ? listMessages[language].leadTodo(collapseLists(toDo).length, isCut)
-    : listMessages[language].leadNothing;
+  const count = collapseLists(toDo).length + unsignedPledges;
+  return count > 0 ? listMessages[language].leadTodo(count, isCut) : listMessages[language].leadNothing;
 };
 
 type Section = Props & {
@@ -153,7 +152,7 @@ type Rows = Props & {
 
 const Rows = (props: Rows) => <TaskList items={props.nominations.map((nomination) => toTask(nomination, props))} />;
 
-const toTask = (nomination: Nomination, { seasons, organisations, votes, now, byList }: Rows): TaskListItem => {
+const toTask = (nomination: Nomination, { seasons, organisations, votes, now, byList, mine }: Rows): TaskListItem => {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = listMessages[language];
@@ -164,8 +163,9 @@ const toTask = (nomination: Nomination, { seasons, organisations, votes, now, by
   const holderName = organisations.find(({ id }) => id === holder?.organisationId)?.name;
   const listId = byList && currentListId(nomination);
   const closesAt = isBlocked(nomination) ? undefined : findVoteClosing(nomination, votes, now);
+  const isSuperfluous = state === "draft" && mine?.ended.includes(nomination) === true;
   const dueText =
-    due === undefined || state === "closed" || state === "pressed"
+    due === undefined || state === "closed" || state === "pressed" || isSuperfluous
       ? undefined
       : messages.due(formatDeadline(due, pageContext, "short"));
   const facts = [
@@ -190,8 +190,8 @@ const toTask = (nomination: Nomination, { seasons, organisations, votes, now, by
           stateLabel: formatCurrentEnding(nomination, language),
         }
       : {
-          state: state === "returned" ? "fix" : state === "draft" ? "missing" : "waiting",
-          stateLabel: messages.states[state],
+          state: state === "returned" ? "fix" : state === "draft" && !isSuperfluous ? "missing" : "waiting",
+          stateLabel: isSuperfluous ? messages.alreadyHeld : messages.states[state],
           badge: isBlocked(nomination) ? (
             <StateTag shape="pause" text={formatBlock(nomination, language)} />
           ) : undefined,

@@ -70,7 +70,7 @@ export const questionAnsweredMail = (
       paragraph(`Ông/bà đã hỏi: ${abridgeText(exchange.question, 80)}`),
       paragraph(`${exchange.from} trả lời:`),
       { kind: "list", items: [abridgeText(exchange.answer, 280)] },
-      paragraph("Đường dẫn để cho ý kiến trong thư trước vẫn dùng được."),
+      paragraph("Nếu chưa cho ý kiến về hồ sơ, xin dùng đường dẫn trong thư gần nhất mời ông/bà cho ý kiến."),
       nominationFactsBlock(facts),
       ...(exchange.mayOpenPage ? [nominationPageButton(facts, "Xem hồ sơ")] : []),
     ],

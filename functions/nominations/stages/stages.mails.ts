@@ -111,20 +111,20 @@ const endingTexts: Readonly<Record<NominationEnding, EndingText>> = {
   rejected: {
     subject: "Đề nghị không được chấp thuận",
     body: () =>
-      "Đề nghị khen thưởng không được chấp thuận; lý do ghi ở dưới. Hồ sơ vẫn được lưu để dùng lại cho đợt sau. Ông/bà không cần làm gì thêm.",
+      "Đề nghị khen thưởng không được chấp thuận; lý do ghi ở dưới. Hồ sơ vẫn xem được. Ông/bà không cần làm gì thêm.",
     button: "Xem hồ sơ",
     outcome: "rejected",
   },
   "not-chosen": {
     subject: "Kết quả bình xét",
     body: () =>
-      "Đề nghị chưa được chọn trong đợt này. Hồ sơ vẫn được lưu để dùng lại cho đợt sau. Ông/bà không cần làm gì thêm.",
+      "Đề nghị chưa được chọn trong đợt này. Đợt sau, đơn vị có thể đề nghị lại bằng hồ sơ mới. Ông/bà không cần làm gì thêm.",
     button: "Xem kết quả",
     outcome: "not-chosen",
   },
   withdrawn: {
     subject: "Đã rút đề nghị",
-    body: () => "Đề nghị đã được rút. Hồ sơ vẫn được lưu; không ai phải xử lý gì thêm.",
+    body: () => "Đề nghị đã được rút. Hồ sơ vẫn được lưu; ông/bà không cần làm gì thêm.",
     button: "Xem hồ sơ",
   },
   lapsed: {

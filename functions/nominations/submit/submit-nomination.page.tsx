@@ -16,7 +16,7 @@ import type { Doubt } from "../achievement-report/doubts.rules.ts";
 import type { UploadStatus } from "../documents/files.rules.ts";
 import { PendingUploads } from "../documents/pending/pending-uploads.page.tsx";
 import { FileRefusalNotice } from "../documents/slot-files.page.tsx";
-import type { Checklist, DossierGap } from "../dossier/checklist.rules.ts";
+import { awaitsHead, type Checklist, type DossierGap } from "../dossier/checklist.rules.ts";
 import { dossierMessages } from "../dossier/dossier.messages.ts";
 import { nominationMessages } from "../dossier/nomination.messages.ts";
 import { DoubtNotice } from "../dossier/view/dossier-parts.page.tsx";
@@ -133,16 +133,22 @@ export const SubmitNominationPage = (props: Props) => {
 
 const Gaps = ({ nomination, gaps }: Props) => {
   const { language } = usePageContext();
-  return gaps.length === 0 ? null : (
-    <Notice kind="problem" title={submitMessages[language].missingTitle}>
-      <ul>
-        {gaps.map((gap) => (
-          <li>
-            <GapLink nomination={nomination} gap={gap} />
-          </li>
-        ))}
-      </ul>
-    </Notice>
+  const { missingTitle, awaitsHeadTitle } = submitMessages[language];
+  const byTitle = Map.groupBy(gaps, (gap) => (awaitsHead(nomination, gap) ? awaitsHeadTitle : missingTitle));
+  return (
+    <>
+      {[...byTitle].map(([title, own]) => (
+        <Notice kind={title === missingTitle ? "problem" : "info"} title={title}>
+          <ul>
+            {own.map((gap) => (
+              <li>
+                <GapLink nomination={nomination} gap={gap} />
+              </li>
+            ))}
+          </ul>
+        </Notice>
+      ))}
+    </>
   );
 };
 

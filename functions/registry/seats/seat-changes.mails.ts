@@ -70,7 +70,9 @@ export const seatRefusedMail = (facts: ProposalMailContext, to: Person, by: stri
     const { subject, intro } = messages.lostPasskeys.refused;
     return buildRoleMail("seat-refused", id, to, subject, [paragraph(intro(by))]);
   }
-  const { subject, intro } = proposal.corrects ? messages.record.refused : messages.refused;
+  const { subject, intro } = (
+    proposal.corrects ? messages.record : proposal.from === undefined ? messages.added : messages
+  ).refused;
   const topic = proposal.corrects?.name ?? roleName(proposal.seat);
   return buildRoleMail("seat-refused", id, to, subject(topic), [paragraph(intro(by)), proposalRows(facts)]);
 };

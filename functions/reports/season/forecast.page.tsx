@@ -3,10 +3,12 @@ import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { findDeskSeat } from "#functions/platform/pure/permissions.ts";
 import type { WaitingCount } from "#schemas/nominations/stage.ts";
+import type { LocalDate } from "#schemas/primitives.ts";
 import type { Season } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { seasonPath } from "#schemas/routes/season-path.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
+import { sum } from "#schemas/values/sum.ts";
 import { type DueDayForecast, topLateHolders } from "./forecast.rules.ts";
 import { seasonMessages } from "./season.messages.ts";
 
@@ -21,16 +23,21 @@ type Props = {
   readonly year?: number | undefined;
   /** Undefined if there is too little history for a forecast. */
   readonly late: readonly DueDayForecast[] | undefined;
+  readonly today: LocalDate;
   readonly nameOf: HolderNameResolver;
 };
 
-export const ForecastPage = ({ season, year, late, nameOf }: Props) => {
+export const ForecastPage = ({ season, year, late, today, nameOf }: Props) => {
   const { language, viewer } = usePageContext();
   const messages = seasonMessages[language].late;
-  const worst = (late ?? []).toSorted((entry, other) => other.expected - entry.expected).at(0);
+  const overdue = sum((late ?? []).filter(({ due }) => due < today).map(({ count }) => count));
+  const worst = (late ?? [])
+    .filter(({ due }) => due >= today)
+    .toSorted((entry, other) => other.expected - entry.expected)
+    .at(0);
   const topHolders = worst ? topLateHolders(worst) : [];
   const round = (number: number) => Math.round(number);
-  const topHoldersCount = topHolders.reduce((sum, entry) => sum + entry.late, 0);
+  const topHoldersCount = sum(topHolders.map((entry) => entry.late));
   return (
     <Layout title={messages.title} width="board">
       <PageHead
@@ -41,6 +48,11 @@ export const ForecastPage = ({ season, year, late, nameOf }: Props) => {
         <p>{messages.unknown}</p>
       ) : (
         <>
+          {overdue > 0 && (
+            <p>
+              <strong>{messages.overdue(overdue)}</strong>
+            </p>
+          )}
           <p>
             {worst && round(worst.expected) > 0 ? (
               <strong>
@@ -64,8 +76,8 @@ export const ForecastPage = ({ season, year, late, nameOf }: Props) => {
               rows={late.map((day) => ({
                 due: <span class="date">{formatShortDate(day.due)}</span>,
                 count: day.count,
-                expected: round(day.expected),
-                range: day.low === day.high ? "" : `${day.low}–${day.high}`,
+                expected: day.due < today ? messages.isOverdue : round(day.expected),
+                range: day.low === day.high || day.due < today ? "" : `${day.low}–${day.high}`,
                 places: (
                   <ul>
                     {topLateHolders(day).map((place) => {

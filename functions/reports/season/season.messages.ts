@@ -59,6 +59,8 @@ export const seasonMessages = defineMessages({
         `${late} trong ${count} hồ sơ đến hạn ${day} có thể sẽ trễ.`,
       held: (places: number, count: number) =>
         places === 1 ? `Một nơi giữ ${count} trong số đó.` : `${places} nơi giữ ${count} trong số đó.`,
+      isOverdue: "Đã quá hạn",
+      overdue: (count: number) => `${count} hồ sơ đã quá hạn.`,
       noneLate: "Những hồ sơ chưa đến hạn đều có thể xong đúng hạn.",
       how: "Dự báo dựa trên việc mỗi nơi đã trả lời đúng hạn hay trễ trong năm nay và năm trước. Số thực tế thường nằm trong khoảng đã ghi, không phải lúc nào cũng vậy: nghỉ phép hay phiên họp bị hoãn thì không dự báo được.",
       unknown: "Chưa đủ hồ sơ đã xong để dự báo hồ sơ trễ hạn.",
@@ -112,6 +114,8 @@ export const seasonMessages = defineMessages({
       units: (alliance) => `units of ${alliance}`,
       summary: (late, count, day) => `${late} of ${count} due on ${day} will probably be late.`,
       held: (places, count) => `${withCount(places, "place holds", "places hold")} ${count} of them.`,
+      isOverdue: "Overdue",
+      overdue: (count) => `${withCount(count, "nomination is", "nominations are")} overdue.`,
       noneLate: "All nominations that are not yet due can be completed in time.",
       how: "Estimated from how often each organisation was late this year and last. The actual number usually falls within the range, but leave and postponed meetings cannot be predicted.",
       unknown: "Too few nominations have been processed to forecast delays.",

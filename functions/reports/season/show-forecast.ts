@@ -8,7 +8,7 @@ import { ForecastPage, type HolderNameResolver } from "./forecast.page.tsx";
 import { forecastLateNominations, hasEnoughHistory, topLateHolders } from "./forecast.rules.ts";
 import { seasonMessages } from "./season.messages.ts";
 
-/** Number of earliest due days shown in the forecast. */
+/** Number of coming due days shown in the forecast, after those that have passed. */
 const maxForecastDays = 10;
 
 const roleByStage: Readonly<Record<Exclude<WaitingCount["awaited"], "revision">, RoleName>> = {
@@ -30,9 +30,8 @@ export async function showForecast(
   const today = toLocalDate(clock.now());
   const year = Number(today.slice(0, 4));
   const history = (await Promise.all([year - 1, year].map((one) => reportSums.listStageSums(String(one))))).flat();
-  const late = hasEnoughHistory(history)
-    ? forecastLateNominations(waiting, history, today).slice(0, maxForecastDays)
-    : undefined;
+  const days = hasEnoughHistory(history) ? forecastLateNominations(waiting, history, today) : undefined;
+  const late = days?.slice(0, days.filter(({ due }) => due < today).length + maxForecastDays);
   const placeIds = (late ?? []).flatMap((day) => topLateHolders(day).map(({ placeId }) => placeId));
   const [holders, places] = await Promise.all([
     registry.listNonOfficerHolders(today, ({ organisationId }) => placeIds.includes(organisationId)),
@@ -44,5 +43,5 @@ export async function showForecast(
     const people = holders.filter(({ role }) => role.organisationId === placeId && role.role === roleByStage[awaited]);
     return { name, people: people.map(({ person }) => person.name) };
   };
-  return htmlReply(pageContext, ForecastPage, { ...scope, late, nameOf });
+  return htmlReply(pageContext, ForecastPage, { ...scope, late, today, nameOf });
 }

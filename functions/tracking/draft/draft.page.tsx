@@ -10,8 +10,9 @@ import { nominationMessages, withReference } from "#functions/nominations/dossie
 import { ConfirmedTextNotice } from "#functions/nominations/dossier/view/dossier-parts.page.tsx";
 import { UnlistedNotice } from "#functions/nominations/dossier/view/unlisted.page.tsx";
 import { UnpledgedNotice } from "#functions/nominations/dossier/view/unpledged.page.tsx";
-import type { FirstDossier } from "#functions/nominations/eligibility/duplicates.rules.ts";
+import type { FirstDossier, HeldAward } from "#functions/nominations/eligibility/duplicates.rules.ts";
 import {
+  HeldAwardNotice,
   DuplicateNotice,
   type FullGroup,
   NamesakeNotice,
@@ -47,7 +48,7 @@ type Props = DraftDocumentsProps & {
   readonly first: FirstDossier | undefined;
   readonly namesake: NominationSummary | undefined;
   readonly fullGroup: FullGroup | undefined;
-  readonly isAwardHeld: boolean;
+  readonly heldAward: HeldAward | undefined;
   readonly removed: boolean;
   readonly meritForm: FormState;
   /** Hash of the stored merit line, for detecting concurrent edits. */
@@ -71,7 +72,7 @@ export const DraftPage = (props: Props) => {
   const today = toLocalDate(props.now);
   const isPressed = willBeSubmitted(props.press?.status);
   // A notice at the top then has the page's one primary button, or says that nothing can be done.
-  const isBlocked = isPressed || hasMissedSeason || props.isAwardHeld || props.unpledged.length > 0;
+  const isBlocked = isPressed || hasMissedSeason || props.heldAward !== undefined || props.unpledged.length > 0;
   const lead = needsOnlyMerit(nomination.award) ? messages.meritOnlyLead : messages.lead;
   return (
     <Layout title={nomination.nominee.name} script="upload" refresh={refresh}>
@@ -84,7 +85,7 @@ export const DraftPage = (props: Props) => {
         title={nomination.nominee.name}
         caption={withReference(`${shortAwardName(nomination.award)[language]} · ${season.name}`, nomination, language)}
         lead={
-          isPressed || hasMissedSeason || props.isAwardHeld || (!isReturned && season.closes < today)
+          isPressed || hasMissedSeason || props.heldAward !== undefined || (!isReturned && season.closes < today)
             ? undefined
             : isReturned
               ? messages.returnedLead
@@ -95,7 +96,11 @@ export const DraftPage = (props: Props) => {
       {nomination.writing && !isReturned && !hasMissedSeason && (
         <LateTypingNotice season={season} award={nomination.award} today={today} />
       )}
-      <DuplicateNotice kind="warning" nominee={nomination.nominee} first={props.first} isHeld={props.isAwardHeld} />
+      {props.heldAward ? (
+        <HeldAwardNotice nominee={nomination.nominee} held={props.heldAward} />
+      ) : (
+        <DuplicateNotice kind="warning" nominee={nomination.nominee} first={props.first} />
+      )}
       <NamesakeNotice other={props.namesake} />
       <NoFlagNotice group={props.fullGroup} />
       <UnlistedNotice unit={props.owner} />

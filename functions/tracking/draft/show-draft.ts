@@ -8,7 +8,7 @@ import {
 } from "#functions/nominations/dossier/season-nominations.ts";
 import { findNamesakeDossier } from "#functions/nominations/eligibility/duplicates.rules.ts";
 import { findFullGroup } from "#functions/nominations/eligibility/flag-places.ts";
-import { isAwardHeld } from "#functions/nominations/eligibility/is-award-held.ts";
+import { findHeldAward } from "#functions/nominations/eligibility/is-award-held.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { SignedInRequest } from "#functions/serving/page.ts";
@@ -38,12 +38,12 @@ export async function showDraft(
     findFullGroup(deps, nomination),
   ]);
   const others = await loadOtherDossiers(deps, nomination, owner, listed);
-  const [first, isHeld] = await Promise.all([findFirstDossier(deps, view, others), isAwardHeld(deps, view)]);
+  const [first, heldAward] = await Promise.all([findFirstDossier(deps, view, others), findHeldAward(deps, view)]);
   return htmlReply(pageContext, DraftPage, {
     ...view,
     ...uploads,
     fullGroup,
-    isAwardHeld: isHeld,
+    heldAward,
     first,
     namesake: findNamesakeDossier(nomination, listed),
     removed: query.get("said") === "removed",

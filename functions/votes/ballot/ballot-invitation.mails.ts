@@ -76,7 +76,7 @@ export const buildBallotInvitationMail = (
       { kind: "list", items: listNominees(session) },
       ...recusalBlocks(session, voter),
       voteButton(link),
-      ...votingNoteBlocks(session),
+      ...votingNoteBlocks(session, deputy !== undefined),
     ],
   );
 };

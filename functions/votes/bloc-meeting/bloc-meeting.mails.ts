@@ -59,7 +59,7 @@ export function buildMeetingResultMail(facts: MeetingFacts, to: Person): Mail {
     { kind: "list", items: abridgeList(results, "vi") },
     ...(entries.some(({ withdrawn }) => withdrawn) ? [paragraph(blocMeetingMessages.vi.withdrawalRule)] : []),
     paragraph(
-      `Ông/bà không cần làm gì thêm. Nếu kết quả khác với cuộc họp, xin báo ngay cho ${bloc.allianceId === undefined ? "Ban Tổ chức cán bộ" : "Liên minh HTX tỉnh"}.`,
+      `Nếu kết quả khác với cuộc họp, xin báo ngay cho ${bloc.allianceId === undefined ? "Ban Tổ chức cán bộ" : "Liên minh HTX tỉnh"}.`,
     ),
   ]);
 }

@@ -12,47 +12,69 @@ import { finalResults, findFailedQuorum, describeResult, resultAward } from "./r
 
 const messages = {
   subject: (title: string) => `Đã có kết quả: ${title}`,
+  undecidedSubject: (title: string) => `Phiên đã đóng, chưa có kết quả: ${title}`,
   intro: "Phiên bỏ phiếu đã đóng và đã kiểm phiếu. Kết quả đã được chuyển tới từng hồ sơ.",
+  openAgain: "Các hồ sơ chưa có kết quả đang chờ ông/bà mở phiên mới.",
+  openButton: "Mở phiên mới",
+  mayBeInvited: "Khi có phiên mới cho các hồ sơ còn chờ, thành viên sẽ nhận thư mời.",
+  afterCouncil: "Việc tiếp theo với các hồ sơ được chọn có ở trang “Việc của tôi”.",
   line: (name: string, outcome: string, why: string) => `${name}: ${outcome}. ${why}`,
   total: (award: string, chosen: number, all: number) => `${award}: ${chosen}/${all} được chọn.`,
   button: "Xem kết quả và biên bản",
-  next: "Ông/bà không cần làm gì thêm. Biên bản có thể tải về từ trang kết quả để ký.",
+  next: "Biên bản có thể tải về từ trang kết quả để ký.",
   voterIntro: "Phiên bỏ phiếu mà ông/bà được mời tham gia đã đóng và đã kiểm phiếu. Kết quả như sau:",
   check:
     "Nếu đã bỏ phiếu, ông/bà có thể dùng mã biên nhận trong thư “Đã nhận phiếu của ông/bà” để tự kiểm tra rằng phiếu của mình được đếm đúng. Không cần đăng nhập.",
   checkButton: "Kiểm tra phiếu bằng mã biên nhận",
-  linkValidity: (day: string) =>
-    `Đường dẫn bỏ phiếu mới nhất mà ông/bà đã nhận nay mở trang kết quả đến hết ${day}. Ông/bà không cần làm gì thêm.`,
+  linkValidity: (day: string) => `Đường dẫn bỏ phiếu mới nhất mà ông/bà đã nhận nay mở trang kết quả đến hết ${day}.`,
   cancelled: {
     subject: (title: string) => `Đã hủy phiên bỏ phiếu: ${title}`,
     intro: "Phiên bỏ phiếu này đã được hủy trước khi kiểm phiếu.",
     reason: "Lý do",
     secrecyNote:
       "Không phiếu nào được mở, và khóa mở phiếu đã được xóa, nên không ai biết được ai đã chọn gì. Các đề nghị trở lại danh sách chờ, để bỏ phiếu trong một phiên sau.",
-    next: "Ông/bà không cần làm gì thêm. Nếu có phiên mới, ông/bà sẽ nhận thư mới.",
     see: "Xem phiên",
   },
 };
 
+const formatSubject = (session: Session): string =>
+  (finalResults(session).every(({ outcome }) => outcome === "waiting") ? messages.undecidedSubject : messages.subject)(
+    session.title,
+  );
+
+/** A frozen nominee cannot be listed until its hold ends. */
+const needsNewSession = (session: Session): boolean =>
+  finalResults(session).some(({ outcome, why }) => outcome === "waiting" && why !== "frozen");
+
+function askForNewSession({ seasonId, body, clusterId }: Session, publicUrl: string): MailBlock[] {
+  const query = new URLSearchParams({ season: seasonId, body, ...(clusterId !== undefined && { cluster: clusterId }) });
+  const url = `${publicUrl}${routes.newSession()}?${query.toString()}`;
+  return [paragraph(messages.openAgain), { kind: "button", label: messages.openButton, url }];
+}
+
 /** Builds the result email for the person who opened the session. */
-export const buildOpenerResultMail = (session: Session, to: SessionMailRecipient, publicUrl: string): Mail => ({
-  ...buildSessionMail(
+export function buildOpenerResultMail(session: Session, to: SessionMailRecipient, publicUrl: string): Mail {
+  const isAsked = needsNewSession(session);
+  const hasWinners = session.body === "council" && finalResults(session).some(({ outcome }) => outcome === "chosen");
+  const mail = buildSessionMail(
     session,
     "session-announced",
     `session-announced-${session.id}-${to.personId}`,
     to,
-    messages.subject(session.title),
+    formatSubject(session),
     [
       paragraph(messages.intro),
       sessionFactsBlock(session),
       buildResultList(session),
+      ...(isAsked ? askForNewSession(session, publicUrl) : []),
       { kind: "button", label: messages.button, url: `${publicUrl}${routes.session(session.id)}` },
       paragraph(messages.next),
+      ...(hasWinners ? [paragraph(`${messages.afterCouncil} ${publicUrl}${routes.home()}`)] : []),
     ],
-  ),
-  mayWait: true,
-  summary: formatSummary(session),
-});
+  );
+  // A long digest keeps only the summary.
+  return { ...mail, mayWait: true, summary: (isAsked ? `${messages.openAgain} ` : "") + formatSummary(session) };
+}
 
 /**
  * Builds the result email for a voter, with instructions for checking their receipt. The ballot link
@@ -71,11 +93,12 @@ export const buildVoterResultMail = (
     "result-told",
     `result-told-${session.id}-${to.personId}`,
     to,
-    messages.subject(session.title),
+    formatSubject(session),
     [
       paragraph(messages.voterIntro),
       sessionFactsBlock(session),
       buildResultList(session),
+      ...(needsNewSession(session) ? [paragraph(messages.mayBeInvited)] : []),
       paragraph(messages.check),
       { kind: "button", label: messages.checkButton, url },
       ...(hasLiveLink ? [paragraph(messages.linkValidity(formatLongDate(toLocalDate(linksExpireAt), "vi")))] : []),
@@ -122,7 +145,7 @@ const buildResultList = (session: Session): MailBlock => ({
 
 /** Builds the email that notifies a voter or the desk of a cancelled session. */
 export const buildSessionCancelledMail = (session: Session, to: SessionMailRecipient, publicUrl: string): Mail => {
-  const { subject, intro, reason, secrecyNote, next, see } = messages.cancelled;
+  const { subject, intro, reason, secrecyNote, see } = messages.cancelled;
   return buildSessionMail(
     session,
     "session-cancelled",
@@ -133,7 +156,7 @@ export const buildSessionCancelledMail = (session: Session, to: SessionMailRecip
       paragraph(intro),
       sessionFactsBlock(session, [{ label: reason, value: session.cancelled?.reason ?? "" }]),
       paragraph(secrecyNote),
-      paragraph(next),
+      ...(to.personId === session.openedBy ? askForNewSession(session, publicUrl) : [paragraph(messages.mayBeInvited)]),
       { kind: "button", label: see, url: `${publicUrl}${routes.session(session.id)}` },
     ],
   );

@@ -30,6 +30,8 @@ const messages = {
   secret:
     "Đường dẫn này chỉ dành riêng cho ông/bà; không cần tài khoản. Phiếu được niêm phong: không ai biết ông/bà đã chọn gì, và không ai xem được kết quả trước khi đóng phiên.",
   absenceNote: (effect: string) => `Nếu không bỏ phiếu trước hạn, ông/bà được ghi là vắng mặt; ${effect}.`,
+  deputedAbsenceNote: (effect: string) =>
+    `Nếu cả thành viên và người thay đều không bỏ phiếu trước hạn, thành viên được ghi là vắng mặt; ${effect}.`,
   absenceEffect: {
     counted: "người vắng mặt vẫn tính vào tổng số thành viên và không tính là đồng ý",
     "left-out": "người vắng mặt không tính vào tổng số khi tính tỷ lệ đồng ý",
@@ -131,18 +133,22 @@ export const voteButton = (url: string): MailBlock => ({
  * The paragraphs sent with every ballot link: the ballot is secret, and how the session's rule
  * counts a member who does not vote.
  */
-export const votingNoteBlocks = (session: Session): MailBlock[] => [
+export const votingNoteBlocks = (session: Session, hasDeputy = false): MailBlock[] => [
   paragraph(messages.secret),
-  paragraph(messages.absenceNote(describeAbsenceEffect(session))),
+  paragraph((hasDeputy ? messages.deputedAbsenceNote : messages.absenceNote)(describeAbsenceEffect(session))),
 ];
 
 /** Where a notice leads: to the ballot or, for a seat that was handed over, to the session's page. */
 export type NoticeDestination = { readonly ballot: string } | { readonly session: string };
 
 /** Builds the button of a reminder or an extension notice, with its notes. */
-export const destinationBlocks = (session: Session, destination: NoticeDestination): MailBlock[] =>
+export const destinationBlocks = (
+  session: Session,
+  destination: NoticeDestination,
+  relation: BallotRelation,
+): MailBlock[] =>
   "ballot" in destination
-    ? [voteButton(destination.ballot), ...votingNoteBlocks(session)]
+    ? [voteButton(destination.ballot), ...votingNoteBlocks(session, relation.as !== "own")]
     : [paragraph(messages.handedOver), { kind: "button", label: messages.see, url: destination.session }];
 
 /** Awards on one list can have different rules. The awards are then named with each effect. */

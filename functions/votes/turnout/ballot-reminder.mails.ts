@@ -54,7 +54,7 @@ export const buildBallotReminderMail = (
     [
       paragraphForRelation(messages.intro, relation),
       sessionFactsBlock(session, [deadlineRow(session)]),
-      ...destinationBlocks(session, destination),
+      ...destinationBlocks(session, destination, relation),
       paragraph(messages.everyone),
     ],
   );

@@ -5,37 +5,53 @@ export const silenceMessages = defineMessages({
   vi: {
     open: {
       title: (title: string) => `Đến nay hầu như chưa ai bỏ phiếu: ${title}`,
-      advice:
-        "Có thể thư mời không tới nơi, dù không thư nào bị trả lại. Xin gọi điện hỏi vài thành viên, nhắc xem mục thư rác, rồi gửi thư nhắc hoặc gia hạn phiên. Nếu không ai nhận được thư, xin báo người vận hành hệ thống.",
+      cause: "Có thể thư mời không tới nơi, dù không thư nào bị trả lại.",
+      act: "Xin gọi điện hỏi vài thành viên, nhắc xem mục thư rác, rồi gửi thư nhắc hoặc gia hạn phiên. Nếu không ai nhận được thư, xin báo người vận hành hệ thống.",
+      ask: (organiser: string) =>
+        `Xin gọi điện hỏi vài thành viên, rồi đề nghị ${organiser} gửi thư nhắc hoặc gia hạn phiên.`,
     },
     "at-risk": {
       title: (title: string) => `Số phiếu đã bỏ chưa đủ: ${title}`,
-      advice:
-        "Nếu không có thêm phiếu, phiên sẽ không đủ số phiếu hợp lệ, hoặc có đối tượng không thể đạt dù mọi phiếu đều đồng ý. Xin gửi thư nhắc, gọi điện cho các thành viên hoặc gia hạn phiên trước khi phiên đóng.",
+      cause:
+        "Nếu không có thêm phiếu, phiên sẽ không đủ số phiếu hợp lệ, hoặc có đối tượng không thể đạt dù mọi phiếu đều đồng ý.",
+      act: "Xin gửi thư nhắc, gọi điện cho các thành viên hoặc gia hạn phiên trước khi phiên đóng.",
+      ask: (organiser: string) =>
+        `Xin gọi điện cho các thành viên, hoặc đề nghị ${organiser} gửi thư nhắc hay gia hạn phiên trước khi phiên đóng.`,
     },
     closed: {
       title: (title: string) => `Phiên đã đóng mà không có phiếu nào: ${title}`,
-      advice:
-        "Có thể thư mời đã không tới nơi. Xin hỏi lại các thành viên và báo người vận hành hệ thống trước khi mở phiên mới cho các hồ sơ còn chờ.",
+      cause: "Có thể thư mời đã không tới nơi.",
+      act: "Xin hỏi lại các thành viên và báo người vận hành hệ thống trước khi mở phiên mới cho các hồ sơ còn chờ.",
+      ask: (organiser: string) =>
+        `Xin hỏi lại các thành viên, rồi đề nghị ${organiser} mở phiên mới cho các hồ sơ còn chờ.`,
     },
+    organisers: { council: "Ban Tổ chức cán bộ", cluster: "người tổ chức phiên" },
     openSession: "Mở trang phiên",
   },
   en: {
     open: {
       title: (title: string) => `Almost nobody has voted so far: ${title}`,
-      advice:
-        "The invitations may not have arrived, even though none bounced. Phone a few members, ask them to check their spam folder, then send a reminder or extend the session. If nobody has received the email, tell the system's operator.",
+      cause: "The invitations may not have arrived, even though none bounced.",
+      act: "Phone a few members, ask them to check their spam folder, then send a reminder or extend the session. If nobody has received the email, tell the system's operator.",
+      ask: (organiser: string) =>
+        `Phone a few members, then ask ${organiser} to send a reminder or extend the session.`,
     },
     "at-risk": {
       title: (title: string) => `Too few ballots have been cast: ${title}`,
-      advice:
-        "Without more ballots, the session will miss its quorum, or a nominee cannot pass even if every ballot agrees. Send a reminder, phone the members or extend the session before it closes.",
+      cause:
+        "Without more ballots, the session will miss its quorum, or a nominee cannot pass even if every ballot agrees.",
+      act: "Send a reminder, phone the members or extend the session before it closes.",
+      ask: (organiser: string) =>
+        `Phone the members, or ask ${organiser} to send a reminder or extend the session before it closes.`,
     },
     closed: {
       title: (title: string) => `The session closed without a single ballot: ${title}`,
-      advice:
-        "The invitations may not have arrived. Ask the members and tell the system's operator before you open a new session for the nominations that still wait.",
+      cause: "The invitations may not have arrived.",
+      act: "Ask the members and tell the system's operator before you open a new session for the nominations that still wait.",
+      ask: (organiser: string) =>
+        `Ask the members, then ask ${organiser} to open a new session for the nominations that still wait.`,
     },
+    organisers: { council: "the Organisation and Personnel Board", cluster: "the session’s organiser" },
     openSession: "Open the session",
   },
 });

@@ -1,14 +1,15 @@
 import type { BallotBox } from "#schemas/ballots/ballot-box.ts";
 import { sessionRules } from "#schemas/catalogue/votes/session-rules.ts";
-import type { Instant } from "#schemas/primitives.ts";
+import type { Instant, Language } from "#schemas/primitives.ts";
 import { remainingCandidates } from "#schemas/rules/votes/rounds.rules.ts";
 import type { SilentVote } from "#schemas/runtime/operation.ts";
-import { addSeconds, toLocalDate } from "#schemas/values/dates.ts";
+import { secondsBetween, addSeconds, toLocalDate } from "#schemas/values/dates.ts";
 import { workingSecondsBetween } from "#schemas/values/working-days.ts";
 import type { Session } from "#schemas/votes/session.ts";
 import { computePassRequirement, roundQuorum } from "../results/thresholds.rules.ts";
 import { sessionRule } from "../session/applicable-rule.rules.ts";
 import { roundOpensAt } from "../session/manage/downtime.rules.ts";
+import { silenceMessages } from "./silence.messages.ts";
 
 /**
  * A problem with a vote's turnout. `open`: almost nobody has voted, as if the invitations never
@@ -37,13 +38,26 @@ export const silenceOf = ({ closed, atRiskUntil }: SilentVote): Silence => {
 };
 
 /** From half time, or earlier if the second half holds too few working hours to act in. */
-export function isTimeToWarn(session: Omit<Session, "candidates" | "electorate">, now: Instant): boolean {
-  const opensAt = roundOpensAt(session);
-  // Measured against the planned length, so that an extension does not end the warning.
-  if (now >= addSeconds(opensAt, session.secondsToAnswer / 2)) return true;
-  const workedSeconds = workingSecondsBetween(opensAt, now);
-  const leftSeconds = workingSecondsBetween(now, session.closesAt);
-  return workedSeconds > 0 && leftSeconds <= Math.min(workedSeconds, sessionRules.workingSecondsToAct);
+function isLateInPeriod(from: Instant, seconds: number, closesAt: Instant, now: Instant): boolean {
+  if (now >= addSeconds(from, seconds / 2)) return true;
+  const workedSeconds = now > from ? workingSecondsBetween(from, now) : 0;
+  return (
+    workedSeconds > 0 &&
+    workingSecondsBetween(now, closesAt) <= Math.min(workedSeconds, sessionRules.workingSecondsToAct)
+  );
+}
+
+/** Measured against the planned length, so that an extension does not end the warning. */
+export const isTimeToWarn = (session: Omit<Session, "candidates" | "electorate">, now: Instant): boolean =>
+  isLateInPeriod(roundOpensAt(session), session.secondsToAnswer, session.closesAt, now);
+
+/** Numbers a round's warnings. An extension brings the next one only late in the time that it leaves. */
+export function countWarnedExtensions({ extensions = [], round, closesAt }: Session, now: Instant): number {
+  const own = extensions.filter((extension) => extension.round === round);
+  const at = own.at(-1)?.at;
+  return at === undefined || isLateInPeriod(at, secondsBetween(at, closesAt), closesAt, now)
+    ? own.length
+    : own.length - 1;
 }
 
 /** The quorum, or more where absent members count against a nominee that could pass. */
@@ -57,4 +71,12 @@ function countBallotsNeeded(session: Session): number {
     return Math.max(quorum, rule.minBallots, passable && rule.absent === "counted" ? needed : 0);
   });
   return Math.max(0, ...perNominee);
+}
+
+export type SilenceReader = Pick<Session, "body"> & { readonly mayManage: boolean };
+
+/** A reader who may not remind, extend or open a vote is told whom to ask. */
+export function adviseOnSilence(silence: Silence, { body, mayManage }: SilenceReader, language: Language): string {
+  const { organisers, [silence]: texts } = silenceMessages[language];
+  return `${texts.cause} ${mayManage ? texts.act : texts.ask(organisers[body])}`;
 }

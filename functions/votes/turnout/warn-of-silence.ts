@@ -34,6 +34,11 @@ export async function warnOfSilence(
   const seats = [organisers.chair, overseerSeat(organisers)];
   const holders = await Promise.all(seats.map((seat) => registry.listSeatHolders(seat, toLocalDate(clock.now()))));
   const opener = await loadActingOpener(deps, session);
-  const people = [...holders.flat().map(({ person }) => person), ...(opener ? [opener] : [])];
-  await mailer.send(...people.map((to) => buildSilenceMail(session, to, silence, url)));
+  const [chairs = [], overseers = []] = holders.map((ofSeat) => ofSeat.map(({ person }) => person));
+  const managers = [...(session.body === "council" ? [] : chairs), ...overseers, ...(opener ? [opener] : [])];
+  const mails = [...chairs, ...managers].map((to) => {
+    const mayManage = managers.some(({ id }) => id === to.id);
+    return buildSilenceMail(session, to, { silence, mayManage, now: clock.now() }, url);
+  });
+  await mailer.send(...mails);
 }

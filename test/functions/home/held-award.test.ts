@@ -62,6 +62,32 @@ it.each([
   expect(await readDraft()).toEqual(expected);
 });
 
+it("links each of two drafts to the award, and lists neither as being drafted", async () => {
+  await start();
+  const after: Nomination = {
+    ...draft,
+    id: anId("n", 2),
+    seasonId: "dot-khac",
+    state: "closed",
+    ending: "decided",
+    decisionNumber: "01/QĐ-LMHTXVN",
+  };
+  const exclusive = buildAwardClaim(after, season, await deps.registry.findOrganisation(organisationId));
+  await deps.nominations.save({ after, events: [], exclusive });
+  await deps.nominations.save({ after: { ...draft, id: anId("n", 3) }, events: [] });
+  for (const [id, other] of [
+    [draft.id, anId("n", 3)],
+    [anId("n", 3), draft.id],
+  ]) {
+    const { html } = parsePage(await showDossier(deps, aSignedInRequest(officer, { params: { id } })));
+    expect(html).toContain(`href="/nominations/${after.id}">Xem khen thưởng đã có`);
+    expect(html).not.toContain(other);
+  }
+  const { text } = parsePage(await listNominations(deps, aSignedInRequest(officer)));
+  expect(text.match(/Đã được tặng, không cần nộp/gu)).toHaveLength(2);
+  expect(text).not.toContain("Đang soạn");
+});
+
 it("gives a writer no task for the drafts of 49 units that have won the flag, within a page's reads", async () => {
   await start();
   const units = Array.from({ length: 50 }, (_, index) => ({

@@ -1,7 +1,6 @@
-// @module-tag full
-
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { dynamoOperation } from "#functions/adapters/dynamodb/dynamo-operation.ts";
+// @module-tag full
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
 import { deliverWebhooks } from "#functions/api/webhooks/call-hooks.ts";
 import { showDesk } from "#functions/desk/board/show-desk.ts";
@@ -11,8 +10,10 @@ import { listSessions } from "#functions/votes/session/view/list-sessions.ts";
 import { showSession } from "#functions/votes/session/view/show-session.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
 import type { MinutesDocument } from "#schemas/documents/minutes-document.ts";
+import { deskSeat } from "#schemas/work/obligation.ts";
 import { startSessionWorkflow } from "#test/functions/votes/session-machine.ts";
 import { agreeTo, voteFixture } from "#test/functions/votes/vote-fixture.ts";
+import { aNominationInStage } from "#test/support/a-nomination.ts";
 import { aBallotRequest, aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
 import { stubDeps } from "#test/support/stub-deps.ts";
@@ -156,6 +157,53 @@ describe("a vote that nobody answers", () => {
     expect(await quietCheckAt(closing)).toMatchObject({ silentVotes: 1 });
     expect(warned()).toHaveLength(4);
     for (const page of [await deskPage(), await sessionPage(chair)]) expect(page).toContain("không có phiếu nào");
+  });
+
+  it.each([[[]], [["an-dak-lak", "an-dak-nong"]]])(
+    "is named again halfway to the closing of an extension (%j voted)",
+    async (voters) => {
+      for (const voter of voters) await deps.cast(voter, agreeTo(1, 2));
+      await quietCheckAt("2022-10-14T01:00:00.000Z");
+      const extension = {
+        by: "desk",
+        at: "2022-10-14T02:00:00.000Z",
+        round: 1,
+        from: closing,
+        to: "2022-10-20T10:00:00.000Z",
+      };
+      await deps.sessions.save({ ...(await deps.loadSession(1)), closesAt: extension.to, extensions: [extension] });
+      const counts = [];
+      for (const time of ["14T02:05", "17T05:55", "17T06:00", "19T06:00"]) {
+        await quietCheckAt(`2022-10-${time}:00.000Z`);
+        counts.push(warned().length);
+      }
+      expect(counts).toEqual([2, 2, 4, 4]);
+    },
+  );
+
+  it("tells the council's chair to ask the desk", async () => {
+    const atCouncil = aNominationInStage(deps.clock.now(), ["council-vote"]);
+    await deps.nominate(3, "dak-lak", { route: atCouncil.route, holder: deskSeat });
+    await deps.open(2, {}, "council");
+    await deps.steps.invite({ sessionId: anId("s", 2), round: 1, taskToken: "token" });
+    await quietCheckAt("2022-10-14T01:00:00.000Z");
+    const asksDesk = async (personId: string) => {
+      const request = { ...(await requestAs(personId)), params: { id: anId("s", 2) } };
+      const mail = warned().find(({ about, to }) => about.includes(anId("s", 2)) && to.personId === personId);
+      const texts = [mail?.text, (await showSession(deps, request)).body, (await listSessions(deps, request)).body];
+      return texts.map((text) => String(text).includes("đề nghị Ban Tổ chức cán bộ gửi thư nhắc"));
+    };
+    expect(await asksDesk("council-1")).toEqual([true, true, true]);
+    expect(await asksDesk("desk")).toEqual([false, false, false]);
+  });
+
+  it("asks its opener for another vote once it has closed, with a link", async () => {
+    await run.advanceTo(closing);
+    const mail = deps.mails.find(({ kind }) => kind === "session-announced");
+    expect(mail?.subject).toContain("chưa có kết quả");
+    expect(mail?.text).toContain("/sessions/new?season=nam-2022&body=cluster&cluster=tay-nguyen");
+    const results = deps.mails.filter(({ kind }) => kind === "session-announced" || kind === "result-told");
+    expect(results.filter(({ text }) => text.includes("không cần làm gì"))).toEqual([]);
   });
 
   it("is at risk, without an alarm, until a quorum has voted", async () => {

@@ -72,7 +72,7 @@ export const buildExtensionMail = (
         { label: messages.extended.after, value: after },
       ]),
       paragraphForRelation(messages.extended.next, relation),
-      ...destinationBlocks(session, destination),
+      ...destinationBlocks(session, destination, relation),
       paragraph(messages.extended.everyone),
     ],
   );

@@ -7,7 +7,7 @@ import { routes } from "#schemas/routes/routes.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { selectCurrentLinks } from "../current-links.rules.ts";
 import { listVisibleSessions } from "../find-session.ts";
-import { listOpenableBodies } from "../session-body.rules.ts";
+import { mayManageSession, listOpenableBodies } from "../session-body.rules.ts";
 import { peekAtQueue } from "../session-nominations.ts";
 import { voteMessages } from "../votes.messages.ts";
 import { SessionsPage, type SeasonSessions } from "./sessions.page.tsx";
@@ -67,8 +67,11 @@ export async function listSessions(
     now,
     year,
     ownVotes,
-    silentVotes: silentVotes.filter(({ sessionId }) =>
-      items.some(({ sessions }) => sessions.some(({ id }) => id === sessionId)),
+    silentVotes: items.flatMap(({ sessions, clusters }) =>
+      silentVotes.flatMap((vote) => {
+        const session = sessions.find(({ id }) => id === vote.sessionId);
+        return session ? [{ ...vote, mayManage: mayManageSession(viewer, session, clusters) }] : [];
+      }),
     ),
     ledClusters: clusters.filter(({ leader }) => findViewerSeat(viewer, ["cluster-voter"], leader)),
     earlierUrl: next && `${routes.sessions()}?after=${next}${year === undefined ? "" : `&year=${year}`}`,

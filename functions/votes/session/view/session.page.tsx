@@ -100,7 +100,13 @@ export const SessionPage = (props: Props) => {
       {session.state === "open" && <Turnout {...props} title={turnout} />}
       <StateNotice {...props} />
       {isOpen && <OwnBallot session={session} isSent={props.isLinkSent === true} />}
-      {props.silence && <SilentVoteNotice silence={props.silence} title={session.title} />}
+      {props.silence && (
+        <SilentVoteNotice
+          silence={props.silence}
+          title={session.title}
+          reader={{ body: session.body, mayManage: props.mayManage === true }}
+        />
+      )}
       <ChangedVoters voterChanges={session.voterChanges} />
       <UndeliveredMailNotice session={session} names={props.unreached} />
       <Deputies session={session} mandates={props.mandates ?? []} />

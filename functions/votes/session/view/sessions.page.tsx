@@ -14,11 +14,10 @@ import {
   sessionDisplayState,
   type SessionDisplayState,
 } from "#schemas/rules/votes/rounds.rules.ts";
-import type { SilentVote } from "#schemas/runtime/operation.ts";
 import { formatDateTime, formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
 import type { SessionSummary } from "#schemas/votes/session.ts";
 import { blocMeetingMessages } from "../../bloc-meeting/bloc-meeting.messages.ts";
-import { SilentVoteNotices } from "../../turnout/silence.page.tsx";
+import { type ListedSilentVote, SilentVoteNotices } from "../../turnout/silence.page.tsx";
 import { blocVoteMessages } from "../bloc-votes.messages.ts";
 import { sessionMessages } from "../sessions.messages.ts";
 import { ownBallotMessages } from "./own-ballot.messages.ts";
@@ -44,7 +43,7 @@ type Props = {
   readonly boxes: readonly BallotBox[];
   /** The open sessions in which the viewer has a ballot. */
   readonly ownVotes?: readonly SessionSummary[];
-  readonly silentVotes?: readonly SilentVote[];
+  readonly silentVotes?: readonly ListedSilentVote[];
   /** This year's clusters that the viewer leads, and whose scoring scale the viewer sets. */
   readonly ledClusters: readonly Cluster[];
   /** URL of the next page, with earlier sessions, if there is one. */

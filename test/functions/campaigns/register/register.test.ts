@@ -45,6 +45,13 @@ describe("registering for a campaign", () => {
     expect(await deps.registry.listPledgeSums(campaign.year)).toEqual([{ allianceId: "lm-kon-tum", pledged: 1 }]);
   });
 
+  it("counts an unsigned pledge among what needs the officer's attention", async () => {
+    const lead = async () => parsePage(await listNominations(deps, aSignedInRequest(signedInAs("hoa")))).text;
+    expect(await lead()).toContain("Có 1 việc cần ông/bà làm tiếp.");
+    await campaign.register("hoa", "htx-po-ko", registrationForm);
+    expect(await lead()).toContain("Không có hồ sơ nào cần ông/bà làm");
+  });
+
   it("links a cooperative to the form from its home page, and allows changes until the deadline", async () => {
     const home = async () => parsePage(await listNominations(deps, aSignedInRequest(signedInAs("hoa"))));
     const registrationPath = `/campaigns/${campaign.year.id}/units/htx-po-ko`;

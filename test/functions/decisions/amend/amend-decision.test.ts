@@ -1,12 +1,12 @@
-// @module-tag full
-
 import { parse } from "node-html-parser";
+// @module-tag full
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { amendDecision } from "#functions/decisions/amend/amend-decision.ts";
 import { startAmendment, type AmendmentInput } from "#functions/decisions/amend/start-amendment.ts";
 import { cancelDecision } from "#functions/decisions/cancel/cancel-decision.ts";
 import { issueDecision } from "#functions/decisions/issue/issue-decision.ts";
 import { publishDecision } from "#functions/decisions/issue/publish-decision.ts";
+import { awardAmendedMail } from "#functions/decisions/record/amendment.mails.ts";
 import { cancelUnsignedDecision } from "#functions/decisions/record/end-decision.ts";
 import { showDecision } from "#functions/decisions/record/show-decision.ts";
 import { verifyDecision } from "#functions/decisions/verify/verify-decision.ts";
@@ -249,6 +249,40 @@ describe("the pages of an amended decision", () => {
       amendedBy: [],
       amends: { act: "revoke", path: `/verify/${original.number}/2022` },
     });
+  });
+
+  it("count only the awards that stand", async () => {
+    const { textContent } = (await openVerifyPage(original)).page;
+    expect(textContent).toContain("1 khen thưởng đã bị thu hồi; 1 khen thưởng vẫn còn hiệu lực.");
+    expect(textContent).toMatch(/Được khen thưởng: 0?1 /u);
+    expect(textContent).not.toContain("Đã bị thu hồi bởi");
+  });
+
+  it("show both names on the pages of a correction and of what it corrects", async () => {
+    const misspelled = await createPublishedDecision(1);
+    const correcting = await completeAmendment(aNameCorrection(misspelled, "HTX Viết Đúng"));
+    for (const decision of [misspelled, correcting])
+      expect((await openVerifyPage(decision)).page.querySelector("tbody")?.textContent).toContain(
+        `HTX Viết Đúng Trước khi sửa: ${misspelled.awardees[0]!.nominee.name}`,
+      );
+  });
+
+  it("are linked from the emails of whoever acts next", async () => {
+    const toDesk = deps.mails.find(({ id }) => id === `decided-${revoking.id}-desk`);
+    expect(toDesk?.text).toContain("Xin liên hệ với từng đơn vị");
+    expect(toDesk?.text).toContain(`/decisions/${revoking.id}`);
+    expect(toDesk?.text).not.toContain("không cần làm gì");
+
+    const correcting = await completeAmendment(aNameCorrection(await createPublishedDecision(1), "HTX Viết Đúng"));
+    const nomination = (await deps.nominations.find(correcting.awardees[0]!.nominationId))!;
+    const toUnit = awardAmendedMail(
+      { nomination, to: signedInAs("hoa").person, publicUrl: deps.publicUrl },
+      correcting,
+      correcting.amends,
+    );
+    expect(toUnit.text).toContain("thành “HTX Viết Đúng”");
+    expect(toUnit.text).toContain(`/nominations/${correcting.awardees[0]!.nominationId}`);
+    expect(toUnit.text).not.toContain("không cần làm gì");
   });
 
   it("are cited in the unit’s nomination list, next to the award’s current status", async () => {

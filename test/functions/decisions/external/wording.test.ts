@@ -137,6 +137,7 @@ it("the email about the publication names the chairman as the approver", async (
 it.each([
   ["unknown-type", "Xin quét tất cả các trang thành một tệp PDF."],
   ["legacy-word", "Xin quét tất cả các trang thành một tệp PDF."],
+  ["damaged", "Tệp bị hỏng, không mở được. Xin quét lại"],
   ["encrypted", "Bỏ mật khẩu"],
 ] as const)("the desk is not advised to send Word or a photo after an upload refused as %s", async (reason, advice) => {
   const office = await deps.approve();

@@ -45,15 +45,15 @@ it("ranks for two flags and two certificates in a bloc of twelve that its allian
   await deps.announce();
 
   const [result] = (await loadSession()).results;
-  expect(result).toMatchObject({ members: 12, present: 10, quorum: 9, quorate: true });
+  expect(result).toMatchObject({ members: 12, present: 10, quorum: 8, quorate: true });
   expect(
     result?.candidates.map(({ agree, disagree, basis, needed, rank }) => [agree, disagree, basis, needed, rank]),
   ).toEqual([
-    [9, 0, 11, 8, 1],
-    [9, 0, 11, 8, 2],
-    [8, 1, 11, 8, 3],
-    [8, 1, 11, 8, 4],
-    [5, 4, 11, 8, undefined],
+    [9, 0, 9, 5, 1],
+    [9, 0, 9, 5, 2],
+    [8, 1, 9, 5, 3],
+    [8, 1, 9, 5, 4],
+    [5, 4, 9, 5, 5],
   ]);
   expect(await blocResults(nominees)).toEqual([
     { rank: 1, award: "FLAG_PROVINCE" },

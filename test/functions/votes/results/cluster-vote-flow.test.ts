@@ -78,7 +78,7 @@ describe("a cluster's vote on flags, end to end, in order", { shuffle: false }, 
     expect(counted).toEqual({ outcome: "final" });
     const { results } = await deps.loadSession(1);
     expect(results[0]?.candidates.map(({ agree, basis, why }) => [agree, basis, why])).toEqual([
-      [2, 4, "below-threshold"],
+      [2, 4, "beyond-quota"],
       [4, 4, "passed"],
       [4, 4, "passed"],
     ]);
@@ -143,7 +143,7 @@ describe("a cluster's vote on flags, end to end, in order", { shuffle: false }, 
           token: `token of ${id(3)}`,
           result: {
             outcome: "not-chosen",
-            reason: "Không đạt: 2/4 phiếu đồng ý, cần ít nhất 3.",
+            reason: "Đủ phiếu (2/4) nhưng xếp thứ 3, ngoài số cờ được đề nghị.",
           },
         },
       ]),
@@ -163,7 +163,7 @@ describe("a cluster's vote on flags, end to end, in order", { shuffle: false }, 
       electorate.map(({ personId }) => personId).toSorted(),
     );
     for (const { text } of resultMails) {
-      expect(text.replaceAll(/\s+/g, " ")).toContain("Không đạt: 2/4 phiếu đồng ý");
+      expect(text.replaceAll(/\s+/g, " ")).toContain("Đủ phiếu (2/4) nhưng xếp thứ 3");
       expect(text).toContain(`https://suyton.example/receipts?session=${anId("s", 1)}\n`);
       expect(text.replace(anId("s", 1), "")).not.toMatch(/[0-9A-Z]{16}/);
     }

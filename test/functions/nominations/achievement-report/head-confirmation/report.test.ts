@@ -1,6 +1,5 @@
-// @module-tag full
-
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+// @module-tag full
 import { inspectFile } from "#functions/adapters/inspection/inspect-file.ts";
 import { recordBounce } from "#functions/jobs/email/record-bounce.ts";
 import { describeNomination } from "#functions/nominations/achievement-report/describe-nomination.ts";
@@ -8,6 +7,7 @@ import { confirmReport } from "#functions/nominations/achievement-report/head-co
 import { manageReportConfirmation } from "#functions/nominations/achievement-report/head-confirmation/manage-report-confirmation.ts";
 import { unitHeadForm } from "#functions/nominations/achievement-report/head-confirmation/unit-head.rules.ts";
 import { scoreSelf } from "#functions/nominations/scores/score-self.ts";
+import { submitNomination } from "#functions/nominations/submit/submit-nomination.ts";
 import { collectFiles } from "#functions/tracking/draft/collect-files.ts";
 import { showDossier } from "#functions/tracking/show-dossier.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
@@ -97,6 +97,16 @@ it("generates the letter from the merit line alone, if the unit uploaded its rep
     "Tờ trình.pdf",
     "achievement-report.pdf",
   ]);
+});
+
+it("does not call the papers missing while the head has yet to confirm them", async () => {
+  const before = (await deps.nominations.find(id))!;
+  await deps.nominations.save({ before, after: before, events: [], files: [anAcceptedFile(id, "achievement-report")] });
+  await callPage(describeNomination, { part: "merit", next: "report", merit: "Liên kết 45 hộ nuôi ong" });
+  await callPage(manageReportConfirmation, director);
+  const { text } = await callPage(submitNomination);
+  expect(text).toMatch(/đang chờ người đứng đầu đơn vị xác nhận:\s*Tờ trình/u);
+  expect(text).not.toMatch(/còn thiếu:\s*Tờ trình/u);
 });
 
 it("refuses to email another head for a unit that is not admitted yet", () => {
