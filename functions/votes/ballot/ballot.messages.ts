@@ -27,7 +27,7 @@ export const ballotMessages = defineMessages({
     reason: "Lý do trả lại",
     reasonHint:
       "Đơn vị chỉ nhận lý do này, không kèm tên ông/bà, nếu hồ sơ không đạt và từ một phần ba số thành viên chọn “Trả lại hồ sơ”.",
-    askNow: "Cần bổ sung ngay, xin gửi đề nghị bổ sung và chưa bỏ phiếu.",
+    askNow: "Cần bổ sung ngay, xin gửi đề nghị cho đơn vị và chưa bỏ phiếu.",
     asksForMore:
       "Hồ sơ chỉ được trả lại sau khi kiểm phiếu, nếu không đạt và từ một phần ba số thành viên chọn “Trả lại hồ sơ”.",
     dossier: "Đọc hồ sơ",

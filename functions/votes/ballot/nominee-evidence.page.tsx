@@ -60,21 +60,21 @@ export const NomineeEvidence = (props: NomineeProps & { readonly isFolded: boole
         </p>
       )}
       {hasPane && (
-        <p class="action wide-only">
-          <a href={`${url}?framed`} target={paneName}>
+        <p class={isFolded ? "action row-acts" : "action wide-only"}>
+          <a class="wide-only" href={`${url}?framed`} target={paneName}>
             {messages.showBeside}
             <span class="hidden"> – {name}</span>
           </a>
-        </p>
-      )}
-      {isFolded && (
-        <p class="action row-acts">
-          <a class="narrow-only" href={url} target="_blank">
-            {messages.dossier}
-          </a>
-          <a href={requestsUrl(pageContext, candidate)} target="_blank">
-            {requestMessages[language].title}
-          </a>
+          {isFolded && (
+            <>
+              <a class="narrow-only" href={url} target="_blank">
+                {messages.dossier}
+              </a>
+              <a href={requestsUrl(pageContext, candidate)} target="_blank">
+                {requestMessages[language].title}
+              </a>
+            </>
+          )}
         </p>
       )}
     </>
