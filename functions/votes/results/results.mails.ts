@@ -4,6 +4,7 @@ import { shortAwardName } from "#schemas/catalogue/awards.ts";
 import { sessionRules } from "#schemas/catalogue/votes/session-rules.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { withCurrentHolders } from "#schemas/rules/votes/current-voters.rules.ts";
 import { addSeconds, toLocalDate, formatLongDate } from "#schemas/values/dates.ts";
 import type { Session } from "#schemas/votes/session.ts";
 import { sessionFactsBlock, buildSessionMail, type SessionMailRecipient } from "../session/session.mails.ts";
@@ -46,7 +47,17 @@ const formatSubject = (session: Session): string =>
 const needsNewSession = (session: Session): boolean =>
   finalResults(session).some(({ outcome, why }) => outcome === "waiting" && why !== "frozen");
 
-function askForNewSession({ seasonId, body, clusterId }: Session, publicUrl: string): MailBlock[] {
+/** The desk may open a cluster's vote only while its leader is late, so the leader is asked whoever opened this one. */
+function isOrganiser(session: Session, { personId }: SessionMailRecipient): boolean {
+  const { leader, allianceId, openedBy } = session;
+  if (!leader || allianceId !== undefined) return personId === openedBy;
+  const { electorate } = withCurrentHolders(session);
+  return electorate.some((voter) => voter.personId === personId && voter.organisationId === leader.organisationId);
+}
+
+function newSessionBlocks(session: Session, to: SessionMailRecipient, publicUrl: string): MailBlock[] {
+  if (!isOrganiser(session, to)) return [paragraph(messages.mayBeInvited)];
+  const { seasonId, body, clusterId } = session;
   const query = new URLSearchParams({ season: seasonId, body, ...(clusterId !== undefined && { cluster: clusterId }) });
   const url = `${publicUrl}${routes.newSession()}?${query.toString()}`;
   return [paragraph(messages.openAgain), { kind: "button", label: messages.openButton, url }];
@@ -54,7 +65,6 @@ function askForNewSession({ seasonId, body, clusterId }: Session, publicUrl: str
 
 /** Builds the result email for the person who opened the session. */
 export function buildOpenerResultMail(session: Session, to: SessionMailRecipient, publicUrl: string): Mail {
-  const isAsked = needsNewSession(session);
   const hasWinners = session.body === "council" && finalResults(session).some(({ outcome }) => outcome === "chosen");
   const mail = buildSessionMail(
     session,
@@ -66,14 +76,13 @@ export function buildOpenerResultMail(session: Session, to: SessionMailRecipient
       paragraph(messages.intro),
       sessionFactsBlock(session),
       buildResultList(session),
-      ...(isAsked ? askForNewSession(session, publicUrl) : []),
+      ...(needsNewSession(session) ? newSessionBlocks(session, to, publicUrl) : []),
       { kind: "button", label: messages.button, url: `${publicUrl}${routes.session(session.id)}` },
       paragraph(messages.next),
       ...(hasWinners ? [paragraph(`${messages.afterCouncil} ${publicUrl}${routes.home()}`)] : []),
     ],
   );
-  // A long digest keeps only the summary.
-  return { ...mail, mayWait: true, summary: (isAsked ? `${messages.openAgain} ` : "") + formatSummary(session) };
+  return { ...mail, mayWait: true, summary: formatSummary(session, to) };
 }
 
 /**
@@ -98,13 +107,13 @@ export const buildVoterResultMail = (
       paragraph(messages.voterIntro),
       sessionFactsBlock(session),
       buildResultList(session),
-      ...(needsNewSession(session) ? [paragraph(messages.mayBeInvited)] : []),
+      ...(needsNewSession(session) ? newSessionBlocks(session, to, publicUrl) : []),
       paragraph(messages.check),
       { kind: "button", label: messages.checkButton, url },
       ...(hasLiveLink ? [paragraph(messages.linkValidity(formatLongDate(toLocalDate(linksExpireAt), "vi")))] : []),
     ],
   );
-  return { ...mail, mayWait: true, summary: formatSummary(session) };
+  return { ...mail, mayWait: true, summary: formatSummary(session, to) };
 };
 
 /** The totals per award, and the first of those who were not chosen. Without a quorum, only that. */
@@ -121,7 +130,9 @@ function summariseResults(session: Session): [totals: string[], names: string[]]
   return [totals, [...abridgeList(others, "vi")]];
 }
 
-const formatSummary = (session: Session): string =>
+/** A long digest keeps only this, so it repeats what the reader must do. */
+const formatSummary = (session: Session, to: SessionMailRecipient): string =>
+  (needsNewSession(session) && isOrganiser(session, to) ? `${messages.openAgain} ` : "") +
   summariseResults(session)
     .map((part) => part.join(" "))
     .join("\n")
@@ -156,7 +167,7 @@ export const buildSessionCancelledMail = (session: Session, to: SessionMailRecip
       paragraph(intro),
       sessionFactsBlock(session, [{ label: reason, value: session.cancelled?.reason ?? "" }]),
       paragraph(secrecyNote),
-      ...(to.personId === session.openedBy ? askForNewSession(session, publicUrl) : [paragraph(messages.mayBeInvited)]),
+      ...newSessionBlocks(session, to, publicUrl),
       { kind: "button", label: see, url: `${publicUrl}${routes.session(session.id)}` },
     ],
   );

@@ -197,12 +197,27 @@ describe("a vote that nobody answers", () => {
     expect(await asksDesk("desk")).toEqual([false, false, false]);
   });
 
-  it("asks its opener for another vote once it has closed, with a link", async () => {
+  it("asks the desk for another council vote once it has closed", async () => {
+    const { route } = aNominationInStage(deps.clock.now(), ["council-vote"]);
+    await deps.nominate(3, "dak-lak", { route, holder: deskSeat });
+    await deps.open(2, {}, "council");
+    const sessionId = anId("s", 2);
+    await deps.steps.invite({ sessionId, round: 1, taskToken: "token" });
+    deps.setNow(closing);
+    await deps.steps.tally({ sessionId, round: 1 });
+    await deps.steps.announce({ sessionId });
+    const asked = deps.mails.filter(({ text }) => text.includes("/sessions/new?season=nam-2022&body=council"));
+    expect(asked.map(({ to }) => to.personId)).toEqual(["desk"]);
+  });
+
+  it("asks only the leader for another vote once it has closed, with a link", async () => {
     await run.advanceTo(closing);
-    const mail = deps.mails.find(({ kind }) => kind === "session-announced");
-    expect(mail?.subject).toContain("chưa có kết quả");
-    expect(mail?.text).toContain("/sessions/new?season=nam-2022&body=cluster&cluster=tay-nguyen");
     const results = deps.mails.filter(({ kind }) => kind === "session-announced" || kind === "result-told");
+    const asked = results.filter(({ text }) =>
+      text.includes("/sessions/new?season=nam-2022&body=cluster&cluster=tay-nguyen"),
+    );
+    expect(asked.map(({ to }) => to.personId)).toEqual(["an-lam-dong"]);
+    expect(asked[0]?.subject).toContain("chưa có kết quả");
     expect(results.filter(({ text }) => text.includes("không cần làm gì"))).toEqual([]);
   });
 
