@@ -57,7 +57,7 @@ export async function seedBrowserProvince(host: SeasonHost): Promise<ProvinceRec
   };
 }
 
-const loadProvince = (host: SeasonHost) =>
+export const loadProvince = (host: SeasonHost) =>
   host.invoke("LoadRegistry", {
     organisations: units.map(({ id, name }) => ({
       id,

@@ -96,6 +96,13 @@ describe("a paper pledge", () => {
     expect((await register("lan", paperForm)).status).toBe(303);
   });
 
+  it("sends the reviewer to the administrator after the deadline, and not to her own office", async () => {
+    const { register } = await setUp("htx-kon-tum");
+    deps.setNow("2022-03-10T02:00:00.000Z");
+    for (const { text } of [await register("lan"), parsePage(await showRegistered(deps, visitProvince("lan")))])
+      expect(text).toMatch(/người quản trị cho (đơn vị )?đăng ký muộn/u);
+  });
+
   it.each([
     ["on the national system", visitNational, "lan", "htx-kon-tum"],
     ["from another province's reviewer", visitProvince, "binh", "htx-kon-tum"],
