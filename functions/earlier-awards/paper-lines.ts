@@ -1,6 +1,6 @@
 import { findAllianceManagerSeat } from "#functions/platform/pure/permissions.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import { isVoided } from "#schemas/earlier-awards/earlier-award.rules.ts";
+import { isOpenEntry, isVoided } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import type { Id } from "#schemas/primitives.ts";
 import { labelLine } from "#schemas/rules/registry/namesakes.rules.ts";
@@ -91,12 +91,9 @@ export async function loadPaperLines(
 ): Promise<PaperLine[]> {
   if (!findAllianceManagerSeat(viewer, allianceId)) return [];
   if (entry.corrects) {
-    const lines = isVoided(entry) ? [] : await loadUncorrectedLines(deps, entry);
-    return describeLines(
-      deps,
-      viewer,
-      lines.map((one) => one.entry),
-    );
+    const lines = isVoided(entry) ? [] : (await loadUncorrectedLines(deps, entry)).map((line) => line.entry);
+    // A voided line will be left out, and is only mentioned afterwards.
+    return describeLines(deps, viewer, isOpenEntry(entry) ? lines.filter((line) => !isVoided(line)) : lines);
   }
   const isConcerned = entry.state === "waiting" || entry.answered?.by.id === viewer.person.id;
   return describeLines(deps, viewer, isConcerned ? await loadWaitingTogether(deps, entry) : []);

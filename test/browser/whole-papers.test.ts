@@ -3,10 +3,11 @@
 import { readFileSync } from "node:fs";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { signedInBrowser } from "#infra/scenarios/demo/browser.ts";
+import { createBrowser, signedInBrowser } from "#infra/scenarios/demo/browser.ts";
 import { demoUsers } from "#infra/scenarios/demo/demo-users.ts";
+import { draftNomination, submitNomination, uploadAndWaitForChecks } from "#infra/scenarios/demo/steps/nominate.ts";
 import { commendByList, postForm, sendProposal, submitSampleDossier } from "#infra/scenarios/demo/steps/province.ts";
-import { reviewByMail } from "#infra/scenarios/demo/steps/reviews.ts";
+import { reviewByMail, waitForReviewPath } from "#infra/scenarios/demo/steps/reviews.ts";
 import { createSampleScan, recordAnswer } from "#infra/scenarios/demo/steps/submission.ts";
 import type { AwardCode } from "#schemas/catalogue/awards.ts";
 import { type SeasonHost, startSeasonHost } from "#test/journeys/season-host.ts";
@@ -26,7 +27,10 @@ beforeAll(async () => {
   await postForm(office, "/province/seasons", "awards", { name: "Năm 2022" });
   const { forms } = await office.open(`/registry/clusters/2022/${bloc}/scale`);
   const bytes = readFileSync("infra/scenarios/demo/data/scores/scale.csv");
-  await office.upload(forms.findLast(({ multipart }) => multipart)!, { fileName: "a.csv", mediaType: "text/csv", bytes });
+  await office.upload(
+    forms.findLast(({ multipart }) => multipart)!,
+    { fileName: "a.csv", mediaType: "text/csv", bytes },
+  );
 });
 afterAll(async () => {
   await browser.close();
@@ -51,11 +55,8 @@ function watchForms(page: Page) {
 }
 
 async function appraise(award: AwardCode, name: string) {
-  const id = await submitSampleDossier(host.url, season, award, {
-    name,
-    officer: leader,
-    person: { name, position: "Kế toán" },
-  });
+  const nominee = { name, officer: leader, person: { name, position: "Kế toán" }, merit: "Làm tốt" };
+  const id = await submitSampleDossier(host.url, season, award, nominee);
   await reviewByMail(host.url, reviewer, name, { answer: "approve" });
   return id;
 }
@@ -104,7 +105,10 @@ it("lets the administrator correct 614 to 641, and the only reviewer confirm, in
     const { page } = visit;
     const { watched, check, press } = watchForms(page);
     await page.goto("/earlier-awards");
-    await page.locator("tr", { hasText: as === reviewer ? "641/" : "614/" }).getByRole("link").click();
+    await page
+      .locator("tr", { hasText: as === reviewer ? "641/" : "614/" })
+      .getByRole("link")
+      .click();
     await page.waitForURL(/earlier-awards\/e-/u);
     if (as === reviewer) {
       await page.getByLabel("Tôi đã đối chiếu").check();
@@ -137,4 +141,14 @@ it("gives one award to an appraised applicant whom a list names", async () => {
   expect((await office.open(`/nominations/${id}`)).text).toContain("Được tặng Giấy khen");
   expect((await office.open("/awards?year=2022")).text.match(/Trần Thị Én/gu)).toHaveLength(1);
   expect(await host.invoke("VerifyRecord", { asked: id })).toMatchObject({ outcome: "fits" });
+});
+
+it("asks the appraiser of one scan to check that each paper is in it", async () => {
+  const nominee = { name: "Sáu", officer: demoUsers.administrator, unit: "ca-mau-4", earlierAwards: "", files: [] };
+  const id = await draftNomination(host.url, { ...nominee, season, award: "MERIT_PROVINCE", achievements: "Làm tốt" });
+  const scan = { slot: "whole-dossier", ...(await createSampleScan("Hồ sơ")) } as const;
+  await uploadAndWaitForChecks(host.url, id, nominee.officer, [scan]);
+  await submitNomination(host.url, id, nominee.officer);
+  const review = await createBrowser(host.url).open(await waitForReviewPath(host.url, reviewer, "U Minh"));
+  expect(review.text).toContain("Xin kiểm tra có đủ: Tờ trình; Báo cáo thành tích; Biên bản");
 });

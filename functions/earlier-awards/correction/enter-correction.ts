@@ -46,7 +46,7 @@ export function enterCorrection(deps: CorrectionDeps, request: CorrectionRequest
     const others = await describeLines(
       deps,
       judge,
-      citing.map(({ entry }) => entry),
+      citing.map(({ entry }) => entry).filter((entry) => !isVoided(entry)),
     );
     const shown = { submission, line, others, isPaperOnly: right === "paper" };
     return serveForm(request, {

@@ -182,7 +182,8 @@ const assistedScene: Scene = (world, chooser) => {
 /** A reviewer enters a paper dossier, which somebody else must appraise. */
 const paperScene: Scene = (world, chooser) => {
   const { season, units, reviewer } = pickProvince(world, chooser, "MERIT_PROVINCE");
-  const move = nominate(chooser, units[0]?.id ?? "", season, "MERIT_PROVINCE");
+  const unit = units.find(({ id }) => !hasNomination(world, id, season, "MERIT_PROVINCE")) ?? units[0];
+  const move = nominate(chooser, unit?.id ?? "", season, "MERIT_PROVINCE");
   return move.move === "nominate" ? [[{ ...move, writer: reviewer }]] : [];
 };
 

@@ -145,6 +145,7 @@ describe("a correction of a whole paper", () => {
     await act(admin, paper.entryIds[1]!, "refuse");
     await paper.send(lan, { name: "Lê Chính", number: "614/QĐ" }, 2);
     const id = await paper.send(lan);
+    expect((await readEntry(admin, id)).text).not.toContain("Lê Bảy");
     await act(admin, id, "confirm");
     expect(await paper.listNumbers()).toEqual([641, 614, 614, 641, 641]);
     expect((await readEntry(admin, id)).text).toMatch(/Còn 2 tên vẫn ghi số, ngày cũ.*Lê Bảy.*Lê Chín/u);
@@ -185,7 +186,7 @@ describe("the recorder of a waiting line", () => {
   // The correction of one's own case shows that its author could not have confirmed the line.
   const names = ["Lê Bảy", mai.person.name];
   const employMai = async () => {
-    const seat = { ...mai.seats[0]!, role: "officer", organisationId: unitOf(mai.person.name) } as const;
+    const seat = { ...mai.seats[0], role: "officer", organisationId: unitOf(mai.person.name) } as const;
     await deps.importRegistryFile({ ...secondReviewerFile, roles: [...secondReviewerFile.roles, seat] });
   };
 

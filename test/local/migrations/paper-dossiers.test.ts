@@ -41,7 +41,9 @@ async function expectToBeProposed(id: string, nominee: string, reviewer: string,
 
 it("finishes a paper dossier that format 11 returned to its writer", async () => {
   const id = "n-a8hv74fzm73x4o9s";
-  await uploadAndWaitForChecks(host.url, id, first, [{ slot: "minutes", ...(await createSampleScan("Biên bản đã ký")) }]);
+  await uploadAndWaitForChecks(host.url, id, first, [
+    { slot: "minutes", ...(await createSampleScan("Biên bản đã ký")) },
+  ]);
   await submitNomination(host.url, id, first, "again");
   await expectToBeProposed(id, "H Bia Niê", second, "71");
 });

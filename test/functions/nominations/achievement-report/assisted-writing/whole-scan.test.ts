@@ -117,6 +117,15 @@ describe("the writer's final check", () => {
     expect([page.status, page.text]).toEqual([409, expect.stringContaining("Hồ sơ vừa thay đổi")]);
   });
 
+  it("waits for a scan that is being checked, and calls nothing missing", async () => {
+    await office.start(lan);
+    await office.edit(lan, { part: "merit", merit: "Doanh thu 2 tỷ" });
+    office.deps.uploadInbox.add(`incoming/${office.id}/whole-dossier/f-1123456789abcdef`, "ho-so.pdf");
+    const page = await check();
+    expect(page.text).not.toContain("Chưa nộp được");
+    expect([page.hidden("seen"), page.text]).toEqual(["", expect.stringContaining("Khi tệp kiểm tra xong")]);
+  });
+
   it("is where a returned dossier leads while its declaration is open", async () => {
     await submitFromScan();
     await office.giveBack(mai);
