@@ -54,6 +54,7 @@ it("brings the minutes that a bloc's leader signed after its ballot into the bun
   await preloadPageChecks(page);
   await signInAs(page.context(), host.url, leader);
   await page.goto(`/sessions/${sessionId}`);
+  await page.locator(".actions summary").click();
   await page.getByRole("link", { name: "Ký và gửi biên bản" }).click();
   const upload = async (name: string, buffer: Buffer, shown: string) => {
     await page.waitForLoadState();

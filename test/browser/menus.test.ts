@@ -39,7 +39,7 @@ it.each(["vi", "en"] as const)("keeps the header in one row and in the window, i
   await preloadPageChecks(page);
   for (const roles of [[], ["officer"], ["desk"], ["reviewer", "cluster-voter"], manySeats] as const) {
     await openHeader(page, language, roles);
-    for (const width of [320, 360, 960, 1280]) {
+    for (const width of [320, 360, 1119, 1120, 1280]) {
       await page.setViewportSize({ width, height: 800 });
       const problems = await page.evaluate("[...headerProblems(), ...layoutProblems()]");
       expect.soft(problems, `${roles.join()} at ${width} px`).toEqual([]);
