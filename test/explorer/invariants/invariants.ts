@@ -10,6 +10,7 @@ import { watchEmails } from "./emails.ts";
 import { checkEndings } from "./endings.ts";
 import { watchErrors } from "./errors.ts";
 import { checkPrintedNames } from "./names.ts";
+import { checkLostAwards, watchLostTasks } from "./notices.ts";
 import { watchPlaces } from "./places.ts";
 import { checkOpenQuestions } from "./requests.ts";
 import { watchScores } from "./scores.ts";
@@ -44,6 +45,7 @@ export function watchInvariants(world: World) {
   const { host, records } = world;
   const checkEmails = watchEmails(world);
   const checkConfirmations = watchConfirmations(world);
+  const checkLostTasks = watchLostTasks(world);
   const checkPlaces = watchPlaces(world);
   const checkScores = watchScores(world);
   const checkDocuments = watchDocuments(world);
@@ -59,7 +61,7 @@ export function watchInvariants(world: World) {
       const changes = await records.refresh(host);
       for (const change of changes) {
         const { kind, after } = change;
-        if (kind === "mail" || kind === "stall") continue;
+        if (kind === "mail" || kind === "stage" || kind === "stall") continue;
         touched.push(...listNames(change));
         if (kind === "nomination" || kind === "session" || kind === "decision") changedInStep.add(after.id);
       }
@@ -70,6 +72,8 @@ export function watchInvariants(world: World) {
       checkDuplicates(world, changes);
       checkPrintedNames(world, changes);
       checkConfirmations(changes, actorId);
+      checkLostTasks(changes, actorId);
+      checkLostAwards(world, changes, actorId);
       checkPlaces(changes, await checkEmails(changes));
       await checkScores(changes);
     },

@@ -50,7 +50,7 @@ export async function nominate(play: Play, move: Extract<Move, { move: "nominate
   return id;
 }
 
-/** Lists the ids of those who may write or compare a paper dossier. */
+/** Lists the ids of those who may write or compare a paper dossier. Reviewers come last, because a writer cannot appraise. */
 function listOffice(world: World, { writing, allianceId, seasonId, award }: Nomination): string[] {
   const isOwnSeason = world.records.find("season", seasonId)?.allianceId !== undefined;
   if (!writing || !isOwnSeason || award === "COMMENDATION") return [];
@@ -59,7 +59,26 @@ function listOffice(world: World, { writing, allianceId, seasonId, award }: Nomi
       ({ role, organisationId }) =>
         ["administrator", "desk"].includes(role) || (role === "reviewer" && organisationId === allianceId),
     )
-    .map(({ personId }) => personId);
+    .toSorted((one, other) => Number(one.role === "reviewer") - Number(other.role === "reviewer"))
+    .map(({ personId }) => personId)
+    .filter((personId) => personId !== world.setbacks.gone?.id);
+}
+
+/** If a paper dossier's writer has left, the first of the office who may takes it over. */
+async function findOrReplaceWriter(play: Play, { id, writing }: Nomination, office: readonly string[]) {
+  const { world } = play;
+  if (!writing) return undefined;
+  if (office.includes(writing.personId)) return findPerson(world, writing.personId);
+  for (const personId of office) {
+    const person = findPerson(world, personId);
+    const browser = person && (await world.browsers.signIn(person));
+    const page = await browser?.open(`/nominations/${id}`);
+    if (!browser || !page?.main.querySelector("[name=takeOver]")) continue;
+    const fields = { takeOver: [writing.personId] };
+    await walk(play, browser, page, { goal: "/nominations/{id}/confirm", fields, isDutiful: true, sending: "once" });
+    return person;
+  }
+  return undefined;
 }
 
 /** Declares a copy of the signed papers, if the person's page offers that. */
@@ -77,15 +96,12 @@ async function declareCopy(play: Play, id: string, personId: string) {
 export async function completeDossier(play: Play, id: string, isSubmitted: boolean) {
   const { world } = play;
   const nomination = world.records.find("nomination", id);
-  const office = nomination ? listOffice(world, nomination) : [];
-  // If the writer has left, the unit's officer finishes the dossier.
-  const writer = findPerson(
-    world,
-    office.find((personId) => personId === nomination?.writing?.personId),
-  );
-  const officer = writer ?? findPerson(world, `officer@${nomination?.ownerId}`);
+  if (!nomination || !["draft", "returned"].includes(nomination.state)) return;
+  const office = listOffice(world, nomination);
+  const writer = await findOrReplaceWriter(play, nomination, office);
+  const officer = writer ?? findPerson(world, `officer@${nomination.ownerId}`);
   const browser = officer && (await world.browsers.signIn(officer));
-  if (!nomination || !browser || !["draft", "returned"].includes(nomination.state)) return;
+  if (!browser) return;
   const { award, state, returnReasons, visit, scoreSheet } = nomination;
   world.tell(`as ${officer.email}, complete ${isSubmitted ? "and submit " : ""}/nominations/${id}`);
   const fillIn = async (part: string, fields = {}) => {

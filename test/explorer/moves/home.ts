@@ -10,7 +10,16 @@ export type Task = {
 };
 
 /** Always on offer, so they would crowd out the work that waits. */
-export const standingKinds = new Set(["season", "pledge", "setup", "missedDraft", "missedSeason", "pendingSubmission"]);
+export const standingKinds = new Set([
+  "season",
+  "pledge",
+  "setup",
+  "missedDraft",
+  "missedSeason",
+  "pendingSubmission",
+  "unofferedDraft",
+  "endedUnitDraft",
+]);
 
 /** Longest first, because one heading can begin with another. */
 const headings = Object.entries(workLabels.vi)

@@ -32,12 +32,16 @@ export function* loseHolder(world: World, chooser: Chooser): Generator<Move> {
   const proposer = ["administrator", "chairman", "council-chair"]
     .flatMap((wanted) => currentRoles(world).filter(({ role }) => role === wanted))
     .find(({ personId }) => personId !== gone.id);
-  // A head can propose only an administrator, who must then propose the rest.
-  for (const { role, organisationId } of proposer?.role === "administrator" ? seats : seats.filter(isAdministrator))
-    yield send(proposer?.personId, `/registry/roles/${organisationId}/${role}`, {
-      from: [gone.id],
-      email: [successor.email],
-      name: [successor.name],
+  const named = { email: [successor.email], name: [successor.name] };
+  if (proposer?.role === "administrator")
+    for (const { role, organisationId } of seats)
+      yield send(proposer.personId, `/registry/roles/${organisationId}/${role}`, { from: [gone.id], ...named });
+  // A head cannot hand a seat over, and can only propose a further administrator.
+  else if (seats.some(isAdministrator))
+    yield send(proposer?.personId, `/registry/organisations/${national}/people`, {
+      ...named,
+      role: ["administrator"],
+      reason: ["Quản trị viên đã nghỉ việc (mẫu)."],
     });
 }
 

@@ -11,7 +11,7 @@ import type { MailRecord } from "#schemas/messaging/mail.ts";
 import type { NominationEvent } from "#schemas/nominations/event.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { ScoringScale } from "#schemas/nominations/scale.ts";
-import type { Stall } from "#schemas/nominations/stage.ts";
+import type { Stall, StageRecord } from "#schemas/nominations/stage.ts";
 import type * as registry from "#schemas/registry/registry.ts";
 import type { Proposal } from "#schemas/registry/seat-change.ts";
 import type { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
@@ -40,6 +40,7 @@ export type Stored = {
   session: Session;
   /** A session's voters, nominees or results. */
   part: { PK: string; of: string; round?: number; things: string };
+  stage: StageRecord;
   stall: { stall?: Stall };
   submission: ProvinceSubmission;
 };
@@ -66,6 +67,7 @@ const keyPatterns: Record<Kind, RegExp> = {
   scale: /^SCALES#/,
   season: /^SEASON#\S+ SEASON$/,
   session: /^SESSION#\S+ SESSION$/,
+  stage: /^NOMINATION#\S+ STAGE#/,
   stall: /^NOMINATION#\S+ STALL$/,
   submission: /^SUBMISSION#\S+ SUBMISSION$/,
 };
