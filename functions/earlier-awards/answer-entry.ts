@@ -4,6 +4,7 @@ import { discardUpload, loadUploadStatus } from "#functions/nominations/document
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { Forbidden, InvalidInput, StaleWrite } from "#functions/platform/pure/errors.ts";
+import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import { htmlReply, type Reply, seeOther } from "#functions/platform/reply.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
@@ -11,10 +12,11 @@ import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { loadAsked } from "#functions/who-may-act/asked/load-asked.ts";
 import { loadPeopleWho } from "#functions/who-may-act/load-people-who.ts";
 import { loadJudge } from "#functions/who-may-act/own-case.ts";
-import { listScanPages } from "#schemas/earlier-awards/earlier-award.rules.ts";
+import { listScanPages, isVoided } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
-import type { Person } from "#schemas/registry/registry.ts";
+import type { Person, Seat } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { toLocalDate } from "#schemas/values/dates.ts";
 import { confirmOthersOfAnswer } from "./confirm-together.ts";
 import { prepareCorrection } from "./correction/confirm-correction.ts";
 import { earlierAwardWork } from "./earlier-award-work.rules.ts";
@@ -157,13 +159,19 @@ async function listConfirmers(deps: AnswerDeps, scope: UnitScope, entry: Earlier
   return work ? (await loadAsked(deps, work)).responsible.map(({ person }) => person) : [];
 }
 
-/** Loads the people who entered and sent an entry, if they can still see it. */
-const listAuthors = (
-  deps: AnswerDeps,
-  scope: UnitScope,
-  { entered, sent = entered }: EarlierAward,
-): Promise<Person[]> =>
-  loadPeopleWho(deps, [entered.by.id, sent.by.id], (one) => findEntrySeat(one, scope) !== undefined);
+/** Loads the people who entered and sent an entry. If they have left, their successors hear that it is lost. */
+async function listAuthors(deps: AnswerDeps, scope: UnitScope, entry: EarlierAward): Promise<Person[]> {
+  const { entered, sent = entered, source, corrects } = entry;
+  const mayOpen = (viewer: Viewer) => findEntrySeat(viewer, scope) !== undefined;
+  const authors = await loadPeopleWho(deps, [entered.by.id, sent.by.id], mayOpen);
+  if (authors.length > 0 || !isVoided(entry)) return authors;
+  // The office records a grantor's answer and its corrections, and a unit declares its own awards.
+  const seat: Seat =
+    (source ?? corrects) && scope.allianceId !== undefined
+      ? { role: "reviewer", organisationId: scope.allianceId }
+      : { role: "officer", organisationId: scope.unit.id };
+  return (await deps.registry.listSeatHolders(seat, toLocalDate(deps.clock.now()))).map(({ person }) => person);
+}
 
 export const handler = page({
   name: "answer-entry",

@@ -1,3 +1,5 @@
+import { grantVoidedMail } from "#functions/nominations/dossier/notices.mails.ts";
+import { buildAuthorNotices } from "#functions/nominations/dossier/recipients.ts";
 import { saveEdit } from "#functions/nominations/lifecycle/save-nomination.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Deps } from "#functions/ports/deps.ts";
@@ -5,12 +7,13 @@ import { isVoided } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import { listGrantedEntries } from "#schemas/submissions/submission-answer.ts";
 
-/** Marks the nomination whose recorded grant was refused or withdrawn, for its lists. Idempotent. */
+/** Marks the nomination whose recorded grant was refused or withdrawn, and tells its authors. Idempotent. */
 export async function markVoidedGrant(
-  deps: Pick<Deps, "earlierAwards" | "nominations" | "submissions">,
+  deps: Pick<Deps, "clock" | "earlierAwards" | "mailer" | "nominations" | "publicUrl" | "registry" | "submissions">,
   entry: EarlierAward,
 ): Promise<void> {
-  if (!entry.source || !isVoided(entry)) return;
+  const voided = entry.withdrawn ?? entry.answered;
+  if (!entry.source || !isVoided(entry) || !voided) return;
   const { submissionId, answerId } = entry.source;
   const [submission, answer] = await Promise.all([
     deps.submissions.find(submissionId),
@@ -24,6 +27,9 @@ export async function markVoidedGrant(
     if (before?.provinceSubmission?.id !== submissionId || before.voidedGrantId) return;
     // Read after the nomination, whose version then guards against a correction in between.
     if ((await deps.earlierAwards.find(entry.id))?.replacedBy !== undefined) return;
-    await saveEdit(deps, { before, after: { ...before, voidedGrantId: entry.id }, events: [] });
+    const act = { ...voided, name: voided.by.name };
+    const mails = await buildAuthorNotices(deps, before, voided.by.id, (to) => grantVoidedMail(to, entry.id, act));
+    await saveEdit(deps, { before, after: { ...before, voidedGrantId: entry.id }, events: [], mails });
+    await deps.mailer.sendQueued(...mails);
   });
 }

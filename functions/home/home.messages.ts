@@ -10,7 +10,7 @@ export const taskMessages = defineMessages({
     passedOn: "Chuyển đến ông/bà vì nơi giữ trước không trả lời.",
     unheld: "Chuyển đến ông/bà vì nơi phụ trách không có ai khác được làm việc này.",
     standIn: (until: string) => `Ông/bà đang làm thay một người vắng mặt, đến hết ${until}.`,
-    duringIntake: (day: string) => `Chưa cần làm ngay: đợt xét còn nhận hồ sơ đến hết ngày ${day}.`,
+    duringIntake: "Chưa cần làm ngay.",
     allowMorePlaces: "Tăng số suất của đợt xét",
     refuseWithoutBloc: (name: string) => `Nếu không xếp được vào khối nào: không khen thưởng ${name}`,
     secondPerson:
@@ -72,7 +72,7 @@ export const taskMessages = defineMessages({
     passedOn: "Passed to you because its holder did not answer.",
     unheld: "Passed to you because the office in charge has nobody else who may do it.",
     standIn: (until) => `You are standing in for someone until ${until}.`,
-    duringIntake: (day) => `This can wait: the season takes dossiers until the end of ${day}.`,
+    duringIntake: "This can wait.",
     allowMorePlaces: "Allow more places in the season",
     refuseWithoutBloc: (name) => `If no bloc can take it: refuse ${name}`,
     secondPerson:

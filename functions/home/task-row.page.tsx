@@ -5,6 +5,7 @@ import { PhoneLink } from "#functions/platform/components/phone-link.tsx";
 import { StateTag } from "#functions/platform/components/state-tag.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { uiMessages } from "#functions/platform/messages/ui.messages.ts";
+import { describeIntake } from "#functions/votes/session/early/early-vote.messages.ts";
 import { workLabels } from "#functions/who-may-act/asked/kinds.messages.ts";
 import type { TaskRow } from "#functions/who-may-act/asked/task.rules.ts";
 import { rowGroup, rowSubjects, rowTitle } from "#functions/work/row-text.rules.ts";
@@ -34,7 +35,9 @@ export const TaskListItem = (props: Props) => {
     rowSubjects(task, language),
     task.kind === "ballot" ? messages.voted : "",
     task.kind === "secondPerson" ? messages.secondPerson : "",
-    task.intakeEnds === undefined ? "" : messages.duringIntake(formatShortDate(task.intakeEnds)),
+    task.intakeEnds === undefined
+      ? ""
+      : `${messages.duringIntake} ${describeIntake(task.intakeEnds, task.seasonCloses, language)}`,
     task.isPassedOn ? messages.passedOn : "",
     task.tasks.some(({ isUnheld }) => isUnheld) ? messages.unheld : "",
   ].filter((note) => note !== "");

@@ -46,7 +46,7 @@ export type Mailer = {
 
 /**
  * Undelivered emails, grouped by the id of the nomination, session, decision or recipient that they
- * concern.
+ * concern. No list of them has the emails to applicants and objectors, or those that show who voted.
  */
 export type UndeliveredMails = ReadonlyMap<
   string,
@@ -67,7 +67,7 @@ export type MailRecordStore = {
     now: Instant,
   ) => Lagging<{ readonly undelivered: UndeliveredMails; readonly isCut: boolean }>;
   /** Lists one page of the emails that bounced, newest first. */
-  readonly listFailed: (cursor?: string) => Lagging<Page<Pick<MailRecord, "failure" | "name" | "state">>>;
+  readonly listFailed: (cursor?: string) => Lagging<Page<Pick<MailRecord, "at" | "failure" | "name" | "state">>>;
   /** Lists the emails that have been queued for over an hour, oldest first. */
   readonly listDelayed: (now: Instant, cursor?: string) => Lagging<Page<Pick<MailRecord, "name">>>;
   /** Returns when the oldest queued email was due. That may be in the future. */

@@ -17,7 +17,7 @@ import { slots } from "#schemas/catalogue/documents/slots.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { awardStanding } from "#schemas/rules/award-standing.rules.ts";
 import { verifyPathForCitation, formatDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
-import { awaitsDispatch, getStageTitles } from "#schemas/rules/provincial.rules.ts";
+import { awaitsDispatch, getStageTitles, isProvincial } from "#schemas/rules/provincial.rules.ts";
 import { lacksCluster } from "#schemas/rules/registry/cluster.rules.ts";
 import { toLocalDate, formatLongDate, formatShortDate } from "#schemas/values/dates.ts";
 import { DispatchActions, Proposed } from "./dispatch.page.tsx";
@@ -137,8 +137,9 @@ const InStage = (view: NominationView) => {
     .slice(nomination.current, nomination.current + 2)
     .map(({ name }) => getStageTitles(name, nomination).title[language]);
   const mustDispatch = awaitsDispatch(nomination) && holders.some(({ id }) => id === viewer?.person.id);
-  const hasNothingToDo =
-    is.owner && !mustDispatch && !hasQuestionToAnswer(view) && !isFrozen(nomination) && trace?.stall?.kind !== "places";
+  const lacksReviewer = trace?.stall?.kind === "recused" && trace.work?.kind === "review";
+  const isStuck = lacksReviewer || isFrozen(nomination) || trace?.stall?.kind === "places";
+  const hasNothingToDo = is.owner && !mustDispatch && !hasQuestionToAnswer(view) && !isStuck;
   return (
     <>
       {hasNothingToDo && <h2>{messages.ownerRests}</h2>}
@@ -155,6 +156,7 @@ const InStage = (view: NominationView) => {
       ) : (
         <TraceSection {...view} />
       )}
+      {lacksReviewer && !is.desk && <p>{messages.allRecused[isProvincial(nomination) ? "province" : "national"]}</p>}
       {trace?.mailAt !== undefined && (
         <p>
           {traceMessages[language].mailAt(formatLongDate(toLocalDate(trace.mailAt), language))}{" "}

@@ -2,6 +2,7 @@ import {
   findPaperObstacle,
   listOpenFacts,
   isTypedLate,
+  isDeclared,
 } from "#functions/nominations/achievement-report/assisted-writing/paper-copy.rules.ts";
 import { writingMessages } from "#functions/nominations/achievement-report/writing.messages.ts";
 import type { ConfirmableFact } from "#functions/nominations/achievement-report/writing.rules.ts";
@@ -45,17 +46,22 @@ export const FactConfirmationSection = (view: NominationView) => {
         <p>{isPaper ? messages.paper.rule : is.writer ? messages.forWriter : messages.forOfficer}</p>
       )}
       <TaskList
-        items={facts.map(({ name, state, wrong }) => ({
-          title: writingMessages[language].facts[name],
-          hint: wrong,
-          state: states[state],
-          stateLabel: messages.states[state],
+        items={facts.map((fact) => ({
+          title: writingMessages[language].facts[fact.name],
+          hint: isDeclared(fact) ? writingMessages[language].declaredFact : fact.wrong,
+          state: states[fact.state],
+          stateLabel: messages.states[isDeclared(fact) ? "declared" : fact.state],
         }))}
       />
       {hasUnconfirmed && is.confirmer && (
         <ButtonLink href={confirmUrl} kind="secondary">
           {messages.confirm}
         </ButtonLink>
+      )}
+      {!hasUnconfirmed && is.confirmer && facts.some(isDeclared) && (
+        <a class="action" href={confirmUrl}>
+          {messages.dispute}
+        </a>
       )}
       {hasUnconfirmed && is.owner && !is.writer && !is.confirmer && <p>{messages.affiliated}</p>}
       {hasUnconfirmed && is.writer && (

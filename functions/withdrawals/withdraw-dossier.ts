@@ -1,5 +1,7 @@
 import { cancelIfNoAwardeesLeft } from "#functions/decisions/record/end-decision.ts";
 import { findActiveDecision } from "#functions/decisions/record/listed-nominations.ts";
+import { draftDiscardedMail } from "#functions/nominations/dossier/notices.mails.ts";
+import { buildAuthorNotices } from "#functions/nominations/dossier/recipients.ts";
 import { recordAnswerAndResume, resumeWorkflow } from "#functions/nominations/lifecycle/answer-stage.ts";
 import { findEstablishedDay, isChosen } from "#functions/nominations/lifecycle/chosen.rules.ts";
 import { saveMove } from "#functions/nominations/lifecycle/save-nomination.ts";
@@ -30,7 +32,7 @@ type WithdrawResult = {
  * and signing are serialised, and withdrawal is refused once the decision is signed.
  */
 export async function withdrawDossier(
-  deps: WithdrawalDeps & Pick<Deps, "decisions" | "executions" | "links" | "registry">,
+  deps: WithdrawalDeps & Pick<Deps, "decisions" | "executions" | "links" | "publicUrl" | "registry">,
   nominationId: Id,
   seat: PersonRole,
   /** Given by the desk when it closes a duplicate. The unit reads it. */
@@ -46,7 +48,12 @@ export async function withdrawDossier(
   }
   const actor = actorFromSeat(seat);
   if (nomination.state === "draft") {
-    const saved = await saveMove(deps, { move: { name: "withdraw" }, before: nomination, actor, at: deps.clock.now() });
+    const at = deps.clock.now();
+    const act = { name: (await deps.registry.findPerson(seat.personId))?.name ?? seat.personId, at };
+    const buildMails = (after: Nomination) =>
+      buildAuthorNotices(deps, after, seat.personId, (context) => draftDiscardedMail(context, act));
+    const saved = await saveMove(deps, { move: { name: "withdraw" }, before: nomination, actor, at, buildMails });
+    await deps.mailer.sendQueued(...saved.mails);
     return { outcome: "withdrawn", nomination: saved.nomination };
   }
   const stage = await deps.nominations.findStage(nominationId, nomination.visit);

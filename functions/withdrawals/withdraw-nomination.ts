@@ -22,6 +22,7 @@ const dependencies = [
   providers.links,
   providers.mailer,
   providers.nominations,
+  providers.publicUrl,
   providers.registry,
   providers.sessions,
 ];

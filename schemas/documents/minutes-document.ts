@@ -15,6 +15,8 @@ export const MinutesMember = z.object({
    * nominee, and does not count as absent.
    */
   presence: z.enum(["link", "written", "deputy", "silent", "absent", "recused"]),
+  /** The member's seat had ended before they voted. */
+  hasDeparted: z.literal(true).optional(),
   /** Whose seat the member took over while the session was open, and when. */
   instead: longLine.optional(),
   /** The member's deputy, whether or not the deputy voted. */

@@ -88,6 +88,13 @@ export const MailKind = z.enum([
 ]);
 export type MailKind = z.infer<typeof MailKind>;
 
+/** Sending one of these reveals whether a ballot was cast, so no session and no page lists them. */
+export const unindexedMailKinds: ReadonlySet<MailKind> = new Set([
+  "ballot-receipt",
+  "ballot-reminder",
+  "mandate-ended",
+]);
+
 /**
  * The placeholder in an email body that is replaced with the link token or one-time code when the
  * email is sent.

@@ -6,6 +6,8 @@ import { Id, LocalDate, NonEmptyString } from "../primitives.ts";
 export const EarlyVote = z.object({
   /** Absent if intake had ended. */
   intakeEnds: LocalDate.optional(),
+  /** The last day for the units, if the province's office may type their papers until `intakeEnds`. */
+  seasonCloses: LocalDate.optional(),
   /** The submitted dossiers that were not on the list. They come from lagging indexes, so they only warn. */
   rivals: z.array(z.object({ nominationId: Id, name: NonEmptyString })),
   /** Set if a list was cut, so that `rivals` may lack some. */

@@ -144,6 +144,8 @@ export const SessionResult = z.object({
   mandates: z.array(Mandate.omit({ sessionId: true, round: true })).optional(),
   /** The seats whose voter at closing differed from the electorate list. */
   successions: z.array(Succession.omit({ sessionId: true, round: true })).optional(),
+  /** The members who did not vote, and whose seat had ended without a successor. Absent before data format 12. */
+  departedIds: z.array(Slug).optional(),
   /**
    * Integrity failures that voided the round. `refused` ballots had no valid signature and were not
    * counted; `unmatched` is the difference between voters and valid ballots.

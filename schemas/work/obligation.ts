@@ -72,6 +72,8 @@ export type Obligation<Kind extends string = string> = Request<Kind> & {
   readonly isOptional?: boolean | undefined;
   /** Set for a vote that can wait, because dossiers may come until this day. */
   readonly intakeEnds?: LocalDate | undefined;
+  /** The last day for the units, with `intakeEnds`. */
+  readonly seasonCloses?: LocalDate | undefined;
   /** An open vote or a whole decision waits for it, so it is listed first. */
   readonly isUrgent?: boolean | undefined;
   /** When a dossier stalled because of this work, if that was before the deadline. */
@@ -80,6 +82,8 @@ export type Obligation<Kind extends string = string> = Request<Kind> & {
   readonly openPath?: string | undefined;
   /** Whose names and numbers the task shows. */
   readonly seatToCall?: Seat | undefined;
+  /** The holders of that seat who may not do the work, and so are not called. */
+  readonly recusedIds?: readonly string[] | undefined;
   /** The person can only talk to someone, so it has no button. */
   readonly isNoticeOnly?: boolean | undefined;
   /** The answer counts as a signature, so even a signed-in person needs the emailed link. */

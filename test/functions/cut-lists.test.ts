@@ -160,6 +160,29 @@ describe("the desk's alerts", () => {
     expect(await readDesk("failed", /Người nhận \d+/gu)).toEqual({ pages: 3, items: 230 });
   });
 
+  it("name a single bounce for 30 days", async () => {
+    await write([bounce(1)]);
+    expect((await readDesk("failed", /Người nhận \d+/gu)).items).toBe(1);
+    deps.setNow("2022-12-02T00:00:00.000Z");
+    expect((await readDesk("failed", /Người nhận \d+/gu)).items).toBe(0);
+  });
+
+  it("name the recipient of a single email that has waited an hour", async () => {
+    const queued = { ...mail, id: "queued-mail", text: "-", html: "-", to: { ...recipient(1), email: "a@b.example" } };
+    await write(buildOutboxWrites([queued], earlier(0)));
+    expect((await readDesk("delayed", /Người nhận \d+/gu)).items).toBe(1);
+  });
+
+  it.each([
+    { kind: "ballot-receipt" },
+    { kind: "ballot-reminder" },
+    { personId: "applicant" },
+    { personId: "objector" },
+  ])("do not name the recipient of %o", async (fields) => {
+    await write([{ put: { ...bounce(1).put, ...fields } }, { put: { ...bounce(2).put, ...fields, failure: "tls" } }]);
+    expect((await readDesk("failed", /Người nhận \d+/gu)).items).toBe(0);
+  });
+
   it("keep a dossier stalled whose bounce is older than those that the rows know of", async () => {
     const nomination = await deps.nominate();
     const stall = buildStall(nomination, "unreached", earlier(0), { names: ["Y Lan"] });

@@ -102,7 +102,10 @@ describe("roles that stay silent, in order", { shuffle: false }, () => {
     const question = { whom: "office", office: "Chi cục Thuế", email: office, until: "2022-10-12" };
     await postForm(`${url}/questions`, { ...question, question: "Còn nợ thuế không?" });
     await host.advanceTime(15 * day);
-    expect(await count(reviewer, flag.name)).toBe(1 + maxReminders);
+    const mails = await mailsTo(reviewer, flag.name);
+    const isNotice = (text: string) => text.includes("Đã chuyển nơi khác thẩm định");
+    expect(mails.filter((text) => !isNotice(text))).toHaveLength(1 + maxReminders);
+    expect(mails.filter(isNotice)).toHaveLength(1);
     expect(await count(office, flag.name)).toBe(2);
     expect(await count(flag.officer, "đã được chuyển cho Ban Tổ chức cán bộ")).toBe(1);
     expect(await recordOf(flag)).toMatchObject({ current: 0, holder: { role: "desk" } });

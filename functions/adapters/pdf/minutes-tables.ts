@@ -43,9 +43,10 @@ export const layoutMemberTable = ({ members }: Pick<MinutesDocument, "members">)
   return layoutTable(columns, rows, fullWidth, size);
 };
 
-const formatParticipation = ({ presence, deputy, enteredBy, comparedBy }: MinutesMember): string => {
+const formatParticipation = ({ presence, hasDeparted, deputy, enteredBy, comparedBy }: MinutesMember): string => {
   const label = [
     presenceLabels[presence],
+    ...(hasDeparted ? ["đã thôi là thành viên trước khi đóng phiên"] : []),
     ...(enteredBy === undefined ? [] : [`${enteredBy} nhập`]),
     ...(comparedBy === undefined ? [] : [`${comparedBy} đọc lại`]),
   ].join(", ");

@@ -2,6 +2,7 @@ import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { formatDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
 import type { NumberedDecision } from "#schemas/rules/decisions/issued-award.rules.ts";
+import { successorsOn } from "#schemas/rules/registry/successors.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { buildProvinceNotice } from "./province-notice.mails.ts";
 
@@ -16,12 +17,16 @@ export async function notifyProvinces(
   }: Pick<Deps, "clock" | "mailer" | "nominations" | "publicUrl" | "registry">,
   decision: NumberedDecision,
 ): Promise<void> {
-  const [season, listed] = await Promise.all([
+  const today = toLocalDate(clock.now());
+  const [season, listed, alliances] = await Promise.all([
     registry.findSeason(decision.seasonId),
     // An awardee's province does not name its alliance: the national Alliance's own units have one too.
     nominations.findMany(decision.awardees.map(({ nominationId }) => nominationId)),
+    // A merger moves only open dossiers, and an amendment may come years later.
+    decision.amends ? registry.listAlliances() : [],
   ]);
-  const allianceIds = new Map(listed.map(({ id, allianceId }) => [id, allianceId]));
+  const successors = successorsOn(alliances, today);
+  const allianceIds = new Map(listed.map(({ id, allianceId }) => [id, successors.get(allianceId)?.id ?? allianceId]));
   const facts = {
     decision,
     season: { name: season?.name ?? decision.seasonId },
@@ -30,10 +35,7 @@ export async function notifyProvinces(
   const byAlliance = Map.groupBy(decision.awardees, ({ nominationId }) => allianceIds.get(nominationId));
   const notices = await mapInBatches([...byAlliance], async ([allianceId, awardees]) => {
     if (allianceId === undefined) return [];
-    const reviewers = await registry.listSeatHolders(
-      { role: "reviewer", organisationId: allianceId },
-      toLocalDate(clock.now()),
-    );
+    const reviewers = await registry.listSeatHolders({ role: "reviewer", organisationId: allianceId }, today);
     return reviewers.map(({ person }) =>
       buildProvinceNotice({ ...facts, to: person, awardees, allianceId }, publicUrl),
     );

@@ -1,9 +1,12 @@
 import { formatAwardeeCount } from "#functions/nominations/letters/grant.rules.ts";
 import { paragraph } from "#functions/platform/mails/mail-body.ts";
+import { abridgeText } from "#functions/platform/mails/mail-length.rules.ts";
+import { buildNoticeMail } from "#functions/platform/mails/notice.mails.ts";
 import { abridgeList, abridgeNames } from "#functions/platform/messages/long-list.messages.ts";
-import type { Awardee } from "#schemas/decision.ts";
+import type { Awardee, Amendment } from "#schemas/decision.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import { awardsPath } from "#schemas/routes/awards-path.ts";
+import { formatDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { printedName } from "#schemas/rules/decisions/issued-award.rules.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import { buildDecisionMail, decisionMailLabel, type DecisionMailFacts } from "../record/decision.mails.ts";
@@ -21,9 +24,28 @@ const labelAwardee = (awardee: Awardee): string => {
   return nominee.kind === "individual" ? `${labelNominee(nominee)}, ${awardee.organisationName}` : nominee.name;
 };
 
-/** Builds the notice that tells a reviewer which of the province's nominees a decision awards. */
+const amendmentTopics = {
+  correct: "Đã đính chính khen thưởng",
+  change: "Đã sửa đổi khen thưởng",
+  revoke: "Đã thu hồi khen thưởng",
+};
+
+function buildAmendmentNotice(facts: NoticeFacts, amends: Amendment, publicUrl: string): Mail {
+  const { decision, to, number, awardees, allianceId } = facts;
+  return buildNoticeMail(to, {
+    id: `amended-${decision.id}-${allianceId}`,
+    kind: amends.act === "revoke" ? "award-lost" : "notice",
+    subject: `${amendmentTopics[amends.act]}: ${formatAwardeeCount(awardees)} trong Quyết định số ${formatDecisionNumber(amends.number)}`,
+    summary: `${amendmentTopics[amends.act]} của ${abridgeNames(awardees.map(labelAwardee), "vi")}, theo Quyết định số ${number}. Nếu đã tải danh sách khen thưởng của địa phương, xin tải lại trước khi dùng.`,
+    items: [`Lý do: ${abridgeText(amends.reason, 100)}`],
+    button: { label: "Xem kết quả và tải danh sách", url: publicUrl + awardsPath({ decision: amends.decisionId }) },
+  });
+}
+
+/** Builds the notice that tells a reviewer which of the province's nominees a decision awards, or amends. */
 export function buildProvinceNotice(facts: NoticeFacts, publicUrl: string): Mail {
   const { decision, season, to, number, awardees, allianceId } = facts;
+  if (decision.amends) return buildAmendmentNotice(facts, decision.amends, publicUrl);
   const grant = `${formatAwardeeCount(awardees)} được tặng ${decisionMailLabel(decision)}`;
   const id = `province-awarded-${decision.id}-${to.id}-${allianceId}`.slice(0, 120);
   const path = awardsPath({ decision: decision.id });

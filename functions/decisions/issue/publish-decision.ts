@@ -52,7 +52,7 @@ export async function publishDecision(
     decision.awardees.map(({ nominationId }) => nominationId),
   );
   await notifyDesk(deps, decision, decisionPublishedMail, decision.approval?.personId);
-  if (!decision.amends) await notifyProvinces(deps, decision);
+  await notifyProvinces(deps, decision);
   if (decision.state !== "published") {
     await deps.decisions.save({
       ...decision,

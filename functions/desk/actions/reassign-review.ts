@@ -1,3 +1,4 @@
+import { buildMovedReviewNotices } from "#functions/nominations/dossier/recipients.ts";
 import { saveEdit } from "#functions/nominations/lifecycle/save-nomination.ts";
 import { reviewingRoles } from "#functions/nominations/stages/pending-work.ts";
 import { applyReassignment } from "#functions/nominations/stages/reassignment.rules.ts";
@@ -16,7 +17,7 @@ import { seatKey } from "#schemas/work/obligation.ts";
 import type { Reassignment, SeatChoice } from "./reassign.rules.ts";
 
 /**
- * Reassigns a review to another seat and notifies its holders through the daily digest. Throws
+ * Reassigns a review to another seat and notifies the new and former holders through the daily digest. Throws
  * `StaleWrite` if the nomination has changed since it was read.
  */
 export async function reassignReview(
@@ -33,12 +34,15 @@ export async function reassignReview(
     reason,
   });
   const recused = await loadRecusedHolders(deps, nomination, stage.stage, to.seat);
+  const notices = await buildMovedReviewNotices(deps, stage, next);
   await saveEdit(deps, {
     before: nomination,
     after: next.after,
     events: [next.event],
     stage: { ...next.stage, recused },
   });
+  // Not in the transaction, because the dossiers of a people list share one notice and move at once.
+  await deps.mailer.send(...notices);
   await sendDailyDigestToHolders(deps, to.seat);
 }
 

@@ -13,15 +13,19 @@ import { loadEscalatedWork } from "#functions/work/records/load-escalated.ts";
 import { loadHeldCounts } from "#functions/work/stalls/load-held-counts.ts";
 import { loadRemindersFromQuery } from "#functions/work/stalls/reminded-today.ts";
 import type { Decision } from "#schemas/decision.ts";
+import type { Instant } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { isOwnDeskCase } from "#schemas/rules/registry/own-case.rules.ts";
-import { toLocalDate } from "#schemas/values/dates.ts";
+import { toLocalDate, addSeconds } from "#schemas/values/dates.ts";
 import { seatKey } from "#schemas/work/obligation.ts";
 import { isFiltered, parseDeskFilter } from "./desk-filter.rules.ts";
 import { DeskPage, type DeskNotice, deskNotices } from "./desk.page.tsx";
 import { loadAllHolders, loadOneHolder } from "./holders/load-board.ts";
 
 const decisionsPerPage = 25;
+
+/** An email that no later one makes good stays undelivered for ever, so the page names it only this long. */
+const failedMailDays = 30;
 
 /** Limit on the recorded stalls from which one page takes its causes. */
 const maxStalled = 20;
@@ -101,6 +105,7 @@ export async function showDesk(
     findUnreachedRecipients(undelivered.get(id) ?? [], now)
       .filter(({ personId }) => signers.includes(personId))
       .map(({ name }) => name);
+  const isRecent = ({ at }: { readonly at: Instant }) => at > addSeconds(now, -failedMailDays * 86_400);
   return htmlReply(pageContext, DeskPage, {
     now,
     rows,
@@ -117,10 +122,10 @@ export async function showDesk(
     unreached: new Map(listedDecisions.map((decision) => [decision.id, listUnreachedSigners(decision)])),
     warnings: {
       ...operation,
-      undelivered: [...undelivered.values()].flat(),
+      undelivered: [...undelivered.values()].flat().filter(isRecent),
       failuresCursor: query.get("failures"),
-      failed: areMailsCut ? failed : undefined,
-      delayed: delayed.next !== undefined || query.has("delayed") ? delayed : undefined,
+      failed: failed.items.every(isRecent) ? failed : { items: failed.items.filter(isRecent) },
+      delayed,
     },
     notice: parseNotice(query.get("said")),
     remindedBefore,

@@ -1,3 +1,4 @@
+import { isFrozen } from "#functions/nominations/eligibility/freeze.rules.ts";
 import { buildUnitQuestionMails } from "#functions/nominations/questions/ask-unit.ts";
 import { extractRequests } from "#functions/nominations/questions/council-requests.rules.ts";
 import { loadReviewingSeats, loadPendingWork } from "#functions/nominations/stages/pending-work.ts";
@@ -40,10 +41,12 @@ export async function refreshQueuedMail(
 
 async function isNoticeOutdated(deps: WorkDeps, { kind, about, lastDay }: Mail, queuedAt: Instant): Promise<boolean> {
   if (lastDay) return (await deps.registry.findSeason(lastDay.seasonId))?.closes !== lastDay.closes;
-  if (kind !== "returned" && kind !== "reminder") return false;
+  if (!["frozen", "reminder", "returned", "unfrozen"].includes(kind)) return false;
   // These may also be about a meeting, a decision or several dossiers.
   const nomination = await deps.nominations.find(about[0] ?? "");
   if (!nomination) return false;
+  if (kind === "frozen") return !isFrozen(nomination);
+  if (kind === "unfrozen") return isFrozen(nomination) || nomination.state === "closed";
   return kind === "returned" ? nomination.state !== "returned" : nomination.since > queuedAt;
 }
 

@@ -1,5 +1,5 @@
 import { pendingHeadName } from "#functions/nominations/dossier/checklist.rules.ts";
-import { buildMailsForOfficers } from "#functions/nominations/dossier/recipients.ts";
+import { buildMailsForOfficers, buildMailsForNextWriters } from "#functions/nominations/dossier/recipients.ts";
 import { loadSubmitObstacles } from "#functions/nominations/eligibility/submit-obstacles.ts";
 import { emptyGeneratedSlots } from "#functions/nominations/letters/report-documents.rules.ts";
 import { dueOf } from "#functions/who-may-act/asked/task.rules.ts";
@@ -38,6 +38,10 @@ export async function remindOfDraft(
     id: `draft-reminder-${mailSubjectId(nomination)}-${reminderOccasion(number, season)}`,
     due: dueOf(work),
   };
+  if (responsible.length === 0)
+    return buildMailsForNextWriters(deps, nomination, (context) =>
+      draftReminderMail(context, { ...notice, progress: "no-writer" }),
+    );
   const buildMails = (progress: Parameters<typeof draftReminderMail>[1]["progress"]) =>
     responsible.map(({ person: to }) =>
       draftReminderMail({ nomination, season, to, publicUrl: deps.publicUrl }, { ...notice, progress }),

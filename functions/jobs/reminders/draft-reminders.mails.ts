@@ -15,9 +15,10 @@ import { withSharedId } from "./pass-on.mails.ts";
 /** How far a draft is. `head`: the unit's head has yet to confirm its report. */
 export type DraftProgress = "complete" | "head" | "incomplete";
 
-const progressTexts: Readonly<Record<DraftProgress, string>> = {
+const progressTexts: Readonly<Record<DraftProgress | "no-writer", string>> = {
   complete: "Hồ sơ dưới đây đã đủ nhưng chưa được nộp.",
   head: "Hồ sơ dưới đây chưa nộp được, vì người đứng đầu đơn vị chưa xác nhận báo cáo thành tích. Ông/bà có thể gọi điện nhắc, gửi cho người đang phụ trách đơn vị xác nhận, hoặc in ra, xin chữ ký rồi tải lên.",
+  "no-writer": "Hồ sơ dưới đây chưa được nộp, và người lập không còn giữ vai trò. Xin mở hồ sơ, nhận làm tiếp rồi nộp.",
   incomplete: "Hồ sơ dưới đây còn việc phải làm và chưa được nộp.",
 };
 
@@ -29,7 +30,7 @@ type DraftNotice = { readonly id: string; readonly due: Instant };
 /** Builds the email that reminds an officer of a draft, or of a list's drafts, before the season closes. */
 export function draftReminderMail(
   context: NominationMailContext,
-  { id, due, progress }: DraftNotice & { readonly progress: DraftProgress | { readonly drafts: number } },
+  { id, due, progress }: DraftNotice & { readonly progress: keyof typeof progressTexts | { readonly drafts: number } },
 ): Mail {
   const { name, facts, url } = nameDraftOrList(context, context.nomination.listId);
   const isList = typeof progress === "object";

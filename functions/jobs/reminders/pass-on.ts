@@ -1,5 +1,9 @@
 import { isSigningWork } from "#functions/decisions/external/signing-work.rules.ts";
-import { buildMailsForHolders, buildMailsForOfficers } from "#functions/nominations/dossier/recipients.ts";
+import {
+  buildMailsForHolders,
+  buildMailsForOfficers,
+  buildMovedReviewNotices,
+} from "#functions/nominations/dossier/recipients.ts";
 import { saveEdit } from "#functions/nominations/lifecycle/save-nomination.ts";
 import { submittedListId } from "#functions/nominations/people-list/people-list.rules.ts";
 import { applyReassignment } from "#functions/nominations/stages/reassignment.rules.ts";
@@ -71,7 +75,7 @@ export async function passOnIfSilent(deps: PassOnDeps, work: Work): Promise<void
   await saveEdit(deps, {
     ...change,
     before: nomination,
-    mails: await excludeStoredMails(deps, mails),
+    mails: await excludeStoredMails(deps, [...mails, ...(change.mails ?? [])]),
   });
 }
 
@@ -106,7 +110,8 @@ const moveReviewToDesk = async (
 
   const next = applyReassignment(nomination, stage, deskSeat, { actor, at, reason }, "passed-on");
   const recused = await loadRecusedHolders(deps, nomination, stage.stage, deskSeat);
-  return { after: next.after, events: [next.event], stage: { ...next.stage, recused } };
+  const mails = await buildMovedReviewNotices(deps, stage, next);
+  return { after: next.after, events: [next.event], stage: { ...next.stage, recused }, mails };
 };
 
 /** The bloc's leader can still open the vote. */

@@ -12,6 +12,7 @@ export const writingMessages = defineMessages({
       earlierAwards: "Khen thưởng đã được nhận",
       papers: "Giấy tờ",
     },
+    declaredFact: "Cán bộ Liên minh đã xác nhận theo hồ sơ giấy",
     declared: "Người lập xác nhận đã nhập đúng theo hồ sơ giấy",
     compared: "Một người khác đã đối chiếu với hồ sơ giấy",
     late: {
@@ -41,6 +42,7 @@ export const writingMessages = defineMessages({
       earlierAwards: "Previous awards",
       papers: "Documents",
     },
+    declaredFact: "Confirmed by the alliance, from the papers",
     declared: "Its writer declared it a copy of the signed papers",
     compared: "A second person compared it with the signed papers",
     late: {

@@ -7,6 +7,7 @@ import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { PageRequest } from "#functions/serving/page.ts";
 import type { DossierFile } from "#schemas/files/dossier.ts";
+import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Id } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
@@ -15,12 +16,14 @@ import { dossierMessages } from "./dossier.messages.ts";
 import { type NominationUpdate, isEditable } from "./editing.rules.ts";
 import { nominationMessages } from "./nomination.messages.ts";
 
-type Change = NominationUpdate & { readonly files?: readonly DossierFile[] };
+type Change = NominationUpdate & { readonly files?: readonly DossierFile[]; readonly mails?: readonly Mail[] };
 
-type DraftChangeResult =
-  | { readonly outcome: "changed"; readonly nomination: Nomination }
-  | { readonly outcome: "unchanged"; readonly nomination: Nomination }
-  | { readonly outcome: "not-editable"; readonly nomination: Nomination };
+type DraftChangeResult = {
+  readonly outcome: "changed" | "not-editable" | "unchanged";
+  readonly nomination: Nomination;
+  /** Those that the change has queued. */
+  readonly mails?: readonly Mail[];
+};
 
 /**
  * Applies a change to a draft or returned dossier. Uploads arrive concurrently with the officer's
@@ -38,7 +41,7 @@ export function changeDraft(
     const change = await buildChange(nomination);
     if (!change) return { outcome: "unchanged", nomination };
     const saved = await saveEdit(deps, { before: nomination, ...change });
-    return { outcome: "changed", nomination: saved };
+    return { outcome: "changed", nomination: saved, ...(change.mails && { mails: change.mails }) };
   });
 }
 

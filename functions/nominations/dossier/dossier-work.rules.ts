@@ -66,7 +66,7 @@ export function findEditingDue(dossier: DossierRecord, now: Instant): Instant | 
   return due >= now ? due : undefined;
 }
 
-/** A dissolved or merged unit's drafts can no longer be submitted, so they ask nothing of anyone. */
+/** A dissolved or merged unit's drafts can no longer be submitted. */
 export const hasOwnerEnded = ({ owner }: DossierRecord, now: Instant): boolean =>
   owner !== undefined && unitObstacles(owner, toLocalDate(now)).length > 0;
 

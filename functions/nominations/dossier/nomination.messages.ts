@@ -21,6 +21,10 @@ export const nominationMessages = defineMessages({
       "Hồ sơ được giữ nguyên. Khi Ban Tổ chức cán bộ xếp xong cụm, hồ sơ tự chuyển tới cụm trưởng trong vòng vài giờ.",
     seeClusters: "Lập cụm, hoặc thêm Liên minh vào một cụm",
     ownerRests: "Ông/bà không cần làm gì",
+    allRecused: {
+      province: "Không người thẩm định nào hiện có được thẩm định hồ sơ này. Quản trị viên cần cử thêm một người.",
+      national: "Không ai ở nơi đang giữ được thẩm định hồ sơ này. Ban Tổ chức cán bộ cần chuyển nơi khác thẩm định.",
+    },
     ownerRestsNext: "Khi có kết quả hoặc cần bổ sung, hệ thống gửi thư báo.",
     ended: {
       decided: "Đã có quyết định khen thưởng",
@@ -62,7 +66,8 @@ export const nominationMessages = defineMessages({
       forWriter:
         "Ông/bà lập giúp hồ sơ này. Hợp tác xã xác nhận từng mục qua thư; đủ bốn mục thì nộp được. Mục nào sửa sau đó phải xác nhận lại. Ông/bà không được thẩm định hồ sơ này.",
       forOfficer: "Liên minh lập giúp hồ sơ này. Hồ sơ chỉ được nộp khi đơn vị xác nhận đủ bốn mục.",
-      states: { open: "Chờ xác nhận", confirmed: "Đã xác nhận", wrong: "Chưa đúng" },
+      states: { open: "Chờ xác nhận", confirmed: "Đơn vị đã xác nhận", declared: "Đã xác nhận", wrong: "Chưa đúng" },
+      dispute: "Báo chỗ chưa đúng",
       ask: "Gửi hợp tác xã xác nhận",
       confirm: "Đọc và xác nhận",
       paper: {
@@ -155,6 +160,10 @@ export const nominationMessages = defineMessages({
       "The nomination is kept as it is. Once the appraisal desk has set up the cluster, it goes to the cluster’s leader automatically within a few hours.",
     seeClusters: "Set up a cluster, or add the alliance to one",
     ownerRests: "There is nothing for you to do",
+    allRecused: {
+      province: "None of the present reviewers may appraise this dossier. An administrator must appoint another.",
+      national: "None of its holders may appraise this dossier. The desk must reassign it.",
+    },
     ownerRestsNext: "You will get an email with the result or with what is missing.",
     ended: {
       decided: "A decision has been issued",
@@ -196,7 +205,13 @@ export const nominationMessages = defineMessages({
       forWriter:
         "You are writing this for a cooperative, which confirms each part by email; once it has confirmed all four, it can be submitted. Anything changed later must be confirmed again. You may not review it.",
       forOfficer: "The alliance wrote this for you. It can be submitted only when you have confirmed all four parts.",
-      states: { open: "To be confirmed", confirmed: "Confirmed", wrong: "Not right" },
+      states: {
+        open: "To be confirmed",
+        confirmed: "Confirmed by the unit",
+        declared: "Confirmed",
+        wrong: "Not right",
+      },
+      dispute: "Say what is not right",
       ask: "Ask the cooperative to confirm",
       confirm: "Read and confirm",
       paper: {

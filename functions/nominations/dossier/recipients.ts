@@ -6,9 +6,11 @@ import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { StageRecord } from "#schemas/nominations/stage.ts";
 import type { Seat } from "#schemas/registry/registry.ts";
+import { isOfficeDossier } from "#schemas/rules/provincial.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { administratorSeat, deskSeat } from "#schemas/work/obligation.ts";
 import { submittedListId } from "../people-list/people-list.rules.ts";
+import type { applyReassignment } from "../stages/reassignment.rules.ts";
 import {
   allReviewersRecusedMail,
   dispatchSeatVacantMail,
@@ -16,6 +18,7 @@ import {
   submittedMail,
   type NominationMailContext,
 } from "./nomination.mails.ts";
+import { reviewMovedMail } from "./notices.mails.ts";
 
 /*
  * The functions in this file only build emails. A workflow step, which is retried until it
@@ -66,6 +69,45 @@ export async function buildMailsForWriter(
   if (!to) return [];
   const season = await registry.findSeason(seasonId);
   return [buildMail({ nomination, to, publicUrl, season: { name: season?.name ?? seasonId } })];
+}
+
+/** Builds a notice for a dossier's authors, or for the reviewers in place of a writer who has left a unit without officers. */
+export async function buildAuthorNotices(
+  deps: RecipientDeps,
+  nomination: Nomination,
+  actorId: string,
+  buildMail: BuildMail,
+): Promise<Mail[]> {
+  const toAuthors = await buildMailsForOfficers(deps, nomination, buildMail);
+  const mails = toAuthors.length > 0 ? toAuthors : await buildMailsForNextWriters(deps, nomination, buildMail);
+  return mails.filter(({ to }) => to.personId !== actorId);
+}
+
+/** Builds an email for each reviewer, if the dossier is one that they may take over. */
+export async function buildMailsForNextWriters(
+  deps: RecipientDeps,
+  nomination: Nomination,
+  buildMail: BuildMail,
+): Promise<Mail[]> {
+  const seat = { role: "reviewer", organisationId: nomination.allianceId } as const;
+  return isOfficeDossier(nomination) ? await buildMailsForHolders(deps, seat, nomination, buildMail) : [];
+}
+
+/** Builds a notice for those who could have answered a review before `event` moved it, and cannot now. */
+export async function buildMovedReviewNotices(
+  deps: RecipientDeps,
+  { holder, recused = [] }: StageRecord,
+  { after, stage, event: { actor, at, facts } }: ReturnType<typeof applyReassignment>,
+): Promise<Mail[]> {
+  const [name, next] = await Promise.all([
+    stage.holder.role === "desk" ? "Ban Tổ chức cán bộ" : loadHolderName(deps, after),
+    deps.registry.listSeatHolders(stage.holder, toLocalDate(at)),
+  ]);
+  const actorIds = actor.kind === "person" ? [actor.personId] : [];
+  const untold = new Set([...actorIds, ...recused, ...next.map(({ person }) => person.id)]);
+  const act = { name, at, reason: "reason" in facts ? facts.reason : undefined };
+  const mails = await buildMailsForHolders(deps, holder, after, (context) => reviewMovedMail(context, act));
+  return mails.filter(({ to }) => !untold.has(to.personId));
 }
 
 /** Builds an email about a nomination for each member of the appraisal desk. */

@@ -3,16 +3,13 @@ import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { DossierFile } from "#schemas/files/dossier.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
-import { isDuplicate } from "#schemas/rules/blocks.rules.ts";
-import { proposedAward } from "#schemas/rules/registry/cluster.rules.ts";
 import type { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
-import { canBeSubmitted } from "#schemas/submissions/unsubmitted.ts";
 import { refreshConcerns } from "../concerns/refresh-concerns.ts";
-import { listRepeatedProposals } from "../eligibility/duplicates.rules.ts";
 import { saveEdit } from "../lifecycle/save-nomination.ts";
 import { completeDispatch } from "../stages/complete-dispatch.ts";
 import { type AnswerDeps, applyAnswer, buildAnswer, startWriteBudget } from "./answers/apply-answer.ts";
 import { buildSubmissionReference, uploadsOfPart } from "./province-submission.rules.ts";
+import { listSpoilingDossiers, selectUnrecorded } from "./spoiled-paper.rules.ts";
 import type { IssueProblem } from "./submission-forms.rules.ts";
 
 export type FinishDeps = AnswerDeps & Pick<Deps, "executions">;
@@ -20,36 +17,15 @@ export type FinishDeps = AnswerDeps & Pick<Deps, "executions">;
 const listNominationIds = ({ entries }: ProvinceSubmission) =>
   entries.flatMap(({ nominationId }) => nominationId ?? []);
 
-/**
- * A nomination for a national award that ended after the drawing stays on the signed list, and
- * prevents nothing. Any other paper would get an award for it, so all its dossiers must still wait.
- */
 export async function findConflict(
   deps: FinishDeps,
   submission: ProvinceSubmission,
 ): Promise<IssueProblem | undefined> {
   if (await deps.submissions.isNumberTaken(submission)) return "number-taken";
-  // A double click may already have put this submission on them.
-  const listed = (await deps.nominations.findMany(listNominationIds(submission))).filter(
-    ({ provinceSubmission }) => provinceSubmission?.id !== submission.id,
-  );
+  const listed = selectUnrecorded(submission, await deps.nominations.findMany(listNominationIds(submission)));
   if (listed.length === 0) return undefined;
-  const isUnchanged = (nomination: Nomination) =>
-    canBeSubmitted(nomination) &&
-    submission.entries.some(
-      ({ nominationId, dossierVersion }) =>
-        nominationId === nomination.id && dossierVersion === nomination.dossierVersion,
-    );
-  const isOutdated = submission.kind
-    ? !listed.every(isUnchanged) || !(await areStagesOpen(deps, listed))
-    : listed.some(({ provinceSubmission }) => provinceSubmission !== undefined) ||
-      listed.every(({ state }) => state === "closed");
-  // A paper of an earlier release may list a nominee twice.
-  const proposed = listed
-    .filter(({ state }) => state !== "closed")
-    .map((one) => ({ ...one, award: proposedAward(one) }));
-  const hasDuplicate = (await refreshConcerns(deps, listed)).some((one) => one.state !== "closed" && isDuplicate(one));
-  return isOutdated || hasDuplicate || listRepeatedProposals(proposed).length > 0 ? "outdated" : undefined;
+  const isSpoiled = listSpoilingDossiers(submission, await refreshConcerns(deps, listed)).length > 0;
+  return isSpoiled || (submission.kind && !(await areStagesOpen(deps, listed))) ? "outdated" : undefined;
 }
 
 async function areStagesOpen({ nominations }: FinishDeps, listed: readonly Nomination[]) {

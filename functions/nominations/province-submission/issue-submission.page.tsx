@@ -9,6 +9,7 @@ import { Notice } from "#functions/platform/components/notice.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { Form, FormFields } from "#functions/platform/forms/form.page.tsx";
 import { type StateOf, withErrors } from "#functions/platform/forms/form.rules.ts";
+import { abridgeList } from "#functions/platform/messages/long-list.messages.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import { isStateAward } from "#schemas/catalogue/awards.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
@@ -34,6 +35,8 @@ import {
 } from "./submission.page.tsx";
 import { UnsignedMinutes, type UnsignedMinutesProps } from "./unsigned-minutes.page.tsx";
 
+export type ListedNominee = NomineeConcerns & { readonly spoilsPaper: boolean };
+
 type DrawnProps = SubmissionProps &
   UnsignedMinutesProps & {
     /** Set if the upload is a verified, digitally signed copy. */
@@ -42,7 +45,7 @@ type DrawnProps = SubmissionProps &
     readonly problem?: IssueProblem | undefined;
     readonly discardConsent?: "missing";
     readonly through: "mailed-link" | "session";
-    readonly concerns: readonly NomineeConcerns[];
+    readonly concerns: readonly ListedNominee[];
     readonly uploadStatus: UploadStatus | undefined;
     readonly uploadForms: Readonly<Record<SubmissionPart, PresignedUploadForm>>;
   };
@@ -82,6 +85,7 @@ export const DrawnSubmissionPage = (props: DrawnProps) => {
       ]}
     >
       <PageHead title={titleOf(props)} caption={submission.issuer} />
+      <SpoiledPaper {...props} />
       <Summary {...props} />
       <ListedConcerns nominees={props.concerns} />
       <LegalWarnings {...props} />
@@ -147,6 +151,21 @@ const TakenDossiers = ({ submission: { listSource, entries } }: SubmissionProps)
   return names.length === 0 ? null : (
     <Notice kind="info" title={takenDossiers}>
       <BulletList items={names} />
+    </Notice>
+  );
+};
+
+const SpoiledPaper = (props: DrawnProps) => {
+  const { language } = usePageContext();
+  const { spoiled, redraw } = getSubmissionMessages(language, props.submission.kind).issue;
+  const names = props.concerns.filter(({ spoilsPaper }) => spoilsPaper).map(({ name }) => name);
+  return names.length === 0 ? null : (
+    <Notice kind="warning" title={spoiled.title}>
+      <p>{spoiled.why}</p>
+      <BulletList items={abridgeList(names, language)} />
+      <a class="action" href={redrawUrl(props)}>
+        {redraw}
+      </a>
     </Notice>
   );
 };

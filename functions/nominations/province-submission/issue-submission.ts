@@ -13,16 +13,16 @@ import type { ProvinceSubmission } from "#schemas/submissions/province-submissio
 import type { CertificateClaims } from "#schemas/submissions/submission-reference.ts";
 import { compareNominees } from "#schemas/values/name-order.ts";
 import { loadConcerns } from "../concerns/load-concerns.ts";
-import type { NomineeConcerns } from "../concerns/roster.page.tsx";
 import { uploadReturnQuery, type UploadStatus } from "../documents/files.rules.ts";
 import { discardUpload, loadUploadStatus } from "../documents/pending/pending-uploads.ts";
 import { followSubmission } from "./answers/follow-submission.ts";
 import { loadUnsignedBallots } from "./draw/load-bloc-rankings.ts";
 import { downloadWordPaper, type RedrawDeps, reprintCertificate } from "./draw/redraw-paper.ts";
 import { findConflict, type FinishDeps, finishIssue } from "./finish-issue.ts";
-import { DrawnSubmissionPage } from "./issue-submission.page.tsx";
+import { DrawnSubmissionPage, type ListedNominee } from "./issue-submission.page.tsx";
 import { pinUploads, type SubmissionPart, submissionSlots, uploadsOfPart } from "./province-submission.rules.ts";
 import { loadOwnSubmission, type SenderRequest } from "./sender.ts";
+import { listSpoilingDossiers } from "./spoiled-paper.rules.ts";
 import { type IssueProblem, issueForm, preventsIssue } from "./submission-forms.rules.ts";
 
 type IssueDeps = FinishDeps & RedrawDeps & Pick<Deps, "checkSignedCopy" | "files" | "sessions" | "uploadInbox">;
@@ -151,13 +151,16 @@ type DrawnView = {
 };
 
 /** Leaves out that they lack a submission, since this is the one. */
-async function loadListedConcerns(deps: IssueDeps, { entries }: ProvinceSubmission): Promise<NomineeConcerns[]> {
+async function loadListedConcerns(deps: IssueDeps, submission: ProvinceSubmission): Promise<ListedNominee[]> {
+  const { entries } = submission;
   const listed = await deps.nominations.findMany(entries.flatMap(({ nominationId }) => nominationId ?? []));
   const concerns = await loadConcerns(deps, listed);
+  const spoilingIds = new Set(listSpoilingDossiers(submission, listed).map(({ id }) => id));
   return listed
     .toSorted((a, b) => compareNominees(a.nominee, b.nominee))
     .map(({ id, nominee }) => ({
       name: labelNominee(nominee),
+      spoilsPaper: spoilingIds.has(id),
       concerns: (concerns.get(id) ?? []).filter(({ kind }) => kind !== "no-submission"),
     }));
 }

@@ -77,6 +77,10 @@ const submissionMessages = defineMessages({
       signedCopy: "Bản đã ký",
       discard: "Bỏ bản này",
       discardConsent: "Tôi không gửi bản này nữa. Các hồ sơ trong đó không bị ảnh hưởng.",
+      spoiled: {
+        title: "Xin chưa trình ký: bản này không ghi nhận được",
+        why: "Từ khi lập bản này, các hồ sơ sau đã thay đổi, bị trùng, đang tạm dừng, đã có trong văn bản khác hoặc không còn được xét:",
+      },
       redraw: "Sửa số, ngày, người ký hoặc danh sách",
       signer: "Người ký",
       signed: "2. Tải lên bản đã ký",
@@ -194,6 +198,10 @@ const submissionMessages = defineMessages({
       signedCopy: "The signed document",
       discard: "Discard this paper",
       discardConsent: "I will not send this paper. Its dossiers are not affected.",
+      spoiled: {
+        title: "Do not have it signed: this paper cannot be recorded",
+        why: "Since it was drawn, these dossiers have changed, become duplicates, been put on hold or in another paper, or ended:",
+      },
       redraw: "Change the number, date, signer or list",
       signer: "Signer",
       signed: "2. Upload the signed document",

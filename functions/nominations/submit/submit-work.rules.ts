@@ -5,7 +5,7 @@ import { isWaiting } from "#schemas/nominations/submit-attempt.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import type { Season, Seat } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { draftDeadline } from "#schemas/rules/deadline.rules.ts";
+import { draftDeadline, countDueReminders, nominationDeadline } from "#schemas/rules/deadline.rules.ts";
 import { isAppraisedOfficeDossier, isOfficeDossier } from "#schemas/rules/provincial.rules.ts";
 import { addSeconds, endOfDay } from "#schemas/values/dates.ts";
 import { deskSeat, type Obligation } from "#schemas/work/obligation.ts";
@@ -18,22 +18,24 @@ import { findGraceEnd } from "./timely-attempt.rules.ts";
 /** How long a draft that missed its season stays listed, since the desk may extend the season. */
 export const missedDraftDays = 60;
 
-/** Nothing is asked of the authors, and nothing is late, while the system has yet to carry out their attempt. */
-const pendingSubmissionWork = (nomination: ListedNomination): Obligation<"pendingSubmission"> => ({
+/** Nothing is asked of the authors, and nothing is late. The task's label says why the dossier waits. */
+const optionalWork = <Kind extends string>(kind: Kind, nomination: ListedNomination): Obligation<Kind> => ({
   ...aboutNomination(nomination),
   ...askAuthors(nomination),
-  kind: "pendingSubmission",
+  kind,
   digest: "never",
   isOptional: true,
 });
 
-/** The reviewers must compare an appraised dossier of their office, and may take over from a silent writer. */
+/** The reviewers must compare an appraised dossier of their office, and may take over from a writer who needs reminding. */
 function askRevisers(nomination: ListedNomination, now: Instant) {
   // The list of nominations shows returned dossiers only to their unit's officers.
   const authors = { ...askAuthors(nomination), ...(nomination.writing && { listHref: undefined }) };
   if (!isOfficeDossier(nomination)) return authors;
-  const { allianceId, due = now } = nomination;
-  if (due >= now && !isAppraisedOfficeDossier(nomination)) return authors;
+  const { allianceId } = nomination;
+  const deadline = nominationDeadline(nomination, now);
+  const isLate = deadline !== undefined && (deadline.isOverdue || countDueReminders(deadline, now) > 0);
+  if (!isLate && !isAppraisedOfficeDossier(nomination)) return authors;
   return {
     ...authors,
     responsible: [...authors.responsible, { role: "reviewer", organisationId: allianceId } as const],
@@ -55,7 +57,7 @@ export function revisionWork(
     digest: "reminders-only",
   } as const;
   return isWaiting(nomination.press)
-    ? [{ ...revision, blockedBy: "system" }, pendingSubmissionWork(nomination)]
+    ? [{ ...revision, blockedBy: "system" }, optionalWork("pendingSubmission", nomination)]
     : [revision];
 }
 
@@ -69,13 +71,15 @@ export function findLateSubmitEnd(nomination: ListedNomination, season: Season, 
 export function draftWork(
   dossier: DossierRecord,
   now: Instant,
-): Obligation<"draft" | "missedDraft" | "missedSeason" | "pendingSubmission">[] {
+): Obligation<"draft" | "endedUnitDraft" | "missedDraft" | "missedSeason" | "pendingSubmission" | "unofferedDraft">[] {
   const { nomination, season, wasFinished } = dossier;
-  if (nomination.state !== "draft" || !season || dossier.isAwardHeld || hasOwnerEnded(dossier, now)) return [];
-  if (isWaiting(nomination.press)) return [pendingSubmissionWork(nomination)];
-  if (!offersAward(season, nomination.award)) return [];
+  if (nomination.state !== "draft" || !season || dossier.isAwardHeld) return [];
+  const hasEnded = hasOwnerEnded(dossier, now);
+  if (isWaiting(nomination.press) && !hasEnded) return [optionalWork("pendingSubmission", nomination)];
   const deadline = draftDeadline(nomination, season, now);
   if (addSeconds(deadline.due, missedDraftDays * 86_400) < now) return [];
+  if (hasEnded) return [optionalWork("endedUnitDraft", nomination)];
+  if (!offersAward(season, nomination.award)) return [optionalWork("unofferedDraft", nomination)];
   const draft = { ...aboutNomination(nomination), deadline, digest: "never" } as const;
   const graceEnd = findLateSubmitEnd(nomination, season, now);
   if (!deadline.isOverdue || graceEnd !== undefined)

@@ -30,6 +30,11 @@ export const problemMessages = defineMessages({
         kept: "Có thể địa chỉ bị thiếu chữ, hoặc ông/bà không được xem nội dung này.",
         next: "Nếu mở từ thư, hãy bấm lại nút trong thư hoặc sao chép trọn đường dẫn, không bỏ sót chữ cuối.",
       },
+      "role-changed": {
+        title: "Nội dung vừa gửi chưa được ghi",
+        kept: "Chưa có gì thay đổi. Từ khi ông/bà mở trang, có thể vai trò của ông/bà đã đổi, hoặc người khác đã nhận làm tiếp hồ sơ.",
+        next: "Mở lại trang rồi gửi lần nữa. Nếu vẫn không được, xin về trang đầu để xem những việc đang thuộc ông/bà.",
+      },
       stale: {
         title: "Có người vừa làm việc này trước",
         kept: "Việc của họ đã được ghi. Nội dung ông/bà vừa gửi chưa được ghi.",
@@ -84,6 +89,11 @@ export const problemMessages = defineMessages({
         title: "This page was not found",
         kept: "The address may be incomplete, or you may not have access to this page.",
         next: "If you came from an email, press its button again or copy the whole link, including the last character.",
+      },
+      "role-changed": {
+        title: "What you sent was not recorded",
+        kept: "Nothing has changed. Since you opened the page, your role or the dossier’s writer may have changed.",
+        next: "Reload the page and submit again. If that fails, the home page shows the work that is now yours.",
       },
       stale: {
         title: "Someone else has just done this",

@@ -93,7 +93,7 @@ export const progressMessages = defineMessages({
       others: (count: number) =>
         `${count > 0 ? `, ${count} không được khen` : ""} (không kể khen thưởng cấp Nhà nước).`,
     },
-    voteCanWait: (day: string) => `đợt còn nhận hồ sơ đến hết ${day}, nên chưa cần bình xét ngay`,
+    voteCanWait: "chưa cần bình xét ngay",
     published: (day: string) => `đang công khai đến hết ${day}, sau đó mới mở phiên được`,
     amending: "Có quyết định đính chính, sửa đổi hoặc thu hồi chưa ban hành",
     answer: {
@@ -206,7 +206,7 @@ export const progressMessages = defineMessages({
       awarded: (count) => `${count} awarded`,
       others: (count) => `${count > 0 ? `, ${count} not awarded` : ""} (without State awards).`,
     },
-    voteCanWait: (day) => `the season takes dossiers until ${day}, so the vote can wait`,
+    voteCanWait: "and the vote can wait",
     published: (day) => `published until ${day}, after which the vote can be opened`,
     amending: "A correction, change or revocation is not yet issued",
     answer: {

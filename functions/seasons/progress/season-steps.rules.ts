@@ -1,5 +1,6 @@
 import { getSubmissionKind } from "#functions/nominations/province-submission/province-submission.rules.ts";
 import { findDeskSeat, findViewerSeat } from "#functions/platform/pure/permissions.ts";
+import { describeIntake } from "#functions/votes/session/early/early-vote.messages.ts";
 import type { HeldCount } from "#functions/work/stalls/held-counts.rules.ts";
 import { isAwardCode } from "#schemas/catalogue/awards.ts";
 import { getStageRule } from "#schemas/catalogue/stages.ts";
@@ -107,7 +108,7 @@ function buildStageStep(stage: Stop, facts: SeasonFacts): Step {
           },
   };
   if (stage === "cluster-vote" && facts.today <= endOfIntake(season) && step.state !== "late") {
-    const hint = `${describeWaiting(here, language)}, ${messages.voteCanWait(formatShortDate(endOfIntake(season)))}.`;
+    const hint = `${describeWaiting(here, language)}, ${messages.voteCanWait}. ${describeIntake(endOfIntake(season), season.closes, language)}`;
     return { ...step, state: "running", hint, next: undefined };
   }
   if (stage !== "council-vote" || facts.publishedUntil === undefined) return step;

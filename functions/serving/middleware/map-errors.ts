@@ -56,8 +56,10 @@ const errorPage = async (event: APIGatewayProxyEventV2, { status, problem }: Map
   const language = cookies.some((cookie) => cookie.endsWith("language=en")) ? "en" : "vi";
   const input = await readPostedForm(event);
   const pageContext = minimalPageContext(language, siteContactOf(event));
-  if ((status === 403 || status === 404) && followsOwnAct(event)) return htmlReply(pageContext, ActDonePage, {});
-  return htmlReply(pageContext, ProblemPage, { problem, input }, status);
+  const isRefused = status === 403 || status === 404;
+  if (isRefused && followsOwnAct(event)) return htmlReply(pageContext, ActDonePage, {});
+  // Our own page offered the form, so its address is right.
+  return htmlReply(pageContext, ProblemPage, { problem: isRefused && input ? "role-changed" : problem, input }, status);
 };
 
 const readPostedForm = async (event: APIGatewayProxyEventV2): Promise<KeptInput | undefined> => {

@@ -13,6 +13,7 @@ export type Problem =
   | "signed-out"
   | "forbidden"
   | "not-found"
+  | "role-changed"
   | "stale"
   | "altered"
   | "too-large"

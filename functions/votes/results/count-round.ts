@@ -1,10 +1,12 @@
 import { IllegalMove } from "#functions/platform/pure/errors.ts";
+import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { Mandate, WrittenOpinionOutcome, Succession } from "#schemas/ballots/ballot-box.ts";
 import { withdrawnIds } from "#schemas/rules/votes/rounds.rules.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
-import { toLocalDate } from "#schemas/values/dates.ts";
-import type { CandidateResult, Session, SessionResult } from "#schemas/votes/session.ts";
+import { toLocalDate, isInForce } from "#schemas/values/dates.ts";
+import type { CandidateResult, Session, SessionResult, Voter } from "#schemas/votes/session.ts";
+import { seatKey } from "#schemas/work/obligation.ts";
 import { withCountedElectorate } from "../seats/seats.rules.ts";
 import { loadExcludedNominees } from "../session/session-nominations.ts";
 import { detectBoxTampering, sessionListDigest, votersDigest, findBallotBoxProblem } from "./check-ballots.rules.ts";
@@ -18,7 +20,15 @@ import { tallyRound } from "./tally.rules.ts";
 export async function countRound(
   deps: Pick<
     Deps,
-    "ballotBoxes" | "ballotKeys" | "ballotEncryptor" | "clock" | "hasher" | "nominations" | "random" | "seating"
+    | "ballotBoxes"
+    | "ballotKeys"
+    | "ballotEncryptor"
+    | "clock"
+    | "hasher"
+    | "nominations"
+    | "random"
+    | "registry"
+    | "seating"
   >,
   storedSession: Session,
   round: number,
@@ -52,12 +62,15 @@ export async function countRound(
   });
   const offBallot = withdrawnIds(session, round);
   const withdrawn = candidates.map(({ nominationId }) => nominationId).filter((id) => offBallot.has(id));
+  const silent = session.electorate.filter(({ personId }) => !markers.includes(personId));
+  const departedIds = await listDepartedIds(deps, silent, session);
   const result: Omit<SessionResult, "digest"> = {
     round,
     ...numbers,
     tookPart: tookPart.map(({ personId, how }) => ({ personId, ...(how && { how }) })),
     ...(mandates.length > 0 && { mandates: mandates.map(omitRoundKey) }),
     ...(successions.length > 0 && { successions: successions.map(omitRoundKey) }),
+    ...(departedIds.length > 0 && { departedIds }),
     ...(damage && { damage }),
     ...(withdrawn.length > 0 && { withdrawn }),
     ...(opinions.length > 0 && { opinions: [...opinions] }),
@@ -83,6 +96,21 @@ export async function countRound(
     }),
   };
   return { ...result, digest: hasher(canonicalJson(result)) };
+}
+
+/** The minutes are drawn again at each download, so they cannot read this from the registry. */
+async function listDepartedIds(
+  { clock, registry }: Pick<Deps, "clock" | "registry">,
+  voters: readonly Voter[],
+  { closesAt }: Session,
+): Promise<string[]> {
+  const day = toLocalDate(closesAt < clock.now() ? closesAt : clock.now());
+  const organisationIds = [...new Set(voters.map(({ organisationId }) => organisationId))];
+  const terms = (await mapInBatches(organisationIds, (id) => registry.listSeatsByOrganisation(id))).flat();
+  return voters.flatMap((voter) => {
+    const own = terms.filter((term) => term.personId === voter.personId && seatKey(term) === seatKey(voter));
+    return own.length > 0 && !own.some((term) => isInForce(term, day)) ? [voter.personId] : [];
+  });
 }
 
 const omitRoundKey = <Item extends Mandate | Succession>({ sessionId: _sessionId, round: _round, ...item }: Item) =>

@@ -2,7 +2,7 @@ import { paragraph, renderMailBody, type MailBlock } from "#functions/platform/m
 import { abridgeNames } from "#functions/platform/messages/long-list.messages.ts";
 import type { Mandate } from "#schemas/ballots/ballot-box.ts";
 import { getAward } from "#schemas/catalogue/awards.ts";
-import type { Mail, MailKind } from "#schemas/messaging/mail.ts";
+import { type Mail, type MailKind, unindexedMailKinds } from "#schemas/messaging/mail.ts";
 import { isRecusedByName } from "#schemas/rules/votes/current-voters.rules.ts";
 import { roundCandidates } from "#schemas/rules/votes/rounds.rules.ts";
 import { formatDateTime, toLocalDate } from "#schemas/values/dates.ts";
@@ -40,12 +40,6 @@ const messages = {
 };
 
 export type SessionMailRecipient = Pick<Voter, "personId" | "name" | "email">;
-
-/**
- * Sending one of these reveals whether a ballot was cast, so they are not indexed under the
- * session.
- */
-const unindexedMailKinds = new Set<MailKind>(["ballot-receipt", "ballot-reminder", "mandate-ended"]);
 
 /** Names the office to which a voter reports a problem. */
 export const nameSessionContact = ({ allianceId }: Pick<Session, "allianceId">): string =>

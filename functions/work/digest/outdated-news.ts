@@ -11,7 +11,7 @@ import { findButtonUrl } from "./held-notices.mails.ts";
 
 type NewsDeps = Pick<Deps, "clock" | "nominations" | "publicUrl" | "registry" | "taskSources">;
 
-/** Selects the held emails that were meant for a seat which their recipient has left, so that their links no longer open. */
+/** Selects the held emails that were meant for a seat which their recipient has left, or announce a voided grant. */
 export async function selectOutdatedNews(
   deps: NewsDeps,
   viewer: Viewer,
@@ -20,11 +20,11 @@ export async function selectOutdatedNews(
   if (held.length === 0 || findDeskSeat(viewer)) return [];
   // A deputy is not in the registry, and never had a seat.
   if (viewer.seats.length === 0) return (await deps.registry.findPerson(viewer.person.id)) ? held : [];
-  const opens = await mapInBatches(held, ({ waiting }) => mayOpen(deps, viewer, waiting));
+  const opens = await mapInBatches(held, ({ waiting }) => isCurrent(deps, viewer, waiting));
   return held.filter((_, index) => !opens[index]);
 }
 
-async function mayOpen(deps: NewsDeps, viewer: Viewer, mail?: Mail): Promise<boolean> {
+async function isCurrent(deps: NewsDeps, viewer: Viewer, mail?: Mail): Promise<boolean> {
   const { nominations, publicUrl, registry, taskSources } = deps;
   const path = (mail && findButtonUrl(mail, publicUrl))?.slice(publicUrl.length) ?? "";
   const id = path.slice(path.lastIndexOf("/") + 1);
@@ -32,7 +32,9 @@ async function mayOpen(deps: NewsDeps, viewer: Viewer, mail?: Mail): Promise<boo
   const awardeeId = path.startsWith(`${routes.awards()}?`) ? mail?.result?.nominationIds[0] : undefined;
   if (awardeeId !== undefined || path === routes.nomination(id)) {
     const nomination = await nominations.find(awardeeId ?? id);
-    return !nomination || canReadNomination(viewer, nomination);
+    // The digest's subject would count the award, although its own notice says that it is lost.
+    const isLost = nomination?.voidedGrantId !== undefined && mail?.result?.outcome === "awarded";
+    return !nomination || (canReadNomination(viewer, nomination) && !isLost);
   }
   if (path === routes.session(id)) {
     const session = await taskSources.findSessionHead(id);

@@ -37,7 +37,7 @@ import { findProvinceSilence, silentProvinceWork } from "../stalls/silent-provin
 import { overdueWork, stallWork } from "../stalls/stall-work.rules.ts";
 import { findCurrentStall } from "../stalls/stall.rules.ts";
 import { loadBlockedWork, loadObjectionWork } from "./load-blocked-work.ts";
-import { addContacts } from "./load-contacts.ts";
+import { addContacts, dropFutileCalls } from "./load-contacts.ts";
 import { loadDossiers } from "./load-dossiers.ts";
 import { loadEscalatedWork } from "./load-escalated.ts";
 import { loadLinkedWork } from "./load-linked-work.ts";
@@ -149,7 +149,7 @@ export async function loadTasks(deps: WorkDeps, viewer: Viewer): Promise<TaskOve
   ];
   const unsubmitted = new Map(lists.appraised.map((one) => [one.allianceId, one.unsubmitted?.total ?? 0]));
   const known = { counts: lists.counts, seats: viewer.seats, loaded, unsubmitted };
-  const rows = groupTasks(tasks, now).map((row) => withTotal(row, known));
+  const rows = groupTasks(await dropFutileCalls(deps, tasks), now).map((row) => withTotal(row, known));
   return {
     rows: await addContacts(deps, rows),
     areRowsCut: lists.hasUnreadGroups,

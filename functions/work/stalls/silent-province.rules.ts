@@ -33,6 +33,7 @@ export function silentProvinceWork(dossier: DossierRecord, now: Instant): Obliga
     ...aboutNomination(nomination),
     kind: "silentReviewer",
     seatToCall: holder,
+    recusedIds: dossier.stage?.recused,
     stalledSince,
     // The digest reports it once, with the last reminder.
     since: nominationDeadline(nomination, now)?.reminders.findLast((at) => at <= now) ?? stalledSince,

@@ -1,12 +1,14 @@
 // @module-tag full
 
 import { afterEach, beforeEach, expect, it } from "vitest";
+import { buildPendingMailRecord } from "#functions/adapters/dynamodb/messaging/mail-outbox.ts";
 import { followAnswers } from "#functions/adapters/dynamodb/migrations/follow-answers.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
 import { answerEntry } from "#functions/earlier-awards/answer-entry.ts";
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
 import { buildMailsForWriter } from "#functions/nominations/dossier/recipients.ts";
 import { showDossier } from "#functions/tracking/show-dossier.ts";
+import { selectOutdatedNews } from "#functions/work/digest/outdated-news.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
@@ -17,6 +19,7 @@ import {
 import { aNominationAtDispatch, aProvincialSeason } from "#test/support/a-provincial-season.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
+import { secondReviewerFile } from "#test/support/one-province.ts";
 import { parsePage } from "#test/support/page-reader.ts";
 import { withoutWrites } from "#test/support/refusals.ts";
 import { signedInAs } from "#test/support/sample-registry.ts";
@@ -132,6 +135,39 @@ it("no longer shows a nomination as granted once its entry is refused", async ()
   expect(page.links.map(({ href }) => href)).toContain(`/earlier-awards/${entryId}`);
   expect((await loadTasks(deps, signedInAs("hoa"))).sent).toMatchObject([{ voidedGrantId: entryId }]);
   expect(parsePage(await deps.request("lan", id)).text).toContain(voided);
+});
+
+it.each([
+  ["refused", []],
+  ["withdrawn", ["confirm"]],
+])("tells the unit once that its announced grant was %s", async (state, actions) => {
+  const { entryId } = await grantNomination();
+  for (const action of actions) await answer(entryId, { action });
+  const fields = { action: state === "refused" ? "refuse" : "withdraw", reason: "Đánh dấu nhầm tên này" };
+  for (let press = 0; press < 2; press += 1) await answer(entryId, fields);
+  expect(deps.mails.filter(({ kind }) => kind === "award-lost")).toMatchObject([
+    { to: { personId: "hoa" }, summary: expect.stringContaining("Lý do: Đánh dấu nhầm tên này.") },
+  ]);
+});
+
+it("drops a held announcement of a grant that is refused before the digest", async () => {
+  const { entryId } = await grantNomination();
+  await refuse(entryId);
+  const held = deps.mails
+    .filter(({ to, mayWait }) => to.personId === "hoa" && mayWait)
+    .map((mail) => buildPendingMailRecord(mail, deps.clock.now()));
+  expect(await selectOutdatedNews(deps, signedInAs("hoa"), held)).toMatchObject([{ kind: "grantor-answered" }]);
+});
+
+it("tells the present reviewer of a refused entry whose author has left", async () => {
+  const [first = ""] = await commendThree();
+  const roles = signedInAs("lan").seats.map((seat) => ({ ...seat, until: "2022-10-09" }));
+  await deps.importRegistryFile(secondReviewerFile);
+  await deps.importRegistryFile(RegistryFile.parse({ roles }));
+  await refuse(first);
+  expect(deps.mails.filter(({ kind }) => kind === "earlier-award-answered")).toMatchObject([
+    { to: { personId: "mai" } },
+  ]);
 });
 
 it("follows the refusals of data format 5", async () => {

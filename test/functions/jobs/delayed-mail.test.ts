@@ -46,6 +46,24 @@ describe("a delayed email", () => {
     return { ...notice, kind, about: [about] };
   };
 
+  it.each([
+    ["frozen", true, true],
+    ["frozen", false, false],
+    ["unfrozen", true, false],
+    ["unfrozen", false, true],
+  ] as const)("of kind %s, with a hold in force (%s), is sent: %s", async (kind, isHeld, isSent) => {
+    const before = await deps.nomination(1);
+    const frozen = {
+      kind: "complaint",
+      at: deps.clock.now(),
+      by: "desk",
+      paper: "Đơn số 1",
+      note: "Xác minh",
+    } as const;
+    if (isHeld) await deps.nominations.save({ before, after: { ...before, frozen }, events: [] });
+    expect((await refreshQueuedMail(deps, aNotice(kind, before.id))) !== undefined).toBe(isSent);
+  });
+
   it("is dropped if it is a reminder about a dossier that has moved on since", async () => {
     const { id, since } = await deps.nomination(1);
     const reminder = aNotice("reminder", id);

@@ -72,6 +72,20 @@ describe("a client that accepts JSON", () => {
 });
 
 describe("a browser", () => {
+  it.each([
+    ["same-origin", true],
+    ["same-site", false],
+  ])("is told that its role may have changed, if a refused form is %s: %s", async (site, isTold) => {
+    const headers = { ...asForm.headers, "sec-fetch-site": site };
+    for (const [error, status] of [
+      [new NotFound("x"), 404],
+      [new Forbidden("x"), 403],
+    ] as const) {
+      const response = await send(publicPage(failWith(error)), ["POST", "/", { ...asForm, headers }], "text/html");
+      expect([response.status, response.body.includes("vai trò của ông/bà đã đổi")]).toEqual([status, isTold]);
+    }
+  });
+
   it.each(cases)("gets an HTML page for %s", async (_what, handler, request, status) => {
     const accept = "text/html,application/xhtml+xml,application/json;q=0.9,*/*;q=0.8";
     const response = await send(handler, request, accept);

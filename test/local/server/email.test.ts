@@ -65,6 +65,16 @@ it("delivers a complete message once, however often it is asked", async () => {
   expect(inbox.mails[0]?.raw).not.toMatch(/.{999}/u);
 });
 
+it("gives an email the same Message-ID after a restart, and another email another", async () => {
+  const [first, restarted] = [await setUp(), await setUp()];
+  await first.send();
+  await restarted.send();
+  await restarted.send("review-2");
+  const ids = [...first.inbox.mails, ...restarted.inbox.mails].map(({ id }) => id);
+  expect(ids.map((id) => id === ids[0])).toEqual([true, true, false]);
+  expect(ids[0]).not.toContain("review");
+});
+
 it("sends 40 emails through a server that allows three connections", async () => {
   const { inbox, send } = await setUp({ maxClients: 3 });
   await Promise.all(Array.from({ length: 40 }, (_, index) => send(`review-${index}`)));

@@ -1,7 +1,8 @@
 import type * as z from "zod";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { MailRecordStore, UndeliveredMails } from "#functions/ports/mail.ts";
-import { MailRecord } from "#schemas/messaging/mail.ts";
+import type { Page } from "#functions/ports/paging.ts";
+import { MailRecord, unindexedMailKinds } from "#schemas/messaging/mail.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
 import { undeliveredQuery } from "../desk/desk-alerts.ts";
@@ -12,6 +13,7 @@ import { buildMailItem } from "./mail-outbox.ts";
 
 const UndeliveredRow = MailRecord.pick({
   id: true,
+  kind: true,
   personId: true,
   name: true,
   about: true,
@@ -19,6 +21,7 @@ const UndeliveredRow = MailRecord.pick({
   state: true,
   failure: true,
 });
+type UndeliveredRow = z.infer<typeof UndeliveredRow>;
 const undeliveredFields = Object.keys(UndeliveredRow.shape);
 const QueuedRow = MailRecord.pick({ at: true }).partial();
 const RecipientRow = MailRecord.pick({ personId: true });
@@ -42,8 +45,8 @@ export const dynamoMailRecords = (table: WorkTable): MailRecordStore => ({
     const [{ items, next }, late] = await Promise.all([listFailed(table), listDelayed(table, now)]);
     return { undelivered: groupBySubject([...items, ...late.items]), isCut: next !== undefined };
   },
-  listFailed: (cursor) => listFailed(table, cursor),
-  listDelayed: (now, cursor) => listDelayed(table, now, cursor),
+  listFailed: async (cursor) => keepNameable(await listFailed(table, cursor)),
+  listDelayed: async (now, cursor) => keepNameable(await listDelayed(table, now, cursor)),
   findOldestUnsentTime: async () => {
     const query = { index: "byDue", partition: indexPartitions.dueOf("MAILS") } as const;
     // An unreadable row, which SendMail reports, must not hide the others.
@@ -105,9 +108,15 @@ const createListBySubject =
       ...options,
     });
 
+/** No page may show who voted, who objected, or an address that a stranger typed. */
+const isNameable = ({ kind, personId }: UndeliveredRow): boolean =>
+  !unindexedMailKinds.has(kind) && personId !== "applicant" && personId !== "objector";
+
+const keepNameable = (page: Page<UndeliveredRow>) => ({ ...page, items: page.items.filter(isNameable) });
+
 /** Each undelivered email has at most one subject. */
-const groupBySubject = (mails: readonly z.infer<typeof UndeliveredRow>[]): UndeliveredMails =>
-  Map.groupBy(mails, ({ about }) => about[0] ?? "");
+const groupBySubject = (mails: readonly UndeliveredRow[]): UndeliveredMails =>
+  Map.groupBy(mails.filter(isNameable), ({ about }) => about[0] ?? "");
 
 function listFailed(table: WorkTable, cursor?: string) {
   return table.queryLagging(UndeliveredRow, {

@@ -8,6 +8,7 @@ export const remindLateMessages = defineMessages({
     button: (count: number) => (count === 1 ? "Nhắc nơi quá hạn" : `Nhắc cả ${count} nơi quá hạn`),
     send: (count: number) => `Gửi thư nhắc ${count} nơi`,
     reached: (count: number) => (count === 0 ? "Chưa nhắc được nơi nào" : `Hôm nay đã nhắc ${count} nơi`),
+    waiting: (names: string) => `Thư đang chờ gửi: ${names}.`,
     remaining: (names: string) =>
       `Chưa kịp nhắc: ${names}. Xin bấm gửi lần nữa; nếu vẫn còn, xin mở nơi đó để xem vướng mắc.`,
     none: "Không có nơi nào quá hạn.",
@@ -18,7 +19,8 @@ export const remindLateMessages = defineMessages({
       enough: "Không gửi: đã hết lượt nhắc, xin gọi điện",
       separate: "Không nhắc chung: xin mở nơi này để xử lý",
       due: "Sẽ gửi",
-      reached: "Đã gửi hôm nay",
+      queued: "Thư đang chờ gửi; hệ thống sẽ tự gửi",
+      reached: "Đã nhắc hôm nay",
     },
   },
   en: {
@@ -27,6 +29,7 @@ export const remindLateMessages = defineMessages({
     button: (count) => (count === 1 ? "Remind the late holder" : `Remind all ${count} late holders`),
     send: (count) => `Email ${withCount(count, "holder")}`,
     reached: (count) => (count === 0 ? "Nobody has been reminded" : `${count} reminded today`),
+    waiting: (names) => `The email waits to be sent: ${names}.`,
     remaining: (names) => `Not yet reminded: ${names}. Send again; if a holder remains, open it to see what is wrong.`,
     none: "No holder is late.",
     columns: { holder: "Holder", people: "Recipients", count: "Overdue", state: "Reminder" },
@@ -36,7 +39,8 @@ export const remindLateMessages = defineMessages({
       enough: "Not sent: no reminder is left, please phone",
       separate: "Not included: open this holder to act",
       due: "Will be sent",
-      reached: "Sent today",
+      queued: "The email waits, and will be sent automatically",
+      reached: "Reminded today",
     },
   },
 });

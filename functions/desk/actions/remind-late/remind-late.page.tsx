@@ -19,12 +19,13 @@ export const RemindLatePage = ({ holders, isDone }: Props) => {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = remindLateMessages[language];
-  const { due = [], reached = [] } = Object.groupBy(holders, ({ state }) => state);
+  const { due = [], queued = [], reached = [] } = Object.groupBy(holders, ({ state }) => state);
   return (
     <Layout title={messages.title} width="board">
       {isDone && (
         <Notice kind={reached.length === holders.length ? "done" : "warning"} title={messages.reached(reached.length)}>
           {reached.length > 0 && <p>{joinNames(reached)}.</p>}
+          {queued.length > 0 && <p>{messages.waiting(joinNames(queued))}</p>}
           {due.length > 0 && <p>{messages.remaining(joinNames(due))}</p>}
         </Notice>
       )}

@@ -5,19 +5,21 @@ import type { Holder } from "../../board/holders/causes.rules.ts";
 import { planLateReminders } from "../../board/holders/holder-reminder.rules.ts";
 
 /** In the order in which the page lists them. `apart` is the desk or the chairman. */
-const lateStates = ["vacant", "unreached", "enough", "separate", "due", "reached"] as const;
+const lateStates = ["vacant", "unreached", "enough", "separate", "due", "queued", "reached"] as const;
 export type LateState = (typeof lateStates)[number];
 
 export type LateHolder = Holder & { readonly state: LateState };
 
 /** `holders` have only their late counters. */
 export function listLateHolders(holders: readonly Holder[], now: Instant): LateHolder[] {
-  const findState = ({ key, counts, seat, people, unreached, isRemindedToday }: Holder): LateState => {
+  const findState = (holder: Holder): LateState => {
+    const { key, counts, seat, people, unreached, isRemindedToday, isReminderQueued } = holder;
     const reminder = planLateReminders(counts, now).get(key);
     if (!reminder) return "separate";
     if (seat && people.length === 0) return "vacant";
-    if (isRemindedToday || reminder.refusal === "before") return unreached.length > 0 ? "unreached" : "reached";
-    return reminder.refusal ?? "due";
+    if (!isRemindedToday && reminder.refusal !== "before") return reminder.refusal ?? "due";
+    if (unreached.length > 0) return "unreached";
+    return isReminderQueued ? "queued" : "reached";
   };
   return holders
     .map((holder) => ({ ...holder, state: findState(holder) }))

@@ -5,10 +5,10 @@ export const operationMessages = defineMessages({
     held: "Đây là bản sao khôi phục: hệ thống không gửi thư và không gọi webhook",
     heldNext:
       "Thư được giữ lại, không mất, và sẽ gửi khi người vận hành xác nhận đây là hệ thống chính thức. Đến lúc đó, mã đăng nhập cũng không được gửi.",
-    delayed: "Nhiều thư đã chờ hơn một giờ mà chưa gửi được",
+    delayed: "Có thư đã chờ hơn một giờ mà chưa gửi được",
     delayedNext: "Hệ thống tự gửi lại mỗi giờ, thư cũ trước. Những người sau chưa nhận được thư:",
-    manyFailed: "Nhiều thư không tới nơi",
-    manyFailedNext: "Các dòng bên dưới chỉ ghi những thư gần đây. Những người sau không nhận được thư, mới nhất trước:",
+    bounced: "Có thư không tới nơi trong 30 ngày qua",
+    bouncedNext: "Xin kiểm tra địa chỉ trong danh bạ. Những người sau không nhận được thư, mới nhất trước:",
     recipients: (count: number) => `${count} người nhận`,
     failed: "Thư không tới nơi vì hộp thư của người nhận",
     failures: {
@@ -22,10 +22,10 @@ export const operationMessages = defineMessages({
     held: "This is a restored copy: it sends no email and calls no webhook",
     heldNext:
       "Emails are kept, and are sent once the operator declares this copy live. Until then, sign-in codes are not sent either.",
-    delayed: "Many emails have been waiting for over an hour",
+    delayed: "Some emails have been waiting for over an hour",
     delayedNext: "They are retried every hour, oldest first. These people have not received theirs:",
-    manyFailed: "Many emails were not delivered",
-    manyFailedNext: "The rows below mention only the latest. These people did not receive theirs, newest first:",
+    bounced: "Some emails of the last 30 days were not delivered",
+    bouncedNext: "Check the addresses in the registry. These people did not receive theirs, newest first:",
     recipients: (count: number) => `Recipients: ${count}`,
     failed: "Emails failed at the recipient's mailbox",
     failures: {

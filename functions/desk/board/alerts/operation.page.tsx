@@ -14,20 +14,16 @@ export type OperationWarnings = {
   readonly silentVotes: readonly SilentVote[];
   readonly undelivered: readonly Pick<MailRecord, "failure" | "name">[];
   readonly failuresCursor?: string | null;
-  /** One page of the failed emails, if there are too many for the rows to show all of them. */
-  readonly failed?:
-    | {
-        readonly items: readonly Pick<MailRecord, "failure" | "name" | "state">[];
-        readonly next?: string;
-      }
-    | undefined;
-  /** The outbox's backlog, if it is too long for the rows to show all of it. */
-  readonly delayed?: { readonly items: readonly Pick<MailRecord, "name">[]; readonly next?: string } | undefined;
+  readonly failed: {
+    readonly items: readonly Pick<MailRecord, "failure" | "name" | "state">[];
+    readonly next?: string;
+  };
+  readonly delayed: { readonly items: readonly Pick<MailRecord, "name">[]; readonly next?: string };
 };
 
 const failuresPerPage = 20;
 
-/** Renders the warnings about a restored copy, silent votes and emails that failed for a known reason. */
+/** Renders the warnings about a restored copy, silent votes and emails that failed or wait. */
 export const OperationNotices = (props: OperationWarnings) => {
   const { language } = usePageContext();
   const { isHeld, silentVotes, undelivered, failed, delayed } = props;
@@ -38,8 +34,11 @@ export const OperationNotices = (props: OperationWarnings) => {
     ),
   );
   const failurePage = slicePage([...failures], failuresPerPage, props.failuresCursor);
-  const bounced = (failed?.items ?? [])
-    .filter(({ state }) => state === "bounced")
+  const bounced = failed.items
+    .filter(
+      ({ name, state, failure }) =>
+        state === "bounced" && !(failure && failures.has(`${name}: ${messages.failures[failure]}`)),
+    )
     .map(({ name, failure }) => (failure ? `${name} (${messages.failures[failure]})` : name));
   return (
     <>
@@ -55,14 +54,14 @@ export const OperationNotices = (props: OperationWarnings) => {
           <PageLinks next={failurePage.next} parameter="failures" label={messages.failed} />
         </Notice>
       )}
-      {failed && (
-        <Notice kind="warning" title={messages.manyFailed}>
-          <p>{messages.manyFailedNext}</p>
+      {(bounced.length > 0 || failed.next !== undefined) && (
+        <Notice kind="warning" title={messages.bounced}>
+          <p>{messages.bouncedNext}</p>
           <Recipients names={bounced} />
-          <PageLinks next={failed.next} parameter="failed" label={messages.manyFailed} />
+          <PageLinks next={failed.next} parameter="failed" label={messages.bounced} />
         </Notice>
       )}
-      {delayed && (
+      {(delayed.items.length > 0 || delayed.next !== undefined) && (
         <Notice kind="warning" title={messages.delayed}>
           <p>{messages.delayedNext}</p>
           <Recipients names={delayed.items.map(({ name }) => name)} />

@@ -28,6 +28,7 @@ export type Holder = {
   readonly people: readonly Pick<Person, "id" | "name" | "phone">[];
   readonly unreached: readonly UnreachedRecipient[];
   readonly isRemindedToday: boolean;
+  readonly isReminderQueued?: boolean;
   /** All that it holds, whatever the board's filter. */
   readonly counts: readonly HeldCount[];
 };

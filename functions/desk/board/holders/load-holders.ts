@@ -69,6 +69,7 @@ export function loadHolders(
         now,
       ),
       isRemindedToday: ids.length > 0 && reminders.filter(({ state }) => state !== "bounced").length === ids.length,
+      isReminderQueued: reminders.some(({ state }) => state === "pending"),
     };
   };
   return Promise.all([...Map.groupBy(all, ({ holder }) => holder)].map(loadHolder));

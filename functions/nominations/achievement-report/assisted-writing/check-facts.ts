@@ -19,6 +19,7 @@ import { confirmMessages } from "./confirm.messages.ts";
 import { ConfirmFactsPage } from "./confirm.page.tsx";
 import { selectNewFactAnswers, factsForm, toFactAnswers } from "./confirm.rules.ts";
 import { findIndependentWriter } from "./find-writer.ts";
+import { isDeclared } from "./paper-copy.rules.ts";
 
 type ConfirmationDeps = Pick<Deps, "clock" | "hasher" | "mailer" | "nominations" | "publicUrl" | "registry">;
 
@@ -108,7 +109,7 @@ const formatDisputes = (facts: readonly Pick<ConfirmableFact, "name" | "wrong">[
   facts.flatMap(({ name, wrong }) => (wrong === undefined ? [] : [`${writingMessages.vi.facts[name]}: ${wrong}`]));
 
 const chooseNotice = (facts: ReturnType<typeof listConfirmableFacts>, answered: boolean) => {
-  if (facts.every(({ state }) => state === "confirmed")) return "all";
+  if (facts.every(({ state }) => state === "confirmed")) return facts.some(isDeclared) ? "declared" : "all";
   if (!answered) return undefined;
   return facts.some(({ state }) => state === "open") ? "part" : "told";
 };
@@ -119,6 +120,8 @@ const notifyWriter = async (deps: ConfirmationDeps, nomination: Nomination, offi
   const facts = listConfirmableFacts(nomination, files, deps.hasher);
   if (facts.some(({ state }) => state === "open")) return;
   const wrong = formatDisputes(facts);
+  // Agreeing with a declaration records nothing.
+  if (wrong.length === 0 && facts.every(isDeclared)) return;
   await deps.mailer.send(
     ...(await buildMailsForWriter(deps, nomination, (mailContext) =>
       factsAnsweredMail(mailContext, { by: officer.name, wrong }),

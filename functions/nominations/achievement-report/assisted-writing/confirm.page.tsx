@@ -15,6 +15,7 @@ import { DossierFileList } from "../../dossier/view/dossier-parts.page.tsx";
 import { writingMessages } from "../writing.messages.ts";
 import type { ConfirmableFact } from "../writing.rules.ts";
 import { confirmMessages } from "./confirm.messages.ts";
+import { isDeclared } from "./paper-copy.rules.ts";
 
 type Props = {
   readonly nomination: Nomination;
@@ -26,8 +27,11 @@ type Props = {
   readonly filesUrl: string;
   readonly form: FormState;
   /** The notice to show at the top. */
-  readonly notice?: "all" | "told" | "part" | "changed" | "notEditable" | undefined;
+  readonly notice?: "all" | "declared" | "told" | "part" | "changed" | "notEditable" | undefined;
 };
+
+/** The unit has not seen what the office declared from paper, so it may still dispute that. */
+const mayAnswer = (fact: ConfirmableFact): boolean => fact.state !== "confirmed" || isDeclared(fact);
 
 /**
  * Renders each fact of a dossier written on a cooperative's behalf, for its officer to confirm or
@@ -37,7 +41,7 @@ export const ConfirmFactsPage = (props: Props) => {
   const { language } = usePageContext();
   const { nomination, unit, writer, facts, form, notice } = props;
   const messages = confirmMessages[language];
-  const canAnswer = notice !== "notEditable" && facts.some(({ state }) => state !== "confirmed");
+  const canAnswer = notice !== "notEditable" && facts.some(mayAnswer);
   return (
     <Layout title={messages.title}>
       <FormProblems form={form} />
@@ -45,7 +49,7 @@ export const ConfirmFactsPage = (props: Props) => {
       <PageHead
         title={messages.title}
         caption={`${labelNominee(nomination.nominee)} · ${shortAwardName(nomination.award)[language]}`}
-        {...(canAnswer && { lead: messages.lead(writer, unit) })}
+        {...(canAnswer && !facts.some(isDeclared) && { lead: messages.lead(writer, unit) })}
       />
       <Form form={form}>
         {facts.map((fact) => (
@@ -74,6 +78,7 @@ const StatusNotice = ({ notice, writer }: Props) => {
           <p>{messages[notice](writer)}</p>
         </Notice>
       );
+    case "declared":
     case "part":
     case "notEditable":
     case "changed":
@@ -113,9 +118,10 @@ const FactChoice = ({ fact, form }: FactChoiceProps) => {
   const { language } = usePageContext();
   const messages = confirmMessages[language];
   const { name, state, digest, wrong } = fact;
-  if (state === "confirmed") return <StateTag shape="tick" text={messages.confirmed} />;
+  if (!mayAnswer(fact)) return <StateTag shape="tick" text={messages.confirmed} />;
   return (
     <>
+      {isDeclared(fact) && <p>{writingMessages[language].declaredFact}</p>}
       {state === "wrong" && <StateTag shape="back" text={messages.said(wrong ?? "")} />}
       <input type="hidden" name={`${name}-seen`} value={digest} />
       <FormField form={form} name={name} more={{ wrong: <FormField form={form} name={`${name}-wrong`} /> }} />

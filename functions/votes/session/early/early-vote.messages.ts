@@ -1,5 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
-import type { Language } from "#schemas/primitives.ts";
+import type { Language, LocalDate } from "#schemas/primitives.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
 import type { EarlyVote } from "#schemas/votes/early-vote.ts";
 
@@ -7,6 +7,7 @@ export const earlyVoteMessages = defineMessages({
   vi: {
     title: "Bình xét khi chưa đủ hồ sơ",
     intakeEnds: (day: string) => `Đợt xét nhận hồ sơ đến hết ngày ${day}.`,
+    typingEnds: (day: string) => `Liên minh HTX tỉnh được nhập hồ sơ giấy nộp đúng hạn đến hết ngày ${day}.`,
     rivals: (names: string) => `Hồ sơ đã nộp mà không có trong lần bình xét này: ${names}.`,
     more: "Có thể còn hồ sơ đã nộp khác không được nêu tên ở đây.",
     consent: "Tôi biết rằng các hồ sơ không có trong lần bình xét này có thể không còn suất",
@@ -17,6 +18,7 @@ export const earlyVoteMessages = defineMessages({
   en: {
     title: "Not every dossier is in this vote",
     intakeEnds: (day) => `The season takes dossiers until the end of ${day}.`,
+    typingEnds: (day) => `The provincial alliance may enter papers that came in time until the end of ${day}.`,
     rivals: (names) => `Submitted, but not in this vote: ${names}.`,
     more: "There may be other submitted dossiers that are not named here.",
     consent: "I understand that dossiers which are not in this vote may find no place left",
@@ -26,10 +28,21 @@ export const earlyVoteMessages = defineMessages({
   },
 });
 
-export function describeEarlyVote({ intakeEnds, rivals, hasMore }: EarlyVote, language: Language): string[] {
+/** Says until when dossiers may come: from the units, and later from a province's office. */
+export function describeIntake(intakeEnds: LocalDate, seasonCloses: LocalDate | undefined, language: Language): string {
+  const messages = earlyVoteMessages[language];
+  const closes = seasonCloses ?? intakeEnds;
+  const typing = closes < intakeEnds ? ` ${messages.typingEnds(formatShortDate(intakeEnds))}` : "";
+  return messages.intakeEnds(formatShortDate(closes)) + typing;
+}
+
+export function describeEarlyVote(
+  { intakeEnds, seasonCloses, rivals, hasMore }: EarlyVote,
+  language: Language,
+): string[] {
   const messages = earlyVoteMessages[language];
   return [
-    ...(intakeEnds === undefined ? [] : [messages.intakeEnds(formatShortDate(intakeEnds))]),
+    ...(intakeEnds === undefined ? [] : [describeIntake(intakeEnds, seasonCloses, language)]),
     ...(rivals.length === 0 ? [] : [messages.rivals(rivals.map(({ name }) => name).join("; "))]),
     ...(hasMore ? [messages.more] : []),
   ];

@@ -36,7 +36,9 @@ export async function loadEarlyVote(
     )
     .map(({ id, nominee }) => ({ nominationId: id, name: nominee.name }))
     .toSorted((a, b) => compareUnitNames(a.name, b.name));
-  if (isIntakeOpen(season, clock.now())) return { intakeEnds: endOfIntake(season), rivals, ...cut };
+  const intakeEnds = endOfIntake(season);
+  const closes = season.closes < intakeEnds && { seasonCloses: season.closes };
+  if (isIntakeOpen(season, clock.now())) return { intakeEnds, ...closes, rivals, ...cut };
   return rivals.length > 0 || cut ? { rivals, ...cut } : undefined;
 }
 

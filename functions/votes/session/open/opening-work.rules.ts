@@ -97,7 +97,8 @@ function awaitIntake(work: Obligation<OpeningKind>, season: Season, now: Instant
   const intakeEnds = endOfIntake(season);
   if (isIntakeOpen(season, now)) {
     const takesOver = work.takesOver?.map((successor) => ({ ...successor, digest: "never" as const }));
-    return { ...work, intakeEnds, isOptional: true, digest: "never", takesOver, stalledSince: undefined };
+    const days = { intakeEnds, seasonCloses: season.closes };
+    return { ...work, ...days, isOptional: true, digest: "never", takesOver, stalledSince: undefined };
   }
   const { deadline } = work;
   const askedAt = endOfDay(intakeEnds);

@@ -1,4 +1,4 @@
-import { randomUUID } from "node:crypto";
+import { createHash, randomUUID } from "node:crypto";
 import { toSqsEvent } from "#infra/routes.ts";
 import type { Access } from "../../access.ts";
 import { type Emulator, ServiceError } from "../../emulators/emulator.ts";
@@ -26,7 +26,11 @@ export function startSmtpRelay(smtp: SmtpClient, options: RelayOptions, port: nu
   const messageIds = new Map<string, Promise<string>>();
 
   const relay = async (mail: OutgoingMail): Promise<string> => {
-    const messageId = randomUUID();
+    // A mailbox can then discard an email that is repeated after a restart. The id itself names the recipient.
+    const messageId = createHash("sha256")
+      .update(mail.mailId ?? randomUUID())
+      .digest("hex")
+      .slice(0, 32);
     const failure = await smtp.send({
       envelope: { from: mail.from, to: [...mail.recipients] },
       raw: completeMessage(mail, messageId, clock.now()),

@@ -14,6 +14,7 @@ import { describeSigned } from "#functions/home/sent.rules.ts";
 import { listNominations } from "#functions/nominations/list/list-nominations.ts";
 import { showDossier } from "#functions/tracking/show-dossier.ts";
 import type { Decision } from "#schemas/decision.ts";
+import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { formatDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { aViewer, aPageRequest, aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
@@ -71,6 +72,21 @@ const loadAwards = async ({ awardees }: Decision) =>
   (await deps.registry.listPastAwards("htx-quy-anh")).filter(({ nominee }) => nominee === awardees[0]!.nominee.name);
 
 describe("amending an issued decision", () => {
+  it.each([
+    ["revocation", aRevocation, "award-lost", "Đã thu hồi"],
+    ["correction", aNameCorrection, "notice", "Đã đính chính"],
+  ])("tells the province's reviewer of a %s once", async (_case, build, kind, topic) => {
+    const original = await createPublishedDecision();
+    const { allianceId } = (await deps.nominations.find(original.awardees[0]!.nominationId))!;
+    const roles = [{ personId: "lan", role: "reviewer", organisationId: allianceId, from: "2022-01-01" }];
+    await deps.importRegistryFile(RegistryFile.parse({ roles }));
+    const { id } = await completeAmendment(build(original));
+    await publishDecision(deps, { decisionId: id });
+    const notices = deps.mails.filter((mail) => mail.id.includes(id) && mail.to.personId === "lan");
+    expect(notices).toMatchObject([{ kind, subject: expect.stringContaining(topic), mayWait: true }]);
+    expect(notices[0]?.text).toContain(`/awards?decision=${original.id}`);
+  });
+
   it("revokes one award with a separate decision and leaves the issued file unchanged", async () => {
     const original = await createPublishedDecision();
     const { file } = original;

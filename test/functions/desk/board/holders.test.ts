@@ -213,6 +213,17 @@ it("reminds all late holders with one press, once a day, and names them", async 
   expect((await openBoard()).querySelector('[href="/desk/remind"]')).toBeNull();
 });
 
+it("says that a reminder waits while it is still queued", async () => {
+  restoreAfterTest();
+  await remindAll(["reviewer@lm-1"]);
+  const findMany: typeof deps.mailRecords.findMany = async (ids) =>
+    (await deps.mailRecords.findMany(ids)).map((record) => ({ ...record, state: "pending" }));
+  const queued = { ...deps, mailRecords: { ...deps.mailRecords, findMany } };
+  const { text } = parsePage(await remindLateHolders(queued, requestWith("said=reminded")));
+  expect(text).toContain(`Thư đang chờ gửi: ${atProvince(1).province}.`);
+  expect(text).not.toContain("Đã nhắc hôm nay");
+});
+
 it("reminds only the holders that the page showed and that are late", async () => {
   const listSent = restoreAfterTest();
   await remindAll(["reviewer@lm-1", "reviewer@lm-30", "<b>@"]);

@@ -22,6 +22,8 @@ import { parsePage } from "#test/support/page-reader.ts";
 
 const leader = "can-bo-1";
 const season = aProvincialSeason({ meritsPerCluster: undefined });
+const bothDays =
+  "Đợt xét nhận hồ sơ đến hết ngày 31/12/2022. Liên minh HTX tỉnh được nhập hồ sơ giấy nộp đúng hạn đến hết ngày 16/01/2023.";
 const notInVote = "Hồ sơ này không có trong phiên bỏ phiếu đóng lúc 17:00";
 
 let deps: BlocFixture;
@@ -83,6 +85,10 @@ it("offers the vote during intake without an email, and lets nothing lapse", asy
   expect(await deps.nominations.listEvents(id)).toEqual([]);
 });
 
+it("gives the units' last day and the office's on the leader's home page", async () => {
+  expect(parsePage(await showHome(deps, deps.request(leader, "/"))).text).toContain(bothDays);
+});
+
 it("asks for the vote once intake has ended, with all its working days", async () => {
   deps.setNow("2023-01-17T03:00:00.000Z");
   await sweep();
@@ -116,7 +122,7 @@ it("names the end of intake and the bloc's submitted rivals in the preview", asy
   await submit(1, { state: "draft" });
   await submit(7);
   const { text } = await postOpening();
-  expect(text).toContain("nhận hồ sơ đến hết ngày 16/01/2023");
+  expect(text).toContain(bothDays);
   expect(text).toContain("lần bình xét này: HTX mẫu 03; HTX mẫu 04; HTX mẫu 05.");
 });
 

@@ -1,0 +1,70 @@
+import { abridgeText } from "#functions/platform/mails/mail-length.rules.ts";
+import { buildNoticeMail } from "#functions/platform/mails/notice.mails.ts";
+import { getAward } from "#schemas/catalogue/awards.ts";
+import type { Mail } from "#schemas/messaging/mail.ts";
+import type { Instant } from "#schemas/primitives.ts";
+import { routes } from "#schemas/routes/routes.ts";
+import { awardStanding } from "#schemas/rules/award-standing.rules.ts";
+import { formatDateTime, toLocalDate } from "#schemas/values/dates.ts";
+import { submittedListId } from "../people-list/people-list.rules.ts";
+import { awardName, type NominationMailContext } from "./nomination.mails.ts";
+
+/** `name` is the actor's, or for a move the new holder's. */
+type Act = { readonly name: string; readonly at: Instant; readonly reason?: string | undefined };
+
+type Context = Omit<NominationMailContext, "season">;
+
+const maxReasonWords = 60;
+
+const formatTime = ({ at }: Act): string => `Lúc ${formatDateTime(at, "vi")}`;
+
+const formatReason = ({ reason }: Act): string =>
+  reason ? ` Lý do: ${abridgeText(reason, maxReasonWords).replace(/[\s.]+$/u, "")}.` : "";
+
+const linkDossier = ({ nomination: { id }, publicUrl }: Context) => ({
+  nominationId: id,
+  button: { label: "Xem hồ sơ", url: publicUrl + routes.nomination(id) },
+});
+
+/** It is sent at once, because the former writer may be typing. */
+export const takenOverMail = (context: Context, act: Act): Mail =>
+  buildNoticeMail(context.to, {
+    ...linkDossier(context),
+    id: `taken-over-${context.nomination.id}-${context.nomination.version}`,
+    subject: `${act.name} đã nhận làm tiếp hồ sơ: ${context.nomination.nominee.name}`,
+    summary: `${formatTime(act)}, ${act.name} nhận làm tiếp hồ sơ đề nghị ${awardName(context.nomination)} mà ông/bà đang lập. Những gì ông/bà đã lưu vẫn còn. Muốn sửa hoặc nộp, ông/bà cần nhận lại hồ sơ ở trang của hồ sơ.`,
+    isUrgent: true,
+  });
+
+export const draftDiscardedMail = (context: Context, act: Act): Mail =>
+  buildNoticeMail(context.to, {
+    ...linkDossier(context),
+    id: `discarded-${context.nomination.id}`,
+    subject: `Hồ sơ chưa nộp đã bị bỏ: ${context.nomination.nominee.name}`,
+    summary: `${formatTime(act)}, ${act.name} đã bỏ hồ sơ đề nghị ${awardName(context.nomination)}. Nếu vẫn muốn đề nghị, ông/bà lập hồ sơ mới khi đợt xét còn nhận.`,
+  });
+
+export function grantVoidedMail(context: Context, entryId: string, act: Act): Mail {
+  const { name, award } = awardStanding(context.nomination);
+  return buildNoticeMail(context.to, {
+    ...linkDossier(context),
+    id: `voided-${entryId}`,
+    kind: "award-lost",
+    subject: `Khen thưởng không được xác nhận: ${name}`,
+    summary: `${formatTime(act)}, ${act.name} đã từ chối hoặc rút lại việc ghi nhận ${getAward(award).name.vi}, nên khen thưởng này không được tính.${formatReason(act)} Nếu có nhầm lẫn, xin liên hệ nơi đã trình khen thưởng để đính chính.`,
+  });
+}
+
+/** The context has the moved nomination. A people list gets one notice, which cannot know how many of it move. */
+export function reviewMovedMail({ nomination, to, publicUrl }: Context, act: Act): Mail {
+  const { id, nominee, visit, wait } = nomination;
+  const listId = submittedListId(nomination);
+  const name = listId === undefined ? nominee.name : `hồ sơ trong danh sách có ${nominee.name}`;
+  return buildNoticeMail(to, {
+    id: `moved-${listId ?? id}-${toLocalDate(act.at)}-${visit}-${wait?.extensions?.length ?? 0}`,
+    subject: `Đã chuyển nơi khác thẩm định: ${name}, nay ở ${act.name}`,
+    summary: `${formatTime(act)}, hồ sơ đề nghị ${awardName(nomination)} được chuyển đi, nên không còn chờ ý kiến của ông/bà.${formatReason(act)}`,
+    // Another province's reviewer may no longer open the dossier.
+    button: { label: "Xem việc của tôi", url: publicUrl + routes.home() },
+  });
+}

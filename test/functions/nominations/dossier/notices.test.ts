@@ -1,0 +1,205 @@
+// @module-tag full
+
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { dynamoMailRecords } from "#functions/adapters/dynamodb/messaging/dynamo-mail-records.ts";
+import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
+import { reassignReview } from "#functions/desk/actions/reassign-review.ts";
+import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
+import { askToConfirm } from "#functions/nominations/achievement-report/assisted-writing/ask-to-confirm.ts";
+import { withdrawNomination } from "#functions/withdrawals/withdraw-nomination.ts";
+import { loadTasks } from "#functions/work/records/load-tasks.ts";
+import { localConfig } from "#infra/local/host/local-config.ts";
+import { FactName } from "#schemas/nominations/assisted-writing.ts";
+import { RegistryFile } from "#schemas/registry/registry-file.ts";
+import { nominationDeadline } from "#schemas/rules/deadline.rules.ts";
+import { addSeconds } from "#schemas/values/dates.ts";
+import { deskSeat } from "#schemas/work/obligation.ts";
+import { aProvincialSeason } from "#test/support/a-provincial-season.ts";
+import { parsePage } from "#test/support/page-reader.ts";
+import { admin, lan, mai, paperOffice } from "#test/support/paper-office.ts";
+import { withoutWrites } from "#test/support/refusals.ts";
+import { signedInAs } from "#test/support/sample-registry.ts";
+
+let office: Awaited<ReturnType<typeof paperOffice>>;
+beforeEach(async () => {
+  office = await paperOffice();
+});
+afterEach(() => office.deps.close());
+
+const hoa = signedInAs("hoa");
+const withOfficer = { unit: "htx-po-ko" };
+const listMails = (wanted = "notice") => office.deps.mails.filter(({ kind }) => kind === wanted);
+const listReaders = (kind?: string) =>
+  listMails(kind)
+    .map(({ to }) => to.personId)
+    .toSorted();
+const change = (file: object) => office.deps.importRegistryFile(RegistryFile.parse(file));
+const leave = ({ seats }: typeof lan) => change({ roles: [{ ...seats[0], until: "2022-10-09" }] });
+async function submitAs(writer = lan) {
+  await office.write(writer);
+  await office.declare(writer);
+  await office.submit(writer);
+}
+
+describe("a draft", () => {
+  it("tells its writer at once who has taken it over", async () => {
+    await office.write(lan);
+    await office.takeOver(mai);
+    expect(listMails()).toMatchObject([
+      { to: { personId: "lan" }, subject: "Y Mai đã nhận làm tiếp hồ sơ: Lê Văn An" },
+    ]);
+    expect(listMails()[0]).not.toHaveProperty("mayWait");
+  });
+
+  it.each([
+    ["its writer", lan, "hoa"],
+    ["its unit", hoa, "lan"],
+  ])("tells only the other author when %s discards it", async (_case, actor, reader) => {
+    await office.write(lan, withOfficer);
+    await withdrawNomination(office.deps, office.visit(actor, {}));
+    expect(listMails()).toMatchObject([
+      { to: { personId: reader }, mayWait: true, summary: expect.stringContaining(`${actor.person.name} đã bỏ`) },
+    ]);
+  });
+
+  it("stays a task that says why, without a deadline, once its award is removed", async () => {
+    await office.write(lan);
+    await change({ seasons: [aProvincialSeason({ awards: ["FLAG_PROVINCE"] })] });
+    const task = (await loadTasks(office.deps, lan)).rows.find(({ kind }) => kind === "unofferedDraft");
+    expect(task).toMatchObject({ isOptional: true, digest: "never" });
+    expect(task?.deadline).toBeUndefined();
+  });
+
+  it("stays a task that says why once its unit has ended", async () => {
+    await office.write(lan);
+    const unit = await office.deps.registry.findOrganisation("htx-kon-tum");
+    await change({ organisations: [{ ...unit, until: "2022-10-09" }] });
+    expect(await office.listTasks(lan)).toContain("endedUnitDraft");
+  });
+
+  it.each([
+    ["its writer while she is there", {}, false, ["lan"]],
+    ["the reviewers once its writer has left", {}, true, ["mai"]],
+    ["only its unit's officer once its writer has left", withOfficer, true, ["hoa"]],
+  ])("reminds %s", async (_case, draft, hasLeft, readers) => {
+    await office.write(lan, draft);
+    if (hasLeft) await leave(lan);
+    office.deps.setNow("2022-12-28T03:00:00.000Z");
+    await sweepDeadlines(office.deps);
+    await sweepDeadlines(office.deps);
+    expect(listReaders("draft-reminder")).toEqual(readers);
+  });
+});
+
+it("gives a returned paper dossier to the reviewers at its first reminder, before it is overdue", async () => {
+  await submitAs();
+  await office.giveBack(mai);
+  const [first = ""] = nominationDeadline(await office.read(), office.deps.clock.now())!.reminders;
+  office.deps.setNow(addSeconds(first, -60));
+  expect(await office.listTasks(mai)).not.toContain("revision");
+  office.deps.setNow(first);
+  expect(await office.listTasks(mai)).toContain("revision");
+});
+
+describe("a review that moves", () => {
+  const to = { value: "", seat: deskSeat, organisation: "", people: [] };
+  const move = async (number: number) =>
+    reassignReview(
+      office.deps,
+      await office.deps.nomination(number),
+      await office.deps.stage(number),
+      { to, reason: "Tỉnh bận đại hội" },
+      admin.seats[0]!,
+    );
+
+  it("tells those who held it where it is and why, but not its recused writer", async () => {
+    await submitAs();
+    await move(1);
+    expect(listMails()).toMatchObject([
+      {
+        to: { personId: "mai" },
+        subject: "Đã chuyển nơi khác thẩm định: Lê Văn An, nay ở Ban Tổ chức cán bộ",
+        summary: expect.stringContaining("Lý do: Tỉnh bận đại hội."),
+      },
+    ]);
+  });
+
+  it("sends one notice for a people list", async () => {
+    for (const number of [2, 3]) await office.deps.nominate(number, { listId: "l-0000000000000001" });
+    await Promise.all([move(2), move(3)]);
+    expect(listReaders()).toEqual(["lan", "mai"]);
+  });
+
+  it("tells silent reviewers that the desk has it", async () => {
+    await office.deps.nominate(2);
+    office.deps.setNow(nominationDeadline(await office.deps.nomination(2), office.deps.clock.now())!.passesOn!.at);
+    await sweepDeadlines(office.deps);
+    const held = await dynamoMailRecords(dynamoWorkTable(localConfig.tables.work)).listHeldForDailyDigest("lan");
+    expect(held).toMatchObject([{ kind: "notice", subject: expect.stringContaining("nay ở Ban Tổ chức cán bộ") }]);
+  });
+});
+
+describe("a declaration from paper", () => {
+  beforeEach(async () => {
+    await office.write(lan, withOfficer);
+    await office.declare(lan);
+  });
+  const answer = async (form?: Record<string, string>) =>
+    parsePage(await askToConfirm(office.deps, office.visit(hoa, form)));
+  const answerAll = async (choice: string) => {
+    const { hidden } = await answer();
+    const fields = FactName.options.flatMap((name): [string, string][] => [
+      [name, choice],
+      [`${name}-seen`, hidden(`${name}-seen`)],
+      [`${name}-wrong`, "Sai số liệu"],
+    ]);
+    return answer(Object.fromEntries(fields));
+  };
+
+  it("is shown to the officer as the alliance's word, with a way to dispute it", async () => {
+    const [dossier, facts] = [await office.show(hoa), await answer()];
+    for (const { text } of [dossier, facts]) {
+      expect(text).toContain("Cán bộ Liên minh đã xác nhận theo hồ sơ giấy");
+      expect(text).not.toMatch(/(?:Ông\/bà|Đơn vị) đã xác nhận/u);
+    }
+    expect(dossier.links.map(({ href }) => href)).toContain(`/nominations/${office.id}/confirm`);
+  });
+
+  it("can be disputed, which tells the writer and stops the submission", async () => {
+    await answerAll("wrong");
+    expect(listReaders("facts-answered")).toEqual(["lan"]);
+    expect((await office.submit(lan)).status).toBe(422);
+  });
+
+  it("is not replaced by the officer's agreement", async () => {
+    expect((await withoutWrites(office.deps, () => answerAll("right"))).status).toBe(303);
+  });
+});
+
+describe("an overdue review of the province's own", () => {
+  const listCalled = async () => {
+    office.deps.setNow("2022-11-21T03:00:00.000Z");
+    await sweepDeadlines(office.deps);
+    const { rows } = await loadTasks(office.deps, admin);
+    return rows.find(({ kind }) => kind === "silentReviewer")?.contacts?.map(({ email }) => email);
+  };
+
+  it("has only the reviewer called who may appraise it", async () => {
+    await submitAs();
+    expect(await listCalled()).toEqual([mai.person.email]);
+  });
+
+  it("has nobody called if its writer is the only reviewer", async () => {
+    await leave(mai);
+    await submitAs();
+    expect(await listCalled()).toBeUndefined();
+  });
+});
+
+it("tells the only reviewer who must act on the dossier that she wrote", async () => {
+  await leave(mai);
+  await submitAs();
+  const { text } = await office.show(lan);
+  expect(text).toContain("Quản trị viên cần cử thêm một người");
+  expect(text).not.toContain("không cần làm gì");
+});
