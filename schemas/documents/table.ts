@@ -34,6 +34,8 @@ export type Table = {
   readonly rows: readonly TableRow[];
   readonly merges: readonly MergedRange[];
   readonly hiddenColumns: readonly ColumnRange[];
+  /** Where a conditional format may strike text out, as in `A7:D20`. Its formula is not evaluated. */
+  readonly strikeRules?: readonly string[];
   /** The cells were split at a separator, so a stray one shifts the rest of its row. */
   readonly delimited: boolean;
 };
@@ -48,6 +50,7 @@ export const TableNote = z.object({
     "hidden-rows",
     "struck-rows",
     "struck-cells",
+    "strike-rules",
     "hidden-columns",
     "other-columns",
     "compared-columns",

@@ -13,6 +13,19 @@ export type UnitWithOfficers = {
   readonly formerOfficers: readonly Person[];
 };
 
+const ImportFact = z.enum([
+  "name",
+  "place",
+  "registrationNumber",
+  "representative",
+  "phone",
+  "until",
+  "bloc",
+  "cluster",
+  "leader",
+  "deputy",
+]);
+
 /** Something that an import changes, skips or warns of. */
 export const ImportLine = z.object({
   /** In the order of the preview. */
@@ -39,6 +52,7 @@ export const ImportLine = z.object({
     "appointed",
     "officer",
     "corrected",
+    "added",
   ]),
   /** Empty for what the sheet omits. */
   cell: z.string(),
@@ -48,20 +62,9 @@ export const ImportLine = z.object({
   roles: z.array(RoleName).readonly().optional(),
   /** A seat that the line offers to end. */
   seat: Seat.extend({ personId: Slug.optional() }).optional(),
-  fact: z
-    .enum([
-      "name",
-      "place",
-      "registrationNumber",
-      "representative",
-      "phone",
-      "until",
-      "bloc",
-      "cluster",
-      "leader",
-      "deputy",
-    ])
-    .optional(),
+  fact: ImportFact.optional(),
+  /** What a new unit is stored with. */
+  details: z.array(z.object({ fact: ImportFact, after: z.string() })).optional(),
   before: z.string().optional(),
   after: z.string().optional(),
 });

@@ -1,3 +1,4 @@
+import { Line } from "../primitives.ts";
 import { stripTitles } from "./normalise-text.ts";
 
 export type PersonName = {
@@ -23,6 +24,36 @@ export function readPersonName(text: string, { hasTitle = false } = {}): PersonN
     titles.toLowerCase().includes(word.toLowerCase()),
   );
   return { name: written.slice(titles.length), ...(salutation && !second && { salutation }) };
+}
+
+/** Namesakes are told apart by "2" or "(B)", and a name may be repeated in its own script. */
+const nameSuffix = / (?:\d{1,3}|\((?:\d{1,3}|\p{Lu}|[^\p{Script=Latin}\d()]+)\))$/u;
+/** Digits and punctuation, apart from the marks in "H'Bia", "Ê-ban", "Y - Lụa" and "John F. Kennedy". */
+const separator = /[\p{N}\p{Sm}]|(?![-‐‑–'’‘′.·・])\p{P}|(?<!^\p{L}) [-–]|(?<!^\p{L} ?)[-–] |\p{L}{3}\. /u;
+/** "GĐ" and "HĐQT" have no vowel. */
+const abbreviation = /^[B-DĐF-HJ-NP-TV-XZ]{2,}$/u;
+const middleName = /^(?:thị|văn)$/iu;
+
+/**
+ * Checks that a table's cell holds one person's name, with or without titles, and no post, phone number or
+ * second person. It judges by shape alone, so a post that is typed like a name passes.
+ */
+export function holdsOnlyName(cell: string): boolean {
+  const name = stripTitles(Line.parse(cell)).replace(nameSuffix, "");
+  if (!/\p{L}/u.test(name) || separator.test(name)) return false;
+  const words = name.split(/[ .-]+/u);
+  if (words.slice(words.length > 3 ? 0 : 1).some((word) => abbreviation.test(word))) return false;
+  // Foreign particles, such as "van der", have no accents.
+  const hasSmallWord = words.some((word) => /^\p{Ll}/u.test(word) && /[^ -~]/u.test(word) && !middleName.test(word));
+  const capitalised = words.filter((word) => /^\p{Lu}/u.test(word)).length;
+  if (hasSmallWord && words.length > 4 && capitalised > 2) return false;
+  const [first = [], second = []] = cell
+    .split(/[\r\n]+/u)
+    .map((line) => stripTitles(Line.parse(line)).split(" "))
+    .filter(({ length }) => length > 1);
+  // One name may be wrapped, as "Nguyễn Thị" over "Thu Hà".
+  if (second.length === 0 || (first.length === 2 && middleName.test(first[1] ?? ""))) return true;
+  return words.length < 5 && [0, words.length].includes(capitalised) && second.every(({ length }) => length > 1);
 }
 
 /** Phòng, Ban and Liên are also family names, so they need the word that follows. */

@@ -108,7 +108,7 @@ const buildWorkbook = (count: number): Promise<Uint8Array> =>
           provinces[at % provinces.length] ?? "",
           `xã Măng Đen ${at}`,
           null,
-          `Nguyễn Thị Lụa ${at}`,
+          `Nguyễn Thị Lụa ${at % 1000}`,
           `lua-${at}@mang-den.example`,
         ]),
       },

@@ -12,6 +12,8 @@ export type WorkbookContext = {
   readonly strings: readonly RichText[];
   /** By style index. */
   readonly styles: readonly CellStyle[];
+  /** The indexes of the conditional formats that strike text out. */
+  readonly struckConditions: ReadonlySet<number>;
   readonly uses1904Dates: boolean;
   /** Set by programs that cannot calculate. Some of them store 0 as every formula's result. */
   readonly recalculatesOnLoad: boolean;
@@ -29,6 +31,8 @@ export const readSheet = async (entry: ZipEntry, workbook: WorkbookContext, budg
   const hiddenColumns: ColumnRange[] = [];
   let [number, column, hidden, isRowStruck] = [0, -1, false, false];
   let struck: Record<number, TableCell> | undefined;
+  const strikeRules = new Set<string>();
+  let ruleRange = "";
   const runs = createRunCollector(budget);
   let cells: (TableCell | undefined)[] = [];
   let stored: StoredCell = { type: "n", style: 0, isStruck: false, hasFormula: false, value: undefined };
@@ -52,7 +56,9 @@ export const readSheet = async (entry: ZipEntry, workbook: WorkbookContext, budg
         right: Number(attribute("max")) - 1,
       });
     else if (name === "mergeCell") merges.push(...parseRange(attribute("ref")));
-    if (column >= maxColumns || hiddenColumns.length > maxColumns || merges.length > maxRanges)
+    else if (name === "conditionalFormatting") ruleRange = copyCellText(attribute("sqref")?.slice(0, 80) ?? "");
+    else if (name === "cfRule" && workbook.struckConditions.has(Number(attribute("dxfId")))) strikeRules.add(ruleRange);
+    if (column >= maxColumns || hiddenColumns.length > maxColumns || merges.length + strikeRules.size > maxRanges)
       throw new InvalidFile("decompression-bomb", "ranges");
   };
   const close = (name: string, text: string, parent: string): void => {
@@ -71,7 +77,7 @@ export const readSheet = async (entry: ZipEntry, workbook: WorkbookContext, budg
       add({ number, cells: cells.slice(), ...(hidden && { hidden }), ...(struck && { struck }) });
   };
   await streamXml(entry, budget, { open, close });
-  return { rows, merges, hiddenColumns, delimited: false };
+  return { rows, merges, hiddenColumns, strikeRules: [...strikeRules], delimited: false };
 };
 
 const isHidden = (attribute: AttributeReader, size: "ht" | "width"): boolean =>

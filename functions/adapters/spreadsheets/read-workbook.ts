@@ -3,7 +3,7 @@ import type { Table, UnreadableFile } from "#schemas/documents/table.ts";
 import { InvalidFile } from "../inspection/invalid-file.ts";
 import { readZipEntries, readZipEntry, streamZipEntry, type ZipEntry } from "../inspection/zip-entries.ts";
 import { type CellFormatter, createCellFormatter } from "./display-cell.ts";
-import { type CellStyle, readSheet } from "./read-sheet.ts";
+import { type CellStyle, readSheet, type WorkbookContext } from "./read-sheet.ts";
 import { copyCellText, isTrue, streamXml } from "./stream-xml.ts";
 import type { TableBudget } from "./table-limits.ts";
 import { createRunCollector, isStrikeOn, type RichText } from "./text-runs.ts";
@@ -32,7 +32,7 @@ export const readWorkbook = async (
   const context = {
     ...settings,
     strings: await readSharedStrings(findPart("xl/sharedStrings.xml"), budget),
-    styles: await readStyles(findPart("xl/styles.xml"), settings.uses1904Dates, budget),
+    ...(await readStyles(findPart("xl/styles.xml"), settings.uses1904Dates, budget)),
   };
   const active = sheets[activeIndex];
   const visible = sheets
@@ -107,17 +107,22 @@ const readStyles = async (
   entry: ZipEntry | undefined,
   uses1904Dates: boolean,
   budget: TableBudget,
-): Promise<CellStyle[]> => {
+): Promise<Pick<WorkbookContext, "struckConditions" | "styles">> => {
   const codes = new Map<string, string>();
   const byId = new Map<string, CellFormatter>();
   const styles: CellStyle[] = [];
   const struckFonts = new Set<number>();
-  let font = -1;
+  const struckConditions = new Set<number>();
+  let [font, condition] = [-1, -1];
   await streamXml(entry, budget, {
     open: (name, attribute, parent) => {
       if (parent === "fonts") font += 1;
-      // The fonts of conditional formats follow the styles, so they are too late to count here.
-      if (name === "strike" && isStrikeOn(attribute)) struckFonts.add(font);
+      if (parent === "dxfs") condition += 1;
+      if (name === "strike" && isStrikeOn(attribute)) {
+        budget.zip.spend();
+        if (condition < 0) struckFonts.add(font);
+        else struckConditions.add(condition);
+      }
       if (parent !== "numFmts" && parent !== "cellXfs") return;
       budget.zip.spend(styleCost);
       const id = attribute("numFmtId") ?? "0";
@@ -132,7 +137,7 @@ const readStyles = async (
       styles.push({ format: formatter, struck: struckFonts.has(Number(attribute("fontId") ?? 0)) });
     },
   });
-  return styles;
+  return { styles, struckConditions };
 };
 
 /** Tells a used sheet from an empty "Sheet2" without parsing it. */

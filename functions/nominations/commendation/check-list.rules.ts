@@ -1,8 +1,13 @@
 import type { Nomination, Nominee } from "#schemas/nominations/nomination.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { mayBeSameSpelling, normaliseRegistrationNumber, normaliseUnitName } from "#schemas/values/normalise-text.ts";
-import { namesTeam, readPersonName } from "#schemas/values/person-name.ts";
+import {
+  mayBeSameSpelling,
+  normalisePersonName,
+  normaliseRegistrationNumber,
+  normaliseUnitName,
+} from "#schemas/values/normalise-text.ts";
+import { holdsOnlyName, namesTeam, readPersonName } from "#schemas/values/person-name.ts";
 import { isPrintable } from "#schemas/values/printable.ts";
 import { isMeritTooLong, normaliseMerit } from "../achievement-report/merit.rules.ts";
 import type { Listed } from "../province-submission/draw/submission-document.rules.ts";
@@ -56,17 +61,19 @@ export function checkListRows(
   const read = rows.map((row) => ({ row, nominee: readNominee(row, findUnits) }));
   const nominees = read.flatMap(({ nominee }) => ("kind" in nominee ? [nominee] : []));
   const identities = identifyListed(nominees, known).values();
+  const storedNames = new Set(known.map(({ name }) => normalisePersonName(name)));
   for (const { row, nominee } of read) {
     const merit = normaliseMerit(row.merit);
+    const identity = "kind" in nominee ? identities.next().value : undefined;
     const found: ColumnProblem[] = [
       ...("kind" in nominee ? [] : [nominee]),
+      ...(identity?.outcome === "identified" ? findDoubts(row, identity.nominee, storedNames) : []),
       ...(isMeritTooLong(merit) ? [["merit", "long-merit"] as const] : []),
       ...(["name", "position", "merit"] as const)
         .filter((column) => !isPrintable(row[column]))
         .map((column) => [column, "unprintable"] as const),
     ];
     problems.push(...found.map(([column, problem]) => ({ cell: row.at(column), found: row[column], problem })));
-    const identity = "kind" in nominee ? identities.next().value : undefined;
     if (identity?.outcome === "identified") {
       const award = "COMMENDATION";
       const dossier = findDossier?.(identity.nominee);
@@ -87,9 +94,14 @@ export function checkListRows(
   return { listed, problems };
 }
 
+/** A registered unit and a stored name are not judged, and neither is a namesake's answer in brackets. */
+function findDoubts(row: ListRow, { kind, name }: Nominee, storedNames: ReadonlySet<string>): ColumnProblem[] {
+  if (kind !== "individual" || storedNames.has(normalisePersonName(name))) return [];
+  if (row.isUnnumbered === true) return [["name", "unnumbered"]];
+  return holdsOnlyName(row.name.endsWith(name) ? (row.nameCell ?? name) : name) ? [] : [["name", "not-a-name"]];
+}
+
 const collectiveName = /^(?:htx|quy t|qtd|lien hiep|lien minh|to hop tac|tap the|cong ty)/u;
-/** No letter at all, or a row number before the name. */
-const notAName = /^\P{L}*$|^\d/u;
 
 function readNominee({ name, unit, position }: ListRow, findUnits: UnitFinder): Nominee | ColumnProblem {
   const nameColumn = name === "" && unit !== "" && position === "" ? "unit" : "name";
@@ -101,7 +113,7 @@ function readNominee({ name, unit, position }: ListRow, findUnits: UnitFinder): 
   if (nameColumn === "unit" || namesTeam(name) || collectiveName.test(normaliseUnitName(name)))
     return [nameColumn, "unknown-unit"];
   if (unit === "") return ["name", "no-unit"];
-  if (notAName.test(name) || name.length > maxNameChars) return ["name", "not-a-name"];
+  if (name === "" || name.length > maxNameChars) return ["name", "name-length"];
   const [employer, employerToo] = findUnits(unit);
   if (!employer || employerToo) return ["unit", employer ? "ambiguous-unit" : "unknown-unit"];
   if (position === "" || position.length > maxNameChars) return ["position", "no-position"];

@@ -1,4 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import { spreadsheetMessages } from "#functions/platform/messages/spreadsheet.messages.ts";
 import { maxMeritChars } from "#schemas/nominations/merit.ts";
 import { maxSubmissionEntries } from "#schemas/submissions/province-submission.ts";
 
@@ -49,7 +50,9 @@ export const commendationMessages = defineMessages({
       "no-unit": "Danh bạ của tỉnh không có đơn vị này. Nếu đây là cá nhân, ghi thêm đơn vị và chức vụ",
       "ambiguous-unit":
         "Có nhiều đơn vị trùng tên này. Thay tên bằng mã số đăng ký, hoặc bằng ô “Mã” của đơn vị trong bảng tính danh bạ",
-      "not-a-name": `Chỉ ghi họ và tên, không kèm số thứ tự, tối đa ${maxNameChars} ký tự`,
+      "name-length": `Ghi họ và tên, tối đa ${maxNameChars} ký tự`,
+      "not-a-name": spreadsheetMessages.vi.problems["not-a-name"],
+      unnumbered: spreadsheetMessages.vi.problems.unnumbered,
       "no-position": `Ghi chức vụ của cá nhân, tối đa ${maxNameChars} ký tự`,
       "long-merit": `Câu thành tích dài quá ${maxMeritChars} ký tự. Xin rút gọn`,
       unprintable: "Có ký tự không in được, như biểu tượng cảm xúc. Xin xóa",
@@ -86,7 +89,9 @@ export const commendationMessages = defineMessages({
       "no-unit": "The province’s registry has no such unit. For a person, add the unit and position",
       "ambiguous-unit":
         "Several units have this name. Enter the registration number instead, or the unit’s “Mã” from the registry’s spreadsheet",
-      "not-a-name": `Enter only the full name, without a row number, in at most ${maxNameChars} characters`,
+      "name-length": `Enter the full name, in at most ${maxNameChars} characters`,
+      "not-a-name": spreadsheetMessages.en.problems["not-a-name"],
+      unnumbered: spreadsheetMessages.en.problems.unnumbered,
       "no-position": `Enter the person’s position, in at most ${maxNameChars} characters`,
       "long-merit": `The merit line has more than ${maxMeritChars} characters. Shorten it`,
       unprintable: "A character, such as an emoji, cannot be printed. Remove it",

@@ -1,3 +1,10 @@
+import {
+  employerHeadings,
+  personHeadings,
+  positionHeadings,
+  unitHeadings,
+  workplaceHeadings,
+} from "#functions/platform/pure/tables/known-headings.ts";
 import type { SheetDataRow, TableSpec } from "#functions/platform/pure/tables/rows-by-header.ts";
 import type { Workbook } from "#schemas/documents/workbook.ts";
 import { hasVisibleText, Line } from "#schemas/primitives.ts";
@@ -11,11 +18,13 @@ export type ListColumn = (typeof columns)[number];
 /** One commendation as it was written. `at` names a cell or a typed line. */
 export type ListRow = Readonly<Record<ListColumn, string>> & {
   readonly at: (column: ListColumn) => string;
+  /** The name with its cell's line breaks. */
+  readonly nameCell?: string;
+  readonly isUnnumbered?: boolean;
 };
 
 const { heads } = listSheetText;
-const { nomineeName, achievements, merit } = peopleTable.headings;
-const unitHeadings = ["Tên đơn vị", "Tên đơn vị/tập thể", "Hợp tác xã", "Tên hợp tác xã", "HTX", "Tên HTX"];
+const { achievements, merit } = peopleTable.headings;
 
 /** A list of people, or of people and collectives, with the headings of a list of nominees too. */
 export const mixedTable: TableSpec<ListColumn> = {
@@ -27,22 +36,21 @@ export const mixedTable: TableSpec<ListColumn> = {
   helpSheets: [listSheetText.guide],
   headings: {
     name: {
-      ...nomineeName,
+      ...personHeadings,
       title: heads.name,
       aliases: [
-        nomineeName.title,
-        ...(nomineeName.aliases ?? []),
+        ...personHeadings.aliases,
         "Tập thể, cá nhân",
         "Tên tập thể",
         "Họ và tên / Tên tập thể",
         "Tên tập thể, họ và tên cá nhân",
       ],
     },
-    unit: { title: heads.unit, aliases: ["Đơn vị công tác", "Nơi công tác", ...unitHeadings] },
-    position: { title: heads.position, aliases: ["Chức danh"] },
+    unit: { title: heads.unit, aliases: [...workplaceHeadings, ...unitHeadings], fallbacks: employerHeadings },
+    position: { ...positionHeadings, title: heads.position },
     merit: {
       title: heads.merit,
-      aliases: [merit.title, "Thành tích ghi trên giấy khen", achievements.title, ...(achievements.aliases ?? [])],
+      aliases: [merit.title, ...(merit.aliases ?? []), achievements.title, ...(achievements.aliases ?? [])],
     },
   },
 };
@@ -55,12 +63,14 @@ export const collectivesTable: TableSpec<ListColumn> = {
   headings: { ...mixedTable.headings, name: { title: heads.unit, aliases: unitHeadings } },
 };
 
-export const fromSheetRow = ({ text, at }: SheetDataRow<ListColumn>): ListRow => ({
+export const fromSheetRow = ({ text, at, isUnnumbered }: SheetDataRow<ListColumn>): ListRow => ({
   name: Line.parse(text("name")),
   unit: Line.parse(text("unit")),
   position: Line.parse(text("position")),
   merit: Line.parse(text("merit")),
   at,
+  nameCell: text("name"),
+  isUnnumbered,
 });
 
 const listMarker = /^\s*(?:\d{1,3}[.)]\s|\d{1,3}\t|[-+•]\s)/u;

@@ -5,7 +5,7 @@ import type { ListedNomination, Nomination } from "#schemas/nominations/nominati
 import type { Season } from "#schemas/registry/registry.ts";
 import type { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import { loadSeasonNominations } from "../dossier/season-nominations.ts";
-import { listAwardedNamesakes, loadAwardsByUnit } from "../eligibility/past-awards.ts";
+import { loadAwardsByUnit } from "../eligibility/past-awards.ts";
 import type { KnownPerson } from "./list-namesakes.rules.ts";
 
 /**
@@ -24,8 +24,10 @@ export async function loadKnownPeople(
     mapInBatches(unitIds, (id) => loadSeasonNominations(deps, season, id)),
     loadQueuedDossiers(deps, season),
   ]);
-  const awarded = [...units].flatMap(([organisationId, { awards }]) =>
-    listAwardedNamesakes(awards).map((person) => ({ ...person, organisationId })),
+  const awarded = [...units].flatMap(([organisationId, { awards, names }]) =>
+    awards
+      .filter(({ nominee }) => !names.includes(nominee))
+      .map(({ nominee, correctedTo = nominee, namesake }) => ({ name: correctedTo, namesake, organisationId })),
   );
   const signed = papers
     .flatMap(({ issue, entries }) => (issue ? entries : []))

@@ -3,7 +3,6 @@ import type { ListedPerson } from "#schemas/nominations/people-list.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
 import type { Campaign, Organisation, PastAward, Season } from "#schemas/registry/registry.ts";
 import { normalisePersonName, normaliseUnitForMatch } from "#schemas/values/normalise-text.ts";
-import { namesTeam } from "#schemas/values/person-name.ts";
 import type { DetailError } from "../achievement-report/details.rules.ts";
 import { isMeritTooLong } from "../achievement-report/merit.rules.ts";
 import type { DetailField } from "../dossier/editing.rules.ts";
@@ -12,6 +11,9 @@ import { formatPastAwards } from "../eligibility/new-nomination.rules.ts";
 
 export type PeopleColumn = DetailField | "merit" | "whichPerson";
 
+/** Why a row may not be one person. */
+export type RowDoubt = "collective" | "not-a-name" | "unnumbered";
+
 /**
  * A parsed row of the people spreadsheet, with the errors that the nomination form would report for
  * it.
@@ -19,6 +21,7 @@ export type PeopleColumn = DetailField | "merit" | "whichPerson";
 export type PeopleSheetRow = {
   readonly person: ListedPerson;
   readonly errors: readonly DetailError[];
+  readonly doubt?: RowDoubt | undefined;
   /** Why it is unclear which of several people of one name the row means. */
   readonly identityProblem?: PersonProblem | undefined;
   readonly at: (column: PeopleColumn) => string;
@@ -37,6 +40,7 @@ export type PersonProblem =
   | NominationObstacle
   | { readonly kind: "not-a-name" }
   | { readonly kind: "collective" }
+  | { readonly kind: "unnumbered" }
   | { readonly kind: "position-missing" }
   | { readonly kind: "achievements-missing" }
   | { readonly kind: "merit-too-long"; readonly length: number }
@@ -98,13 +102,9 @@ const personKey = ({ nomineeName, position }: PersonIdentity) =>
 
 type CellProblem = readonly [column: PeopleColumn, problem: PersonProblem];
 
-/** No letter at all, a row number before the name, or a placeholder. */
-const notAName = /^\P{L}+$|^\d|^n\/a$/iu;
-
-const textProblems = ({ person, errors }: PeopleSheetRow): CellProblem[] => [
+const textProblems = ({ person, errors, doubt }: PeopleSheetRow): CellProblem[] => [
   ...errors.map((error) => [error.field, error] as const),
-  ...(notAName.test(person.nomineeName) ? [["nomineeName", { kind: "not-a-name" }] as const] : []),
-  ...(namesTeam(person.nomineeName) ? [["nomineeName", { kind: "collective" }] as const] : []),
+  ...(doubt ? [["nomineeName", { kind: doubt }] as const] : []),
   ...(person.position === "" ? [["position", { kind: "position-missing" }] as const] : []),
   ...(person.achievements === "" ? [["achievements", { kind: "achievements-missing" }] as const] : []),
   ...(person.merit !== undefined && isMeritTooLong(person.merit)

@@ -67,7 +67,6 @@ export const bySheetMessages = defineMessages({
       "too-many": `Danh sách có hơn ${maxPeoplePerList} người. Chia thành nhiều tệp`,
       empty: "Dưới hàng tiêu đề không có ai",
     },
-    notAName: "Chỉ ghi họ và tên, không kèm số thứ tự. Nếu hàng này không phải một người, xóa hàng",
     achievementsMissing: "Ghi thành tích của người này, ngắn gọn. Ví dụ: doanh thu tăng 20 %",
     nominated: "Đơn vị của ông/bà đã đề nghị cho người này trong đợt xét này; xóa hàng này",
     listedAbove: (row: number) => `Người này đã có ở hàng ${row}; xóa một hàng`,
@@ -134,7 +133,6 @@ export const bySheetMessages = defineMessages({
       "too-many": `The list has more than ${maxPeoplePerList} people. Send several files`,
       empty: "There are no people below the headings",
     },
-    notAName: "Write only the name, without a row number. If this row is not a person, remove it",
     achievementsMissing: "Briefly describe what this person achieved. For example: turnover rose 20 %",
     nominated: "Your organisation has already nominated this person this season; remove the row",
     listedAbove: (row) => `This person is already in row ${row}; remove one of the rows`,
@@ -200,8 +198,8 @@ export const formatPersonProblem = (problem: PersonProblem, language: Language):
   )
     return formatDetailError(problem, language);
   if (problem.kind === "merit-too-long") return meritMessages[language].tooLong(maxMeritChars, problem.length);
-  if (problem.kind === "not-a-name") return messages.notAName;
-  if (problem.kind === "collective") return spreadsheetMessages[language].problems.collective;
+  if (problem.kind === "collective" || problem.kind === "not-a-name" || problem.kind === "unnumbered")
+    return spreadsheetMessages[language].problems[problem.kind];
   if (problem.kind === "position-missing") return startMessages[language].positionMissing;
   if (problem.kind === "achievements-missing") return messages.achievementsMissing;
   if (problem.kind === "nominated-already") return messages.nominated;

@@ -1,12 +1,18 @@
+import {
+  employerHeadings,
+  personHeadings,
+  positionHeadings,
+  workplaceHeadings,
+} from "#functions/platform/pure/tables/known-headings.ts";
 import type { SheetDataRow, TableSpec } from "#functions/platform/pure/tables/rows-by-header.ts";
 import { buildNote } from "#functions/platform/pure/tables/table-notes.ts";
 import type { TableNote } from "#schemas/documents/table.ts";
 import type { ListedPerson } from "#schemas/nominations/people-list.ts";
 import { Line } from "#schemas/primitives.ts";
-import { readPersonName } from "#schemas/values/person-name.ts";
+import { holdsOnlyName, namesTeam, readPersonName } from "#schemas/values/person-name.ts";
 import { parseDetailsForm } from "../achievement-report/details.rules.ts";
 import { normaliseMerit, withMerit } from "../achievement-report/merit.rules.ts";
-import type { PeopleColumn, PeopleSheetRow } from "./check-people.rules.ts";
+import type { PeopleColumn, PeopleSheetRow, RowDoubt } from "./check-people.rules.ts";
 import { maxPeoplePerList, peopleSheetText } from "./people-list.messages.ts";
 
 /** The columns of the people spreadsheet, in order. */
@@ -30,35 +36,12 @@ export const peopleTable: TableSpec<PeopleColumn> = {
   maxRows: maxPeoplePerList,
   helpSheets: [guide],
   headings: {
-    nomineeName: {
-      title: heads.nomineeName,
-      aliases: [
-        "Họ và tên cá nhân",
-        "Tên cá nhân",
-        "Họ, chữ đệm và tên",
-        "Họ và tên người được đề nghị",
-        "Họ và tên cá nhân được đề nghị",
-        "Người được đề nghị",
-      ],
-      first: [
-        "Họ",
-        "Họ đệm",
-        "Họ lót",
-        "Họ và tên đệm",
-        "Họ và tên lót",
-        "Họ và chữ lót",
-        "Họ và chữ đệm",
-        "Tên đệm",
-        "Tên lót",
-        "Chữ đệm",
-        "Đệm",
-      ],
-      last: ["Tên"],
-    },
+    nomineeName: { ...personHeadings, title: heads.nomineeName },
     position: {
       title: heads.position,
-      aliases: ["Chức vụ", "Chức danh", "Chức vụ, đơn vị", "Chức vụ, nơi công tác"],
-      last: ["Đơn vị công tác", "Đơn vị", "Nơi công tác"],
+      aliases: [...positionHeadings.aliases, ...positionHeadings.fallbacks],
+      last: workplaceHeadings,
+      lastFallbacks: employerHeadings,
       separator: ", ",
     },
     achievements: {
@@ -78,7 +61,7 @@ export const peopleTable: TableSpec<PeopleColumn> = {
       aliases: ["Khen thưởng đã nhận", "Đã được khen thưởng", "Khen thưởng đã đạt được"],
       separator: ", ",
     },
-    merit: { title: heads.merit, aliases: ["Thành tích ghi trên bằng khen"] },
+    merit: { title: heads.merit, aliases: ["Thành tích ghi trên bằng khen", "Thành tích ghi trên giấy khen"] },
     whichPerson: { title: heads.whichPerson, aliases: [] },
   },
 };
@@ -94,7 +77,8 @@ export function parsePeopleSheet(rows: readonly SheetDataRow<PeopleColumn>[]): {
   // In a list that puts titles before names, "Ông" is one too.
   const hasTitle = written.some((name) => readPersonName(name).name !== name);
   const removals: TableNote["examples"] = [];
-  const personRows = rows.map(({ number, text, at }, index) => {
+  const personRows = rows.map((row, index) => {
+    const { number, text, at } = row;
     const listedName = written[index] ?? "";
     const { name, salutation } = readPersonName(listedName, { hasTitle });
     if (name !== listedName) removals.push({ at: at("nomineeName"), text: `${listedName} → ${name}` });
@@ -108,7 +92,13 @@ export function parsePeopleSheet(rows: readonly SheetDataRow<PeopleColumn>[]): {
       ...(salutation && { salutation }),
       ...(whichPerson !== "" && { whichPerson }),
     };
-    return { person: withMerit(person, normaliseMerit(text("merit"))), errors, at };
+    return { person: withMerit(person, normaliseMerit(text("merit"))), errors, doubt: findDoubt(row, name), at };
   });
   return { personRows, notes: buildNote("titles", removals) };
+}
+
+function findDoubt({ text, isUnnumbered }: SheetDataRow<PeopleColumn>, name: string): RowDoubt | undefined {
+  if (namesTeam(name)) return "collective";
+  if (isUnnumbered) return "unnumbered";
+  return name === "" || holdsOnlyName(text("nomineeName")) ? undefined : "not-a-name";
 }

@@ -3,6 +3,7 @@ import type { Deps } from "#functions/ports/deps.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { selectNomineeAwards } from "#schemas/rules/award-history.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
+import { normalisePersonName } from "#schemas/values/normalise-text.ts";
 import { loadSeasonNominations, loadNomineesElsewhere } from "../dossier/season-nominations.ts";
 import { competenceObstacles } from "../eligibility/competence.rules.ts";
 import { checkEligibility, type NominationObstacle, unitObstacles } from "../eligibility/eligibility.rules.ts";
@@ -53,7 +54,19 @@ export async function validatePeopleList(
   const { awards = [], names = [] } = units.get(owner.id) ?? {};
   const rivals = seasonNominations.flatMap((other) => (other.award === award ? other.nominee : []));
   const knownElsewhere = [...listAwardedNamesakes(awards), ...elsewhere];
-  const rows = identifyPeople(personRows, { award, seasonNominations, knownElsewhere });
+  // A stored name must stay as it is, or the person would lose her awards.
+  const storedNames = new Set(
+    [
+      ...awards.map(({ nominee, correctedTo = nominee }) => correctedTo),
+      ...[...seasonNominations.map(({ nominee }) => nominee), ...elsewhere].map(({ name }) => name),
+    ].map(normalisePersonName),
+  );
+  const listed = personRows.map((row) =>
+    row.doubt === "not-a-name" && storedNames.has(normalisePersonName(row.person.nomineeName))
+      ? { ...row, doubt: undefined }
+      : row,
+  );
+  const rows = identifyPeople(listed, { award, seasonNominations, knownElsewhere });
   return validatePeopleRows(rows, {
     season,
     award,

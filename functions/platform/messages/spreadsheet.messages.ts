@@ -33,6 +33,12 @@ export const spreadsheetMessages = defineMessages({
       ditto: "Ghi lại đầy đủ nội dung thay cho “như trên”, vì mỗi hàng được dùng riêng",
       "other-name": "Tên này không có trong họ và tên ở cùng hàng. Ghi đủ họ và tên, hoặc sửa ô này",
       "two-names": "Ô này và ô bên trái chung một tiêu đề, mà mục đó chỉ nhận một tên. Giữ cột cần lấy, xóa cột kia",
+      "two-addresses": "Hàng này có hai địa chỉ, mà danh bạ chỉ ghi một. Giữ địa chỉ hiện nay, xóa địa chỉ kia",
+      "not-a-name":
+        "Chỉ ghi họ và tên của một người, không kèm số thứ tự, chức vụ, điện thoại hay ghi chú. Nếu ô này không ghi người nào, xóa đi",
+      unnumbered:
+        "Hàng này không có số thứ tự như các hàng khác. Nếu viết tiếp hàng trên, gộp vào hàng đó; nếu là tiêu đề hay hàng tổng, xóa hàng; nếu không, ghi số thứ tự",
+      struck: "Ô này có chữ bị gạch ngang bằng ký tự đặc biệt. Xóa phần bị gạch, hoặc xóa cả hàng",
       "other-order": "Bảng bên dưới xếp cột khác bảng đầu. Xếp các cột giống nhau, hoặc gửi thành tệp riêng",
       error: "Ô này báo lỗi của Excel. Sửa công thức, gõ thẳng giá trị, hoặc xóa ô",
       uncalculated: "Ô này có công thức nhưng chưa có kết quả. Mở tệp bằng Excel, bật “Enable Editing”, rồi lưu lại",
@@ -51,6 +57,8 @@ export const spreadsheetMessages = defineMessages({
       "hidden-rows": "Hàng bị ẩn hoặc bị lọc, không đọc",
       "struck-rows": "Hàng có tên bị gạch ngang, không đọc",
       "struck-cells": "Chữ bị gạch ngang trong ô, không đọc",
+      "strike-rules":
+        "Vùng có định dạng điều kiện gạch ngang chữ, vẫn được đọc. Nếu có hàng bị gạch, xóa hàng rồi gửi lại",
       "hidden-columns": "Cột bị ẩn, không đọc",
       "other-columns": "Cột không có trong mẫu, không đọc",
       "compared-columns":
@@ -99,6 +107,12 @@ export const spreadsheetMessages = defineMessages({
       "other-name": "This given name is not part of the full name in its row. Complete the name or correct this cell",
       "two-names":
         "This cell and the one to its left share a heading that takes one name. Keep one column, and delete the other",
+      "two-addresses": "This row has two addresses, and the registry takes one. Keep today’s, and delete the other",
+      "not-a-name":
+        "Write only one person’s name, without a row number, post, phone number or remark. If this cell names nobody, remove it",
+      unnumbered:
+        "Unlike the other rows, this one has no number. If it continues the row above, join the two. Delete a heading or a total, and number any other row",
+      struck: "This cell has text that special characters strike out. Delete that text, or the whole row",
       "other-order":
         "The table below orders its columns differently. Use the first table’s order, or send it as another file",
       error: "This cell shows an Excel error. Correct the formula, type the value, or clear the cell",
@@ -118,6 +132,8 @@ export const spreadsheetMessages = defineMessages({
       "hidden-rows": "Hidden or filtered rows, not read",
       "struck-rows": "Rows whose name is struck out, not read",
       "struck-cells": "Struck-out text in cells, not read",
+      "strike-rules":
+        "Cells that a conditional format may strike out, still read. If a row is struck out, delete it and upload again",
       "hidden-columns": "Hidden columns, not read",
       "other-columns": "Columns that the template does not have, not read",
       "compared-columns":

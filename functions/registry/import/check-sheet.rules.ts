@@ -2,6 +2,7 @@ import { stripGroupNumber } from "#functions/platform/pure/tables/groups.ts";
 import type { ImportLine, RegistryImportCounts } from "#schemas/registry/registry-sheet.ts";
 import type { Organisation, Person } from "#schemas/registry/registry.ts";
 import { unitFacts } from "#schemas/rules/registry/replaced-facts.rules.ts";
+import { holdsOnlyName } from "#schemas/values/person-name.ts";
 import { isPrintable } from "#schemas/values/printable.ts";
 import { isRegistrationNumber, matchUnits } from "../organisations/duplicate-unit.rules.ts";
 import { isEditableOrganisation } from "../organisations/organisation.rules.ts";
@@ -94,8 +95,12 @@ function validateCells(row: SheetRow, context: SheetContext, report: ReportError
   if (before && row.kind !== "" && kind !== before.kind) report("kind", "kind-fixed");
   if (before && row.province !== "" && province !== before.province) report("province", "province-fixed");
   if (row.id === "" && !kind && row.kind !== "") report("kind", "kind");
-  else if (row.id === "" && row.name !== "" && (!kind || isDoubtful(row, province, context)))
-    report("name", "name-only");
+  else if (row.id === "" && row.name !== "") {
+    // A registered name is a unit, whatever its row looks like.
+    const isNew = (): boolean => !context.byName.has(nameKey(province ?? "", row.name));
+    if (row.isUnnumbered && isNew()) report("name", "unnumbered");
+    else if (!kind || (context.doubtfulRows.has(row) && isNew())) report("name", "name-only");
+  }
   if (row.id === "" && !province) report("province", "province");
   const name = row.name === "" ? (before?.name ?? "") : row.name;
   if (name.length < 3 || name.length > 200) report("name", "name");
@@ -109,10 +114,6 @@ function validateCells(row: SheetRow, context: SheetContext, report: ReportError
   if (row.until !== "" && parseSheetDate(row.until) === undefined) report("until", "until");
   return { name, kind: kind ?? "cooperative", province: province ?? row.province };
 }
-
-/** A registered name is a unit, whatever its row looks like. */
-const isDoubtful = (row: SheetRow, province: string | undefined, { doubtfulRows, byName }: SheetContext): boolean =>
-  doubtfulRows.has(row) && !byName.has(nameKey(province ?? "", row.name));
 
 type RowResult = {
   /** Absent if the whole row is skipped. */
@@ -143,6 +144,9 @@ function validateRow(row: SheetRow, context: SheetContext, report: ReportError):
     },
     known,
   );
+  const isNewRepresentative = organisation.representative !== stored?.representative;
+  if (isNewRepresentative && row.representative.length <= 120 && !holdsOnlyName(row.representativeCell))
+    report("representative", "not-a-name");
   if (organisation.until !== undefined && organisation.until < organisation.from) report("until", "until-early");
   let resembles: string | undefined;
   if (isAmbiguous === true) report("name", "name-taken");
@@ -161,11 +165,18 @@ function validateRow(row: SheetRow, context: SheetContext, report: ReportError):
     change: { row, organisation, effect, people, officers, until },
     question,
     rowLines: [
-      ...lines.filter(({ kind }) => stored !== undefined || kind !== "corrected"),
+      ...(stored ? lines : describeNewUnit(nameLine, lines)),
       ...officerLines,
       ...(resembles === undefined ? [] : [{ ...nameLine, kind: "similar" as const, before: resembles }]),
     ],
   };
+}
+
+/** A new unit has one line with all its details, instead of a correction of each. */
+function describeNewUnit(nameLine: Pick<ImportLine, "cell" | "subject">, lines: readonly ImportLine[]): ImportLine[] {
+  const details = lines.flatMap(({ kind, fact, after = "" }) => (kind === "corrected" && fact ? { fact, after } : []));
+  const skipped = lines.filter(({ kind }) => kind !== "corrected");
+  return details.length === 0 ? skipped : [...skipped, { ...nameLine, kind: "added", details }];
 }
 
 const classifyChange = (before: Organisation, now: Organisation, hasOfficers: boolean) => {

@@ -1,17 +1,23 @@
+import {
+  cooperativeHeadings,
+  emailHeadings,
+  personHeadings,
+  phoneHeadings,
+  unitHeadings,
+} from "#functions/platform/pure/tables/known-headings.ts";
 import type { TableSpec } from "#functions/platform/pure/tables/rows-by-header.ts";
 import { type SheetColumn, sheetColumns } from "./read-sheet.rules.ts";
 import { cooperativeSheetText } from "./workbook.messages.ts";
 
 const { heads, guide, choices } = cooperativeSheetText;
 
-/** The heading of the names may list the kinds of unit, as in "Tên HTX/Quỹ TDND". Punctuation is ignored. */
-const nameHeadings = ["Tên HTX", "Tên hợp tác xã"].flatMap((start) =>
-  ["", "LHHTX", "liên hiệp", "liên hiệp HTX", "liên hiệp hợp tác xã"].flatMap((union) =>
-    ["", "quỹ", "QTD", "QTDND", "quỹ TDND", "quỹ tín dụng", "quỹ tín dụng nhân dân"].map(
-      (fund) => `${start} ${union} ${fund}`,
-    ),
-  ),
-);
+const representativeHeadings = [
+  "Người đại diện theo pháp luật",
+  "Người đại diện pháp luật",
+  "Họ tên người đại diện",
+  "Đại diện",
+];
+const personSubheadings = [...personHeadings.aliases, ...personHeadings.first, ...personHeadings.last];
 
 /** The cooperatives spreadsheet, with the headings that offices use instead of the template's. */
 export const cooperativesTable: TableSpec<SheetColumn> = {
@@ -27,31 +33,28 @@ export const cooperativesTable: TableSpec<SheetColumn> = {
     kind: { title: heads.kind, aliases: ["Loại hình", "Loại đơn vị"] },
     name: {
       title: heads.name,
-      aliases: nameHeadings,
+      aliases: cooperativeHeadings,
+      fallbacks: ["Đơn vị", "Tên tập thể", ...unitHeadings],
       isOneName: true,
     },
     number: { title: heads.number, aliases: ["Mã số thuế", "MST", "Mã số HTX", "Số đăng ký"] },
     province: { title: heads.province, aliases: ["Tỉnh", "Tỉnh/TP"] },
-    place: { title: heads.place, aliases: ["Địa chỉ trụ sở", "Trụ sở"], separator: ", " },
+    place: { title: heads.place, aliases: ["Địa chỉ trụ sở", "Trụ sở"], separator: ", ", isOneAddress: true },
     until: { title: heads.until },
-    officers: { title: heads.officers, isOneName: true },
-    emails: {
-      title: heads.emails,
-      aliases: ["Thư điện tử", "Email", "Email của cán bộ", "Địa chỉ email"],
-    },
+    officers: { title: heads.officers, subheadings: personSubheadings, isOneName: true },
+    emails: { title: heads.emails, aliases: emailHeadings },
     bloc: { title: heads.bloc, aliases: ["Khối thi đua", "Tên khối", "Thuộc khối"] },
     role: { title: heads.role, aliases: ["Vai trò trong khối"] },
     representative: {
       title: heads.representative,
-      aliases: ["Người đại diện theo pháp luật", "Người đại diện pháp luật", "Họ tên người đại diện", "Đại diện"],
+      // A CSV file has no merges, so only the two headings together tell that a second row belongs to the header.
+      aliases: [heads.representative, ...representativeHeadings].flatMap((text) => [text, `${text} họ tên`]),
+      subheadings: personSubheadings,
       fallbacks: ["Giám đốc", "Chủ tịch HĐQT", "Chủ tịch Hội đồng quản trị", "Chủ tịch HĐQT/Giám đốc"].flatMap(
         (post) => [post, `${post} HTX`, `${post} họ tên`, `Họ tên ${post}`, `Tên ${post}`],
       ),
       isOneName: true,
     },
-    phone: {
-      title: heads.phone,
-      aliases: ["Số điện thoại", "SĐT", "ĐT", "Số ĐT", "Điện thoại liên hệ"],
-    },
+    phone: { title: heads.phone, aliases: phoneHeadings },
   },
 };

@@ -34,6 +34,8 @@ export type SheetProblem =
   | "name-only"
   | "name-taken"
   | "name-twice"
+  | "not-a-name"
+  | "unnumbered"
   | "number"
   | "number-taken"
   | "number-twice"
@@ -79,13 +81,16 @@ export type SheetRow = Readonly<Record<SheetColumn, string>> & {
   readonly at: (column: SheetColumn) => string;
   /** Its text in the column that numbers the rows. */
   readonly serial: string;
+  readonly isUnnumbered: boolean;
+  /** The representative's cell with its line breaks. */
+  readonly representativeCell: string;
   /** The group headings that it stands under, outermost first. */
   readonly groups: readonly Group[];
 };
 
 /** Reads the records of the cooperatives spreadsheet as single lines of text. */
 export const readSheetRows = (rows: readonly SheetDataRow<SheetColumn>[]): SheetRow[] =>
-  rows.map(({ text, cell, at, serial, groups }) => {
+  rows.map(({ text, cell, at, serial, isUnnumbered, groups }) => {
     const read = (column: SheetColumn): string => toLine(text(column));
     // People list several officers on separate lines of one cell. The lookbehind keeps a long run of
     // spaces from being scanned again at each of them.
@@ -106,6 +111,8 @@ export const readSheetRows = (rows: readonly SheetDataRow<SheetColumn>[]): Sheet
       phone: dropNone(read("phone")).replaceAll(numberResidue, ""),
       at,
       serial,
+      isUnnumbered,
+      representativeCell: text("representative"),
       groups,
     };
   });

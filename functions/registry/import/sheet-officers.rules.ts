@@ -1,6 +1,7 @@
 import type { ImportLine, UnitWithOfficers } from "#schemas/registry/registry-sheet.ts";
 import { Person, type Organisation, type PersonRole } from "#schemas/registry/registry.ts";
 import { normaliseForSearch } from "#schemas/values/normalise-text.ts";
+import { holdsOnlyName } from "#schemas/values/person-name.ts";
 import { findOfficerPhone } from "./office-list.rules.ts";
 import { findSkipReason, isOrWasNamed } from "./outdated-holder.rules.ts";
 import { type ReportError, type SheetRow, splitCellList } from "./read-sheet.rules.ts";
@@ -59,6 +60,10 @@ export const validateOfficers = (row: SheetRow, { organisation, unit, context, r
         };
       if (!isOrWasNamed(person, name) && normaliseForSearch(person.name) !== normaliseForSearch(name))
         report("emails", existingPerson ? "email-other" : "email-twice");
+      // A new representative is checked with the unit.
+      const isChecked = isRepresentative && name !== unit?.organisation.representative;
+      if (!existingPerson && !isChecked && !holdsOnlyName(name))
+        report(isRepresentative ? "representative" : "officers", "not-a-name");
       if (!existingPerson && !newPeople.has(email)) people.push(person);
       newPeople.set(email, person);
       if (isOfficer || officers.some((officer) => officer.person.id === person.id)) continue;

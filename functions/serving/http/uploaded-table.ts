@@ -1,4 +1,4 @@
-import { findHeader } from "#functions/platform/pure/tables/find-header.ts";
+import { countLacking, findHeader } from "#functions/platform/pure/tables/find-header.ts";
 import { readRowsByHeader, type TableReading, type TableSpec } from "#functions/platform/pure/tables/rows-by-header.ts";
 import { buildNote } from "#functions/platform/pure/tables/table-notes.ts";
 import type { ParsedRequest } from "#functions/platform/request.ts";
@@ -26,8 +26,10 @@ export async function openUploadedTable(
 ) {
   const upload = (await readUpload?.()) ?? { outcome: "none" as const };
   if (upload.outcome !== "read") return { outcome: upload.outcome };
-  const fit = (table: Table, spec: TableSpec<string>): number =>
-    1 - (findHeader(table, spec)?.missing ?? spec.needed).length / spec.needed.length;
+  const fit = (table: Table, spec: TableSpec<string>): number => {
+    const header = findHeader(table, spec);
+    return header ? 1 - countLacking(header) / spec.needed.length : 0;
+  };
   return readTable(upload.bytes, {
     score: (table) => Math.max(...specs.map((spec) => fit(table, spec))),
     helpSheets: specs.flatMap(({ helpSheets }) => helpSheets),

@@ -20,6 +20,7 @@ export const isFilled = (cell: TableCell | undefined): boolean => typeof cell ==
  * Why a cell has no usable value. `ditto`: it only points to the row above. `other-name`: it is not
  * part of the full name beside it. `other-order`: its row heads a second table with other columns.
  * `shifted`: its row has more cells than the header. `collective`, `other-award`: its row contradicts the form.
+ * `struck`: combining characters strike it out, as in text pasted from a chat.
  * `two-names`: it and the cell before it share a merged heading, but are not parts of one name.
  */
 export type CellProblem =
@@ -31,6 +32,8 @@ export type CellProblem =
   | "other-name"
   | "other-order"
   | "shifted"
+  | "struck"
+  | "two-addresses"
   | "two-names"
   | "uncalculated";
 
@@ -51,5 +54,6 @@ export const findCellProblem = (cell: TableCell | undefined): CellProblem | unde
   if (typeof cell !== "string") return undefined;
   if (errorValue.test(cell.trim())) return "error";
   if (dittoMark.test(cell)) return "ditto";
+  if (/[\u0335\u0336]/u.test(cell)) return "struck";
   return garbledText.test(cell) ? "garbled" : undefined;
 };

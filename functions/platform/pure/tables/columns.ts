@@ -1,7 +1,7 @@
 import type { TableCell } from "#schemas/documents/table.ts";
 import { normaliseForMatch, normaliseForSearch } from "#schemas/values/normalise-text.ts";
 import { cellText, columnName, isFilled } from "./cells.ts";
-import { createMatcher, type Header, type HeaderSpec } from "./find-header.ts";
+import { createMatcher, type Header, type HeaderSpec, isSerialLabel } from "./find-header.ts";
 import type { ResolvedRow } from "./merged-rows.ts";
 import type { ProblemCell } from "./problem-cells.ts";
 
@@ -66,6 +66,9 @@ export const findNameParts = <Column extends string>(
 const containsWords = (name: TableCell | undefined, words: TableCell | undefined): boolean =>
   `${normaliseForMatch(cellText(name))} `.includes(` ${normaliseForMatch(cellText(words))} `);
 
+const listParts = ({ number, cells }: ResolvedRow, parts: readonly number[]) =>
+  parts.map((index) => ({ cell: `${columnName(index)}${number}`, found: cellText(cells[index]) }));
+
 const formOfAddress = /^(?:ông|bà|ong|ba|anh|chị|đ\/c)\.?$/iu;
 /** `Tên`, but not `Họ và tên`. */
 const givenNameLabel = /(?<!ho,? |ho va )\bten(?: goi| rieng)?$/u;
@@ -80,10 +83,8 @@ export const findSecondNames = <Column extends string>(
     if (!spec.headings[column].isOneName || parts.length < 2) return [];
     const subheadings = new Set(parts.map((index) => labels[index] ?? ""));
     if (subheadings.size > 1 && givenNameLabel.test(normaliseForSearch([...subheadings].at(-1) ?? ""))) return [];
-    return records.flatMap(({ number, cells }): ProblemCell[] => {
-      const [first, second] = parts
-        .map((index) => ({ cell: `${columnName(index)}${number}`, found: cellText(cells[index]) }))
-        .filter(({ found }) => found !== "" && !formOfAddress.test(found));
+    return records.flatMap((row): ProblemCell[] => {
+      const [first, second] = listParts(row, parts).filter(({ found }) => found !== "" && !formOfAddress.test(found));
       if (!first || !second) return [];
       // Without subheadings, "Nguyễn Thị" and "Thu Hà" are one name.
       const areWhole =
@@ -92,7 +93,45 @@ export const findSecondNames = <Column extends string>(
     });
   });
 
-export const isSerialLabel = (label: string): boolean => /^(?:s?tt|số tt|số thứ tự)$/iu.test(label);
+/** Each address names one commune. A capital marks the rank only at its start: "đường Xã Đàn" is a street. */
+const commune =
+  /(?:^|, ?)(?:(?:Xã|XÃ|Phường|PHƯỜNG|Thị trấn|THỊ TRẤN) |(?:X|P|TT)\.)|(?<![Tt]hị |tác )(?:xã|phường|thị trấn) /u;
+
+/** The parts of one address have headings of different ranks, unlike "Cũ" and "Mới", or "Xã cũ" and "Xã mới". */
+function namesAddressParts(subheadings: readonly string[]): boolean {
+  const ranks = subheadings.flatMap((label) => [
+    ...new Set(
+      normaliseForSearch(label)
+        .replaceAll("phuong", "xa")
+        .match(/\b(?:(?<!thi )xa|huyen|tinh)\b/gu),
+    ),
+  ]);
+  return ranks.length > 0 && new Set(ranks).size === ranks.length;
+}
+
+/** Finds the second address of a row, in another column under the same heading or in another line. */
+export const findSecondAddresses = <Column extends string>(
+  records: readonly ResolvedRow[],
+  { spec, header: { indexes, labels } }: TableLayout<Column>,
+): ProblemCell[] =>
+  [...indexes].flatMap(([column, parts]) => {
+    if (!spec.headings[column].isOneAddress) return [];
+    const subheadings = [...new Set(parts.map((index) => labels[index] ?? ""))];
+    const areParts = subheadings.length === 1 || namesAddressParts(subheadings);
+    return records.flatMap((row): ProblemCell[] => {
+      // A house number or a dash is no address.
+      const filled = listParts(row, parts).filter(({ found }) => /\p{L}{2}/u.test(found));
+      // A line in brackets explains the one before it.
+      const communes = filled.flatMap((part) =>
+        part.found
+          .normalize("NFC")
+          .split(/[\r\n]/u)
+          .flatMap((line) => (!/^\s*\(/u.test(line) && commune.test(line) ? part : [])),
+      );
+      const second = communes[1] ?? (areParts ? undefined : filled[1]);
+      return second ? [{ ...second, problem: "two-addresses" }] : [];
+    });
+  });
 
 /** Returns the sheet columns that hold values but are not read, except row numbering. */
 export const findUnreadColumns = <Column extends string>(

@@ -43,6 +43,12 @@ const isGroupHeading = ({ texts, details, isBanner }: RowShape): boolean => {
   return isBanner || groupNumber.test(first) || (texts.length === 1 && groupName.test(first));
 };
 
+const startsSmall = (row: RowShape | undefined): boolean => /^\p{Ll}/u.test(row?.texts[0] ?? "");
+
+/** Below a numbered row, "xã Hòa Phú" ends its name or address, unless the table's first heading is typed so too. */
+const continuesRow = (row: RowShape, above: RowShape | undefined, first: RowShape | undefined): boolean =>
+  startsSmall(row) && !row.isBanner && /^\d+\.?$/u.test(above?.texts[0] ?? "") && !startsSmall(first);
+
 /** Without accents, the names "Tống Công" and "Tòng Vi" would read as totals. */
 const totalStart = /^(?:t[ổo]ng(?! công)|c[ộo]ng|total|[ấa]n |danh)/iu;
 
@@ -89,7 +95,7 @@ export const findRecords = (rows: readonly RowShape[]): boolean[] => {
     (row, index) =>
       candidates[index] === true &&
       (footer < 0 || index < footer || /^\d+\.?$/u.test(row.texts[0] ?? "")) &&
-      !isGroupHeading(row) &&
+      (!isGroupHeading(row) || continuesRow(row, rows[index - 1], rows[0])) &&
       !isTotal(row) &&
       !isClosing(row),
   );

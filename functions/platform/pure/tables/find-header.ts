@@ -15,6 +15,12 @@ type Headings = {
   readonly separator?: string;
   /** Headings that usually mean something else. One counts if no other heading names the column. */
   readonly fallbacks?: readonly string[];
+  /** The same for a last part. */
+  readonly lastFallbacks?: readonly string[];
+  /** Below its merged heading, these pick its sheet columns from others, such as the name from the post. */
+  readonly subheadings?: readonly string[];
+  /** Its parts may be a street and a commune, but not two addresses. */
+  readonly isOneAddress?: true;
   /** It holds one name, so a heading that is merged over two names must not join them. */
   readonly isOneName?: true;
 };
@@ -34,6 +40,8 @@ export type Header<Column extends string> = {
   /** The visible sheet columns that make up each column, in reading order. */
   readonly indexes: ReadonlyMap<Column, readonly number[]>;
   readonly missing: readonly Column[];
+  /** The needed columns that only a fallback names. */
+  readonly guessed: readonly Column[];
   /** Sheet columns with a known heading that are hidden. */
   readonly hidden: readonly (readonly [Column, number])[];
   /** Sheet columns that compete for one column. */
@@ -54,6 +62,12 @@ const headingKey = (text: string): string =>
   normaliseForSearch(text)
     .replaceAll(/\([^()]*\)|\bva\b|[^a-z]/gu, " ")
     .replaceAll(" ", "");
+
+export const isSerialLabel = (label: string): boolean =>
+  label.length < maxHeadingChars && /^(?:so)?(?:s?tt|thutu)$/u.test(headingKey(label));
+
+/** How far a header is from having the needed columns. A fallback counts half, so that a plain heading wins. */
+export const countLacking = ({ missing, guessed }: Header<string>): number => missing.length + guessed.length / 2;
 
 export const createMatcher = <Column extends string>(spec: HeaderSpec<Column>): Matcher<Column> => {
   const known = new Map<string, Match<Column>>();
@@ -77,10 +91,12 @@ export const findHeader = <Column extends string>(
 ): Header<Column> | undefined => {
   const match = createMatcher(spec);
   const rows = table.rows.filter(({ hidden }) => !hidden).slice(0, maxTitleRows + maxHeaderRows);
+  const namesFallback = (texts: readonly string[]): boolean =>
+    spec.needed.some((column) => findLabels(texts, spec.headings[column].fallbacks).length > 0);
   let best: Header<Column> | undefined;
   for (const [index, row] of rows.slice(0, maxTitleRows).entries()) {
     const texts = spreadMerges(table, row);
-    if (!texts.some((text) => match(text))) continue;
+    if (!texts.some((text) => match(text)) && !(texts.some(isSerialLabel) && namesFallback(texts))) continue;
     const lines = [texts];
     for (const next of rows.slice(index + 1, index + maxHeaderRows)) {
       const below = spreadMerges(table, next);
@@ -94,11 +110,11 @@ export const findHeader = <Column extends string>(
       rows: rows.slice(index, index + lines.length),
       ...assignColumns(table, lines, { spec, match }),
     };
-    const fewerMissing = (best?.missing.length ?? Infinity) - header.missing.length;
+    const fewerMissing = (best ? countLacking(best) : Infinity) - countLacking(header);
     // A letterhead can have a single known heading, such as "Tên đơn vị:".
     const beatsLetterhead = best?.indexes.size === 1 && header.indexes.size > 1;
     if (!best || fewerMissing > 0 || (fewerMissing === 0 && beatsLetterhead)) best = header;
-    if (best.missing.length === 0 && best.indexes.size > 1) break;
+    if (countLacking(best) === 0 && best.indexes.size > 1) break;
   }
   return best;
 };
@@ -148,34 +164,50 @@ const assignColumns = <Column extends string>(
   });
   const indexes = new Map<Column, number[]>();
   const ambiguous: [Column, number[]][] = [];
+  const guessed: Column[] = [];
+  const findOnly = (fallbacks: Headings["fallbacks"]): number[] => {
+    const found = findLabels(labels, fallbacks).filter((at) => !isHiddenColumn(table, at));
+    return found.length === 1 && !matches.some(({ index }) => index === found[0]) ? found : [];
+  };
+  const subheadings = stacks.map((stack) => stack.slice(1).at(-1) ?? "");
   for (const column of spec.columns) {
-    const [title = [], aliases = [], first = [], last = []] = roles.map((role) =>
+    const headings = spec.headings[column];
+    const [title = [], aliases = [], first = [], named = []] = roles.map((role) =>
       matches.filter((one) => one.column === column && one.role === role && !one.hidden).map(({ index }) => index),
     );
-    const whole = title.length > 0 ? title : aliases;
+    const last = named.length > 0 ? named : findOnly(headings.lastFallbacks);
+    const picked = findLabels(subheadings, headings.subheadings).filter((at) => [...title, ...aliases].includes(at));
+    const whole = [picked, title].find(({ length }) => length > 0) ?? aliases;
     const [start = 0] = whole;
     const isOneCell = table.merges.some(({ left, right }) => left === start && right === whole.at(-1));
-    if (whole.length > 1 && !isOneCell) ambiguous.push([column, whole]);
+    const isOneHeading =
+      (picked.length > 0 || headings.isOneAddress === true) &&
+      whole.every(
+        (at, index) => at === start + index && subheadings[at] !== "" && stacks[at]?.[0] === stacks[start]?.[0],
+      );
+    if (whole.length > 1 && !isOneCell && !isOneHeading) ambiguous.push([column, whole]);
     // The template's heading covers the whole column, except that "Họ và tên" may precede "Tên".
-    const isComplete = title.length > 0 && !spec.headings[column].first;
+    const isComplete = title.length > 0 && !headings.first;
     if (whole.length > 0) indexes.set(column, isComplete ? whole : [...whole, ...last]);
     else if (first.length > 0 && last.length > 0) indexes.set(column, [...first, ...last]);
-    else {
-      const [only, other] = findFallbacks(labels, spec.headings[column]).filter((at) => !isHiddenColumn(table, at));
-      if (only !== undefined && other === undefined) indexes.set(column, [only]);
-    }
+    else
+      for (const only of findOnly(headings.fallbacks)) {
+        indexes.set(column, [only]);
+        if (spec.needed.includes(column)) guessed.push(column);
+      }
   }
   return {
     labels,
     indexes,
     ambiguous,
+    guessed,
     missing: spec.needed.filter((column) => !indexes.has(column)),
     hidden: matches.filter(({ hidden }) => hidden).map(({ column, index }) => [column, index]),
   };
 };
 
-function findFallbacks(labels: readonly string[], { fallbacks }: Headings): number[] {
-  if (!fallbacks) return [];
-  const keys = new Set(fallbacks.map(headingKey));
+function findLabels(labels: readonly string[], headings: readonly string[] | undefined): number[] {
+  if (!headings) return [];
+  const keys = new Set(headings.map(headingKey));
   return labels.flatMap((label, index) => (keys.has(headingKey(label.slice(0, maxHeadingChars))) ? index : []));
 }

@@ -1,10 +1,14 @@
 import type { Table, TableRow } from "#schemas/documents/table.ts";
-import { cellText, findCellProblem } from "./cells.ts";
+import { cellText, findCellProblem, isFilled } from "./cells.ts";
 
 /** A visible row with its merged cells resolved. */
 export type ResolvedRow = TableRow & {
   /** One of its cells is merged across several known columns. */
   readonly isBanner: boolean;
+  /** The row number above it is merged down over it. */
+  readonly sharesSerial: boolean;
+  /** How many of its filled cells are not merged down from above. */
+  readonly ownCellCount: number;
 };
 
 type MergeLayout = {
@@ -14,6 +18,7 @@ type MergeLayout = {
   readonly columns: readonly (readonly number[])[];
   /** The sheet column that names a record. */
   readonly keyIndex: number;
+  readonly serialIndex: number;
 };
 
 /**
@@ -22,12 +27,13 @@ type MergeLayout = {
  */
 export const resolveMergedRows = (
   { rows, merges }: Table,
-  { headerEnd, columns, keyIndex }: MergeLayout,
+  { headerEnd, columns, keyIndex, serialIndex }: MergeLayout,
 ): ResolvedRow[] => {
   const mergesByTop = Map.groupBy(merges, ({ top }) => top);
   const known = new Set(columns.flat());
   const open = new Map<number, { readonly source: TableRow; readonly bottom: number }>();
   const resolved: ResolvedRow[] = [];
+  let serialBottom = 0;
   for (const row of rows) {
     if (row.number <= headerEnd) continue;
     const starting = mergesByTop.get(row.number) ?? [];
@@ -35,6 +41,7 @@ export const resolveMergedRows = (
     const inherited = [...open];
     for (const { left, bottom } of starting)
       if (bottom > row.number && known.has(left)) open.set(left, { source: row, bottom });
+    serialBottom = starting.find(({ left }) => left === serialIndex)?.bottom ?? serialBottom;
     if (row.hidden) continue;
     const keySource = inherited.find(([index]) => index === keyIndex)?.[1].source;
     const previous = resolved.at(-1);
@@ -49,7 +56,8 @@ export const resolveMergedRows = (
         cellText(cells[left]) !== "" &&
         columns.filter((indexes) => indexes.some((at) => left <= at && at <= right)).length > 1,
     );
-    resolved.push({ ...row, cells, isBanner });
+    const ownCellCount = row.cells.filter(isFilled).length;
+    resolved.push({ ...row, cells, isBanner, ownCellCount, sharesSerial: row.number <= serialBottom });
   }
   return resolved;
 };

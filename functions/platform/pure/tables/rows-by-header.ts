@@ -1,13 +1,14 @@
 import type { Table, TableCell, TableNote, UnreadableFile } from "#schemas/documents/table.ts";
 import { convertLegacyFont, detectLegacyFont } from "#schemas/values/legacy-fonts.ts";
 import { cellText, columnName, isFilled } from "./cells.ts";
-import { findNameParts, findSecondNames, findUnreadColumns, isSerialLabel, type TableLayout } from "./columns.ts";
+import { findNameParts, findSecondAddresses, findSecondNames, findUnreadColumns, type TableLayout } from "./columns.ts";
 import { findRecords, mayHeadGroup, type RowShape } from "./data-rows.ts";
 import { findPlaceholders, findSplitRows } from "./doubtful-cells.ts";
 import { explainHeader } from "./explain-header.ts";
-import { findHeader, type Header, type HeaderSpec, isHiddenColumn } from "./find-header.ts";
+import { findHeader, type Header, type HeaderSpec, isHiddenColumn, isSerialLabel } from "./find-header.ts";
 import { enterGroup, type Group, readGroup } from "./groups.ts";
 import { type ResolvedRow, resolveMergedRows } from "./merged-rows.ts";
+import { findUnnumbered } from "./numbering.ts";
 import { type ProblemCell, findProblemCells, findShiftedRows } from "./problem-cells.ts";
 import { findRepeatedHeaders } from "./repeated-headers.ts";
 import { dropStruckRows } from "./struck-rows.ts";
@@ -37,6 +38,8 @@ export type SheetDataRow<Column extends string> = {
   readonly at: (column: Column) => string;
   /** Its text in the column that numbers the rows, if there is one. */
   readonly serial: string;
+  /** It lacks the number that the rows around it have, so it may continue the row above. */
+  readonly isUnnumbered: boolean;
   /** The group headings that it stands under, outermost first. They may change what it means. */
   readonly groups: readonly Group[];
   /** Lists its visible cells in the columns that are not read. */
@@ -69,7 +72,8 @@ export const readRowsByHeader = <Column extends string>(
   const headerEnd = header.rows.at(-1)?.number ?? 0;
   const [keyIndex = 0] = header.indexes.get(spec.key) ?? [];
   const columns = [...header.indexes.values()];
-  const resolved = resolveMergedRows(table, { headerEnd, columns, keyIndex });
+  const serialIndex = header.labels.findIndex(isSerialLabel);
+  const resolved = resolveMergedRows(table, { headerEnd, columns, keyIndex, serialIndex });
   const { body, notes: struckNotes } = dropStruckRows(table, resolved, header.indexes.get(spec.key) ?? []);
   const isHidden = memoiseByIndex((index) => isHiddenColumn(table, index));
   const layout = { spec, header, isHidden };
@@ -84,10 +88,9 @@ export const readRowsByHeader = <Column extends string>(
   const converted: TableNote["examples"] = [];
   const unread = findUnreadColumns(records, header, indexes);
   const visibleUnread = unread.filter((index) => !isHidden(index));
-  const serialIndex = header.labels.findIndex(isSerialLabel);
   let groups: readonly Group[] = findFirstGroups(table, header.rows[0]?.number ?? 0);
   let followsRecord = false;
-  const rows = body.flatMap((row, index): SheetDataRow<Column>[] => {
+  const entries = body.flatMap((row, index) => {
     const shape = shapes[index];
     if (isRecord[index] !== true) {
       const group = shape && mayHeadGroup(shape) ? readGroup(row.number, shape.texts) : undefined;
@@ -99,10 +102,17 @@ export const readRowsByHeader = <Column extends string>(
       visibleUnread
         .filter((at) => isFilled(row.cells[at]))
         .map((at) => ({ heading: header.labels[at] ?? "", text: convertLegacyFont(cellText(row.cells[at])) }));
-    return [
-      { ...toDataRow(row, { spec, indexes, converted }), serial: cellText(row.cells[serialIndex]), groups, listUnread },
-    ];
+    const record = {
+      ...toDataRow(row, { spec, indexes, converted }),
+      serial: cellText(row.cells[serialIndex]),
+      groups,
+      listUnread,
+    };
+    return [{ record, row, name: record.text(spec.key), hasAllDetails: shape?.details === "all" }];
   });
+  const byGroup = isHidden(serialIndex) ? [] : [...Map.groupBy(entries, ({ record }) => record.groups).values()];
+  const unnumbered = new Set(byGroup.flatMap((group) => findUnnumbered(group, serialIndex)));
+  const rows = entries.map(({ record }) => ({ ...record, isUnnumbered: unnumbered.has(record.number) }));
   const describeColumn = (index: number) => ({
     at: columnName(index),
     text: header.labels[index] ?? "",
@@ -136,6 +146,7 @@ export const readRowsByHeader = <Column extends string>(
     ...repeated.problems,
     ...name.problems,
     ...findSecondNames(records, layout),
+    ...findSecondAddresses(records, layout),
     ...(table.delimited ? findShiftedRows(records, header) : []),
     ...findProblemCells(records, indexes, spec.key),
   ];
@@ -187,7 +198,7 @@ const toDataRow = <Column extends string>(
     /** Receives the cells that were converted from a legacy font. */
     readonly converted: TableNote["examples"];
   },
-): Omit<SheetDataRow<Column>, "groups" | "listUnread" | "serial"> => {
+): Omit<SheetDataRow<Column>, "groups" | "isUnnumbered" | "listUnread" | "serial"> => {
   const { spec, indexes, converted } = context;
   const at = (column: Column): string => {
     const [index] = indexes.get(column) ?? [];

@@ -23,8 +23,13 @@ export function dropStruckRows(
       Object.entries(struck).map(([at, cell]) => ({ at: `${columnName(Number(at))}${number}`, text: cellText(cell) })),
     )
     .filter(({ text }) => text !== "");
+  const ruled = (table.strikeRules ?? []).map((at) => ({ at, text: "" }));
   return {
     body: rows.filter(({ number }) => !numbers.has(number)),
-    notes: [...buildNote("struck-rows", dropped), ...buildNote("struck-cells", cells)],
+    notes: [
+      ...buildNote("struck-rows", dropped),
+      ...buildNote("struck-cells", cells),
+      ...buildNote("strike-rules", ruled),
+    ],
   };
 }

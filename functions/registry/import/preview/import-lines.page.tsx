@@ -12,7 +12,7 @@ export type ImportLinePage = {
   readonly next?: string | undefined;
 };
 
-const expectedKinds = new Set<ImportLine["kind"]>(["appointed", "officer", "corrected"]);
+const expectedKinds = new Set<ImportLine["kind"]>(["appointed", "officer", "corrected", "added"]);
 
 export const ImportLines = ({ items, next }: ImportLinePage) => {
   const { language } = usePageContext();
@@ -62,6 +62,7 @@ const endSeatPath = ({ organisationId, role, personId }: NonNullable<ImportLine[
 function describeLine(line: ImportLine, language: Language): string {
   const messages = importLineMessages[language];
   const { kind, fact, person, roles = [], before = messages.blank, after = messages.blank } = line;
+  if (line.details) return line.details.map((one) => `${messages.facts[one.fact]}: ${one.after}`).join("; ");
   if (kind === "spelling") return messages.listedAs(after);
   if (kind === "similar") return messages.pair(line.subject, before);
   if (fact !== undefined)

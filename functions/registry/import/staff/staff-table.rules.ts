@@ -1,5 +1,12 @@
 import { cellText } from "#functions/platform/pure/tables/cells.ts";
 import { findHeader } from "#functions/platform/pure/tables/find-header.ts";
+import {
+  emailHeadings,
+  personHeadings,
+  phoneHeadings,
+  positionHeadings,
+  workplaceHeadings,
+} from "#functions/platform/pure/tables/known-headings.ts";
 import type { TableSpec } from "#functions/platform/pure/tables/rows-by-header.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { Table } from "#schemas/documents/table.ts";
@@ -23,12 +30,7 @@ export const staffTable: TableSpec<StaffColumn> = {
   maxRows: maxStaffRows,
   helpSheets: cooperativesTable.helpSheets,
   headings: {
-    name: {
-      title: "Họ và tên",
-      aliases: ["Cán bộ", "Tên cán bộ", "Họ tên cán bộ", "Name"],
-      first: ["Họ", "Họ đệm", "Họ và tên đệm", "Họ lót"],
-      last: ["Tên"],
-    },
+    name: { ...personHeadings, title: "Họ và tên", aliases: [...personHeadings.aliases, ...personHeadings.fallbacks] },
     alliance: {
       title: "Liên minh",
       aliases: [
@@ -45,16 +47,11 @@ export const staffTable: TableSpec<StaffColumn> = {
         "Tỉnh, thành phố",
         "Alliance",
       ],
+      fallbacks: workplaceHeadings,
     },
-    role: { title: "Vai trò", aliases: ["Các vai trò", "Chức vụ", "Chức danh", "Role"] },
-    email: {
-      title: "Thư điện tử",
-      aliases: ["Email", "Địa chỉ email", "Địa chỉ thư điện tử", "Thư điện tử của cán bộ"],
-    },
-    phone: {
-      title: "Điện thoại",
-      aliases: [...(cooperativesTable.headings.phone.aliases ?? []), "Phone"],
-    },
+    role: { ...positionHeadings, title: "Vai trò", aliases: ["Các vai trò", "Role", ...positionHeadings.aliases] },
+    email: { title: "Thư điện tử", aliases: emailHeadings },
+    phone: { title: "Điện thoại", aliases: phoneHeadings },
     cluster: { title: "Cụm", aliases: ["Cụm thi đua", "Tên cụm", "Thuộc cụm", "Cluster"] },
   },
 };
@@ -62,9 +59,9 @@ export const staffTable: TableSpec<StaffColumn> = {
 /** Tells a list of people from a list of units, also if it lacks a column. Both may have "Tên đơn vị". */
 export function isStaffTable(table: Table): boolean {
   const { indexes: staff, labels = [] } = findHeader(table, staffTable) ?? {};
-  const units = findHeader(table, cooperativesTable)?.indexes;
+  const { indexes: units, guessed = [] } = findHeader(table, cooperativesTable) ?? {};
   if (!staff) return false;
-  const [unitName] = units?.get("name") ?? [];
+  const [unitName] = guessed.includes("name") ? [] : (units?.get("name") ?? []);
   const describesUnits = (["kind", "number", "representative", "bloc"] as const).some((column) => units?.has(column));
   if (describesUnits) return false;
   if (unitName === undefined) return staffTable.needed.filter((column) => !staff.has(column)).length <= 1;

@@ -1,3 +1,4 @@
+import { spreadsheetMessages } from "#functions/platform/messages/spreadsheet.messages.ts";
 import type { SheetDataRow } from "#functions/platform/pure/tables/rows-by-header.ts";
 import { type Reply, xlsxReply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
@@ -5,6 +6,8 @@ import type { CellError, TableNote } from "#schemas/documents/table.ts";
 import type { Language } from "#schemas/primitives.ts";
 import type { Person } from "#schemas/registry/registry.ts";
 import { isInForce, toLocalDate } from "#schemas/values/dates.ts";
+import { isSameName } from "#schemas/values/normalise-text.ts";
+import { holdsOnlyName } from "#schemas/values/person-name.ts";
 import { listAllAlliances, loadDeclinedProposals, planStaff, type PlanStaffDeps } from "./plan-staff.ts";
 import { readStaffRows } from "./read-staff.rules.ts";
 import { listPossibleSurnames, listStaffNotices } from "./staff-notices.rules.ts";
@@ -25,6 +28,7 @@ export async function stageStaff(
   { rows, notes, year, sender, language }: UploadedStaff,
 ): Promise<{ readonly id: string } | { readonly wrong: readonly CellError[] }> {
   const { wrong, ...entries } = readStaffRows(rows, await listCurrentAlliances(deps), language);
+  wrong.push(...(await findDoubtfulNames(deps, rows, language)));
   // A row that was left out would make its cluster look too small.
   if (wrong.length > 0) return { wrong };
   const list = { ...entries, year };
@@ -46,6 +50,22 @@ export async function stageStaff(
   const lines = [...plan.lines, ...listStaffNotices({ holders: list.holders, appointments, stored, refusals })];
   await deps.registrySheets.save({ id, at: deps.clock.now(), by: sender.id, notes, staff }, [], lines);
   return { id };
+}
+
+/** Finds the cells that hold more than a name. A person who is already stored under that name is not judged. */
+async function findDoubtfulNames(
+  { registrySheets }: PlanStaffDeps,
+  rows: UploadedStaff["rows"],
+  language: Language,
+): Promise<CellError[]> {
+  const doubtful = rows.filter(
+    ({ text }) => text("email").includes("@") && text("name") !== "" && !holdsOnlyName(text("name")),
+  );
+  const stored = await registrySheets.findPeopleByEmail(doubtful.map(({ text }) => text("email").toLowerCase()));
+  const right = spreadsheetMessages[language].problems["not-a-name"];
+  return doubtful
+    .filter(({ text }) => !stored.some(({ name }) => isSameName(name, text("name"))))
+    .map(({ at, text }) => ({ cell: at("name"), found: text("name"), right }));
 }
 
 export async function downloadStaffTemplate(

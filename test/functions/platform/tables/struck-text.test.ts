@@ -67,6 +67,20 @@ describe("struck-out text", () => {
     expect(await read(edits)).toEqual({ rows: [dung, nhung], notes: [] });
   });
 
+  it("warns of a conditional format, whose formula it cannot evaluate", async () => {
+    const rule = (range: string, id: number) =>
+      `<conditionalFormatting sqref="${range}"><cfRule type="expression" dxfId="${id}"/></conditionalFormatting>`;
+    expect(await read([[sheet, "</sheetData>", `$&${rule("A2:C3", 0)}${rule("B2", 1)}`]])).toEqual({
+      rows: [dung, nhung],
+      notes: ["strike-rules A2:C3 "],
+    });
+  });
+
+  it("refuses text that combining characters strike out", async () => {
+    const file = [heads, [dung[0]!.replaceAll(/./gu, "$&\u0336"), ...dung.slice(1)]].join("\n");
+    expect(await uploadTable(file, peopleTable)).toMatchObject({ cells: [{ cell: "A2", problem: "struck" }] });
+  });
+
   it("explains a list that it leaves empty", async () => {
     expect(await read([style("A2")], [heads, dung])).toEqual({ ...withoutDung, rows: "empty" });
   });

@@ -223,6 +223,12 @@ it.each([
   ],
   ["a capitalised place", `Tên HTX;Địa chỉ\n${orange}\nCác HTX Huyện Sa Thầy;\n${ferry}`, ["A3"]],
   ["a name below which the numbers start again", `${short}\n1;${orange}\n;HTX Vùng Cao\n1;${ferry}`, ["B3"]],
+  ["a bare name that was inserted", `${short}\n1;${orange}\n;HTX Rạng Đông\n2;${ferry}`, ["B3"]],
+  [
+    "a bare name before another group",
+    `${short}\nI;Nông nghiệp\n1;${orange}\n;HTX Rạng Đông\nII;Vận tải\n1;${ferry}`,
+    ["B4"],
+  ],
   ["a total below names alone", "Tên HTX\nHTX Cam Sành\nHTX Bến Đò\nSố HTX toàn tỉnh: 2", ["A4"]],
 ])("names the cells of %s", async (_name, text, cells) => {
   const { status, page } = await lists.upload("lan", Buffer.from(text));
@@ -233,12 +239,10 @@ it.each([
   ["names alone", "Tên HTX\nHTX Cam Sành\nHTX vận tải\nHTX BẾN ĐÒ"],
   ["names of which the first is in another script", "Tên HTX\n金龍茶\nHTX Cam Sành\nHTX Bến Đò"],
   ["a numbered bare name", `${short}\n1;${orange}\n2;HTX rau sạch\n3;${ferry}`],
-  ["a bare name that was inserted", `${short}\n1;${orange}\n;HTX Rạng Đông\n2;${ferry}`],
   ["a bare name without numbers", `Tên HTX;Địa chỉ\nHTX Sâm;\n${orange}\n${ferry}`],
   ["a bare name among capitals", `Tên HTX;Địa chỉ\n${orange}\nHTX RẠNG ĐÔNG;\n${ferry}`.toUpperCase()],
   ["a bare name that follows its sector", `Tên HTX;Địa chỉ\n${orange}\nHTX Vận Tải Thành Công;\n${ferry}`],
   ["a numbered sector's name", `${short}\n1;${orange}\n2;HTX Vận Tải\n3;${ferry}`],
-  ["a bare name before another group", `${short}\nI;Nông nghiệp\n1;${orange}\n;HTX Rạng Đông\nII;Vận tải\n1;${ferry}`],
   ["a bare name that ends its group", `${short}\nI;Nông nghiệp\n1;${orange}\n2;HTX rau sạch\nII;Vận tải\n1;${ferry}`],
   [
     "a commune with a province's name",
@@ -285,14 +289,6 @@ it.each([
     ["Chủ tịch HĐQT", "Giám đốc"],
     ["Y Lụa", "A Blong"],
   ],
-  [
-    ["Họ và tên", "Chức vụ"],
-    ["Lê Thị Mai", "Giám đốc"],
-  ],
-  [
-    ["Chức vụ", "Họ và tên"],
-    ["Giám đốc", "Lê Thị Mai"],
-  ],
   [[], ["Võ Văn Chủ", "Lê Thị Mai"]],
 ])("does not join the columns %j with %j", async (subheadings, cells) => {
   const { status, page } = await lists.upload("lan", withMergedHeading(subheadings, cells));
@@ -312,6 +308,14 @@ it.each([
   [
     ["Chủ tịch HĐQT", "Giám đốc"],
     ["", "Lê Thị Thu Mai"],
+  ],
+  [
+    ["Họ và tên", "Chức vụ"],
+    ["Lê Thị Thu Mai", "Giám đốc"],
+  ],
+  [
+    ["Chức vụ", "Họ và tên"],
+    ["Giám đốc", "Lê Thị Thu Mai"],
   ],
   [[], ["Lê Thị", "Thu Mai"]],
 ])("reads one representative from the columns %j with %j", async (subheadings, cells) => {
