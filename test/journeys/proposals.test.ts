@@ -98,7 +98,7 @@ describe("a province's proposal, in order", { shuffle: false }, () => {
 
   it("hides the submission, its bundle and the list form from another province", async () => {
     const other = await signedInBrowser(host.url, demoUsers.reviewerIn["Kon Tum"]);
-    const { fields } = (await other.open("/")).forms.find((form) => form.method === "POST")!;
+    const { fields } = (await other.open("/")).forms.find((form) => form.fields.has("nonce"))!;
     const post = (action: string) => {
       const forms = [{ action: host.url + action, method: "POST", multipart: false, fields }];
       return other.send({ ...page, forms }, () => true, { part: "1", number: "1" });
