@@ -33,6 +33,8 @@ import { applyAllianceMergers, type ApplyMergers } from "./mergers/apply-mergers
 import { createClusterReassigner } from "./mergers/reassign-to-cluster.ts";
 import { moveFromDayOff } from "./move-from-day-off.ts";
 import { reconcileDecisions, reconcileSessions } from "./reconcile-workflows.ts";
+import { recordAwaitedApprovals } from "./record-awaited-approvals.ts";
+import { askHolders } from "./reminders/ask-holders.ts";
 import { type Findings, saveEscalations } from "./reminders/follow-up.ts";
 import { followUpDossier, workSources } from "./reminders/sources.ts";
 import { submitWaiting } from "./submit-waiting.ts";
@@ -84,8 +86,11 @@ export async function sweepDeadlines(deps: DepsFrom<typeof dependencies>): Promi
   await runStep("Follow up lapsed proposals", async ({ attemptEach }) =>
     attemptEach("Follow up lapse", await listLapsedProposals(deps), (proposal) => followUpLapse(deps, proposal)),
   );
+  await runStep("Record awaited approvals", () => recordAwaitedApprovals(deps));
   for (const [name, followUpAll] of workSources)
     reminders.push(await runStep(name, (steps) => followUpAll(deps, { ...steps, findings })));
+  // After the reminders, which carry a link too.
+  await runStep("Ask holders", (steps) => askHolders(deps, steps));
   const scan: Scan = { outcomes: [], findings };
   await runStep("Reconcile nominations", (steps) => scanNominations(deps, { unfinished, applyMergers, scan }, steps));
   // Each person gets one email for everything, so this comes after all nominations have moved.

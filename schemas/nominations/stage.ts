@@ -77,6 +77,10 @@ export const Stall = z.object({
   sessionId: Id.optional(),
   /** Why the vote produced no result. */
   why: UndecidedReason.optional(),
+  /** How many more voters a secret ballot needs. */
+  missing: PositiveInt.optional(),
+  /** The email to the consulted offices in `names` bounced. */
+  hasBounced: z.literal(true).optional(),
   /** A fingerprint of the nomination's state. If it has changed, the stall is evaluated again. */
   seen: z.string(),
 });

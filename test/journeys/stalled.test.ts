@@ -229,7 +229,7 @@ it("lists bounced emails and the quorum they put at risk, until the recipients a
   await waitForBounces(5);
   await season.advanceTime(hour);
   expect(await stalledRow(one)).toMatch(/Phiên bỏ phiếu sẽ thiếu người: thư mời chưa tới .*Phạm Văn Nhất/);
-  expect(await stalledRow(one)).toContain("Mở phiên để gia hạn");
+  expect(await stalledRow(one)).toContain("Gia hạn phiên bỏ phiếu");
 
   // One member gets a new address, which a second person approves.
   const path = "/registry/people/p-hoi-dong-01";

@@ -58,6 +58,7 @@ export const indexPartitions = {
   dueOfAwardee: (name: string) => `AWARDEE#${sha256Hex(toSearchWords(stripTitles(name)).join("")).slice(0, 32)}`,
   /** The drafts that a person is writing on behalf of cooperatives. */
   holderOfDrafts: (personId: string) => `WRITER#${personId}`,
+  holderOfStandIns: () => "STAND-INS",
   /** Bounced emails, the desk's notices and unanswered objections. */
   holderOfDeskAlerts: () => "MAILS-IN-VAIN",
   /** The partition of older objections. The registry import migrates them. */

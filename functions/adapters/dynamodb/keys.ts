@@ -178,6 +178,7 @@ export const keys = {
   issuedFile: (sha256: string): ItemKey => ({ PK: `FILE#${sha256}`, SK: "FILE" }),
   series: (type: string, year: number): ItemKey => ({ PK: `SERIES#${type}#${year}`, SK: "SERIES" }),
   /** The position at which the next sweep resumes. */
+  awaitedApprovals: (): ItemKey => ({ PK: "SWEPT", SK: "APPROVALS" }),
   sweepPosition: (): ItemKey => ({ PK: "SWEPT", SK: "NOMINATIONS" }),
   /** The head of a hash chain, for the next checkpoint. */
   chainHead: (kind: string, id: string): ItemKey => ({ PK: `HEAD#${kind}#${id}`, SK: "HEAD" }),

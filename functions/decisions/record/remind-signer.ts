@@ -17,6 +17,7 @@ import { hasBlockedAwardee } from "./listed-nominations.ts";
 const dependencies = [
   providers.clock,
   providers.decisions,
+  providers.hasher,
   providers.mailer,
   providers.mailRecords,
   providers.mode,

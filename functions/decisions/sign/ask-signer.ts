@@ -19,12 +19,12 @@ const graceSeconds = 60 * 86_400;
 
 /**
  * Builds the emails that send a signing link to the current holders of the chairman's seat. Email
- * ids include the due date and recipient, so a retry sends no duplicate, while a new due date or a
- * new holder gets a new email. `reminder` makes the id of a manual reminder unique. Holders with a
+ * ids include the due date and recipient, so a retry sends no duplicate, while a new due date, holder or
+ * address gets a new email. `reminder` makes the id of a manual reminder unique. Holders with a
  * conflict of interest are skipped; if that leaves no signer, the emails go to the desk instead.
  */
 export async function buildSignatureRequestMails(
-  deps: Pick<Deps, "clock" | "mode" | "nominations" | "publicUrl" | "registry">,
+  deps: Pick<Deps, "clock" | "hasher" | "mode" | "nominations" | "publicUrl" | "registry">,
   decision: Decision,
   isReminder: boolean,
   reminder?: string,
@@ -44,7 +44,8 @@ export async function buildSignatureRequestMails(
   }
   return eligible.map(({ person: to }) => ({
     ...signatureRequestMail({ decision, season, to }, `${publicUrl}${routes.signLink(linkTokenPlaceholder)}`, {
-      occasion,
+      // A new address gets the request again, but not the reminders.
+      occasion: reminder === undefined ? `${occasion}-${deps.hasher(to.email).slice(0, 6)}` : occasion,
       again: isReminder,
       now: clock.now(),
       mode: deps.mode,

@@ -12,6 +12,7 @@ const dependencies = [
   providers.clock,
   providers.decisions,
   providers.executions,
+  providers.hasher,
   providers.mailer,
   providers.mode,
   providers.nominations,

@@ -18,6 +18,7 @@ import { PendingSignaturesPage, resendLinkOutcomes } from "./to-sign.page.tsx";
 const dependencies = [
   providers.clock,
   providers.decisions,
+  providers.hasher,
   providers.mailer,
   providers.mailRecords,
   providers.mode,

@@ -66,8 +66,9 @@ export async function showDesk(
       showsOverview ? deps.taskSources.listOpenObjections(cursorOf("objections")) : { items: [] },
       showsOverview ? deps.stalls.listEscalations() : [],
       loadRemindersFromQuery(deps, query),
+      deps.stalls.listAwaitedApprovals(),
     ]);
-  const [objections, escalations, remindedBefore] = others;
+  const [objections, escalations, remindedBefore, approvals] = others;
   const { undelivered, isCut: areMailsCut } = mails;
   const listedDecisions = decisionPage?.items ?? [];
   const counts = await loadHeldCounts(deps, allCounts, { sessions, decisions: listedDecisions });
@@ -77,6 +78,8 @@ export async function showDesk(
     language: pageContext.language,
     isAdministrator: findViewerSeat(viewer, ["administrator"]) !== undefined,
     judge: await loadJudge(deps, viewer),
+    approvals,
+    hasDesk: seats.some(({ role }) => role === "desk"),
     returnTo: pageContext.path,
     now,
   };

@@ -8,6 +8,8 @@ export type Action = {
   readonly text: string;
   readonly href?: string;
   readonly fields?: Readonly<Record<string, string>>;
+  /** It is never the first button. */
+  readonly isPlain?: boolean | undefined;
 };
 
 type Props = {
@@ -20,7 +22,7 @@ type Props = {
 /** Renders actions in order of usefulness. The first is a button; later links stay plain. */
 export const ActionList = ({ actions, about, isPrimary }: Props) => {
   const pageContext = usePageContext();
-  const first = actions.find(({ href }) => href !== undefined);
+  const first = actions.find(({ href, isPlain }) => href !== undefined && !isPlain);
   const renderAction = (action: Action) => {
     const { text, fields } = action;
     if (action.href === undefined) return <span class="facts">{text}</span>;

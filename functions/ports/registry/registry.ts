@@ -116,6 +116,8 @@ export type Registry = PledgeStore & {
   readonly listHoldersByRole: (role: Exclude<RoleName, "officer">, day: LocalDate) => Promise<SeatHolder[]>;
   readonly listSeatsByRole: (role: Exclude<RoleName, "officer">, day: LocalDate) => Promise<PersonRole[]>;
   readonly listNonOfficerSeats: (day: LocalDate) => Promise<PersonRole[]>;
+  /** Omits those who were named before data format 12. */
+  readonly listStandIns: (day: LocalDate) => Lagging<PersonRole[]>;
   readonly listNonOfficerHolders: (day: LocalDate, isWanted?: (seat: PersonRole) => boolean) => Promise<SeatHolder[]>;
   readonly findCluster: (id: string, year: number) => Promise<Cluster | undefined>;
   /** Lists the national clusters, or with `allianceId` that province's blocs. */

@@ -1,6 +1,7 @@
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { MissedDrafts, Stall } from "#schemas/nominations/stage.ts";
 import type { Id, Instant } from "#schemas/primitives.ts";
+import type { AwaitedApproval } from "#schemas/work/awaited-approval.ts";
 import type { Escalation } from "#schemas/work/escalation.ts";
 import type { BatchPosition, Lagging, Page } from "../paging.ts";
 
@@ -26,6 +27,10 @@ export type StallStore = {
   readonly saveEscalations: (escalations: readonly Escalation[]) => Promise<void>;
   /** Uses the query that also serves the open objections. */
   readonly listEscalations: () => Lagging<Escalation[]>;
+  /** Replaces the list of awaited approvals. */
+  readonly saveAwaitedApprovals: (approvals: readonly AwaitedApproval[]) => Promise<void>;
+  /** Reads one row by its key. */
+  readonly listAwaitedApprovals: () => Promise<AwaitedApproval[]>;
 };
 
 /** The sweep's upkeep of the counters that `NominationStore.countOpen` reads. */

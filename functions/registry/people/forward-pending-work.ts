@@ -7,7 +7,6 @@ import { sendDailyDigestNow, type DailyDigestDeps } from "#functions/work/digest
 import type { Decision } from "#schemas/decision.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
-import type { Id } from "#schemas/primitives.ts";
 import type { Person, Seat } from "#schemas/registry/registry.ts";
 
 /**
@@ -25,24 +24,30 @@ const maxMailsPerRequest = 100;
  * resend the list and the signing requests, when the recipient cannot open the earlier emails.
  */
 export async function forwardPendingWork(
-  deps: DailyDigestDeps & Pick<Deps, "decisions" | "mode">,
+  deps: DailyDigestDeps & Pick<Deps, "decisions" | "hasher" | "mode">,
   seat: Seat,
   newHolder: Person,
   occasion?: string,
-  /**
-   * Whether to request a decision's signature. By default, as for a successor, all are requested.
-   */
-  shouldRequestSignature: (decisionId: Id) => Promise<boolean> = () => Promise.resolve(true),
 ): Promise<ForwardedWork> {
   const waiting = await loadHeldNominations(deps, seat);
   await sendDailyDigestNow(deps, newHolder, occasion);
   const unsigned = await loadUnsignedDecisions(deps, seat);
-  const requests = await mapInBatches(unsigned.slice(0, maxMailsPerRequest), async (decision) =>
-    (await shouldRequestSignature(decision.id)) ? buildSignatureRequestMails(deps, decision, true, occasion) : [],
-  );
-  await deps.mailer.send(...filterMailsFor(newHolder, requests.flat()));
-  const left = Math.max(0, unsigned.length - maxMailsPerRequest);
+  const left = await requestSignatures(deps, unsigned, newHolder, occasion);
   return { asked: waiting.length + unsigned.length - left, left };
+}
+
+/** Sends one holder the requests to sign, and returns how many exceeded the limit. */
+export async function requestSignatures(
+  deps: Parameters<typeof buildSignatureRequestMails>[0] & Pick<Deps, "mailer">,
+  unsigned: readonly Decision[],
+  holder: Person,
+  occasion?: string,
+): Promise<number> {
+  const requests = await mapInBatches(unsigned.slice(0, maxMailsPerRequest), (decision) =>
+    buildSignatureRequestMails(deps, decision, true, occasion),
+  );
+  await deps.mailer.send(...filterMailsFor(holder, requests.flat()));
+  return Math.max(0, unsigned.length - maxMailsPerRequest);
 }
 
 /**
@@ -52,7 +57,10 @@ export async function forwardPendingWork(
 const filterMailsFor = ({ id }: Person, mails: readonly Mail[]): Mail[] =>
   mails.filter(({ to, kind }) => to.personId === id || kind.endsWith("-recused"));
 
-const loadUnsignedDecisions = async ({ decisions }: Pick<Deps, "decisions">, seat: Seat): Promise<Decision[]> => {
+export const loadUnsignedDecisions = async (
+  { decisions }: Pick<Deps, "decisions">,
+  seat: Seat,
+): Promise<Decision[]> => {
   const isSigningSeat = seat.role === signingSeat.role && seat.organisationId === signingSeat.organisationId;
   if (!isSigningSeat) return [];
   return (await decisions.listUnfinished()).filter(({ state }) => state === "waiting");

@@ -1,10 +1,13 @@
+import { hasBlockedAwardee } from "#functions/decisions/record/listed-nominations.ts";
+import { loadEligibleSigners } from "#functions/decisions/sign/ask-signer.ts";
 import { refreshRecusalsOfPeople } from "#functions/nominations/stages/refresh-recusals.ts";
+import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import type { DailyDigestDeps } from "#functions/work/digest/send-daily-digest.ts";
-import type { Id } from "#schemas/primitives.ts";
-import type { Person, RoleName } from "#schemas/registry/registry.ts";
+import { type DailyDigestDeps, sendDailyDigestNow } from "#functions/work/digest/send-daily-digest.ts";
+import type { Decision } from "#schemas/decision.ts";
+import type { Person, RoleName, SeatHolder } from "#schemas/registry/registry.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
-import { forwardPendingWork } from "../people/forward-pending-work.ts";
+import { loadUnsignedDecisions, requestSignatures } from "../people/forward-pending-work.ts";
 import { forwardOpenRequests } from "../people/resend-moved-links.ts";
 
 /** Dependencies for sending a newly appointed holder their pending work. */
@@ -12,8 +15,7 @@ export type NotifyNewHolderDeps = DailyDigestDeps & Pick<Deps, "decisions" | "ha
 
 /**
  * Notifies a newly appointed holder of the work pending for their roles, which may have arrived
- * while the seat was vacant. A decision that another holder was already asked to sign stays with
- * that holder, unless the new one stands in. Idempotent.
+ * while the seat was vacant. Idempotent.
  */
 export async function notifyNewHolder(
   deps: NotifyNewHolderDeps,
@@ -21,22 +23,37 @@ export async function notifyNewHolder(
   roles: readonly RoleName[],
   newHolder: Person,
 ): Promise<void> {
-  const { registry, clock, mailRecords } = deps;
-  const day = toLocalDate(clock.now());
   await refreshRecusalsOfPeople(deps, [newHolder.id]);
   for (const role of roles) {
-    const seat = { role, organisationId };
-    const holders = await registry.listSeatHolders(seat, day);
-    const holderIds = holders.map(({ person }) => person.id);
-    const isStandIn = holders.some((one) => one.person.id === newHolder.id && one.role.isStandIn);
-    if (!holderIds.includes(newHolder.id)) continue;
-    const isUnassigned = async (decisionId: Id) =>
-      isStandIn ||
-      !(await mailRecords.listBySubject(decisionId)).some(
-        ({ kind, personId, state }) =>
-          kind === "sign-asked" && state !== "bounced" && personId !== newHolder.id && holderIds.includes(personId),
-      );
-    await forwardPendingWork(deps, seat, newHolder, undefined, isUnassigned);
-    await forwardOpenRequests(deps, seat, newHolder);
+    const holders = await deps.registry.listSeatHolders({ role, organisationId }, toLocalDate(deps.clock.now()));
+    const terms = holders.filter(({ person }) => person.id === newHolder.id);
+    if (terms.length > 0) await sendDailyDigestNow(deps, newHolder);
+    for (const holder of terms) await askHolder(deps, holder);
   }
+}
+
+/** Sends a seat's current holder the open requests for which she has no link at her address. Idempotent. */
+export async function askHolder(deps: NotifyNewHolderDeps, holder: SeatHolder): Promise<void> {
+  const unasked = await mapInBatches(await loadUnsignedDecisions(deps, holder.role), async (decision) =>
+    (await needsSigningRequest(deps, decision, holder)) ? [decision] : [],
+  );
+  await requestSignatures(deps, unasked.flat(), holder.person);
+  await forwardOpenRequests(deps, holder.role, holder.person);
+}
+
+/** A decision that has reached another signer stays with that one, unless this holder stands in. */
+async function needsSigningRequest(deps: NotifyNewHolderDeps, decision: Decision, holder: SeatHolder) {
+  const links = await deps.links.listUnrevoked(decision.id, "sign");
+  const hasLink = ({ person }: SeatHolder) =>
+    links.some(({ personId, email }) => personId === person.id && email === person.email);
+  if (hasLink(holder) || (await hasBlockedAwardee(deps, decision))) return false;
+  if (holder.role.isStandIn) return true;
+  const [{ eligible }, mails] = await Promise.all([
+    loadEligibleSigners(deps, decision),
+    deps.mailRecords.listBySubject(decision.id),
+  ]);
+  const askedIds = eligible.filter(hasLink).map(({ person }) => person.id);
+  return !mails.some(
+    ({ kind, personId, state }) => kind === "sign-asked" && state !== "bounced" && askedIds.includes(personId),
+  );
 }

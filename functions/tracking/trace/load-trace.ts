@@ -4,15 +4,18 @@ import { findDeskSeat, findViewerSeat, canContactHolder } from "#functions/platf
 import type { Deps } from "#functions/ports/deps.ts";
 import { loadMissedVote } from "#functions/votes/session/early/left-out.ts";
 import type { Work } from "#functions/who-may-act/asked/task.rules.ts";
+import { listHolderIds } from "#functions/who-may-act/list-holder-ids.ts";
 import { loadJudge } from "#functions/who-may-act/own-case.ts";
 import { findNextDigestTime } from "#functions/work/digest/send-daily-digest.ts";
-import { listHelpActions } from "#functions/work/stalls/help.rules.ts";
+import { listHelpActions, needsDeskToReassign } from "#functions/work/stalls/help.rules.ts";
 import { findQueueHead, loadWaits, type WaitDeps } from "#functions/work/stalls/load-waits.ts";
 import { detectStall, findCurrentStall } from "#functions/work/stalls/stall.rules.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { isOwnDeskCase } from "#schemas/rules/registry/own-case.rules.ts";
+import { toLocalDate } from "#schemas/values/dates.ts";
+import { deskSeat } from "#schemas/work/obligation.ts";
 import type { NominationStatus } from "../status.rules.ts";
 import type { HolderContact, Trace } from "./trace.rules.ts";
 
@@ -33,7 +36,7 @@ export async function loadTrace(
   // The counters tell whether another name blocks its decision.
   const counts = nomination.decisionId === undefined ? undefined : await deps.nominations.countOpen();
   const pendingMails = isDesk ? deps.mailRecords.listLatestUndelivered(now) : undefined;
-  const [status, [loaded], mails, recorded, queueHead, missedVote] = await Promise.all([
+  const [status, [loaded], mails, recorded, queueHead, missedVote, approvals, deskIds] = await Promise.all([
     pendingStatus,
     loadWaits(deps, [nomination], {
       undelivered: pendingMails?.then(({ undelivered }) => undelivered),
@@ -44,6 +47,8 @@ export async function loadTrace(
     isDesk ? deps.stalls.findMany([id]) : [],
     isDesk && holder?.role === "cluster-voter" ? findQueueHead(deps, nomination) : undefined,
     loadMissedVote(deps, nomination),
+    isDesk ? deps.stalls.listAwaitedApprovals() : [],
+    isDesk && needsDeskToReassign(nomination) ? listHolderIds(deps.registry, deskSeat, toLocalDate(now)) : [],
   ]);
   if (!loaded) return undefined;
   const wait = {
@@ -57,7 +62,8 @@ export async function loadTrace(
   const isAdministrator = findViewerSeat(viewer, ["administrator"]) !== undefined;
   const returnTo = routes.nomination(id);
   const judge = await loadJudge(deps, viewer);
-  const help = isDesk ? listHelpActions({ wait, stall, queueHead, isAdministrator, judge, returnTo, now }) : [];
+  const context = { isAdministrator, judge, approvals, hasDesk: deskIds.length > 0, returnTo, now };
+  const help = isDesk ? listHelpActions({ ...context, wait, stall, queueHead }) : [];
   const isHolder = wait.eligible.some((person) => person.id === viewer.person.id);
   const mayReview = work?.kind === "review" && isHolder;
   const review = {

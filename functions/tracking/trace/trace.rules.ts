@@ -1,7 +1,8 @@
 import { formatBlock } from "#functions/nominations/eligibility/freeze.messages.ts";
 import { isFrozen } from "#functions/nominations/eligibility/freeze.rules.ts";
 import type { Work } from "#functions/who-may-act/asked/task.rules.ts";
-import type { HelpAction } from "#functions/work/stalls/help.rules.ts";
+import type { HelpAction } from "#functions/work/stalls/remedies.rules.ts";
+import { stallMessages } from "#functions/work/stalls/stalls.messages.ts";
 import { getStageRule } from "#schemas/catalogue/stages.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Stall } from "#schemas/nominations/stage.ts";
@@ -51,6 +52,7 @@ export const describeWait = (nomination: Nomination, { work, session }: Trace, l
   if (isBlocked(nomination)) return formatBlock(nomination, language);
   if (state === "returned" || !stage) return waitsFor.revision;
   if (stage.name === "dispatch") return waitsFor.dispatch;
+  if (work?.kind === "bloc") return stallMessages[language].delays.noBloc;
   if (work?.kind === "blocMeeting") return waitsFor.meeting;
   if (session)
     return session.state === "open" ? waitsFor.ballots(formatDateTime(session.closesAt, language)) : waitsFor.result;

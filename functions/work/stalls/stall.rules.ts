@@ -4,6 +4,7 @@ import { currentStageName } from "#functions/nominations/dossier/dossier-work.ru
 import { isCouncilRequest } from "#functions/nominations/questions/council-requests.rules.ts";
 import { findUnansweredQuestions } from "#functions/nominations/questions/offices.rules.ts";
 import type { UnreachedRecipient } from "#functions/platform/mails/unreached.rules.ts";
+import { countMissingVoters } from "#functions/votes/session/open/opening-work.rules.ts";
 import { isLate, isPaused, type Work } from "#functions/who-may-act/asked/task.rules.ts";
 import type { Decision } from "#schemas/decision.ts";
 import type { EventKind } from "#schemas/nominations/event.ts";
@@ -127,6 +128,8 @@ export function detectStall(wait: DossierWait, now: Instant): Stall | undefined 
   if (work.kind === "cluster" && !isProvincial(nomination)) return buildStall(nomination, "no-cluster", since);
   // The person who wrote a dossier for a unit can act without the unit's officers.
   if (holders.length === 0 && work.responsible.length === 1) return buildStall(nomination, "vacant", since);
+  const missing = work.blockedBy === "voters" && wait.vote ? countMissingVoters(wait.vote, now) : 0;
+  if (missing > 0) return buildStall(nomination, "voters", since, { missing });
   if (isVoteObstacle(work.blockedBy)) return buildStall(nomination, work.blockedBy, since);
   if (work.kind === "noPlace") return buildStall(nomination, "places", since);
   if (areAllRecused(wait)) return buildStall(nomination, "recused", since);
@@ -175,8 +178,9 @@ function detectInactivity(
   const { offices, questions } = findUnansweredQuestions(events, { openedAt }, now);
   const [unanswered] = [...offices, ...questions];
   if (unanswered) {
-    const names = offices.map(({ office }) => office);
-    return buildStall(nomination, "asked", unanswered.at, { names });
+    const bounced = offices.filter(({ unreached }) => unreached);
+    const names = (bounced.length > 0 ? bounced : offices).map(({ office }) => office);
+    return buildStall(nomination, "asked", unanswered.at, { names, ...(bounced.length > 0 && { hasBounced: true }) });
   }
   const activity = lastEvent(...(work.kind === "revision" ? unitActivityKinds : reviewerActivityKinds));
   return activity && !isWithinGrace(activity.at, now) ? buildStall(nomination, "begun", activity.at) : undefined;

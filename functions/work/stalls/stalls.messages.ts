@@ -1,4 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { OpenCount, Stall, StallKind, UndecidedReason } from "#schemas/nominations/stage.ts";
 import type { Language } from "#schemas/primitives.ts";
 import type { WaitingNomination } from "#schemas/rules/deadline.rules.ts";
@@ -28,6 +29,8 @@ export const stallMessages = defineMessages({
       begun: () => "Đang làm dở, chưa hoàn thành",
       asked: (names) => (names === "" ? "Đang chờ đơn vị trả lời câu hỏi" : `Đang chờ ý kiến của ${names}`),
     } satisfies Record<Exclude<StallKind, "overdue">, StallReasonMessage>,
+    missingVoters: (count: number) => `, còn thiếu ${count} người`,
+    awaitsApproval: (names: string) => `Đã có đề nghị, đang chờ người thứ hai đồng ý: ${names}.`,
     noPlaceInBloc: "Năm nay khối không còn suất cho hồ sơ này. Liên minh HTX tỉnh sẽ kết thúc hồ sơ, hoặc tăng số suất",
     delays: {
       revision: "Hồ sơ chưa được nộp lại",
@@ -35,6 +38,7 @@ export const stallMessages = defineMessages({
       appraisal: "Ban Tổ chức cán bộ chưa thẩm định",
       cluster: "Cụm chưa mở phiên bỏ phiếu",
       bloc: "Khối chưa bình xét",
+      noBloc: "Đơn vị chưa thuộc khối thi đua nào",
       council: "Ban Tổ chức cán bộ chưa mở phiên Hội đồng",
       dispatch: "Tỉnh chưa trình khen thưởng",
       draft: "Ban Tổ chức cán bộ chưa lập quyết định",
@@ -62,7 +66,8 @@ export const stallMessages = defineMessages({
       standInBy: "Người quản trị danh bạ cử được người ký thay.",
       address: "Sửa địa chỉ thư",
       addressBy: "Người quản trị danh bạ sửa được địa chỉ thư.",
-      session: "Mở phiên để gia hạn",
+      session: "Gia hạn phiên bỏ phiếu",
+      afterIntake: "Phiên mới có thể chờ đến khi đợt xét hết hạn nhận hồ sơ.",
       vote: "Mở phiên mới",
       decision: "Mở quyết định",
       meeting: "Xem kết quả họp và biên bản",
@@ -103,6 +108,8 @@ export const stallMessages = defineMessages({
       begun: () => "Started but not finished",
       asked: (names) => (names === "" ? "Awaiting an answer from the unit" : `Awaiting the opinion of ${names}`),
     },
+    missingVoters: (count) => ` (${count} more needed)`,
+    awaitsApproval: (names) => `It has been proposed, and awaits a second approval from: ${names}.`,
     noPlaceInBloc:
       "The bloc has no place left for it this year. The provincial alliance will end it, or allow more places",
     delays: {
@@ -111,6 +118,7 @@ export const stallMessages = defineMessages({
       appraisal: "The national desk has not appraised",
       cluster: "The cluster has not opened its vote",
       bloc: "The bloc has not voted",
+      noBloc: "Its unit is in no bloc",
       council: "The national desk has not opened the council’s vote",
       dispatch: "The province has not sent its submission",
       draft: "The national desk has not drafted the decision",
@@ -139,7 +147,8 @@ export const stallMessages = defineMessages({
       standInBy: "An administrator can name another signer.",
       address: "Correct the address",
       addressBy: "An administrator can correct the address.",
-      session: "Open the session to extend it",
+      session: "Extend the session",
+      afterIntake: "The next session can wait until the season stops taking dossiers.",
       vote: "Open another session",
       decision: "Open the decision",
       meeting: "See the meeting’s result and minutes",
@@ -164,15 +173,19 @@ export const stallMessages = defineMessages({
   },
 });
 
+type DelayedNomination = WaitingNomination & Pick<Nomination, "clusterId">;
+
 /** Returns the localised reason why a nomination has stalled. */
 export const formatStallReason = (
-  { kind, names, why }: Stall,
-  nomination: WaitingNomination,
+  { kind, names, why, missing, hasBounced }: Stall,
+  nomination: DelayedNomination,
   language: Language,
 ): string => {
   const messages = stallMessages[language];
   if (kind === "overdue") return describeDelay(nomination, language);
   if (kind === "places" && isProvincial(nomination)) return messages.noPlaceInBloc;
+  if (missing !== undefined) return messages.kinds.voters() + messages.missingVoters(missing);
+  if (hasBounced) return messages.kinds.unreached(names.join(", "));
   return why === undefined ? messages.kinds[kind](names.join(", ")) : messages.undecided[why];
 };
 
@@ -193,9 +206,10 @@ export function findDelay(count: Pick<OpenCount, "allianceId" | "awaited" | "awa
   return delays[count.awaited];
 }
 
-export function describeDelay(nomination: WaitingNomination, language: Language): string {
+export function describeDelay(nomination: DelayedNomination, language: Language): string {
   const { state, route, current, holder, wait } = nomination;
   const awaited = state === "returned" ? "revision" : (route[current]?.name ?? "province-review");
   const delay = findDelay({ ...nomination, awaited, role: holder?.role ?? "reviewer" });
+  if (delay === "bloc" && nomination.clusterId === undefined) return stallMessages[language].delays.noBloc;
   return stallMessages[language].delays[delay === "signature" && awaitsSignedCopy(wait) ? "signedCopy" : delay];
 }

@@ -3,6 +3,7 @@ import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { StallStore } from "#functions/ports/work/desk.ts";
 import { MissedDrafts, rankStall, Stall } from "#schemas/nominations/stage.ts";
 import { Id } from "#schemas/primitives.ts";
+import { AwaitedApproval } from "#schemas/work/awaited-approval.ts";
 import { Escalation } from "#schemas/work/escalation.ts";
 import { indexPartitions } from "../index-partitions.ts";
 import { keys } from "../keys.ts";
@@ -13,6 +14,8 @@ import { listDeskNotices } from "./desk-alerts.ts";
 const StallRow = z.object({ nominationId: Id, stall: Stall.optional() });
 
 const EscalationsRow = z.object({ escalations: z.array(Escalation) });
+
+const ApprovalsRow = z.object({ approvals: z.array(AwaitedApproval) });
 
 const buildStallItem = (nominationId: string, stall: Stall | undefined) => ({
   ...keys.stall(nominationId),
@@ -65,6 +68,8 @@ export const dynamoStalls = (table: WorkTable): StallStore => {
       };
       return table.write([{ put }]);
     },
+    listAwaitedApprovals: async () => (await table.get(ApprovalsRow, keys.awaitedApprovals()))?.approvals ?? [],
+    saveAwaitedApprovals: (approvals) => table.write([{ put: { ...keys.awaitedApprovals(), approvals } }]),
     saveMany: async (updates) => {
       await mapInBatches(updates, ({ nominationId, stall }) =>
         table.write([{ put: buildStallItem(nominationId, stall) }]),

@@ -121,6 +121,12 @@ export const dynamoRegistry = (table: WorkTable, clock: Clock): Registry => {
     listSeatsByRole,
     listHoldersByRole: async (role, day) => attachPeople(await listSeatsByRole(role, day)),
     listNonOfficerSeats,
+    listStandIns: async (day) => {
+      const query = { partition: indexPartitions.holderOfStandIns(), prefix: day, throughPrefix: "9" };
+      return (await table.queryAllLagging(PersonRole, { index: "byHolder", ...query })).filter((seat) =>
+        isInForce(seat, day),
+      );
+    },
     listNonOfficerHolders: async (day, isWanted = () => true) =>
       attachPeople((await listNonOfficerSeats(day)).filter(isWanted)),
     searchHolders: async (name, day, { where = "end", role } = {}) => {

@@ -49,8 +49,9 @@ export function buildEmailIndexKeys({ id, email }: Pick<Person, "email" | "id">)
   return { placePK: indexPartitions.placeOfEmail(email), placeSK: `${email.toLowerCase()}#${id}` };
 }
 
-/** Builds the index keys that list a seat by role. Officers have their own partition. */
-export const buildSeatIndexKeys = ({ role, organisationId, personId }: PersonRole) => ({
+/** Builds the index keys that list a seat by role. Officers have their own partition. Stand-ins are also listed by their last day. */
+export const buildSeatIndexKeys = ({ role, organisationId, personId, isStandIn, until }: PersonRole) => ({
+  ...(isStandIn && { holderPK: indexPartitions.holderOfStandIns(), holderSK: `${until ?? "8"}#${personId}` }),
   queuePK: indexPartitions.queueOfRole(role),
   queueSK: `${role === "officer" ? "" : `${role}#`}${organisationId}#${personId}`,
 });

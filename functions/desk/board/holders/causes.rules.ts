@@ -1,20 +1,15 @@
 import type { UnreachedRecipient } from "#functions/platform/mails/unreached.rules.ts";
 import { type HeldCount, selectOverdueToRemind } from "#functions/work/stalls/held-counts.rules.ts";
-import {
-  type HelpAction,
-  listHelpActions,
-  listRegistryRemedies,
-  offerReminder,
-  offerStandIn,
-} from "#functions/work/stalls/help.rules.ts";
+import { type HelpFacts, listHelpActions, offerReminder } from "#functions/work/stalls/help.rules.ts";
+import { type HelpAction, listRemedies, offerRemedies, offerStandIn } from "#functions/work/stalls/remedies.rules.ts";
 import { findDelay, formatStallReason, stallMessages } from "#functions/work/stalls/stalls.messages.ts";
 import { rankStall, type StallKind } from "#schemas/nominations/stage.ts";
-import type { Instant, Language } from "#schemas/primitives.ts";
+import type { Language } from "#schemas/primitives.ts";
 import type { Person, Seat } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { awaitsReview, sumCounts, isDecisionBlocked } from "#schemas/rules/open-counts.rules.ts";
 import { isProvincial } from "#schemas/rules/provincial.rules.ts";
-import { isOwnDeskCase, type Judge } from "#schemas/rules/registry/own-case.rules.ts";
+import { isOwnDeskCase } from "#schemas/rules/registry/own-case.rules.ts";
 import { bulkUrl } from "../../actions/bulk-action.rules.ts";
 import { describeUnreached } from "../desk-row.rules.ts";
 import type { StalledRow } from "../desk.rules.ts";
@@ -43,13 +38,7 @@ export type Cause = {
   readonly actions: readonly HelpAction[];
 };
 
-export type CauseContext = {
-  readonly language: Language;
-  readonly isAdministrator: boolean;
-  readonly judge: Judge;
-  readonly returnTo: string;
-  readonly now: Instant;
-};
+export type CauseContext = Omit<HelpFacts, "queueHead" | "stall" | "wait"> & { readonly language: Language };
 
 const rankCause = ({ kind }: Pick<Cause, "kind">): number => rankStall(kind === "held-awardee" ? "recused" : kind);
 
@@ -92,21 +81,23 @@ export function listCauses(
   return causes.toSorted((a, b) => rankCause(a) - rankCause(b));
 }
 
-function listSeatCauses(holder: Holder, { language, isAdministrator }: CauseContext): Cause[] {
+function listSeatCauses(holder: Holder, context: CauseContext): Cause[] {
+  const { language, now } = context;
   const { seat, people, unreached } = holder;
   const [first] = unreached;
   const kind = seat && people.length === 0 ? "vacant" : first ? "unreached" : undefined;
   if (!kind) return [];
+  const handOvers = offerReassignment(holder.key, holder.counts, false);
   return [
     {
       kind,
       text: stallMessages[language].kinds[kind](unreached.map(({ name }) => name).join(", ")),
       notes: describeUnreached(holder, language),
       examples: [],
-      actions: [
-        ...listRegistryRemedies(seat, { kind, personId: first?.personId }, isAdministrator),
-        ...offerReassignment(holder.key, holder.counts, false),
-      ],
+      actions: offerRemedies(
+        listRemedies({ stall: { kind, personId: first?.personId }, seat, handOvers, now }),
+        context,
+      ),
     },
   ];
 }
@@ -145,7 +136,7 @@ function groupExamples(examples: readonly StalledRow[], context: CauseContext): 
       const { stall, wait, nomination } = first;
       const actions = listHelpActions({ ...context, wait, stall }).map((action) =>
         group.length > 1 && action.href?.startsWith(`${routes.desk()}/`)
-          ? { name: action.name, href: bulkUrl(group) }
+          ? { name: action.name, href: bulkUrl(group), isPlain: action.isPlain }
           : action,
       );
       return {
@@ -168,17 +159,16 @@ function describeDelays(late: readonly HeldCount[], language: Language): string 
     .join("; ");
 }
 
-function listOverdueActions(holder: Holder, { judge, isAdministrator, returnTo, now }: CauseContext): HelpAction[] {
+function listOverdueActions(holder: Holder, context: CauseContext): HelpAction[] {
+  const { judge, returnTo, now } = context;
   const { key, seat, people, counts, isRemindedToday } = holder;
   if (people.some(({ id }) => id === judge.person.id)) return [{ name: "own", href: routes.home() }];
   const overdue = selectOverdueToRemind(counts);
   const { count, refusal } = planHolderReminder(overdue, isRemindedToday, now);
   const reminder = offerReminder(refusal, routes.deskBulkAction(), { act: "remind", holder: key, to: returnTo });
-  return [
-    ...(overdue.length === 0 ? [] : reminder.map((action) => ({ ...action, count }))),
-    ...offerReassignment(key, overdue, true),
-    ...(seat ? offerStandIn(seat, isAdministrator) : []),
-  ];
+  const steps = overdue.length === 0 ? [] : reminder.map((action) => ({ ...action, count }));
+  const handOvers = [...offerReassignment(key, overdue, true), ...offerStandIn(seat)];
+  return offerRemedies(listRemedies({ stall: { kind: "overdue" }, seat, steps, handOvers, now }), context);
 }
 
 function offerReassignment(holder: string, counts: readonly HeldCount[], isOverdueOnly: boolean): HelpAction[] {

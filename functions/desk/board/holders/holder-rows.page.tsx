@@ -4,7 +4,8 @@ import { PhoneLink, phoneHref } from "#functions/platform/components/phone-link.
 import { StateTag } from "#functions/platform/components/state-tag.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { uiMessages } from "#functions/platform/messages/ui.messages.ts";
-import { type HelpAction, labelHelpActions } from "#functions/work/stalls/help.rules.ts";
+import { labelHelpActions } from "#functions/work/stalls/help.rules.ts";
+import type { HelpAction } from "#functions/work/stalls/remedies.rules.ts";
 import { stallMessages } from "#functions/work/stalls/stalls.messages.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
@@ -164,15 +165,15 @@ const CauseLine = ({ cause: { text, notes = [], examples, actions }, row, isPrim
 };
 
 /**
- * A cause has one button; the other actions are on the dossier's page. After today's reminder the button calls the
- * holder. Once no reminder is left, it offers reassignment or a stand-in, and the call only if neither is possible.
+ * A cause has one button, its first remedy; the other actions are on the dossier's page. Calling the holder comes before
+ * handing over the work after today's reminder, and before appointing anybody once no reminder is left.
  */
 function chooseButton(actions: readonly HelpAction[], people: HolderRow["people"]): HelpAction[] {
   const has = (name: HelpAction["name"]) => actions.some((action) => action.name === name);
-  const buttons = actions.filter(({ href }) => href !== undefined);
+  const links = actions.filter(({ href }) => href !== undefined);
   const calls = people.flatMap(({ phone }): HelpAction[] => (phone ? [{ name: "call", href: phoneHref(phone) }] : []));
-  if (!has("phone") && !has("remindedToday")) return buttons.slice(0, 1);
-  const remedies = buttons.filter(({ name }) => name === "address" || name === "run");
-  const handOvers = buttons.filter(({ name }) => name === "reassign" || name === "standIn");
-  return [...remedies, ...(has("phone") ? handOvers : []), ...calls, ...buttons].slice(0, 1);
+  const buttons = links.filter(({ isPlain }) => !isPlain);
+  const afterCall = has("phone") ? ["appointSecond"] : has("remindedToday") ? ["reassign", "standIn"] : undefined;
+  const first = buttons.filter(({ name }) => !afterCall?.includes(name));
+  return [...first, ...(afterCall ? calls : []), ...buttons, ...links].slice(0, 1);
 }

@@ -107,24 +107,23 @@ function awaitIntake(work: Obligation<OpeningKind>, season: Season, now: Instant
     : work;
 }
 
-function findVoteWaitReason(
-  nomination: ListedNomination,
-  { cluster, seats, canOnlyMeet, session }: VoteConditions,
-  now: Instant,
-): WaitReason | undefined {
-  const today = toLocalDate(now);
-  if (session) return "session";
+function findVoteWaitReason(nomination: ListedNomination, vote: VoteConditions, now: Instant): WaitReason | undefined {
+  if (vote.session) return "session";
   // A bloc with too few voters can still decide in a meeting.
   if (lacksCluster(nomination) || isProvincial(nomination) || nomination.blocMeeting) return undefined;
   if (nomination.published && nomination.published.until >= now) return "publication";
+  const obstacle = nomination.wait?.voteObstacle;
+  return countMissingVoters(vote, now) > 0 && !vote.canOnlyMeet && obstacle !== "places" ? "voters" : obstacle;
+}
+
+/** Counts how many more voters a body needs for a secret ballot. */
+export function countMissingVoters({ cluster, seats }: VoteConditions, now: Instant): number {
   const voters = seats.filter(
     (seat) =>
-      isInForce(seat, today) &&
+      isInForce(seat, toLocalDate(now)) &&
       (cluster
         ? seat.role === "cluster-voter" && cluster.members.includes(seat.organisationId)
         : seat.role === "council-member" || seat.role === "council-chair"),
   );
-  const count = new Set(voters.map(({ personId }) => personId)).size;
-  const obstacle = nomination.wait?.voteObstacle;
-  return count < sessionRules.minVotersForSecrecy && !canOnlyMeet && obstacle !== "places" ? "voters" : obstacle;
+  return Math.max(0, sessionRules.minVotersForSecrecy - new Set(voters.map(({ personId }) => personId)).size);
 }

@@ -1,0 +1,23 @@
+import { signingSeat } from "#functions/decisions/sign/signature-work.rules.ts";
+import { askHolder, type NotifyNewHolderDeps } from "#functions/registry/seats/notify-new-holder.ts";
+import { toLocalDate } from "#schemas/values/dates.ts";
+import { isWorkingHour } from "#schemas/values/working-days.ts";
+import { seatKey } from "#schemas/work/obligation.ts";
+import type { SweepSteps } from "../sweep-steps.ts";
+
+/** Asks whoever lacks a link. No request marks a term that begins overnight or comes from a registry file. */
+export async function askHolders(deps: NotifyNewHolderDeps, { attempt, isOutOfTime }: SweepSteps): Promise<void> {
+  const { clock, registry } = deps;
+  if (!isWorkingHour(clock.now())) return;
+  const today = toLocalDate(clock.now());
+  const standIns = await registry.listStandIns(today);
+  for (const [key, seat] of new Map([signingSeat, ...standIns].map((one) => [seatKey(one), one]))) {
+    if (isOutOfTime()) return;
+    const askSeat = async () => {
+      // One at a time, so that a second signer sees the first one's request.
+      for (const holder of await registry.listSeatHolders(seat, today))
+        if (key === seatKey(signingSeat) || holder.role.isStandIn) await askHolder(deps, holder);
+    };
+    await attempt("Ask holders", askSeat, key);
+  }
+}

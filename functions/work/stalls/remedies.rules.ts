@@ -1,0 +1,157 @@
+import { nominationFormId } from "#functions/nominations/stages/desk-actions.rules.ts";
+import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
+import type { Stall, StallKind } from "#schemas/nominations/stage.ts";
+import type { Instant } from "#schemas/primitives.ts";
+import type { Seat } from "#schemas/registry/registry.ts";
+import { routes } from "#schemas/routes/routes.ts";
+import { isProvincial } from "#schemas/rules/provincial.rules.ts";
+import { isInForce, toLocalDate } from "#schemas/values/dates.ts";
+import type { AwaitedApproval } from "#schemas/work/awaited-approval.ts";
+import { appointPath, seatKey, standInPath } from "#schemas/work/obligation.ts";
+import type { DossierWait } from "./stall.rules.ts";
+import type { stallMessages } from "./stalls.messages.ts";
+
+/** Something that helps a waiting nomination: a link, a form to post, or a note on who can act. */
+export type HelpAction = {
+  readonly name: keyof typeof stallMessages.vi.actions | "awaitsApproval";
+  readonly href?: string;
+  /** If set, the action is a form that posts these fields to `href`. */
+  readonly fields?: Readonly<Record<string, string>>;
+  /** How many nominations a reminder names, if it goes to a holder of several. */
+  readonly count?: number;
+  readonly approvers?: readonly string[];
+  /** It would not end the stall now, so it is never the main button. */
+  readonly isPlain?: boolean | undefined;
+};
+
+/** The desk and the administrators may both send a remedy, unless it says otherwise. */
+export type Remedy = HelpAction & {
+  readonly isForAdministrators?: boolean;
+  /** What the desk reads in place of an administrator's remedy. */
+  readonly advice?: HelpAction["name"] | undefined;
+  /** What it changes in the registry. */
+  readonly changes?: Omit<AwaitedApproval, "approvers">;
+};
+
+type RemedyFacts = {
+  readonly stall: Pick<Stall, "kind" | "personId" | "sessionId">;
+  readonly seat: Seat | undefined;
+  /** Absent if the stall is that of all that a seat holds. */
+  readonly wait?: DossierWait;
+  /** The desk's own next step, or the reminder to whoever must take it. */
+  readonly steps?: readonly Remedy[];
+  /** The ways to give the work to somebody else. */
+  readonly handOvers?: readonly Remedy[];
+  readonly now: Instant;
+};
+
+const chase = ({ steps = [], handOvers = [] }: RemedyFacts): Remedy[] => [...steps, ...handOvers];
+
+/** Each kind's remedies, the most helpful first. */
+const remediesByKind: Record<StallKind, (facts: RemedyFacts) => Remedy[]> = {
+  adrift: (facts) => [...runAgain(facts), ...chase(facts)],
+  // No cluster may be able to take it: each has voted, or the system serves one province.
+  "no-cluster": ({ wait }) =>
+    wait?.work?.href === undefined
+      ? []
+      : [
+          { name: "cluster", href: wait.work.href },
+          { name: "endUnplaced", href: routes.deskNominationRefuse(wait.nomination.id) },
+        ],
+  campaign: chase,
+  voters: (facts) => [addVoter(facts)],
+  recusals: (facts) => [addVoter(facts), { name: "addVoters" }],
+  places: chase,
+  vacant: (facts) => [...appoint("appoint", facts), ...chase(facts)],
+  recused: (facts) =>
+    facts.wait?.work?.kind === "sign"
+      ? [...offerStandIn(facts.seat), ...(facts.steps ?? [])]
+      : [...appointSecondReviewer(facts), ...chase(facts)],
+  unreached: (facts) => [
+    ...correctAddress(facts),
+    ...(facts.handOvers ?? []),
+    // A reminder would go to the same address.
+    ...(facts.steps ?? []).map((step) => (step.name === "remind" ? { ...step, isPlain: true } : step)),
+  ],
+  short: (facts) => [...correctAddress(facts), ...extendSession(facts)],
+  undecided: chase,
+  // A silent province's own season never passes to the national desk.
+  overdue: (facts) => (isInProvince(facts) ? [{ name: "phone" }, ...appointSecondReviewer(facts)] : chase(facts)),
+  begun: chase,
+  asked: chase,
+};
+
+export const listRemedies = (facts: RemedyFacts): Remedy[] => remediesByKind[facts.stall.kind](facts);
+
+export type RemedyReader = { readonly isAdministrator: boolean; readonly approvals: readonly AwaitedApproval[] };
+
+/** Puts a note in place of each remedy that the viewer may not send, and before each that awaits its approval. */
+export const offerRemedies = (remedies: readonly Remedy[], { isAdministrator, approvals }: RemedyReader) =>
+  remedies.flatMap(({ isForAdministrators, advice, changes, ...action }): HelpAction[] => {
+    const maySend = isAdministrator || !isForAdministrators;
+    const isSame = (key: "personId" | "seat", approval: AwaitedApproval) =>
+      changes?.[key] !== undefined && changes[key] === approval[key];
+    const { approvers } = approvals.find((one) => isSame("seat", one) || isSame("personId", one)) ?? {};
+    if (approvers) return [{ name: "awaitsApproval", approvers }, ...(maySend ? [{ ...action, isPlain: true }] : [])];
+    return maySend ? [action] : advice ? [{ name: advice }] : [];
+  });
+
+const isInProvince = ({ wait }: RemedyFacts): boolean => wait !== undefined && isProvincial(wait.nomination);
+
+/** The desk keeps the officers of cooperatives, but not those of an alliance. */
+const isKeptByDesk = ({ seat, wait }: RemedyFacts): boolean =>
+  seat?.role === "officer" && ![wait?.nomination.allianceId, nationalAllianceId].includes(seat.organisationId);
+
+function runAgain({ wait }: RemedyFacts): Remedy[] {
+  if (!wait) return [];
+  const fields = { n: `${wait.nomination.id} ${nominationFormId(wait.nomination)}`, act: "run" };
+  return [{ name: "run", href: routes.deskBulkAction(), fields }];
+}
+
+const appointment = (name: HelpAction["name"], seat: Seat): Remedy => ({
+  name,
+  href: appointPath(seat.organisationId, seat.role),
+  isForAdministrators: true,
+  advice: name === "appointVoter" ? "appointVoterBy" : "appointBy",
+  changes: { seat: seatKey(seat) },
+});
+
+const appoint = (name: "appoint" | "appointSecond", facts: RemedyFacts): Remedy[] =>
+  facts.seat ? [{ ...appointment(name, facts.seat), isForAdministrators: !isKeptByDesk(facts) }] : [];
+
+/** No other province may take a province's own review. */
+const appointSecondReviewer = (facts: RemedyFacts): Remedy[] =>
+  isInProvince(facts) ? appoint("appointSecond", facts) : [];
+
+/** A council gets another member. A cluster gets a member's missing voter, or else another member. */
+function addVoter({ wait, now }: RemedyFacts): Remedy {
+  const { cluster, seats = [] } = wait?.vote ?? {};
+  if (!cluster) return appointment("appointVoter", { role: "council-member", organisationId: nationalAllianceId });
+  const voters = seats.filter((seat) => seat.role === "cluster-voter" && isInForce(seat, toLocalDate(now)));
+  const unrepresented = cluster.members.find((id) => !voters.some(({ organisationId }) => organisationId === id));
+  return unrepresented === undefined
+    ? { name: "addMember", href: routes.registryCluster(cluster.year, cluster.id) }
+    : appointment("appointVoter", { role: "cluster-voter", organisationId: unrepresented });
+}
+
+function correctAddress(facts: RemedyFacts): Remedy[] {
+  const { personId, sessionId } = facts.stall;
+  if (personId === undefined) return [];
+  const isForAdministrators = sessionId !== undefined || !isKeptByDesk(facts);
+  const href = routes.registryPerson(personId);
+  return [{ name: "address", href, isForAdministrators, advice: "addressBy", changes: { personId } }];
+}
+
+/** Only its own organisers may extend a bloc's session. */
+const extendSession = (facts: RemedyFacts): Remedy[] =>
+  facts.stall.sessionId === undefined || isInProvince(facts)
+    ? []
+    : [{ name: "session", href: routes.sessionExtend(facts.stall.sessionId) }];
+
+/** An administrator can name a stand-in for the desk or the chairman. */
+export function offerStandIn(seat: Seat | undefined): Remedy[] {
+  if (seat?.role !== "desk" && seat?.role !== "chairman") return [];
+  const advice = seat.role === "chairman" ? "standInBy" : undefined;
+  const changes = { seat: seatKey(seat) };
+  return [{ name: "standIn", href: standInPath(seat), isForAdministrators: true, advice, changes }];
+}
