@@ -19,7 +19,7 @@ import { followUpLapse, listLapsedProposals } from "#functions/registry/second-a
 import { step } from "#functions/serving/step.ts";
 import { sendDailyDigestToHolders, sendDailyDigestsForHeldMails } from "#functions/work/digest/send-daily-digest.ts";
 import { loadDossiers } from "#functions/work/records/load-dossiers.ts";
-import { createStallRecorder } from "#functions/work/stalls/scan-stalls.ts";
+import { createStallRecorder, type FoundStall } from "#functions/work/stalls/scan-stalls.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { ScheduledEvent, SweepDeadlinesOutput } from "#schemas/runtime/steps.ts";
@@ -37,6 +37,7 @@ import { recordAwaitedApprovals } from "./record-awaited-approvals.ts";
 import { askHolders } from "./reminders/ask-holders.ts";
 import { type Findings, saveEscalations } from "./reminders/follow-up.ts";
 import { followUpDossier, workSources } from "./reminders/sources.ts";
+import { tellAdministrators } from "./reminders/tell-administrators.ts";
 import { submitWaiting } from "./submit-waiting.ts";
 import { createSweep, stepBudgetSeconds, type SweepSteps } from "./sweep-steps.ts";
 
@@ -91,11 +92,12 @@ export async function sweepDeadlines(deps: DepsFrom<typeof dependencies>): Promi
     reminders.push(await runStep(name, (steps) => followUpAll(deps, { ...steps, findings })));
   // After the reminders, which carry a link too.
   await runStep("Ask holders", (steps) => askHolders(deps, steps));
-  const scan: Scan = { outcomes: [], findings };
+  const scan: Scan = { outcomes: [], stalls: [], findings };
   await runStep("Reconcile nominations", (steps) => scanNominations(deps, { unfinished, applyMergers, scan }, steps));
   // Each person gets one email for everything, so this comes after all nominations have moved.
   const holders = await runStep("Notify holders", async ({ attempt, attemptEach }) => {
     await attempt("Store escalations", () => saveEscalations(deps, findings));
+    await attempt("Tell administrators", () => tellAdministrators(deps, scan.stalls));
     // The desk's news includes what is late with others, which only its own tasks show.
     const news = new Map<string, { party: Party; times?: Instant[] }>([
       ...findings.news,
@@ -126,6 +128,7 @@ export async function sweepDeadlines(deps: DepsFrom<typeof dependencies>): Promi
 /** What the scan has found so far. Later steps use it even if the scan fails midway. */
 type Scan = {
   readonly outcomes: (ReconcileOutcome | undefined)[];
+  readonly stalls: FoundStall[];
   readonly findings: Findings;
 };
 
@@ -138,7 +141,7 @@ type ScanInput = {
 /** The next sweep continues after the last batch that this one finished. */
 async function scanNominations(
   deps: DepsFrom<typeof dependencies>,
-  { unfinished, applyMergers, scan: { outcomes, findings } }: ScanInput,
+  { unfinished, applyMergers, scan: { outcomes, stalls, findings } }: ScanInput,
   { attempt, isOutOfTime }: SweepSteps,
 ): Promise<void> {
   const reassignToCluster = createClusterReassigner(deps, unfinished);
@@ -212,7 +215,7 @@ async function scanNominations(
       stage,
       adrift: results[index] === undefined || (results[index] === "restarted" && hasFailedRepeatedly(nomination)),
     }));
-    if (recordStalls) await attempt("Record stalls", () => recordStalls(scanned));
+    if (recordStalls) stalls.push(...((await attempt("Record stalls", () => recordStalls(scanned))) ?? []));
     return !position.isLast && isOutOfTime();
   });
   const corrected = await attempt("Correct counters", async () => recount?.finish(deps.clock.now()));

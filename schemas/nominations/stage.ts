@@ -79,7 +79,7 @@ export const Stall = z.object({
   why: UndecidedReason.optional(),
   /** How many more voters a secret ballot needs. */
   missing: PositiveInt.optional(),
-  /** The email to the consulted offices in `names` bounced. */
+  /** An invitation to vote, or the question to a consulted office, bounced. */
   hasBounced: z.literal(true).optional(),
   /** A fingerprint of the nomination's state. If it has changed, the stall is evaluated again. */
   seen: z.string(),

@@ -83,6 +83,19 @@ const remediesByKind: Record<StallKind, (facts: RemedyFacts) => Remedy[]> = {
 
 export const listRemedies = (facts: RemedyFacts): Remedy[] => remediesByKind[facts.stall.kind](facts);
 
+/** The holder's own delays, of which the reminders take care. */
+const delays: ReadonlySet<StallKind> = new Set(["overdue", "begun", "asked"]);
+
+/** Whether a stall lasts until an administrator acts. An email that only waits may yet arrive. */
+export function needsAdministrator(
+  { stall, wait }: { readonly stall: Stall; readonly wait: DossierWait },
+  { hasDesk, now }: { readonly hasDesk: boolean; readonly now: Instant },
+): boolean {
+  const hasBounced = stall.kind === "short" ? stall.hasBounced : wait.unreached.some(({ mail }) => mail === "bounced");
+  if (delays.has(stall.kind) || (stall.personId !== undefined && !hasBounced)) return false;
+  return !hasDesk || listRemedies({ stall, seat: wait.seat, wait, now })[0]?.isForAdministrators === true;
+}
+
 export type RemedyReader = { readonly isAdministrator: boolean; readonly approvals: readonly AwaitedApproval[] };
 
 /** Puts a note in place of each remedy that the viewer may not send, and before each that awaits its approval. */

@@ -25,15 +25,17 @@ type ScannedNomination = {
   readonly adrift: boolean;
 };
 
+export type FoundStall = { readonly stall: Stall; readonly wait: DossierWait };
+
 /**
- * Reads what all batches share, and returns a function that records the stalls of one batch of
+ * Reads what all batches share, and returns a function that records and returns the stalls of one batch of
  * nominations. A nomination's history is loaded only if it changed after its stage opened, and not
  * on every sweep.
  */
 export async function createStallRecorder(
   deps: StallDeps & Pick<Deps, "waitingCounts">,
   sessions: readonly SessionSummary[],
-): Promise<(scanned: readonly ScannedNomination[]) => Promise<void>> {
+): Promise<(scanned: readonly ScannedNomination[]) => Promise<FoundStall[]>> {
   const { clock, mailRecords, nominations, registry, stalls } = deps;
   const [undelivered, seats, stored, lastScanAt] = await Promise.all([
     mailRecords.listUndelivered(clock.now()),
@@ -65,9 +67,11 @@ export async function createStallRecorder(
   };
 
   /** Reloads the nomination, because the recovery attempt may have written to it. */
-  const buildAdrift = async ({ nomination, stage }: ScannedNomination): Promise<Stall> => {
+  const buildAdrift = async ({ nomination, stage }: ScannedNomination) => {
     const latest = (await nominations.find(nomination.id)) ?? nomination;
-    return buildStall(latest, "adrift", stage?.answeredAt ?? latest.since);
+    const nobody = { seat: undefined, holders: [], eligible: [], unreached: [], isRemindedToday: false };
+    const wait = { ...nobody, nomination: latest, work: undefined };
+    return { wait, stall: buildStall(latest, "adrift", stage?.answeredAt ?? latest.since) };
   };
 
   return async (scanned) => {
@@ -79,18 +83,18 @@ export async function createStallRecorder(
       { stages, sessions, seats, undelivered, withSigners: true },
     );
     const found = [
-      ...(await mapInBatches(waits, async (wait) => ({
-        nominationId: wait.nomination.id,
-        stall: await findStall(wait),
-      }))),
+      ...(await mapInBatches(waits, async (wait) => ({ wait, stall: await findStall(wait) }))),
       ...(await mapInBatches(
         scanned.filter(({ adrift }) => adrift),
-        async (one) => ({ nominationId: one.nomination.id, stall: await buildAdrift(one) }),
+        buildAdrift,
       )),
     ];
     await stalls.saveMany(
-      found.filter(({ nominationId, stall }) => canonicalJson(previous.get(nominationId)) !== canonicalJson(stall)),
+      found
+        .map(({ wait, stall }) => ({ nominationId: wait.nomination.id, stall }))
+        .filter(({ nominationId, stall }) => canonicalJson(previous.get(nominationId)) !== canonicalJson(stall)),
     );
+    return found.flatMap(({ wait, stall }) => (stall ? [{ wait, stall }] : []));
   };
 }
 
@@ -98,7 +102,7 @@ export async function createStallRecorder(
 async function loadSessionsBelowQuorum(
   { mailRecords, sessions }: Pick<Deps, "mailRecords" | "sessions">,
   open: readonly SessionSummary[],
-): Promise<ReadonlyMap<string, Pick<Stall, "names" | "personId" | "sessionId">>> {
+): Promise<ReadonlyMap<string, Pick<Stall, "hasBounced" | "names" | "personId" | "sessionId">>> {
   const found = await mapInBatches(open, async ({ id }) => {
     const [session, records] = await Promise.all([sessions.find(id), mailRecords.listBySubject(id)]);
     const unreached = session ? listUnreachedBlockingQuorum(session, records) : [];
@@ -108,6 +112,7 @@ async function loadSessionsBelowQuorum(
       names: unreached.map(({ name }) => name),
       personId: first.personId,
       sessionId: id,
+      ...(records.some(({ state }) => state === "bounced") && { hasBounced: true as const }),
     };
     return session.candidates.map(({ nominationId }) => [nominationId, details] as const);
   });

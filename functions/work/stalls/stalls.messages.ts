@@ -185,7 +185,7 @@ export const formatStallReason = (
   if (kind === "overdue") return describeDelay(nomination, language);
   if (kind === "places" && isProvincial(nomination)) return messages.noPlaceInBloc;
   if (missing !== undefined) return messages.kinds.voters() + messages.missingVoters(missing);
-  if (hasBounced) return messages.kinds.unreached(names.join(", "));
+  if (kind === "asked" && hasBounced) return messages.kinds.unreached(names.join(", "));
   return why === undefined ? messages.kinds[kind](names.join(", ")) : messages.undecided[why];
 };
 

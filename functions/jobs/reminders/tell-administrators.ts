@@ -1,0 +1,64 @@
+import { buildNoticeMail, type Notice } from "#functions/platform/mails/notice.mails.ts";
+import { longListMessages } from "#functions/platform/messages/long-list.messages.ts";
+import type { Deps } from "#functions/ports/deps.ts";
+import { registryMessages } from "#functions/registry/registry.messages.ts";
+import { dailyDigestId } from "#functions/work/digest/daily-digest.mails.ts";
+import { needsAdministrator } from "#functions/work/stalls/remedies.rules.ts";
+import type { FoundStall } from "#functions/work/stalls/scan-stalls.ts";
+import { formatStallReason } from "#functions/work/stalls/stalls.messages.ts";
+import { routes } from "#schemas/routes/routes.ts";
+import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
+import { formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
+import { isWorkingHour } from "#schemas/values/working-days.ts";
+import { administratorSeat, deskSeat, seatKey } from "#schemas/work/obligation.ts";
+import { sendNewMails } from "./send-new-mails.ts";
+
+type TellDeps = Pick<Deps, "clock" | "hasher" | "mailer" | "mailRecords" | "publicUrl" | "registry">;
+
+const maxNamedDossiers = 3;
+
+/**
+ * Queues one notice for each kind and seat of the stalls that nobody else would remove. Whoever has had
+ * today's digest waits for tomorrow's, so that no notice grows stale overnight. Idempotent.
+ */
+export async function tellAdministrators(deps: TellDeps, found: readonly FoundStall[]): Promise<void> {
+  const { clock, mailRecords, registry } = deps;
+  const now = clock.now();
+  if (!isWorkingHour(now) || !found.some((one) => needsAdministrator(one, { hasDesk: false, now }))) return;
+  const today = toLocalDate(now);
+  const [administrators, desk] = await Promise.all([
+    registry.listSeatHolders(administratorSeat, today),
+    registry.listSeatHolders(deskSeat, today),
+  ]);
+  const digests = await mailRecords.findMany(administrators.map(({ person }) => dailyDigestId(person.id, today)));
+  const readers = administrators.filter(({ person }) => !digests.some(({ personId }) => personId === person.id));
+  if (readers.length === 0) return;
+  const oldestFirst = found
+    .filter((one) => needsAdministrator(one, { hasDesk: desk.length > 0, now }))
+    .toSorted(({ stall: a }, { stall: b }) => (a.since + a.nominationId).localeCompare(b.since + b.nominationId));
+  const groups = Map.groupBy(oldestFirst, ({ stall, wait: { seat } }) => `${stall.kind} ${seat ? seatKey(seat) : ""}`);
+  const notices = await Promise.all([...groups].map(([key, group]) => buildNotices(deps, key, group)));
+  await sendNewMails(
+    deps,
+    notices.flat().flatMap((notice) => readers.map(({ person }) => buildNoticeMail(person, notice))),
+  );
+}
+
+async function buildNotices(deps: TellDeps, key: string, group: readonly FoundStall[]): Promise<Notice[]> {
+  const [oldest] = group;
+  if (!oldest) return [];
+  const { stall, wait } = oldest;
+  const { nomination, seat } = wait;
+  const organisation = seat && (await deps.registry.findOrganisation(seat.organisationId));
+  const place = seat && [registryMessages.vi.roleNames[seat.role], organisation?.name].filter(Boolean).join(", ");
+  const names = group.slice(0, maxNamedDossiers).map((one) => labelNominee(one.wait.nomination.nominee));
+  const rest = group.length > names.length ? ` ${longListMessages.vi.others(group.length - names.length)}` : "";
+  const since = formatShortDate(toLocalDate(stall.since));
+  const notice = {
+    id: `stalled-${deps.hasher(`${key} ${stall.nominationId} ${stall.since}`).slice(0, 24)}`,
+    subject: `Hồ sơ vướng, cần người quản trị: ${place ?? labelNominee(nomination.nominee)}`,
+    summary: `${formatStallReason(stall, nomination, "vi")}. Hồ sơ đang chờ, sớm nhất từ ${since}: ${names.join("; ")}${rest}.`,
+    button: { label: "Mở hồ sơ để gỡ vướng", url: deps.publicUrl + routes.nomination(nomination.id) },
+  };
+  return [notice];
+}
