@@ -16,6 +16,7 @@ import { checkOpenQuestions } from "./requests.ts";
 import { watchScores } from "./scores.ts";
 import { checkEndedSeats } from "./seats.ts";
 import { watchConfirmations } from "./second-person.ts";
+import { checkSignerLinks } from "./signers.ts";
 import { checkStandings } from "./standings.ts";
 import { checkUploads } from "./uploads.ts";
 
@@ -55,13 +56,13 @@ export function watchInvariants(world: World) {
   const touched: string[] = [];
 
   return {
-    /** Names the records that have changed since the last call, apart from emails and stalls. */
+    /** Names the records that have changed since the last call, apart from links, emails and stalls. */
     takeTouched: () => [...new Set(touched.splice(0))],
     afterAction: async (actorId: string | undefined) => {
       const changes = await records.refresh(host);
       for (const change of changes) {
         const { kind, after } = change;
-        if (kind === "mail" || kind === "stage" || kind === "stall") continue;
+        if (kind === "link" || kind === "mail" || kind === "stage" || kind === "stall") continue;
         touched.push(...listNames(change));
         if (kind === "nomination" || kind === "session" || kind === "decision") changedInStep.add(after.id);
       }
@@ -78,7 +79,9 @@ export function watchInvariants(world: World) {
       await checkScores(changes);
     },
     /** Verification reads every checkpoint, so ordinary work waits for the next roll call. */
-    afterStep: async ({ move, disturbance }: Step) => {
+    afterStep: async (step: Step) => {
+      const { move, disturbance } = step;
+      if (step.move === "wait" && step.hours >= 1) checkSignerLinks(world);
       if (disturbance === undefined) for (const id of changedInStep) unverified.add(id);
       else await verifyRecords(world, [...changedInStep]);
       changedInStep.clear();

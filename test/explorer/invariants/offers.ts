@@ -1,5 +1,5 @@
 import { type Form, type Page, readForms, readLinks, summarise } from "../forms/page.ts";
-import { type openHome, pressButton, sendsEmail, type Task } from "../moves/home.ts";
+import { openHome, pressButton, sendsEmail, type Task } from "../moves/home.ts";
 import type { Browser } from "../world/browser.ts";
 import { describePerson } from "../world/directory.ts";
 import { isDownload, isLeftOut } from "../world/routes.ts";
@@ -24,16 +24,31 @@ export async function checkHome(
     // Only five emails an hour may be asked for, so these buttons are checked when the task is done.
     if (!task.button || sendsEmail(task)) continue;
     const page = await pressButton(browser, task.button);
-    checkTaskPage(world, browser, task, page);
+    await checkTaskPage(world, browser, task, page);
     await checkOfferedLinks(world, browser, page);
   }
   await checkOfferedLinks(world, browser, home);
 }
 
+/** Pages show what the last sweep found, so an outdated offer is a fault only if it outlasts the next one. */
+async function sweep({ host }: World) {
+  await host.invoke("SweepDeadlines", {
+    "detail-type": "Scheduled Event",
+    source: "aws.events",
+    time: new Date(host.clock.now()).toISOString(),
+    detail: {},
+  });
+  await host.settled();
+}
+
+const isRefused = ({ status, route, path }: Page) => status >= 400 || (route === "/" && path.includes("gone"));
+
 /** `page` is where the task's button led. */
-export function checkTaskPage(world: World, browser: Browser, { kind, title }: Task, page: Page) {
-  const isGone = page.route === "/" && page.path.includes("gone");
-  if (page.status < 400 && !isGone) return;
+export async function checkTaskPage(world: World, browser: Browser, { kind, title }: Task, page: Page) {
+  if (!isRefused(page)) return;
+  await sweep(world);
+  const again = (await openHome(world, browser)).tasks.find((task) => task.kind === kind && task.title === title);
+  if (!again?.button || !isRefused(await pressButton(browser, again.button))) return;
   world.fail(
     "tasks open",
     kind,
@@ -51,6 +66,10 @@ export async function checkOfferedLinks(world: World, browser: Browser, page: Pa
   for (const { path, route, text } of [...distinct.values()].slice(0, maxLinksPerPage)) {
     const next = await browser.open(path);
     if (next.status < 400) continue;
+    await sweep(world);
+    const again = await browser.open(page.path);
+    const isWithdrawn = again.status === 200 && !readLinks(again).some((link) => link.path === path);
+    if (isWithdrawn || (await browser.open(path)).status < 400) continue;
     world.fail(
       "offered actions work",
       `${page.route} → GET ${route} ${next.status}`,

@@ -67,7 +67,7 @@ async function doTask(play: Play, { who, kind, title: wanted, ...intent }: MoveO
 
   const known = world.emails.length;
   const page = await pressButton(browser, task.button);
-  checkTaskPage(world, browser, task, page);
+  await checkTaskPage(world, browser, task, page);
   await play.settle();
   // The list of decisions to sign has a button for each, which sends its link.
   const isLinkList = page.route === "/sign";

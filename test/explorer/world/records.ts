@@ -3,6 +3,7 @@ import { unmarshall } from "@aws-sdk/util-dynamodb";
 import { createAwsCaller } from "#infra/local/aws-call.ts";
 import type { SendDynamodbRequest } from "#infra/local/emulators/dynamodb/authorizer.ts";
 import type { Host } from "#infra/local/host/host.ts";
+import type { Link } from "#schemas/auth/link.ts";
 import type { WrittenOpinion } from "#schemas/ballots/written-opinion.ts";
 import type { Decision } from "#schemas/decision.ts";
 import type { ReplacementProgress } from "#schemas/documents/copy-replacement.ts";
@@ -25,6 +26,7 @@ export type Stored = {
   decision: Decision;
   earlierAward: EarlierAward;
   event: NominationEvent;
+  link: Link;
   mail: MailRecord;
   meeting: BlocMeeting;
   nomination: Nomination;
@@ -53,6 +55,7 @@ const keyPatterns: Record<Kind, RegExp> = {
   decision: /^DECISION#\S+ DECISION$/,
   earlierAward: /^ORG#\S+ AWARD-ENTRY#/,
   event: /^NOMINATION#\S+ EVENT#/,
+  link: /^LINK#\S+ LINK$/,
   mail: /^MAIL#\S+ MAIL$/,
   meeting: /^BLOC-MEETING#\S+ MEETING$/,
   nomination: /^NOMINATION#\S+ NOMINATION$/,

@@ -24,6 +24,7 @@ export type Invariant =
   | "issued documents stay"
   | "emailed links work"
   | "no email to a former address"
+  | "a signer has a link"
   | "tasks open"
   | "offered actions work"
   | "places are kept"

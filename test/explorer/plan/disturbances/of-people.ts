@@ -65,6 +65,18 @@ export const ofPeople: Disturbances = {
         }),
       ),
   ],
+  "make an address bounce": [
+    3,
+    (aim) => {
+      const { seat, chooser } = aim;
+      const correct = (email: string) => send(keeperOf(aim), `/registry/people/${seat?.personId}`, { email: [email] });
+      // The product records a complaint as a bounce, but the mailbox keeps the email, so the invariants see it as sent.
+      const spoil = [correct(`complaint-${inventAddress(chooser)}`), approval, { move: "wait", hours: 26 } as const];
+      // Otherwise a stall's remedy corrects it.
+      const mend = chooser.chance("mended", 0.7) ? withLikelyApproval(aim, correct(inventAddress(chooser))) : [];
+      return seat && [...spoil, ...mend];
+    },
+  ],
   "hand over a seat": [
     3,
     (aim) =>
@@ -121,7 +133,10 @@ export const ofPeople: Disturbances = {
     8,
     (aim) => {
       const standIn = choosePerson(aim);
-      const naming = send(aim.seat?.personId, "/stand-in", { from: aim.day(0), ...standIn });
+      const naming = send(aim.seat?.personId, "/stand-in", {
+        from: aim.day(aim.chooser.chance("from tomorrow", 0.4) ? 1 : 0),
+        ...standIn,
+      });
       return aim.seat && withLikelyApproval(aim, naming, standIn.email[0]);
     },
   ],
