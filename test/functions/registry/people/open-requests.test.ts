@@ -1,9 +1,12 @@
 import { afterEach, expect, it } from "vitest";
 import { resolveLink } from "#functions/auth/resolve-link.ts";
+import { askHolders } from "#functions/jobs/reminders/ask-holders.ts";
+import { createSweepSteps } from "#functions/jobs/sweep-steps.ts";
 import { appointPerson } from "#functions/registry/seats/appoint/appoint-person.ts";
 import { endRole } from "#functions/registry/seats/end-role/end-role.ts";
 import { handOverRole } from "#functions/registry/seats/hand-over/hand-over-role.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
+import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { sampleCriteria } from "#test/functions/nominations/scores/scale-fixture.ts";
 import { aBloc, blocFixture, type BlocFixture, range } from "#test/support/bloc-fixture.ts";
 
@@ -78,6 +81,17 @@ it("gives an open question to the person who is appointed to the vacant seat", a
   await start();
   await endRole(deps, post(1, { until: "09/10/2022" }));
   await appointPerson(deps, post(1, newcomer));
+  expect(await readRequests("question")).toEqual({ isTask: true, links: ["live"] });
+});
+
+it("gives an open question once to a stand-in whose term began without a request", async () => {
+  await start();
+  const term = { role: "officer", organisationId: "mau-1", from: "2022-10-10", until: "2022-10-20", isStandIn: true };
+  await deps.importRegistryFile(
+    RegistryFile.parse({ people: [{ id: "moi", ...newcomer }], roles: [{ ...term, personId: "moi" }] }),
+  );
+  await askHolders(deps, createSweepSteps());
+  await askHolders(deps, createSweepSteps());
   expect(await readRequests("question")).toEqual({ isTask: true, links: ["live"] });
 });
 
