@@ -1,5 +1,4 @@
 import { assetPaths } from "#functions/platform/assets/paths.ts";
-import { uiMessages } from "#functions/platform/messages/ui.messages.ts";
 import {
   brand,
   type Markup,
@@ -179,6 +178,6 @@ export function renderTourBar(
 <div id="tools">${isAtEnd && markup`<a href="${executionPathOf(run)}">${messages.executions[0]}</a>`}
 ${renderToolLinks(language)}
 ${step && renderAction("play", messages.play, "plain", step)}${run && renderAction("leave", messages.leave, "plain")}</div>
-${renderLanguageSwitch(language, path)}<a href="#tools">${uiMessages[language].otherActions}</a>
+${renderLanguageSwitch(language, path)}<a href="#tools">${messages.otherActions}</a>
 </div></aside>`;
 }
