@@ -46,7 +46,7 @@ const vi: Guides = {
       ],
       [
         "Hồ sơ bị trả lại thì làm gì?",
-        `Ông/bà có ${revisionWorkingDays} ngày làm việc để sửa những mục ghi “Cần sửa” rồi nộp lại. Giấy tờ đã nộp vẫn được giữ.`,
+        `Ông/bà có ${revisionWorkingDays} ngày làm việc để sửa theo lý do trả lại rồi nộp lại. Nếu không đồng ý, ông/bà ghi trả lời khi nộp lại. Giấy tờ đã nộp vẫn được giữ.`,
       ],
       [
         "Hội đồng đề nghị bổ sung?",
@@ -155,7 +155,7 @@ const en: Guides = {
       ],
       [
         "What if it is returned?",
-        `You have ${revisionWorkingDays} working days to change the parts marked “To correct” and submit again. Your documents are kept.`,
+        `You have ${revisionWorkingDays} working days to act on the reasons and submit again. If you disagree, say why in your reply. Your documents are kept.`,
       ],
       [
         "What if the council asks for more?",

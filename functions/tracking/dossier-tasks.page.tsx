@@ -44,7 +44,7 @@ export const DossierTasksFold = (view: NominationView) => {
   const { tasks } = planTasks(view);
   const doneCount = tasks.filter(({ state }) => state === "done").length;
   return (
-    <Fold title={folds.tasks} result={folds.tasksDone(doneCount)}>
+    <Fold title={folds.tasks} result={view.checklist.voteReasons.length > 0 ? undefined : folds.tasksDone(doneCount)}>
       <TaskList items={tasks} />
     </Fold>
   );
@@ -102,6 +102,7 @@ const nextTaskUrl = (
   unanswered: MissingAnswer | undefined,
 ): string | undefined => {
   const { id } = nomination;
+  if (list.isUnchangedSinceVote) return routes.nominationFiles(id);
   if (list.textReasons.length > 0) return textEditPath(nomination);
   const slotToFix = list.slots.find(({ state }) => state === "fix");
   if (slotToFix) return slotEditPath(nomination, slotToFix);

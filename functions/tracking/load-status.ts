@@ -5,7 +5,7 @@ import {
   findLastDay,
 } from "#functions/nominations/achievement-report/assisted-writing/paper-copy.rules.ts";
 import { listConfirmableFacts } from "#functions/nominations/achievement-report/writing.rules.ts";
-import { buildChecklist, textEditedAt } from "#functions/nominations/dossier/checklist.rules.ts";
+import { buildChecklist } from "#functions/nominations/dossier/checklist.rules.ts";
 import { isEditable } from "#functions/nominations/dossier/editing.rules.ts";
 import { loadReadableNomination } from "#functions/nominations/dossier/find-nomination.ts";
 import { extractAnsweredObjections } from "#functions/nominations/dossier/objections.rules.ts";
@@ -137,7 +137,7 @@ export async function loadStatusOf(
       nomination,
       getStageRoute(nomination, season, owner).map(({ name }) => name),
     ),
-    checklist: buildChecklist({ nomination, files, textEditedAt: textEditedAt(events), scale }),
+    checklist: buildChecklist({ nomination, files, submitted: versions[0], scale }),
     files,
     facts,
     paperDigest: digestPaperCopy(deps.hasher, nomination, facts),

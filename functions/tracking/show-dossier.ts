@@ -6,6 +6,7 @@ import { loadDossierConcerns } from "#functions/nominations/concerns/load-concer
 import { loadUploadStatus } from "#functions/nominations/documents/pending/pending-uploads.ts";
 import { isEditable } from "#functions/nominations/dossier/editing.rules.ts";
 import { loadReadableNomination } from "#functions/nominations/dossier/find-nomination.ts";
+import { findFullGroup } from "#functions/nominations/eligibility/flag-places.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import {
@@ -58,13 +59,14 @@ export async function showDossier(
   const desk = findDeskSeat(viewer) !== undefined;
   const certificateQuery = { decisionId, only: [stored.id], isMock: pageContext.mock };
   const isOfficer = findOwnerSeat(viewer, nomination) !== undefined;
-  const [status, trace, certificate, mails, independentWriter, concerns] = await Promise.all([
+  const [status, trace, certificate, mails, independentWriter, concerns, fullGroup] = await Promise.all([
     pendingStatus,
     loadTrace(deps, viewer, stored, pendingStatus),
     stored.ending === "decided" ? loadCertificates(deps, certificateQuery) : undefined,
     desk ? loadPastMails(deps, nomination) : [],
     isOfficer ? findIndependentWriter(deps, nomination, viewer.person) : undefined,
     loadDossierConcerns(deps, stored),
+    state === "returned" ? findFullGroup(deps, stored) : undefined,
   ]);
   const writer = !isOfficer && findWriterSeat(viewer, nomination) !== undefined;
   const mayTakeOver = isEditable(stored) && !status.ownerEnded && !writer && findNextWriterSeat(viewer, stored);
@@ -102,6 +104,7 @@ export async function showDossier(
     ...view,
     uploadStatus,
     concerns,
+    fullGroup,
     decision: state === "closed" ? decision : undefined,
   });
 }

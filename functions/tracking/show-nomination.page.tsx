@@ -13,6 +13,7 @@ import { UnlistedNotice } from "#functions/nominations/dossier/view/unlisted.pag
 import { freezeMessages } from "#functions/nominations/eligibility/freeze.messages.ts";
 import { activeFreeze } from "#functions/nominations/eligibility/freeze.rules.ts";
 import { pastAwardTitle } from "#functions/nominations/eligibility/past-awards.rules.ts";
+import { type FullGroup, NoFlagNotice } from "#functions/nominations/eligibility/warnings.page.tsx";
 import { FileList, FileRow } from "#functions/platform/components/documents/file-list.tsx";
 import { VerifyCard } from "#functions/platform/components/documents/verify-card.tsx";
 import { Fold } from "#functions/platform/components/fold.tsx";
@@ -51,6 +52,7 @@ import { FactConfirmationSection } from "./written-facts.page.tsx";
 type Props = NominationView & {
   readonly uploadStatus: UploadStatus | undefined;
   readonly concerns: readonly Concern[];
+  readonly fullGroup?: FullGroup | undefined;
   /** The decision that granted the award. */
   readonly decision?: Decision | undefined;
 };
@@ -87,6 +89,7 @@ export const ShowNominationPage = (view: Props) => {
         <ResolveDuplicateLink id={nomination.id} noted={[...view.concerns, ...(nomination.noted ?? [])]} />
       )}
       {is.owner && <UnlistedNotice unit={view.owner} />}
+      <NoFlagNotice group={view.fullGroup} />
       <OpenQuestionNotice {...view} />
       <div class="card">
         {!award && (

@@ -1,9 +1,11 @@
 import { isOpenPoint } from "#functions/nominations/dossier/checklist.rules.ts";
 import {
   amendmentMessages,
+  describeLapse,
   formatCurrentEnding,
   nominationMessages,
 } from "#functions/nominations/dossier/nomination.messages.ts";
+import { findLapseDay, listReturnRequests } from "#functions/nominations/dossier/return.rules.ts";
 import { offersAward } from "#functions/nominations/eligibility/eligibility.rules.ts";
 import { freezeMessages } from "#functions/nominations/eligibility/freeze.messages.ts";
 import { isFrozen } from "#functions/nominations/eligibility/freeze.rules.ts";
@@ -22,6 +24,7 @@ import { lacksCluster } from "#schemas/rules/registry/cluster.rules.ts";
 import { toLocalDate, formatLongDate, formatShortDate } from "#schemas/values/dates.ts";
 import { DispatchActions, Proposed } from "./dispatch.page.tsx";
 import { missedSeasonMessages } from "./missed-season.messages.ts";
+import { OpenQuestions } from "./questions/questions-section.page.tsx";
 import { hasQuestionToAnswer, type NominationView } from "./status.rules.ts";
 import { traceMessages } from "./trace/trace.messages.ts";
 import { DueDate, TraceSection } from "./trace/trace.page.tsx";
@@ -92,11 +95,13 @@ const Returned = (view: NominationView) => {
   const { language } = usePageContext();
   const { nomination, history, trace, is, now } = view;
   const messages = nominationMessages[language];
-  const { returnReasons, route, current } = nomination;
+  const { route, current } = nomination;
+  const { ofWhole, ofParts } = listReturnRequests(nomination);
+  const lapseDay = findLapseDay(nomination);
   const stage = route[current];
   const returned = history.find(({ kind }) => kind === "returned");
-  const open = returnReasons.filter((point) => isOpenPoint(view.checklist, point));
-  const { toFix, allFixed, fixed } = traceMessages[language];
+  const open = ofParts.filter((point) => isOpenPoint(view.checklist, point));
+  const { toFix, allChanged, changed } = traceMessages[language];
   const returnedOn = formatLongDate(toLocalDate(nomination.since), language);
   return (
     <>
@@ -104,20 +109,25 @@ const Returned = (view: NominationView) => {
       <section aria-labelledby="returned">
         <h2 id="returned">
           {messages.returnedTitle}
-          {returnReasons.length > 0 && `. ${open.length > 0 ? toFix(open.length) : allFixed}`}
+          {ofParts.length > 0 && `. ${open.length > 0 ? toFix(open.length) : allChanged}`}
         </h2>
-        {returnReasons.map((point) => (
+        {ofWhole.map((reason) => (
+          <p class="as-typed">“{reason}”</p>
+        ))}
+        {ofParts.map((point) => (
           <p class="as-typed">
             {point.slot !== undefined && <strong>{slots[point.slot][language]}: </strong>}“{point.reason}”{" "}
-            {!open.includes(point) && <StateTag shape="tick" text={fixed} />}
+            {!open.includes(point) && <StateTag shape="tick" text={changed} />}
           </p>
         ))}
         <p class="facts">{returned?.by ? `${returned.by}, ${returnedOn}` : returnedOn}</p>
+        {hasQuestionToAnswer(view) && <OpenQuestions {...view} />}
         {is.owner && trace?.deadline && (
           <p>
             {traceMessages[language].due} <DueDate deadline={trace.deadline} now={now} />
           </p>
         )}
+        {lapseDay && <p>{messages.lapsesAfter(formatLongDate(lapseDay, language))}</p>}
         {is.owner && stage && <p>{messages.returnedLead(getStageTitles(stage.name, nomination).title[language])}</p>}
         <p class="action">
           <a href={routes.nominationReturnNoticePdf(nomination.id, nomination.visit)}>{messages.returnNotice}</a>
@@ -179,7 +189,7 @@ const InStage = (view: NominationView) => {
   );
 };
 
-const Closed = ({ nomination, amended }: NominationView) => {
+const Closed = ({ nomination, season, amended, now }: NominationView) => {
   const { language } = usePageContext();
   const messages = nominationMessages[language];
   const ending = nomination.ending ?? "lapsed";
@@ -196,7 +206,9 @@ const Closed = ({ nomination, amended }: NominationView) => {
           {messages.reason}: {nomination.endingReason}
         </p>
       )}
-      {!revoked && <p>{messages.endedNext[ending]}</p>}
+      {!revoked && (
+        <p>{ending === "lapsed" ? describeLapse(nomination, season, now, language) : messages.endedNext[ending]}</p>
+      )}
       {number !== undefined && (
         <p class="action">
           <a href={verifyPathForCitation(number, toLocalDate(nomination.since))}>{messages.seeDecision(number)}</a>

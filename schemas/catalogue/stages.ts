@@ -69,5 +69,8 @@ export const nationalStageNames: readonly StageName[] = Object.keys(nationalStag
 /** Returns a stage's definition, widened from its literal type to `StageRule`. */
 export const getStageRule = (name: StageName): StageRule => stages[name];
 
+export const isVoteStage = (stage: StageName | undefined): boolean =>
+  stage !== undefined && getStageRule(stage).kind === "vote";
+
 /** The time that a cooperative has to resubmit a returned dossier. */
 export const revisionWorkingDays = 10;

@@ -31,6 +31,9 @@ export const LegalWarning = z.enum([
 ]);
 export type LegalWarning = z.infer<typeof LegalWarning>;
 
+/** A dossier of the same nominee and season that was rejected or not chosen. */
+export const EarlierNomination = z.object({ otherId: Id, reference: z.string().optional() });
+
 /** Another dossier with its nominee's `position`, or else the `year` of an award for life that is on record. */
 const rival = {
   otherId: Id.optional(),
@@ -60,6 +63,9 @@ export const Concern = z.discriminatedUnion("kind", [
   /** `until` is set if only outside offices owe an answer, whose silence stops counting then. */
   z.object({ kind: z.literal("question"), until: Instant.optional() }),
   z.object({ kind: z.literal("request"), isAnswered: z.boolean() }),
+  /** The body that votes on it has returned it before. */
+  z.object({ kind: z.literal("resubmitted") }),
+  z.object({ kind: z.literal("renominated"), ...EarlierNomination.shape }),
   z.object({ kind: z.literal("namesake"), ...rival }),
   z.object({ kind: z.literal("same-award"), year: z.int() }),
   /** The titles that would earn the award have already earned it in `year`. */

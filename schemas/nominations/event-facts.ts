@@ -59,7 +59,7 @@ export type EventFacts = {
   "not-chosen": Count | Meeting;
   voted: Count | Meeting;
   undecided: Session & { why: string };
-  resubmitted: Version;
+  resubmitted: Version & { reply?: string };
   withdrawn: { stage?: string; reason?: string };
   lapsed: { stage: string };
   /** A council member's request names its session in `askedIn`. */

@@ -17,7 +17,7 @@ import { GrantorAnswer, NumberAndDate, SubmissionReference } from "../submission
 import { WaitHistory } from "../values/wait.ts";
 import { AchievementReportInput } from "./achievement-report.ts";
 import { AssistedWriting } from "./assisted-writing.ts";
-import { Concern } from "./concern.ts";
+import { Concern, EarlierNomination } from "./concern.ts";
 import { historySummaryFields } from "./event.ts";
 import { Freeze } from "./freeze.ts";
 import { Merit } from "./merit.ts";
@@ -149,6 +149,9 @@ export const Nomination = z.object({
   due: Instant.optional(),
   wait: WaitHistory.optional(),
   returnReasons: z.array(ReturnReason),
+  /** The stage to which it was last resubmitted. */
+  resubmittedTo: StageNameSchema.optional(),
+  renominates: EarlierNomination.optional(),
   /** Number of the submitted dossier version; 0 while a first draft. */
   dossierVersion: NonNegativeInt,
   dossierHash: Digest.optional(),

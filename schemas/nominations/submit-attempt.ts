@@ -13,6 +13,8 @@ export const SubmitAttempt = z.object({
   fileIds: z.array(Id),
   /** The uploads that it waits for. */
   uploadIds: z.array(Id),
+  /** To the reasons for a return. */
+  reply: z.string().optional(),
   /** Somebody has since removed a file or an upload. */
   hasRemoval: z.literal(true).optional(),
   /** When it was cancelled or failed. For a day, a further attempt of the same content still has its time. */

@@ -54,6 +54,7 @@ export function listClaimants({ nominee, correctedName, ending }: NominationSumm
 export type AwardClaim = {
   readonly kind: "award";
   readonly value: string;
+  readonly namesNominee: (other: Nomination) => boolean;
   readonly isRival: (other: Nomination) => boolean;
 };
 
@@ -66,16 +67,15 @@ export function buildAwardClaim(
   const key = nomineeKey(nominee, unit);
   const period = { life: null, year: season.year, season: season.id }[awardScope(award, season)];
   const certificate = isPaperAward(award) ? "paper-certificate" : "certificate";
+  // A namesake whose dossier has no mark claims the award under their position.
+  const namesNominee = (other: Nomination): boolean =>
+    listClaimants(other).some((claimant) =>
+      [claimant.namesake, claimant.position].some((namesake) => nomineeKey({ ...claimant, namesake }, unit) === key),
+    );
   return {
     kind: "award",
     value: JSON.stringify([period, isMeritCertificate(award) ? certificate : grantedAs(award), key]),
-    isRival: (other) =>
-      other.id !== id &&
-      other.state !== "draft" &&
-      holdsAward(other) &&
-      // A namesake whose dossier has no mark claims the award under their position.
-      listClaimants(other).some((claimant) =>
-        [claimant.namesake, claimant.position].some((namesake) => nomineeKey({ ...claimant, namesake }, unit) === key),
-      ),
+    namesNominee,
+    isRival: (other) => other.id !== id && other.state !== "draft" && holdsAward(other) && namesNominee(other),
   };
 }

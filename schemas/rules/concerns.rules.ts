@@ -1,3 +1,4 @@
+import { isVoteStage } from "../catalogue/stages.ts";
 import type { Concern, ConcernKind } from "../nominations/concern.ts";
 import type { Nomination } from "../nominations/nomination.ts";
 import type { Instant } from "../primitives.ts";
@@ -23,6 +24,8 @@ const effects: Readonly<Record<ConcernKind, ConcernEffect>> = {
   office: "own-answer",
   question: "own-answer",
   request: "own-answer",
+  resubmitted: "own-answer",
+  renominated: "own-answer",
   namesake: "own-answer",
   "same-award": "own-answer",
   "reused-titles": "own-answer",
@@ -68,7 +71,10 @@ export const sortConcerns = (concerns: readonly Concern[]): Concern[] =>
   concerns.toSorted((a, b) => rankConcern(a) - rankConcern(b));
 
 export type ConcernSubject = BlockFields &
-  Pick<Nomination, "against" | "createdAt" | "current" | "nominee" | "provinceSubmission" | "route">;
+  Pick<
+    Nomination,
+    "against" | "createdAt" | "current" | "nominee" | "provinceSubmission" | "renominates" | "resubmittedTo" | "route"
+  >;
 
 export type ConcernContext = {
   readonly now: Instant;
@@ -81,13 +87,16 @@ export type ConcernContext = {
 
 /** The one list that every deciding page shows and every approval checks, gravest first. */
 export function listConcerns(nomination: ConcernSubject, context: ConcernContext): Concern[] {
-  const { state, against, route, current, noted = [{ kind: "unchecked" }] } = nomination;
+  const { state, against, route, current, resubmittedTo, renominates, noted = [{ kind: "unchecked" }] } = nomination;
   if (state === "draft" || state === "closed") return [];
   const since = onHoldSince(nomination);
   const isAppraised = route.slice(0, current).some(({ name }) => name === "appraisal");
+  const isAtReturningStage = state === "in-stage" && route[current]?.name === resubmittedTo;
   const concerns: (Concern | false)[] = [
     since !== undefined && { kind: "hold", since },
     against !== undefined && { kind: "office", count: against },
+    isAtReturningStage && isVoteStage(resubmittedTo) && { kind: "resubmitted" },
+    renominates !== undefined && { kind: "renominated", ...renominates },
     lacksSubmission(nomination) && { kind: "no-submission" },
     ...dropExpired(noted, context.now)
       .filter((one) => !context.unit || !isAboutUnit(one))

@@ -30,6 +30,9 @@ const bookkeepingFields = [
   "voidedGrantId",
   // Only repeats an amendment or a confirmed entry, with which `verify` compares it.
   "correction",
+  // Only repeat an event and the ending of another nomination.
+  "resubmittedTo",
+  "renominates",
 ] as const;
 /**
  * An open nomination's position, which the workflow changes between events. Left out of the hash.

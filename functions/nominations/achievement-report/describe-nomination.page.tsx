@@ -10,6 +10,7 @@ import { routes } from "#schemas/routes/routes.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import { dossierMessages } from "../dossier/dossier.messages.ts";
 import type { DetailField } from "../dossier/editing.rules.ts";
+import { listReasonsAbout } from "../dossier/return.rules.ts";
 import { ConfirmedTextNotice, DoubtNotice, ReturnReasonsNotice } from "../dossier/view/dossier-parts.page.tsx";
 import { withoutListMark } from "../eligibility/declared-awards.rules.ts";
 import { WaitingAttemptWarning } from "../submit/timely-attempt.page.tsx";
@@ -42,9 +43,7 @@ export const DescribeNominationPage = (props: Props) => {
   const { nomination, editable, form, doubts, part, parts } = props;
   const messages = describeMessages[language];
   const title = messages.parts[part];
-  const reasons = nomination.returnReasons.flatMap(({ slot, reason }) =>
-    slot === undefined || isGeneratedSlot(slot) ? [reason] : [],
-  );
+  const reasons = listReasonsAbout(nomination, (slot) => slot === undefined || isGeneratedSlot(slot));
   const step = part === "merit" ? "" : `${messages.step(parts.indexOf(part) + 1, parts.length)} · `;
   const action = routes.nominationDetails(nomination.id);
   return (

@@ -32,6 +32,8 @@ export const concernMessages = defineMessages({
       office: "có cơ quan không thống nhất",
       question: "có câu hỏi chưa được trả lời",
       request: "có đề nghị bổ sung",
+      resubmitted: "nộp lại sau khi bị trả lại",
+      renominated: "được đề nghị lại trong cùng đợt",
       namesake: "trùng tên",
       "same-award": "đã được tặng hình thức này trong năm",
       "reused-titles": "có danh hiệu đã dùng để xét lần trước",
@@ -59,6 +61,8 @@ export const concernMessages = defineMessages({
     namesakeIn: (year: number) => `Một người cùng họ tên ở đơn vị này đã được tặng hình thức này năm ${year}.`,
     unconfirmed: "Chưa ai xác nhận là hai người khác nhau.",
     toldApart: (grounds: string) => `Đã được xác nhận là hai khen thưởng hoặc hai người khác nhau: “${grounds}”`,
+    resubmitted: "Lần bỏ phiếu trước đã trả lại hồ sơ này. Xin đọc lý do và bản nộp lại.",
+    renominated: "Hồ sơ trước của đối tượng này không được chấp thuận hoặc không được chọn.",
     openOther: "Mở hồ sơ kia",
     offices: (count: number) => `${count} cơ quan được hỏi có ý kiến không thống nhất; xin đọc trong hồ sơ.`,
     answered: "Đã có trả lời.",
@@ -97,6 +101,8 @@ export const concernMessages = defineMessages({
       office: "with an office’s concern",
       question: "with an unanswered question",
       request: "with a request from the council",
+      resubmitted: "submitted again after a return",
+      renominated: "nominated again in the same season",
       namesake: "with a namesake",
       "same-award": "already given this award for the year",
       "reused-titles": "with titles that have already counted",
@@ -123,6 +129,8 @@ export const concernMessages = defineMessages({
     namesakeIn: (year) => `A person of this name in this unit received this award in ${year}.`,
     unconfirmed: "Nobody has confirmed that they are two people.",
     toldApart: (grounds) => `They were found to be two awards or two people: “${grounds}”`,
+    resubmitted: "The last vote returned this dossier. Please read the reasons and the new version.",
+    renominated: "An earlier dossier for this nominee was rejected or not chosen.",
     openOther: "Open the other dossier",
     offices: (count) => `${count} of the offices consulted raised a concern. Please read it in the dossier.`,
     answered: "It has been answered.",
@@ -163,6 +171,10 @@ export function formatConcernDetails(concern: Concern, language: Language): stri
         ...(concern.year === undefined ? formatOtherDossier(concern, language) : [messages.namesakeIn(concern.year)]),
         messages.unconfirmed,
       ];
+    case "resubmitted":
+      return [messages.resubmitted];
+    case "renominated":
+      return [messages.renominated, ...formatOtherDossier(concern, language)];
     case "told-apart":
       return [...concern.years.map(messages.recordedIn), ...concern.grounds.map(messages.toldApart)];
     case "objection":
@@ -207,7 +219,7 @@ export function formatConcernDetails(concern: Concern, language: Language): stri
 }
 
 const formatOtherDossier = (
-  { position, reference }: Extract<Concern, { kind: "duplicate" | "namesake" }>,
+  { position, reference }: Pick<Extract<Concern, { kind: "duplicate" }>, "position" | "reference">,
   language: Language,
 ): string[] => [
   ...(position === undefined ? [] : [concernMessages[language].otherPerson(position)]),

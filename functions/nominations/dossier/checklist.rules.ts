@@ -1,19 +1,19 @@
 import { getAward } from "#schemas/catalogue/awards.ts";
 import { isGeneratedSlot, slotNames, type Slot } from "#schemas/catalogue/documents/slots.ts";
-import type { AcceptedFile, DossierFile } from "#schemas/files/dossier.ts";
-import type { NominationEvent } from "#schemas/nominations/event.ts";
-import type { Nomination } from "#schemas/nominations/nomination.ts";
+import type { AcceptedFile, DossierFile, DossierVersion } from "#schemas/files/dossier.ts";
+import type { Nomination, ReturnReason } from "#schemas/nominations/nomination.ts";
 import type { ScoringScale } from "#schemas/nominations/scale.ts";
-import type { Instant } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { isTextEdit } from "#schemas/rules/history-summary.rules.ts";
 import { acceptsPaperCopy } from "#schemas/rules/provincial.rules.ts";
 import { hasOnlyMeritLine } from "../achievement-report/merit.rules.ts";
 import { meritEditPath } from "../achievement-report/parts.rules.ts";
 import { currentFiles } from "../documents/file-order.rules.ts";
-import { hasWholeScan, isWholeScan } from "../documents/whole-scan.rules.ts";
+import { hasWholeScan } from "../documents/whole-scan.rules.ts";
 import { isSelfScored } from "../scores/scores.rules.ts";
+import { toDossierContent } from "../submit/dossier-version.rules.ts";
 import { type DetailField, getNominationDetails } from "./editing.rules.ts";
+import { listReturnRequests } from "./return.rules.ts";
+import { compareVersions } from "./view/resubmission.rules.ts";
 
 export type RefusedFile = Extract<DossierFile, { state: "refused" }>;
 
@@ -32,7 +32,7 @@ export type SlotEntry = {
   readonly state: ChecklistEntryState;
   readonly files: readonly AcceptedFile[];
   readonly refused: readonly RefusedFile[];
-  /** The reasons for a return, until the slot has been updated. */
+  /** A reviewer's reasons for a return, until the slot has changed. */
   readonly reasons: readonly string[];
   /** The slot is filled by scoring each criterion of the cluster's scale, not by a file. */
   readonly byScale: boolean;
@@ -51,8 +51,12 @@ type TextEntry = {
 export type Checklist = {
   readonly texts: readonly TextEntry[];
   readonly slots: readonly SlotEntry[];
-  /** The reasons for a return that concern the text, until the text has been edited. */
+  /** A reviewer's reasons that concern the text, until the text has changed. */
   readonly textReasons: readonly string[];
+  /** A vote's reasons, which no change removes. */
+  readonly voteReasons: readonly string[];
+  /** A vote returned the dossier, and nothing in it has changed since. */
+  readonly isUnchangedSinceVote: boolean;
 };
 
 /** A missing required field or document, which blocks submission. */
@@ -77,31 +81,37 @@ export const slotEditPath = (
 export const textEditPath = (nomination: Nomination): string =>
   hasOnlyMeritLine(nomination) ? meritEditPath(nomination.id) : routes.nominationDetails(nomination.id);
 
-/**
- * `textEditedAt`: when the text was last edited, according to the events. `scale`: the cluster's
- * scoring scale.
- */
 type ChecklistInput = {
   readonly nomination: Nomination;
   readonly files: readonly DossierFile[];
-  readonly textEditedAt?: Instant | undefined;
+  /** The last submitted version. Without it, nothing counts as changed since a return. */
+  readonly submitted?: DossierVersion | undefined;
   readonly scale?: ScoringScale | undefined;
 };
 
 /** Builds a dossier's checklist: what the award requires, compared with what is present. */
-export const buildChecklist = ({ nomination, files, textEditedAt, scale }: ChecklistInput): Checklist => ({
-  texts: buildTextEntries(nomination),
-  slots: [
-    ...(nomination.writing && acceptsPaperCopy(nomination)
-      ? [buildSlotEntry(nomination, files, "whole-dossier", false)]
-      : []),
-    ...buildSlotEntries(nomination, files, scale),
-  ],
-  textReasons:
-    nomination.state === "returned" && (textEditedAt ?? "") <= nomination.since
-      ? nomination.returnReasons.flatMap(({ slot, reason }) => (slot === undefined ? [reason] : []))
-      : [],
-});
+export function buildChecklist({ nomination, files, submitted, scale }: ChecklistInput): Checklist {
+  const { ofWhole, ofParts } = listReturnRequests(nomination);
+  const parts = submitted ? compareVersions(submitted, toDossierContent(nomination, files), files, ofParts) : [];
+  const changed = parts.filter(({ changes }) => changes.length > 0);
+  const open = ofParts.filter(({ slot }) => !changed.some((part) => part.slot === slot));
+  const owner = { ...nomination, openReasons: open };
+  return {
+    texts: buildTextEntries(nomination),
+    slots: [
+      ...(nomination.writing && acceptsPaperCopy(nomination)
+        ? [buildSlotEntry(owner, files, "whole-dossier", false)]
+        : []),
+      ...buildSlotEntries(owner, files, scale),
+    ],
+    textReasons: selectReasons(open, undefined),
+    voteReasons: ofWhole,
+    isUnchangedSinceVote: ofWhole.length > 0 && changed.length === 0,
+  };
+}
+
+const selectReasons = (reasons: readonly ReturnReason[], part: Slot | undefined): string[] =>
+  reasons.filter(({ slot }) => slot === part).map(({ reason }) => reason);
 
 /**
  * Returns the name of the unit's head while their confirmation of the generated documents is
@@ -115,7 +125,9 @@ export const awaitsHead = (owner: Pick<Nomination, "head">, gap: DossierGap): bo
   gap.kind === "slot" && isGeneratedSlot(gap.slot) && pendingHeadName(owner) !== undefined;
 
 /** What documents belong to: a nomination or a people list. */
-type DocumentOwner = Pick<Nomination, "award" | "head" | "state" | "since" | "returnReasons" | "scoreSheet">;
+type DocumentOwner = Pick<Nomination, "award" | "head" | "scoreSheet"> & {
+  readonly openReasons?: readonly ReturnReason[];
+};
 
 /**
  * Builds a checklist entry for each document slot of an award. With a scale, points replace the
@@ -136,11 +148,8 @@ export const buildSlotEntries = (
     });
 };
 
-/** Checks whether a point of a return still waits for its correction. */
-export const isOpenPoint = (
-  { textReasons, slots }: Checklist,
-  { slot }: Nomination["returnReasons"][number],
-): boolean =>
+/** Checks whether the part that a reviewer named is still unchanged. */
+export const isOpenPoint = ({ textReasons, slots }: Checklist, { slot }: ReturnReason): boolean =>
   slot === undefined ? textReasons.length > 0 : slots.some((entry) => entry.slot === slot && entry.reasons.length > 0);
 
 /** Counts the required document slots that are still empty. */
@@ -180,12 +189,7 @@ const buildSlotEntry = (
   const files = currentFiles(slotFiles);
   const refused = slotFiles.filter((file) => file.state === "refused");
   const isCovered = required && files.length === 0 && hasWholeScan(allFiles);
-  const isAddressed =
-    nomination.state !== "returned" ||
-    [...files, ...currentFiles(allFiles).filter(isWholeScan)].some((file) => file.receivedAt > nomination.since);
-  const reasons = isAddressed
-    ? []
-    : nomination.returnReasons.flatMap((returnReason) => (returnReason.slot === slot ? [returnReason.reason] : []));
+  const reasons = selectReasons(nomination.openReasons ?? [], slot);
   const state = (): ChecklistEntryState => {
     if (reasons.length > 0) return "fix";
     if (refused.length > 0) return "refused";
@@ -212,26 +216,8 @@ const buildSlotEntry = (
  * Turns the score sheet entry into one filled by points. A file uploaded before the scale existed
  * does not count.
  */
-const toScoredEntry = (
-  { state, since, returnReasons, scoreSheet }: DocumentOwner,
-  entry: SlotEntry,
-  scale: ScoringScale | undefined,
-): SlotEntry => {
+const toScoredEntry = ({ scoreSheet }: DocumentOwner, entry: SlotEntry, scale: ScoringScale | undefined): SlotEntry => {
   const filled = isSelfScored(scoreSheet, scale);
-  const reasons =
-    state !== "returned" || (scoreSheet !== undefined && scoreSheet.at > since)
-      ? []
-      : returnReasons.flatMap(({ slot, reason }) => (slot === entry.slot ? [reason] : []));
-  return {
-    ...entry,
-    byScale: true,
-    isCovered: false,
-    filled,
-    reasons,
-    state: reasons.length > 0 ? "fix" : filled ? "done" : "missing",
-  };
+  const state = entry.reasons.length > 0 ? "fix" : filled ? "done" : "missing";
+  return { ...entry, byScale: true, isCovered: false, filled, state };
 };
-
-/** Returns when a nomination's text was last edited. */
-export const textEditedAt = (events: readonly NominationEvent[]): Instant | undefined =>
-  events.findLast(isTextEdit)?.at;

@@ -2,7 +2,7 @@ import { paragraph, renderMailBody, type MailBlock } from "#functions/platform/m
 import { abridgeReasons } from "#functions/platform/mails/mail-length.rules.ts";
 import { getAward } from "#schemas/catalogue/awards.ts";
 import { slots } from "#schemas/catalogue/documents/slots.ts";
-import { type StageName } from "#schemas/catalogue/stages.ts";
+import { isVoteStage, type StageName } from "#schemas/catalogue/stages.ts";
 import type { Mail, MailKind } from "#schemas/messaging/mail.ts";
 import { isPaperDossier } from "#schemas/nominations/assisted-writing.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
@@ -13,11 +13,13 @@ import { getStageTitles } from "#schemas/rules/provincial.rules.ts";
 import { proposedAward } from "#schemas/rules/registry/cluster.rules.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import { toLocalDate, formatLongDate, formatShortDate } from "#schemas/values/dates.ts";
+import { nominationMessages } from "./nomination.messages.ts";
+import { findLapseDay, listReturnRequests } from "./return.rules.ts";
 
 /** The data that every email about a nomination is built from. */
 export type NominationMailContext = {
   readonly nomination: Nomination;
-  readonly season: Pick<Season, "name">;
+  readonly season: Pick<Season, "name"> & Partial<Pick<Season, "closes">>;
   readonly to: Person;
   readonly publicUrl: string;
   /** An office is greeted by name, without an honorific. */
@@ -176,11 +178,15 @@ export const dispatchSeatVacantMail = (context: NominationMailContext, body: str
 const enteredFromPaper =
   "Cán bộ Liên minh đã nhập hồ sơ này từ hồ sơ giấy của đơn vị. Nếu đơn vị không gửi hồ sơ đó, xin rút đề nghị ở trang hồ sơ.";
 
+/** A vote's deadline is for its opening, and its result comes later. */
+const describeNextAct = ({ route, current }: Nomination): string =>
+  isVoteStage(route[current]?.name) ? "Nơi nhận tổ chức bỏ phiếu" : "Liên minh trả lời";
+
 /** Builds the receipt email for a submitted dossier, naming its current holder. */
 export const submittedMail = (context: NominationMailContext, holder: string, version: number): Mail =>
   buildNominationMail(context, "submitted", String(version), `Đã nhận hồ sơ: ${context.nomination.nominee.name}`, [
     paragraph(
-      `Hồ sơ đã được nộp và chuyển tới ${holder}. Liên minh trả lời chậm nhất vào ${formatDueDate(context.nomination)}. Ông/bà không cần làm gì thêm; khi có kết quả hoặc cần bổ sung, hệ thống sẽ gửi thư.`,
+      `Hồ sơ đã được nộp và chuyển tới ${holder}. ${describeNextAct(context.nomination)} chậm nhất vào ${formatDueDate(context.nomination)}. Ông/bà không cần làm gì thêm; khi có kết quả hoặc cần bổ sung, hệ thống sẽ gửi thư.`,
     ),
     ...(isPaperDossier(context.nomination) ? [paragraph(enteredFromPaper)] : []),
     nominationFactsBlock(withoutDueDate(context)),
@@ -190,6 +196,8 @@ export const submittedMail = (context: NominationMailContext, holder: string, ve
 /** Builds the email that lists what an officer must correct in a returned dossier. */
 export const returnedMail = (context: NominationMailContext, stageSeq: number): Mail => {
   const { nomination } = context;
+  const { ofWhole, ofParts } = listReturnRequests(nomination);
+  const lapseDay = findLapseDay(nomination);
   return buildNominationMail(
     context,
     "returned",
@@ -197,20 +205,18 @@ export const returnedMail = (context: NominationMailContext, stageSeq: number): 
     `Cần bổ sung hồ sơ, hạn ${formatShortDueDate(nomination)}: ${nomination.nominee.name}`,
     [
       paragraph("Hồ sơ được trả lại để bổ sung. Mọi nội dung và tệp đã nộp vẫn được giữ nguyên."),
-      paragraph("Chỉ cần sửa những điểm sau:"),
+      paragraph(ofWhole.length > 0 ? "Lý do trả lại, theo kết quả bỏ phiếu:" : "Chỉ cần sửa những điểm sau:"),
       {
         kind: "list",
-        items: abridgeReasons(
-          nomination.returnReasons.map(({ slot, reason }) => `${slot ? slots[slot].vi : "Nội dung khai"}: ${reason}`),
-        ),
+        items: abridgeReasons([
+          ...ofWhole,
+          ...ofParts.map(({ slot, reason }) => `${slot ? slots[slot].vi : "Nội dung khai"}: ${reason}`),
+        ]),
       },
       nominationFactsBlock(context),
       nominationPageButton(context, "Mở hồ sơ để bổ sung"),
       paragraph("Thông báo trả hồ sơ (PDF, in được) có ở trang của hồ sơ."),
-      paragraph(overdueWarning),
+      ...(lapseDay ? [paragraph(nominationMessages.vi.lapsesAfter(formatLongDate(lapseDay, "vi")))] : []),
     ],
   );
 };
-
-const overdueWarning =
-  "Nếu quá hạn mà chưa nộp lại, hệ thống sẽ nhắc. Nếu nhiều lần quá hạn, đề nghị sẽ không được xét trong đợt này; hồ sơ vẫn được lưu để dùng lại.";

@@ -1,9 +1,10 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
 import { maxReminders } from "#schemas/catalogue/reminder-policy.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
-import type { Language } from "#schemas/primitives.ts";
+import type { Instant, Language } from "#schemas/primitives.ts";
+import type { Season } from "#schemas/registry/registry.ts";
 import { awardStanding, type StandingFields } from "#schemas/rules/award-standing.rules.ts";
-import { formatShortDate } from "#schemas/values/dates.ts";
+import { formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
 import { withCount } from "#schemas/values/plural.ts";
 import { formatProposalOutcome } from "./submission-facts.messages.ts";
 
@@ -13,7 +14,13 @@ export const nominationMessages = defineMessages({
     reference: "Mã hồ sơ",
     prepare: "Chuẩn bị hồ sơ",
     returnedTitle: "Hồ sơ được trả lại để bổ sung",
-    returnedLead: (stage: string) => `Sửa xong và nộp lại, hồ sơ về thẳng bước: ${stage}.`,
+    returnedLead: (stage: string) => `Khi nộp lại, ông/bà ghi được lời trả lời. Hồ sơ về thẳng bước: ${stage}.`,
+    lapsesAfter: (day: string) => `Nếu đến hết ${day} vẫn chưa nộp lại, đề nghị hết hạn và không được xét tiếp.`,
+    lapse: {
+      byUnit: "Hồ sơ được trả lại để bổ sung, nhưng không được nộp lại kịp, nên không được xét tiếp.",
+      byOthers: "Nơi xét quá hạn lâu mà chưa có kết quả, nên hồ sơ không được xét tiếp. Việc này không do đơn vị.",
+      again: "Đợt xét còn nhận hồ sơ, nên đơn vị có thể lập đề nghị mới.",
+    },
     movingTo: (place: string) => `Hồ sơ đã nộp và đang được chuyển tới ${place}.`,
     next: (stages: readonly string[]) => `Bước tiếp theo: ${stages.join(". Sau đó: ")}.`,
     noCluster: (year: number) => `Liên minh của tỉnh chưa thuộc cụm thi đua nào của năm ${year}`,
@@ -39,7 +46,6 @@ export const nominationMessages = defineMessages({
       rejected: "Hồ sơ vẫn được lưu ở đây.",
       "not-chosen": "Đợt sau, đơn vị có thể đề nghị lại bằng hồ sơ mới.",
       withdrawn: "Đơn vị không cần làm gì thêm. Hồ sơ vẫn được lưu ở đây.",
-      lapsed: "Đã quá hạn nhiều lần mà chưa có trả lời. Có thể tạo đề nghị mới.",
       proposed: "Đơn vị không cần làm gì thêm. Khi có trả lời, kết quả sẽ hiện ở đây.",
     },
     reason: "Lý do",
@@ -152,7 +158,14 @@ export const nominationMessages = defineMessages({
     reference: "Reference",
     prepare: "Preparing the dossier",
     returnedTitle: "The dossier was returned for completion",
-    returnedLead: (stage: string) => `Once corrected and submitted again, it goes straight back to: ${stage}.`,
+    returnedLead: (stage: string) =>
+      `You can add a reply when you submit it again. It goes straight back to: ${stage}.`,
+    lapsesAfter: (day) => `Unless it is submitted again by the end of ${day}, the nomination lapses.`,
+    lapse: {
+      byUnit: "The dossier was returned, and was not submitted again in time.",
+      byOthers: "Those who had to consider it gave no result in time. The unit did not cause this.",
+      again: "The season is still open, so the unit may start a new nomination.",
+    },
     movingTo: (place: string) => `The dossier was submitted and is on its way to ${place}.`,
     next: (stages) => `Next: ${stages.join(". Then: ")}.`,
     noCluster: (year: number) => `The provincial alliance is not in any emulation cluster for ${year}`,
@@ -178,7 +191,6 @@ export const nominationMessages = defineMessages({
       rejected: "The dossier is kept here.",
       "not-chosen": "The unit may nominate again next season, with a new dossier.",
       withdrawn: "The unit need not do anything more. The dossier is kept here.",
-      lapsed: "Several due dates passed without an answer. You may start a new nomination.",
       proposed: "There is nothing left for you to do. The answer will appear here.",
     },
     reason: "Reason",
@@ -349,4 +361,16 @@ export function withReference(
 ): string {
   const label = nominationMessages[language].reference;
   return reference === undefined ? caption : `${caption} · ${label} ${reference}`;
+}
+
+/** A dossier keeps the reasons for its return until its next stage opens, so they show who was silent. */
+export function describeLapse(
+  { returnReasons }: ListedNomination,
+  { closes }: Partial<Pick<Season, "closes">>,
+  now: Instant,
+  language: Language,
+): string {
+  const { byUnit, byOthers, again } = nominationMessages[language].lapse;
+  const cause = returnReasons.length > 0 ? byUnit : byOthers;
+  return closes !== undefined && toLocalDate(now) <= closes ? `${cause} ${again}` : cause;
 }

@@ -68,7 +68,7 @@ export async function buildMailsForWriter(
   );
   if (!to) return [];
   const season = await registry.findSeason(seasonId);
-  return [buildMail({ nomination, to, publicUrl, season: { name: season?.name ?? seasonId } })];
+  return [buildMail({ nomination, to, publicUrl, season: season ?? { name: seasonId } })];
 }
 
 /** Builds a notice for a dossier's authors, or for the reviewers in place of a writer who has left a unit without officers. */
@@ -190,7 +190,7 @@ const loadHolderContexts = async (
   ]);
   return holders.map(({ person }) => ({
     nomination,
-    season: { name: season?.name ?? nomination.seasonId },
+    season: season ?? { name: nomination.seasonId },
     to: person,
     publicUrl,
   }));

@@ -72,6 +72,28 @@ export async function findRivals(
   };
 }
 
+/**
+ * Finds the nominee's dossier that this season has already turned down. Call it before the nomination takes its claim,
+ * which replaces the last holder. A holder passes its own mark on, so that withdrawing it clears nothing.
+ */
+export async function findEarlierNomination(
+  deps: RivalDeps,
+  nomination: Nomination,
+): Promise<Nomination["renominates"]> {
+  const { id, seasonId, nominee } = nomination;
+  const { own, alike, inherited } = await loadClaims(deps, nomination);
+  // The name without this person's mark may be a colleague's.
+  const alikeOfNominee = alike && nominee.namesake !== undefined ? { ...alike, claim: own.claim } : alike;
+  return [own, ...inherited, alikeOfNominee].flatMap((found) => {
+    const holder = found?.holder;
+    if (!holder || holder.id === id || holder.seasonId !== seasonId || !found.claim.namesNominee(holder)) return [];
+    const { ending, reference, renominates = [] } = holder;
+    return ending === "rejected" || ending === "not-chosen"
+      ? { otherId: holder.id, ...(reference && { reference }) }
+      : renominates;
+  })[0];
+}
+
 /** Starts the `Rival.id` of an award on record: under the nominee's own mark, or under another. */
 type RecordKind = "award" | "namesake";
 
@@ -112,7 +134,7 @@ async function loadClaims({ nominations, registry }: RivalDeps, nomination: Nomi
     const claim = buildAwardClaim({ id, award, nominee: { ...nominee, ...identity } }, season, unit);
     const holder = await nominations.findClaimHolder(claim);
     const rival = holder && claim.isRival(holder) ? holder : undefined;
-    return { claim, rival, isFree: !rival && holder?.id !== id };
+    return { claim, holder, rival, isFree: !rival && holder?.id !== id };
   };
   const [own, alike, inherited] = await Promise.all([
     load({}),

@@ -56,14 +56,18 @@ export const letterMessages = {
     subject: (grant: string, nominee: string) =>
       `Về việc trả lại hồ sơ đề nghị ${grant} của ${nominee} để bổ sung, hoàn thiện`,
     opening: (version: number, submitted: string, grant: string, nominee: string, stage: string) =>
-      `Hồ sơ đề nghị ${grant} cho ${nominee}, nộp lần thứ ${version} ${submitted}, đã được ${stage}. Qua xem xét, nhận thấy hồ sơ chưa đủ căn cứ để xét tiếp, cần bổ sung, hoàn thiện những nội dung sau:`,
+      `Hồ sơ đề nghị ${grant} cho ${nominee}, nộp lần thứ ${version} ${submitted}, đã được xem xét ở bước “${stage}”. Qua xem xét, nhận thấy hồ sơ chưa đủ căn cứ để xét tiếp, cần bổ sung, hoàn thiện những nội dung sau:`,
     columns: [
       { title: "Giấy tờ, nội dung", share: 5 },
       { title: "Lý do và việc cần làm", share: 11 },
     ],
+    voteColumns: [
+      { title: "TT", share: 1.5 },
+      { title: "Lý do và việc cần làm", share: 14.5 },
+    ],
     text: "Nội dung khai trong đề nghị",
     due: (owner: string, due: string) =>
-      `Đề nghị ${owner} bổ sung, hoàn thiện và nộp lại hồ sơ trên hệ thống Suy Tôn chậm nhất là hết ${due}. Những nội dung khác của hồ sơ được giữ nguyên; hồ sơ nộp lại sẽ được Liên minh xem xét tiếp.`,
-    late: "Quá thời hạn trên mà không nộp lại, hồ sơ sẽ không được xét trong đợt này.",
+      `Đề nghị ${owner} bổ sung, hoàn thiện và nộp lại hồ sơ trên hệ thống Suy Tôn chậm nhất là hết ${due}. Những nội dung khác của hồ sơ được giữ nguyên; hồ sơ nộp lại sẽ được xem xét tiếp.`,
+    late: (days: number) => `Quá thời hạn trên ${days} ngày làm việc mà không nộp lại, hồ sơ sẽ không được xét tiếp.`,
   },
 } as const;

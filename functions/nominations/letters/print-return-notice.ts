@@ -48,8 +48,8 @@ const loadReturnNotice = async (
   const [season, owner, alliance, reviewedVersion, reviewer] = await Promise.all([
     registry.findSeason(seasonId),
     registry.findOrganisation(ownerId),
-    // A merger may since have moved the nomination to another alliance.
-    registry.findOrganisation(holder.role === "reviewer" ? holder.organisationId : allianceId),
+    // A cluster's vote is held by its leader, and a merger may since have moved the nomination to another alliance.
+    registry.findOrganisation(["reviewer", "cluster-voter"].includes(holder.role) ? holder.organisationId : allianceId),
     loadVersionAt(nominations, nomination, answeredAt),
     loadReviewerName(registry, returned),
   ]);

@@ -1,5 +1,6 @@
 import { returnNoticeTemplates } from "#schemas/catalogue/documents/letter-templates.ts";
 import { slots } from "#schemas/catalogue/documents/slots.ts";
+import { waitPolicies } from "#schemas/catalogue/reminder-policy.ts";
 import { revisionWorkingDays } from "#schemas/catalogue/stages.ts";
 import type { LetterDocument } from "#schemas/documents/letter-document.ts";
 import type { DossierVersion } from "#schemas/files/dossier.ts";
@@ -11,6 +12,7 @@ import { isProvincial, getStageTitles } from "#schemas/rules/provincial.rules.ts
 import { nameNominee } from "#schemas/rules/registry/nominee-name.rules.ts";
 import { formatOfficialDate, toLocalDate } from "#schemas/values/dates.ts";
 import { dueAfterWorkingDays } from "#schemas/values/working-days.ts";
+import { readReturnReasons } from "../dossier/return.rules.ts";
 import { formatGrantPhrase } from "./grant.rules.ts";
 import { letterMessages } from "./letter.messages.ts";
 
@@ -43,6 +45,7 @@ export const buildReturnNotice = (facts: ReturnNoticeInput): LetterDocument | un
   const { nomination, season, owner, returned, reviewedVersion } = facts;
   const { answer, answeredAt, stage } = returned;
   if (answer?.outcome !== "returned" || answeredAt === undefined) return undefined;
+  const { ofWhole, ofParts } = readReturnReasons(stage, answer.reasons);
   const reviewStage = isProvincial(nomination) ? "province-review" : "appraisal";
   const issuingStage = stage === "dispatch" ? reviewStage : stage;
   const isBloc = stage === "cluster-vote" && isProvincial(nomination);
@@ -76,9 +79,17 @@ export const buildReturnNotice = (facts: ReturnNoticeInput): LetterDocument | un
             getStageTitles(issuingStage, nomination).title.vi,
           ),
         ],
-        table: { columns: [...messages.columns], rows: answer.reasons.map(reasonRow) },
+        table:
+          ofWhole.length > 0
+            ? { columns: [...messages.voteColumns], rows: ofWhole.map((reason, index) => [String(index + 1), reason]) }
+            : { columns: [...messages.columns], rows: ofParts.map(reasonRow) },
       },
-      { paragraphs: [messages.due(owner.name, formatOfficialDate(due)), messages.late] },
+      {
+        paragraphs: [
+          messages.due(owner.name, formatOfficialDate(due)),
+          messages.late(waitPolicies.revision.lapseAfter),
+        ],
+      },
     ],
     recipients: [letterMessages.asAddressed, letterMessages.file],
     signature: {

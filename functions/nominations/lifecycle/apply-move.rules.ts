@@ -65,7 +65,7 @@ function buildEffect(nomination: Nomination, { move, stage, at }: MoveInput): Ef
   switch (move.name) {
     case "submit":
     case "resubmit": {
-      const { dossier, route } = move;
+      const { dossier, route, reply } = move;
       const { number, hash } = dossier;
       const after: Nomination = {
         ...nomination,
@@ -76,7 +76,9 @@ function buildEffect(nomination: Nomination, { move, stage, at }: MoveInput): Ef
         dossierHash: hash,
       };
       const facts = { version: String(number), hash, stage: getStageName(after) };
-      return { after, dossier, events: [{ kind: move.name === "submit" ? "submitted" : "resubmitted", facts }] };
+      if (move.name === "submit") return { after, dossier, events: [{ kind: "submitted", facts }] };
+      const event = { kind: "resubmitted", facts: { ...facts, ...(reply && { reply }) } } as const;
+      return { after: { ...after, resubmittedTo: facts.stage }, dossier, events: [event] };
     }
     case "advance":
     case "reject":

@@ -9,6 +9,7 @@ export const lifecycleFields = [
   "visit",
   "since",
   "returnReasons",
+  "resubmittedTo",
   "dossierVersion",
   "dossierHash",
   "ending",

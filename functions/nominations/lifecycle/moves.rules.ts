@@ -50,7 +50,12 @@ export type Opening = {
 export type Move =
   | Verdict
   | Opening
-  | { readonly name: "submit" | "resubmit"; readonly dossier: DossierVersion; readonly route: Nomination["route"] }
+  | {
+      readonly name: "submit" | "resubmit";
+      readonly dossier: DossierVersion;
+      readonly route: Nomination["route"];
+      readonly reply?: string | undefined;
+    }
   | { readonly name: "lapse" }
   | { readonly name: "withdraw"; readonly reason?: string | undefined; readonly authority?: Authority | undefined }
   | { readonly name: "refuse"; readonly reason: string; readonly authority?: Authority | undefined }

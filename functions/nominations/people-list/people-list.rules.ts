@@ -26,8 +26,8 @@ export const submittedListId = ({
 }: Pick<Nomination, "dossierVersion" | "listId">): Id | undefined => (dossierVersion === 1 ? listId : undefined);
 
 /** Returns the checklist entries for the documents shared by everyone on a people list. */
-export const sharedDocumentSlots = ({ award, at }: PeopleList, files: readonly DossierFile[]): readonly SlotEntry[] =>
-  buildSlotEntries({ award, state: "draft", since: at, returnReasons: [] }, files);
+export const sharedDocumentSlots = ({ award }: PeopleList, files: readonly DossierFile[]): readonly SlotEntry[] =>
+  buildSlotEntries({ award }, files);
 
 /** Checks that each required shared document is there or is being checked. */
 export const hasSentDocuments = (papers: readonly SlotEntry[], pending: readonly UnrecordedUpload[]): boolean =>

@@ -2,6 +2,7 @@ import type { AcceptedFile } from "#schemas/files/dossier.ts";
 import { AddendumFile, type RequestCount } from "#schemas/nominations/council-request.ts";
 import type { ReadableEvent } from "#schemas/nominations/event.ts";
 import type { Id, Instant } from "#schemas/primitives.ts";
+import type { Session } from "#schemas/votes/session.ts";
 import { extractQuestions, type Question } from "./questions.rules.ts";
 
 /** A question to the unit by a member of the council, who is never recorded. */
@@ -18,6 +19,10 @@ export const anonymousMember = "Một thành viên Hội đồng";
 export const buildRequestFacts = (sessionId: Id, due: Instant) => ({ askedIn: sessionId, due });
 
 export const isCouncilRequest = ({ facts }: Pick<ReadableEvent, "facts">): boolean => facts["askedIn"] !== undefined;
+
+/** A request is due only while its vote is open. After that it can still be answered, but is never late. */
+export const isVoting = ({ state, closesAt }: Pick<Session, "closesAt" | "state">, now: Instant): boolean =>
+  state === "open" && now < closesAt;
 
 export function buildAddendumFacts(files: readonly AcceptedFile[]): { addendum?: string } {
   return files.length === 0 ? {} : { addendum: JSON.stringify(AddendumFile.array().parse(files)) };

@@ -130,7 +130,11 @@ const Dossier = ({ content }: SectionProps) => {
   const { nominee } = nomination;
   return (
     <>
-      <ResubmissionCard resubmission={content.resubmission} at={`${pagePathname(pageContext)}/files`} />
+      <ResubmissionCard
+        resubmission={content.resubmission}
+        award={nomination.award}
+        at={`${pagePathname(pageContext)}/files`}
+      />
       {/* A unit that nominates itself is named only once. */}
       {nominee.name !== ownerName && (
         <p>

@@ -9,6 +9,7 @@ import type { ScoringScale } from "#schemas/nominations/scale.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import { dossierMessages } from "../dossier/dossier.messages.ts";
+import { listReasonsAbout } from "../dossier/return.rules.ts";
 import { ConfirmedTextNotice, ReturnReasonsNotice } from "../dossier/view/dossier-parts.page.tsx";
 import { CriterionFields } from "../dossier/view/scores.page.tsx";
 import { WaitingAttemptWarning } from "../submit/timely-attempt.page.tsx";
@@ -30,7 +31,6 @@ export const ScoreSelfPage = (props: Props) => {
   const { language } = usePageContext();
   const { nomination, scale, form, changed = false } = props;
   const messages = { ...scoreMessages[language], ...getScaleMessages(language, nomination.award) };
-  const reasons = nomination.returnReasons.flatMap(({ slot, reason }) => (slot === "score-sheet" ? [reason] : []));
   return (
     <Layout title={messages.title}>
       <FormProblems form={form} />
@@ -45,7 +45,7 @@ export const ScoreSelfPage = (props: Props) => {
         form.errors.length > 0 && <Notice kind="done" title={messages.kept} />
       )}
       <PageHead title={messages.title} caption={labelNominee(nomination.nominee)} lead={messages.lead} />
-      {nomination.state === "returned" && <ReturnReasonsNotice reasons={reasons} />}
+      <ReturnReasonsNotice reasons={listReasonsAbout(nomination, (slot) => slot === "score-sheet")} />
       <WaitingAttemptWarning press={props.nomination.press} />
       <ConfirmedTextNotice confirmedBy={props.confirmedBy} />
       <Form form={form}>

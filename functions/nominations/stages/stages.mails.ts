@@ -14,6 +14,7 @@ import {
   type NominationMailContext,
   nominationPageButton,
 } from "../dossier/nomination.mails.ts";
+import { describeLapse } from "../dossier/nomination.messages.ts";
 import { formatProposalOutcome } from "../dossier/submission-facts.messages.ts";
 
 /**
@@ -51,7 +52,7 @@ export const nominationEndedMail = (facts: NominationMailContext, ending: Nomina
   const proposal = formatProposalOutcome({ ...nomination, grantorAnswer: undefined }, "vi");
   const subject = proposal ?? endingTexts[ending].subject;
   const mail = buildNominationMail(facts, ending, "end", `${subject}: ${printedNominee(nomination).name}`, [
-    paragraph(body(nomination.decisionNumber ?? "")),
+    paragraph(body(facts)),
     nominationFactsBlock(facts),
     ...(reason === ""
       ? []
@@ -89,7 +90,7 @@ export const awardRefusalNoticeMail = (facts: NominationMailContext, reason: str
 
 type EndingText = {
   readonly subject: string;
-  readonly body: (decisionNumber: string) => string;
+  readonly body: (facts: NominationMailContext) => string;
   readonly button: string;
   readonly outcome?: NoticeOutcome;
 };
@@ -97,8 +98,8 @@ type EndingText = {
 const endingTexts: Readonly<Record<NominationEnding, EndingText>> = {
   decided: {
     subject: "Đã có quyết định khen thưởng",
-    body: (number) =>
-      `Quyết định số ${number} đã được ký và ban hành. Xin chúc mừng! Quyết định có thể xem và tải về từ trang của hồ sơ.`,
+    body: ({ nomination }) =>
+      `Quyết định số ${nomination.decisionNumber ?? ""} đã được ký và ban hành. Xin chúc mừng! Quyết định có thể xem và tải về từ trang của hồ sơ.`,
     button: "Xem hồ sơ và quyết định",
     outcome: "awarded",
   },
@@ -129,8 +130,7 @@ const endingTexts: Readonly<Record<NominationEnding, EndingText>> = {
   },
   lapsed: {
     subject: "Đề nghị đã hết hạn",
-    body: () =>
-      "Đề nghị không được xét tiếp trong đợt này vì quá hạn nhiều lần mà chưa có trả lời. Hồ sơ vẫn được lưu; nếu vẫn muốn đề nghị, ông/bà có thể lập đề nghị mới.",
+    body: ({ nomination, season }) => describeLapse(nomination, season, nomination.since, "vi"),
     button: "Xem hồ sơ",
   },
 };

@@ -12,17 +12,15 @@ type DossierVersionInput = {
   readonly at: Instant;
 };
 
-/** Fixes a nomination's text and current files as its next version. */
-export const buildDossierVersion = (
-  { nomination, files, written, at }: DossierVersionInput,
-  sha256: (text: string) => string,
-): DossierVersion => {
-  const includedFiles = currentFiles(files);
-  const number = nomination.dossierVersion + 1;
+/** What a reader compares between two versions. */
+export type DossierContent = Pick<
+  DossierVersion,
+  "nomineeName" | "position" | "achievements" | "earlierAwards" | "merit" | "scores" | "fileIds"
+>;
+
+export function toDossierContent(nomination: Nomination, files: readonly DossierFile[]): DossierContent {
   const { scoreSheet, merit } = nomination;
-  const content = {
-    nominationId: nomination.id,
-    number,
+  return {
     nomineeName: nomination.nominee.name,
     ...(nomination.nominee.kind === "individual" && {
       position: nomination.nominee.position ?? "",
@@ -30,14 +28,26 @@ export const buildDossierVersion = (
     achievements: nomination.achievements,
     earlierAwards: nomination.earlierAwards,
     ...(merit !== undefined && { merit }),
-    ...(written && { written }),
     ...(scoreSheet && {
       scores: scoreSheet.lines.map(({ criterion, self }) => ({ criterion, self })),
     }),
-    fileIds: includedFiles.map(({ id }) => id),
+    fileIds: currentFiles(files).map(({ id }) => id),
+  };
+}
+
+/** Fixes a nomination's text and current files as its next version. */
+export const buildDossierVersion = (
+  { nomination, files, written, at }: DossierVersionInput,
+  sha256: (text: string) => string,
+): DossierVersion => {
+  const content = {
+    ...toDossierContent(nomination, files),
+    nominationId: nomination.id,
+    number: nomination.dossierVersion + 1,
+    ...(written && { written }),
     ordered: true as const,
   };
-  const hash = hashDossier({ ...content, files: includedFiles }, sha256);
+  const hash = hashDossier({ ...content, files: currentFiles(files) }, sha256);
   return { ...content, hash, submittedAt: at };
 };
 

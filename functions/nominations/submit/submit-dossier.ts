@@ -20,6 +20,7 @@ import { buildSubmittedMails } from "../dossier/recipients.ts";
 import { keepsNominee } from "../dossier/season-nominations.ts";
 import type { NominationObstacle } from "../eligibility/eligibility.rules.ts";
 import { loadNomineeClassification } from "../eligibility/past-awards.ts";
+import { findEarlierNomination } from "../eligibility/rivals.ts";
 import { loadSubmitObstacles, loadSeasonAndOwner } from "../eligibility/submit-obstacles.ts";
 import { resumeWorkflow } from "../lifecycle/answer-stage.ts";
 import { saveMove } from "../lifecycle/save-nomination.ts";
@@ -48,6 +49,8 @@ type SubmitInput = {
   readonly seenVersion: number;
   /** What `digestSeen` gave for the officer's page. It stands for the version, which a scan changes. */
   readonly seenDigest?: string | undefined;
+  /** To the reasons for a return. If undefined, that of an earlier attempt stands. */
+  readonly reply?: string | undefined;
   /**
    * Set when submitting as part of a people list: the organisation's nominations of the season,
    * loaded once for all.
@@ -110,7 +113,7 @@ type SaveResult = SubmitResult & { readonly written?: readonly Mail[] };
 
 const saveSubmission = async (
   deps: SubmitDossierDeps,
-  { nominationId, seat, seenVersion, seenDigest, listNominations }: SubmitInput,
+  { nominationId, seat, seenVersion, seenDigest, listNominations, ...input }: SubmitInput,
 ): Promise<SaveResult> => {
   const { clock, hasher, nominations, registry, uploadInbox } = deps;
   const pressedAt = clock.now();
@@ -118,6 +121,8 @@ const saveSubmission = async (
   if (!nomination) throw new NotFound(`Nomination ${nominationId} was not found`);
   if (nomination.state === "closed") return { outcome: "closed", nomination };
   if (nomination.state === "in-stage") return { outcome: "already", nomination };
+  const isResubmission = nomination.state === "returned";
+  const reply = isResubmission ? (input.reply ?? nomination.press?.reply) : undefined;
   const files = await nominations.listFiles(nominationId);
   const uploadOwner = { ownerId: nominationId, files, isOpen: true };
   const pending = uploadInbox ? (await loadUnrecordedUploads({ uploadInbox }, uploadOwner)).pending : [];
@@ -135,6 +140,7 @@ const saveSubmission = async (
     const fresh = {
       ...buildSubmitAttempt(seat, pressedAt, files, pending),
       textDigest: digestText(hasher, nomination),
+      ...(reply && { reply }),
     };
     const earlierAt = season.closes < toLocalDate(pressedAt) ? readiness.pressedAt : undefined;
     const press = earlierAt === undefined ? fresh : backdateSubmitAttempt(fresh, earlierAt, nomination.press);
@@ -145,7 +151,6 @@ const saveSubmission = async (
   if (readiness.gaps.length > 0 || readiness.obstacles.length > 0) {
     return { outcome: "refused", ...readiness };
   }
-  const isResubmission = nomination.state === "returned";
   const revision = isResubmission ? await nominations.findStage(nominationId, nomination.visit) : undefined;
   // The revision has ended in the meantime (withdrawn or lapsed).
   if (isResubmission && (!revision || revision.answer)) {
@@ -155,12 +160,15 @@ const saveSubmission = async (
   const home = nomination.state === "draft" ? await findResponsibleAlliance(deps, owner) : undefined;
   const classification =
     nomination.standing ?? (await loadNomineeClassification(deps, nomination.nominee, season.year));
+  const exclusive = (await keepsNominee(deps, nomination)) ? undefined : buildAwardClaim(nomination, season, owner);
+  const renominates = exclusive && (await findEarlierNomination(deps, nomination));
   const { press: _press, ...withoutPress } = nomination;
   const { listId, ...withoutList } = withoutPress;
   const leavesList = nomination.state === "draft" && !listNominations;
   const submitted = {
     ...(leavesList ? withoutList : withoutPress),
     ...home,
+    ...(renominates && { renominates }),
     standing: classification,
   };
   const route = getStageRoute(nomination, season, owner);
@@ -174,13 +182,13 @@ const saveSubmission = async (
   const dossier = buildDossierVersion({ nomination: edited, files, written, at }, hasher);
   try {
     const saved = await saveMove(deps, {
-      move: { name: isResubmission ? "resubmit" : "submit", dossier, route: [...route] },
+      move: { name: isResubmission ? "resubmit" : "submit", dossier, route: [...route], reply },
       before: nomination,
       edited,
       stage: revision,
       actor: actorFromSeat(seat),
       at,
-      exclusive: (await keepsNominee(deps, nomination)) ? undefined : buildAwardClaim(nomination, season, owner),
+      exclusive,
       submitter: isResubmission ? undefined : owner,
       // A people list shares one receipt, which is sent when the list is finished.
       buildMails: async (after) => (submittedListId(after) === undefined ? await buildSubmittedMails(deps, after) : []),

@@ -1,9 +1,12 @@
 import { BulletList } from "#functions/platform/components/bullet-list.tsx";
 import { EarlierAwardsLink } from "#functions/platform/components/earlier-awards-link.tsx";
 import { ConfirmStep } from "#functions/platform/components/forms/confirm-step.tsx";
+import { UnsavedInput } from "#functions/platform/components/forms/unsaved-input.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
+import { FormFields, FormProblems } from "#functions/platform/forms/form.page.tsx";
+import type { FormState } from "#functions/platform/forms/form.rules.ts";
 import { shortAwardName } from "#schemas/catalogue/awards.ts";
 import { slots } from "#schemas/catalogue/documents/slots.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
@@ -19,7 +22,7 @@ import { FileRefusalNotice } from "../documents/slot-files.page.tsx";
 import { awaitsHead, type Checklist, type DossierGap } from "../dossier/checklist.rules.ts";
 import { dossierMessages } from "../dossier/dossier.messages.ts";
 import { nominationMessages } from "../dossier/nomination.messages.ts";
-import { DoubtNotice } from "../dossier/view/dossier-parts.page.tsx";
+import { DoubtNotice, ReturnReasonsNotice } from "../dossier/view/dossier-parts.page.tsx";
 import type { NominationObstacle } from "../eligibility/eligibility.rules.ts";
 import { formatObstacle } from "../eligibility/start.messages.ts";
 import { DuplicateNotice } from "../eligibility/warnings.page.tsx";
@@ -44,6 +47,7 @@ type Props = {
   readonly isSeasonClosed: boolean;
   readonly seen: string;
   readonly declaration: Declaration | undefined;
+  readonly replyForm: FormState;
   readonly doubts: readonly Doubt[];
   readonly next: { readonly holderName: string; readonly due: Instant };
   /** The dossier changed between showing the page and submitting it. */
@@ -67,6 +71,7 @@ export const SubmitNominationPage = (props: Props) => {
   const filesUrl = routes.nominationFiles(nomination.id);
   return (
     <Layout title={title}>
+      <FormProblems form={props.replyForm} />
       {changed && (
         <Notice kind="warning" title={messages.changedTitle}>
           <p>{messages.changedNext}</p>
@@ -95,6 +100,12 @@ export const SubmitNominationPage = (props: Props) => {
         caption={`${labelNominee(nomination.nominee)} · ${shortAwardName(nomination.award)[language]}`}
         lead={messages.lead}
       />
+      <ReturnReasonsNotice reasons={list.voteReasons} />
+      {list.isUnchangedSinceVote && pending.length === 0 && (
+        <Notice kind="warning" title={messages.unchangedTitle}>
+          <p>{messages.unaddressedNext}</p>
+        </Notice>
+      )}
       <UnaddressedReasons list={list} />
       <DoubtNotice doubts={doubts} />
       <DossierSummary {...props} />
@@ -114,9 +125,12 @@ export const SubmitNominationPage = (props: Props) => {
             submitLabel={declaration ? messages.declareAndAct : isResubmission ? messages.actAgain : messages.act}
             values={{ seen: props.seen, ...(declaration?.digest !== undefined && { onPaper: declaration.digest }) }}
             back={{ href: routes.nomination(nomination.id), label: dossierMessages[language].back }}
-          />
+          >
+            {isResubmission && <FormFields form={props.replyForm} />}
+          </ConfirmStep>
         </>
       )}
+      {!ready && <UnsavedInput form={props.replyForm} />}
       {awaitsCheck && (
         <p class="action">
           <a href={routes.nominationSubmit(nomination.id)}>{messages.declareAfterCheck}</a>

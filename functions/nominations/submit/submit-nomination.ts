@@ -12,15 +12,18 @@ import { toLocalDate } from "#schemas/values/dates.ts";
 import { findLastDay } from "../achievement-report/assisted-writing/paper-copy.rules.ts";
 import { loadDoubts } from "../achievement-report/load-doubts.ts";
 import { loadUploadStatus } from "../documents/pending/pending-uploads.ts";
-import { buildChecklist, textEditedAt } from "../dossier/checklist.rules.ts";
+import { refuseEdit } from "../dossier/change-draft.ts";
+import { buildChecklist } from "../dossier/checklist.rules.ts";
 import { isEditable } from "../dossier/editing.rules.ts";
 import { loadNominationForAuthor } from "../dossier/find-nomination.ts";
 import { loadLatestNominations, loadSeasonNominations } from "../dossier/season-nominations.ts";
+import { findReply } from "../dossier/view/resubmission.rules.ts";
 import { loadSubmitObstacles, loadSeasonAndOwner } from "../eligibility/submit-obstacles.ts";
 import { loadScoringScale } from "../scores/scoring-scale.ts";
 import { determineNextHolder } from "../stages/next-holder.ts";
 import { getStageRoute } from "../stages/routes.rules.ts";
 import { declareAsChecked, offerDeclaration } from "./declare-and-submit.ts";
+import { replyForm } from "./reply-form.rules.ts";
 import { submitDossier, type SubmitDossierDeps } from "./submit-dossier.ts";
 import { SubmitNominationPage } from "./submit-nomination.page.tsx";
 import { digestSeen, judgeDossierSubmitAttempt } from "./timely-attempt.rules.ts";
@@ -40,6 +43,9 @@ export async function submitNomination(
     await cancelSubmitAttempt(deps, nomination.id, seat);
     return seeOther(nominationUrl);
   }
+  const posted = replyForm(request.language).parse(request.form);
+  if (!posted.values) return showSummary(deps, request, nomination, "refused");
+  const { reply = "" } = posted.values;
   if (request.form.has("onPaper") && isEditable(nomination) && !(await declareAsChecked(deps, nomination, request)))
     return showSummary(deps, request, nomination, "changed-meanwhile");
   const seen = request.form.get("seen") ?? undefined;
@@ -48,7 +54,12 @@ export async function submitNomination(
     seat,
     seenVersion: Number(seen),
     seenDigest: seen,
+    reply: request.form.has("reply") ? reply : undefined,
   });
+  if (reply !== "" && (result.outcome === "already" || result.outcome === "closed")) {
+    const recorded = findReply(await deps.nominations.listEvents(nomination.id), result.nomination.dossierVersion);
+    if (recorded?.text !== reply) return refuseEdit(request, nomination.id, replyForm(request.language).edit({}));
+  }
   switch (result.outcome) {
     case "submitted":
     case "already":
@@ -84,9 +95,10 @@ const showSummary = async (
   const stage = getStageRoute(nomination, season, owner)[nomination.current];
   if (!stage) throw new NotFound(`The route of nomination ${nomination.id} has no step ${nomination.current}`);
   const { holder, due } = await determineNextHolder(deps, nomination, stage.name);
-  const [body, scale, uploadStatus] = await Promise.all([
+  const [body, scale, submitted, uploadStatus] = await Promise.all([
     registry.findOrganisation(holder.organisationId),
     loadScoringScale(deps, nomination),
+    nomination.state === "returned" ? nominations.findDossier(nomination.id, nomination.dossierVersion) : undefined,
     loadUploadStatus(deps, request, { ownerId: nomination.id, files, isOpen: true }),
   ]);
   const { pending } = uploadStatus;
@@ -99,12 +111,15 @@ const showSummary = async (
       nomination,
       season,
       owner,
-      list: buildChecklist({ nomination, files, textEditedAt: textEditedAt(events), scale }),
+      list: buildChecklist({ nomination, files, submitted, scale }),
       gaps: obstacles.gaps,
       obstacles: standing,
       declaration,
       uploadStatus,
       doubts,
+      replyForm: request.form.has("reply")
+        ? replyForm(request.language).parse(request.form)
+        : replyForm(request.language).blank({ reply: nomination.press?.reply }),
       next: { holderName: body?.name ?? holder.organisationId, due },
       press: judgeDossierSubmitAttempt(deps.hasher, nomination, { files, events }, deps.clock.now()),
       isSeasonClosed:

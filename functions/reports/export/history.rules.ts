@@ -13,7 +13,7 @@ const openFacts: ReadonlySet<string> = new Set<keyof NominationEvent["facts"]>(
       ["stage", "organisation", "due", "version", "score", "number", "name", "formerName", "askedIn"],
       ["kind", "submissionNumber", "date", "through", "answerCitation", "office", "verdict"],
       ["chair", "chairReason", "agree", "disagree", "returned", "abstain"],
-      ["onPaper", "papersCameBy", "formerWriter"],
+      ["onPaper", "papersCameBy", "formerWriter", "reply"],
     ] as const
   ).flat(),
 );

@@ -5,9 +5,9 @@ import { writingMessages } from "#functions/nominations/achievement-report/writi
 import { ReceivedNotice } from "#functions/nominations/documents/collect-files.page.tsx";
 import { filesMessages } from "#functions/nominations/documents/files.messages.ts";
 import { PendingUploads } from "#functions/nominations/documents/pending/pending-uploads.page.tsx";
-import type { SlotEntry } from "#functions/nominations/dossier/checklist.rules.ts";
+import { type SlotEntry, textEditPath } from "#functions/nominations/dossier/checklist.rules.ts";
 import { nominationMessages, withReference } from "#functions/nominations/dossier/nomination.messages.ts";
-import { ConfirmedTextNotice } from "#functions/nominations/dossier/view/dossier-parts.page.tsx";
+import { ConfirmedTextNotice, ReturnReasonsNotice } from "#functions/nominations/dossier/view/dossier-parts.page.tsx";
 import { UnlistedNotice } from "#functions/nominations/dossier/view/unlisted.page.tsx";
 import { UnpledgedNotice } from "#functions/nominations/dossier/view/unpledged.page.tsx";
 import type { FirstDossier, HeldAward } from "#functions/nominations/eligibility/duplicates.rules.ts";
@@ -92,6 +92,14 @@ export const DraftPage = (props: Props) => {
               : lead(formatLongDate(season.closes, language))
         }
       />
+      <ReturnReasonsNotice reasons={[...checklist.voteReasons, ...checklist.textReasons]} />
+      {isReturned && (
+        <p>
+          <a class="action" href={textEditPath(nomination)}>
+            {messages.editText}
+          </a>
+        </p>
+      )}
       {hasMissedSeason && <MissedSeasonNotice {...props} />}
       {nomination.writing && !isReturned && !hasMissedSeason && (
         <LateTypingNotice season={season} award={nomination.award} today={today} />

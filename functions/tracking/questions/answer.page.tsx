@@ -24,6 +24,7 @@ import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import type { AcceptedFile } from "#schemas/files/dossier.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Instant } from "#schemas/primitives.ts";
+import { routes } from "#schemas/routes/routes.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import { formatDateTime } from "#schemas/values/dates.ts";
 
@@ -41,7 +42,7 @@ export type AnswerPageProps = {
   readonly attachments: readonly Attachments[];
   readonly nomination: Nomination;
   readonly questions: readonly Question[];
-  /** When the votes of the open requests close, by session id. */
+  /** When the votes of the open requests close, by session id. A vote that has closed is absent. */
   readonly closingTimes: ReadonlyMap<string, Instant>;
   readonly done: boolean;
   /** A different answer was just posted and was not recorded. */
@@ -64,6 +65,7 @@ export const AnswerQuestionsPage = ({
   const { language } = pageContext;
   const messages = questionMessages[language];
   const openQuestions = nomination.state === "closed" ? [] : questions.filter(({ answer }) => !answer);
+  const isReturned = nomination.state === "returned";
   const answered = questions.filter(({ answer }) => answer);
   const refresh = attachments.find(({ status }) => status.refresh)?.status.refresh;
   return (
@@ -75,24 +77,34 @@ export const AnswerQuestionsPage = ({
       {tooLate && <TooLateNotice />}
       {done && (
         <Notice kind="done" title={messages.answeredTitle}>
-          {openQuestions.length === 0 && <p>{messages.answered}</p>}
+          {openQuestions.length === 0 && !isReturned && <p>{messages.answered}</p>}
         </Notice>
       )}
       <PageHead
         title={messages.answerTitle}
         caption={labelNominee(nomination.nominee)}
-        lead={openQuestions.length > 0 ? messages.answerLead : messages.nothingOpen}
+        lead={
+          isReturned ? messages.stillReturned : openQuestions.length > 0 ? messages.answerLead : messages.nothingOpen
+        }
       />
+      {isReturned && (
+        <p>
+          <a class="action" href={routes.nomination(nomination.id)}>
+            {messages.back}
+          </a>
+        </p>
+      )}
       {openQuestions.map((question, index) => {
         const { number, text, from, at } = question;
         const [request] = toCouncilRequests([question]);
+        const closesAt = request && closingTimes.get(request.sessionId);
         const attached = attachments.find((one) => one.question === number);
         return (
           <section class="card">
             <h2 class="as-typed">{text}</h2>
             <p class="hint">
               {request
-                ? `${requestMessages[language].askedOn(formatRequestDay(at))}. ${requestMessages[language].due(formatDateTime(closingTimes.get(request.sessionId) ?? request.due, language))}`
+                ? `${requestMessages[language].askedOn(formatRequestDay(at))}. ${closesAt ? requestMessages[language].due(formatDateTime(closesAt, language)) : ""}`
                 : messages.askedBy(from, formatDateTime(at, language))}
             </p>
             {attached && <AttachedFiles {...attached} />}

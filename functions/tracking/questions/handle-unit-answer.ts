@@ -10,6 +10,7 @@ import { answerFieldName, unitAnswerForm } from "#functions/nominations/question
 import type { QuestionDeps } from "#functions/nominations/questions/ask-unit.ts";
 import {
   buildAddendumFacts,
+  isVoting,
   toCouncilRequests,
   type CouncilRequest,
 } from "#functions/nominations/questions/council-requests.rules.ts";
@@ -51,7 +52,9 @@ export async function handleUnitAnswer(
     );
     const open = toCouncilRequests(questions).filter(({ answer }) => !answer);
     const sessions = await Promise.all(open.map(({ sessionId }) => deps.sessions.find(sessionId)));
-    const closingTimes = new Map(sessions.flatMap((one) => (one ? [[one.id, one.closesAt] as const] : [])));
+    const closingTimes = new Map(
+      sessions.flatMap((one) => (one && isVoting(one, deps.clock.now()) ? [[one.id, one.closesAt] as const] : [])),
+    );
     const done = query.has("said");
     const pageProps = { ...props, nomination, questions, attachments, closingTimes, done };
     return htmlReply(pageContext, AnswerQuestionsPage, pageProps, status);

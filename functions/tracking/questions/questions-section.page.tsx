@@ -17,11 +17,27 @@ export const OpenQuestionNotice = (view: NominationView) => {
   const { language } = usePageContext();
   const { nomination } = view;
   const messages = questionMessages[language];
-  return hasQuestionToAnswer(view) ? (
+  return hasQuestionToAnswer(view) && nomination.state !== "returned" ? (
     <Notice kind="warning" title={messages.waitsTitle}>
       <ButtonLink href={routes.nominationQuestions(nomination.id)}>{messages.goOn}</ButtonLink>
     </Notice>
   ) : null;
+};
+
+/** Follows the reasons for a return, whose correction keeps the page's primary button. */
+export const OpenQuestions = ({ nomination, questions }: NominationView) => {
+  const messages = questionMessages[usePageContext().language];
+  return (
+    <>
+      <h3>{messages.waitsTitle}</h3>
+      {questions.map(({ text, answer }) => !answer && <p class="as-typed">“{text}”</p>)}
+      <p>
+        <a class="action" href={routes.nominationQuestions(nomination.id)}>
+          {messages.goOn}
+        </a>
+      </p>
+    </>
+  );
 };
 
 /**

@@ -1,7 +1,9 @@
 import { nominationMessages } from "#functions/nominations/dossier/nomination.messages.ts";
+import { findReturnStageSeq } from "#functions/nominations/dossier/view/resubmission.rules.ts";
 import { Fold } from "#functions/platform/components/fold.tsx";
 import { Timeline, type TimelineItem } from "#functions/platform/components/timeline.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
+import { routes } from "#schemas/routes/routes.ts";
 import type { NominationView } from "../status.rules.ts";
 import { traceMessages } from "../trace/trace.messages.ts";
 import { buildMailEntries, type NominationTimelineEntry } from "./timeline.rules.ts";
@@ -9,7 +11,7 @@ import { buildMailEntries, type NominationTimelineEntry } from "./timeline.rules
 const shownDraftEntries = 4;
 
 /** Renders what people did with a nomination and, for the desk, the emails about it. */
-export const HistoryCard = ({ history, mails }: NominationView) => {
+export const HistoryCard = ({ nomination, events, history, mails }: NominationView) => {
   const { language } = usePageContext();
   const { folds } = traceMessages[language];
   const bouncedCount = mails.filter(({ state }) => state === "bounced").length;
@@ -17,13 +19,26 @@ export const HistoryCard = ({ history, mails }: NominationView) => {
   const submitted = history.findLastIndex(({ kind }) => kind === "submitted");
   const shown = submitted === -1 ? shownDraftEntries : submitted + 1;
   if (history.length === 0) return null;
+  const returns = history.filter(({ kind }) => kind === "returned").toReversed();
+  const items = history.map((entry) => {
+    const seq = entry.kind === "returned" ? findReturnStageSeq(events, returns.indexOf(entry) + 2) : undefined;
+    // The notice belongs to the revision, which follows the stage that returned the dossier.
+    if (seq === undefined || seq >= nomination.visit) return toTimelineItem(entry);
+    const href = routes.nominationReturnNoticePdf(nomination.id, seq + 1);
+    const link = (
+      <a class="action" href={href}>
+        {nominationMessages[language].returnNotice}
+      </a>
+    );
+    return { ...entry, detail: [`${entry.lines.join("\n")}\n`, link] };
+  });
   return (
     <div class="card">
       <h2>{nominationMessages[language].history}</h2>
-      <Timeline items={history.slice(0, shown).map(toTimelineItem)} />
+      <Timeline items={items.slice(0, shown)} />
       {history.length > shown && (
         <Fold title={folds.earlier(history.length - shown)}>
-          <Timeline items={history.slice(shown).map(toTimelineItem)} />
+          <Timeline items={items.slice(shown)} />
         </Fold>
       )}
       {mails.length > 0 && (

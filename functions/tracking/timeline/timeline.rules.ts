@@ -4,6 +4,8 @@ import {
   formatSubmissionName,
   submissionFactMessages,
 } from "#functions/nominations/dossier/submission-facts.messages.ts";
+import { resubmissionMessages } from "#functions/nominations/dossier/view/resubmission.messages.ts";
+import { readReply } from "#functions/nominations/dossier/view/resubmission.rules.ts";
 import { revealsBallots } from "#functions/nominations/dossier/view/stage-results.rules.ts";
 import { freezeMessages } from "#functions/nominations/eligibility/freeze.messages.ts";
 import { freezeEventKinds } from "#functions/nominations/eligibility/freeze.rules.ts";
@@ -125,11 +127,13 @@ const eventTitle = ({ kind, facts, actor }: NominationEvent, language: Language)
 };
 
 const eventLines = (
-  { kind, facts }: NominationEvent,
+  event: NominationEvent,
   { organisations, people, award }: TimelineNames,
   language: Language,
 ): string[] => {
   const messages = timelineMessages[language];
+  const { kind, facts } = event;
+  const reply = readReply(event);
   const { stage, organisation, due, slot, name, reason, refusal, version, formerName, number } = facts;
   const organisationName = organisations.find(({ id }) => id === organisation)?.name;
   const formerWriter = people.find(({ id }) => id === facts.formerWriter);
@@ -167,6 +171,7 @@ const eventLines = (
     reason === undefined || reason === "" || revealsBallots(facts) ? undefined : messages.reason(reason),
     facts["chair"] === undefined ? undefined : messages.chair(facts["chair"], facts["chairReason"] ?? ""),
     version === undefined || !kind.includes("submitted") ? undefined : messages.version(version),
+    reply && `${resubmissionMessages[language].reply[reply.by]}: ${reply.text}`,
     formerName === undefined || name === undefined ? undefined : messages.renamed(formerName, name),
   ];
   return lines.filter((line) => line !== undefined).filter((line) => line !== "");

@@ -52,8 +52,8 @@ export const traceMessages = defineMessages({
       confirmCopy: "Chờ xác nhận bản đã ký",
       issue: "Quyết định đã ký, đang ban hành",
     },
-    allFixed: "Đã sửa xong, chưa nộp lại",
-    fixed: "Đã sửa",
+    allChanged: "Các mục được nêu đã thay đổi, chưa nộp lại",
+    changed: "Đã thay đổi",
     toFix: (count: number) => `Cần sửa ${count} chỗ`,
     folds: {
       holder: "Ai đang giữ, từ bao giờ",
@@ -119,8 +119,8 @@ export const traceMessages = defineMessages({
       confirmCopy: "Waiting for the signed copy to be confirmed",
       issue: "The decision is signed and is being issued",
     },
-    allFixed: "Corrected, but not submitted again yet",
-    fixed: "Corrected",
+    allChanged: "The named parts have changed, but it is not submitted again yet",
+    changed: "Changed",
     toFix: (count) => `${withCount(count, "point")} to correct`,
     folds: {
       holder: "Who has it, and since when",

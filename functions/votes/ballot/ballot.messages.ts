@@ -26,7 +26,7 @@ export const ballotMessages = defineMessages({
     opinion: (name: string) => `Ý kiến của ông/bà về ${name}`,
     reason: "Lý do trả lại",
     reasonHint:
-      "Đơn vị chỉ nhận lý do này, không kèm tên ông/bà, nếu hồ sơ không đạt và từ một phần ba số thành viên chọn “Trả lại hồ sơ”.",
+      "Xin nêu rõ giấy tờ hoặc số liệu, và không để lộ ông/bà là ai. Nếu hồ sơ được trả lại, ai đọc hồ sơ hoặc biên bản cũng thấy nguyên văn lý do này.",
     askNow: "Cần bổ sung ngay, xin gửi đề nghị cho đơn vị và chưa bỏ phiếu.",
     asksForMore:
       "Hồ sơ chỉ được trả lại sau khi kiểm phiếu, nếu không đạt và từ một phần ba số thành viên chọn “Trả lại hồ sơ”.",
@@ -140,7 +140,7 @@ export const ballotMessages = defineMessages({
     opinion: (name: string) => `Your vote on ${name}`,
     reason: "Reason for returning",
     reasonHint:
-      "The unit gets this reason, without your name, only if the nominee fails and a third of the members choose “Return the dossier”.",
+      "Name the paper or figure, and do not identify yourself. If the dossier is returned, every reader of the dossier or the minutes sees your words unchanged.",
     askNow: "To get something now, send a request and do not vote yet.",
     asksForMore:
       "A dossier is returned only after the count, if the nominee fails and a third of the members choose “Return the dossier”.",

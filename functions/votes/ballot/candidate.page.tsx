@@ -66,7 +66,7 @@ export const CandidatePage = (props: Props) => {
         caption={withReference(awardTitle(award, language), props.nomination ?? candidate, language)}
         lead={facts.join(" · ")}
       />
-      <ResubmissionCard resubmission={props.resubmission} at={`${pagePathname(pageContext)}/files`} />
+      <ResubmissionCard resubmission={props.resubmission} award={award} at={`${pagePathname(pageContext)}/files`} />
       <DossierReading
         award={award}
         nomination={props.nomination}

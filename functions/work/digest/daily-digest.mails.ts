@@ -1,3 +1,5 @@
+import { nominationMessages } from "#functions/nominations/dossier/nomination.messages.ts";
+import { findLapseDay } from "#functions/nominations/dossier/return.rules.ts";
 import { submittedListId } from "#functions/nominations/people-list/people-list.rules.ts";
 import { buildReviewPath, type Urgency, urgencyForDueDate } from "#functions/nominations/stages/waiting.rules.ts";
 import { type MailBlock, paragraph, renderMailBody, combineMailBodies } from "#functions/platform/mails/mail-body.ts";
@@ -10,7 +12,7 @@ import { linkTokenPlaceholder, type Mail, type MailRecord } from "#schemas/messa
 import type { Instant, LocalDate } from "#schemas/primitives.ts";
 import type { Person } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { addSeconds, toLocalDate, formatShortDate } from "#schemas/values/dates.ts";
+import { addSeconds, toLocalDate, formatLongDate, formatShortDate } from "#schemas/values/dates.ts";
 import {
   formatDailyDigestSubject,
   nominationLabel,
@@ -121,13 +123,23 @@ const buildPendingWorkMail = ({ id, to, publicUrl, now }: Addressed, digest: Dai
           ]),
       reviews.length > 0 ? listButton(publicUrl) : signedInButton(`${publicUrl}/`),
       paragraph(
-        `${reviews.length === 0 ? "" : personalLinkNote}Thư này chỉ đến khi có việc mới hoặc đến ngày nhắc, nhiều nhất mỗi ngày một thư. Khi ông/bà chưa làm, hồ sơ được giữ nguyên.`,
+        `${reviews.length === 0 ? "" : personalLinkNote}Thư này chỉ đến khi có việc mới hoặc đến ngày nhắc, nhiều nhất mỗi ngày một thư. ${describeSilence(returned)}`,
       ),
     ]),
     about: [to.id],
     ...(link && { link }),
   };
 };
+
+/** Names the earliest day if several returned dossiers can lapse. Each one's page has its own. */
+function describeSilence(waiting: readonly Work[]): string {
+  const days = waiting.flatMap(({ nomination }) => (nomination && findLapseDay(nomination)) ?? []).toSorted();
+  if (days[0] === undefined) return "Khi ông/bà chưa làm, hồ sơ được giữ nguyên.";
+  const warning = nominationMessages.vi.lapsesAfter(formatLongDate(days[0], "vi"));
+  return days[0] === days.at(-1)
+    ? warning
+    : `${warning} Đó là ngày sớm nhất; trang của mỗi hồ sơ ghi ngày của hồ sơ đó.`;
+}
 
 function describeReviews(reviews: readonly ListedWork[]): string {
   const cut = reviews.some(({ hasMore }) => hasMore) ? "; thư này chỉ nêu một phần" : "";
@@ -153,7 +165,7 @@ export const manualReminderMail = ({ id, to, publicUrl, now }: Addressed, waitin
       paragraph("Xin nhắc ông/bà về hồ sơ dưới đây, đang chờ ông/bà."),
       ...buildListBlocks("", waiting),
       reviews.length > 0 ? listButton(publicUrl) : signedInButton(publicUrl + commonPath(waiting)),
-      paragraph(`${reviews.length === 0 ? "" : personalLinkNote}Khi ông/bà chưa làm, hồ sơ được giữ nguyên.`),
+      paragraph(`${reviews.length === 0 ? "" : personalLinkNote}${describeSilence(waiting)}`),
     ]),
     about: [waiting.length === 1 && first ? first.subject.id : to.id],
     ...(link && { link }),

@@ -1,4 +1,5 @@
 import { describe, expect, it, vi } from "vitest";
+import { buildDossierVersion } from "#functions/nominations/submit/dossier-version.rules.ts";
 import { requiredFlagSlots } from "#test/support/a-nomination.ts";
 import { freezeAsDesk } from "#test/support/freezing.ts";
 import { draftId as id, officerRoutes } from "#test/support/officer-routes.ts";
@@ -39,7 +40,7 @@ describe("the page of a nomination", () => {
   });
 
   it("counts only the points of a return that are still open", async () => {
-    const { ask, fill, setNow } = await officerRoutes({
+    const { ask, fill, nominations, read, hasher } = await officerRoutes({
       state: "returned",
       since: "2022-01-05T02:00:00.000Z",
       dossierVersion: 1,
@@ -47,14 +48,19 @@ describe("the page of a nomination", () => {
       route: [{ name: "province-review", secondsToAnswer: 1 }],
       returnReasons: [{ slot: "minutes", reason: "Thiếu chữ ký" }, { reason: "Ghi rõ số hộ" }],
     });
+    const before = await read();
+    const dossier = buildDossierVersion(
+      { nomination: { ...before, dossierVersion: 0 }, files: [], at: before.since },
+      hasher,
+    );
+    await nominations.save({ before, after: before, events: [], dossier });
     expect((await ask("show")).headings.join()).toContain("Cần sửa 2 chỗ");
     await fill(id, "minutes");
     const half = await ask("show");
     expect(half.headings.join()).toContain("Cần sửa 1 chỗ");
-    expect(half.text).toMatch(/Thiếu chữ ký” Đã sửa .*Ghi rõ số hộ” (?!Đã sửa)/u);
-    setNow("2022-10-06T02:00:00.000Z");
+    expect(half.text).toMatch(/Thiếu chữ ký” Đã thay đổi .*Ghi rõ số hộ” (?!Đã thay đổi)/u);
     await ask("details", { form: { part: "merit", merit: "Liên kết 45 hộ" } });
-    expect((await ask("show")).headings.join()).toContain("Đã sửa xong, chưa nộp lại");
+    expect((await ask("show")).headings.join()).toContain("Các mục được nêu đã thay đổi, chưa nộp lại");
   });
 
   it("offers the desk and the reviewer no action before the stage has opened", async () => {

@@ -1,4 +1,4 @@
-import { getStageRule } from "#schemas/catalogue/stages.ts";
+import { isVoteStage } from "#schemas/catalogue/stages.ts";
 import { ConcernChange } from "#schemas/nominations/concern.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { listConcerns } from "#schemas/rules/concerns.rules.ts";
@@ -10,8 +10,7 @@ import type { WorkTable } from "../work-table.ts";
 /** A session's list is fixed and a ballot reads no nomination, so a change at a vote's stage goes under the season. */
 export function buildConcernChangeWrites(before: Nomination | undefined, after: Nomination): TableWrite[] {
   const { id, seasonId, visit, state, route, current, updatedAt: now } = after;
-  const stage = route[current]?.name;
-  if (state !== "in-stage" || before?.visit !== visit || !stage || getStageRule(stage).kind !== "vote") return [];
+  if (state !== "in-stage" || before?.visit !== visit || !isVoteStage(route[current]?.name)) return [];
   const concerns = listConcerns(after, { now });
   if (visit === 0 || canonicalJson(concerns) === canonicalJson(listConcerns(before, { now }))) return [];
   return [{ put: { ...keys.concernChange(seasonId, id), nominationId: id, visit, concerns } }];

@@ -2,7 +2,6 @@ import { BulletList } from "#functions/platform/components/bullet-list.tsx";
 import { FileList, FileRow } from "#functions/platform/components/documents/file-list.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
-import { uiMessages } from "#functions/platform/messages/ui.messages.ts";
 import { slots } from "#schemas/catalogue/documents/slots.ts";
 import type { AcceptedFile } from "#schemas/files/dossier.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
@@ -14,13 +13,14 @@ import type { Doubt } from "../../achievement-report/doubts.rules.ts";
 import { reportMessages } from "../../letters/report.messages.ts";
 import { submissionFileName, type SubmissionPart } from "../../province-submission/province-submission.rules.ts";
 import { pendingReviewMessages } from "../../stages/waiting.messages.ts";
+import { dossierMessages } from "../dossier.messages.ts";
 import { formatSubmissionName, submissionFactMessages } from "../submission-facts.messages.ts";
 
-/** Renders the reasons for which a part of a dossier was returned; nothing if there are none. */
+/** Renders the reasons for which a dossier or a part was returned; nothing if there are none. */
 export const ReturnReasonsNotice = ({ reasons }: { readonly reasons: readonly string[] }) => {
   const { language } = usePageContext();
   return reasons.length === 0 ? null : (
-    <Notice kind="warning" title={uiMessages[language].tasks.fix}>
+    <Notice kind="warning" title={dossierMessages[language].returnReasons}>
       {reasons.map((reason) => (
         <p class="as-typed">{reason}</p>
       ))}

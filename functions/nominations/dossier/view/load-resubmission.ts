@@ -1,7 +1,8 @@
 import type { Deps } from "#functions/ports/deps.ts";
 import type { DossierVersion } from "#schemas/files/dossier.ts";
 import type { NominationEvent } from "#schemas/nominations/event.ts";
-import { compareVersions, findReturnStageSeq, type Resubmission } from "./resubmission.rules.ts";
+import { readReturnReasons } from "../return.rules.ts";
+import { compareVersions, findReply, findReturnStageSeq, type Resubmission } from "./resubmission.rules.ts";
 
 /** Loads why a dossier version was asked for and how it differs; undefined for a first version. */
 export async function loadResubmission(
@@ -19,9 +20,12 @@ export async function loadResubmission(
   ]);
   if (!previous) return undefined;
   const reasons = stage?.answer?.outcome === "returned" ? stage.answer.reasons : [];
+  const { ofWhole, ofParts } = readReturnReasons(stage?.stage, reasons);
   return {
     returnedBy: stage?.stage,
     submittedAt,
-    parts: compareVersions(previous, dossier, files, reasons),
+    reasons: ofWhole,
+    reply: findReply(events, number),
+    parts: compareVersions(previous, dossier, files, ofParts),
   };
 }

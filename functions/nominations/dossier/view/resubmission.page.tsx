@@ -1,23 +1,26 @@
 import { StateTag } from "#functions/platform/components/state-tag.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
-import { getStageRule } from "#schemas/catalogue/stages.ts";
+import type { AwardCode } from "#schemas/catalogue/awards.ts";
+import { getStageTitles } from "#schemas/rules/provincial.rules.ts";
 import { formatLongDate, toLocalDate } from "#schemas/values/dates.ts";
 import { returnPartTitle } from "../../review/review.rules.ts";
+import { dossierMessages } from "../dossier.messages.ts";
 import { resubmissionMessages } from "./resubmission.messages.ts";
 import type { DossierChange, LineEdit, Resubmission } from "./resubmission.rules.ts";
 
 type Props = {
   readonly resubmission: Resubmission | undefined;
+  readonly award: AwardCode;
   /** The base URL of the files. */
   readonly at: string;
 };
 
 /** Shows each request beside its change. It only reports: the reader judges whether they match. */
-export const ResubmissionCard = ({ resubmission, at }: Props) => {
+export const ResubmissionCard = ({ resubmission, award, at }: Props) => {
   const { language } = usePageContext();
   if (!resubmission) return null;
   const messages = resubmissionMessages[language];
-  const { parts, returnedBy, submittedAt } = resubmission;
+  const { reasons, reply, parts, returnedBy, submittedAt } = resubmission;
   const changed = parts.filter(({ changes }) => changes.length > 0).length;
   return (
     <section class="changes" aria-labelledby="changes">
@@ -25,22 +28,20 @@ export const ResubmissionCard = ({ resubmission, at }: Props) => {
         <h2 id="changes">{messages.title(changed)}</h2>
         <p class="facts">
           {formatLongDate(toLocalDate(submittedAt), language)}
-          {returnedBy && ` · ${messages.returnedAt(getStageRule(returnedBy).title[language])}`}
+          {returnedBy && ` · ${messages.returnedAt(getStageTitles(returnedBy, { award }).title[language])}`}
         </p>
       </header>
       <ul>
+        {reasons.length > 0 && <Quotes title={dossierMessages[language].returnReasons} texts={reasons} />}
+        {reply && <Quotes title={messages.reply[reply.by]} texts={[reply.text]} />}
         {parts.map(({ slot, requests, changes }) => {
           const title = returnPartTitle(slot ?? "text", language);
           return (
             <li>
               <div>
                 <p class="facts">{requests.length > 0 ? messages.asked(title) : title}</p>
-                {requests.length === 0 && <p class="muted">{messages.notAsked}</p>}
-                {requests.map((request) => (
-                  <p class="as-typed" lang="vi">
-                    “{request}”
-                  </p>
-                ))}
+                {requests.length + reasons.length === 0 && <p class="muted">{messages.notAsked}</p>}
+                {requests.map(renderQuote)}
               </div>
               <div>
                 {changes.length === 0 && <StateTag shape="alert" text={messages.unchanged} />}
@@ -56,6 +57,21 @@ export const ResubmissionCard = ({ resubmission, at }: Props) => {
     </section>
   );
 };
+
+const renderQuote = (text: string) => (
+  <p class="as-typed" lang="vi">
+    “{text}”
+  </p>
+);
+
+const Quotes = ({ title, texts }: { readonly title: string; readonly texts: readonly string[] }) => (
+  <li>
+    <div>
+      <p class="facts">{title}</p>
+      {texts.map(renderQuote)}
+    </div>
+  </li>
+);
 
 const Change = ({ change, at }: Pick<Props, "at"> & { readonly change: DossierChange }) => {
   const { language } = usePageContext();

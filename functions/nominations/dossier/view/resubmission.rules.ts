@@ -1,11 +1,12 @@
 import { type Slot, slotNames } from "#schemas/catalogue/documents/slots.ts";
 import type { StageName } from "#schemas/catalogue/stages.ts";
-import type { AcceptedFile, DossierFile, DossierVersion } from "#schemas/files/dossier.ts";
+import type { AcceptedFile, DossierFile } from "#schemas/files/dossier.ts";
 import type { NominationEvent } from "#schemas/nominations/event.ts";
 import type { ReturnReason } from "#schemas/nominations/nomination.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { filesOfVersion } from "../../documents/file-order.rules.ts";
 import { isWholeScan } from "../../documents/whole-scan.rules.ts";
+import type { DossierContent } from "../../submit/dossier-version.rules.ts";
 
 const textFields = ["nomineeName", "position", "merit", "achievements", "earlierAwards"] as const;
 
@@ -37,9 +38,24 @@ export type RevisedPart = {
   readonly changes: readonly DossierChange[];
 };
 
+type UnitReply = { readonly text: string; readonly by: "unit" | "writer" };
+
+export const readReply = ({ facts: { reply: text }, actor }: NominationEvent): UnitReply | undefined =>
+  text === undefined
+    ? undefined
+    : { text, by: actor.kind === "person" && actor.role !== "officer" ? "writer" : "unit" };
+
+export function findReply(events: readonly NominationEvent[], version: number): UnitReply | undefined {
+  const event = events.find(({ kind, facts }) => kind === "resubmitted" && facts.version === String(version));
+  return event && readReply(event);
+}
+
 export type Resubmission = {
   readonly returnedBy: StageName | undefined;
   readonly submittedAt: Instant;
+  /** Those of a vote, which name no part. */
+  readonly reasons: readonly string[];
+  readonly reply: UnitReply | undefined;
   /** The parts that were asked about come first. */
   readonly parts: readonly RevisedPart[];
 };
@@ -57,16 +73,16 @@ export function findReturnStageSeq(events: readonly NominationEvent[], version: 
 
 /** Puts each request beside what changed in the part that it concerns. */
 export function compareVersions(
-  previous: DossierVersion,
-  current: DossierVersion,
+  previous: DossierContent,
+  current: DossierContent,
   files: readonly DossierFile[],
   reasons: readonly ReturnReason[],
 ): readonly RevisedPart[] {
-  const filesIn = (version: DossierVersion, slot: Slot) =>
+  const filesIn = (version: DossierContent, slot: Slot) =>
     filesOfVersion(version, files).filter((file) => file.slot === slot);
   // A version from before format 5 did not record the position.
   const fields = textFields.filter((field) => field !== "position" || previous[field] !== undefined);
-  const scanIn = (version: DossierVersion) => filesOfVersion(version, files).filter(isWholeScan);
+  const scanIn = (version: DossierContent) => filesOfVersion(version, files).filter(isWholeScan);
   // A change to the whole scan answers each paper that was asked for, and is shown beside those requests.
   const inScan = reasons.flatMap(({ slot }) => (!slot || (slot === "score-sheet" && current.scores) ? [] : slot));
   const scanChanges = inScan.length > 0 ? compareFiles(scanIn(previous), scanIn(current)) : [];
@@ -95,7 +111,7 @@ function compareFiles(before: readonly AcceptedFile[], after: readonly AcceptedF
   return [{ kind: "files", added, removed: before.filter(({ sha256 }) => !fresh.includes(sha256)) }];
 }
 
-const listScores = ({ scores = [] }: DossierVersion): string =>
+const listScores = ({ scores = [] }: DossierContent): string =>
   scores
     .map(({ criterion, self }) => [`${criterion.name}:`, self.points, self.reached, self.evidence].join(" ").trim())
     .join("\n");

@@ -20,7 +20,8 @@ export async function loadMissedVote(
     (one) => one.seasonId === nomination.seasonId && one.flagPlaces !== undefined,
   );
   const isListed = (one: SessionSummary) => one.clusterId === nomination.clusterId && isOnList(one, nomination);
-  if (running.length === 0 || (awaitsVote(nomination) && running.some(isListed))) return undefined;
+  const isAtVote = awaitsVote(nomination) || nomination.state === "returned";
+  if (running.length === 0 || (isAtVote && running.some(isListed))) return undefined;
   // A dossier in review has no cluster yet.
   const season = await registry.findSeason(nomination.seasonId);
   const { clusterId } = clusterSeat(

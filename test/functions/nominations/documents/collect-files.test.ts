@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { describeFileRefusal } from "#functions/nominations/documents/refusals.messages.ts";
+import { buildDossierVersion } from "#functions/nominations/submit/dossier-version.rules.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import type { DossierFile } from "#schemas/files/dossier.ts";
 import { anAcceptedFile } from "#test/support/a-nomination.ts";
@@ -74,9 +75,10 @@ describe("the documents page of a dossier", () => {
   });
 
   it("ends in the resubmission after a return", async () => {
-    const { ask, fill, nominations, read } = await officerRoutes();
+    const { ask, fill, nominations, read, hasher } = await officerRoutes();
     for (const slot of requiredSlots) await fill(id, slot);
     const before = await read();
+    const sent = { nomination: before, files: await nominations.listFiles(id), at: before.since };
     const after = {
       ...before,
       state: "returned" as const,
@@ -85,7 +87,7 @@ describe("the documents page of a dossier", () => {
       achievements: "Tăng 20 %",
       returnReasons: [{ slot: "minutes" as const, reason: "Thiếu chữ ký" }],
     };
-    await nominations.save({ before, after, events: [], files: [] });
+    await nominations.save({ before, after, events: [], dossier: buildDossierVersion(sent, hasher) });
     const page = await ask("files");
     expect(page.text).toContain("Thiếu chữ ký");
     expect(page.text).not.toMatch(/Đã đủ giấy tờ|Xong/u);

@@ -1,7 +1,10 @@
 import { describe, expect, it } from "vitest";
-import { buildChecklist, findDossierGaps, textEditedAt } from "#functions/nominations/dossier/checklist.rules.ts";
+import { sha256Hex } from "#functions/adapters/dynamodb/keys.ts";
+import { buildChecklist, findDossierGaps } from "#functions/nominations/dossier/checklist.rules.ts";
+import { buildDossierVersion } from "#functions/nominations/submit/dossier-version.rules.ts";
 import type { DossierFile } from "#schemas/files/dossier.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
+import { isTextEdit } from "#schemas/rules/history-summary.rules.ts";
 import { aDraft, anAcceptedFile, requiredFlagSlots } from "#test/support/a-nomination.ts";
 
 const flagDraft = aDraft({ achievements: "Doanh thu tăng 20 %" });
@@ -65,37 +68,29 @@ describe("the checklist", () => {
     expect(findDossierGaps(buildChecklist({ nomination: flagDraft, files }))).toEqual([]);
   });
 
-  it("asks for a corrected document after a return until a newer one is uploaded", () => {
+  it("asks for a part after a return until it differs from the submitted version", () => {
     const returned = aDraft({
       state: "returned",
-      since: "2022-10-10T02:00:00.000Z",
       returnReasons: [{ slot: "minutes", reason: "Thiếu chữ ký" }, { reason: "Ghi rõ số liệu" }],
     });
     const old = anAcceptedFile(flagDraft.id, "minutes");
-    const newer = anAcceptedFile(flagDraft.id, "minutes", {
-      receivedAt: "2022-10-11T02:00:00.000Z",
-    });
-    expect(slotState(returned, [old], "minutes")).toBe("fix");
-    expect(slotState(returned, [newer], "minutes")).toBe("done");
-    const before = buildChecklist({
-      nomination: returned,
-      files: [],
-      textEditedAt: "2022-10-03T02:00:00.000Z",
-    });
-    const after = buildChecklist({
-      nomination: returned,
-      files: [],
-      textEditedAt: "2022-10-11T02:00:00.000Z",
-    });
-    expect([before.textReasons, after.textReasons]).toEqual([["Ghi rõ số liệu"], []]);
+    const submitted = buildDossierVersion({ nomination: returned, files: [old], at: returned.since }, sha256Hex);
+    const listOpen = (nomination: Nomination, files: readonly DossierFile[]) => {
+      const { slots, textReasons } = buildChecklist({ nomination, files, submitted });
+      return [...slots.filter(({ state }) => state === "fix").flatMap(({ reasons }) => reasons), ...textReasons];
+    };
+    const newer = anAcceptedFile(flagDraft.id, "minutes", { sha256: "9".repeat(64) });
+    expect(listOpen(returned, [old])).toEqual(["Thiếu chữ ký", "Ghi rõ số liệu"]);
+    expect(listOpen(returned, [{ ...old, removed: true }, newer])).toEqual(["Ghi rõ số liệu"]);
+    expect(listOpen({ ...returned, achievements: "Có 45 hộ" }, [old])).toEqual(["Thiếu chữ ký"]);
   });
 });
 
 it("the confirmation of a joining unit is not an edit of the text", () => {
   const officer = { kind: "person", personId: "lan", role: "officer", organisationId: "htx" };
   const events = [
-    { kind: "described", at: "2022-10-03T02:00:00.000Z", actor: officer, facts: { fields: "achievements" } },
-    { kind: "described", at: "2022-10-11T02:00:00.000Z", actor: { kind: "system" }, facts: { organisation: "htx" } },
+    { kind: "described", actor: officer, facts: { fields: "achievements" } },
+    { kind: "described", actor: { kind: "system" }, facts: { organisation: "htx" } },
   ];
-  expect(textEditedAt(events)).toBe("2022-10-03T02:00:00.000Z");
+  expect(events.map(isTextEdit)).toEqual([true, false]);
 });

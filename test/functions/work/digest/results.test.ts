@@ -135,7 +135,11 @@ it("puts an email's button above its table, and keeps a list with its caption", 
   const { html } = buildBallotInvitationMail(aSession(), aVoter(1), publicUrl);
   expect(html.match(/<(?:a|table|ul)\b/gu)).toEqual(["<a", "<table", "<ul"]);
   const context = contextOf(1);
-  const nomination = { ...context.nomination, returnReasons: [{ reason: "Thiếu số liệu." }] };
+  const nomination = {
+    ...context.nomination,
+    state: "returned" as const,
+    returnReasons: [{ reason: "Thiếu số liệu." }],
+  };
   expect(returnedMail({ ...context, nomination }, 1).text).toMatch(
     /\/nominations\/\S+\n\nChỉ cần sửa những điểm sau:\n\n- /u,
   );

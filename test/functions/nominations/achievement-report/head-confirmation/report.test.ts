@@ -7,6 +7,7 @@ import { confirmReport } from "#functions/nominations/achievement-report/head-co
 import { manageReportConfirmation } from "#functions/nominations/achievement-report/head-confirmation/manage-report-confirmation.ts";
 import { unitHeadForm } from "#functions/nominations/achievement-report/head-confirmation/unit-head.rules.ts";
 import { scoreSelf } from "#functions/nominations/scores/score-self.ts";
+import { buildDossierVersion } from "#functions/nominations/submit/dossier-version.rules.ts";
 import { submitNomination } from "#functions/nominations/submit/submit-nomination.ts";
 import { collectFiles } from "#functions/tracking/draft/collect-files.ts";
 import { showDossier } from "#functions/tracking/show-dossier.ts";
@@ -310,7 +311,13 @@ describe("the report and the letter of a unit", () => {
       dossierVersion: 1,
       returnReasons: [{ slot: "achievement-report" as const, reason: "Chưa nêu cách làm." }],
     };
-    await deps.nominations.save({ before, after: returned, events: [] });
+    const sent = { nomination: before, files: await deps.nominations.listFiles(before.id), at: returned.since };
+    await deps.nominations.save({
+      before,
+      after: returned,
+      events: [],
+      dossier: buildDossierVersion(sent, deps.hasher),
+    });
     const next = async () => (await callPage(showDossier)).links.find(({ text }) => text === "Làm tiếp");
     expect((await next())?.href).toBe(`${nominationPath}/details`);
     expect((await callPage(describeNomination)).statuses.join()).toContain("Chưa nêu cách làm.");
