@@ -28,7 +28,7 @@ async function runTrial(settings: TrialSettings): Promise<void> {
   const trial = await connectToTrial();
   const plan = planTrial(String(randomInt(100_000, 1_000_000)), new Date().toISOString());
   const run = { trial, plan, step: createStepRunner(trial, print) };
-  print(`Deployed ${trial.url}. Each of the two malware scans may take 15 minutes.`);
+  print(`Deployed ${trial.url}. Each of the three malware scans may take 15 minutes.`);
   const { path, pdf } = await playTrial(run);
   const file = resolve("out/trial/decision.pdf");
   await mkdir(dirname(file), { recursive: true });

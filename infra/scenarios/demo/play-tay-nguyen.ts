@@ -1,6 +1,6 @@
 import { demoUsers, demoReviewerFor } from "./demo-users.ts";
 import { buildNominationInput, readDemoNominees } from "./nominees.ts";
-import { readSampleDossier } from "./sample-documents.ts";
+import { markAsCorrected, readSampleDossier } from "./sample-documents.ts";
 import type { ScenarioContext } from "./scenario.ts";
 import { appraisalFieldsFor, crossCheckByMail, uploadScoringScale } from "./score.ts";
 import {
@@ -75,9 +75,7 @@ export const playTayNguyen = async ({ baseUrl, scene }: ScenarioContext): Promis
     if (!returned) return;
     const { officer, files } = buildNominationInput(returned, season, award, readSampleDossier(returned.id, award));
     const id = demoNominationId(season, award, returned.name);
-    const signedAgain = files
-      .filter(({ slot }) => slot === "minutes")
-      .map((file) => ({ ...file, fileName: file.fileName.replace(".pdf", " - đã ký.pdf") }));
+    const signedAgain = await Promise.all(files.filter(({ slot }) => slot === "minutes").map(markAsCorrected));
     await uploadAndWaitForChecks(baseUrl, id, officer, signedAgain);
     await submitNomination(baseUrl, id, officer, "again");
   });

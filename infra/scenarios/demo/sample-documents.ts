@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { PDFDocument } from "pdf-lib";
 import * as z from "zod";
 import { type AwardCode, getAward } from "#schemas/catalogue/awards.ts";
 import { isSlot, type Slot } from "#schemas/catalogue/documents/slots.ts";
@@ -45,3 +46,11 @@ export const requiredSampleDocuments = (award: AwardCode): DossierFile[] => {
     required.includes(slot),
   );
 };
+
+/** Changes the PDF as well as its name, because the same file sent again is no change. */
+export async function markAsCorrected(file: DossierFile): Promise<DossierFile> {
+  const document = await PDFDocument.load(file.bytes, { updateMetadata: false });
+  document.getPage(0).drawText("DEMO - CORRECTED COPY", { x: 60, y: 20, size: 12 });
+  const fileName = file.fileName.replace(".pdf", " - đã sửa.pdf");
+  return { ...file, fileName, bytes: await document.save() };
+}

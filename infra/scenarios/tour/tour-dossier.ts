@@ -1,11 +1,10 @@
 import { parse } from "node-html-parser";
-import { PDFDocument } from "pdf-lib";
 import type { Host } from "#infra/local/host/host-types.ts";
 import type { ReturnReason } from "#schemas/nominations/nomination.ts";
 import { hasPendingUploads, pollUntil, signedInBrowser } from "../demo/browser.ts";
 import { buildNominationInput, readDemoNominees } from "../demo/nominees.ts";
 import { findRefusedUploads } from "../demo/refusals.ts";
-import { type DossierFile, readSampleDossier } from "../demo/sample-documents.ts";
+import { type DossierFile, markAsCorrected, readSampleDossier } from "../demo/sample-documents.ts";
 import { draftNomination, type NominationInput, uploadAndWaitForChecks } from "../demo/steps/nominate.ts";
 import { actors } from "./progress.ts";
 import { tourAward, tourNomineeId, type TourRun } from "./tour-run.ts";
@@ -64,11 +63,4 @@ export async function correctTourDossier(host: Host, run: TourRun, reasons: read
   );
   const copies = await Promise.all(asked.map(markAsCorrected));
   await uploadAndWaitForChecks(host.url, run.nominationId, officer, copies);
-}
-
-async function markAsCorrected(file: DossierFile): Promise<DossierFile> {
-  const document = await PDFDocument.load(file.bytes, { updateMetadata: false });
-  document.getPage(0).drawText("DEMO - CORRECTED COPY", { x: 60, y: 20, size: 12 });
-  const fileName = file.fileName.replace(".pdf", " - đã sửa.pdf");
-  return { ...file, fileName, bytes: await document.save() };
 }

@@ -3,11 +3,18 @@ import type { DeployedTrial } from "#infra/aws/trial/deployed-trial.ts";
 import { simulatorDomain } from "#schemas/runtime/trial.ts";
 import { createBrowser, pollUntil, signedInBrowser } from "../demo/browser.ts";
 import { waitForPublishedDecision } from "../demo/collect-output.ts";
-import { requiredSampleDocuments } from "../demo/sample-documents.ts";
-import { draftNomination, submitNomination, uploadFiles, waitForFileChecks } from "../demo/steps/nominate.ts";
+import { findLinkPath } from "../demo/mailbox.ts";
+import { markAsCorrected, requiredSampleDocuments } from "../demo/sample-documents.ts";
+import {
+  draftNomination,
+  replaceFile,
+  submitNomination,
+  uploadFiles,
+  waitForFileChecks,
+} from "../demo/steps/nominate.ts";
 import { signByLink } from "../demo/steps/sign.ts";
 import { drawSubmission, sendAsScan } from "../demo/steps/submission.ts";
-import { castByLink, closeSession, openSession, type SessionPlan } from "../demo/steps/vote.ts";
+import { castByLink, type ChooseVote, closeSession, openSession, type SessionPlan } from "../demo/steps/vote.ts";
 import { resendUnscannedFiles } from "./resend-uploads.ts";
 import type { RunStep } from "./run-step.ts";
 import {
@@ -16,6 +23,7 @@ import {
   requestCode,
   signInByCode,
   waitForLink,
+  waitForMail,
   waitForReviewTask,
 } from "./trial-people.ts";
 import { trialCouncil, type TrialPlan, trialStaff } from "./trial-registry.ts";
@@ -30,7 +38,7 @@ const scanWait = { intervalMs: 2_000, timeoutMs: 15 * 60_000 };
 const firstScanWait = { ...scanWait, timeoutMs: 2 * 60_000 };
 const workflowStartMs = 60_000;
 
-/** Carries one flag nomination from its draft to `/verify`, and returns the decision. */
+/** Carries one flag nomination from its draft, through a return by the council, to `/verify`, and returns the decision. */
 export async function playTrial(run: TrialRun): Promise<{ path: string; pdf: Uint8Array }> {
   const { trial, plan, step } = run;
   const { officer, reviewer, leader, seasonId, unit } = plan;
@@ -54,7 +62,19 @@ export async function playTrial(run: TrialRun): Promise<{ path: string; pdf: Uin
   const counting = ["TallySession", "AnnounceResult", "OpenStage"] as const;
   await step("Cluster votes", voting, () => vote(run, { body: "cluster", opener: leader.email }, plan.voters));
   await step("Desk appraises", [...counting, "EditNominations"], () => approveFromHome(trial, desk.email, id));
-  await step("Council votes", voting, () => vote(run, { body: "council", opener: desk.email }, trialCouncil));
+  const council = { body: "council", opener: desk.email } as const;
+  const returnReason = `Biên bản bình xét chưa có chữ ký (chạy thử ${plan.code}).`;
+  await step("Council returns the dossier", voting, () => vote(run, council, trialCouncil, { returnReason }));
+  await step("Tell the unit", ["TallySession", "AnnounceResult", "AwaitRevision"], () =>
+    waitForMail(trial, officer.email, ({ text }) =>
+      text.replaceAll(/\s+/gu, " ").includes(returnReason) ? text : undefined,
+    ),
+  );
+  await step("Replace the minutes", ["ReceiveFiles", "CheckFile"], () => replaceMinutes(run, id));
+  await step("Submit it again", ["EditNominations"], () =>
+    submitNomination(trial.url, id, officer.email, "again", "Đã thay biên bản có chữ ký."),
+  );
+  await step("Council votes", voting, () => vote(run, council, trialCouncil));
   const link = await step("Draft the decision", [...counting, "DraftDecisions", "RequestSignature"], () =>
     waitForLink(trial, chairman.email, "sign", unit.name),
   );
@@ -92,22 +112,37 @@ async function submitDossier({ trial: { url }, plan, step }: TrialRun): Promise<
   return id;
 }
 
+async function replaceMinutes({ trial: { url }, plan: { officer } }: TrialRun, id: string): Promise<void> {
+  const minutes = requiredSampleDocuments(award).filter(({ slot }) => slot === "minutes");
+  const signed = await Promise.all(minutes.map(markAsCorrected));
+  for (const file of signed) await replaceFile(url, id, officer.email, file);
+  await waitForFileChecks(url, id, officer.email, signed, scanWait);
+}
+
 async function vote(
   { trial, plan }: TrialRun,
   session: Pick<SessionPlan, "body" | "opener">,
   voters: readonly { readonly email: string }[],
+  choice: ReturnType<ChooseVote> = "agree",
 ): Promise<void> {
+  // A session's id derives from its title.
+  const title = `Bình xét Cờ thi đua${choice === "agree" ? "" : " lần đầu"} (chạy thử ${plan.code})`;
   const id = await openSession(trial.url, {
     ...session,
     season: plan.seasonId,
-    title: `Bình xét Cờ thi đua (chạy thử ${plan.code})`,
+    title,
     candidates: [plan.unit.name],
     date: plan.closes,
     time: "17:00",
     note: "",
   });
-  for (const { email } of voters)
-    await castByLink(trial.url, await waitForLink(trial, email, "ballot", plan.unit.name), () => "agree");
+  for (const { email } of voters) {
+    // The first vote's link also names the nominee and the second vote, so only the email tells them apart.
+    const link = await waitForMail(trial, email, (mail) =>
+      mail.subject.includes(title) ? findLinkPath(mail, "ballot") : undefined,
+    );
+    await castByLink(trial.url, link, () => choice);
+  }
   await closeSession(trial.url, session.opener, id);
 }
 

@@ -58,6 +58,7 @@ function answer(control: Control, filling: Filling, attempt: Attempt, taken: Set
   if (wanted) return wanted;
   const retrying = { ...filling, chooser: subChooser(filling.chooser, attempt.number) };
   if (name.startsWith("choice-")) return vote(control, retrying, attempt, taken);
+  if (name.startsWith("reason-") && attempt.fields["choices"]?.includes("return")) return ["Báo cáo chưa ký (mẫu)."];
   if (attempt.number > 0 && !isWrong && attempt.wrong.length > 0) return control.values;
   if (type === "checkbox") return tick(control, retrying, isWrong);
   if (type === "radio" || type === "select") return choose(control, retrying, isWrong, taken);

@@ -127,6 +127,8 @@ export async function completeDossier(play: Play, id: string, isSubmitted: boole
   await world.finishScans();
   if (!isSubmitted) return;
   const which = state === "returned" ? "again" : "first";
+  const reply =
+    state === "returned" && play.chooser.chance("reply", 0.5) ? `Xin giải trình lần ${visit} (mẫu).` : undefined;
   const confirmFacts = async () => {
     // The final check offers the writer's declaration too.
     if (isOneScan && nomination.current === 0) return;
@@ -140,7 +142,11 @@ export async function completeDossier(play: Play, id: string, isSubmitted: boole
   };
   const submit = async () => {
     if (nomination.writing) await confirmFacts();
-    await drive(play, () => submitNomination(world.host.url, id, officer.email, which));
+    await drive(play, () => submitNomination(world.host.url, id, officer.email, which, reply));
+    if (reply === undefined || world.records.find("nomination", id)?.dossierVersion === nomination.dossierVersion)
+      return;
+    if (!(await browser.open(`/nominations/${id}`)).main.textContent.includes(reply))
+      world.fail("texts are whole", "reply", `The history of ${id} lacks the reply of ${officer.email}`);
   };
   const filesPage = world.traits.includes("scan-lag") && (await browser.open(`/nominations/${id}/files`));
   if (filesPage && (await uploadInHaste(play, browser, filesPage))) {

@@ -315,6 +315,14 @@ const scenes: Record<string, Scene> = {
   decided: (world, chooser) => [
     nationalScene(["MERIT_CHAIR"], ({ daysPublished }) => !daysPublished)(world, chooser).flat(),
   ],
+  councilReturn: (world, chooser) => [
+    nationalScene(["MERIT_CHAIR"], ({ daysPublished }) => !daysPublished)(world, chooser)
+      .slice(0, 4)
+      .flat()
+      .map((move) =>
+        move.move === "task" && move.kind === "ballot" ? { ...move, fields: { choices: ["return"] } } : move,
+      ),
+  ],
   // It stops by itself while the public may object.
   published: (world, chooser) => [
     nationalScene(["MERIT_BCH"], ({ daysPublished }) => Boolean(daysPublished))(world, chooser)

@@ -144,6 +144,12 @@ export const uploadFiles = async (
   for (const file of requestedFiles(page, files)) await uploadFile(browser, page, file);
 };
 
+/** Replaces a whole document. A vote names none, so the page offers this only on request. */
+export async function replaceFile(baseUrl: string, id: string, officer: string, file: DossierFile): Promise<void> {
+  const browser = await signedInBrowser(baseUrl, officer);
+  await uploadFile(browser, await browser.open(`/nominations/${id}/files?replace=${file.slot}`), file);
+}
+
 /** Waits until a dossier's uploads have been checked and appear on its files page. Throws if one is refused. */
 export const waitForFileChecks = async (
   baseUrl: string,
@@ -197,6 +203,7 @@ export const submitNomination = async (
   id: string,
   email: string,
   which: "first" | "again" = "first",
+  reply?: string,
 ): Promise<void> => {
   const officer = await signedInBrowser(baseUrl, email);
   const path = `/nominations/${id}/submit`;
@@ -207,6 +214,6 @@ export const submitNomination = async (
   // While an earlier press waits for a scan, the form that cancels it has the same address.
   const isSubmitForm = (form: BrowserPage["forms"][number]) => postsTo(page, path)(form) && form.fields.has("seen");
   if (!page.forms.some(isSubmitForm)) throw refusalError(`Submitting nomination ${id}`, page);
-  const sent = await officer.send(page, isSubmitForm);
+  const sent = await officer.send(page, isSubmitForm, reply === undefined ? {} : { reply });
   if (sent.status >= 400) throw refusalError(`Submitting nomination ${id}`, sent);
 };

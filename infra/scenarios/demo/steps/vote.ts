@@ -69,7 +69,7 @@ export const closeSession = async (baseUrl: string, opener: string, id: string):
 };
 
 /** Returns a voter's choice for a nominee name. */
-type ChooseVote = (nominee: string) => "agree" | "disagree" | "abstain";
+export type ChooseVote = (nominee: string) => "agree" | "disagree" | "abstain" | { readonly returnReason: string };
 
 /** Votes through the emailed ballot link: chooses for each nominee, reviews and casts. */
 export const castByMail = async (
@@ -88,7 +88,9 @@ function fillBallot(html: string, chooseVote: ChooseVote): Record<string, string
   const questions = /<legend>Ý kiến (riêng|của ông\/bà) về ([^<]+)<.*? name="(choice-[^"]+)"/gu;
   for (const [, kind, nominee = "", name = ""] of html.matchAll(questions)) {
     const choice = chooseVote(nominee);
-    if (kind !== "riêng" || choice !== "agree") choices[name] = choice;
+    if (typeof choice === "object")
+      Object.assign(choices, { [name]: "return", [name.replace("choice-", "reason-")]: choice.returnReason });
+    else if (kind !== "riêng" || choice !== "agree") choices[name] = choice;
   }
   return choices;
 }
