@@ -55,8 +55,16 @@ function isOrganiser(session: Session, { personId }: SessionMailRecipient): bool
   return electorate.some((voter) => voter.personId === personId && voter.organisationId === leader.organisationId);
 }
 
-function newSessionBlocks(session: Session, to: SessionMailRecipient, publicUrl: string): MailBlock[] {
-  if (!isOrganiser(session, to)) return [paragraph(messages.mayBeInvited)];
+/** An email has one link, so the organiser's leads to the new session in place of the `usual` one. */
+function newSessionBlocks(
+  session: Session,
+  to: SessionMailRecipient,
+  publicUrl: string,
+  usual: MailBlock[],
+): MailBlock[] {
+  const isNeeded = session.state === "cancelled" || needsNewSession(session);
+  if (!isNeeded) return usual;
+  if (!isOrganiser(session, to)) return [paragraph(messages.mayBeInvited), ...usual];
   const { seasonId, body, clusterId } = session;
   const query = new URLSearchParams({ season: seasonId, body, ...(clusterId !== undefined && { cluster: clusterId }) });
   const url = `${publicUrl}${routes.newSession()}?${query.toString()}`;
@@ -76,13 +84,14 @@ export function buildOpenerResultMail(session: Session, to: SessionMailRecipient
       paragraph(messages.intro),
       sessionFactsBlock(session),
       buildResultList(session),
-      ...(needsNewSession(session) ? newSessionBlocks(session, to, publicUrl) : []),
-      { kind: "button", label: messages.button, url: `${publicUrl}${routes.session(session.id)}` },
+      ...newSessionBlocks(session, to, publicUrl, [
+        { kind: "button", label: messages.button, url: `${publicUrl}${routes.session(session.id)}` },
+      ]),
       paragraph(messages.next),
-      ...(hasWinners ? [paragraph(`${messages.afterCouncil} ${publicUrl}${routes.home()}`)] : []),
+      ...(hasWinners ? [paragraph(messages.afterCouncil)] : []),
     ],
   );
-  return { ...mail, mayWait: true, summary: formatSummary(session, to) };
+  return holdUnlessAsked(mail, session, to);
 }
 
 /**
@@ -107,13 +116,14 @@ export const buildVoterResultMail = (
       paragraph(messages.voterIntro),
       sessionFactsBlock(session),
       buildResultList(session),
-      ...(needsNewSession(session) ? newSessionBlocks(session, to, publicUrl) : []),
-      paragraph(messages.check),
-      { kind: "button", label: messages.checkButton, url },
+      ...newSessionBlocks(session, to, publicUrl, [
+        paragraph(messages.check),
+        { kind: "button", label: messages.checkButton, url },
+      ]),
       ...(hasLiveLink ? [paragraph(messages.linkValidity(formatLongDate(toLocalDate(linksExpireAt), "vi")))] : []),
     ],
   );
-  return { ...mail, mayWait: true, summary: formatSummary(session, to) };
+  return holdUnlessAsked(mail, session, to);
 };
 
 /** The totals per award, and the first of those who were not chosen. Without a quorum, only that. */
@@ -130,9 +140,13 @@ function summariseResults(session: Session): [totals: string[], names: string[]]
   return [totals, [...abridgeList(others, "vi")]];
 }
 
-/** A long digest keeps only this, so it repeats what the reader must do. */
-const formatSummary = (session: Session, to: SessionMailRecipient): string =>
-  (needsNewSession(session) && isOrganiser(session, to) ? `${messages.openAgain} ` : "") +
+/** A long digest would drop the request for a new session. */
+const holdUnlessAsked = (mail: Mail, session: Session, to: SessionMailRecipient): Mail =>
+  needsNewSession(session) && isOrganiser(session, to)
+    ? mail
+    : { ...mail, mayWait: true, summary: formatSummary(session) };
+
+const formatSummary = (session: Session): string =>
   summariseResults(session)
     .map((part) => part.join(" "))
     .join("\n")
@@ -167,8 +181,9 @@ export const buildSessionCancelledMail = (session: Session, to: SessionMailRecip
       paragraph(intro),
       sessionFactsBlock(session, [{ label: reason, value: session.cancelled?.reason ?? "" }]),
       paragraph(secrecyNote),
-      ...newSessionBlocks(session, to, publicUrl),
-      { kind: "button", label: see, url: `${publicUrl}${routes.session(session.id)}` },
+      ...newSessionBlocks(session, to, publicUrl, [
+        { kind: "button", label: see, url: `${publicUrl}${routes.session(session.id)}` },
+      ]),
     ],
   );
 };

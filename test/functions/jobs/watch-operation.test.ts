@@ -218,6 +218,7 @@ describe("a vote that nobody answers", () => {
     );
     expect(asked.map(({ to }) => to.personId)).toEqual(["an-lam-dong"]);
     expect(asked[0]?.subject).toContain("chưa có kết quả");
+    expect(asked[0]?.text).not.toContain("/receipts");
     expect(results.filter(({ text }) => text.includes("không cần làm gì"))).toEqual([]);
   });
 
