@@ -67,7 +67,9 @@ export type MailRecordStore = {
     now: Instant,
   ) => Lagging<{ readonly undelivered: UndeliveredMails; readonly isCut: boolean }>;
   /** Lists one page of the emails that bounced, newest first. */
-  readonly listFailed: (cursor?: string) => Lagging<Page<Pick<MailRecord, "at" | "failure" | "name" | "state">>>;
+  readonly listFailed: (
+    cursor?: string,
+  ) => Lagging<Page<Pick<MailRecord, "at" | "failure" | "name" | "personId" | "state">>>;
   /** Lists the emails that have been queued for over an hour, oldest first. */
   readonly listDelayed: (now: Instant, cursor?: string) => Lagging<Page<Pick<MailRecord, "name">>>;
   /** Returns when the oldest queued email was due. That may be in the future. */

@@ -167,6 +167,14 @@ describe("the desk's alerts", () => {
     expect((await readDesk("failed", /Người nhận \d+/gu)).items).toBe(0);
   });
 
+  it("name the address that bounced", async () => {
+    const { id, name, email } = (await deps.registry.findPerson("hoa"))!;
+    await write([{ put: { ...bounce(1).put, personId: id, name } }]);
+    const withMails = { ...deps, mailRecords: dynamoMailRecords(table()) };
+    const { text } = parsePage(await showDesk(withMails, aSignedInRequest(await viewerOf("desk"))));
+    expect(text).toContain(`${name} (${email})`);
+  });
+
   it("name the recipient of a single email that has waited an hour", async () => {
     const queued = { ...mail, id: "queued-mail", text: "-", html: "-", to: { ...recipient(1), email: "a@b.example" } };
     await write(buildOutboxWrites([queued], earlier(0)));

@@ -84,7 +84,7 @@ export async function showDesk(
     now,
   };
   const facts = { counts, filter, surroundings, context };
-  const [{ rows, queue }, otherWork, objected, operation] = await Promise.all([
+  const [{ rows, queue }, otherWork, objected, operation, recipients] = await Promise.all([
     opened === undefined
       ? loadAllHolders(deps, facts, stalls?.items ?? []).then((all) => ({ rows: all, queue: undefined }))
       : loadOneHolder(deps, facts, opened, cursorOf("after")),
@@ -94,8 +94,9 @@ export async function showDesk(
       surroundings,
     ),
     loadObjectionWork(deps, objections.items, context.judge),
-    // Here it joins the rows' batch read.
+    // Here they join the rows' batch read.
     deps.operation.load(),
+    deps.registry.findPeople([...new Set(failed.items.map(({ personId }) => personId))]),
   ]);
   // `name` may also be a nominee's, whom the search finds.
   if (rows.length === 0 && filter.name.trim() !== "")
@@ -129,6 +130,7 @@ export async function showDesk(
       failuresCursor: query.get("failures"),
       failed: failed.items.every(isRecent) ? failed : { items: failed.items.filter(isRecent) },
       delayed,
+      recipients,
     },
     notice: parseNotice(query.get("said")),
     remindedBefore,

@@ -6,6 +6,7 @@ import { usePageContext } from "#functions/platform/components/use-page-context.
 import { slicePage } from "#functions/platform/pure/slice-page.ts";
 import { SilentVoteNotices } from "#functions/votes/turnout/silence.page.tsx";
 import type { MailRecord } from "#schemas/messaging/mail.ts";
+import type { Person } from "#schemas/registry/registry.ts";
 import type { SilentVote } from "#schemas/runtime/operation.ts";
 import { operationMessages } from "./operation.messages.ts";
 
@@ -15,9 +16,11 @@ export type OperationWarnings = {
   readonly undelivered: readonly Pick<MailRecord, "failure" | "name">[];
   readonly failuresCursor?: string | null;
   readonly failed: {
-    readonly items: readonly Pick<MailRecord, "failure" | "name" | "state">[];
+    readonly items: readonly Pick<MailRecord, "failure" | "name" | "personId" | "state">[];
     readonly next?: string;
   };
+  /** The people of `failed` who are in the registry. */
+  readonly recipients?: readonly Person[];
   readonly delayed: { readonly items: readonly Pick<MailRecord, "name">[]; readonly next?: string };
 };
 
@@ -39,7 +42,11 @@ export const OperationNotices = (props: OperationWarnings) => {
       ({ name, state, failure }) =>
         state === "bounced" && !(failure && failures.has(`${name}: ${messages.failures[failure]}`)),
     )
-    .map(({ name, failure }) => (failure ? `${name} (${messages.failures[failure]})` : name));
+    .map(({ name, personId, failure }) => {
+      const email = props.recipients?.find(({ id }) => id === personId)?.email;
+      const details = [email, failure && messages.failures[failure]].filter(Boolean).join("; ");
+      return details === "" ? name : `${name} (${details})`;
+    });
   return (
     <>
       {isHeld && (
