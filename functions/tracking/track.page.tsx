@@ -53,7 +53,7 @@ function describeStep(view: NominationView, { stage, state }: Step): Omit<TrackS
 function describeCurrentStep(view: NominationView): Omit<TrackStage, "title"> {
   const { language, viewer } = usePageContext();
   const { nomination, holder, holders, trace, is, now } = view;
-  const mayAct = viewer !== undefined && trace?.work?.mayAct?.(viewer) !== false;
+  const mayAct = viewer !== undefined && trace?.work !== undefined && trace.work.mayAct?.(viewer) !== false;
   const isYours =
     nomination.state === "in-stage" ? mayAct && holders.some(({ id }) => id === viewer.person.id) : is.owner;
   const state = isYours ? "yours" : isAlarming(trace?.stall) ? "stalled" : isBlocked(nomination) ? "held" : "current";

@@ -188,7 +188,9 @@ export const submittedMail = (context: NominationMailContext, holder: string, ve
     paragraph(
       `Hồ sơ đã được nộp và chuyển tới ${holder}. ${describeNextAct(context.nomination)} chậm nhất vào ${formatDueDate(context.nomination)}. Ông/bà không cần làm gì thêm; khi có kết quả hoặc cần bổ sung, hệ thống sẽ gửi thư.`,
     ),
-    ...(isPaperDossier(context.nomination) ? [paragraph(enteredFromPaper)] : []),
+    ...(isPaperDossier(context.nomination) && context.to.id !== context.nomination.writing?.personId
+      ? [paragraph(enteredFromPaper)]
+      : []),
     nominationFactsBlock(withoutDueDate(context)),
     nominationPageButton(context, "Xem hồ sơ đang ở đâu"),
   ]);

@@ -108,6 +108,22 @@ describe("the writer's final check", () => {
     expect((await office.deps.nominations.findDossier(office.id, 1))?.written?.onPaper).toBe(true);
   });
 
+  it("does not tell her that the review is her turn while the dossier is on its way", async () => {
+    await writeFromScan();
+    await check(await readCheckForm());
+    expect((await office.show(lan)).text).not.toContain("Đến lượt ông/bà");
+  });
+
+  it("sends her a receipt without the advice that is meant for the unit", async () => {
+    await office.write(lan, { unit: "htx-po-ko" });
+    await office.declare(lan);
+    await office.submit(lan);
+    const receipts = office.deps.mails.filter(({ kind }) => kind === "submitted");
+    const isWriters = receipts.map(({ to }) => to.personId === lan.person.id);
+    expect(new Set(isWriters)).toEqual(new Set([true, false]));
+    expect(receipts.map(({ text }) => !/Nếu\sđơn\svị\skhông\sgửi/u.test(text))).toEqual(isWriters);
+  });
+
   it("neither declares nor submits from a page that is outdated", async () => {
     await writeFromScan();
     await office.edit(lan, { achievements: "Doanh thu 2 tỷ, lãi 1 tỷ." });
