@@ -25,6 +25,7 @@ const messages = {
     subject: "Đã rút khai báo khen thưởng trước đây",
     intro: "Khai báo sau đã được rút và không được tính khi xét điều kiện.",
   },
+  lineRefused: "Tên sau không được xác nhận là được khen thưởng. Nếu có nhầm lẫn, xin đính chính ở trang của văn bản.",
   reason: (reason: string) => `Lý do: ${reason}`,
   open: "Đăng nhập và xem khai báo",
 };
@@ -57,7 +58,7 @@ export const earlierAwardMail = (
   const kind = state === "waiting" ? "earlier-award-asked" : "earlier-award-answered";
   return {
     ...buildRoleMail(kind, `${id}-${state}`, to, `${subject}: ${nominee}`, [
-      paragraph(intro),
+      paragraph(state === "refused" && entry.source ? messages.lineRefused : intro),
       paragraph(`${summariseEntry(entry, unit)}.`),
       ...(before
         ? [paragraph(`Trước khi đính chính: ${formatLine(before.name, before.award, "vi", before.paper)}.`)]

@@ -74,7 +74,7 @@ export const earlierAwardMessages = defineMessages({
     waitingNext:
       "Cán bộ Liên minh sẽ đối chiếu với bản chụp. Người khai báo và người được khen thưởng không tự xác nhận.",
     confirmHint: "Xin đối chiếu tên, danh hiệu, năm, số, ngày và thẩm quyền của người ký với bản chụp.",
-    together: (count: number) => `Xác nhận cả ${count} khen thưởng trên, của cùng quyết định`,
+    together: (count: number) => `Xác nhận cả ${count} khen thưởng trên, trừ khen thưởng đã được ghi nhận từ trước`,
     needAnother: (count: number) => `${count} tên sau cần người khác xác nhận:`,
     stillWaiting: (count: number) => `Còn ${count} tên của văn bản này chưa được xác nhận`,
     moreToConfirm: "Đã xác nhận một phần danh sách. Xin xác nhận lần nữa cho phần còn lại.",
@@ -161,7 +161,7 @@ export const earlierAwardMessages = defineMessages({
     waitingNext:
       "The Alliance’s staff will compare it with the scan. Neither the person who entered it nor the awardee can confirm it.",
     confirmHint: "Compare the name, award, year, number, date and the signer’s competence with the scan.",
-    together: (count: number) => `Confirm all ${count} awards above, which share this decision`,
+    together: (count: number) => `Confirm all ${count} awards above, except any that is already on record`,
     needAnother: (count: number) => `Another person must confirm ${withCount(count, "name")}:`,
     stillWaiting: (count: number) => `Names of this paper that are not confirmed yet: ${count}`,
     moreToConfirm: "Part of the list is confirmed. Confirm again for the rest.",

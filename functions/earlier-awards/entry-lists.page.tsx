@@ -34,7 +34,7 @@ export const LineList = ({ lines }: { readonly lines: readonly PaperLine[] }) =>
     <ol>
       {lines.map(({ entry, label }) => (
         <li>
-          <a href={routes.earlierAward(entry.id)}>{label}</a>: {pastAwardTitle(entry, language)}
+          <a href={routes.earlierAward(entry.id)}>{label}:</a> {pastAwardTitle(entry, language)}
         </li>
       ))}
     </ol>

@@ -15,6 +15,7 @@ export const ListedEntry = EarlierAward.pick({
   date: true,
   issuer: true,
   state: true,
+  isInRegistryFile: true,
 });
 export type ListedEntry = z.infer<typeof ListedEntry>;
 

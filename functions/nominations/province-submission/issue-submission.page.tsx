@@ -30,6 +30,7 @@ import {
   SubmissionLayout,
   type SubmissionProps,
   Summary,
+  type SummaryProps,
   titleOf,
   Uploads,
 } from "./submission.page.tsx";
@@ -37,7 +38,7 @@ import { UnsignedMinutes, type UnsignedMinutesProps } from "./unsigned-minutes.p
 
 export type ListedNominee = NomineeConcerns & { readonly spoilsPaper: boolean };
 
-type DrawnProps = SubmissionProps &
+type DrawnProps = SummaryProps &
   UnsignedMinutesProps & {
     /** Set if the upload is a verified, digitally signed copy. */
     readonly certificates: readonly CertificateClaims[] | undefined;

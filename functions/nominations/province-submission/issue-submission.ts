@@ -20,7 +20,13 @@ import { loadUnsignedBallots } from "./draw/load-bloc-rankings.ts";
 import { downloadWordPaper, type RedrawDeps, reprintCertificate } from "./draw/redraw-paper.ts";
 import { findConflict, type FinishDeps, finishIssue } from "./finish-issue.ts";
 import { DrawnSubmissionPage, type ListedNominee } from "./issue-submission.page.tsx";
-import { pinUploads, type SubmissionPart, submissionSlots, uploadsOfPart } from "./province-submission.rules.ts";
+import {
+  listEmployerIds,
+  pinUploads,
+  type SubmissionPart,
+  submissionSlots,
+  uploadsOfPart,
+} from "./province-submission.rules.ts";
 import { loadOwnSubmission, type SenderRequest } from "./sender.ts";
 import { listSpoilingDossiers } from "./spoiled-paper.rules.ts";
 import { type IssueProblem, issueForm, preventsIssue } from "./submission-forms.rules.ts";
@@ -179,17 +185,18 @@ const showDrawn = async (
   };
   // The pages of a scan add up. A refused or digitally signed file gives way to the next upload.
   const isComplete = certificates !== undefined || (problem !== undefined && problem !== "not-one-pdf");
-  const [signed, minutes, unsignedBallots, concerns] = await Promise.all([
+  const [signed, minutes, unsignedBallots, concerns, units] = await Promise.all([
     signForm("signed", isComplete ? "all" : undefined),
     signForm("minutes"),
     loadUnsignedBallots(deps, submission),
     loadListedConcerns(deps, submission),
+    deps.registry.findOrganisations(listEmployerIds(submission)),
   ]);
   const uploadForms = { signed, minutes };
   return htmlReply(
     pageContext,
     DrawnSubmissionPage,
-    { ...view, through, uploadForms, unsignedBallots, concerns },
+    { ...view, through, uploadForms, unsignedBallots, concerns, units },
     status,
   );
 };

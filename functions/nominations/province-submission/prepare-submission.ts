@@ -48,12 +48,8 @@ export async function prepareSubmission(deps: DrawDeps, request: SenderRequest):
   const { alliance, season, kind, awaiting, drafts } = group;
   const today = toLocalDate(deps.clock.now());
   const statute = findLatestStatute(group.existing, alliance.id);
-  const definition = prepareForm(language, awaiting, today, {
-    kind,
-    allianceId: alliance.id,
-    earliestDate: season.opens,
-    statute,
-  });
+  const paper = { kind, allianceId: alliance.id, earliestDate: season.opens, statute };
+  const definition = prepareForm(language, awaiting, today, paper, await loadNamesakesUnits(deps, awaiting));
   const draft =
     drafts.find(({ id }) => id === query.get("draft")) ??
     (kind === "proposal" ? undefined : drafts.find((one) => one.allianceId === alliance.id));
@@ -99,6 +95,14 @@ export async function prepareSubmission(deps: DrawDeps, request: SenderRequest):
       };
     },
   });
+}
+
+/** Reads only the units that tell people apart, because a page may hold hundreds of dossiers. */
+function loadNamesakesUnits({ registry }: DrawDeps, awaiting: readonly UnsubmittedNomination[]) {
+  const namesakes = [...Map.groupBy(awaiting, ({ nominee }) => nominee.name).values()].filter(
+    ({ length }) => length > 1,
+  );
+  return registry.findOrganisations(namesakes.flat().map(({ nominee }) => nominee.organisationId));
 }
 
 const isUndrawn = ({ drafts }: AwaitingGroup): boolean => drafts.length === 0;

@@ -95,3 +95,6 @@ export const listSubmissionCitations = (
     .toSorted((a, b) => (sortKey(a) < sortKey(b) ? -1 : 1))
     .map(({ number, date, issuer }) => ({ number, date, issuer }));
 };
+
+export const listEmployerIds = ({ entries }: ProvinceSubmission): string[] =>
+  entries.flatMap(({ nominee }) => (nominee?.kind === "individual" ? nominee.organisationId : []));

@@ -2,7 +2,7 @@ import { field } from "#functions/platform/forms/field.rules.ts";
 import { defineForm } from "#functions/platform/forms/form.rules.ts";
 import { getAward, shortAwardName } from "#schemas/catalogue/awards.ts";
 import type { Language, LocalDate } from "#schemas/primitives.ts";
-import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
+import { labelLine } from "#schemas/rules/registry/namesakes.rules.ts";
 import { maxSubmissionEntries, ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import type { UnsubmittedNomination } from "#schemas/submissions/unsubmitted.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
@@ -74,6 +74,7 @@ export const prepareForm = (
   awaiting: readonly UnsubmittedNomination[],
   today: LocalDate,
   paper: Paper = {},
+  units: Parameters<typeof labelLine>[2] = [],
 ) => {
   const messages = getSubmissionMessages(language, paper.kind).prepare;
   const unprintable = awaiting.filter(({ nominee, merit }) => findUnprintableTexts([nominee, merit]).length > 0);
@@ -91,7 +92,7 @@ export const prepareForm = (
         error: messages.listError,
         options: awaiting.map(({ id, nominee, award, merit }) => ({
           value: id,
-          label: labelNominee(nominee),
+          label: labelLine(nominee.name, { ...nominee, namesake: nominee.position }, units),
           hint: [getAward(award).name[language], merit].filter(Boolean).join(" · "),
           fold: { total: shortAwardName(award)[language], group: shortAwardName(award)[language] },
         })),

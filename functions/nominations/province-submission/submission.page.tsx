@@ -9,6 +9,8 @@ import { usePageContext } from "#functions/platform/components/use-page-context.
 import { type PageContext, pagePathname } from "#functions/platform/pure/page-context.ts";
 import { shortAwardName } from "#schemas/catalogue/awards.ts";
 import type { DossierFile } from "#schemas/files/dossier.ts";
+import type { Organisation } from "#schemas/registry/registry.ts";
+import { labelLine } from "#schemas/rules/registry/namesakes.rules.ts";
 import type { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import type { UploadStatus } from "../documents/files.rules.ts";
 import { maxFilesInSlot } from "../documents/pages.rules.ts";
@@ -152,7 +154,10 @@ export const CertificatesLink = (props: SubmissionProps) =>
     </p>
   ) : null;
 
-export const Summary = (props: SubmissionProps) => {
+/** `units` employ the people whom the paper lists. */
+export type SummaryProps = SubmissionProps & { readonly units: readonly Organisation[] };
+
+export const Summary = (props: SummaryProps) => {
   const { signer, entries, addressee, kind } = props.submission;
   const { issue, prepare, dossiers } = messagesOf(props);
   return (
@@ -168,9 +173,9 @@ export const Summary = (props: SubmissionProps) => {
           {prepare.list}: {dossiers(entries.length)}
         </summary>
         <ol>
-          {entries.map(({ name, award }) => (
+          {entries.map(({ name, award, nominee }) => (
             <li>
-              {name}
+              {labelLine(name, nominee, props.units)}
               {award && kind === "proposal" && `: ${shortAwardName(award)[usePageContext().language]}`}
             </li>
           ))}

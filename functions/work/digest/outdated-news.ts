@@ -11,17 +11,18 @@ import { findButtonUrl } from "./held-notices.mails.ts";
 
 type NewsDeps = Pick<Deps, "clock" | "nominations" | "publicUrl" | "registry" | "taskSources">;
 
-/** Selects the held emails that were meant for a seat which their recipient has left, or announce a voided grant. */
+/** Selects the held emails that are for a seat which was left, announce a voided grant or ask about an answered entry. */
 export async function selectOutdatedNews(
   deps: NewsDeps,
   viewer: Viewer,
   held: readonly MailRecord[],
 ): Promise<readonly MailRecord[]> {
-  if (held.length === 0 || findDeskSeat(viewer)) return [];
+  if (held.length === 0) return [];
   // A deputy is not in the registry, and never had a seat.
   if (viewer.seats.length === 0) return (await deps.registry.findPerson(viewer.person.id)) ? held : [];
-  const opens = await mapInBatches(held, ({ waiting }) => isCurrent(deps, viewer, waiting));
-  return held.filter((_, index) => !opens[index]);
+  const doubtful = findDeskSeat(viewer) ? held.filter(({ kind }) => kind === "earlier-award-asked") : held;
+  const opens = await mapInBatches(doubtful, ({ waiting }) => isCurrent(deps, viewer, waiting));
+  return doubtful.filter((_, index) => !opens[index]);
 }
 
 async function isCurrent(deps: NewsDeps, viewer: Viewer, mail?: Mail): Promise<boolean> {
@@ -46,13 +47,14 @@ async function isCurrent(deps: NewsDeps, viewer: Viewer, mail?: Mail): Promise<b
   // Data format 8 held notices to reviewers that link a decision's list of awardees.
   const isForReviewers = path === routes.decisionAwardeesSheet(path.split("/")[2] ?? "");
   if (isForReviewers) return findViewerSeat(viewer, ["reviewer"]) !== undefined;
-  return path === routes.earlierAward(id) ? mayOpenEntry(deps, viewer, id) : path !== routes.desk();
+  return path === routes.earlierAward(id) ? isEntryCurrent(deps, viewer, id, mail) : path !== routes.desk();
 }
 
-async function mayOpenEntry({ clock, registry, taskSources }: NewsDeps, viewer: Viewer, id: string): Promise<boolean> {
+async function isEntryCurrent(deps: NewsDeps, viewer: Viewer, id: string, mail?: Mail): Promise<boolean> {
+  const { clock, registry, taskSources } = deps;
   const entry = await taskSources.findEarlierAwardById(id);
   const unit = entry && (await registry.findOrganisation(entry.organisationId));
-  if (!unit) return false;
+  if (!unit || (mail?.kind === "earlier-award-asked" && entry.state !== "waiting")) return false;
   const alliance = await registry.findAllianceByProvince(unit.province, toLocalDate(clock.now()));
   // A unit that ended before a merger keeps its former province, and any reviewer may be of the successor.
   const allianceId = alliance?.id ?? findViewerSeat(viewer, ["reviewer"])?.organisationId;

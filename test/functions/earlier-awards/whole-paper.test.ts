@@ -2,6 +2,7 @@
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { dynamoAwardRegister } from "#functions/adapters/dynamodb/awards/dynamo-award-register.ts";
+import { buildPendingMailRecord } from "#functions/adapters/dynamodb/messaging/mail-outbox.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
 import { checkEarlierAwards } from "#functions/audit/checks/check-entries.rules.ts";
 import { verifyCorrections } from "#functions/audit/verify/verify-corrections.ts";
@@ -12,6 +13,7 @@ import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { loadRegistry } from "#functions/registry/import/load-registry.ts";
 import { downloadProvinceReport } from "#functions/reports/province/download-province-report.ts";
 import { showRegister } from "#functions/tracking/award-register/show-register.ts";
+import { selectOutdatedNews } from "#functions/work/digest/outdated-news.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
 import type { AwardCode } from "#schemas/catalogue/awards.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
@@ -71,6 +73,7 @@ async function recordPaper(names = three, award: AwardCode = "MERIT_PROVINCE") {
   const query = `?alliance=${dossiers[0]!.allianceId}&season=${dossiers[0]!.seasonId}&kind=proposal`;
   const heading = { number: "1", date: "10/10/2022", signer: "Trần Bình", signsAs: "own", addressee: "Tỉnh" };
   const paperId = idOf(await deps.request("lan", query, withIds("listed", heading)));
+  const drawnPage = parsePage(await deps.request("lan", paperId));
   await deps.uploadScan(paperId, "submission-letter");
   await deps.request("lan", paperId, { fields: { how: "scan" } });
   const answerPage = parsePage(await deps.request("lan", paperId));
@@ -85,6 +88,7 @@ async function recordPaper(names = three, award: AwardCode = "MERIT_PROVINCE") {
   return {
     ids,
     paperId,
+    drawnPage,
     answerPage,
     openForm,
     entryIds: lines.map(({ granted }) => granted!.earlierAwardId),
@@ -132,6 +136,29 @@ describe("a correction of a whole paper", () => {
     expect(form.labelled("Nếu sửa số hoặc ngày, sửa cho cả 2 tên")?.hasAttribute("checked")).toBe(true);
     for (const { text } of [form, await readEntry(admin, await paper.send(lan))])
       expect(text).toMatch(/Lê Bảy \(HTX Pô Kô\).*Lê Chín \(HTX Pô Kô\)/u);
+  });
+
+  it("drops the held request to its confirmer once she has answered", async () => {
+    const paper = await recordPaper();
+    for (const [sender, confirmer, number] of [
+      [admin, lan, "641/QĐ"],
+      [lan, admin, "642/QĐ"],
+    ] as const) {
+      const id = await paper.send(sender, { number });
+      const asked = deps.mails.findLast(({ kind }) => kind === "earlier-award-asked")!;
+      const held = [buildPendingMailRecord(asked, deps.clock.now())];
+      expect(await selectOutdatedNews(deps, confirmer, held)).toEqual([]);
+      await act(confirmer, id, "confirm");
+      expect(await selectOutdatedNews(deps, confirmer, held)).toEqual(held);
+    }
+  });
+
+  it("does not repeat an unchanged name on the paper's page", async () => {
+    const paper = await recordPaper();
+    await act(lan, await paper.send(admin), "confirm");
+    const { text } = parsePage(await deps.request("lan", paper.paperId));
+    expect(text).toContain("Đã đính chính");
+    expect(text).not.toContain("danh sách ghi");
   });
 
   it("changes one line if the form lacks the tick", async () => {
@@ -227,6 +254,29 @@ describe("the lines of a paper", () => {
     expect((await recordPaper()).answerPage.labelled("Lê Bảy (HTX Pô Kô)")).toBeDefined();
   });
 
+  it("show each person's unit in the attached list, before and after sending", async () => {
+    const { drawnPage, answerPage } = await recordPaper();
+    for (const { text } of [drawnPage, answerPage])
+      expect(text).toMatch(/Danh sách kèm theo: 3 hồ sơ\s*Lê Ánh \(HTX Pô Kô\)/u);
+  });
+
+  it("tell two people of one name apart on the form that draws the paper", async () => {
+    for (const [index, organisationId] of [unit, "htx-kon-tum"].entries()) {
+      const nominee = { kind: "individual", name: "Lê An", position: "Kế toán", organisationId } as const;
+      await deps.saveAtDispatch({ id: anId("n", index + 1), nominee, award: "MERIT_PROVINCE" });
+    }
+    expect(parsePage(await deps.request("lan", "")).labelled("Lê An (Kế toán, HTX Pô Kô)")).toBeDefined();
+  });
+
+  it("are confirmed together except a duplicate, as the tick says", async () => {
+    const { entryIds } = await recordPaper();
+    const declared = { ...(await deps.earlierAwards.find(entryIds[2]!))!, id: anId("e", 9), version: 0 };
+    await deps.earlierAwards.save({ ...declared, source: undefined, state: "confirmed" });
+    expect((await readEntry(admin, entryIds[0]!)).text).toMatch(/Xác nhận cả 3 [^.]*trừ khen thưởng đã được ghi nhận/u);
+    await act(admin, entryIds[0]!, "confirm", { together: "yes" });
+    expect((await readEntry(admin, entryIds[0]!)).text).toMatch(/Còn 1 tên của văn bản này.*Lê Chín/u);
+  });
+
   it("are counted only if the viewer may confirm them", async () => {
     const { entryIds } = await recordPaper();
     const own = (await deps.earlierAwards.find(entryIds[2]!))!;
@@ -234,6 +284,12 @@ describe("the lines of a paper", () => {
     expect((await readEntry(admin, entryIds[0]!)).text).toMatch(/Xác nhận cả 2 .*1 tên sau cần người khác.*Lê Chín/u);
     await act(admin, entryIds[0]!, "confirm", { together: "yes" });
     expect((await readEntry(admin, entryIds[0]!)).text).toMatch(/Còn 1 tên của văn bản này.*Lê Chín/u);
+  });
+
+  it("send their recorder to the correction, not to a new declaration, if one is refused", async () => {
+    await act(admin, (await recordPaper()).entryIds[0]!, "refuse");
+    const mail = deps.mails.findLast(({ kind }) => kind === "earlier-award-answered");
+    expect(mail?.text.replaceAll(/\s+/gu, " ")).toContain("xin đính chính ở trang của văn bản");
   });
 
   it("are hidden from a unit's officer", async () => {
@@ -253,6 +309,16 @@ describe("a grant that a registry file listed first", () => {
     expect((await deps.earlierAwards.find(entryIds[0]!))?.state).toBe("confirmed");
     for (const awards of await listAwards())
       expect(awards.filter(({ nominee }) => nominee === "Lê Ánh")).toEqual([expect.objectContaining(row)]);
+  });
+
+  it("counts among its season's grants, but is one row of the year's register and of a search", async () => {
+    await loadRegistry(deps, RegistryFile.parse({ pastAwards: [row] }));
+    const { entryIds, paperId } = await recordPaper();
+    await act(admin, entryIds[0]!, "confirm", { together: "yes" });
+    const { province } = (await deps.registry.findOrganisation(unit))!;
+    expect(await deps.awardRegister.countGrants(2022, [province], [paperId])).toBe(3);
+    expect(parsePage(await showRegister(deps, aRequest(lan, "year=2022"))).text.match(/Lê Ánh/gu)).toHaveLength(1);
+    expect((await deps.awardRegister.searchByName("Lê Ánh", undefined)).items).toHaveLength(1);
   });
 
   it("is listed once after its number is corrected to the file's", async () => {

@@ -87,7 +87,7 @@ async function listByYear(
     let after = index === resumed ? cursor : undefined;
     do {
       const page = await table.queryLagging(KeyedRow, { ...query, cursor: after, limit: limit + 1 - found.length });
-      found.push(...page.items);
+      found.push(...page.items.filter(({ row }) => !("isInRegistryFile" in row)));
       after = page.next;
     } while (after !== undefined && found.length <= limit);
   }

@@ -16,7 +16,8 @@ export function buildRegisterKeys(
   unit: Pick<Organisation, "kind" | "province"> | undefined,
 ): Readonly<Record<string, string>> {
   const isEntry = "issuer" in row;
-  if (isEntry && !isListedEntry(row)) return {};
+  // An entry that a registry file's row stands for is not shown, but its season counts it.
+  if (isEntry && !isListedEntry(row) && !row.isInRegistryFile) return {};
   const listedUnder = getRegisterProvince(unit);
   const { name } = awardRowStanding(row);
   return {
@@ -24,7 +25,7 @@ export function buildRegisterKeys(
     holderPK: isEntry ? indexPartitions.holderOfEntries(row.year) : indexPartitions.holderOfAwards(row.year),
     // The first name keeps a corrected row on its page.
     holderSK: `${toProvincePrefix(listedUnder)}${row.award}#${row.organisationId}#${toUnitSortKey(row.nominee)}`,
-    ...((isEntry || !row.decidedHere) && {
+    ...(!(isEntry ? row.isInRegistryFile : row.decidedHere) && {
       duePK: indexPartitions.dueOfAwardee(name),
       dueSK: String(row.year),
     }),

@@ -17,7 +17,7 @@ import { toLocalDate } from "#schemas/values/dates.ts";
 import { uploadReturnQuery } from "../../documents/files.rules.ts";
 import { loadUploadStatus } from "../../documents/pending/pending-uploads.ts";
 import { loadUnsignedBallots } from "../draw/load-bloc-rankings.ts";
-import { submissionSlots, uploadsOfPart } from "../province-submission.rules.ts";
+import { listEmployerIds, submissionSlots, uploadsOfPart } from "../province-submission.rules.ts";
 import type { SenderRequest, SenderSeat } from "../sender.ts";
 import { answerForm, hasSameNumber, listOutcomes, type Outcome } from "./answer-form.rules.ts";
 import { answerMessages } from "./answers.messages.ts";
@@ -42,9 +42,8 @@ export async function followSubmission(
 ): Promise<Reply> {
   const { id, kind, addressee, entries } = submission;
   const path = pagePathname(pageContext);
-  const employerIds = entries.flatMap(({ nominee }) => (nominee?.kind === "individual" ? nominee.organisationId : []));
   const [units, answers, parts, uploadStatus] = await Promise.all([
-    deps.registry.findOrganisations([...new Set(employerIds)]),
+    deps.registry.findOrganisations(listEmployerIds(submission)),
     kind ? deps.submissions.listAnswers(id) : [],
     kind === "proposal" ? deps.submissions.listBundleParts(id) : [],
     loadUploadStatus(

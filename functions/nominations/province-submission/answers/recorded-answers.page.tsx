@@ -41,8 +41,9 @@ export const RecordedAnswers = ({ submission, answers, units, voided }: Props) =
           <ul>
             {corrected.map((line) => (
               <li>
-                <a href={routes.earlierAward(line.granted?.earlierAwardId ?? "")}>{describe(line)}</a> (
-                {messages.printedAs(submission.entries[line.entry]?.name ?? "")})
+                <a href={routes.earlierAward(line.granted?.earlierAwardId ?? "")}>{describe(line)}</a>
+                {line.name !== submission.entries[line.entry]?.name &&
+                  ` (${messages.printedAs(submission.entries[line.entry]?.name ?? "")})`}
                 {isProposal && `. ${cite(line.answer)}`}
                 {submission.certificateSheets && !voided.some(({ id }) => id === line.granted?.earlierAwardId) && (
                   <>

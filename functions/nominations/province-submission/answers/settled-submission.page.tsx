@@ -9,7 +9,6 @@ import { Form, FormField, FormFields } from "#functions/platform/forms/form.page
 import type { StateOf } from "#functions/platform/forms/form.rules.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
-import type { Organisation } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { labelLine } from "#schemas/rules/registry/namesakes.rules.ts";
 import type { BundlePart } from "#schemas/submissions/bundle-part.ts";
@@ -25,8 +24,8 @@ import {
   Files,
   refusalErrors,
   SubmissionLayout,
-  type SubmissionProps,
   Summary,
+  type SummaryProps,
   titleOf,
   Uploads,
 } from "../submission.page.tsx";
@@ -42,13 +41,11 @@ export type AnswerFormProps = {
   readonly uploadForm: PresignedUploadForm;
 };
 
-type Props = SubmissionProps &
+type Props = SummaryProps &
   RemainingProps & {
     readonly uploadStatus: UploadStatus;
     readonly unsignedBallots: UnsignedMinutesProps["unsignedBallots"];
     readonly answers: readonly SubmissionAnswer[];
-    /** The units of the people whom it lists. */
-    readonly units: readonly Organisation[];
     readonly parts: readonly BundlePart[];
     /** The awards of its answers that were refused or withdrawn since. */
     readonly voided: readonly EarlierAward[];
