@@ -13,7 +13,7 @@ export const LetterSection = z.object({
   paragraphs: z.array(longLine),
   table: z
     .object({
-      columns: z.array(z.object({ title: shortLine, share: z.number().positive() })).min(2),
+      columns: z.array(z.object({ title: shortLine, share: z.number().positive() })).min(1),
       rows: z.array(z.array(longLine)).min(1),
     })
     .optional(),

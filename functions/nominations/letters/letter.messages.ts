@@ -61,10 +61,7 @@ export const letterMessages = {
       { title: "Giấy tờ, nội dung", share: 5 },
       { title: "Lý do và việc cần làm", share: 11 },
     ],
-    voteColumns: [
-      { title: "TT", share: 1.5 },
-      { title: "Lý do và việc cần làm", share: 14.5 },
-    ],
+    voteColumns: [{ title: "Lý do và việc cần làm", share: 16 }],
     text: "Nội dung khai trong đề nghị",
     due: (owner: string, due: string) =>
       `Đề nghị ${owner} bổ sung, hoàn thiện và nộp lại hồ sơ trên hệ thống Suy Tôn chậm nhất là hết ${due}. Những nội dung khác của hồ sơ được giữ nguyên; hồ sơ nộp lại sẽ được xem xét tiếp.`,

@@ -81,7 +81,7 @@ export const buildReturnNotice = (facts: ReturnNoticeInput): LetterDocument | un
         ],
         table:
           ofWhole.length > 0
-            ? { columns: [...messages.voteColumns], rows: ofWhole.map((reason, index) => [String(index + 1), reason]) }
+            ? { columns: [...messages.voteColumns], rows: ofWhole.map((reason) => [reason]) }
             : { columns: [...messages.columns], rows: ofParts.map(reasonRow) },
       },
       {

@@ -14,7 +14,7 @@ import { finalResults, findFailedQuorum, describeResult, resultAward } from "./r
 const messages = {
   subject: (title: string) => `Đã có kết quả: ${title}`,
   undecidedSubject: (title: string) => `Phiên đã đóng, chưa có kết quả: ${title}`,
-  intro: "Phiên bỏ phiếu đã đóng và đã kiểm phiếu. Kết quả đã được chuyển tới từng hồ sơ.",
+  intro: "Phiên bỏ phiếu đã đóng và đã kiểm phiếu.",
   openAgain: "Các hồ sơ chưa có kết quả đang chờ ông/bà mở phiên mới.",
   openButton: "Mở phiên mới",
   mayBeInvited: "Khi có phiên mới cho các hồ sơ còn chờ, thành viên sẽ nhận thư mời.",

@@ -222,6 +222,13 @@ describe("a vote that nobody answers", () => {
     expect(results.filter(({ text }) => text.includes("không cần làm gì"))).toEqual([]);
   });
 
+  it("is not said to have sent a result to its dossiers", async () => {
+    await run.advanceTo(closing);
+    const text = deps.mails.find(({ kind }) => kind === "session-announced")?.text.replaceAll(/\s+/gu, " ");
+    expect(text).toContain("đã đóng và đã kiểm phiếu");
+    expect(text).not.toContain("Kết quả đã được chuyển");
+  });
+
   it("is at risk, without an alarm, until a quorum has voted", async () => {
     const atRisk = "Số phiếu đã bỏ chưa đủ";
     await quietCheckAt("2022-10-14T01:00:00.000Z");

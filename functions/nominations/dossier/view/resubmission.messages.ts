@@ -10,7 +10,7 @@ export const resubmissionMessages = defineMessages({
     reply: { unit: "Đơn vị trả lời", writer: "Người lập hồ sơ trả lời thay đơn vị" },
     notAsked: "Không có yêu cầu về phần này",
     unchanged: "Phần này không thay đổi",
-    nothingElse: "Các phần khác của báo cáo và giấy tờ không thay đổi.",
+    nothingElse: "Các mục khác của hồ sơ không thay đổi.",
     fields: {
       nomineeName: "Đã sửa tên",
       position: "Đã sửa chức vụ",
@@ -36,7 +36,7 @@ export const resubmissionMessages = defineMessages({
     reply: { unit: "The unit’s reply", writer: "The writer’s reply for the unit" },
     notAsked: "Nothing was requested here",
     unchanged: "This part did not change",
-    nothingElse: "Nothing else in the report and documents changed.",
+    nothingElse: "No other part of the dossier changed.",
     fields: {
       nomineeName: "Name changed",
       position: "Position changed",

@@ -113,7 +113,10 @@ function compareFiles(before: readonly AcceptedFile[], after: readonly AcceptedF
 
 const listScores = ({ scores = [] }: DossierContent): string =>
   scores
-    .map(({ criterion, self }) => [`${criterion.name}:`, self.points, self.reached, self.evidence].join(" ").trim())
+    .map(
+      ({ criterion, self }) =>
+        `${criterion.name}: ${[self.points ?? "–", self.reached, self.evidence].filter((part) => part !== "").join(" · ")}`,
+    )
     .join("\n");
 
 function compareText(

@@ -18,6 +18,7 @@ import { showCandidateDossier } from "#functions/votes/ballot/show-candidate-dos
 import { manualReminderMail } from "#functions/work/digest/daily-digest.mails.ts";
 import { listWork } from "#functions/work/kinds.rules.ts";
 import type { StageName } from "#schemas/catalogue/stages.ts";
+import { LetterDocument } from "#schemas/documents/letter-document.ts";
 import { buildUploadKey } from "#schemas/files/upload-key.ts";
 import type { Nomination, ReturnReason } from "#schemas/nominations/nomination.ts";
 import type { Season } from "#schemas/registry/registry.ts";
@@ -152,6 +153,8 @@ describe("a vote's reasons", () => {
       "Đơn vị trả lời “Số thành viên <b>đúng</b>.”",
       expect.stringMatching(/^Báo cáo thành tích Đã thay tệp .*da-ky\.pdf$/u),
     ]);
+    // Nothing is known about what differs inside the replaced report.
+    expect(parse(String(body)).querySelector(".changes > p")?.text).toBe("Các mục khác của hồ sơ không thay đổi.");
   });
 
   it("are printed once in a notice that is dated in the province of the cluster's leader", async () => {
@@ -160,13 +163,12 @@ describe("a vote's reasons", () => {
     await printReturnNotice(deps, { viewer: signedInAs("hoa"), params: { id, visit: "2" } });
     const [notice] = draw.mock.calls[0]!;
     expect(notice.parts[0]?.paragraphs.join()).toContain("đã được xem xét ở bước");
-    expect([notice.place, notice.parts[0]?.table?.rows]).toEqual([
-      "Lâm Đồng",
-      [
-        ["1", unsigned],
-        ["2", wrongFigure],
-      ],
-    ]);
+    expect(notice.place).toBe("Lâm Đồng");
+    // The renderer adds the column that numbers the rows.
+    expect(LetterDocument.parse(notice).parts[0]?.table).toMatchObject({
+      columns: [{ title: "Lý do và việc cần làm" }],
+      rows: [[unsigned], [wrongFigure]],
+    });
   });
 });
 
@@ -291,6 +293,15 @@ describe("a resubmitted dossier", () => {
     await deps.answer({ outcome: "advanced" });
     await deps.openNext(openStage, route.indexOf(stage) + 1);
     expect(await isMarked()).toBe(false);
+  });
+
+  it("does not ask its own unit to read the new version", async () => {
+    const deps = await returnAt("council-vote");
+    await deps.resubmit();
+    await deps.openNext(openStage);
+    const { text } = await deps.ask("show");
+    expect(text).toContain("Một lần bỏ phiếu trước đã trả lại hồ sơ này");
+    expect(text).not.toContain("Xin đọc");
   });
 
   it("is promised a vote by the deadline, not a result", async () => {

@@ -2,7 +2,7 @@ import { parse } from "node-html-parser";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { awaitRevision } from "#functions/nomination-steps/await-revision.ts";
 import { openStage } from "#functions/nomination-steps/open-stage.ts";
-import { diffLines } from "#functions/nominations/dossier/view/resubmission.rules.ts";
+import { compareVersions, diffLines } from "#functions/nominations/dossier/view/resubmission.rules.ts";
 import { recordAnswerAndResume } from "#functions/nominations/lifecycle/answer-stage.ts";
 import { applyMove } from "#functions/nominations/lifecycle/apply-move.rules.ts";
 import { toVerdict } from "#functions/nominations/review/review.rules.ts";
@@ -101,5 +101,15 @@ it("pairs a corrected line with its old form although a line was added above it"
   expect(diffLines("A\n- Doanh thu: 3.020 triệu", "Mới\nA\n- Doanh thu: 3.200 triệu")).toEqual([
     { before: "", removed: "", added: "Mới", after: "" },
     { before: "- Doanh thu:", removed: "3.020", added: "3.200", after: "triệu" },
+  ]);
+});
+
+it("keeps a changed score apart from the figure that follows it", () => {
+  const scored = (points: number) => ({
+    fileIds: [],
+    scores: [{ criterion: { name: "Tăng doanh thu" }, self: { points, reached: "7", evidence: "Báo cáo" } }],
+  });
+  expect(compareVersions(scored(19), scored(18), [], [])[0]?.changes).toMatchObject([
+    { edits: [{ before: "Tăng doanh thu:", removed: "19", added: "18", after: "· 7 · Báo cáo" }] },
   ]);
 });
