@@ -47,6 +47,7 @@ export const announceInOrder = async (cast: readonly Ballot[], markers: readonly
             })),
           ),
       },
+      registry: { listSeatsByOrganisation: () => Promise.resolve([]) },
       seating: { listAll: () => Promise.resolve({ mandates: [], successions: [] }) },
       ballotKeys: {
         decryptBallots: (encrypted) =>
