@@ -32,8 +32,11 @@ export function editSeasonCompetence(
       .filter(isAwardCode)
       .filter((code) => getAward(code).conferred === "title" || before.includes(code))
       .map((value) => ({ value, label: getAward(value).name[language] }));
+    const { awards: label, noTitles } = lawMessages[language];
     const definition = defineForm(language, {
-      openToCooperatives: field.optional(field.checkboxes({ label: lawMessages[language].awards, options })),
+      openToCooperatives: field.optional(
+        field.checkboxes({ label, options, ...(options.length === 0 && { hint: noTitles }) }),
+      ),
     });
     const stored = { openToCooperatives: before };
     return serveForm(request, {

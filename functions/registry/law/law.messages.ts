@@ -74,6 +74,7 @@ export const lawMessages = defineMessages({
       "Danh hiệu thuộc thẩm quyền của giám đốc hợp tác xã nhưng đợt này vẫn nhận đề nghị của hợp tác xã. Hồ sơ đã lập vẫn được xét tiếp.",
     season: "Đợt",
     noException: "Không có ngoại lệ",
+    noTitles: "Đợt này không xét danh hiệu nào thuộc thẩm quyền của giám đốc, nên không có gì để chọn.",
     noSeason: "Không có đợt nào đang mở hoặc sắp mở.",
   },
   en: {
@@ -148,6 +149,7 @@ export const lawMessages = defineMessages({
       "Titles that a cooperative’s director grants, but for which the season still accepts its nominations. Nominations already started continue.",
     season: "Season",
     noException: "No exception",
+    noTitles: "This season has no title that a director confers, so there is nothing to choose.",
     noSeason: "No season is open or about to open.",
   },
 });

@@ -37,7 +37,11 @@ export const LawPage = (props: Props) => {
   const toConfirm = listRowsToConfirm(register, day);
   return (
     <Layout title={messages.title} width="board">
-      <PageHead title={messages.title} lead={messages.lead} />
+      <PageHead
+        title={messages.title}
+        caption={<a href={routes.registry()}>{messages.registry}</a>}
+        lead={messages.lead}
+      />
       {isSaved && <Notice kind="done" title={messages.saved} />}
       {touched.length > 0 && (
         <Notice kind="warning" title={messages.touchedTitle}>
@@ -88,9 +92,6 @@ export const LawPage = (props: Props) => {
           empty={messages.noSeason}
         />
       </section>
-      <p class="action">
-        <a href={routes.registry()}>{messages.registry}</a>
-      </p>
     </Layout>
   );
 };

@@ -25,7 +25,7 @@ export const operationMessages = defineMessages({
     provinceLine: "Quản trị viên đổi số này ở trang Thiết lập, mục “Dùng cho một tỉnh”.",
     selfHosted: "Máy chủ của Liên minh, thêm vào trước lệnh khởi động:",
     cloud: "Trên AWS, thêm vào cuối lệnh triển khai:",
-    readme: "Chi tiết ở tệp README của phần mềm, mục “The organisation's own seal”.",
+    readme: "Chi tiết ở mục “Using your own seal” trong hướng dẫn cài đặt trên máy chủ hoặc AWS.",
     back: "Về trang Thiết lập",
   },
   en: {
@@ -51,7 +51,7 @@ export const operationMessages = defineMessages({
     provinceLine: "An administrator changes this number in the settings, under “Serving one province”.",
     selfHosted: "On your own server, put this before the start command:",
     cloud: "On AWS, put this after the deploy command:",
-    readme: "For details, see “The organisation's own seal” in the software’s README.",
+    readme: "For details, see “Using your own seal” in the manual for a server or for AWS.",
     back: "Back to the settings",
   },
 });

@@ -18,7 +18,7 @@ export const OperationPage = ({ isExternal, certificateExpiresAt }: Props) => {
   const usesSampleLine = isSampleHelpLine(pageContext.helpLine);
   return (
     <Layout title={messages.title}>
-      <PageHead title={messages.title} lead={messages.lead} />
+      <PageHead title={messages.title} caption={<a href={routes.registry()}>{messages.back}</a>} lead={messages.lead} />
       <section aria-labelledby="seal">
         <h2 id="seal">{messages.seal}</h2>
         <Notice kind={mock ? "warning" : "done"} title={messages[seal]}>
@@ -52,9 +52,6 @@ export const OperationPage = ({ isExternal, certificateExpiresAt }: Props) => {
         )}
       </section>
       <OperatorSection />
-      <p class="action">
-        <a href={routes.registry()}>{messages.back}</a>
-      </p>
     </Layout>
   );
 };

@@ -33,14 +33,11 @@ export const ChooseProvincePage = ({ form }: { readonly form: FormState }) => {
   return (
     <Layout title={messages.title}>
       <FormProblems form={form} />
-      <PageHead title={messages.title} lead={messages.lead} />
+      <PageHead title={messages.title} caption={<a href={routes.registry()}>{messages.back}</a>} lead={messages.lead} />
       <Form form={form}>
         <FormFields form={form} />
         <Button>{messages.save}</Button>
       </Form>
-      <p class="action">
-        <a href={routes.registry()}>{messages.back}</a>
-      </p>
     </Layout>
   );
 };

@@ -40,6 +40,7 @@ export const SeasonPage = (props: Props) => {
     { href: `${routes.newSeason()}?like=${season.id}`, text: labels.again },
   ];
   const published = { href: `${routes.nominees()}#${season.id}`, text: labels.published };
+  const forecast = view.counts.length > 0 && { href: `${seasonPath(season)}&forecast=yes`, text: messages.late.title };
   const boardOf = (province: string) =>
     isDesk ? `${routes.desk()}?${new URLSearchParams({ province, season: season.id }).toString()}` : undefined;
   const provinces = picture.places.filter(({ province, nominated }) => province !== undefined && nominated > 0);
@@ -47,7 +48,7 @@ export const SeasonPage = (props: Props) => {
     <SeasonLayout
       view={view}
       parent={{ href: `${routes.deskSeason()}?year=${season.year}`, text: messages.title(season.year) }}
-      edits={[...(isDesk ? edits : []), ...(season.daysPublished === undefined ? [] : [published])]}
+      edits={[...(isDesk ? edits : []), season.daysPublished !== undefined && published, forecast]}
       notice={
         notice && (
           <Notice kind="done" title={notices[notice].title}>
@@ -66,11 +67,6 @@ export const SeasonPage = (props: Props) => {
             <ProvinceGrid places={picture.places} unit={findMarkUnit(picture.total.nominated)} hrefOf={boardOf} />
             <ProvinceTable {...picture} />
           </Fold>
-        </div>
-      )}
-      {view.counts.length > 0 && (
-        <div class="acts">
-          <a href={`${seasonPath(season)}&forecast=yes`}>{messages.late.title}</a>
         </div>
       )}
     </SeasonLayout>

@@ -2,6 +2,7 @@ import type { Child } from "hono/jsx";
 import { getSubmissionMessages } from "#functions/nominations/province-submission/submission.messages.ts";
 import { titleOf } from "#functions/nominations/province-submission/submission.page.tsx";
 import { ActionList } from "#functions/platform/components/action-list.tsx";
+import type { ActionLinks } from "#functions/platform/components/actions.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { LinkList } from "#functions/platform/components/link-list.tsx";
 import { MarkDefinitions } from "#functions/platform/components/marks.tsx";
@@ -41,7 +42,7 @@ type Props = {
   readonly view: SeasonView;
   /** The list that the season belongs to. */
   readonly parent: Link;
-  readonly edits: readonly Link[];
+  readonly edits: ActionLinks;
   readonly notice?: Child;
   /** A card between the votes and the season's details. */
   readonly aside?: Child;

@@ -67,7 +67,7 @@ export const traceMessages = defineMessages({
       open: (count: number, open: number): string =>
         count === 0 ? "Chưa có" : `${count} mục, ${open} chưa có trả lời`,
       mails: "Thư về hồ sơ này",
-      mailCount: (count: number, bounced: number) => `${count} thư, ${bounced} không tới nơi`,
+      mailCount: (count: number, bounced: number) => `${count} thư${bounced > 0 ? `, ${bounced} không tới nơi` : ""}`,
     },
   },
   en: {
@@ -132,7 +132,7 @@ export const traceMessages = defineMessages({
       opinions: "Questions and opinions",
       open: (count, open) => (count === 0 ? "None yet" : `${count} in all, ${open} unanswered`),
       mails: "Emails about it",
-      mailCount: (count, bounced) => `${count} in all, ${bounced} not delivered`,
+      mailCount: (count, bounced) => `${count} in all${bounced > 0 ? `, ${bounced} not delivered` : ""}`,
     },
   },
 });

@@ -26,7 +26,8 @@ html:has(.preparation), .preparation { display: block; min-block-size: 0; backgr
 .tour-bar, .tour-hint { --focus: var(--gold-light); background: #2a211d; color: var(--on-deep); font-size: var(--small); }
 .tour-bar .bar, #tools { display: flex; column-gap: 1rem; align-items: center; line-height: 1.2; overflow-wrap: normal; }
 .tour-bar :is(a, .plain) { display: flex; align-items: center; min-block-size: var(--target); text-decoration: none; }
-.tour-bar .bar > :first-child { flex: 1 1 5rem; max-inline-size: max-content; margin-inline-end: auto; font-weight: 600; }
+.tour-bar .bar > :first-child { flex: 1 1 5rem; max-inline-size: max-content; margin-inline-end: auto; font-weight: 600;
+  text-wrap: balance; }
 .tour-bar [href="#tools"], .tour-bar + header .bar > form { display: none; }
 .tour-hint { margin-block: 0 var(--gap); padding: 0.8rem 1rem; border-radius: 0.5rem; }
 .card > .tour-hint { margin-block-start: var(--step); }

@@ -31,7 +31,11 @@ export const SeatLogPage = ({ events, next, end, names }: Props) => {
   const messages = seatLogMessages[language];
   return (
     <Layout title={messages.title}>
-      <PageHead title={messages.title} lead={messages.lead} />
+      <PageHead
+        title={messages.title}
+        caption={findDeskSeat(pageContext.viewer) && <a href={routes.registry()}>{messages.back}</a>}
+        lead={messages.lead}
+      />
       {events.length === 0 ? (
         <p>{messages.none}</p>
       ) : (
@@ -50,11 +54,6 @@ export const SeatLogPage = ({ events, next, end, names }: Props) => {
         }))}
       />
       <PageLinks next={next} />
-      {findDeskSeat(pageContext.viewer) && (
-        <p class="action">
-          <a href={routes.registry()}>{messages.back}</a>
-        </p>
-      )}
       {events.length > 0 && (
         <Fold title={messages.end}>
           <code>{end.chainHead}</code>

@@ -39,7 +39,7 @@ export const sessionActionMessages = defineMessages({
       consequence:
         "Mọi thành viên, và người được họ cử bỏ phiếu thay, đều nhận thư, để không lộ ai đã bỏ phiếu. Thư có đường dẫn mới; đường dẫn cũ vẫn dùng được. Ai mà thư mời chưa tới được gửi lại thư mời, dù đã bỏ phiếu hay chưa.",
       earlier: (times: number, max: number) =>
-        `Đã nhắc ${times} lần; mỗi vòng nhắc nhiều nhất ${max} lần, kể cả thư tự động.`,
+        `${times > 0 ? `Đã nhắc ${times} lần` : "Chưa nhắc lần nào"}; mỗi vòng nhắc nhiều nhất ${max} lần, kể cả thư tự động.`,
       enough: (times: number) => `Đã nhắc đủ ${times} lần, nên không gửi thêm thư nhắc`,
       notOpen: "Chưa đến giờ bỏ phiếu, nên chưa gửi thư nhắc",
       instead: "Nếu cần, xin gọi điện cho các thành viên. Ai mất thư có thể đăng nhập để nhận lại đường dẫn.",
