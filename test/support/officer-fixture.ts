@@ -70,7 +70,7 @@ export const officerFixture = () => {
       listUnfinished: () => Promise.resolve([]),
     },
     // No sweep runs in this fixture.
-    stalls: { findMany: () => Promise.resolve([]) },
+    stalls: { findMany: () => Promise.resolve([]), listAwaitedApprovals: () => Promise.resolve([]) },
     opinionScans: { listByMember: () => Promise.resolve([]), save: () => Promise.resolve() },
     files,
     uploadInbox: uploadInboxInMemory(),

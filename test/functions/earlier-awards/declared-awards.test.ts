@@ -5,6 +5,7 @@ import { addCheckedFile } from "#functions/nominations/documents/files.rules.ts"
 import { listDeclaredAwards } from "#functions/nominations/eligibility/declared-awards.rules.ts";
 import { startNomination } from "#functions/nominations/start/start-nomination.ts";
 import type { ParsedRequest } from "#functions/platform/request.ts";
+import { showCandidateDossier } from "#functions/votes/ballot/show-candidate-dossier.ts";
 import { voteFixture } from "#test/functions/votes/vote-fixture.ts";
 import { anAcceptedFile } from "#test/support/a-nomination.ts";
 import { aBallotRequest, aSignedInRequest } from "#test/support/a-request.ts";
@@ -88,9 +89,12 @@ it("shows on the ballot what a dossier declares and what waits for confirmation"
   await deps.earlierAwards.save({ ...draft, state: "waiting", sent: draft.entered });
   await deps.open(1);
   await deps.steps.invite({ sessionId: anId("s", 1), round: 1, taskToken: "one" });
-  const { text } = parsePage(await deps.ballotRoute(aBallotRequest(deps.ballotToken("an-gia-lai"))));
+  const request = aBallotRequest(deps.ballotToken("an-gia-lai"));
+  expect(parsePage(await deps.ballotRoute(request)).text).toContain("Có khen thưởng tự khai, chưa xác nhận");
+  const { text } = parsePage(await showCandidateDossier(deps, { ...request, params: { id: anId("n", 1) } }));
+  expect(text).toContain("Khen thưởng tự khai, chưa xác nhận");
   expect(text).toContain(
-    "Khen thưởng tự khai, chưa xác nhận: Giấy khen của Sở, 2017; Bằng khen của UBND tỉnh, 2019, 178/QĐ-UBND của UBND tỉnh, ngày 08/05/2020",
+    "Giấy khen của Sở, 2017; Bằng khen của UBND tỉnh, 2019, 178/QĐ-UBND của UBND tỉnh, ngày 08/05/2020",
   );
 });
 

@@ -130,5 +130,19 @@ it("lists and counts in a conference as in a ballot", () =>
     settle: async () => refreshConcerns(deps, await deps.nominations.findMany(ids)),
     first: byBallot,
     second: byConference,
-    meantDifferences: [],
+    meantDifferences: [
+      {
+        reason: "A ballot may agree to only two of three nominees, so half passes. A conference keeps two thirds",
+        applies: ({ input }, { listed, results }) =>
+          listed.length > 2 && ids.some((id, index) => input[index] === 2 && results[0]!.includes(id)),
+        expected: ({ results }, votes) => ({
+          results: [
+            results[0]!
+              .split(" ")
+              .filter((id) => votes[ids.indexOf(id)]! > 2)
+              .join(" "),
+          ],
+        }),
+      },
+    ],
   }));

@@ -100,11 +100,14 @@ describe("a province's submission", () => {
 });
 
 describe("when its owner is gone", () => {
-  it("an ended unit's draft is neither listed nor reminded of", async () => {
+  it("an ended unit's draft is listed with the reason, and not reminded of", async () => {
     await happen({ act: "draft" }, { act: "endUnit" });
     deps.setNow("2022-12-28T03:00:00.000Z");
     await sweepDeadlines(deps);
-    expect([await deps.rows("hoa"), recipientsOf("cần nộp hồ sơ")]).toEqual([[], []]);
+    expect([await deps.rows("hoa"), recipientsOf("cần nộp hồ sơ")]).toEqual([
+      ["Không nộp được, vì đơn vị đã giải thể hoặc sáp nhập: HTX Số 1."],
+      [],
+    ]);
   });
 
   it("a newcomer and a returned dossier go to the desk", async () => {

@@ -131,8 +131,9 @@ describe("a submitted paper dossier", () => {
   it("leads the administrator to appoint a second reviewer if its writer is the only one", async () => {
     await submitFromPaper();
     const hrefs = (await show("admin")).links.map(({ href }) => href);
-    expect(hrefs).toContain("/registry/organisations/lm-kon-tum/people?role=reviewer");
-    expect(hrefs).not.toContain(`/desk/nominations/${id}/reassign`);
+    const remedies = ["/registry/organisations/lm-kon-tum/people?role=reviewer", `/desk/nominations/${id}/reassign`];
+    // The desk could take the review too, but the province's own reviewer comes first.
+    expect([...new Set(hrefs)].filter((href) => remedies.includes(href))).toEqual(remedies);
   });
 
   it("tells the unit's officers that it was entered from paper", async () => {
