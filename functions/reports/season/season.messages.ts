@@ -72,7 +72,7 @@ export const seasonMessages = defineMessages({
       `${awarded} of ${withCount(all, "nomination")} awarded${open > 0 ? `, ${open} open` : ""}.`,
     none: "This year has no season yet.",
     cut: (count) =>
-      `The list of ${count} seasons has several pages. The figures below count only the seasons on this one.`,
+      `The list of ${withCount(count, "season")} has several pages. The figures below count only the seasons on this one.`,
     asOf: (day) => `As of ${day}`,
     phases: { future: "Not yet open", intake: "Intake", awaited: "Awaits an answer", finished: "Finished" },
     open: (count) => `${count} open`,

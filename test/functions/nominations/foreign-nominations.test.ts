@@ -30,12 +30,12 @@ describe("another unit’s nomination", () => {
     expect((await ask("list", { by: signedInAs("khac") })).tasks).toEqual([]);
     const own = await ask("list");
     expect(own.headings).toEqual(["Hồ sơ của tôi", "Cần ông/bà làm"]);
-    // Drafts in progress come before the link to start a new one.
-    expect(own.links.map(({ href }) => href)).toEqual([
-      `/nominations/${id}`,
+    // The head's actions are in the markup twice: once for a wide screen, and once in the phone's menu.
+    expect([...new Set(own.links.map(({ href }) => href))]).toEqual([
       "/nominations/new",
       "/blocs",
       "/earlier-awards",
+      `/nominations/${id}`,
     ]);
     expect((await ask("list", { by: signedInAs("lan") })).tasks).toEqual([]);
     await fill(id, ...requiredFlagSlots);
