@@ -86,7 +86,7 @@ async function followSeasonPage(host: Host, people: readonly string[]): Promise<
   const year = await follow(await desk.open("/"), "Đợt xét");
   const openSeason = async () => {
     await host.settled();
-    return desk.open(year.links.find(({ href }) => href.includes("?season="))?.href ?? "");
+    return desk.open(year.links.find(({ href }) => href.includes("/desk/season?season="))?.href ?? "");
   };
 
   const review = await desk.send(await openSeason(), postsTo("/open"));

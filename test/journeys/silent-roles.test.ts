@@ -39,6 +39,7 @@ const mailsTo = async (address: string, containing: string) =>
     .map(({ subject, text }) => `${subject} ${text}`.replaceAll(/\s+/g, " "))
     .filter((text) => text.includes(containing));
 const count = async (address: string, containing: string) => (await mailsTo(address, containing)).length;
+const isNotice = (text: string) => text.includes("Đã chuyển nơi khác thẩm định");
 const recordOf = async ({ id }: TestNomination) =>
   (await host.items("work")).find(({ PK, SK }) => PK === `NOMINATION#${id}` && SK === "NOMINATION");
 const answer = async (address: string, { name }: TestNomination, fields: Record<string, string>) => {
@@ -103,7 +104,6 @@ describe("roles that stay silent, in order", { shuffle: false }, () => {
     await postForm(`${url}/questions`, { ...question, question: "Còn nợ thuế không?" });
     await host.advanceTime(15 * day);
     const mails = await mailsTo(reviewer, flag.name);
-    const isNotice = (text: string) => text.includes("Đã chuyển nơi khác thẩm định");
     expect(mails.filter((text) => !isNotice(text))).toHaveLength(1 + maxReminders);
     expect(mails.filter(isNotice)).toHaveLength(1);
     expect(await count(office, flag.name)).toBe(2);
@@ -186,7 +186,9 @@ describe("roles that stay silent, in order", { shuffle: false }, () => {
     await host.advanceTime(day);
     await answer(demoUsers.reviewerIn["Kon Tum"], flag, { answer: "approve", score: "92" });
     // The provincial review came to the desk once, and so did the appraisal.
-    expect(await count(secondDesk, flag.name)).toBeLessThanOrEqual(2 + maxReminders);
+    const mails = await mailsTo(secondDesk, flag.name);
+    expect(mails.filter((text) => !isNotice(text)).length).toBeLessThanOrEqual(2 + maxReminders);
+    expect(mails.filter(isNotice)).toHaveLength(1);
   });
 
   it("has reminded the officer and the head before the season closed, and calls it missed", async () => {
