@@ -1,6 +1,7 @@
 // @module-tag full
 
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { deskMessages } from "#functions/desk/board/desk.messages.ts";
 import { startHost } from "#infra/local/host/host.ts";
 import { type BrowserPage, signedInBrowser, type SimulatedBrowser } from "#infra/scenarios/demo/browser.ts";
 import { demoUsers } from "#infra/scenarios/demo/demo-users.ts";
@@ -46,7 +47,7 @@ describe("the way back to a list", () => {
     const filter = { stage: "province-review", province: "Gia Lai" };
     const board = await desk.open(`/desk?${new URLSearchParams(filter).toString()}`);
     const queue = await desk.open(board.links.find(({ href }) => new URL(href).searchParams.has("holder"))!.href);
-    expect(queryOf(findLink(queue, /^\/desk$/u))).toEqual(filter);
+    expect(queryOf(queue.links.find(({ text }) => text === deskMessages.vi.holders.back)!.href)).toEqual(filter);
     const several = await follow(desk, queue, /^\/desk\/several$/u);
     expect(queryOf(findLink(several, /^\/desk$/u))).toMatchObject(filter);
     const after = await desk.send(several, postsTo("/desk/several"), { act: "remind" });
