@@ -1,5 +1,5 @@
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
-import { canReadNomination } from "#functions/platform/pure/permissions.ts";
+import { canReadNomination, findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import { toTask } from "#functions/who-may-act/asked/task.rules.ts";
 import { listWork } from "#functions/work/kinds.rules.ts";
 import type { MailRecord } from "#schemas/messaging/mail.ts";
@@ -102,6 +102,12 @@ const announces = ({ id, kind, about, state }: MailRecord, nomination: Nominatio
     ? id.startsWith(`${kind}-${nomination.decisionId}-`) && id.endsWith(`-${nomination.allianceId}`)
     : ["decided", "grantor-answered"].includes(kind) && about.includes(nomination.id));
 
+/** A successor is told in place of somebody who has left the seat, even if another seat lets her read the dossier. */
+const keepsSeat = (viewer: Viewer, { kind }: MailRecord, { allianceId, ownerId, writing }: Nomination): boolean =>
+  kind === "province-awarded"
+    ? findViewerSeat(viewer, ["reviewer"], allianceId) !== undefined
+    : findViewerSeat(viewer, ["officer"], ownerId) !== undefined || writing?.personId === viewer.person.id;
+
 /** Whoever was emailed an award gets an email when it stops standing. */
 export function checkLostAwards(world: World, changes: readonly Change[], actorId: string | undefined): void {
   for (const { kind, before, after } of changes) {
@@ -115,7 +121,7 @@ export function checkLostAwards(world: World, changes: readonly Change[], actorI
     for (const viewer of listViewers(world)) {
       const isHers = ({ personId }: MailRecord) => personId === viewer.person.id;
       if (exemptIds.includes(viewer.person.id) || !canReadNomination(viewer, after)) continue;
-      if (!announcements.some(isHers) || told.some(isHers)) continue;
+      if (!announcements.some((mail) => isHers(mail) && keepsSeat(viewer, mail, after)) || told.some(isHers)) continue;
       const person = describePerson(world, viewer.person);
       world.fail(
         "the affected are told",
