@@ -14,6 +14,7 @@ import { routes } from "#schemas/routes/routes.ts";
 import { awardStanding } from "#schemas/rules/award-standing.rules.ts";
 import { isBlocked } from "#schemas/rules/blocks.rules.ts";
 import { printedNominee } from "#schemas/rules/decisions/issued-award.rules.ts";
+import { isListedOrganisation } from "#schemas/rules/registry/join-status.rules.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import { formatDateTime } from "#schemas/values/dates.ts";
 import type { SessionSummary } from "#schemas/votes/session.ts";
@@ -74,7 +75,7 @@ export const ListNominationsPage = (props: Props) => {
             isPrimary: mine.toDo.length === 0,
           },
           waiting && { href: routes.submissions(), text: submissionFactMessages[language].open },
-          props.ownOrganisations.some(({ kind }) => kind !== "unit" && kind !== "national-alliance") && {
+          props.ownOrganisations.some(mayHaveBloc) && {
             href: routes.blocs(),
             text: messages.bloc,
           },
@@ -198,3 +199,7 @@ const toTask = (nomination: Nomination, { seasons, organisations, votes, now, by
         }),
   };
 };
+
+/** An applicant is in no bloc, and keeps its former province after a merger. */
+const mayHaveBloc = (unit: Organisation): boolean =>
+  unit.kind !== "unit" && unit.kind !== "national-alliance" && isListedOrganisation(unit);

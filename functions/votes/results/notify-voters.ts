@@ -1,4 +1,5 @@
 import type { Deps } from "#functions/ports/deps.ts";
+import type { Person } from "#schemas/registry/registry.ts";
 import { withCurrentHolders } from "#schemas/rules/votes/current-voters.rules.ts";
 import { roundVoters } from "#schemas/rules/votes/rounds.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
@@ -35,27 +36,26 @@ export const notifyCancellation = async (
   await deps.links.revoke(session.id, "cancelled", { purpose: "ballot" });
   const { round } = session;
   const voters = [...roundVoters(session, round), ...roundVoters(withCurrentHolders(session), round)];
+  const opener = await loadActingOpener(deps, session);
   const recipients = [
     ...(await loadSeatedMembers(deps, session, voters)),
-    ...(await loadOpenerAndOverseers(deps, session)),
+    ...[...(opener ? [opener] : []), ...(await loadOverseers(deps, session))].map(toRecipient),
   ];
-  await mailer.send(...recipients.map((to) => buildSessionCancelledMail(session, to, publicUrl)));
+  await mailer.send(
+    ...recipients.map((to) => buildSessionCancelledMail(session, to, publicUrl, to.personId === opener?.id)),
+  );
   const { taskToken, ...withoutToken } = session;
   if (taskToken !== undefined) await deps.sessions.save(withoutToken);
 };
 
-const loadOpenerAndOverseers = async (
+const toRecipient = ({ id, name, email }: Person): SessionMailRecipient => ({ personId: id, name, email });
+
+const loadOverseers = async (
   { registry, clock }: Pick<Deps, "clock" | "registry">,
   session: Session,
-): Promise<SessionMailRecipient[]> => {
-  const opener = await loadActingOpener({ clock, registry }, session);
+): Promise<Person[]> => {
   const seat = await loadOverseerSeat({ registry }, session);
-  const desk = await registry.listSeatHolders(seat, toLocalDate(clock.now()));
-  return [...(opener ? [opener] : []), ...desk.map(({ person }) => person)].map(({ id, name, email }) => ({
-    personId: id,
-    name,
-    email,
-  }));
+  return (await registry.listSeatHolders(seat, toLocalDate(clock.now()))).map(({ person }) => person);
 };
 
 const notifyOpener = async (
@@ -64,8 +64,7 @@ const notifyOpener = async (
 ): Promise<string | undefined> => {
   const opener = await loadActingOpener({ clock, registry }, session);
   if (!opener) return undefined;
-  const to = { personId: opener.id, name: opener.name, email: opener.email };
-  await mailer.send(buildOpenerResultMail(session, to, publicUrl));
+  await mailer.send(buildOpenerResultMail(session, toRecipient(opener), publicUrl));
   return opener.id;
 };
 

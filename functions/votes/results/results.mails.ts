@@ -47,24 +47,22 @@ const formatSubject = (session: Session): string =>
 const needsNewSession = (session: Session): boolean =>
   finalResults(session).some(({ outcome, why }) => outcome === "waiting" && why !== "frozen");
 
-/** The desk may open a cluster's vote only while its leader is late, so the leader is asked whoever opened this one. */
-function isOrganiser(session: Session, { personId }: SessionMailRecipient): boolean {
-  const { leader, allianceId, openedBy } = session;
-  if (!leader || allianceId !== undefined) return personId === openedBy;
+/**
+ * Whether the recipient is asked to open the next session. In a national cluster that is always the leader, because
+ * the desk may open its vote only while the leader is late. Elsewhere it is an opener who may still manage the session.
+ */
+function isOrganiser(session: Session, { personId }: SessionMailRecipient, isActingOpener: boolean): boolean {
+  const { leader, allianceId } = session;
+  if (!leader || allianceId !== undefined) return isActingOpener;
   const { electorate } = withCurrentHolders(session);
   return electorate.some((voter) => voter.personId === personId && voter.organisationId === leader.organisationId);
 }
 
 /** An email has one link, so the organiser's leads to the new session in place of the `usual` one. */
-function newSessionBlocks(
-  session: Session,
-  to: SessionMailRecipient,
-  publicUrl: string,
-  usual: MailBlock[],
-): MailBlock[] {
+function newSessionBlocks(session: Session, isAsked: boolean, publicUrl: string, usual: MailBlock[]): MailBlock[] {
   const isNeeded = session.state === "cancelled" || needsNewSession(session);
   if (!isNeeded) return usual;
-  if (!isOrganiser(session, to)) return [paragraph(messages.mayBeInvited), ...usual];
+  if (!isAsked) return [paragraph(messages.mayBeInvited), ...usual];
   const { seasonId, body, clusterId } = session;
   const query = new URLSearchParams({ season: seasonId, body, ...(clusterId !== undefined && { cluster: clusterId }) });
   const url = `${publicUrl}${routes.newSession()}?${query.toString()}`;
@@ -73,6 +71,7 @@ function newSessionBlocks(
 
 /** Builds the result email for the person who opened the session. */
 export function buildOpenerResultMail(session: Session, to: SessionMailRecipient, publicUrl: string): Mail {
+  const isAsked = isOrganiser(session, to, true);
   const hasWinners = session.body === "council" && finalResults(session).some(({ outcome }) => outcome === "chosen");
   const mail = buildSessionMail(
     session,
@@ -84,14 +83,14 @@ export function buildOpenerResultMail(session: Session, to: SessionMailRecipient
       paragraph(messages.intro),
       sessionFactsBlock(session),
       buildResultList(session),
-      ...newSessionBlocks(session, to, publicUrl, [
+      ...newSessionBlocks(session, isAsked, publicUrl, [
         { kind: "button", label: messages.button, url: `${publicUrl}${routes.session(session.id)}` },
       ]),
       paragraph(messages.next),
       ...(hasWinners ? [paragraph(messages.afterCouncil)] : []),
     ],
   );
-  return holdUnlessAsked(mail, session, to);
+  return holdUnlessAsked(mail, session, isAsked);
 }
 
 /**
@@ -104,6 +103,7 @@ export const buildVoterResultMail = (
   publicUrl: string,
   hasLiveLink: boolean,
 ): Mail => {
+  const isAsked = isOrganiser(session, to, false);
   const linksExpireAt = addSeconds(session.closesAt, sessionRules.linkDaysAfterClosing * 86_400);
   const url = `${publicUrl}${routes.receipts()}?session=${session.id}`;
   const mail = buildSessionMail(
@@ -116,14 +116,14 @@ export const buildVoterResultMail = (
       paragraph(messages.voterIntro),
       sessionFactsBlock(session),
       buildResultList(session),
-      ...newSessionBlocks(session, to, publicUrl, [
+      ...newSessionBlocks(session, isAsked, publicUrl, [
         paragraph(messages.check),
         { kind: "button", label: messages.checkButton, url },
       ]),
       ...(hasLiveLink ? [paragraph(messages.linkValidity(formatLongDate(toLocalDate(linksExpireAt), "vi")))] : []),
     ],
   );
-  return holdUnlessAsked(mail, session, to);
+  return holdUnlessAsked(mail, session, isAsked);
 };
 
 /** The totals per award, and the first of those who were not chosen. Without a quorum, only that. */
@@ -141,10 +141,8 @@ function summariseResults(session: Session): [totals: string[], names: string[]]
 }
 
 /** A long digest would drop the request for a new session. */
-const holdUnlessAsked = (mail: Mail, session: Session, to: SessionMailRecipient): Mail =>
-  needsNewSession(session) && isOrganiser(session, to)
-    ? mail
-    : { ...mail, mayWait: true, summary: formatSummary(session) };
+const holdUnlessAsked = (mail: Mail, session: Session, isAsked: boolean): Mail =>
+  needsNewSession(session) && isAsked ? mail : { ...mail, mayWait: true, summary: formatSummary(session) };
 
 const formatSummary = (session: Session): string =>
   summariseResults(session)
@@ -169,7 +167,13 @@ const buildResultList = (session: Session): MailBlock => ({
 });
 
 /** Builds the email that notifies a voter or the desk of a cancelled session. */
-export const buildSessionCancelledMail = (session: Session, to: SessionMailRecipient, publicUrl: string): Mail => {
+export const buildSessionCancelledMail = (
+  session: Session,
+  to: SessionMailRecipient,
+  publicUrl: string,
+  isActingOpener: boolean,
+): Mail => {
+  const isAsked = isOrganiser(session, to, isActingOpener);
   const { subject, intro, reason, secrecyNote, see } = messages.cancelled;
   return buildSessionMail(
     session,
@@ -181,7 +185,7 @@ export const buildSessionCancelledMail = (session: Session, to: SessionMailRecip
       paragraph(intro),
       sessionFactsBlock(session, [{ label: reason, value: session.cancelled?.reason ?? "" }]),
       paragraph(secrecyNote),
-      ...newSessionBlocks(session, to, publicUrl, [
+      ...newSessionBlocks(session, isAsked, publicUrl, [
         { kind: "button", label: see, url: `${publicUrl}${routes.session(session.id)}` },
       ]),
     ],

@@ -1,0 +1,35 @@
+import { expect, it } from "vitest";
+import {
+  buildOpenerResultMail,
+  buildSessionCancelledMail,
+  buildVoterResultMail,
+} from "#functions/votes/results/results.mails.ts";
+import type { Mail } from "#schemas/messaging/mail.ts";
+import { aCandidate, aSession } from "#test/support/a-session.ts";
+
+const publicUrl = "https://suyton.example";
+const candidates = [aCandidate(1)];
+const uncounted = { agree: 0, disagree: 0, returned: 0, abstain: 0, reasons: [], outcome: "undecided" };
+const round = { round: 1, quorate: false, present: 1, mayVote: 5, quorum: 4 };
+const inquorate = {
+  ...aSession({}, { candidates }),
+  body: "cluster",
+  allianceId: "lm-kon-tum",
+  clusterId: "khoi-1",
+  results: [{ ...round, candidates: candidates.map((one) => ({ ...one, ...uncounted })) }],
+} as ReturnType<typeof aSession>;
+const opener = { personId: inquorate.openedBy, name: "Lê Thị Hoa", email: "hoa@mau.example" };
+const asksForSession = (mail: Mail) => JSON.stringify(mail).includes("/sessions/new?");
+
+it("asks a bloc's opener for a new session after a missed quorum", () => {
+  expect(asksForSession(buildOpenerResultMail(inquorate, opener, publicUrl))).toBe(true);
+});
+
+it("does not ask an opener who has lost her seat, and so is told only as a voter", () => {
+  expect(asksForSession(buildVoterResultMail(inquorate, opener, publicUrl, false))).toBe(false);
+});
+
+it.each([true, false])("asks a cancelled session's opener only if she may still manage it: %s", (isActingOpener) => {
+  const cancelled = { ...inquorate, state: "cancelled" } as const;
+  expect(asksForSession(buildSessionCancelledMail(cancelled, opener, publicUrl, isActingOpener))).toBe(isActingOpener);
+});
