@@ -73,7 +73,7 @@ const inspect = async ({ bytes, declaredType, limits }: UploadedFile): Promise<F
 const detectAllowedType = (content: Buffer, declaredType: string): FileType => {
   const declared = parseDeclaredType(declaredType);
   const sniffed = sniffContent(content);
-  // Whoever sent an allowed type is not helped by being told to send one.
+  // If the declared type is allowed, advice to send an allowed type would mislead.
   if (!sniffed) throw new InvalidFile(isAllowedType(declared) ? "damaged" : "unknown-type");
   if ("unsupported" in sniffed) throw buildUnsupportedRefusal(content, sniffed.unsupported, declared);
   return sniffed.kind;

@@ -107,7 +107,7 @@ type Correctable = {
   readonly old: EarlierAward | undefined;
 };
 
-/** Whoever may record a paper's answers corrects anything. A line's confirmer corrects only its number and date. */
+/** A paper's recorder may correct any field. A line's confirmer may correct only its number and date. */
 async function findRight(
   deps: Pick<Deps, "clock" | "registry">,
   viewer: Judge,

@@ -5,7 +5,10 @@ import { isWorkingHour } from "#schemas/values/working-days.ts";
 import { seatKey } from "#schemas/work/obligation.ts";
 import type { SweepSteps } from "../sweep-steps.ts";
 
-/** Asks whoever lacks a link. No request marks a term that begins overnight or comes from a registry file. */
+/**
+ * Emails the waiting requests to chairmen and stand-ins who have no link. A term that begins overnight or comes from a
+ * registry file has no form submission that would send them.
+ */
 export async function askHolders(deps: NotifyNewHolderDeps, { attempt, isOutOfTime }: SweepSteps): Promise<void> {
   const { clock, registry } = deps;
   if (!isWorkingHour(clock.now())) return;

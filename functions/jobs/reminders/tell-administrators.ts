@@ -18,8 +18,8 @@ type TellDeps = Pick<Deps, "clock" | "hasher" | "mailer" | "mailRecords" | "publ
 const maxNamedDossiers = 3;
 
 /**
- * Queues one notice for each kind and seat of the stalls that nobody else would remove. Whoever has had
- * today's digest waits for tomorrow's, so that no notice grows stale overnight. Idempotent.
+ * Queues one notice for each kind and seat of the stalls that need an administrator. An administrator who has had
+ * today's digest is skipped until tomorrow, so that no notice grows stale overnight. Idempotent.
  */
 export async function tellAdministrators(deps: TellDeps, found: readonly FoundStall[]): Promise<void> {
   const { clock, mailRecords, registry } = deps;

@@ -38,7 +38,7 @@ type RemedyFacts = {
   readonly seat: Seat | undefined;
   /** Absent if the stall is that of all that a seat holds. */
   readonly wait?: DossierWait;
-  /** The desk's own next step, or the reminder to whoever must take it. */
+  /** The desk's own next step, or the reminder to the person who must take it. */
   readonly steps?: readonly Remedy[];
   /** The ways to give the work to somebody else. */
   readonly handOvers?: readonly Remedy[];

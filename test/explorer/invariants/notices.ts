@@ -11,7 +11,7 @@ import { currentRoles, describePerson, seatHolders } from "../world/directory.ts
 import type { Change } from "../world/records.ts";
 import type { World } from "../world/world.ts";
 
-/** Only today's seats count, so whoever has left is exempt. */
+/** Only today's seats count, so a person who has left is exempt. */
 function listViewers(world: World): Viewer[] {
   const seats = Map.groupBy(currentRoles(world), ({ personId }) => personId);
   return seatHolders(world).map((person) => ({ person, seats: seats.get(person.id) ?? [] }));
@@ -32,7 +32,7 @@ function readDossiers({ records }: World): Map<string, DossierRecord> {
   );
 }
 
-/** The step's person, and whoever the dossier's new events name, because an emailed link has no signed-in person. */
+/** The step's person, and the actors of the dossier's new events, because an emailed link has no signed-in person. */
 const listActorIds = (changes: readonly Change[], id: string, actorId: string | undefined) => [
   actorId,
   ...changes.flatMap(({ kind, after }) =>
@@ -59,7 +59,7 @@ function endsSilently(before: DossierRecord, { nomination, stage }: DossierRecor
   return hasMovedOn || isBlocked(nomination) || isMerged || isPostponed;
 }
 
-/** Returns a check that whoever loses a draft, a returned dossier or a review by another's act has an email about it. */
+/** Returns a check that a person is emailed when another's act takes away their draft, returned dossier or review. */
 export function watchLostTasks(world: World) {
   let known = new Map<string, DossierRecord>();
   return (changes: readonly Change[], actorId: string | undefined): void => {
@@ -108,7 +108,7 @@ const keepsSeat = (viewer: Viewer, { kind }: MailRecord, { allianceId, ownerId, 
     ? findViewerSeat(viewer, ["reviewer"], allianceId) !== undefined
     : findViewerSeat(viewer, ["officer"], ownerId) !== undefined || writing?.personId === viewer.person.id;
 
-/** Whoever was emailed an award gets an email when it stops standing. */
+/** Checks that everyone who was emailed an award gets an email when it stops standing. */
 export function checkLostAwards(world: World, changes: readonly Change[], actorId: string | undefined): void {
   for (const { kind, before, after } of changes) {
     if (kind !== "nomination" || !before || awardStanding(before).state !== "held") continue;

@@ -283,7 +283,7 @@ describe("the pages of an amended decision", () => {
       );
   });
 
-  it("are linked from the emails of whoever acts next", async () => {
+  it("are linked from the emails of the people who act next", async () => {
     const toDesk = deps.mails.find(({ id }) => id === `decided-${revoking.id}-desk`);
     expect(toDesk?.text).toContain("Xin liên hệ với từng đơn vị");
     expect(toDesk?.text).toContain(`/decisions/${revoking.id}`);
