@@ -9,10 +9,11 @@ import { aCandidate, aSession } from "#test/support/a-session.ts";
 
 const publicUrl = "https://suyton.example";
 const candidates = [aCandidate(1)];
-const uncounted = { agree: 0, disagree: 0, returned: 0, abstain: 0, reasons: [], outcome: "undecided" };
+const uncounted = { agree: 0, disagree: 0, returned: 0, abstain: 0, reasons: [], outcome: "waiting" };
 const round = { round: 1, quorate: false, present: 1, mayVote: 5, quorum: 4 };
 const inquorate = {
   ...aSession({}, { candidates }),
+  state: "announced",
   body: "cluster",
   allianceId: "lm-kon-tum",
   clusterId: "khoi-1",
