@@ -1,7 +1,9 @@
 import { offersAward } from "#functions/nominations/eligibility/eligibility.rules.ts";
 import { listAllPages } from "#functions/platform/pure/list-all-pages.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
+import { findWriterSeat } from "#functions/platform/pure/permissions.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { loadPeopleWho } from "#functions/who-may-act/load-people-who.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { Season } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
@@ -16,7 +18,7 @@ export const listDrafts = ({ nominations }: Pick<Deps, "nominations">, season: S
 const listOfficers = ({ clock, registry }: DraftDeps, organisationId: string) =>
   registry.listSeatHolders({ role: "officer", organisationId }, toLocalDate(clock.now()));
 
-/** Tells the reviewers and the officers with drafts, once each. Idempotent. */
+/** Tells the reviewers and the authors of drafts, once each. Idempotent. */
 export async function announceLastDay(deps: DraftDeps, season: Season, authorId: string): Promise<void> {
   const now = deps.clock.now();
   const drafts = (await listDrafts(deps, season)).filter(({ award }) => offersAward(season, award));
@@ -25,7 +27,10 @@ export async function announceLastDay(deps: DraftDeps, season: Season, authorId:
   const reviewers = (await deps.registry.listHoldersByRole("reviewer", toLocalDate(now))).filter(
     ({ role }) => (season.allianceId ?? role.organisationId) === role.organisationId,
   );
-  const people = new Map([...reviewers, ...officers.flat()].map(({ person }) => [person.id, person]));
+  const writerIds = drafts.flatMap(({ writing }) => writing?.personId ?? []);
+  const writers = await loadPeopleWho(deps, writerIds, (one) => drafts.some((draft) => findWriterSeat(one, draft)));
+  const holders = [...reviewers, ...officers.flat()].map(({ person }) => person);
+  const people = new Map([...holders, ...writers].map((person) => [person.id, person]));
   people.delete(authorId);
   const id = `last-day-${deps.hasher(`${season.id} ${season.closes} ${season.rescheduledAt}`).slice(0, 16)}`;
   const mails = [...people.values()].map((to) => ({

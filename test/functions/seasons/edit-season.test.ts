@@ -202,6 +202,12 @@ describe("a new last day", () => {
     expect(deps.mails[0]?.subject).toContain("15/01/2023");
   });
 
+  it("reaches the administrator who types a draft for a unit", async () => {
+    await saveDraft(1, { writing: { personId: "admin", checked: {} } });
+    await edit({ closes: "20/12/2022" });
+    expect(told()).toContain("admin");
+  });
+
   it("of a province's season reaches no other province, and needs no reason", async () => {
     await addProvincialSeason();
     await saveDraft(1, { seasonId: provincial.id, award: "MERIT_PROVINCE" });
