@@ -1,5 +1,9 @@
 import * as providers from "#functions/adapters/providers.ts";
-import { buildMailsForOfficers, buildMailsForHolders } from "#functions/nominations/dossier/recipients.ts";
+import {
+  buildMailsForOfficers,
+  buildMailsForHolders,
+  buildWithdrawalNotices,
+} from "#functions/nominations/dossier/recipients.ts";
 import { saveMove } from "#functions/nominations/lifecycle/save-nomination.ts";
 import { discardedListReason } from "#functions/nominations/people-list/people-list.rules.ts";
 import { nominationEndedMail, awardRefusalNoticeMail } from "#functions/nominations/stages/stages.mails.ts";
@@ -53,9 +57,12 @@ async function buildEndingMails(
 ): Promise<Mail[]> {
   // The alliance's own decision is also the answer, which has its own email.
   if (nomination.provinceSubmission?.kind === "decision") return [];
-  // A discarded list sends one notice for all its rows.
-  if (ending === "withdrawn" && nomination.endingReason === discardedListReason) return [];
+  const stage = ending === "withdrawn" && (await deps.nominations.findStage(nomination.id, nomination.visit));
+  const notices = stage ? await buildWithdrawalNotices(deps, nomination, stage) : [];
+  // A discarded list sends its officers one email for all its rows.
+  if (ending === "withdrawn" && nomination.endingReason === discardedListReason) return notices;
   const mails = await buildMailsForOfficers(deps, nomination, (facts) => nominationEndedMail(facts, ending, reason));
+  if (ending === "withdrawn") return [...mails, ...notices];
   if (ending === "rejected" && (await wasRefusedLate(deps, nomination)))
     return [...mails, ...(await buildAwardRefusalNotices(deps, nomination, reason))];
   // A province runs its blocs' votes itself, and hears of its awardees once per decision.

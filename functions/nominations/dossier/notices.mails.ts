@@ -26,6 +26,9 @@ const linkDossier = ({ nomination: { id }, publicUrl }: Context) => ({
   button: { label: "Xem hồ sơ", url: publicUrl + routes.nomination(id) },
 });
 
+/** Another province's reviewer may no longer open the dossier. */
+const linkHome = (publicUrl: string) => ({ label: "Xem việc của tôi", url: publicUrl + routes.home() });
+
 /** It is sent at once, because the former writer may be typing. */
 export const takenOverMail = (context: Context, act: Act): Mail =>
   buildNoticeMail(context.to, {
@@ -64,7 +67,18 @@ export function reviewMovedMail({ nomination, to, publicUrl }: Context, act: Act
     id: `moved-${listId ?? id}-${toLocalDate(act.at)}-${visit}-${wait?.extensions?.length ?? 0}`,
     subject: `Đã chuyển nơi khác thẩm định: ${name}, nay ở ${act.name}`,
     summary: `${formatTime(act)}, hồ sơ đề nghị ${awardName(nomination)} được chuyển đi, nên không còn chờ ý kiến của ông/bà.${formatReason(act)}`,
-    // Another province's reviewer may no longer open the dossier.
-    button: { label: "Xem việc của tôi", url: publicUrl + routes.home() },
+    button: linkHome(publicUrl),
+  });
+}
+
+/** `listId` is given if a whole people list was discarded, which gets one notice. */
+export function dossierWithdrawnMail({ nomination, to, publicUrl }: Context, listId: string | undefined): Mail {
+  const { id, nominee, since } = nomination;
+  const name = listId === undefined ? nominee.name : `hồ sơ trong danh sách có ${nominee.name}`;
+  return buildNoticeMail(to, {
+    id: `withdrawn-notice-${listId ?? id}`,
+    subject: `Hồ sơ đã nộp nay được rút: ${name}`,
+    summary: `Lúc ${formatDateTime(since, "vi")}, hồ sơ đề nghị ${awardName(nomination)} được rút và đã kết thúc. Ông/bà không cần làm gì với hồ sơ đã rút.`,
+    button: linkHome(publicUrl),
   });
 }

@@ -9,7 +9,7 @@ import type { Seat } from "#schemas/registry/registry.ts";
 import { isOfficeDossier } from "#schemas/rules/provincial.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { administratorSeat, deskSeat } from "#schemas/work/obligation.ts";
-import { submittedListId } from "../people-list/people-list.rules.ts";
+import { discardedListReason, submittedListId } from "../people-list/people-list.rules.ts";
 import type { applyReassignment } from "../stages/reassignment.rules.ts";
 import {
   allReviewersRecusedMail,
@@ -18,7 +18,7 @@ import {
   submittedMail,
   type NominationMailContext,
 } from "./nomination.mails.ts";
-import { reviewMovedMail } from "./notices.mails.ts";
+import { dossierWithdrawnMail, reviewMovedMail } from "./notices.mails.ts";
 
 /*
  * The functions in this file only build emails. A workflow step, which is retried until it
@@ -108,6 +108,24 @@ export async function buildMovedReviewNotices(
   const act = { name, at, reason: "reason" in facts ? facts.reason : undefined };
   const mails = await buildMailsForHolders(deps, holder, after, (context) => reviewMovedMail(context, act));
   return mails.filter(({ to }) => !untold.has(to.personId));
+}
+
+/** Builds a notice for those who held a withdrawn dossier's review, or could have taken over its revision. */
+export async function buildWithdrawalNotices(
+  deps: RecipientDeps,
+  nomination: Nomination,
+  { kind, holder, answeredBy, recused = [] }: StageRecord,
+): Promise<Mail[]> {
+  const { endingReason, listId, writing } = nomination;
+  const isListDiscarded = endingReason === discardedListReason;
+  // Only a duplicate has another reason. A vote and a decision show a withdrawal on their own pages.
+  if ((endingReason && !isListDiscarded) || (kind !== "review" && kind !== "revision")) return [];
+  const buildMail: BuildMail = (context) => dossierWithdrawnMail(context, isListDiscarded ? listId : undefined);
+  const mails = await (kind === "review"
+    ? buildMailsForHolders(deps, holder, nomination, buildMail)
+    : buildMailsForNextWriters(deps, nomination, buildMail));
+  const untold = [answeredBy?.kind === "person" && answeredBy.personId, writing?.personId, ...recused];
+  return mails.filter(({ to }) => !untold.includes(to.personId));
 }
 
 /** Builds an email about a nomination for each member of the appraisal desk. */

@@ -1,3 +1,4 @@
+import { discardedListReason } from "#functions/nominations/people-list/people-list.rules.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { canReadNomination, findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import { toTask } from "#functions/who-may-act/asked/task.rules.ts";
@@ -43,10 +44,11 @@ const listActorIds = (changes: readonly Change[], id: string, actorId: string | 
 const listNewMails = (changes: readonly Change[]): MailRecord[] =>
   changes.flatMap(({ kind, before, after }) => (kind === "mail" && !before ? [after] : []));
 
-/** Whether a dossier's task may end without a notice. A discarded draft has not moved on. */
+/** Whether a dossier's task may end without a notice. A withdrawn dossier has not moved on, but a duplicate has. */
 function endsSilently(before: DossierRecord, { nomination, stage }: DossierRecord, changes: readonly Change[]) {
   const { state, visit, due } = before.nomination;
-  if (state === "draft" && nomination.ending === "withdrawn") return false;
+  const isDuplicate = state !== "draft" && ![undefined, discardedListReason].includes(nomination.endingReason);
+  if (nomination.ending === "withdrawn" && !isDuplicate) return false;
   const hasMovedOn = nomination.state !== state || nomination.visit !== visit || stage?.answer !== undefined;
   const isMerged =
     nomination.allianceId !== before.nomination.allianceId ||

@@ -5,7 +5,10 @@ import { dynamoMailRecords } from "#functions/adapters/dynamodb/messaging/dynamo
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
 import { reassignReview } from "#functions/desk/actions/reassign-review.ts";
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
+import { closeNomination } from "#functions/nomination-steps/close-nomination.ts";
 import { askToConfirm } from "#functions/nominations/achievement-report/assisted-writing/ask-to-confirm.ts";
+import { discardRow } from "#functions/nominations/people-list/discard-row.ts";
+import { withdrawDossier } from "#functions/withdrawals/withdraw-dossier.ts";
 import { withdrawNomination } from "#functions/withdrawals/withdraw-nomination.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
@@ -15,6 +18,7 @@ import { nominationDeadline } from "#schemas/rules/deadline.rules.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
 import { deskSeat } from "#schemas/work/obligation.ts";
 import { aProvincialSeason } from "#test/support/a-provincial-season.ts";
+import { anId } from "#test/support/a-session.ts";
 import { parsePage } from "#test/support/page-reader.ts";
 import { admin, lan, mai, paperOffice } from "#test/support/paper-office.ts";
 import { withoutWrites } from "#test/support/refusals.ts";
@@ -136,6 +140,54 @@ describe("a review that moves", () => {
     await sweepDeadlines(office.deps);
     const held = await dynamoMailRecords(dynamoWorkTable(localConfig.tables.work)).listHeldForDailyDigest("lan");
     expect(held).toMatchObject([{ kind: "notice", subject: expect.stringContaining("nay ở Ban Tổ chức cán bộ") }]);
+  });
+});
+
+describe("a submitted dossier that is withdrawn", () => {
+  const close = (number = 1) =>
+    closeNomination(office.deps, { nominationId: anId("n", number), outcome: { outcome: "withdrawn" } });
+  const withdraw = async (actor = hoa, number = 1, reason?: string) => {
+    await withdrawDossier(office.deps, anId("n", number), actor.seats[0]!, reason);
+    await close(number);
+  };
+
+  it("is announced once to those who held its review, however often the step runs", async () => {
+    await office.deps.nominate(2);
+    await withdraw(hoa, 2);
+    await close(2);
+    expect(listReaders()).toEqual(["lan", "mai"]);
+    expect(listMails()[0]).toMatchObject({
+      mayWait: true,
+      subject: expect.stringContaining("Hồ sơ đã nộp nay được rút: "),
+    });
+  });
+
+  it("is not announced to its writer, who gets the authors' email", async () => {
+    await submitAs();
+    await withdraw(lan);
+    expect(listReaders()).toEqual(["mai"]);
+  });
+
+  it("is announced to the reviewers who may take over its revision", async () => {
+    await submitAs();
+    await office.giveBack(mai);
+    await withdraw(lan);
+    expect(listReaders()).toEqual(["mai"]);
+  });
+
+  it("causes one notice for a discarded list", async () => {
+    for (const number of [2, 3]) {
+      await office.deps.nominate(number, { listId: "l-0000000000000001" });
+      await discardRow(office.deps, anId("n", number), hoa.seats[0]!);
+      await close(number);
+    }
+    expect(listReaders()).toEqual(["lan", "mai"]);
+  });
+
+  it("causes no notice if it is closed as a duplicate", async () => {
+    await office.deps.nominate(2);
+    await withdraw(admin, 2, "Trùng với hồ sơ khác");
+    expect([(await office.deps.nomination(2)).ending, listReaders()]).toEqual(["withdrawn", []]);
   });
 });
 
