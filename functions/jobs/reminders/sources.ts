@@ -21,6 +21,7 @@ import { addSeconds, endOfDay, toLocalDate } from "#schemas/values/dates.ts";
 import { sum } from "#schemas/values/sum.ts";
 import { isWorkingHour, workingDaysBetween } from "#schemas/values/working-days.ts";
 import type { DossierRecord } from "#schemas/work/work-records.ts";
+import type { SweepSteps } from "../sweep-steps.ts";
 import { loadDraftProgress } from "./draft-mails.ts";
 import { type Findings, followUp } from "./follow-up.ts";
 import type { ReminderDeps } from "./reminder-round.ts";
@@ -37,16 +38,7 @@ export const workSources = [
   ["Remind of objections", followUpObjections],
 ] as const;
 
-type SourceRun = {
-  readonly findings: Findings;
-  /** Attempts each record in isolation, until the step's time is up. */
-  readonly attemptEach: <Item extends { readonly id: string }, Result>(
-    operation: string,
-    records: readonly Item[],
-    run: (record: Item) => Promise<Result>,
-  ) => Promise<Result[]>;
-  readonly isOutOfTime: () => boolean;
-};
+type SourceRun = Omit<SweepSteps, "attempt"> & { readonly findings: Findings };
 
 /** Also completes the requests that were answered. */
 async function followUpJoinRequests(deps: ReminderDeps, { findings, attemptEach }: SourceRun) {
