@@ -74,6 +74,8 @@ export const Stall = z.object({
   names: z.array(z.string()),
   /** One of those people whose email address can be corrected. */
   personId: Slug.optional(),
+  /** That person is an officer whom only an administrator may correct, because of another seat. */
+  hasOtherSeat: z.literal(true).optional(),
   sessionId: Id.optional(),
   /** Why the vote produced no result. */
   why: UndecidedReason.optional(),

@@ -10,6 +10,7 @@ import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { serveForm } from "#functions/serving/serve-form.ts";
 import { findVoteAsDeputy, findOpenVote } from "#functions/votes/seats/open-ballots.ts";
 import { findSecondApprovers } from "#functions/who-may-act/second-approvers.ts";
+import { needsAdministratorToCorrect } from "#functions/work/stalls/remedies.rules.ts";
 import type { Person, PersonRole, SeatHolder } from "#schemas/registry/registry.ts";
 import type { OpenVote } from "#schemas/registry/seat-change.ts";
 import { routes } from "#schemas/routes/routes.ts";
@@ -158,7 +159,7 @@ const requireManagerSeat = async (
   const administrator = findViewerSeat(viewer, ["administrator"]);
   if (administrator) return administrator;
   const managerSeat = findViewerSeat(viewer, ["desk", "reviewer"]);
-  if (!managerSeat || seats.length === 0 || seats.some(({ role }) => role !== "officer"))
+  if (!managerSeat || needsAdministratorToCorrect(seats))
     throw new Forbidden("Only an administrator may correct this person");
   for (const { organisationId } of seats) await loadManagedOrganisation(deps, viewer, organisationId);
   return managerSeat;

@@ -5,12 +5,13 @@ import { isLate } from "#functions/who-may-act/asked/task.rules.ts";
 import { listHolderIds } from "#functions/who-may-act/list-holder-ids.ts";
 import type { MailRecord } from "#schemas/messaging/mail.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
-import type { StageRecord } from "#schemas/nominations/stage.ts";
+import type { StageRecord, Stall } from "#schemas/nominations/stage.ts";
 import type { Seat } from "#schemas/registry/registry.ts";
 import { lacksCluster } from "#schemas/rules/registry/cluster.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { loadWaits } from "./load-waits.ts";
-import { detectStallToRecord, findCurrentStall } from "./stall.rules.ts";
+import { needsAdministratorToCorrect } from "./remedies.rules.ts";
+import { detectStallToRecord, type DossierWait, findCurrentStall } from "./stall.rules.ts";
 
 export const stallDependencies = [
   providers.clock,
@@ -22,6 +23,14 @@ export const stallDependencies = [
   providers.stalls,
 ];
 export type StallDeps = DepsFrom<typeof stallDependencies>;
+
+/** Detects a stall. An unreached officer costs one query, which the pages then need not make. */
+export async function loadStallToRecord({ clock, registry }: StallDeps, wait: DossierWait): Promise<Stall | undefined> {
+  const stall = detectStallToRecord(wait, clock.now());
+  if (stall?.kind !== "unreached" || stall.personId === undefined || wait.seat?.role !== "officer") return stall;
+  const seats = await registry.listCurrentAndFutureSeats(stall.personId, toLocalDate(clock.now()));
+  return { ...stall, hasOtherSeat: needsAdministratorToCorrect(seats) || undefined };
+}
 
 /**
  * Records the stalls that an event has just caused, so that the desk's pages need not wait for the
@@ -46,7 +55,7 @@ async function recordNewStalls(
   const found = await mapInBatches(waits, async (wait) => {
     const { nomination, work } = wait;
     const events = work && isLate(work, now) ? await deps.nominations.listEvents(nomination.id) : undefined;
-    const stall = detectStallToRecord({ ...wait, events, stall: findCurrentStall(recorded, nomination) }, now);
+    const stall = await loadStallToRecord(deps, { ...wait, events, stall: findCurrentStall(recorded, nomination) });
     return stall ? [{ nominationId: nomination.id, stall }] : [];
   });
   await deps.stalls.saveMany(found.flat());

@@ -34,7 +34,7 @@ export type Remedy = HelpAction & {
 };
 
 type RemedyFacts = {
-  readonly stall: Pick<Stall, "kind" | "personId" | "sessionId">;
+  readonly stall: Pick<Stall, "hasOtherSeat" | "kind" | "personId" | "sessionId">;
   readonly seat: Seat | undefined;
   /** Absent if the stall is that of all that a seat holds. */
   readonly wait?: DossierWait;
@@ -111,9 +111,13 @@ export const offerRemedies = (remedies: readonly Remedy[], { isAdministrator, ap
 
 const isInProvince = ({ wait }: RemedyFacts): boolean => wait !== undefined && isProvincial(wait.nomination);
 
-/** The desk keeps the officers of cooperatives, but not those of an alliance. */
-const isKeptByDesk = ({ seat, wait }: RemedyFacts): boolean =>
-  seat?.role === "officer" && ![wait?.nomination.allianceId, nationalAllianceId].includes(seat.organisationId);
+/** The desk appoints the officers of cooperatives, but not those of an alliance or of a national unit. */
+const mayDeskAppoint = ({ role, organisationId }: Seat, allianceId: string | undefined): boolean =>
+  role === "officer" && allianceId !== organisationId && allianceId !== nationalAllianceId;
+
+/** Takes a person's current and future seats. The form that corrects a person enforces this. */
+export const needsAdministratorToCorrect = (seats: readonly Seat[]): boolean =>
+  seats.length === 0 || seats.some(({ role }) => role !== "officer");
 
 function runAgain({ wait }: RemedyFacts): Remedy[] {
   if (!wait) return [];
@@ -129,8 +133,8 @@ const appointment = (name: HelpAction["name"], seat: Seat): Remedy => ({
   changes: { seat: seatKey(seat) },
 });
 
-const appoint = (name: "appoint" | "appointSecond", facts: RemedyFacts): Remedy[] =>
-  facts.seat ? [{ ...appointment(name, facts.seat), isForAdministrators: !isKeptByDesk(facts) }] : [];
+const appoint = (name: "appoint" | "appointSecond", { seat, wait }: RemedyFacts): Remedy[] =>
+  seat ? [{ ...appointment(name, seat), isForAdministrators: !mayDeskAppoint(seat, wait?.nomination.allianceId) }] : [];
 
 /** No other province may take a province's own review. */
 const appointSecondReviewer = (facts: RemedyFacts): Remedy[] =>
@@ -147,10 +151,10 @@ function addVoter({ wait, now }: RemedyFacts): Remedy {
     : appointment("appointVoter", { role: "cluster-voter", organisationId: unrepresented });
 }
 
-function correctAddress(facts: RemedyFacts): Remedy[] {
-  const { personId, sessionId } = facts.stall;
+function correctAddress({ stall, seat }: RemedyFacts): Remedy[] {
+  const { personId, sessionId, hasOtherSeat = false } = stall;
   if (personId === undefined) return [];
-  const isForAdministrators = sessionId !== undefined || !isKeptByDesk(facts);
+  const isForAdministrators = sessionId !== undefined || hasOtherSeat || !seat || needsAdministratorToCorrect([seat]);
   const href = routes.registryPerson(personId);
   return [{ name: "address", href, isForAdministrators, advice: "addressBy", changes: { personId } }];
 }

@@ -8,10 +8,9 @@ import { canonicalJson } from "#schemas/values/audit-chain.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import type { SessionSummary } from "#schemas/votes/session.ts";
 import { loadWaits } from "./load-waits.ts";
-import type { StallDeps } from "./record-stalls.ts";
+import { loadStallToRecord, type StallDeps } from "./record-stalls.ts";
 import {
   buildStall,
-  detectStallToRecord,
   type DossierWait,
   isStallCurrent,
   mayHistoryShowStall,
@@ -63,7 +62,7 @@ export async function createStallRecorder(
         : needsHistoryReload(nomination, clock.now(), lastScanAt)
           ? await nominations.listEvents(id)
           : undefined;
-    return detectStallToRecord({ ...wait, events, stall }, clock.now());
+    return loadStallToRecord(deps, { ...wait, events, stall });
   };
 
   /** Reloads the nomination, because the recovery attempt may have written to it. */

@@ -118,7 +118,7 @@ export const areAllRecused = ({ work, holders, eligible }: DossierWait): boolean
 /**
  * Returns the most severe reason why a nomination has stalled, or undefined if it is rightly waiting.
  * The recorded stall supplies only what the other facts cannot: a failed workflow, a session's
- * invitations, and a history or an undelivered email that was not loaded.
+ * invitations, an officer's other seat, and a history or an undelivered email that was not loaded.
  */
 export function detectStall(wait: DossierWait, now: Instant): Stall | undefined {
   const { nomination, work, holders, unreached, stall: recorded } = wait;
@@ -137,7 +137,8 @@ export function detectStall(wait: DossierWait, now: Instant): Stall | undefined 
   const [first] = unreached.toSorted((a, b) => a.since.localeCompare(b.since));
   if (first) {
     const names = unreached.map(({ name }) => name);
-    return buildStall(nomination, "unreached", first.since, { names, personId: first.personId });
+    const hasOtherSeat = recorded?.personId === first.personId ? recorded.hasOtherSeat : undefined;
+    return buildStall(nomination, "unreached", first.since, { names, personId: first.personId, hasOtherSeat });
   }
   if (wait.areMailsCut && recorded?.kind === "unreached") return recorded;
   if (isPaused(work)) return undefined;

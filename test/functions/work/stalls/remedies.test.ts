@@ -1,16 +1,22 @@
 import { parse } from "node-html-parser";
-import { afterEach, beforeEach, expect, it } from "vitest";
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { handleBulkAction } from "#functions/desk/actions/handle-bulk-action.ts";
+import { showDesk } from "#functions/desk/board/show-desk.ts";
+import { recordBounce } from "#functions/jobs/email/record-bounce.ts";
 import { recordAwaitedApprovals } from "#functions/jobs/record-awaited-approvals.ts";
+import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
 import { awaitRevision } from "#functions/nomination-steps/await-revision.ts";
 import { reviewDossier } from "#functions/nominations/review/serve-review.ts";
 import { answerProposal } from "#functions/registry/second-approval/answer-proposal.ts";
 import { showDossier } from "#functions/tracking/show-dossier.ts";
 import { buildStall } from "#functions/work/stalls/stall.rules.ts";
+import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
+import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { registryFormDriver } from "#test/functions/registry/registry-forms.ts";
 import { aReviewRequest, aSeatRequest, aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
 import { deskFixture } from "#test/support/desk-fixture.ts";
+import { parsePage } from "#test/support/page-reader.ts";
 import { signedInAs } from "#test/support/sample-registry.ts";
 
 let deps: Awaited<ReturnType<typeof deskFixture>>;
@@ -35,14 +41,70 @@ it.each(["admin", "desk"])("lets %s restart a failed workflow with the first but
   expect([deps.started.map((one) => one.id), await deps.stalls.listAll()]).toEqual([[id], []]);
 });
 
-it("offers only the administrator to appoint an alliance's own officer", async () => {
-  await deps.nominate(1, { ownerId: "lm-gia-lai", allianceId: "lm-gia-lai", current: 1 });
+const load = (file: object) => deps.importRegistryFile(RegistryFile.parse(file));
+const from = "2021-01-01";
+
+async function returnDossier(owner: { readonly ownerId?: string; readonly allianceId?: string } = {}) {
+  await deps.nominate(1, { ...owner, current: 1 });
   const answer = { answer: "return", "why-minutes": "Thiếu chữ ký." };
   await reviewDossier(deps, aReviewRequest(deps.tokens("desk")[0] ?? "", answer));
   await awaitRevision(deps, { nominationId: id, current: 1, visit: 2, taskToken: "revise" });
+}
+
+it.each([
+  ["an alliance", { ownerId: "lm-gia-lai", allianceId: "lm-gia-lai" }],
+  ["a national unit", { ownerId: "truong", allianceId: nationalAllianceId }],
+])("offers only the administrator to appoint the officer of %s", async (_, owner) => {
+  await load({ organisations: [{ id: "truong", kind: "unit", name: "Trường Cán bộ", province: "Hà Nội", from }] });
+  await returnDossier(owner);
   expect((await readActions("admin")).querySelector(".button")?.text).toBe("Ghi người phụ trách");
   const forDesk = await readActions("desk");
   expect([forDesk.querySelector(".button"), forDesk.text]).toEqual([null, expect.stringContaining("Người quản trị")]);
+});
+
+describe("an officer whose address bounces", () => {
+  const secondSeat = { role: "reviewer", organisationId: "lm-dak-lak", personId: "hoa", from };
+  const bounce = () => recordBounce(deps, { mailId: deps.mails.findLast(({ to }) => to.personId === "hoa")!.id });
+  const readOffers = async (who: string) => {
+    const board = parsePage(await showDesk(deps, aSignedInRequest(signedInAs(who))));
+    return [(await readActions(who)).text, board.text].map((text) => text.includes("Sửa địa chỉ thư"));
+  };
+
+  it.each([
+    ["no other seat", {}, [], true],
+    ["another unit's seat", {}, [{ ...secondSeat, role: "officer", organisationId: "htx-khac" }], true],
+    [
+      "an alliance's seat",
+      { ownerId: "lm-dak-lak", allianceId: "lm-dak-lak" },
+      [{ ...secondSeat, role: "officer" }],
+      true,
+    ],
+    ["a reviewer's seat", {}, [secondSeat], false],
+    ["a future reviewer's seat", {}, [{ ...secondSeat, from: "2022-12-01" }], false],
+  ])("with %s is offered to the desk only if the form accepts the desk", async (_, owner, roles, isForDesk) => {
+    await load({ roles });
+    await returnDossier(owner);
+    await bounce();
+    expect(await readOffers("desk")).toEqual([isForDesk, isForDesk]);
+    expect(await readOffers("admin")).toEqual([true, true]);
+    deps.setNow("2022-10-11T03:00:00.000Z");
+    await sweepDeadlines(deps);
+    const notices = deps.mails.filter(({ subject }) => subject.startsWith("Hồ sơ vướng, cần người quản trị"));
+    expect(notices.map(({ to }) => to.personId)).toEqual(isForDesk ? [] : ["admin"]);
+    const sent = registryFormDriver(deps).correct("desk", "hoa", { email: "hoa@elsewhere.example" });
+    await (isForDesk
+      ? expect(sent).resolves.toMatchObject({ status: 303 })
+      : expect(sent).rejects.toMatchObject({ name: "Forbidden" }));
+  });
+
+  it("is offered to the desk again once her other seat has ended", async () => {
+    await load({ roles: [secondSeat] });
+    await returnDossier();
+    await bounce();
+    await load({ roles: [{ ...secondSeat, until: "2022-09-30" }] });
+    await sweepDeadlines(deps);
+    expect(await readOffers("desk")).toEqual([true, true]);
+  });
 });
 
 it("notes who must approve a correction, until it is answered", async () => {
