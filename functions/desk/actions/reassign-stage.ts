@@ -48,7 +48,7 @@ export async function reassignStage(
 
   const choices = await loadReassignmentChoices(deps, nomination, stage.stage);
   const holderOrganisation = await deps.registry.findOrganisation(stage.holder.organisationId);
-  const props = { nomination, holder: holderOrganisation?.name ?? "" };
+  const props = { nomination, holder: holderOrganisation?.name ?? "", hasChoices: choices.length > 0 };
   return serveForm(request, {
     form: reassignForm(language, choices),
     render: (state) => ReassignPage({ ...props, form: state }),

@@ -14,14 +14,22 @@ import type { reassignForm } from "./reassign.rules.ts";
 type Props = {
   readonly nomination: Nomination;
   readonly holder: string;
+  readonly hasChoices: boolean;
   readonly form: StateOf<typeof reassignForm>;
 };
 
 /** Renders the form that reassigns a review to another seat. */
-export const ReassignPage = ({ nomination, holder, form }: Props) => {
+export const ReassignPage = ({ nomination, holder, hasChoices, form }: Props) => {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = reassignMessages[language];
+  if (!hasChoices)
+    return (
+      <Layout title={messages.title}>
+        <PageHead title={messages.title} caption={labelNominee(nomination.nominee)} lead={messages.noSeat} />
+        <a href={routes.desk()}>{messages.back}</a>
+      </Layout>
+    );
   return (
     <Layout title={messages.title}>
       <FormProblems form={form} />

@@ -1,6 +1,7 @@
 import { parse } from "node-html-parser";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { handleBulkAction } from "#functions/desk/actions/handle-bulk-action.ts";
+import { reassignStage } from "#functions/desk/actions/reassign-stage.ts";
 import { showDesk } from "#functions/desk/board/show-desk.ts";
 import { recordBounce } from "#functions/jobs/email/record-bounce.ts";
 import { recordAwaitedApprovals } from "#functions/jobs/record-awaited-approvals.ts";
@@ -17,7 +18,7 @@ import { aReviewRequest, aSeatRequest, aSignedInRequest } from "#test/support/a-
 import { anId } from "#test/support/a-session.ts";
 import { deskFixture } from "#test/support/desk-fixture.ts";
 import { parsePage } from "#test/support/page-reader.ts";
-import { signedInAs } from "#test/support/sample-registry.ts";
+import { sampleRegistry, signedInAs } from "#test/support/sample-registry.ts";
 
 let deps: Awaited<ReturnType<typeof deskFixture>>;
 beforeEach(async () => {
@@ -105,6 +106,14 @@ describe("an officer whose address bounces", () => {
     await sweepDeadlines(deps);
     expect(await readOffers("desk")).toEqual([true, true]);
   });
+});
+
+it("says so instead of showing the form, if no seat can take a review", async () => {
+  await deps.nominate(1);
+  const others = sampleRegistry.roles.filter(({ personId }) => ["binh", "desk"].includes(personId));
+  await load({ roles: others.map((role) => ({ ...role, until: "2022-09-30" })) });
+  const page = parsePage(await reassignStage(deps, aSignedInRequest(signedInAs("admin"), { params: { id } })));
+  expect([page.buttons, page.text]).toEqual([[], expect.stringContaining("Không có nơi nào khác")]);
 });
 
 it("notes who must approve a correction, until it is answered", async () => {
