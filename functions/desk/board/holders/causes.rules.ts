@@ -10,7 +10,7 @@ import { routes } from "#schemas/routes/routes.ts";
 import { awaitsReview, sumCounts, isDecisionBlocked } from "#schemas/rules/open-counts.rules.ts";
 import { isProvincial } from "#schemas/rules/provincial.rules.ts";
 import { isOwnDeskCase } from "#schemas/rules/registry/own-case.rules.ts";
-import { bulkUrl } from "../../actions/bulk-action.rules.ts";
+import { bulkUrl, parseBulkAction } from "../../actions/bulk-action.rules.ts";
 import { describeUnreached } from "../desk-row.rules.ts";
 import type { StalledRow } from "../desk.rules.ts";
 import { planHolderReminder } from "./holder-reminder.rules.ts";
@@ -135,7 +135,7 @@ function groupExamples(examples: readonly StalledRow[], context: CauseContext): 
     group.slice(0, 1).map((first) => {
       const { stall, wait, nomination } = first;
       const actions = listHelpActions({ ...context, wait, stall }).map((action) =>
-        group.length > 1 && action.href?.startsWith(`${routes.desk()}/`)
+        group.length > 1 && parseBulkAction(action.name)
           ? { name: action.name, href: bulkUrl(group), isPlain: action.isPlain }
           : action,
       );

@@ -134,6 +134,18 @@ it("a nomination that comes after the cluster's last flag stalls until there is 
   expect(await sweepAndRead()).toEqual(waiting);
 });
 
+it("the board leads to the form that ends a nomination, also if several lack a flag", async () => {
+  await setFlags(1);
+  await awardFirstFlag();
+  await deps.nominate(2, "gia-lai", inCluster);
+  await deps.nominate(3, "dak-lak", inCluster);
+  await sweepDeadlines(deps);
+  const { links } = parsePage(await showDesk(deps, aSignedInRequest(signedInAs("desk"))));
+  expect(links.filter(({ text }) => text.startsWith("Kết thúc vì hết suất"))).toMatchObject([
+    { href: expect.stringMatching(/^\/desk\/nominations\/[\w-]+\/refuse/u) },
+  ]);
+});
+
 it("a leader who cannot open the vote is not reported as silent", async () => {
   await setMembers(3);
   await load({ seasons: [{ ...sampleRegistry.seasons[0], closes: "2022-09-20" }] });
