@@ -44,7 +44,7 @@ export async function requestSignatures(
   occasion?: string,
 ): Promise<number> {
   const requests = await mapInBatches(unsigned.slice(0, maxMailsPerRequest), (decision) =>
-    buildSignatureRequestMails(deps, decision, true, occasion),
+    buildSignatureRequestMails(deps, decision, false, occasion),
   );
   await deps.mailer.send(...filterMailsFor(holder, requests.flat()));
   return Math.max(0, unsigned.length - maxMailsPerRequest);

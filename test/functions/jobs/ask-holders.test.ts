@@ -42,6 +42,12 @@ it("asks a stand-in once, in the first working hour of her term", async () => {
   expect(await askAt("2022-11-14T02:00:00.000Z")).toEqual([deputy.email]);
 });
 
+it("does not call a signer's first request a reminder", async () => {
+  await addSigner({ isStandIn: true, until: "2022-11-30" });
+  await askAt("2022-11-11T02:00:00.000Z");
+  expect(deps.mails.at(-1)).toMatchObject({ to: { email: deputy.email }, subject: expect.stringMatching(/^Cần ký/u) });
+});
+
 it("leaves a decision with the signer whom it has reached, until that email bounces", async () => {
   await addSigner({});
   expect(await askAt("2022-11-11T02:00:00.000Z")).toEqual([]);
