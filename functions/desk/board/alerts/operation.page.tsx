@@ -10,15 +10,14 @@ import type { Person } from "#schemas/registry/registry.ts";
 import type { SilentVote } from "#schemas/runtime/operation.ts";
 import { operationMessages } from "./operation.messages.ts";
 
+type FailedMail = Pick<MailRecord, "failure" | "name" | "personId" | "state">;
+
 export type OperationWarnings = {
   readonly isHeld: boolean;
   readonly silentVotes: readonly SilentVote[];
-  readonly undelivered: readonly Pick<MailRecord, "failure" | "name">[];
+  readonly undelivered: readonly FailedMail[];
   readonly failuresCursor?: string | null;
-  readonly failed: {
-    readonly items: readonly Pick<MailRecord, "failure" | "name" | "personId" | "state">[];
-    readonly next?: string;
-  };
+  readonly failed: { readonly items: readonly FailedMail[]; readonly next?: string };
   /** The people of `failed` who are in the registry. */
   readonly recipients?: readonly Person[];
   readonly delayed: { readonly items: readonly Pick<MailRecord, "name">[]; readonly next?: string };
@@ -31,22 +30,16 @@ export const OperationNotices = (props: OperationWarnings) => {
   const { language } = usePageContext();
   const { isHeld, silentVotes, undelivered, failed, delayed } = props;
   const messages = operationMessages[language];
-  const failures = new Set(
-    undelivered.flatMap(({ name, failure }) =>
-      failure === undefined ? [] : [`${name}: ${messages.failures[failure]}`],
-    ),
-  );
+  const describe = ({ name, personId, failure }: FailedMail): string => {
+    const email = props.recipients?.find(({ id }) => id === personId)?.email;
+    return `${name}${email === undefined ? "" : ` (${email})`}${failure ? `: ${messages.failures[failure]}` : ""}`;
+  };
+  const failures = new Set(undelivered.filter(({ failure }) => failure !== undefined).map(describe));
   const failurePage = slicePage([...failures], failuresPerPage, props.failuresCursor);
   const bounced = failed.items
-    .filter(
-      ({ name, state, failure }) =>
-        state === "bounced" && !(failure && failures.has(`${name}: ${messages.failures[failure]}`)),
-    )
-    .map(({ name, personId, failure }) => {
-      const email = props.recipients?.find(({ id }) => id === personId)?.email;
-      const details = [email, failure && messages.failures[failure]].filter(Boolean).join("; ");
-      return details === "" ? name : `${name} (${details})`;
-    });
+    .filter(({ state }) => state === "bounced")
+    .map(describe)
+    .filter((line) => !failures.has(line));
   return (
     <>
       {isHeld && (
