@@ -50,7 +50,7 @@ export type Mailer = {
  */
 export type UndeliveredMails = ReadonlyMap<
   string,
-  readonly Pick<MailRecord, "at" | "failure" | "name" | "personId" | "state">[]
+  readonly Pick<MailRecord, "at" | "failure" | "id" | "name" | "personId" | "state">[]
 >;
 
 /** Stores the delivery record of each email: kind, recipient, time and whether it bounced. */

@@ -1,9 +1,12 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
+import { findUnreachedRecipients } from "#functions/platform/mails/unreached.rules.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { htmlReply, type Reply, seeOther } from "#functions/platform/reply.ts";
 import { type AuthorisedRequest, page } from "#functions/serving/page.ts";
+import { manualReminderId } from "#functions/work/digest/daily-digest.mails.ts";
+import { returnedHolder } from "#functions/work/stalls/held-counts.rules.ts";
 import { loadHeldCounts } from "#functions/work/stalls/load-held-counts.ts";
 import type { Language } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
@@ -52,15 +55,27 @@ export async function remindLateHolders(
 
 async function loadLateHolders(deps: RemindLateDeps, language: Language): Promise<LateHolder[]> {
   const now = deps.clock.now();
-  const [open, seasons, sessions, seats, { undelivered }] = await Promise.all([
+  // The lists of emails have those that waited an hour, and this page needs all that wait.
+  const inAnHour = addSeconds(now, 3_600);
+  const [open, seasons, sessions, seats, { undelivered }, queue] = await Promise.all([
     deps.nominations.countOpen(),
     deps.registry.listSeasons(),
     deps.sessions.listUnfinished("national"),
     deps.registry.listNonOfficerSeats(toLocalDate(now)),
-    deps.mailRecords.listLatestUndelivered(now),
+    deps.mailRecords.listLatestUndelivered(inAnHour),
+    deps.mailRecords.listDelayed(inAnHour),
   ]);
   const late = (await loadHeldCounts(deps, open, { sessions })).filter(({ isLate }) => isLate);
-  return listLateHolders(await loadHolders(deps, late, { seasons, sessions, seats, undelivered }, language), now);
+  const holders = await loadHolders(deps, late, { seasons, sessions, seats, undelivered }, language);
+  // No counter names a unit's people, so their reminders are those that no other holder got.
+  const otherIds = new Set(holders.flatMap(({ people }) => people.map(({ id }) => id)));
+  const toUnits = [...undelivered.values()]
+    .flat()
+    .filter(({ id, personId }) => id === manualReminderId(personId, toLocalDate(now)) && !otherIds.has(personId));
+  const isReminderQueued = queue.next !== undefined || toUnits.some(({ state }) => state === "pending");
+  const units = { isReminderQueued, unreached: findUnreachedRecipients(toUnits, now) };
+  const withUnits = holders.map((holder) => (holder.key === returnedHolder ? { ...holder, ...units } : holder));
+  return listLateHolders(withUnits, now);
 }
 
 export const handler = page({

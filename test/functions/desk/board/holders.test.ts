@@ -4,6 +4,8 @@ import { gzipSync } from "node:zlib";
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 import { keys } from "#functions/adapters/dynamodb/keys.ts";
+import { dynamoMailRecords } from "#functions/adapters/dynamodb/messaging/dynamo-mail-records.ts";
+import { buildOutboxWrites } from "#functions/adapters/dynamodb/messaging/mail-outbox.ts";
 import {
   buildCountRowWrite,
   type Counters,
@@ -222,6 +224,28 @@ it("says that a reminder waits while it is still queued", async () => {
   const { text } = parsePage(await remindLateHolders(queued, requestWith("said=reminded")));
   expect(text).toContain(`Thư đang chờ gửi: ${atProvince(1).province}.`);
   expect(text).not.toContain("Đã nhắc hôm nay");
+});
+
+it.each([
+  ["is queued", "Thư đang chờ gửi"],
+  ["is queued behind a long backlog", "Thư đang chờ gửi"],
+  ["has bounced", "Thư chưa tới"],
+  ["has left, although a reviewer's is queued", "Đã nhắc hôm nay"],
+])("tells the truth about the units' reminder that %s", async (situation, state) => {
+  const listSent = restoreAfterTest();
+  await remindAll(["returned", "reviewer@lm-1"]);
+  const mail = listSent().find(({ to }) => to.personId === (situation.includes("reviewer") ? "p-1" : "hoa"))!;
+  const table = dynamoWorkTable(localConfig.tables.work);
+  const mailRecords = dynamoMailRecords(table);
+  await table.write(buildOutboxWrites([mail], deps.clock.now()));
+  if (situation.includes("bounced")) await mailRecords.markBounced(mail.id);
+  if (situation.includes("backlog")) {
+    const earlier = Array.from({ length: 60 }, (_, index) => ({ ...mail, id: `earlier-mail-${index}` }));
+    await table.write(buildOutboxWrites(earlier, addSeconds(deps.clock.now(), -60)));
+  }
+  const { body } = await remindLateHolders({ ...deps, mailRecords }, requestWith("said=reminded"));
+  const rows = parse(String(body)).querySelectorAll("tbody tr");
+  expect(rows.find(({ text }) => text.startsWith("Chờ bổ sung"))?.text).toContain(state);
 });
 
 it("reminds only the holders that the page showed and that are late", async () => {
