@@ -36,8 +36,7 @@ function buildAmendmentNotice(facts: NoticeFacts, amends: Amendment, publicUrl: 
     id: `amended-${decision.id}-${allianceId}`,
     kind: amends.act === "revoke" ? "award-lost" : "notice",
     subject: `${amendmentTopics[amends.act]}: ${formatAwardeeCount(awardees)} trong Quyết định số ${formatDecisionNumber(amends.number)}`,
-    summary: `${amendmentTopics[amends.act]} của ${abridgeNames(awardees.map(labelAwardee), "vi")}, theo Quyết định số ${number}. Nếu đã tải danh sách khen thưởng của địa phương, xin tải lại trước khi dùng.`,
-    items: [`Lý do: ${abridgeText(amends.reason, 100)}`],
+    summary: `${amendmentTopics[amends.act]} của ${abridgeNames(awardees.map(labelAwardee), "vi")}, theo Quyết định số ${number}. Lý do: ${abridgeText(amends.reason, 60).replace(/[\s.]+$/u, "")}. Nếu đã tải danh sách khen thưởng của địa phương, xin tải lại trước khi dùng.`,
     button: { label: "Xem kết quả và tải danh sách", url: publicUrl + awardsPath({ decision: amends.decisionId }) },
   });
 }

@@ -10,7 +10,6 @@ export type Notice = {
   readonly subject: string;
   /** What changed and when, any reason that the reader may see, and who can act now. */
   readonly summary: string;
-  readonly items?: readonly string[];
   /** The digest drops a notice whose page its reader cannot open, so link the home page instead of such a one. */
   readonly button: { readonly label: string; readonly url: string };
   /** A digest names only ten of each kind, so a lost award has its own. */
@@ -22,19 +21,14 @@ export type Notice = {
 };
 
 export function buildNoticeMail(to: Person, notice: Notice): Mail {
-  const { id, subject, summary, items = [], button, kind = "notice", isUrgent, nominationId } = notice;
+  const { id, subject, summary, button, kind = "notice", isUrgent, nominationId } = notice;
   return {
     id: `${id}-${to.id}`.slice(0, 120),
     kind,
     to: { personId: to.id, name: to.name, email: to.email },
     subject: subject.slice(0, 200),
     summary,
-    ...renderMailBody([
-      paragraph(`Kính gửi ông/bà ${to.name},`),
-      paragraph(summary),
-      ...(items.length > 0 ? [{ kind: "list", items } as const] : []),
-      { kind: "button", ...button },
-    ]),
+    ...renderMailBody([paragraph(`Kính gửi ông/bà ${to.name},`), paragraph(summary), { kind: "button", ...button }]),
     about: nominationId === undefined ? [] : [nominationId],
     ...(!isUrgent && { mayWait: true }),
   };

@@ -85,6 +85,8 @@ describe("amending an issued decision", () => {
     const notices = deps.mails.filter((mail) => mail.id.includes(id) && mail.to.personId === "lan");
     expect(notices).toMatchObject([{ kind, subject: expect.stringContaining(topic), mayWait: true }]);
     expect(notices[0]?.text).toContain(`/awards?decision=${original.id}`);
+    // A long digest keeps only the summary.
+    expect(notices[0]?.summary).toContain("Lý do: Kê khai gian dối thành tích.");
   });
 
   it("revokes one award with a separate decision and leaves the issued file unchanged", async () => {
