@@ -4,6 +4,7 @@ import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { canReadNomination, findDeskSeat, findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { maySeeSession } from "#functions/votes/session/session-body.rules.ts";
+import type { TaskRow } from "#functions/who-may-act/asked/task.rules.ts";
 import type { Mail, MailRecord } from "#schemas/messaging/mail.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
@@ -11,18 +12,21 @@ import { findButtonUrl } from "./held-notices.mails.ts";
 
 type NewsDeps = Pick<Deps, "clock" | "nominations" | "publicUrl" | "registry" | "taskSources">;
 
-/** Selects the held emails that are for a seat which was left, announce a voided grant or ask about an answered entry. */
+/** Selects the held emails that are for a seat which was left, or whose news was undone or answered since. */
 export async function selectOutdatedNews(
   deps: NewsDeps,
   viewer: Viewer,
   held: readonly MailRecord[],
+  rows: readonly TaskRow[] = [],
 ): Promise<readonly MailRecord[]> {
   if (held.length === 0) return [];
   // A deputy is not in the registry, and never had a seat.
   if (viewer.seats.length === 0) return (await deps.registry.findPerson(viewer.person.id)) ? held : [];
   const doubtful = findDeskSeat(viewer) ? held.filter(({ kind }) => kind === "earlier-award-asked") : held;
   const opens = await mapInBatches(doubtful, ({ waiting }) => isCurrent(deps, viewer, waiting));
-  return doubtful.filter((_, index) => !opens[index]);
+  const reviews = rows.flatMap(({ tasks }) => tasks).filter(({ kind }) => kind === "review");
+  const movedBack = held.filter(({ id }) => reviews.some(({ subject }) => id.startsWith(`moved-${subject.id}-`)));
+  return [...doubtful.filter((_, index) => !opens[index]), ...movedBack];
 }
 
 async function isCurrent(deps: NewsDeps, viewer: Viewer, mail?: Mail): Promise<boolean> {
@@ -55,6 +59,7 @@ async function isEntryCurrent(deps: NewsDeps, viewer: Viewer, id: string, mail?:
   const entry = await taskSources.findEarlierAwardById(id);
   const unit = entry && (await registry.findOrganisation(entry.organisationId));
   if (!unit || (mail?.kind === "earlier-award-asked" && entry.state !== "waiting")) return false;
+  if (mail?.id.startsWith(`${id}-confirmed-`) && entry.state === "withdrawn") return false;
   const alliance = await registry.findAllianceByProvince(unit.province, toLocalDate(clock.now()));
   // A unit that ended before a merger keeps its former province, and any reviewer may be of the successor.
   const allianceId = alliance?.id ?? findViewerSeat(viewer, ["reviewer"])?.organisationId;

@@ -128,7 +128,7 @@ const sendDailyDigest = async (
     loadTasks(deps, { person: to, seats }),
     mailRecords.listHeldForDailyDigest(to.id),
   ]);
-  const outdated = await selectOutdatedNews(deps, { person: to, seats }, allHeld);
+  const outdated = await selectOutdatedNews(deps, { person: to, seats }, allHeld, rows);
   if (outdated.length > 0) await mailer.dropHeld(outdated);
   const held = allHeld.filter((one) => !outdated.includes(one));
   const id = dailyDigestId(to.id, toLocalDate(now)) + (occasion === undefined ? "" : `-${occasion}`);

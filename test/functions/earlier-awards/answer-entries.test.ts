@@ -159,6 +159,19 @@ it("drops a held announcement of a grant that is refused before the digest", asy
   expect(await selectOutdatedNews(deps, signedInAs("hoa"), held)).toMatchObject([{ kind: "grantor-answered" }]);
 });
 
+it("drops a held confirmation of an entry that is withdrawn before the digest", async () => {
+  const { entryId } = await grantNomination();
+  await answer(entryId, { action: "confirm" });
+  await answer(entryId, { action: "withdraw", reason: "Đánh dấu nhầm tên này" });
+  const held = deps.mails
+    .filter(({ to, kind }) => to.personId === "lan" && kind === "earlier-award-answered")
+    .map((mail) => buildPendingMailRecord(mail, deps.clock.now()));
+  expect(held).toHaveLength(2);
+  expect(await selectOutdatedNews(deps, signedInAs("lan"), held)).toMatchObject([
+    { subject: expect.stringContaining("Đã xác nhận") },
+  ]);
+});
+
 it("tells the present reviewer of a refused entry whose author has left", async () => {
   const [first = ""] = await commendThree();
   const roles = signedInAs("lan").seats.map((seat) => ({ ...seat, until: "2022-10-09" }));
