@@ -34,11 +34,15 @@ export async function remindOfDraft(
 ): Promise<Mail[]> {
   const nomination = await deps.nominations.find(id);
   if (!nomination || !season) return [];
+  // After the last day only the writer of a paper draft can submit it, and she has had her reminders.
+  const isLate = season.closes < toLocalDate(deps.clock.now());
+  if (isLate && responsible.some(({ person }) => person.id === nomination.writing?.personId)) return [];
   const notice = {
-    id: `draft-reminder-${mailSubjectId(nomination)}-${reminderOccasion(number, season)}`,
+    id: `draft-reminder-${mailSubjectId(nomination)}-${reminderOccasion(isLate ? 0 : number, season)}`,
     due: dueOf(work),
+    closes: season.closes,
   };
-  if (responsible.length === 0)
+  if (isLate || responsible.length === 0)
     return buildMailsForNextWriters(deps, nomination, (context) =>
       draftReminderMail(context, { ...notice, progress: "no-writer" }),
     );

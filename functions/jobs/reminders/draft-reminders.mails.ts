@@ -5,8 +5,9 @@ import {
   nameDraftOrList,
 } from "#functions/nominations/dossier/nomination.mails.ts";
 import { paragraph } from "#functions/platform/mails/mail-body.ts";
+import { describeIntake } from "#functions/votes/session/early/early-vote.messages.ts";
 import { linkTokenPlaceholder, type Mail } from "#schemas/messaging/mail.ts";
-import type { Instant } from "#schemas/primitives.ts";
+import type { Instant, LocalDate } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { isProvincial } from "#schemas/rules/provincial.rules.ts";
 import { formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
@@ -26,11 +27,12 @@ const formatDay = (due: Instant): string => formatShortDate(toLocalDate(due));
 
 /** `id` is the email's id without its recipient. */
 type DraftNotice = { readonly id: string; readonly due: Instant };
+type Progress = keyof typeof progressTexts | { readonly drafts: number };
 
 /** Builds the email that reminds an officer of a draft, or of a list's drafts, before the season closes. */
 export function draftReminderMail(
   context: NominationMailContext,
-  { id, due, progress }: DraftNotice & { readonly progress: keyof typeof progressTexts | { readonly drafts: number } },
+  { id, due, closes, progress }: DraftNotice & { readonly closes: LocalDate; readonly progress: Progress },
 ): Mail {
   const { name, facts, url } = nameDraftOrList(context, context.nomination.listId);
   const isList = typeof progress === "object";
@@ -38,7 +40,7 @@ export function draftReminderMail(
   const label = isList ? "Mở danh sách" : progress === "complete" ? "Mở hồ sơ để nộp" : "Mở hồ sơ";
   return withSharedId(
     buildNominationMail(context, "draft-reminder", id, `Nhắc: cần nộp hồ sơ, hạn ${formatDay(due)}: ${name}`, [
-      paragraph(`${text} Đợt xét nhận hồ sơ đến hết ngày ${formatDay(due)}.`),
+      paragraph(`${text} ${describeIntake(toLocalDate(due), closes, "vi")}`),
       facts,
       { kind: "button", label, url },
     ]),

@@ -17,6 +17,7 @@ import { listWork } from "#functions/work/kinds.rules.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import type { Season } from "#schemas/registry/registry.ts";
 import { countDueReminders, deadlineFacts } from "#schemas/rules/deadline.rules.ts";
+import { isIntakeOpen } from "#schemas/rules/intake.rules.ts";
 import { addSeconds, endOfDay, toLocalDate } from "#schemas/values/dates.ts";
 import { sum } from "#schemas/values/sum.ts";
 import { isWorkingHour, workingDaysBetween } from "#schemas/values/working-days.ts";
@@ -173,10 +174,11 @@ async function followUpDrafts(deps: ReminderDeps, { findings, attemptEach, isOut
         await deps.nominations.findMany(page.items.map(({ id }) => id)),
       );
       const counts = await attemptEach("Remind of draft", drafts, async (nomination) => {
-        if (nomination.state !== "draft" || findLateSubmitEnd(nomination, season, now) !== undefined) return 0;
+        if (nomination.state !== "draft") return 0;
         const owner = await deps.registry.findOrganisation(nomination.ownerId);
         if (await isAwardHeld(deps, { nomination, season, owner })) return 0;
-        const wasFinished = due < now && (await loadDraftProgress(deps, nomination)) !== "incomplete";
+        const hasMissed = due < now && findLateSubmitEnd(nomination, season, now) === undefined;
+        const wasFinished = hasMissed && (await loadDraftProgress(deps, nomination)) !== "incomplete";
         if (wasFinished) missedIds.push(nomination.id);
         return followUpDossier(deps, findings, { nomination, season, owner, wasFinished });
       });
@@ -190,14 +192,14 @@ async function followUpDrafts(deps: ReminderDeps, { findings, attemptEach, isOut
   return sent;
 }
 
-function isEnding({ closes }: Season, now: Instant): boolean {
-  const due = endOfDay(closes);
+function isEnding(season: Season, now: Instant): boolean {
+  const due = endOfDay(season.closes);
   // Counting working days is slow across years.
   if (Math.abs(Date.parse(due) - Date.parse(now)) > endingWindowSeconds * 1000) return false;
   const hasBegun = (["head", "officer"] as const).some(
     (party) => countDueReminders(deadlineFacts({ party, since: "", due }, now), now) > 0,
   );
-  return hasBegun && workingDaysBetween(due, now) <= followUpWorkingDays;
+  return hasBegun && (isIntakeOpen(season, now) || workingDaysBetween(due, now) <= followUpWorkingDays);
 }
 
 /** Only the history says since when a head has been asked. */

@@ -88,7 +88,7 @@ export function draftWork(
         ...draft,
         ...askAuthors(nomination),
         kind: "draft",
-        ...(graceEnd !== undefined && { deadline: { due: graceEnd } }),
+        ...(graceEnd !== undefined && { deadline: { due: graceEnd, reminders: [deadline.due] } }),
       },
     ];
   const missed = { ...draft, isOptional: true };

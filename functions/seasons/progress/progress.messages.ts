@@ -85,6 +85,7 @@ export const progressMessages = defineMessages({
     waiting: {
       late: (count: number) => `${count} quá hạn`,
       held: (count: number) => `${count} tạm dừng`,
+      recused: (count: number) => `${count} hồ sơ ông/bà không được thẩm định`,
       voting: (count: number) => `${count} đang bỏ phiếu`,
       due: (day: string) => `hạn gần nhất ${day}`,
     },
@@ -199,6 +200,7 @@ export const progressMessages = defineMessages({
     waiting: {
       late: (count) => `${count} overdue`,
       held: (count) => `${count} on hold`,
+      recused: (count) => `${count} that you may not appraise`,
       voting: (count) => `${count} in a vote`,
       due: (day) => `next due ${day}`,
     },

@@ -18,12 +18,15 @@ export type Stop = OpenCount["awaited"];
  */
 export type StepState = "behind" | "clear" | "done" | "late" | "later" | "running" | "undone" | "yours";
 
+/** `isRecused`: they wait at the viewer's seat, but she may appraise none of them. */
+export type SeasonCount = HeldCount & { readonly isRecused?: boolean };
+
 export type SeasonProgress = {
   readonly season: Season;
   readonly today: LocalDate;
   readonly viewer: Viewer;
   /** The season's open dossiers. */
-  readonly counts: readonly HeldCount[];
+  readonly counts: readonly SeasonCount[];
   readonly hasDossiers: boolean;
 };
 
@@ -46,8 +49,8 @@ export function listSeasonStages({ awards, kind, allianceId }: Season, counts: r
 /** Whether a season has awards that end with a submission, or with a province's own decision. */
 export const hasPapers = (season: Season): boolean => listSeasonStages(season).includes("dispatch");
 
-export const awaitsViewer = (count: HeldCount, viewer: Viewer): boolean =>
-  !isCountBlocked(count) &&
+export const awaitsViewer = (count: SeasonCount, viewer: Viewer): boolean =>
+  !(isCountBlocked(count) || count.isRecused) &&
   count.seat !== undefined &&
   findViewerSeat(viewer, [count.seat.role], count.seat.organisationId) !== undefined;
 

@@ -1,7 +1,6 @@
 import { getSubmissionKind } from "#functions/nominations/province-submission/province-submission.rules.ts";
 import { findDeskSeat, findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import { describeIntake } from "#functions/votes/session/early/early-vote.messages.ts";
-import type { HeldCount } from "#functions/work/stalls/held-counts.rules.ts";
 import { isAwardCode } from "#schemas/catalogue/awards.ts";
 import { getStageRule } from "#schemas/catalogue/stages.ts";
 import type { Decision } from "#schemas/decision.ts";
@@ -13,7 +12,7 @@ import { formatShortDate } from "#schemas/values/dates.ts";
 import { listYearEndLinks } from "../year-end.rules.ts";
 import { buildAnswerStep, chooseNextAction, countAwarded } from "./next-action.rules.ts";
 import { progressMessages } from "./progress.messages.ts";
-import { awaitsViewer, judgeStage, listSeasonStages, type Stop } from "./progress.rules.ts";
+import { awaitsViewer, judgeStage, listSeasonStages, type SeasonCount, type Stop } from "./progress.rules.ts";
 import {
   boardHref,
   decisionsPath,
@@ -116,17 +115,18 @@ function buildStageStep(stage: Stop, facts: SeasonFacts): Step {
   return { ...step, state: "running", hint: `, ${wait}.`, next: undefined };
 }
 
-const isVoting = ({ seat, awaited }: HeldCount): boolean => !seat && awaited !== "revision";
+const isVoting = ({ seat, awaited }: SeasonCount): boolean => !seat && awaited !== "revision";
 
-function describeWaiting(counts: readonly HeldCount[], language: Language): string {
+function describeWaiting(counts: readonly SeasonCount[], language: Language): string {
   const { waiting } = progressMessages[language];
-  const count = (test: (one: HeldCount) => boolean, format: (count: number) => string) =>
+  const count = (test: (one: SeasonCount) => boolean, format: (count: number) => string) =>
     counts.some(test) ? [format(sumCounts(counts.filter(test)))] : [];
   const [due] = counts.flatMap((one) => (one.isLate || isVoting(one) ? [] : (one.due ?? []))).toSorted();
   return [
     "",
     ...count(({ isLate }) => isLate, waiting.late),
     ...count(isCountBlocked, waiting.held),
+    ...count(({ isRecused = false }) => isRecused, waiting.recused),
     ...count(isVoting, waiting.voting),
     ...(due === undefined ? [] : [waiting.due(formatShortDate(due))]),
   ].join(", ");

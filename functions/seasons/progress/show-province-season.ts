@@ -4,10 +4,14 @@ import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { SignedInRequest } from "#functions/serving/page.ts";
 import { toHeldCount } from "#functions/work/stalls/held-counts.rules.ts";
+import type { OpenCount } from "#schemas/nominations/stage.ts";
 import { Id, Slug } from "#schemas/primitives.ts";
+import { awaitsReview, toOpenCount } from "#schemas/rules/open-counts.rules.ts";
 import { listDrafts } from "../edit/season-drafts.ts";
 import { loadSeasonView } from "./load-season-view.ts";
 import { ProvinceSeasonPage } from "./province-dossiers.page.tsx";
+
+const toCountKey = (count?: OpenCount) => [count?.seasonId, count?.award, count?.awaited, count?.due].join();
 
 /** Shows a province's own season to its reviewer, with one page of its dossiers. */
 export async function showProvinceSeason(
@@ -29,7 +33,14 @@ export async function showProvinceSeason(
   const sessions = await deps.sessions.listInProgress(
     blocIds.map((clusterId) => ({ seasonId: season.id, body: "cluster", clusterId })),
   );
-  const counts = open.map((count) => toHeldCount(count, { sessions, decisions: [], now: deps.clock.now() }));
+  const { items } = open.some(awaitsReview) ? await deps.nominations.listQueueEnds(seat) : { items: [] };
+  const stages = await deps.nominations.findCurrentStages(items);
+  const recusedIds = stages.filter(({ recused }) => recused?.includes(seat.personId)).map((one) => one.nominationId);
+  const counts = open.map((count) => {
+    const counted = items.filter((one) => toCountKey(toOpenCount(one)) === toCountKey(count));
+    const isRecused = counted.length > 0 && counted.every((one) => recusedIds.includes(one.id));
+    return { ...toHeldCount(count, { sessions, decisions: [], now: deps.clock.now() }), isRecused };
+  });
   const drafts = (await listDrafts(deps, season)).filter(({ writing }) => writing);
   const writers = await deps.registry.findPeople([
     ...new Set(drafts.flatMap(({ writing }) => writing?.personId ?? [])),

@@ -51,7 +51,7 @@ export const factsAnsweredMail = (
     [
       paragraph(
         allConfirmed
-          ? `${by} đã xác nhận mọi mục của hồ sơ mà ông/bà lập giúp. Khi hồ sơ đủ giấy tờ và còn hạn, ông/bà nộp được.`
+          ? `${by} đã trả lời, và mọi mục của hồ sơ mà ông/bà lập giúp đều đã được xác nhận. Khi hồ sơ đủ giấy tờ và còn hạn, ông/bà nộp được.`
           : `${by} đã đọc hồ sơ mà ông/bà lập giúp và báo chỗ chưa đúng:`,
       ),
       ...(allConfirmed ? [] : [{ kind: "list", items: abridgeReasons(wrong) } as const]),

@@ -2,23 +2,28 @@
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { dynamoMailRecords } from "#functions/adapters/dynamodb/messaging/dynamo-mail-records.ts";
+import { buildOutboxWrites } from "#functions/adapters/dynamodb/messaging/mail-outbox.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
 import { reassignReview } from "#functions/desk/actions/reassign-review.ts";
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
 import { closeNomination } from "#functions/nomination-steps/close-nomination.ts";
 import { askToConfirm } from "#functions/nominations/achievement-report/assisted-writing/ask-to-confirm.ts";
 import { discardRow } from "#functions/nominations/people-list/discard-row.ts";
+import { showProvinceSeason } from "#functions/seasons/progress/show-province-season.ts";
 import { withdrawDossier } from "#functions/withdrawals/withdraw-dossier.ts";
 import { withdrawNomination } from "#functions/withdrawals/withdraw-nomination.ts";
+import { sendDailyDigestNow } from "#functions/work/digest/send-daily-digest.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
 import { FactName } from "#schemas/nominations/assisted-writing.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
+import type { Seat } from "#schemas/registry/registry.ts";
 import { nominationDeadline } from "#schemas/rules/deadline.rules.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
 import { deskSeat } from "#schemas/work/obligation.ts";
 import { aProvincialSeason } from "#test/support/a-provincial-season.ts";
 import { anId } from "#test/support/a-session.ts";
+import { visitProvince } from "#test/support/one-province.ts";
 import { parsePage } from "#test/support/page-reader.ts";
 import { admin, lan, mai, paperOffice } from "#test/support/paper-office.ts";
 import { withoutWrites } from "#test/support/refusals.ts";
@@ -93,6 +98,23 @@ describe("a draft", () => {
     await sweepDeadlines(office.deps);
     expect(listReaders("draft-reminder")).toEqual(readers);
   });
+
+  it.each([
+    ["nobody while its writer is there", withOfficer, false, []],
+    ["the reviewers once its writer has left", {}, true, ["mai"]],
+    ["the reviewers, and not the officer who can no longer submit it", withOfficer, true, ["mai"]],
+  ])("in the office's extra days, reminds %s", async (_case, draft, hasLeft, readers) => {
+    await office.write(lan, draft);
+    if (hasLeft) await change({ roles: [{ ...lan.seats[0], until: "2023-01-10" }] });
+    for (const day of ["04", "11", "12"]) {
+      office.deps.setNow(`2023-01-${day}T03:00:00.000Z`);
+      await sweepDeadlines(office.deps);
+    }
+    expect(listReaders("draft-reminder")).toEqual(readers);
+    expect(listMails("escalated")).toEqual([]);
+    for (const { text } of listMails("draft-reminder"))
+      expect(text.replace(/\s+/gu, " ")).toMatch(/nhận hồ sơ đến hết ngày 31\/12\/2022\. Liên minh.* 16\/01\/2023/u);
+  });
 });
 
 it("gives a returned paper dossier to the reviewers at its first reminder, before it is overdue", async () => {
@@ -106,13 +128,12 @@ it("gives a returned paper dossier to the reviewers at its first reminder, befor
 });
 
 describe("a review that moves", () => {
-  const to = { value: "", seat: deskSeat, organisation: "", people: [] };
-  const move = async (number: number) =>
+  const move = async (number: number, seat: Seat = deskSeat) =>
     reassignReview(
       office.deps,
       await office.deps.nomination(number),
       await office.deps.stage(number),
-      { to, reason: "Tỉnh bận đại hội" },
+      { to: { value: "", seat, organisation: "", people: [] }, reason: "Tỉnh bận đại hội" },
       admin.seats[0]!,
     );
 
@@ -126,6 +147,21 @@ describe("a review that moves", () => {
         summary: expect.stringContaining("Lý do: Tỉnh bận đại hội."),
       },
     ]);
+  });
+
+  it.each([
+    [false, true],
+    [true, false],
+  ])("and comes back before the digest (%s) is said to have gone: %s", async (comesBack, isTold) => {
+    const { deps } = office;
+    await deps.nominate(2);
+    await move(2);
+    const table = dynamoWorkTable(localConfig.tables.work);
+    await table.write(buildOutboxWrites(listMails(), deps.clock.now()));
+    if (comesBack) await move(2, { role: "reviewer", organisationId: "lm-kon-tum" });
+    await sendDailyDigestNow({ ...deps, mailRecords: dynamoMailRecords(table) }, lan.person, "later");
+    const { subject, text } = listMails("daily").at(-1)!;
+    expect((subject + text).includes("Đã chuyển nơi khác")).toBe(isTold);
   });
 
   it("sends one notice for a people list", async () => {
@@ -223,6 +259,15 @@ describe("a declaration from paper", () => {
     expect((await office.submit(lan)).status).toBe(422);
   });
 
+  it("is not called the officer's word when she takes back a dispute of one part", async () => {
+    const seen = (await answer()).hidden("achievements-seen");
+    for (const choice of ["wrong", "right"])
+      await answer({ achievements: choice, "achievements-seen": seen, "achievements-wrong": "Sai số liệu" });
+    const mail = listMails("facts-answered").at(-1);
+    expect(mail?.subject).toContain("Đã xác nhận hết");
+    expect(mail?.text).not.toContain("Y Hoa đã xác nhận mọi mục");
+  });
+
   it("is not replaced by the officer's agreement", async () => {
     expect((await withoutWrites(office.deps, () => answerAll("right"))).status).toBe(303);
   });
@@ -254,4 +299,16 @@ it("tells the only reviewer who must act on the dossier that she wrote", async (
   const { text } = await office.show(lan);
   expect(text).toContain("Quản trị viên cần cử thêm một người");
   expect(text).not.toContain("không cần làm gì");
+});
+
+it.each([
+  ["its writer", lan, false],
+  ["her colleague", mai, true],
+])("offers an overdue appraisal on the season's page to %s only if she may do it", async (_case, viewer, isOffered) => {
+  await submitAs();
+  office.deps.setNow("2022-11-21T03:00:00.000Z");
+  const request = visitProvince(viewer, { query: `season=${aProvincialSeason().id}` });
+  const { buttons, text } = parsePage(await showProvinceSeason(office.deps, request));
+  expect(buttons.includes("Bắt đầu thẩm định")).toBe(isOffered);
+  expect(text.includes("1 hồ sơ ông/bà không được thẩm định")).toBe(!isOffered);
 });
