@@ -1,8 +1,10 @@
 // @module-tag full
 
 import { expect, it } from "vitest";
+import { drawSessionMinutes } from "#functions/votes/minutes/draw-session-minutes.ts";
 import { buildMinutesMembers } from "#functions/votes/minutes/minutes-people.rules.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
+import { renderPages } from "#test/functions/adapters/pdf/render-pages.ts";
 import { aBloc, blocFixture, range } from "#test/support/bloc-fixture.ts";
 
 it("says of an absent member whose seat had ended that it had, and counts her as before", async ({
@@ -24,4 +26,11 @@ it("says of an absent member whose seat had ended that it had, and counts her as
   expect(members.filter(({ hasDeparted }) => hasDeparted)).toMatchObject([
     { name: deps.viewer("can-bo-8").person.name, presence: "absent" },
   ]);
+
+  const pdf = await drawSessionMinutes(deps, session, () => Promise.resolve({ leaderId: undefined, voted: new Set() }));
+  const text = renderPages(pdf)
+    .flatMap(({ lines }) => lines.map((line) => line.text.trim()))
+    .join(" ");
+  expect(text).toMatch(/HTX mẫu 08 Vắng mặt, đã thôi là thành viên trước khi đóng phiên 09 /u);
+  expect(text.match(/đã thôi/gu)).toHaveLength(1);
 });
