@@ -1,5 +1,6 @@
 import { mkdir, readdir, readFile, rename } from "node:fs/promises";
 import { join } from "node:path";
+import { errorCodeOf } from "../../errors.ts";
 import { writeDurably } from "../write-durably.ts";
 import type { OutgoingMail } from "./outgoing.ts";
 
@@ -43,7 +44,12 @@ export const openMailFiles = async (folder: string): Promise<MailFiles> => {
       await writeDurably(pathOf(mail), content);
       byId.set(mail.id, mail);
     },
-    readContent: (mail) => readFile(pathOf(byId.get(mail.id) ?? mail)),
+    readContent: (mail) =>
+      readFile(pathOf(byId.get(mail.id) ?? mail)).catch((error: unknown) => {
+        if (errorCodeOf(error) !== "ENOENT") throw error;
+        // Reporting a bounce may have just renamed the file.
+        return readFile(pathOf({ ...mail, bounceSuffix: ".bounced" }));
+      }),
     markBounceReported: async (mail) => {
       const reported: MailFile = { ...mail, bounceSuffix: ".bounced" };
       await rename(pathOf(mail), pathOf(reported));
