@@ -65,6 +65,9 @@ export const DrawnSubmissionPage = (props: DrawnProps) => {
     ],
     minutes: refusalErrors(props, "minutes"),
   };
+  // "No nominee has a warning" would contradict the warning above it.
+  const hasOnlySpoilers =
+    props.concerns.some(({ spoilsPaper }) => spoilsPaper) && props.concerns.every((one) => one.concerns.length === 0);
   const renderUploads = (part: SubmissionPart) => (
     <Uploads
       {...props}
@@ -88,7 +91,7 @@ export const DrawnSubmissionPage = (props: DrawnProps) => {
       <PageHead title={titleOf(props)} caption={submission.issuer} />
       <SpoiledPaper {...props} />
       <Summary {...props} />
-      <ListedConcerns nominees={props.concerns} />
+      {!hasOnlySpoilers && <ListedConcerns nominees={props.concerns} />}
       <LegalWarnings {...props} />
       <UnsignedMinutes {...props} />
       <RepeatedNames {...props} />

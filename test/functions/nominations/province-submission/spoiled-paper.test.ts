@@ -1,6 +1,7 @@
 // @module-tag full
 
 import { expect, it } from "vitest";
+import { concernMessages } from "#functions/nominations/concerns/concerns.messages.ts";
 import { anId } from "#test/support/a-session.ts";
 import { parsePage } from "#test/support/page-reader.ts";
 import { submissionFixture } from "./submission-fixture.ts";
@@ -14,5 +15,7 @@ it("names a withdrawn dossier on the drawn paper that it spoils", async ({ onTes
   expect(parsePage(await deps.request("lan", id)).text).not.toMatch(warning);
   const before = (await deps.nominations.find(nomination.id))!;
   await deps.nominations.save({ before, after: { ...before, state: "closed", ending: "withdrawn" }, events: [] });
-  expect(parsePage(await deps.request("lan", id)).text).toMatch(warning);
+  const { text } = parsePage(await deps.request("lan", id));
+  expect(text).toMatch(warning);
+  expect(text).not.toContain(concernMessages.vi.noneMarked);
 });
