@@ -4,7 +4,7 @@ import { withCount } from "#schemas/values/plural.ts";
 export const standInMessages = defineMessages({
   vi: {
     title: "Cử người làm thay khi vắng",
-    lead: "Trong những ngày đã chọn, người làm thay nhận thư và làm được mọi việc của vai trò này. Ông/bà vẫn giữ vai trò. Muốn thôi sớm, xin báo quản trị viên.",
+    lead: "Trong những ngày đã chọn, người làm thay nhận thư và làm được mọi việc của vai trò này. Người vắng mặt vẫn giữ vai trò. Quản trị viên cho thôi làm thay sớm được.",
     seat: "Vai trò",
     name: "Họ và tên người làm thay",
     email: "Địa chỉ thư của người làm thay",
@@ -35,7 +35,7 @@ export const standInMessages = defineMessages({
   },
   en: {
     title: "Name a stand-in for an absence",
-    lead: "On the chosen dates, the stand-in gets the emails of this role and can do all of its work. You keep the role. To end it early, ask an administrator.",
+    lead: "On the chosen dates, the stand-in gets the emails of this role and can do all of its work. The absent person keeps the role. An administrator can end the stand-in’s term early.",
     seat: "Role",
     name: "Full name of the stand-in",
     email: "Email address of the stand-in",
