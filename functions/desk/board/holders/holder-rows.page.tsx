@@ -134,8 +134,9 @@ const CauseLine = ({ cause: { text, notes = [], examples, actions }, row, isPrim
   const { language } = usePageContext();
   const [first] = examples;
   const advice = labelHelpActions(actions, language).flatMap((one) => (one.href === undefined ? [one.text] : []));
+  const buttons = labelHelpActions(chooseButton(actions, first?.wait.holders ?? row.people), language);
   return (
-    <div class="cause">
+    <div class={buttons.length > 0 ? "cause" : "cause wide"}>
       <div>
         <p>
           {text} {first && formatStallSince(first.stall, language)}
@@ -155,7 +156,7 @@ const CauseLine = ({ cause: { text, notes = [], examples, actions }, row, isPrim
       </div>
       <div class="help">
         <ActionList
-          actions={labelHelpActions(chooseButton(actions, first?.wait.holders ?? row.people), language)}
+          actions={buttons}
           about={examples.length === 1 && first ? first.nomination.nominee.name : row.name}
           isPrimary={isPrimary}
         />
