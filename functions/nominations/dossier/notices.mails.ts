@@ -58,13 +58,16 @@ export function grantVoidedMail(context: Context, entryId: string, act: Act): Ma
   });
 }
 
+/** The digest finds by this prefix the notices of a review that has come back. */
+export const movedNoticePrefix = (subjectId: string): string => `moved-${subjectId}-`;
+
 /** The context has the moved nomination. A people list gets one notice, which cannot know how many of it move. */
 export function reviewMovedMail({ nomination, to, publicUrl }: Context, act: Act): Mail {
   const { id, nominee, visit, wait } = nomination;
   const listId = submittedListId(nomination);
   const name = listId === undefined ? nominee.name : `hồ sơ trong danh sách có ${nominee.name}`;
   return buildNoticeMail(to, {
-    id: `moved-${listId ?? id}-${toLocalDate(act.at)}-${visit}-${wait?.extensions?.length ?? 0}`,
+    id: `${movedNoticePrefix(listId ?? id)}${toLocalDate(act.at)}-${visit}-${wait?.extensions?.length ?? 0}`,
     subject: `Đã chuyển nơi khác thẩm định: ${name}, nay ở ${act.name}`,
     summary: `${formatTime(act)}, hồ sơ đề nghị ${awardName(nomination)} được chuyển đi, nên không còn chờ ý kiến của ông/bà.${formatReason(act)}`,
     button: linkHome(publicUrl),

@@ -1,4 +1,5 @@
 import { findEntrySeat } from "#functions/earlier-awards/earlier-award.rules.ts";
+import { movedNoticePrefix } from "#functions/nominations/dossier/notices.mails.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { canReadNomination, findDeskSeat, findViewerSeat } from "#functions/platform/pure/permissions.ts";
@@ -25,7 +26,9 @@ export async function selectOutdatedNews(
   const doubtful = findDeskSeat(viewer) ? held.filter(({ kind }) => kind === "earlier-award-asked") : held;
   const opens = await mapInBatches(doubtful, ({ waiting }) => isCurrent(deps, viewer, waiting));
   const reviews = rows.flatMap(({ tasks }) => tasks).filter(({ kind }) => kind === "review");
-  const movedBack = held.filter(({ id }) => reviews.some(({ subject }) => id.startsWith(`moved-${subject.id}-`)));
+  const movedBack = held.filter(({ id }) =>
+    reviews.some(({ subject }) => id.startsWith(movedNoticePrefix(subject.id))),
+  );
   return [...doubtful.filter((_, index) => !opens[index]), ...movedBack];
 }
 
