@@ -9,7 +9,7 @@ import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Person, Season } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { printedNominee } from "#schemas/rules/decisions/issued-award.rules.ts";
-import { getStageTitles } from "#schemas/rules/provincial.rules.ts";
+import { getStageTitles, isAppraisedOfficeDossier, isOfficeDossier } from "#schemas/rules/provincial.rules.ts";
 import { proposedAward } from "#schemas/rules/registry/cluster.rules.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import { toLocalDate, formatLongDate, formatShortDate } from "#schemas/values/dates.ts";
@@ -182,11 +182,17 @@ const enteredFromPaper =
 const describeNextAct = ({ route, current }: Nomination): string =>
   isVoteStage(route[current]?.name) ? "Nơi nhận tổ chức bỏ phiếu" : "Liên minh trả lời";
 
+/** In a province's own season, the writer may be its only reviewer. */
+const describeOwnPart = ({ nomination, to }: NominationMailContext): string =>
+  isOfficeDossier(nomination) && !isAppraisedOfficeDossier(nomination) && nomination.writing?.personId === to.id
+    ? "Ông/bà không được thẩm định hồ sơ mình lập, nên nếu không còn ai thẩm định được thì quản trị viên cần cử thêm một người"
+    : "Ông/bà không cần làm gì thêm";
+
 /** Builds the receipt email for a submitted dossier, naming its current holder. */
 export const submittedMail = (context: NominationMailContext, holder: string, version: number): Mail =>
   buildNominationMail(context, "submitted", String(version), `Đã nhận hồ sơ: ${context.nomination.nominee.name}`, [
     paragraph(
-      `Hồ sơ đã được nộp và chuyển tới ${holder}. ${describeNextAct(context.nomination)} chậm nhất vào ${formatDueDate(context.nomination)}. Ông/bà không cần làm gì thêm; khi có kết quả hoặc cần bổ sung, hệ thống sẽ gửi thư.`,
+      `Hồ sơ đã được nộp và chuyển tới ${holder}. ${describeNextAct(context.nomination)} chậm nhất vào ${formatDueDate(context.nomination)}. ${describeOwnPart(context)}; khi có kết quả hoặc cần bổ sung, hệ thống sẽ gửi thư.`,
     ),
     ...(isPaperDossier(context.nomination) && context.to.id !== context.nomination.writing?.personId
       ? [paragraph(enteredFromPaper)]

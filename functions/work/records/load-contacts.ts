@@ -1,20 +1,25 @@
 import type { Deps } from "#functions/ports/deps.ts";
 import type { TaskRow, Task } from "#functions/who-may-act/asked/task.rules.ts";
+import type { Seat } from "#schemas/registry/registry.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { seatKey } from "#schemas/work/obligation.ts";
 
-/** Leaves out the calls to a seat whose holders are all recused. That dossier needs another reviewer instead. */
+const listSeatsToCall = (tasks: readonly Task[]): Seat[] => [
+  ...new Map(tasks.flatMap(({ seatToCall }) => (seatToCall ? [[seatKey(seatToCall), seatToCall]] : []))).values(),
+];
+
+/** Leaves out the calls to a seat that is vacant or has only recused holders. That dossier needs another reviewer. */
 export async function dropFutileCalls(
   { clock, registry }: Pick<Deps, "clock" | "registry">,
   tasks: readonly Task[],
 ): Promise<Task[]> {
-  const isFutile = async ({ seatToCall, recusedIds = [] }: Task) => {
-    if (!seatToCall || recusedIds.length === 0) return false;
-    const holders = await registry.listSeatHolders(seatToCall, toLocalDate(clock.now()));
-    return holders.every(({ person }) => recusedIds.includes(person.id));
-  };
-  const futile = await Promise.all(tasks.map(isFutile));
-  return tasks.filter((_, index) => !futile[index]);
+  const today = toLocalDate(clock.now());
+  const holders = (await Promise.all(listSeatsToCall(tasks).map((one) => registry.listSeatHolders(one, today)))).flat();
+  return tasks.filter(
+    ({ seatToCall, recusedIds = [] }) =>
+      !seatToCall ||
+      holders.some(({ person, role }) => seatKey(role) === seatKey(seatToCall) && !recusedIds.includes(person.id)),
+  );
 }
 
 /** Adds whom to call to the rows that ask for a call. Without any number, it gives the address. */
@@ -23,9 +28,9 @@ export function addContacts(
   rows: readonly TaskRow[],
 ): Promise<TaskRow[]> {
   const perRow = rows.map(async (row) => {
-    const seats = row.tasks.flatMap(({ seatToCall }) => seatToCall ?? []);
+    const seats = listSeatsToCall(row.tasks);
     if (seats.length === 0) return row;
-    const perSeat = [...new Map(seats.map((seat) => [seatKey(seat), seat])).values()].map(async (seat) => {
+    const perSeat = seats.map(async (seat) => {
       const [holders, office] = await Promise.all([
         registry.listSeatHolders(seat, toLocalDate(clock.now())),
         registry.findOrganisation(seat.organisationId),

@@ -286,6 +286,12 @@ describe("an overdue review of the province's own", () => {
     expect(await listCalled()).toEqual([mai.person.email]);
   });
 
+  it("has nobody called if every reviewer has left", async () => {
+    await office.deps.nominate(2, { seasonId: aProvincialSeason().id, award: "MERIT_PROVINCE" });
+    for (const reviewer of [lan, mai]) await leave(reviewer);
+    expect(await listCalled()).toBeUndefined();
+  });
+
   it("has nobody called if its writer is the only reviewer", async () => {
     await leave(mai);
     await submitAs();
@@ -299,6 +305,19 @@ it("tells the only reviewer who must act on the dossier that she wrote", async (
   const { text } = await office.show(lan);
   expect(text).toContain("Quản trị viên cần cử thêm một người");
   expect(text).not.toContain("không cần làm gì");
+});
+
+it("says in a writer's receipt who must act if nobody else may appraise, and not in the officer's", async () => {
+  await office.write(lan, withOfficer);
+  await office.declare(lan);
+  await office.submit(lan);
+  const readReceipt = (id: string) =>
+    listMails("submitted")
+      .find(({ to }) => to.personId === id)
+      ?.text.replaceAll("\n", " ");
+  expect(readReceipt("lan")).toContain("quản trị viên cần cử thêm một người");
+  expect(readReceipt("lan")).not.toContain("không cần làm gì");
+  expect(readReceipt("hoa")).toContain("không cần làm gì");
 });
 
 it.each([
