@@ -7,6 +7,7 @@ import type { DataSubjectKey } from "#schemas/registry/data-subject-key.ts";
 import type { Organisation, PastAward, Person, PersonRole } from "#schemas/registry/registry.ts";
 import type { SeatEvent } from "#schemas/registry/seat-change.ts";
 import { isListedOrganisation } from "#schemas/rules/registry/join-status.rules.ts";
+import { isCurrentOrFuture } from "#schemas/values/dates.ts";
 import { isErasedAddress } from "#schemas/values/erased.ts";
 
 /** The stored records about one person. Some also hold other people's data. */
@@ -40,10 +41,10 @@ export const listJoinRequests = ({ organisations, person }: DataSubject): Organi
 
 /** An applicant stays the officer of a refused or duplicate request, but that seat has no work. */
 const holdsSeat = ({ terms, organisations }: Pick<DataSubject, "organisations" | "terms">, today: LocalDate): boolean =>
-  terms.some(({ organisationId, from, until }) => {
-    const unit = organisations.find(({ id }) => id === organisationId);
+  terms.some((term) => {
+    const unit = organisations.find(({ id }) => id === term.organisationId);
     if (unit?.joining?.answer?.settled && !isListedOrganisation(unit)) return false;
-    return until === undefined || (until >= today && until >= from);
+    return isCurrentOrFuture(term, today);
   });
 
 export function findStoredObstacle(subject: DataSubject, today: LocalDate): Obstacle | undefined {

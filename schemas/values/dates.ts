@@ -51,6 +51,12 @@ export const isInForce = (
 ): boolean =>
   (validity.from === undefined || validity.from <= day) && (validity.until === undefined || day <= validity.until);
 
+/** A term that was cancelled before it began has its last day before its first. */
+export const isCurrentOrFuture = (
+  { from, until }: { readonly from: string; readonly until?: string | undefined },
+  day: LocalDate,
+): boolean => until === undefined || (until >= day && until >= from);
+
 /**
  * Formats a date for official documents: `ngày 08 tháng 5 năm 2019`. Days are zero-padded; of the
  * months, only January and February are.

@@ -13,7 +13,7 @@ import {
 import { type ReissueDeps, resendLinksOfSeat } from "#functions/registry/people/resend-moved-links.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Organisation, PersonRole } from "#schemas/registry/registry.ts";
-import { dayBefore, toLocalDate, isInForce } from "#schemas/values/dates.ts";
+import { dayBefore, toLocalDate, isCurrentOrFuture } from "#schemas/values/dates.ts";
 import type { Session } from "#schemas/votes/session.ts";
 import { seatMergedMail } from "./merged.mails.ts";
 
@@ -34,12 +34,12 @@ export const transferAlliances = async (
 ): Promise<boolean> => {
   const { registry, nominations, clock } = deps;
   const today = toLocalDate(clock.now());
-  const loadActiveSeats = async (id: string) =>
-    (await registry.listSeatsByOrganisation(id)).filter((seat) => isInForce(seat, today));
-  const seats = (await mapInBatches(predecessors, ({ id }) => loadActiveSeats(id))).flat();
+  const loadSeats = async (id: string) =>
+    (await registry.listSeatsByOrganisation(id)).filter((seat) => isCurrentOrFuture(seat, today));
+  const seats = (await mapInBatches(predecessors, ({ id }) => loadSeats(id))).flat();
   const hasOpenVote = seats.some((seat) => isVotingSeat(seat, openVotes));
   const moving = seats.filter(({ role }) => role !== "cluster-voter" || !hasOpenVote);
-  for (const moved of planSeatMoves(moving, await loadActiveSeats(successor.id), successor.id, today)) {
+  for (const moved of planSeatMoves(moving, await loadSeats(successor.id), successor.id, today)) {
     await moveSeat(deps, moved, successor, predecessors);
   }
 

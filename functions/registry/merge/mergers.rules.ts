@@ -1,6 +1,7 @@
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
 import type { Cluster, Organisation, PersonRole, Seat } from "#schemas/registry/registry.ts";
+import { isInForce } from "#schemas/values/dates.ts";
 
 /** Maps the id of each merged alliance to its current successor. */
 export type SuccessorMap = ReadonlyMap<string, Organisation>;
@@ -11,7 +12,7 @@ export type MovedSeat = { readonly from: PersonRole; readonly to: PersonRole };
 /**
  * Maps the seats of merged alliances to seats at the successor. Every holder continues, except that
  * an alliance has a single cluster voter, so the first one keeps that seat. `existing` are the
- * successor's current seats.
+ * successor's seats. A term that begins later keeps its days.
  */
 export const planSeatMoves = (
   seats: readonly PersonRole[],
@@ -20,11 +21,13 @@ export const planSeatMoves = (
   from: LocalDate,
 ): MovedSeat[] => {
   const held = [...existing];
-  return seats.map((seat) => {
-    const match = held.find(
-      ({ role, personId }) => role === seat.role && (role === "cluster-voter" || personId === seat.personId),
-    );
-    const to = match ?? { ...seat, organisationId, from };
+  const startOf = (seat: PersonRole) => (seat.from > from ? seat.from : from);
+  const byStart = seats.toSorted((a, b) => startOf(a).localeCompare(startOf(b)));
+  return byStart.map((seat) => {
+    const match = held
+      .filter((term) => isInForce(term, startOf(seat)))
+      .find(({ role, personId }) => role === seat.role && (role === "cluster-voter" || personId === seat.personId));
+    const to = match ?? { ...seat, organisationId, from: startOf(seat) };
     if (!match) held.push(to);
     return { from: seat, to };
   });

@@ -164,3 +164,24 @@ it("sends a cross-checker whose alliance has merged a link that works", async ()
   const token = deps.mailedTokens("scores", "lan").at(-1) ?? "";
   expect((await resolveLink(deps, token, "scores")).outcome).toBe("live");
 });
+
+it("moves the terms that begin after the merger, each with its own days", async () => {
+  const terms = [
+    { from: "2022-10-20", until: "2022-10-21" },
+    { from: "2022-10-25", until: "2022-10-26" },
+  ];
+  const roles = terms.map((days) => ({ role: "reviewer", organisationId: "lm-kon-tum", personId: "binh", ...days }));
+  await deps.importRegistryFile(RegistryFile.parse({ roles }));
+  await mergeTwice();
+  const listOffices = async (day: number) =>
+    (await deps.registry.listSeatsByPerson("binh", `2022-10-${day}`))
+      .map(({ organisationId }) => organisationId)
+      .filter((id) => ["lm-kon-tum", "lm-moi", "lm-moi-hon"].includes(id));
+  expect(await Promise.all([19, 20, 22, 26, 27].map(listOffices))).toEqual([
+    [],
+    ["lm-moi-hon"],
+    [],
+    ["lm-moi-hon"],
+    [],
+  ]);
+});

@@ -4,7 +4,7 @@ import type { Clock } from "#functions/ports/system.ts";
 import { Organisation, Person, PersonRole, type SeatHolder } from "#schemas/registry/registry.ts";
 import { type LoggedSeat, isDecidingRole, serialiseSeats } from "#schemas/rules/registry/seat-log.rules.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
-import { isInForce } from "#schemas/values/dates.ts";
+import { isCurrentOrFuture, isInForce } from "#schemas/values/dates.ts";
 import { compareNames } from "#schemas/values/name-order.ts";
 import { createSeatTermMethods } from "../awards/dynamo-holdings.ts";
 import { createPastAwardMethods } from "../awards/dynamo-past-awards.ts";
@@ -107,9 +107,7 @@ export const dynamoRegistry = (table: WorkTable, clock: Clock): Registry => {
     listSeatsByPerson,
     listTermsByPerson: (personId) => loadSeats(keys.personSeats(personId)),
     listCurrentAndFutureSeats: async (personId, day) =>
-      (await loadSeats(keys.personSeats(personId))).filter(
-        ({ from, until }) => until === undefined || (until >= day && until >= from),
-      ),
+      (await loadSeats(keys.personSeats(personId))).filter((seat) => isCurrentOrFuture(seat, day)),
     listSeatHolders: ({ role, organisationId }, day) =>
       listHolders(organisationId, (seat) => seat.role === role && isInForce(seat, day)),
     listHoldersByOrganisation: (id, day) => listHolders(id, (seat) => isInForce(seat, day)),
