@@ -54,7 +54,7 @@ export type ProposalFacts = {
   readonly proposal: Proposal;
   /** The current and future seats of the outgoing holder. */
   readonly seats: readonly PersonRole[];
-  /** The alliances of a merger. */
+  /** The alliances of a merger, or the one at which somebody is appointed. */
   readonly alliances: readonly Organisation[];
   /** The dossier of a refusal. */
   readonly nomination?: Nomination | undefined;

@@ -204,7 +204,7 @@ export const approvalMessages = defineMessages({
       },
       overtaken: {
         title: "Đề nghị không còn hiệu lực",
-        detail: "Người được thay không còn giữ vai trò này nữa, nên không còn gì để đồng ý.",
+        detail: "Người được thay đã thôi vai trò này, hoặc liên minh đã sáp nhập, nên không còn gì để đồng ý.",
       },
     },
     withdrawn: { title: "Đề nghị đã được rút", detail: "Đề nghị đã được rút lại; không có gì thay đổi." },
@@ -431,7 +431,8 @@ export const approvalMessages = defineMessages({
       },
       overtaken: {
         title: "The proposal is void",
-        detail: "The person to be replaced no longer holds the role, so there is nothing to agree to.",
+        detail:
+          "The person to be replaced has left the role, or the alliance has merged, so there is nothing to agree to.",
       },
     },
     withdrawn: {

@@ -28,7 +28,8 @@ export function isProposalObsolete(
   // For a correction, a seat that has not begun yet counts too.
   const holds = seats.some((term) => seatKey(term) === seatKey(seat) && (Boolean(corrects) || isInForce(term, today)));
   if (from !== undefined && !holds) return true;
-  const successor = alliances.find((one) => one.id === merges?.heir.id);
-  if (merges?.undone) return !successor || !isPendingMerger(successor, today);
+  if (!merges) return alliances.some(({ until }) => until !== undefined && until < today);
+  const successor = alliances.find((one) => one.id === merges.heir.id);
+  if (merges.undone) return !successor || !isPendingMerger(successor, today);
   return alliances.some((alliance) => alliance !== successor && alliance.until !== undefined);
 }

@@ -3,6 +3,7 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { mergeAlliances } from "#functions/registry/merge/merge-alliances.ts";
 import { undoMerger } from "#functions/registry/merge/undo-merger.ts";
+import { appointPerson } from "#functions/registry/seats/appoint/appoint-person.ts";
 import { showSeatLog } from "#functions/registry/seats/log/show-seat-log.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { isInForce } from "#schemas/values/dates.ts";
@@ -156,6 +157,23 @@ describe("an approved merger", () => {
     expect((await post({ step: "merge", from: "1/11/2022" })).status).toBe(303);
     expect(await deps.seatChanges.listEvents()).toEqual(events);
     expect((await post({ step: "merge", from: "2/11/2022" })).status).toBe(422);
+  });
+
+  it.each([
+    ["2022-10-31", "Đồng ý", ["Võ Văn Tín"]],
+    ["2022-11-01", "Đề nghị không còn hiệu lực", []],
+  ])("lets a voter be approved for a merging alliance only before it ends: %s", async (day, text, names) => {
+    deps.setNow("2022-10-31T02:00:00.000Z");
+    await vacateSeats(deps, "cluster-voter");
+    const seat = { role: "cluster-voter", organisationId: "lm-kon-tum" } as const;
+    const form = new URLSearchParams({ role: seat.role, name: "Võ Văn Tín", email: "tin@kontum.example", reason });
+    const params = { organisation: seat.organisationId };
+    await appointPerson(deps, aSignedInRequest(signedInAs("admin"), { method: "POST", params, form }));
+    deps.setNow(`${day}T03:00:00.000Z`);
+    expect(String((await seats.openProposal("desk")).body)).toContain(text);
+    await seats.answer("desk", "agreed");
+    const holders = await deps.registry.listSeatHolders(seat, day);
+    expect(holders.map(({ person }) => person.name).toSorted()).toEqual(names);
   });
 
   it("is final from its effective date, even with a pending proposal to undo it", async () => {
