@@ -149,7 +149,8 @@ const InStage = (view: NominationView) => {
   const mustDispatch = awaitsDispatch(nomination) && holders.some(({ id }) => id === viewer?.person.id);
   const lacksReviewer = trace?.stall?.kind === "recused" && trace.work?.kind === "review";
   const isStuck = lacksReviewer || isFrozen(nomination) || trace?.stall?.kind === "places";
-  const hasNothingToDo = is.owner && !mustDispatch && !hasQuestionToAnswer(view) && !isStuck;
+  const hasRemedy = is.desk && trace?.stall !== undefined;
+  const hasNothingToDo = is.owner && !mustDispatch && !hasQuestionToAnswer(view) && !isStuck && !hasRemedy;
   return (
     <>
       {hasNothingToDo && <h2>{messages.ownerRests}</h2>}

@@ -307,6 +307,13 @@ it("tells the only reviewer who must act on the dossier that she wrote", async (
   expect(text).not.toContain("không cần làm gì");
 });
 
+it("does not tell the administrator who wrote a dossier to rest while its reviewers' seat is vacant", async () => {
+  await submitAs(admin);
+  expect((await office.show(admin)).text).toContain("không cần làm gì");
+  for (const reviewer of [lan, mai]) await leave(reviewer);
+  expect((await office.show(admin)).text).not.toContain("không cần làm gì");
+});
+
 it("says in a writer's receipt who must act if nobody else may appraise, and not in the officer's", async () => {
   await office.write(lan, withOfficer);
   await office.declare(lan);
