@@ -1,16 +1,22 @@
 import { buildRoleMail } from "#functions/auth/role-email.mails.ts";
 import { paragraph } from "#functions/platform/mails/mail-body.ts";
+import { earlyVoteMessages } from "#functions/votes/session/early/early-vote.messages.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Person, Season } from "#schemas/registry/registry.ts";
+import { endOfIntake } from "#schemas/rules/intake.rules.ts";
 import { formatLongDate, formatShortDate } from "#schemas/values/dates.ts";
 
-export const newLastDayMail = (id: string, { name, closes }: Season, to: Person, url: string): Mail =>
-  buildRoleMail("season-changed", id, to, `Hạn nộp hồ sơ mới ${formatShortDate(closes)}: ${name}`, [
+export function newLastDayMail(id: string, season: Season, to: Person, url: string): Mail {
+  const { name, closes } = season;
+  const typingEnds = endOfIntake(season);
+  return buildRoleMail("season-changed", id, to, `Hạn nộp hồ sơ mới ${formatShortDate(closes)}: ${name}`, [
     paragraph(
       `Đợt xét “${name}” nay nhận hồ sơ đến hết ${formatLongDate(closes, "vi")}. Hồ sơ đang soạn nộp được đến ngày đó; hồ sơ đã nộp giữ nguyên.`,
     ),
+    ...(closes < typingEnds ? [paragraph(earlyVoteMessages.vi.typingEnds(formatShortDate(typingEnds)))] : []),
     { kind: "button", label: "Xem việc của ông/bà", url },
   ]);
+}
 
 type Opening = { readonly season: Season; readonly office: string; readonly to: Person; readonly url: string };
 

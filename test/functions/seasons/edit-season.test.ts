@@ -208,6 +208,13 @@ describe("a new last day", () => {
     expect(told()).toContain("admin");
   });
 
+  it("of a province's season also gives the office's last day for typing papers", async () => {
+    await addProvincialSeason();
+    await saveDraft(1, { seasonId: provincial.id, award: "MERIT_PROVINCE" });
+    await edit({ closes: "01/12/2022" }, "lan", provincial.id);
+    expect(deps.mails[0]?.text.replaceAll("\n", " ")).toContain("hồ sơ giấy nộp đúng hạn đến hết ngày 15/12/2022");
+  });
+
   it("of a province's season reaches no other province, and needs no reason", async () => {
     await addProvincialSeason();
     await saveDraft(1, { seasonId: provincial.id, award: "MERIT_PROVINCE" });
