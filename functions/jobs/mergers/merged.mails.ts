@@ -17,6 +17,7 @@ const messages = {
   merged: (before: string, after: string, day: string) => `Từ ngày ${day}, ${before} nhập vào ${after}.`,
   goesOn: (role: string) =>
     `Ông/bà tiếp tục ${role} tại liên minh mới. Hồ sơ đang chờ đã chuyển sang đó; về từng hồ sơ, ông/bà nhận thư riêng với đường dẫn mới. Giao ước thi đua mà một liên minh cũ đã ký được tính cho liên minh mới; nếu còn phải ký, sẽ có thư mời mới. Ông/bà vẫn đăng nhập bằng địa chỉ thư này.`,
+  begins: (day: string) => `Vai trò của ông/bà chuyển sang liên minh mới, và vẫn bắt đầu từ ngày ${day}.`,
   ends: (role: string, next: string) =>
     `Liên minh mới chỉ có một phiếu trong cụm, và ${next} ${role} thay cho cả các liên minh cũ. Phần việc này của ông/bà đã kết thúc; ông/bà không cần làm gì thêm.`,
   wrong: "Nếu thấy điều gì không đúng, xin gọi số điện thoại ở cuối thư.",
@@ -32,10 +33,11 @@ type SeatMergerFacts = MovedSeat & {
 /** Builds the email that explains to a seat holder how an alliance merger affects their seat. */
 export const seatMergedMail = ({ from, holder, next, before, heir }: SeatMergerFacts): Mail => {
   const role = roleDescriptions[from.role] ?? "giữ vai trò của mình";
+  const kept = from.from > heir.from ? messages.begins(formatShortDate(from.from)) : messages.goesOn(role);
   const paragraphs = [
     messages.hello(holder.name),
     messages.merged(before.name, heir.name, formatShortDate(heir.from)),
-    next.id === holder.id ? messages.goesOn(role) : messages.ends(role, next.name),
+    next.id === holder.id ? kept : messages.ends(role, next.name),
     messages.wrong,
   ];
   return {

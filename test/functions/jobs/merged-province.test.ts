@@ -185,3 +185,13 @@ it("moves the terms that begin after the merger, each with its own days", async 
     [],
   ]);
 });
+
+it("tells the holder of such a term when it begins, and not that she continues", async () => {
+  const roles = [{ role: "reviewer", organisationId: "lm-kon-tum", personId: "binh", from: "2022-10-20" }];
+  await deps.importRegistryFile(RegistryFile.parse({ roles }));
+  await merge("lm-kon-tum", "lm-moi", 12);
+  const read = (id: string) => deps.mails.find(({ to }) => to.personId === id)?.text.replaceAll("\n", " ");
+  expect(read("binh")).toContain("vẫn bắt đầu từ ngày 20/10/2022");
+  expect(read("binh")).not.toContain("tiếp tục");
+  expect(read("lan")).toContain("tiếp tục thẩm định");
+});
