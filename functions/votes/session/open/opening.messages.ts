@@ -59,7 +59,7 @@ export const openingMessages = defineMessages({
         "closes-too-late": () => "Một phiên mở nhiều nhất 60 ngày",
         "nobody-listed": () => "Chọn ít nhất một đề nghị để bỏ phiếu",
         "not-waiting": () =>
-          "Có đề nghị không còn chờ bình xét (đã rút, hoặc đã vào phiên khác). Danh sách dưới đây là danh sách hiện nay",
+          "Có đề nghị không còn chờ bình xét (đã rút, hoặc đã vào phiên khác), hoặc vừa nộp lại và chưa chuyển tới. Danh sách dưới đây là danh sách hiện nay",
         "no-electorate": () => "Đơn vị này chưa có thành viên nào được ghi trong danh bạ",
         "left-out": (names: string) =>
           `Không đưa được vào danh sách: ${names}. Lý do ở dưới; các đề nghị khác vẫn giữ như đã chọn`,
@@ -194,7 +194,7 @@ export const openingMessages = defineMessages({
         "closes-too-late": () => "A session can stay open for at most 60 days",
         "nobody-listed": () => "Tick at least one nomination",
         "not-waiting": () =>
-          "Some nominations are no longer waiting (they were withdrawn or are on another list). The list below has been updated",
+          "Some nominations are not waiting (they were withdrawn, are on another list, or were resubmitted a moment ago). The list below has been updated",
         "no-electorate": () => "The registry lists no members of this body",
         "left-out": (names: string) =>
           `These cannot be put on the list: ${names}. The reasons are shown below. Your other choices have been kept`,

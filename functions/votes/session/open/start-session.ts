@@ -1,4 +1,5 @@
 import { refreshConcerns } from "#functions/nominations/concerns/refresh-concerns.ts";
+import { currentStageName } from "#functions/nominations/dossier/dossier-work.rules.ts";
 import { attachPastAwards } from "#functions/nominations/eligibility/past-awards.ts";
 import { StaleWrite, Unavailable } from "#functions/platform/pure/errors.ts";
 import { reportHandledError } from "#functions/platform/report-failure.ts";
@@ -9,6 +10,7 @@ import { isSessionUnfinished } from "#schemas/rules/votes/rounds.rules.ts";
 import { secondsBetween } from "#schemas/values/dates.ts";
 import type { Session } from "#schemas/votes/session.ts";
 import { loadVoterChanges } from "../../seats/changed-voters/load-voter-changes.ts";
+import { voteStageForBody } from "../session-body.rules.ts";
 import { loadWaitingListWithHistory, type WaitingListWithHistory } from "../session-nominations.ts";
 import { type OpenSessionInput, listUnselected, prepareSession } from "./prepare-session.ts";
 import type { SessionFormError } from "./session-form.rules.ts";
@@ -40,7 +42,7 @@ export function openSession(
         const started = await startWorkflow(deps, existing, input);
         return isRepeatOf(existing, input.form) ? started : { outcome: "elsewhere", session: existing };
       }
-      const selected = await reloadSelected(deps, input.form.nominations, waiting);
+      const selected = await reloadSelected(deps, input, waiting);
       const unselected = listUnselected(input.form, waiting, deps.clock.now());
       const all = { ...selected, nominations: [...selected.nominations, ...unselected] };
       const prepared = await prepareSession(deps, { ...input, waiting: all });
@@ -77,14 +79,19 @@ const isRepeatOf = ({ title, candidates }: Session, form: OpenSessionInput["form
 /** Reloads the selected nominations by id and refreshes their concerns, because the listing may be stale. */
 const reloadSelected = async (
   deps: Pick<Deps, "clock" | "nominations" | "registry">,
-  selectedIds: readonly string[],
+  { body, form }: OpenSessionInput,
   waiting: WaitingListWithHistory,
 ): Promise<WaitingListWithHistory> => {
-  const listed = waiting.nominations.filter(({ id }) => selectedIds.includes(id));
+  const listed = waiting.nominations.filter(({ id }) => form.nominations.includes(id));
   const found = await deps.nominations.findMany(listed.map(({ id }) => id));
-  const stillWaiting = listed.flatMap(({ id, visit }) =>
-    found.filter((nomination) => nomination.id === id && nomination.visit === visit && nomination.state === "in-stage"),
-  );
+  // A resubmitted dossier is listed before its stage opens, and a result for its answered revision would be lost.
+  const stages = await deps.nominations.findCurrentStages(found.filter(({ resubmittedTo }) => resubmittedTo));
+  const stillWaiting = listed
+    .flatMap(({ id }) => found.filter((nomination) => nomination.id === id))
+    .filter((nomination) => {
+      const stage = stages.find(({ nominationId }) => nominationId === nomination.id);
+      return currentStageName({ nomination, stage }) === voteStageForBody(body);
+    });
   return { ...waiting, nominations: await refreshConcerns(deps, stillWaiting) };
 };
 

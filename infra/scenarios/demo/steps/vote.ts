@@ -34,28 +34,27 @@ export const openSession = async (baseUrl: string, plan: SessionPlan): Promise<s
   const existing = await opener.open(`/sessions/${id}`);
   if (existing.status === 200) return id;
   const bloc = plan.bloc === undefined ? "" : `&cluster=${plan.bloc}`;
-  const { page, nominations } = await pollUntil(`the list of ${plan.title}`, async () => {
+  return pollUntil(`the list of ${plan.title}`, async () => {
     const list = await opener.open(`/sessions/new?season=${plan.season}&body=${plan.body}${bloc}`);
     const offered = list.forms.flatMap(({ fields }) => fields.getAll("nominations"));
-    const chosen = plan.choose ? plan.choose(offered) : offered;
-    return chosen && plan.candidates.every((name) => list.text.includes(name))
-      ? { page: list, nominations: chosen }
-      : undefined;
+    const nominations = plan.choose ? plan.choose(offered) : offered;
+    if (!nominations || !plan.candidates.every((name) => list.text.includes(name))) return undefined;
+    const preview = await opener.send(list, ({ fields }) => fields.has("id"), {
+      id,
+      title: plan.title,
+      date: plan.date,
+      time: plan.time,
+      note: plan.note,
+      ...plan.meeting,
+      ...(plan.choose && { nominations, keptReason: "Xét ở phiên sau" }),
+    });
+    if (preview.status >= 400) throw new Error(`Previewing session ${id} failed: ${preview.text}`);
+    const opened = await opener.send(preview, ({ fields }) => fields.has("id"), { step: "open", consent: "yes" });
+    // A resubmitted dossier is listed a moment before its stage opens.
+    if (opened.text.includes("vừa nộp lại và chưa chuyển tới")) return undefined;
+    if (opened.status >= 400) throw new Error(`Opening session ${id} failed: ${opened.text}`);
+    return id;
   });
-  const preview = await opener.send(page, ({ fields }) => fields.has("id"), {
-    id,
-    title: plan.title,
-    date: plan.date,
-    time: plan.time,
-    note: plan.note,
-    ...plan.meeting,
-    ...(plan.choose && { nominations, keptReason: "Xét ở phiên sau" }),
-  });
-  if (preview.status >= 400) throw new Error(`Previewing session ${id} failed: ${preview.text}`);
-  const confirmed = { step: "open", consent: "yes" };
-  const opened = await opener.send(preview, ({ fields }) => fields.has("id"), confirmed);
-  if (opened.status >= 400) throw new Error(`Opening session ${id} failed: ${opened.text}`);
-  return id;
 };
 
 /** Closes a session in which everyone has voted. Does nothing if it has closed by itself. */
