@@ -51,7 +51,7 @@ export const isInForce = (
 ): boolean =>
   (validity.from === undefined || validity.from <= day) && (validity.until === undefined || day <= validity.until);
 
-/** A term that was cancelled before it began has its last day before its first. */
+/** Excludes a term that was cancelled before it began, whose last day precedes its first. */
 export const isCurrentOrFuture = (
   { from, until }: { readonly from: string; readonly until?: string | undefined },
   day: LocalDate,

@@ -1,7 +1,6 @@
 import { formatAwardeeCount } from "#functions/nominations/letters/grant.rules.ts";
 import { paragraph } from "#functions/platform/mails/mail-body.ts";
-import { abridgeText } from "#functions/platform/mails/mail-length.rules.ts";
-import { buildNoticeMail } from "#functions/platform/mails/notice.mails.ts";
+import { buildNoticeMail, formatNoticeReason } from "#functions/platform/mails/notice.mails.ts";
 import { abridgeList, abridgeNames } from "#functions/platform/messages/long-list.messages.ts";
 import type { Awardee, Amendment } from "#schemas/decision.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
@@ -36,7 +35,7 @@ function buildAmendmentNotice(facts: NoticeFacts, amends: Amendment, publicUrl: 
     id: `amended-${decision.id}-${allianceId}`,
     kind: amends.act === "revoke" ? "award-lost" : "notice",
     subject: `${amendmentTopics[amends.act]}: ${formatAwardeeCount(awardees)} trong Quyết định số ${formatDecisionNumber(amends.number)}`,
-    summary: `${amendmentTopics[amends.act]} của ${abridgeNames(awardees.map(labelAwardee), "vi")}, theo Quyết định số ${number}. Lý do: ${abridgeText(amends.reason, 60).replace(/[\s.]+$/u, "")}. Nếu đã tải danh sách khen thưởng của địa phương, xin tải lại trước khi dùng.`,
+    summary: `${amendmentTopics[amends.act]} của ${abridgeNames(awardees.map(labelAwardee), "vi")}, theo Quyết định số ${number}.${formatNoticeReason(amends.reason)} Nếu đã tải danh sách khen thưởng của địa phương, xin tải lại trước khi dùng.`,
     button: { label: "Xem kết quả và tải danh sách", url: publicUrl + awardsPath({ decision: amends.decisionId }) },
   });
 }

@@ -33,11 +33,11 @@ type SeatMergerFacts = MovedSeat & {
 /** Builds the email that explains to a seat holder how an alliance merger affects their seat. */
 export const seatMergedMail = ({ from, holder, next, before, heir }: SeatMergerFacts): Mail => {
   const role = roleDescriptions[from.role] ?? "giữ vai trò của mình";
-  const kept = from.from > heir.from ? messages.begins(formatShortDate(from.from)) : messages.goesOn(role);
+  const keptSeatText = from.from > heir.from ? messages.begins(formatShortDate(from.from)) : messages.goesOn(role);
   const paragraphs = [
     messages.hello(holder.name),
     messages.merged(before.name, heir.name, formatShortDate(heir.from)),
-    next.id === holder.id ? kept : messages.ends(role, next.name),
+    next.id === holder.id ? keptSeatText : messages.ends(role, next.name),
     messages.wrong,
   ];
   return {

@@ -38,6 +38,7 @@ export async function remindOfDraft(
   const isLate = season.closes < toLocalDate(deps.clock.now());
   if (isLate && responsible.some(({ person }) => person.id === nomination.writing?.personId)) return [];
   const notice = {
+    // A fixed number gives all late reminders one id, so only one is sent.
     id: `draft-reminder-${mailSubjectId(nomination)}-${reminderOccasion(isLate ? 0 : number, season)}`,
     due: dueOf(work),
     closes: season.closes,

@@ -1,5 +1,4 @@
-import { abridgeText } from "#functions/platform/mails/mail-length.rules.ts";
-import { buildNoticeMail } from "#functions/platform/mails/notice.mails.ts";
+import { buildNoticeMail, formatNoticeReason } from "#functions/platform/mails/notice.mails.ts";
 import { getAward } from "#schemas/catalogue/awards.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Instant } from "#schemas/primitives.ts";
@@ -14,12 +13,10 @@ type Act = { readonly name: string; readonly at: Instant; readonly reason?: stri
 
 type Context = Omit<NominationMailContext, "season">;
 
-const maxReasonWords = 60;
-
 const formatTime = ({ at }: Act): string => `Lúc ${formatDateTime(at, "vi")}`;
 
-const formatReason = ({ reason }: Act): string =>
-  reason ? ` Lý do: ${abridgeText(reason, maxReasonWords).replace(/[\s.]+$/u, "")}.` : "";
+const nameDossierOrList = (name: string, listId: string | undefined): string =>
+  listId === undefined ? name : `hồ sơ trong danh sách có ${name}`;
 
 const linkDossier = ({ nomination: { id }, publicUrl }: Context) => ({
   nominationId: id,
@@ -54,7 +51,7 @@ export function grantVoidedMail(context: Context, entryId: string, act: Act): Ma
     id: `voided-${entryId}`,
     kind: "award-lost",
     subject: `Khen thưởng không được xác nhận: ${name}`,
-    summary: `${formatTime(act)}, ${act.name} đã từ chối hoặc rút lại việc ghi nhận ${getAward(award).name.vi}, nên khen thưởng này không được tính.${formatReason(act)} Nếu có nhầm lẫn, xin liên hệ nơi đã trình khen thưởng để đính chính.`,
+    summary: `${formatTime(act)}, ${act.name} đã từ chối hoặc rút lại việc ghi nhận ${getAward(award).name.vi}, nên khen thưởng này không được tính.${formatNoticeReason(act.reason)} Nếu có nhầm lẫn, xin liên hệ nơi đã trình khen thưởng để đính chính.`,
   });
 }
 
@@ -65,11 +62,11 @@ export const movedNoticePrefix = (subjectId: string): string => `moved-${subject
 export function reviewMovedMail({ nomination, to, publicUrl }: Context, act: Act): Mail {
   const { id, nominee, visit, wait } = nomination;
   const listId = submittedListId(nomination);
-  const name = listId === undefined ? nominee.name : `hồ sơ trong danh sách có ${nominee.name}`;
+  const name = nameDossierOrList(nominee.name, listId);
   return buildNoticeMail(to, {
     id: `${movedNoticePrefix(listId ?? id)}${toLocalDate(act.at)}-${visit}-${wait?.extensions?.length ?? 0}`,
     subject: `Đã chuyển nơi khác thẩm định: ${name}, nay ở ${act.name}`,
-    summary: `${formatTime(act)}, hồ sơ đề nghị ${awardName(nomination)} được chuyển đi, nên không còn chờ ý kiến của ông/bà.${formatReason(act)}`,
+    summary: `${formatTime(act)}, hồ sơ đề nghị ${awardName(nomination)} được chuyển đi, nên không còn chờ ý kiến của ông/bà.${formatNoticeReason(act.reason)}`,
     button: linkHome(publicUrl),
   });
 }
@@ -77,7 +74,7 @@ export function reviewMovedMail({ nomination, to, publicUrl }: Context, act: Act
 /** `listId` is given if a whole people list was discarded, which gets one notice. */
 export function dossierWithdrawnMail({ nomination, to, publicUrl }: Context, listId: string | undefined): Mail {
   const { id, nominee, since } = nomination;
-  const name = listId === undefined ? nominee.name : `hồ sơ trong danh sách có ${nominee.name}`;
+  const name = nameDossierOrList(nominee.name, listId);
   return buildNoticeMail(to, {
     id: `withdrawn-notice-${listId ?? id}`,
     subject: `Hồ sơ đã nộp nay được rút: ${name}`,

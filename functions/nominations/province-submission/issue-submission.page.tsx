@@ -66,7 +66,7 @@ export const DrawnSubmissionPage = (props: DrawnProps) => {
     minutes: refusalErrors(props, "minutes"),
   };
   // "No nominee has a warning" would contradict the warning above it.
-  const hasOnlySpoilers =
+  const isSpoiledWithoutConcerns =
     props.concerns.some(({ spoilsPaper }) => spoilsPaper) && props.concerns.every((one) => one.concerns.length === 0);
   const renderUploads = (part: SubmissionPart) => (
     <Uploads
@@ -91,7 +91,7 @@ export const DrawnSubmissionPage = (props: DrawnProps) => {
       <PageHead title={titleOf(props)} caption={submission.issuer} />
       <SpoiledPaper {...props} />
       <Summary {...props} />
-      {!hasOnlySpoilers && <ListedConcerns nominees={props.concerns} />}
+      {!isSpoiledWithoutConcerns && <ListedConcerns nominees={props.concerns} />}
       <LegalWarnings {...props} />
       <UnsignedMinutes {...props} />
       <RepeatedNames {...props} />

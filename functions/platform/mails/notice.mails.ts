@@ -1,6 +1,7 @@
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Person } from "#schemas/registry/registry.ts";
 import { paragraph, renderMailBody } from "./mail-body.ts";
+import { abridgeText } from "./mail-length.rules.ts";
 
 /** News for somebody whom another's act affects. A long digest keeps only `subject` and `summary`. */
 export type Notice = {
@@ -19,6 +20,12 @@ export type Notice = {
   /** The dossier whose page lists the email. */
   readonly nominationId?: string;
 };
+
+const maxReasonWords = 60;
+
+/** Returns a sentence to append to a summary, with its leading space, or nothing if there is no reason. */
+export const formatNoticeReason = (reason: string | undefined): string =>
+  reason ? ` Lý do: ${abridgeText(reason, maxReasonWords).replace(/[\s.]+$/u, "")}.` : "";
 
 export function buildNoticeMail(to: Person, notice: Notice): Mail {
   const { id, subject, summary, button, kind = "notice", isUrgent, nominationId } = notice;

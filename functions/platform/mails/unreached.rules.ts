@@ -2,6 +2,9 @@ import type { MailRecord } from "#schemas/messaging/mail.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
 
+/** How long an email may be queued before pages report it. */
+export const delayedAfterSeconds = 3_600;
+
 /** A recipient whose latest email bounced or has been pending for an hour. */
 export type UnreachedRecipient = {
   readonly personId: string;
@@ -22,7 +25,7 @@ export const findUnreachedRecipients = (records: readonly DeliveryStatus[], now:
   latestMailPerRecipient(records).flatMap(({ personId, name, state, at, waiting }): UnreachedRecipient[] => {
     const since = firstUndeliveredAt(records.filter((record) => record.personId === personId)) ?? at;
     if (state === "bounced") return [{ personId, name, mail: "bounced", since }];
-    const isOverdue = state === "pending" && !waiting?.mayWait && addSeconds(at, 3_600) <= now;
+    const isOverdue = state === "pending" && !waiting?.mayWait && addSeconds(at, delayedAfterSeconds) <= now;
     return isOverdue ? [{ personId, name, mail: "waiting", since }] : [];
   });
 

@@ -3,6 +3,7 @@ import type { DepsFrom } from "#functions/platform/inject.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { isLate } from "#functions/who-may-act/asked/task.rules.ts";
 import { listHolderIds } from "#functions/who-may-act/list-holder-ids.ts";
+import { needsAdministratorToCorrect } from "#functions/who-may-act/person-correction.rules.ts";
 import type { MailRecord } from "#schemas/messaging/mail.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { StageRecord, Stall } from "#schemas/nominations/stage.ts";
@@ -10,7 +11,6 @@ import type { Seat } from "#schemas/registry/registry.ts";
 import { lacksCluster } from "#schemas/rules/registry/cluster.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { loadWaits } from "./load-waits.ts";
-import { needsAdministratorToCorrect } from "./remedies.rules.ts";
 import { detectStallToRecord, type DossierWait, findCurrentStall } from "./stall.rules.ts";
 
 export const stallDependencies = [

@@ -1,4 +1,5 @@
 import { nominationFormId } from "#functions/nominations/stages/desk-actions.rules.ts";
+import { needsAdministratorToCorrect } from "#functions/who-may-act/person-correction.rules.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { Stall, StallKind } from "#schemas/nominations/stage.ts";
 import type { Instant } from "#schemas/primitives.ts";
@@ -114,10 +115,6 @@ const isInProvince = ({ wait }: RemedyFacts): boolean => wait !== undefined && i
 /** The desk appoints the officers of cooperatives, but not those of an alliance or of a national unit. */
 const mayDeskAppoint = ({ role, organisationId }: Seat, allianceId: string | undefined): boolean =>
   role === "officer" && allianceId !== organisationId && allianceId !== nationalAllianceId;
-
-/** Takes a person's current and future seats. The form that corrects a person enforces this. */
-export const needsAdministratorToCorrect = (seats: readonly Seat[]): boolean =>
-  seats.length === 0 || seats.some(({ role }) => role !== "officer");
 
 function runAgain({ wait }: RemedyFacts): Remedy[] {
   if (!wait) return [];

@@ -1,4 +1,5 @@
 import type * as z from "zod";
+import { delayedAfterSeconds } from "#functions/platform/mails/unreached.rules.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { MailRecordStore, UndeliveredMails } from "#functions/ports/mail.ts";
 import type { Page } from "#functions/ports/paging.ts";
@@ -135,6 +136,6 @@ async function listDelayed(table: WorkTable, now: Instant, cursor?: string) {
     limit: maxQueuedMails,
     cursor,
   });
-  const late = items.filter(({ at }) => addSeconds(at, 3_600) <= now);
+  const late = items.filter(({ at }) => addSeconds(at, delayedAfterSeconds) <= now);
   return { items: late, ...(next !== undefined && late.length === items.length && { next }) };
 }

@@ -1,6 +1,6 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { findUnreachedRecipients } from "#functions/platform/mails/unreached.rules.ts";
+import { delayedAfterSeconds, findUnreachedRecipients } from "#functions/platform/mails/unreached.rules.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { htmlReply, type Reply, seeOther } from "#functions/platform/reply.ts";
@@ -55,15 +55,15 @@ export async function remindLateHolders(
 
 async function loadLateHolders(deps: RemindLateDeps, language: Language): Promise<LateHolder[]> {
   const now = deps.clock.now();
-  // The lists of emails have those that waited an hour, and this page needs all that wait.
-  const inAnHour = addSeconds(now, 3_600);
+  // The store lists only delayed emails, and this page needs every queued one.
+  const whenAllAreDelayed = addSeconds(now, delayedAfterSeconds);
   const [open, seasons, sessions, seats, { undelivered }, queue] = await Promise.all([
     deps.nominations.countOpen(),
     deps.registry.listSeasons(),
     deps.sessions.listUnfinished("national"),
     deps.registry.listNonOfficerSeats(toLocalDate(now)),
-    deps.mailRecords.listLatestUndelivered(inAnHour),
-    deps.mailRecords.listDelayed(inAnHour),
+    deps.mailRecords.listLatestUndelivered(whenAllAreDelayed),
+    deps.mailRecords.listDelayed(whenAllAreDelayed),
   ]);
   const late = (await loadHeldCounts(deps, open, { sessions })).filter(({ isLate }) => isLate);
   const holders = await loadHolders(deps, late, { seasons, sessions, seats, undelivered }, language);
