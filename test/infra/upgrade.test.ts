@@ -55,14 +55,14 @@ describe("an upgrade to this template", () => {
     ]);
   });
 
-  it.each(["e19b15c0", "95849a09", "0a0aa7df", "67d40186", "15530fef", "4f6e4f24", "05fc4d69"])(
+  it.each(["e19b15c0", "95849a09", "0a0aa7df", "67d40186", "15530fef", "4f6e4f24", "05fc4d69", "be31a22d"])(
     "from %s takes one deployment",
     async (name) => {
       expect(planUpgrade(await readRelease(name), current)).toEqual(oneDeployment);
     },
   );
 
-  it.each(["24cf0d7", "e19b15c0", "95849a09", "0a0aa7df", "67d40186", "15530fef", "4f6e4f24", "05fc4d69"])(
+  it.each(["24cf0d7", "e19b15c0", "95849a09", "0a0aa7df", "67d40186", "15530fef", "4f6e4f24", "05fc4d69", "be31a22d"])(
     "from %s moves no route to another logical id",
     async (name) => {
       const old = new Map(routeKeys(await readRelease(name)).map(({ id, key }) => [key, id]));
