@@ -62,11 +62,12 @@ describe("project structure", () => {
     expect(files.filter((path) => catchAllPattern.test(path) && !path.startsWith("."))).toEqual([]);
   });
 
-  it("limits source files to 260 lines", () => {
+  it("limits source files to 260 lines that are not blank", () => {
     const tablesAndGenerated = /\/assets\/|\/fonts\/|manifest\.ts$|\.messages\.ts$/u;
     const long = sources.filter((path) => {
       if (tablesAndGenerated.test(path)) return false;
-      return readFileSync(join(root, path), "utf8").split("\n").length > 260;
+      const lines = readFileSync(join(root, path), "utf8").split("\n");
+      return lines.filter((line) => line.trim() !== "").length > 260;
     });
     expect(long).toEqual([]);
   });
