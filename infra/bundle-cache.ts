@@ -18,14 +18,14 @@ const extraInputFiles = [
 const maxUnusedDays = 7;
 
 /**
- * Returns the cache folder for bundles of exactly these sources, options and packages, creating it
- * if needed. Removes cache folders unused for a week.
+ * Returns the cache folder for bundles of exactly these sources, options and packages, creating it if needed. Removes
+ * cache folders unused for a week.
  */
-export const prepareBundleFolder = (
+export function prepareBundleFolder(
   root: string,
   functions: Readonly<Record<string, FunctionSpec>>,
   options: readonly string[] = [],
-): string => {
+): string {
   const entries = Object.values(functions).map(({ entry, routes }) => entry ?? routes);
   const digest = createHash("sha256").update(JSON.stringify([options, Object.keys(functions), entries]));
   const entryFolders = entries.flatMap((entry) =>
@@ -43,7 +43,7 @@ export const prepareBundleFolder = (
   utimesSync(folder, now, now);
   removeStale(cache, now);
   return folder;
-};
+}
 
 const filesUnder = (root: string, folder: string): readonly string[] =>
   readdirSync(join(root, folder), { withFileTypes: true, recursive: true })
@@ -51,11 +51,11 @@ const filesUnder = (root: string, folder: string): readonly string[] =>
     .map((entry) => join(entry.parentPath, entry.name).slice(root.length + 1))
     .sort();
 
-const removeStale = (cache: string, now: Date) => {
+function removeStale(cache: string, now: Date) {
   const oldest = now.getTime() - maxUnusedDays * 86_400_000;
   for (const name of readdirSync(cache)) {
     const path = join(cache, name);
     const changed = statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? Infinity;
     if (changed < oldest) rmSync(path, { recursive: true, force: true });
   }
-};
+}

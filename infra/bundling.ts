@@ -1,7 +1,7 @@
 /**
- * Credential sources that the SDK loads on demand when the environment holds no keys. Both hosts
- * always put keys there, and the Lambda runtime provides these packages. Bundling them adds 110 KB
- * and about 15% to the load time of a page function.
+ * Credential sources that the SDK loads on demand when the environment holds no keys. Both hosts always put keys there,
+ * and the Lambda runtime provides these packages. Bundling them adds 110 KB and about 15% to the load time of a page
+ * function.
  */
 export const fallbackCredentialProviders = [
   "@aws-sdk/credential-provider-http",

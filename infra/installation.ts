@@ -2,8 +2,8 @@ import { extname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 
 /*
- * The product runs from a checkout (TypeScript sources) or from an installed package (`dist/`,
- * compiled, with the same layout). This module holds what differs between the two.
+ * The product runs from a checkout (TypeScript sources) or from an installed package (`dist/`, compiled, with the same
+ * layout). This module holds what differs between the two.
  */
 
 // `import.meta.filename` is missing in early Node 20, on which the command line must load.
@@ -29,12 +29,12 @@ export const commandLine = (command: string): string =>
   isPackaged ? `npx suy-ton ${command}` : `npm run ${command} --`;
 
 /** Puts `DATA_DIR` before a command line, in the syntax of a POSIX shell or of PowerShell. */
-export const inDataFolder = (folder: string, line: string): string => {
+export function inDataFolder(folder: string, line: string): string {
   const path = resolve(folder);
   if (process.platform === "win32") return `$env:DATA_DIR='${path.replaceAll("'", "''")}'; ${line}`;
   const word = /^[\w./-]+$/u.test(path) ? path : `'${path.replaceAll("'", String.raw`'\''`)}'`;
   return `DATA_DIR=${word} ${line}`;
-};
+}
 
 /** The fonts of the PDF documents, which no bundle contains. */
 export const fontsFolder: string = join(codeRoot, "functions/adapters/pdf/fonts");

@@ -24,7 +24,7 @@ export const expandRoutes = ({ routes = {} }: FunctionSpec): readonly Route[] =>
  * The first page of a function loads with it, and brings the platform and the clients that the
  * pages share. Every other page loads at its first request.
  */
-export const prepareEntryFile = (root: string, folder: string, name: string, spec: FunctionSpec): string => {
+export function prepareEntryFile(root: string, folder: string, name: string, spec: FunctionSpec): string {
   if (spec.entry !== undefined) {
     const entry = join(root, spec.entry);
     return typeof spec.on === "object" && "event" in spec.on ? writeQueueWrapper(entry, folder, name) : entry;
@@ -46,14 +46,14 @@ export const prepareEntryFile = (root: string, folder: string, name: string, spe
     ].join("\n"),
   );
   return wrapperPath;
-};
+}
 
 /** Wraps an event as the single-record SQS batch that a queue consumer receives. */
 export const toSqsEvent = (event: object): object => ({
   Records: [{ body: JSON.stringify(event) }],
 });
 
-const writeQueueWrapper = (entry: string, folder: string, name: string): string => {
+function writeQueueWrapper(entry: string, folder: string, name: string): string {
   const wrapperPath = join(folder, `${name}.js`);
   writeFileSync(
     wrapperPath,
@@ -63,4 +63,4 @@ const writeQueueWrapper = (entry: string, folder: string, name: string): string 
     ].join("\n"),
   );
   return wrapperPath;
-};
+}

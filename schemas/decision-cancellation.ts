@@ -3,8 +3,8 @@ import { Actor } from "./nominations/event.ts";
 import { Id, Instant } from "./primitives.ts";
 
 /**
- * Why a decision will never be issued: the desk withdrew it, the signer sent it back, no awardee remains, or a nomination is
- * frozen.
+ * Why a decision will never be issued: the desk withdrew it, the signer sent it back, no awardee remains, or a
+ * nomination is frozen.
  */
 export const DecisionCancellation = z.object({
   at: Instant,

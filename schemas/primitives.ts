@@ -21,18 +21,14 @@ export type Instant = z.infer<typeof Instant>;
 export const LocalDate = z.iso.date();
 export type LocalDate = z.infer<typeof LocalDate>;
 
-/**
- * A readable identifier of lower-case letters, digits and hyphens, which a data file may choose.
- */
+/** A readable identifier of lower-case letters, digits and hyphens, which a data file may choose. */
 export const Slug = z
   .string()
   .regex(/^[a-z0-9]+(-[a-z0-9]+)*$/)
   .max(80);
 export type Slug = z.infer<typeof Slug>;
 
-/**
- * A system-generated identifier: a letter for the record type, a hyphen and 16 random characters.
- */
+/** A system-generated identifier: a letter for the record type, a hyphen and 16 random characters. */
 export const Id = z.string().regex(/^[a-z]-[0-9a-z]{16}$/);
 export type Id = z.infer<typeof Id>;
 
@@ -41,13 +37,13 @@ export const Digest = z.string().regex(/^[0-9a-f]{64}$/);
 export type Digest = z.infer<typeof Digest>;
 
 /**
- * Removes invisible and bidirectional characters, which could make equal names differ. Joiners and
- * emoji selectors remain unless the text has no visible character.
+ * Removes invisible and bidirectional characters, which could make equal names differ. Joiners and emoji selectors
+ * remain unless the text has no visible character.
  */
-const stripInvisible = (text: string): string => {
+function stripInvisible(text: string): string {
   const stripped = text.replace(/(?![\u200c\u200d\ufe0f])\p{Default_Ignorable_Code_Point}/gu, "");
   return /[^\u200c\u200d\ufe0f\s\p{Cc}]/u.test(stripped) ? stripped : "";
-};
+}
 
 const toLine = (text: string): string =>
   stripInvisible(text)
@@ -74,8 +70,8 @@ const cleanPasted = (text: string): string =>
   replaceWordSymbols(stripInvisible(convertLegacyFont(normalizeSeparators(text))));
 
 /**
- * Single-line user input: trimmed, normalised to NFC, and without control or invisible characters.
- * Text in a legacy font becomes Unicode.
+ * Single-line user input: trimmed, normalised to NFC, and without control or invisible characters. Text in a legacy
+ * font becomes Unicode.
  */
 export const Line = z.string().transform((text) => toLine(cleanPasted(text)));
 export type Line = z.infer<typeof Line>;
@@ -88,8 +84,8 @@ export const Email = z.email().max(200);
 export type Email = z.infer<typeof Email>;
 
 /**
- * Multi-line user input. Line breaks are preserved, other separators become spaces, and invisible
- * characters are removed.
+ * Multi-line user input. Line breaks are preserved, other separators become spaces, and invisible characters are
+ * removed.
  */
 export const Prose = z.string().transform((text) => toProse(cleanPasted(text)));
 export type Prose = z.infer<typeof Prose>;

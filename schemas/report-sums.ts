@@ -2,10 +2,7 @@ import * as z from "zod";
 import { AwardCodeSchema, StageNameSchema } from "./catalogue-codes.ts";
 import { Id, Instant, Slug } from "./primitives.ts";
 
-/*
- * Aggregates that are updated on write, so that a report reads a few rows regardless of data
- * volume.
- */
+/* Aggregates that are updated on write, so that a report reads a few rows regardless of data volume. */
 
 /** Nomination counts for one season, award and provincial alliance. */
 export const NominationSum = z.object({
@@ -22,9 +19,7 @@ export const NominationSum = z.object({
   chosenCooperative: z.int(),
   /** How many of `chosen` were revoked later. */
   revoked: z.int().optional(),
-  /**
-   * Nominations scored by both their unit and an appraiser. The next two fields total those scores.
-   */
+  /** Nominations scored by both their unit and an appraiser. The next two fields total those scores. */
   scored: z.int().default(0),
   ownPoints: z.int().default(0),
   appraisedPoints: z.int().default(0),
@@ -32,8 +27,8 @@ export const NominationSum = z.object({
 export type NominationSum = z.infer<typeof NominationSum>;
 
 /**
- * How many times an award was granted in a year to one province or one alliance. A row with
- * neither `province` nor `allianceId` counts the remaining awardees.
+ * How many times an award was granted in a year to one province or one alliance. A row with neither `province` nor
+ * `allianceId` counts the remaining awardees.
  */
 export const AwardSum = z.object({
   year: z.int(),
@@ -65,8 +60,8 @@ export const RankComparison = z.object({
   /** Sorted by the gap between the two ranks, largest first. */
   nominees: z.array(RankedNominee),
   /**
-   * Pairs of nominees with different scores: `all` pairs, those where the lower score got more
-   * votes (`opposite`), and those with equal votes (`level`).
+   * Pairs of nominees with different scores: `all` pairs, those where the lower score got more votes (`opposite`), and
+   * those with equal votes (`level`).
    */
   pairs: z.object({ all: z.int(), opposite: z.int(), level: z.int() }),
 });
@@ -82,9 +77,8 @@ export type SessionRankComparisons = z.infer<typeof SessionRankComparisons>;
 const count = z.int().default(0);
 
 /**
- * Awards granted by the decisions of a half-year (`2021-H1`), by season and province. No province
- * means units of the national alliance. Each award counts once by kind of nominee and once by kind
- * of organisation.
+ * Awards granted by the decisions of a half-year (`2021-H1`), by season and province. No province means units of the
+ * national alliance. Each award counts once by kind of nominee and once by kind of organisation.
  */
 export const GrantSum = z.object({
   half: z.string(),

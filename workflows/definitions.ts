@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 
 /**
- * The retry policy of every Lambda task: transient errors are retried for about four hours. After
- * that the execution fails, and the sweep starts a new one from the record's state.
+ * The retry policy of every Lambda task: transient errors are retried for about four hours. After that the execution
+ * fails, and the sweep starts a new one from the record's state.
  */
 const retryPolicy = [
   {
@@ -38,8 +38,8 @@ const isTask = (value: unknown): value is object =>
   typeof value === "object" && value !== null && "Type" in value && value.Type === "Task";
 
 /**
- * The three state machines and the Lambda tasks that each calls. `OpenStage` corresponds to the
- * placeholder `${OpenStageArn}` in the definition.
+ * The three state machines and the Lambda tasks that each calls. `OpenStage` corresponds to the placeholder
+ * `${OpenStageArn}` in the definition.
  */
 export const stateMachines = {
   nomination: {

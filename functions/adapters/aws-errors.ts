@@ -41,11 +41,11 @@ const transientErrorCodes = new Set([
   "ETIMEDOUT",
 ]);
 
-const isServerError = (error: Error): boolean => {
+function isServerError(error: Error): boolean {
   const metadata: unknown = Reflect.get(error, "$metadata");
   if (typeof metadata !== "object" || metadata === null) return false;
   return Number(Reflect.get(metadata, "httpStatusCode")) >= 500;
-};
+}
 
 type CancellationDetails = {
   readonly CancellationReasons?: readonly { readonly Code?: string; readonly Message?: string }[];
@@ -57,16 +57,16 @@ const isTransactionCancelled = (error: Error): error is Error & CancellationDeta
 /** DynamoDB has no error code for its limits of 400 KB per item and 4 MB per transaction. */
 const namesSizeLimit = (message = ""): boolean => /Item size .*exceeded|\b4 ?MB\b/u.test(message);
 
-const getErrorCode = (error: Error): string => {
+function getErrorCode(error: Error): string {
   const code: unknown = Reflect.get(error, "code");
   return typeof code === "string" ? code : error.name;
-};
+}
 
 /**
- * Maps an AWS SDK error to `StaleWrite` (failed condition), `TooLarge` or `Unavailable` (transient
- * failure). Other errors are returned unchanged.
+ * Maps an AWS SDK error to `StaleWrite` (failed condition), `TooLarge` or `Unavailable` (transient failure). Other
+ * errors are returned unchanged.
  */
-export const mapAwsError = (error: unknown): unknown => {
+export function mapAwsError(error: unknown): unknown {
   if (!(error instanceof Error)) return error;
   if (error.name === "ConditionalCheckFailedException") {
     return new StaleWrite("DynamoDB condition check failed", { cause: error });
@@ -88,13 +88,13 @@ export const mapAwsError = (error: unknown): unknown => {
     return new Unavailable(error.name, { cause: error });
   }
   return error;
-};
+}
 
 /** Awaits an AWS SDK call and rethrows its error as mapped by `mapAwsError`. */
-export const callAws = async <Result>(call: Promise<Result>): Promise<Result> => {
+export async function callAws<Result>(call: Promise<Result>): Promise<Result> {
   try {
     return await call;
   } catch (error) {
     throw mapAwsError(error);
   }
-};
+}

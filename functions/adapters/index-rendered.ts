@@ -4,8 +4,8 @@ import type { IssuedIndex } from "#functions/ports/decisions.ts";
 import type { ProducedDocument } from "#schemas/documents/produced-document.ts";
 
 /**
- * Wraps a renderer so that the verification page recognises every file it makes. If the index is
- * unavailable the file is still returned, and the next download indexes it.
+ * Wraps a renderer so that the verification page recognises every file it makes. If the index is unavailable the file
+ * is still returned, and the next download indexes it.
  */
 export const indexRendered =
   <Content>(

@@ -1,7 +1,7 @@
 /*
- * Connects ports to adapters. Tree shaking leaves only the providers that a function uses. They are
- * in several files because a bundle is split into chunks by file: a cold start loads the files that
- * its first page uses, and not the adapters of its other pages.
+ * Connects ports to adapters. Tree shaking leaves only the providers that a function uses. They are in several files
+ * because a bundle is split into chunks by file: a cold start loads the files that its first page uses, and not the
+ * adapters of its other pages.
  */
 export * from "./providers/access.ts";
 export * from "./providers/api.ts";

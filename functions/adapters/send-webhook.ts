@@ -6,8 +6,8 @@ import type { WebhookSender } from "#functions/ports/webhooks.ts";
 const timeoutMs = 5_000;
 
 /**
- * Posts a webhook request, signed as specified at https://www.standardwebhooks.com. Does not follow
- * redirects or read the response body. Returns the reason for a failure, or undefined.
+ * Posts a webhook request, signed as specified at https://www.standardwebhooks.com. Does not follow redirects or read
+ * the response body. Returns the reason for a failure, or undefined.
  */
 export const sendWebhook: WebhookSender = async ({ url, secret }, { id, at, body }) => {
   const seconds = String(Math.floor(Date.parse(at) / 1000));

@@ -12,10 +12,7 @@ import type { LockedMarks } from "./s3/s3-locked-marks.ts";
 /** Imported on demand: the library is large and few sign-ins need it. */
 const loadWebAuthn = () => import("@simplewebauthn/server");
 
-/**
- * Older rows lack a signature (`stamp`). They are ignored, and the passkey must be registered
- * again.
- */
+/** Older rows lack a signature (`stamp`). They are ignored, and the passkey must be registered again. */
 const PasskeyRow = Passkey.extend({ stamp: z.string().exactOptional() });
 
 /** The signed fields, which bind the public key to its owner. */
@@ -34,15 +31,15 @@ const removalScope = (id: string) => ({
 });
 
 /**
- * Creates the WebAuthn passkey store for the public site's origin. A malformed or mismatched
- * response fails verification without throwing.
+ * Creates the WebAuthn passkey store for the public site's origin. A malformed or mismatched response fails
+ * verification without throwing.
  */
-export const webauthnPasskeys = (
+export function webauthnPasskeys(
   table: WorkTable,
   clock: Clock,
   publicUrl: string,
   { sign, check, removals }: RecordSigning & { readonly removals: LockedMarks },
-): PasskeyStore => {
+): PasskeyStore {
   const { origin, hostname } = new URL(publicUrl);
   const site = { expectedOrigin: origin, expectedRPID: hostname, requireUserVerification: false };
   const listByPerson = async (personId: string) => {
@@ -111,7 +108,7 @@ export const webauthnPasskeys = (
       }
     },
   };
-};
+}
 
 /** Encodes a challenge as the browser returns it: its bytes in base64url. */
 const encodeChallenge = (challenge: string): string => Buffer.from(challenge).toString("base64url");
@@ -143,15 +140,15 @@ const RegistrationResponse = z.object({
 });
 
 /** The library throws on an invalid response, such as one made for another host name. */
-const rejectPasskey = (error: unknown): undefined => {
+function rejectPasskey(error: unknown): undefined {
   reportHandledError(error, "Verify passkey");
-};
+}
 
-const tryParseJson = <Schema extends z.ZodType>(schema: Schema, text: string): z.output<Schema> | undefined => {
+function tryParseJson<Schema extends z.ZodType>(schema: Schema, text: string): z.output<Schema> | undefined {
   try {
     return schema.safeParse(JSON.parse(text)).data;
   } catch (error) {
     reportHandledError(error, "Parse passkey response");
     return undefined;
   }
-};
+}

@@ -60,10 +60,7 @@ const webhookHeaders = {
   "webhook-signature": "`v1,` and the base64 HMAC-SHA256 of `{webhook-id}.{webhook-timestamp}.{body}`",
 };
 
-/**
- * The webhook's OpenAPI definition. Deliveries are signed according to
- * https://www.standardwebhooks.com.
- */
+/** The webhook's OpenAPI definition. Deliveries are signed according to https://www.standardwebhooks.com. */
 const nominationMovedWebhook = {
   post: {
     operationId: "nominationMoved",
@@ -128,10 +125,10 @@ const describeParameters = ({ params, path }: Operation) =>
 const responseSchemaName = ({ name }: Operation) => `${name.charAt(0).toUpperCase()}${name.slice(1)}Answer`;
 
 /**
- * Converts a zod schema to JSON Schema. Custom checks cannot be converted, so the catalogue's key
- * schemas declare their JSON Schema themselves.
+ * Converts a zod schema to JSON Schema. Custom checks cannot be converted, so the catalogue's key schemas declare their
+ * JSON Schema themselves.
  */
-const toJsonSchema = (schema: z.core.$ZodType, io: "input" | "output" = "output") => {
+function toJsonSchema(schema: z.core.$ZodType, io: "input" | "output" = "output") {
   const { $schema: _dialect, ...rest } = z.toJSONSchema(schema, {
     io,
     unrepresentable: "any",
@@ -141,4 +138,4 @@ const toJsonSchema = (schema: z.core.$ZodType, io: "input" | "output" = "output"
     },
   });
   return rest;
-};
+}

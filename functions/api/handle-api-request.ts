@@ -60,8 +60,7 @@ export const handleApiRequest =
   };
 
 /**
- * Converts a query string to an object. A repeated parameter becomes an array, which every
- * parameter schema rejects.
+ * Converts a query string to an object. A repeated parameter becomes an array, which every parameter schema rejects.
  */
 const parseQuery = (query: URLSearchParams) =>
   Object.fromEntries(
@@ -112,7 +111,7 @@ const operations = once(() => {
   return all;
 });
 
-const parseApiRequest = (event: APIGatewayProxyEventV2): ApiRequest => {
+function parseApiRequest(event: APIGatewayProxyEventV2): ApiRequest {
   const { method } = event.requestContext.http;
   return {
     method: method === "HEAD" ? "GET" : method,
@@ -120,15 +119,15 @@ const parseApiRequest = (event: APIGatewayProxyEventV2): ApiRequest => {
     query: new URLSearchParams(event.rawQueryString),
     viewer: () => loadViewer(parseCookies(event)["session"]),
   };
-};
+}
 
-const parsePathSegments = (path: string): string[] => {
+function parsePathSegments(path: string): string[] {
   try {
     return path.slice(1).split("/").map(decodeURIComponent);
   } catch (cause) {
     throw new NotFound("The request path has invalid percent-encoding", { cause });
   }
-};
+}
 
 export const handler = httpHandler({
   name: "handle-api-request",

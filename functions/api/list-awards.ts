@@ -16,9 +16,7 @@ import { VoteRegulation } from "#schemas/votes/vote-regulation.ts";
 import { VoteRule } from "#schemas/votes/vote-rule.ts";
 import { defineOperation } from "./operation.ts";
 
-/**
- * API operation that returns the award catalogue, with the voting rules in force on a given day.
- */
+/** API operation that returns the award catalogue, with the voting rules in force on a given day. */
 export const listAwards = ({ clock, registry }: Pick<Deps, "clock" | "registry">) =>
   defineOperation({
     name: "listAwards",
@@ -80,15 +78,10 @@ const VoteRuleResponse = z.object({
   unconfirmed: z.string().optional(),
 });
 
-/**
- * Response of `GET /awards`: every award with its documents, approval routes and voting rule on a
- * given day.
- */
+/** Response of `GET /awards`: every award with its documents, approval routes and voting rule on a given day. */
 export const AwardsResponse = z.object({
   day: LocalDate,
-  /**
-   * Manually entered regulations that override the awards' voting rules for the bodies they name.
-   */
+  /** Manually entered regulations that override the awards' voting rules for the bodies they name. */
   regulations: z.array(VoteRegulation.omit({ proposal: true, withdrawn: true })),
   awards: z.array(
     z.object({

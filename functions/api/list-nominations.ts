@@ -21,8 +21,8 @@ type ListName = NominationsResponse["list"];
 type Row = Pick<DeskRow, "nomination"> & Partial<Pick<DeskRow, "holder" | "unreached">>;
 
 /**
- * API operation that returns a page of nominations: the caller's own, those awaiting the caller's
- * alliance, all open ones, or all of a season.
+ * API operation that returns a page of nominations: the caller's own, those awaiting the caller's alliance, all open
+ * ones, or all of a season.
  */
 export const listNominations = (deps: WaitDeps) =>
   defineOperation({
@@ -94,10 +94,10 @@ const isInSeason = async ({ nominations }: WaitDeps, id: string, seasonId: strin
   Id.safeParse(id).success && (await nominations.find(id))?.seasonId === seasonId;
 
 /**
- * Returns the requested list, or the caller's default list if none was requested. Throws
- * `Forbidden` if the caller has no role for it.
+ * Returns the requested list, or the caller's default list if none was requested. Throws `Forbidden` if the caller has
+ * no role for it.
  */
-const resolveList = (viewer: Viewer, requested: ListName | undefined): ListName => {
+function resolveList(viewer: Viewer, requested: ListName | undefined): ListName {
   const allowed: ListName[] = [
     ...(findViewerSeat(viewer, ["officer"]) ? (["own"] as const) : []),
     ...(findViewerSeat(viewer, ["reviewer"]) ? (["waiting"] as const) : []),
@@ -106,15 +106,15 @@ const resolveList = (viewer: Viewer, requested: ListName | undefined): ListName 
   const list = requested === undefined ? allowed[0] : allowed.find((name) => name === requested);
   if (list === undefined) throw new Forbidden("The caller has no role that may read this list of nominations");
   return list;
-};
+}
 
-const loadPage = async (
+async function loadPage(
   deps: WaitDeps,
   viewer: Viewer,
   list: ListName,
   filter: DeskFilter,
   after: string | undefined,
-): Promise<Page<Row>> => {
+): Promise<Page<Row>> {
   if (list === "open") return listDesk(deps, filter, after);
   const { items, ...paging } = await (list === "all"
     ? deps.nominations.listSubmitted(filter.season, after)
@@ -122,4 +122,4 @@ const loadPage = async (
   const now = deps.clock.now();
   const matching = items.filter((nomination) => matchesDeskFilter(nomination, filter, now));
   return { items: matching.map((nomination) => ({ nomination })), ...paging };
-};
+}

@@ -23,10 +23,7 @@ type RowContext = {
   readonly now: Instant;
 };
 
-/**
- * Maps a nomination to its API list item. `people` names the holders of the seat that must act
- * next.
- */
+/** Maps a nomination to its API list item. `people` names the holders of the seat that must act next. */
 export const toNominationListItem =
   ({ seasons, organisations, now }: RowContext) =>
   (nomination: ListedNomination, people?: readonly string[]): NominationsResponse["items"][number] => {
@@ -111,10 +108,7 @@ export const NominationsResponse = z.object({
 });
 export type NominationsResponse = z.infer<typeof NominationsResponse>;
 
-/**
- * Response of `GET /nominations/{id}`: the nomination's stage, holder, deadline, files and
- * timeline.
- */
+/** Response of `GET /nominations/{id}`: the nomination's stage, holder, deadline, files and timeline. */
 export const NominationResponse = z.object({
   ...commonFields,
   holder: Holder.optional(),
@@ -131,10 +125,7 @@ export const NominationResponse = z.object({
   endingReason: z.string().optional(),
   /** Why the nomination was returned. Empty unless its state is `returned`. */
   returnReasons: z.array(ReturnReason),
-  /**
-   * What must be added before submission. Present only for the owner, while the nomination is
-   * editable.
-   */
+  /** What must be added before submission. Present only for the owner, while the nomination is editable. */
   missing: z.object({ fields: z.array(z.string()), papers: z.array(SlotSchema) }).optional(),
   /** Ordered by slot, then by page within a slot. */
   files: z.array(

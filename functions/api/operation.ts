@@ -19,20 +19,14 @@ type OperationInput = {
   readonly viewer: () => Promise<Viewer | undefined>;
 };
 
-/**
- * A parameter schema that rejects unknown keys, because ignoring a misspelt filter would return too
- * much.
- */
+/** A parameter schema that rejects unknown keys, because ignoring a misspelt filter would return too much. */
 type StrictParams = z.ZodObject<Readonly<Record<string, z.ZodType>>, z.core.$strict>;
 
 type OperationSpec<Params, Output> = {
   /** The OpenAPI `operationId`. Used only in the OpenAPI document. */
   readonly name: string;
   readonly method: "GET";
-  /**
-   * Relative to `/api/v1`. Path parameters are written in braces; all others come from the query
-   * string.
-   */
+  /** Relative to `/api/v1`. Path parameters are written in braces; all others come from the query string. */
   readonly path: `/${string}`;
   readonly summary: Bilingual;
   readonly params: Params;
@@ -58,8 +52,8 @@ type OperationHandler<Params extends z.ZodType, Output extends z.ZodType> =
     };
 
 /**
- * Defines an API endpoint that checks sign-in, validates its parameters and strips response fields
- * that are not in its schema.
+ * Defines an API endpoint that checks sign-in, validates its parameters and strips response fields that are not in its
+ * schema.
  */
 export const defineOperation = <Params extends StrictParams, Output extends z.ZodType>(
   spec: OperationSpec<Params, Output> & OperationHandler<Params, Output>,
@@ -73,11 +67,11 @@ export const defineOperation = <Params extends StrictParams, Output extends z.Zo
   },
 });
 
-const runOperation = async <Params extends StrictParams, Output extends z.ZodType>(
+async function runOperation<Params extends StrictParams, Output extends z.ZodType>(
   spec: Pick<OperationSpec<Params, Output>, "params" | "answer">,
   params: OperationInput["params"],
   act: (parsed: z.output<Params>) => Promise<z.input<Output>>,
-): Promise<OperationResult> => {
+): Promise<OperationResult> {
   const parsed = spec.params.safeParse(params);
   if (!parsed.success) return toBadParameter(parsed.error);
   try {
@@ -86,9 +80,9 @@ const runOperation = async <Params extends StrictParams, Output extends z.ZodTyp
     if (error instanceof UnknownCursor) return { outcome: "bad-parameter", parameter: "after", detail: error.message };
     throw error;
   }
-};
+}
 
-const toBadParameter = ({ issues }: z.ZodError): OperationResult => {
+function toBadParameter({ issues }: z.ZodError): OperationResult {
   const [issue] = issues;
   const parameter = issue?.code === "unrecognized_keys" ? issue.keys.at(0) : issue?.path.at(0)?.toString();
   return {
@@ -96,12 +90,9 @@ const toBadParameter = ({ issues }: z.ZodError): OperationResult => {
     parameter: parameter ?? "",
     detail: issue?.message ?? "",
   };
-};
+}
 
-/**
- * The result of routing: the operation with its path parameters, the methods the path allows, or no
- * match.
- */
+/** The result of routing: the operation with its path parameters, the methods the path allows, or no match. */
 type RouteMatch =
   | {
       readonly outcome: "found";
@@ -118,11 +109,7 @@ const parseParamName = (segment: string) => /^\{(\w+)\}$/u.exec(segment)?.[1];
 const pathSegments = ({ path }: Pick<Operation, "path">): string[] => path.slice(1).split("/");
 
 /** Finds the API operation for an HTTP method and the path segments after `/api/v1`. */
-export const findOperation = (
-  operations: readonly Operation[],
-  method: string,
-  path: readonly string[],
-): RouteMatch => {
+export function findOperation(operations: readonly Operation[], method: string, path: readonly string[]): RouteMatch {
   const pathMatches = operations.filter((candidate) => {
     const segments = pathSegments(candidate);
     return (
@@ -139,7 +126,7 @@ export const findOperation = (
     outcome: "other-methods",
     methods: pathMatches.flatMap((candidate) => allowedMethods[candidate.method]),
   };
-};
+}
 
 const extractPathParams = (operation: Operation, path: readonly string[]) =>
   Object.fromEntries(

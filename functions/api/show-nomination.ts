@@ -78,12 +78,12 @@ const toTimelineItem = (
   lines: [...lines],
 });
 
-const findNextStage = ({ trackSteps }: NominationStatus) => {
+function findNextStage({ trackSteps }: NominationStatus) {
   const stage = trackSteps.find(({ state }) => state === "todo")?.stage;
   return stage === "prepare" ? undefined : stage;
-};
+}
 
-const listMissingItems = (viewer: Viewer, { nomination, checklist }: NominationStatus) => {
+function listMissingItems(viewer: Viewer, { nomination, checklist }: NominationStatus) {
   const editable = nomination.state === "draft" || nomination.state === "returned";
   if (!editable || !findOwnerSeat(viewer, nomination)) return undefined;
   const gaps = findDossierGaps(checklist);
@@ -91,4 +91,4 @@ const listMissingItems = (viewer: Viewer, { nomination, checklist }: NominationS
     fields: gaps.flatMap((gap) => (gap.kind === "text" ? [gap.field] : [])),
     papers: gaps.flatMap((gap) => (gap.kind === "slot" ? [gap.slot] : [])),
   };
-};
+}

@@ -73,8 +73,8 @@ const buildResult = (session: Session, language: Language) => ({
 });
 
 /**
- * Fields shared by the list and detail responses. State `called` means that invitations were sent
- * but voting has not begun.
+ * Fields shared by the list and detail responses. State `called` means that invitations were sent but voting has not
+ * begun.
  */
 const commonFields = {
   ...SessionSummary.pick({
@@ -90,9 +90,7 @@ const commonFields = {
   state: z.enum(["called", "open", "tied", "counted", "announced", "cancelled"]),
 };
 
-/**
- * Response of `GET /sessions`: the sessions visible to the caller, grouped by season, newest first.
- */
+/** Response of `GET /sessions`: the sessions visible to the caller, grouped by season, newest first. */
 export const SessionsResponse = z.object({
   items: z.array(z.object(commonFields)),
   /** Cursor of the next page. Absent on the last page. */
@@ -120,18 +118,15 @@ const NomineeResult = z.object({
   }).shape,
   award: NationalAwardCodeSchema,
   /**
-   * Set if the round had no quorum or fewer than three ballots voted on the nominee. `agree`,
-   * `disagree`, `returned` and `abstain` are then always 0.
+   * Set if the round had no quorum or fewer than three ballots voted on the nominee. `agree`, `disagree`, `returned`
+   * and `abstain` are then always 0.
    */
   withheld: z.literal(true).optional(),
   /** One sentence that explains the outcome, in the requested language. */
   sentence: z.string(),
 });
 
-/**
- * Response of `GET /sessions/{id}`: the turnout while the session is open, and the result once it
- * is announced.
- */
+/** Response of `GET /sessions/{id}`: the turnout while the session is open, and the result once it is announced. */
 export const SessionResponse = z.object({
   ...commonFields,
   note: z.string(),

@@ -2,9 +2,7 @@ import { type ArchiveDeps, listArchivedNumbers } from "#functions/decisions/arch
 import { indexDecision } from "#functions/decisions/issue/index-decision.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 
-/**
- * Indexes the decisions of data formats 1 to 3, once. After a timeout, the next run continues.
- */
+/** Indexes the decisions of data formats 1 to 3, once. After a timeout, the next run continues. */
 export async function indexOlderDecisions(deps: ArchiveDeps & Pick<Deps, "decisions" | "issued">): Promise<void> {
   if (await deps.issued.isComplete()) return;
   for (const number of await listArchivedNumbers(deps)) {

@@ -8,8 +8,8 @@ import type { Decision } from "#schemas/decision.ts";
 type RecoveryDeps = ArchiveDeps & Pick<Deps, "decisions" | "registry">;
 
 /**
- * Copies the signed addresses into the decisions whose units moved before the registry kept former
- * addresses, once. Idempotent.
+ * Copies the signed addresses into the decisions whose units moved before the registry kept former addresses, once.
+ * Idempotent.
  */
 export async function recoverSignedPlaces(deps: RecoveryDeps): Promise<void> {
   const { decisions } = deps;

@@ -22,9 +22,8 @@ const dependencies = [
 ];
 
 /**
- * Writes a signed checkpoint of every hash chain that changed and of the ballot count in each open
- * box. The count reveals a ballot removed together with its voter marker. Voter identities and
- * casting times are not recorded.
+ * Writes a signed checkpoint of every hash chain that changed and of the ballot count in each open box. The count
+ * reveals a ballot removed together with its voter marker. Voter identities and casting times are not recorded.
  */
 export async function checkpointRecords(deps: DepsFrom<typeof dependencies>): Promise<void> {
   const open = (await deps.sessions.listUnfinished()).filter(({ state }) => state === "open");

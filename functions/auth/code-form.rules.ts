@@ -3,12 +3,12 @@ import { defineForm, type FormState, withErrors } from "#functions/platform/form
 import type { Language } from "#schemas/primitives.ts";
 
 /** The form for an emailed code, with the text in its field and the reason it was refused, if any. */
-export const codeForm = (
+export function codeForm(
   language: Language,
   texts: { readonly code: string; readonly codeHint: string },
   code: string,
   refusal: string | undefined,
-): FormState => {
+): FormState {
   const definition = defineForm(language, {
     code: field.note({
       label: texts.code,
@@ -20,4 +20,4 @@ export const codeForm = (
     }),
   });
   return withErrors(definition.blank({ code }), { code: refusal });
-};
+}

@@ -6,9 +6,7 @@ import { toLocalDate } from "#schemas/values/dates.ts";
 import { LinkProblemPage } from "./link-problem.page.tsx";
 import type { DeadLinkReason } from "./resolve-link.ts";
 
-/**
- * Responds 410 with a page that explains why an emailed link no longer works and whom to contact.
- */
+/** Responds 410 with a page that explains why an emailed link no longer works and whom to contact. */
 export async function showDeadLink(
   deps: Pick<Deps, "clock" | "registry">,
   pageContext: PageContext,
@@ -34,14 +32,14 @@ export const deadLinkReply = (
 type Contact = { readonly name: string; readonly organisation: string };
 
 /** Loads the current holder of the appraisal desk seat. Returns undefined if the seat is vacant. */
-export const loadDeskContact = async ({
+export async function loadDeskContact({
   registry,
   clock,
-}: Pick<Deps, "clock" | "registry">): Promise<Contact | undefined> => {
+}: Pick<Deps, "clock" | "registry">): Promise<Contact | undefined> {
   const seat = { role: "desk", organisationId: nationalAllianceId } as const;
   const [[first], organisation] = await Promise.all([
     registry.listSeatHolders(seat, toLocalDate(clock.now())),
     registry.findOrganisation(nationalAllianceId),
   ]);
   return first && organisation && { name: first.person.name, organisation: organisation.name };
-};
+}

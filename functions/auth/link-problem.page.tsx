@@ -16,11 +16,8 @@ type Props = {
 /** The task may still be open, and the newer email may be lost. */
 const replaceableReasons: readonly Props["why"][] = ["expired", "resent", "new-version", "merged"];
 
-/**
- * Explains why an emailed link no longer works, that recorded data is unchanged, and whom to
- * contact.
- */
-export const LinkProblemPage = ({ why, contact, postedForm }: Props) => {
+/** Explains why an emailed link no longer works, that recorded data is unchanged, and whom to contact. */
+export function LinkProblemPage({ why, contact, postedForm }: Props) {
   const { language, helpLine } = usePageContext();
   const messages = linkProblemMessages[language];
   const { title, next } = messages.reasons[why];
@@ -45,4 +42,4 @@ export const LinkProblemPage = ({ why, contact, postedForm }: Props) => {
       <TypedTexts form={postedForm} />
     </Layout>
   );
-};
+}

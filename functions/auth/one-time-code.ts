@@ -11,16 +11,15 @@ import { codeRateLimits, formatCode, maxBouncesPerNetwork, publicMailLimits } fr
 type CodeRequest = { readonly browser: string; readonly email: string; readonly network: string };
 
 /**
- * Applies the rate limits on emailed codes. `tooOften` concerns this browser or address, and
- * `crowded` the limits on all email from public forms. An attacker who
- * exhausts an address's quota cannot lock its owner out: a browser that the owner has signed in
- * from is exempt from all but its own quota, and every other network has a small quota of its own. The total
- * is too small to guess a code.
+ * Applies the rate limits on emailed codes. `tooOften` concerns this browser or address, and `crowded` the limits on
+ * all email from public forms. An attacker who exhausts an address's quota cannot lock its owner out: a browser that
+ * the owner has signed in from is exempt from all but its own quota, and every other network has a small quota of its
+ * own. The total is too small to guess a code.
  */
-export const checkCodeLimits = async (
+export async function checkCodeLimits(
   { webSessions }: Pick<Deps, "webSessions">,
   { browser, email, network }: CodeRequest,
-): Promise<"allowed" | "crowded" | "tooOften"> => {
+): Promise<"allowed" | "crowded" | "tooOften"> {
   const consume = webSessions.tryConsumeRateLimit;
   if (!(await consume(`codes by ${browser}`, codeRateLimits.browser))) return "tooOften";
   if (await webSessions.isKnownBrowser(browser, email)) return "allowed";
@@ -34,7 +33,7 @@ export const checkCodeLimits = async (
   log("warn", "Public email limit reached", { metric: "PublicMailLimited", limit });
   recordMetric("PublicMailLimited", 1);
   return "crowded";
-};
+}
 
 /** The client's limits come first, so that one client cannot use up the system's. */
 async function findReachedLimit(
@@ -66,8 +65,8 @@ type CodeSpec = {
 };
 
 /**
- * Generates and emails a one-time code. Returns false if the mail service rejected it. The code is
- * stored combined with the browser's secret, so it cannot be recovered from the table alone.
+ * Generates and emails a one-time code. Returns false if the mail service rejected it. The code is stored combined with
+ * the browser's secret, so it cannot be recovered from the table alone.
  */
 export async function sendOneTimeCode(
   { clock, hasher, mailer, random, webSessions }: OneTimeCodeDeps,

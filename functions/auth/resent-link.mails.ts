@@ -18,8 +18,8 @@ type ResentLink = {
 };
 
 /**
- * Builds the email with a new link that has the rights of an earlier one. It is listed with no
- * record, because a session's page must not show who asked for a ballot.
+ * Builds the email with a new link that has the rights of an earlier one. It is listed with no record, because a
+ * session's page must not show who asked for a ballot.
  */
 export const resentLinkMail = ({ id, publicUrl, name, title, due, unsentCount = 0 }: ResentLink, link: Link): Mail => ({
   id,

@@ -7,8 +7,8 @@ import { toLocalDate } from "#schemas/values/dates.ts";
 import { buildLinkReplacedMail } from "./link-replaced.mails.ts";
 
 /**
- * Why a previously valid emailed link no longer works. `own-matter` means that the recipient has a
- * conflict of interest.
+ * Why a previously valid emailed link no longer works. `own-matter` means that the recipient has a conflict of
+ * interest.
  */
 export type DeadLinkReason = LinkVoidReason | "expired" | "merged" | "not-approver" | "own-matter";
 
@@ -21,8 +21,8 @@ export type ResolvedLink =
 export type LinkDeps = Pick<Deps, "clock" | "links" | "registry"> & Partial<Pick<Deps, "mailer" | "publicUrl">>;
 
 /**
- * Looks up an emailed link by its token and checks that it is still valid. An unknown token and a
- * link for another purpose both throw `NotFound`, so a caller cannot discover which links exist.
+ * Looks up an emailed link by its token and checks that it is still valid. An unknown token and a link for another
+ * purpose both throw `NotFound`, so a caller cannot discover which links exist.
  */
 export async function resolveLink(deps: LinkDeps, token: string, purpose: LinkPurpose): Promise<ResolvedLink> {
   const { links, registry, clock } = deps;
@@ -37,15 +37,15 @@ export async function resolveLink(deps: LinkDeps, token: string, purpose: LinkPu
 }
 
 /**
- * Work belongs to the role, so a link stops working when its recipient loses the seat or changes
- * email address. A deputy's link works while the member who named the deputy holds the seat. Links
- * for heads of units and other offices are not tied to a seat.
+ * Work belongs to the role, so a link stops working when its recipient loses the seat or changes email address. A
+ * deputy's link works while the member who named the deputy holds the seat. Links for heads of units and other offices
+ * are not tied to a seat.
  */
-const checkHolder = async (
+async function checkHolder(
   registry: Deps["registry"],
   clock: Clock,
   { purpose, role, organisationId, personId, email, deputyFor }: Link,
-): Promise<DeadLinkReason | undefined> => {
+): Promise<DeadLinkReason | undefined> {
   if (purpose === "report" || purpose === "office") return undefined;
   const [isSeated, recipient] = await Promise.all([
     holdsSeat({ registry }, deputyFor ?? personId, { role, organisationId }, toLocalDate(clock.now())),
@@ -55,7 +55,7 @@ const checkHolder = async (
   // A deputy may have no account.
   if (!recipient) return deputyFor === undefined ? "role-passed" : undefined;
   return recipient.email.toLowerCase() === email.toLowerCase() ? undefined : "address-changed";
-};
+}
 
 /** A merger ends the seat, but its holder may have the same role and work at the successor. */
 async function explainLostSeat(
@@ -74,17 +74,16 @@ const checkExpiry = (clock: Clock, { expires }: Link): DeadLinkReason | undefine
   expires <= clock.now() ? "expired" : undefined;
 
 /**
- * Emails a replacement for a link to the link's own address and returns why the old one no longer
- * works. Used for unsigned links, which anyone with table access could forge, and for older links
- * that lack the fields in `overrides`.
+ * Emails a replacement for a link to the link's own address and returns why the old one no longer works. Used for
+ * unsigned links, which anyone with table access could forge, and for older links that lack the fields in `overrides`.
  */
-export const reissueLink = async (
+export async function reissueLink(
   { mailer, publicUrl = "", registry }: LinkDeps,
   link: Link,
   overrides: Partial<Link> = {},
-): Promise<DeadLinkReason> => {
+): Promise<DeadLinkReason> {
   if (!mailer) return "expired";
   const person = await registry.findPerson(link.personId);
   await mailer.send(buildLinkReplacedMail({ ...link, ...overrides }, person, publicUrl));
   return "resent";
-};
+}

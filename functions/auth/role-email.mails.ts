@@ -2,10 +2,7 @@ import { type MailBlock, paragraph, renderMailBody } from "#functions/platform/m
 import type { Mail, MailKind } from "#schemas/messaging/mail.ts";
 import type { Person } from "#schemas/registry/registry.ts";
 
-/**
- * The Vietnamese registry messages, used in emails because most recipients have chosen no
- * language.
- */
+/** The Vietnamese registry messages, used in emails because most recipients have chosen no language. */
 export const messages = {
   hello: (name: string) => `Kính gửi ông/bà ${name},`,
   role: "Vai trò",
@@ -94,8 +91,7 @@ export const messages = {
 };
 
 /**
- * Builds an email about roles, with a greeting. The recipient's id is appended to `id`, which must
- * identify the event.
+ * Builds an email about roles, with a greeting. The recipient's id is appended to `id`, which must identify the event.
  */
 export const buildRoleMail = (kind: MailKind, id: string, to: Person, subject: string, blocks: MailBlock[]): Mail => ({
   id: `${id}-${to.id}`.slice(0, 120),

@@ -14,10 +14,7 @@ export const hasSignedIn = (
   { email }: Pick<Person, "email">,
 ): Promise<boolean> => webSessions.isKnownBrowser(anyBrowser, email);
 
-/**
- * Starts a web session for an authenticated person and redirects to `returnTo` with the session
- * cookie.
- */
+/** Starts a web session for an authenticated person and redirects to `returnTo` with the session cookie. */
 export async function startWebSession(
   { webSessions }: Pick<Deps, "webSessions">,
   { cookies }: PageRequest,

@@ -23,8 +23,8 @@ type VerificationMailInput = {
 };
 
 /**
- * Builds the email with an address verification code. The code replaces a placeholder when the
- * email is sent. The address is unverified, so the email repeats none of the form input.
+ * Builds the email with an address verification code. The code replaces a placeholder when the email is sent. The
+ * address is unverified, so the email repeats none of the form input.
  */
 export const verificationCodeMail = (
   id: string,

@@ -15,7 +15,7 @@ type Props = {
 };
 
 /** Renders the form for an email verification code, carrying the original form's input along. */
-export const VerifyEmailPage = ({ paths, formInput, code = "", refused }: Props) => {
+export function VerifyEmailPage({ paths, formInput, code = "", refused }: Props) {
   const { language } = usePageContext();
   const messages = verifyEmailMessages[language];
   const form = codeForm(language, messages, code, refused && messages.errors[refused]);
@@ -51,7 +51,7 @@ export const VerifyEmailPage = ({ paths, formInput, code = "", refused }: Props)
       </section>
     </Layout>
   );
-};
+}
 
 const PreservedInput = ({ formInput }: Pick<Props, "formInput">) => (
   <>

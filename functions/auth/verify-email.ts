@@ -8,10 +8,7 @@ import type { Instant } from "#schemas/primitives.ts";
 import { sendOneTimeCode, type OneTimeCodeDeps, checkCodeLimits } from "./one-time-code.ts";
 import { codeRateLimits, parseCode } from "./sign-in/sign-in.rules.ts";
 
-/**
- * What an address is verified for. A code is valid only for its own purpose and does not work as a
- * sign-in code.
- */
+/** What an address is verified for. A code is valid only for its own purpose and does not work as a sign-in code. */
 type VerificationPurpose = "join" | "object";
 
 /** Longer than a sign-in code's lifetime, because the user has a filled-in form to lose. */
@@ -23,8 +20,8 @@ type SendCodeResult =
   | { readonly outcome: "held" | "notSent"; readonly status: 503 };
 
 /**
- * Emails a verification code to an address entered by an unauthenticated user, subject to rate
- * limits. Entering the code redeems `grant`.
+ * Emails a verification code to an address entered by an unauthenticated user, subject to rate limits. Entering the
+ * code redeems `grant`.
  */
 export async function sendVerificationCode(
   deps: OneTimeCodeDeps,
@@ -44,9 +41,8 @@ export async function sendVerificationCode(
 }
 
 /**
- * Redeems a posted verification code. Returns its grant, `code` if it is invalid, or
- * `codesTooOften` if the rate limit is exceeded. The same browser gets the grant again for a
- * minute, so the caller must be idempotent.
+ * Redeems a posted verification code. Returns its grant, `code` if it is invalid, or `codesTooOften` if the rate limit
+ * is exceeded. The same browser gets the grant again for a minute, so the caller must be idempotent.
  */
 export async function redeemVerificationCode(
   { webSessions }: Pick<Deps, "webSessions">,

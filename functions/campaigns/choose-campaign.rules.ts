@@ -7,7 +7,7 @@ import { idForName } from "#schemas/values/normalise-text.ts";
 import { campaignMessages } from "./choose-campaign.messages.ts";
 
 /** The fields that choose a campaign or describe a new one. `campaign` is an id, or `new`. */
-export const campaignFields = (language: Language, campaigns: readonly Campaign[]) => {
+export function campaignFields(language: Language, campaigns: readonly Campaign[]) {
   const messages = campaignMessages[language];
   const { errors } = messages;
   const ifNew = <Value>(definition: FieldDefinition<Value>) => field.onlyIf("campaign", "new", definition);
@@ -27,22 +27,22 @@ export const campaignFields = (language: Language, campaigns: readonly Campaign[
     campaignFrom: ifNew(field.date({ label: messages.campaignFrom, error: errors.campaignFrom })),
     campaignUntil: ifNew(field.date({ label: messages.campaignUntil, error: errors.campaignUntil })),
   };
-};
+}
 
 export type CampaignFields = ReturnType<typeof campaignFields>;
 
 type CampaignValues = { readonly [Name in keyof CampaignFields]?: string | undefined };
 
 /** Returns the campaign that the fields select or describe, or undefined if one is missing. */
-export const resolveCampaign = (
+export function resolveCampaign(
   { campaign, campaignName: name, campaignFrom: from, campaignUntil: until }: CampaignValues,
   campaigns: readonly Campaign[],
-): Campaign | undefined => {
+): Campaign | undefined {
   if (campaign !== "new") return campaigns.find(({ id }) => id === campaign);
   return name === undefined || from === undefined || until === undefined
     ? undefined
     : { id: idForName(name, campaigns), name, from, until };
-};
+}
 
 /** For values that have passed the form's checks, which always name a campaign. */
 export function getChosenCampaign(values: CampaignValues, campaigns: readonly Campaign[]): Campaign {
@@ -52,14 +52,14 @@ export function getChosenCampaign(values: CampaignValues, campaigns: readonly Ca
 }
 
 /**
- * Checks a new campaign's name and dates. The name of an existing campaign is allowed with its
- * dates, because the form may be submitted twice.
+ * Checks a new campaign's name and dates. The name of an existing campaign is allowed with its dates, because the form
+ * may be submitted twice.
  */
-export const checkNewCampaign = (
+export function checkNewCampaign(
   language: Language,
   { campaignName: name, campaignFrom: from, campaignUntil: until }: CampaignValues,
   campaigns: readonly Campaign[],
-): FieldMessages<CampaignFields> => {
+): FieldMessages<CampaignFields> {
   const { errors } = campaignMessages[language];
   const id = name === undefined ? undefined : idForName(name, campaigns);
   const isTaken = campaigns.some((other) => other.id === id && (other.from !== from || other.until !== until));
@@ -67,4 +67,4 @@ export const checkNewCampaign = (
     campaignName: (id === "" || isTaken) && errors.campaignName,
     campaignUntil: from !== undefined && until !== undefined && until < from && errors.campaignUntil,
   };
-};
+}

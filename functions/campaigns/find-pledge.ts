@@ -14,8 +14,8 @@ type IntendedNomination = {
 };
 
 /**
- * Returns an obstacle if the award requires the year's pledge and neither the unit nor a
- * predecessor has signed it; otherwise an empty list.
+ * Returns an obstacle if the award requires the year's pledge and neither the unit nor a predecessor has signed it;
+ * otherwise an empty list.
  */
 export async function findPledgeObstacles(
   { registry, clock }: Pick<Deps, "clock" | "registry">,
@@ -31,8 +31,8 @@ export async function findPledgeObstacles(
 }
 
 /**
- * Loads the signed pledge of a unit, or of an alliance merged into it, for an annual season's year.
- * Returns undefined if there is none.
+ * Loads the signed pledge of a unit, or of an alliance merged into it, for an annual season's year. Returns undefined
+ * if there is none.
  */
 export async function findSignedPledge(
   { registry }: Pick<Deps, "registry">,

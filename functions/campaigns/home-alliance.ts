@@ -5,10 +5,7 @@ import type { Organisation } from "#schemas/registry/registry.ts";
 import { successorsOn } from "#schemas/rules/registry/successors.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 
-/**
- * Loads the alliance currently responsible for an organisation's nominations, and that alliance's
- * province.
- */
+/** Loads the alliance currently responsible for an organisation's nominations, and that alliance's province. */
 export async function findResponsibleAlliance(
   deps: Pick<Deps, "clock" | "registry">,
   owner: Organisation,
@@ -17,10 +14,10 @@ export async function findResponsibleAlliance(
   return alliance && { allianceId: alliance.id, province: alliance.province };
 }
 
-const findAlliance = async (
+async function findAlliance(
   { registry, clock }: Pick<Deps, "clock" | "registry">,
   owner: Organisation,
-): Promise<Pick<Organisation, "id" | "province"> | undefined> => {
+): Promise<Pick<Organisation, "id" | "province"> | undefined> {
   const { kind, province } = owner;
   if (kind === "provincial-alliance") return owner;
   // A national unit belongs to no provincial alliance; the national Alliance is responsible for it.
@@ -28,12 +25,11 @@ const findAlliance = async (
   const today = toLocalDate(clock.now());
   const alliance = await registry.findAllianceByProvince(province, today);
   if (alliance) return alliance;
-  // The province may have just been merged into another, before its cooperatives' records were
-  // updated.
+  // The province may have just been merged into another, before its cooperatives' records were updated.
   const alliances = await registry.listAlliances();
   const successors = successorsOn(alliances, today);
   return alliances
     .filter((candidate) => candidate.province === province)
     .map((candidate) => successors.get(candidate.id))
     .find((successor) => successor !== undefined);
-};
+}

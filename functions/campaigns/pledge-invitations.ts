@@ -7,9 +7,7 @@ import { type OwnAlliance } from "#schemas/runtime/env.ts";
 import { addSeconds, toLocalDate, endOfDay } from "#schemas/values/dates.ts";
 import { type InvitationRound, pledgeInvitationMail, officerInvitationMail } from "./pledge.mails.ts";
 
-/**
- * How long a link stays valid after registration closes, so that it still shows the signed pledge.
- */
+/** How long a link stays valid after registration closes, so that it still shows the signed pledge. */
 const linkGraceSeconds = 60 * 86_400;
 
 /** An alliance that has not signed, with the person who is asked to. */
@@ -26,8 +24,8 @@ export async function buildPledgeInvitations(
 }
 
 /**
- * Builds one email for each officer of a province who has had none for this year. It has the page's address and no
- * link of its own, because an officer's home page already shows the task.
+ * Builds one email for each officer of a province who has had none for this year. It has the page's address and no link
+ * of its own, because an officer's home page already shows the task.
  */
 export async function buildOfficerInvitations(
   { clock, mailer, publicUrl, registrySheets }: Pick<Deps, "clock" | "mailer" | "publicUrl" | "registrySheets">,
@@ -49,8 +47,8 @@ export async function buildOfficerInvitations(
 }
 
 /**
- * Lists the unsigned alliances of the year's clusters, each with its cluster voter or else a
- * reviewer. A predecessor's pledge counts for its successor.
+ * Lists the unsigned alliances of the year's clusters, each with its cluster voter or else a reviewer. A predecessor's
+ * pledge counts for its successor.
  */
 export async function listPledgeInvitees(
   { registry, clock }: Pick<Deps, "clock" | "registry">,
@@ -81,8 +79,8 @@ export async function listPledgeInvitees(
 }
 
 /**
- * Builds an invitation for each invitee who has no link for their seat: after a merger, a handover
- * or a new address. Without one, the pledge is on nobody's home page.
+ * Builds an invitation for each invitee who has no link for their seat: after a merger, a handover or a new address.
+ * Without one, the pledge is on nobody's home page.
  */
 export async function buildMissingPledgeInvitations(
   deps: Pick<Deps, "clock" | "hasher" | "links" | "publicUrl">,

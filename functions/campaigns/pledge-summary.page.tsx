@@ -13,10 +13,8 @@ type Props = {
   readonly lines?: readonly Pick<ScoreLine, "criterion" | "self">[] | undefined;
 };
 
-/**
- * Renders the targets that a unit pledged at the start of the year next to the results it reports.
- */
-export const PledgeSummary = ({ pledge, lines = [] }: Props) => {
+/** Renders the targets that a unit pledged at the start of the year next to the results it reports. */
+export function PledgeSummary({ pledge, lines = [] }: Props) {
   const { language } = usePageContext();
   const messages = pledgeMessages[language];
   const { signed, late, enteredBy } = pledge;
@@ -51,4 +49,4 @@ export const PledgeSummary = ({ pledge, lines = [] }: Props) => {
       {late && <p>{messages.late(late.reason, late.by)}</p>}
     </>
   );
-};
+}

@@ -34,8 +34,8 @@ const messages = {
 };
 
 /**
- * One round of pledge invitations. `name` makes its email ids unique; `again` marks a reminder,
- * which is any round after the first.
+ * One round of pledge invitations. `name` makes its email ids unique; `again` marks a reminder, which is any round
+ * after the first.
  */
 export type InvitationRound = { readonly name: string; readonly again: boolean };
 
@@ -48,14 +48,11 @@ type Invitation = {
   readonly round: InvitationRound;
 };
 
-/**
- * Builds the email that invites an alliance to register, sign the pledge and inform its
- * cooperatives.
- */
-export const pledgeInvitationMail = (
+/** Builds the email that invites an alliance to register, sign the pledge and inform its cooperatives. */
+export function pledgeInvitationMail(
   { id, name, year, until }: CampaignYear,
   { unit, to, link, publicUrl, round }: Invitation,
-): Mail => {
+): Mail {
   const { subject, again, intro, button, change, ifUnsigned, informCooperatives } = messages.invitation;
   const title = subject(year, formatShortDate(until), unit.name);
   const rows = [...unitFactRows(name, unit), { label: messages.until, value: formatLongDate(until, "vi") }];
@@ -75,7 +72,7 @@ export const pledgeInvitationMail = (
       paragraph(informCooperatives(new URL(publicUrl).host)),
     ]),
   };
-};
+}
 
 type OfficerInvitation = Pick<Invitation, "to"> & {
   readonly office: string;
@@ -83,10 +80,10 @@ type OfficerInvitation = Pick<Invitation, "to"> & {
   readonly url: string;
 };
 
-export const officerInvitationMail = (
+export function officerInvitationMail(
   { id, name, year, until }: CampaignYear,
   { office, units, to, url }: OfficerInvitation,
-): Mail => {
+): Mail {
   const { subject, forOfficer, button } = messages.invitation;
   const unit = { name: units.join("; ") };
   const rows = [...unitFactRows(name, unit), { label: messages.until, value: formatLongDate(until, "vi") }];
@@ -103,14 +100,14 @@ export const officerInvitationMail = (
       { kind: "button", label: button, url },
     ]),
   };
-};
+}
 
 /** Builds the email that tells a unit's signer that the unit may register late. */
-export const lateAdmissionMail = (
+export function lateAdmissionMail(
   { id, name, year }: CampaignYear,
   { unit, to, url, reason }: Pick<Invitation, "to" | "unit"> & Readonly<Record<"reason" | "url", string>>,
   office?: string,
-): Mail => {
+): Mail {
   const { subject, intro, reason: reasonLabel, button } = messages.admitted;
   return {
     id: `pledge-admitted-${id}-${to.id}-${unit.id}`.slice(0, 120),
@@ -125,7 +122,7 @@ export const lateAdmissionMail = (
       { kind: "button", label: button, url },
     ]),
   };
-};
+}
 
 const unitFactRows = (campaign: string, unit: { readonly name: string }) => [
   { label: messages.campaign, value: campaign },

@@ -6,8 +6,8 @@ import { cooperativeKinds } from "#schemas/rules/award-history.rules.ts";
 import { type OwnAlliance } from "#schemas/runtime/env.ts";
 
 /**
- * Reason that a unit cannot be nominated: it has not signed the year's pledge. `state` says whether
- * registration is open, allowed late for this unit, or over.
+ * Reason that a unit cannot be nominated: it has not signed the year's pledge. `state` says whether registration is
+ * open, allowed late for this unit, or over.
  */
 export type MissingPledgeObstacle = {
   readonly kind: "not-pledged";
@@ -17,22 +17,21 @@ export type MissingPledgeObstacle = {
 };
 
 /**
- * Returns whether a unit can register, or change its registration, on `today`: `open` through the
- * deadline, `late` if it was admitted late and has not signed yet, otherwise `over`.
+ * Returns whether a unit can register, or change its registration, on `today`: `open` through the deadline, `late` if
+ * it was admitted late and has not signed yet, otherwise `over`.
  */
-export const registrationState = (
+export function registrationState(
   { until }: Pick<CampaignYear, "until">,
   pledge: Pick<Pledge, "late" | "signed"> | undefined,
   today: LocalDate,
-): "late" | "open" | "over" => {
+): "late" | "open" | "over" {
   if (today <= until) return "open";
   return pledge?.late && !pledge.signed ? "late" : "over";
-};
+}
 
 /**
- * Returns the campaign year whose pledge a unit must have signed to be nominated for an award, if
- * its registration was opened. Undefined unless the season is annual, and it and the award require
- * a pledge.
+ * Returns the campaign year whose pledge a unit must have signed to be nominated for an award, if its registration was
+ * opened. Undefined unless the season is annual, and it and the award require a pledge.
  */
 export const requiredPledgeYear = (
   { kind, campaignId, year, requiresPledge = true }: Pick<Season, "campaignId" | "kind" | "requiresPledge" | "year">,

@@ -12,8 +12,8 @@ type TargetWithResult = PledgeTarget & {
 };
 
 /**
- * Pairs each pledged target with the unit's self-reported result for the scoring criterion of the
- * same name and unit of measure.
+ * Pairs each pledged target with the unit's self-reported result for the scoring criterion of the same name and unit of
+ * measure.
  */
 export const matchTargetsToResults = (
   targets: readonly PledgeTarget[],
@@ -32,11 +32,8 @@ export const matchTargetsToResults = (
 /** Maximum number of words in a figure such as `1 tỷ 200 triệu đồng`. */
 const maxFigureMessages = 6;
 
-/**
- * Parses the figure at the start of a text, in the target's unit. Returns undefined if it is
- * missing or ambiguous.
- */
-const parseLeadingFigure = (text: string, unit: string): number | undefined => {
+/** Parses the figure at the start of a text, in the target's unit. Returns undefined if it is missing or ambiguous. */
+function parseLeadingFigure(text: string, unit: string): number | undefined {
   const tokens = text.split(/\s+/u, maxFigureMessages + 1);
   for (let count = Math.min(tokens.length, maxFigureMessages); count > 0; count -= 1) {
     const start = tokens.slice(0, count).join(" ");
@@ -45,4 +42,4 @@ const parseLeadingFigure = (text: string, unit: string): number | undefined => {
     if (parsed.kind === "number") return /^\d/u.test(tokens[count] ?? "") ? undefined : parsed.value;
   }
   return undefined;
-};
+}

@@ -15,8 +15,8 @@ import { selectNomineeAwards } from "#schemas/rules/award-history.rules.ts";
 type DossierDeps = Pick<Deps, "clock" | "nominations">;
 
 /**
- * Lists an entry from the unit's page in its nominee's drafts. A draft that the head has confirmed
- * only offers it, because a change would cancel the confirmation.
+ * Lists an entry from the unit's page in its nominee's drafts. A draft that the head has confirmed only offers it,
+ * because a change would cancel the confirmation.
  */
 export async function listAwardInNomineeDrafts(deps: DossierDeps, viewer: Viewer, entry: EarlierAward): Promise<void> {
   const owned = await deps.nominations.listCreatedSince(entry.organisationId, "");
@@ -30,8 +30,8 @@ export async function listAwardInNomineeDrafts(deps: DossierDeps, viewer: Viewer
 }
 
 /**
- * Lists an entry in the `earlierAwards` of the dossier from which it was entered. Idempotent. Returns
- * false if the viewer cannot edit that dossier or the award is another nominee's.
+ * Lists an entry in the `earlierAwards` of the dossier from which it was entered. Idempotent. Returns false if the
+ * viewer cannot edit that dossier or the award is another nominee's.
  */
 export async function addToDossier(
   deps: DossierDeps,

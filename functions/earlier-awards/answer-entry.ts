@@ -57,8 +57,8 @@ const moves = [
 ] as const;
 
 /**
- * Sends, confirms, refuses or withdraws an entry, or removes a page of a draft's scan. The first
- * answer wins, and repeating it changes nothing.
+ * Sends, confirms, refuses or withdraws an entry, or removes a page of a draft's scan. The first answer wins, and
+ * repeating it changes nothing.
  */
 export function answerEntry(
   deps: AnswerDeps,
@@ -148,11 +148,11 @@ export function answerEntry(
   });
 }
 
-const removePage = async (deps: AnswerDeps, entry: EarlierAward, fileId: string | null): Promise<void> => {
+async function removePage(deps: AnswerDeps, entry: EarlierAward, fileId: string | null): Promise<void> {
   if (!listScanPages(entry).some(({ id }) => id === fileId)) return;
   const files = entry.files.map((file) => (file.id === fileId ? { ...file, removed: true } : file));
   await deps.earlierAwards.save({ ...entry, files });
-};
+}
 
 async function listConfirmers(deps: AnswerDeps, scope: UnitScope, entry: EarlierAward): Promise<Person[]> {
   const [work] = earlierAwardWork({ ...scope, entry }, deps.clock.now());

@@ -33,8 +33,8 @@ const findJudgeSeat = (viewer: Judge, scope: UnitScope, entry: EarlierAward): Pe
   isOwnDeskCase(toEntryCase(entry, scope.unit), viewer) ? undefined : findOverseerSeat(viewer, scope);
 
 /**
- * Returns the seat with which the viewer may confirm or refuse an entry. They must be independent of its authors,
- * who include the recorder of a corrected line that nobody else has checked.
+ * Returns the seat with which the viewer may confirm or refuse an entry. They must be independent of its authors, who
+ * include the recorder of a corrected line that nobody else has checked.
  */
 export const findConfirmerSeat = (viewer: Judge, scope: UnitScope, entry: EarlierAward): PersonRole | undefined =>
   [entry.entered, entry.sent, entry.corrects?.recorder].every(
@@ -50,7 +50,7 @@ export type PaperLine = { readonly entry: EarlierAward; readonly label: string; 
 export type EntryAction = "send" | "confirm" | "refuse" | "withdraw";
 
 /** Lists what a viewer who can see an entry may do with it now. */
-export const listEntryActions = (viewer: Judge, scope: UnitScope, entry: EarlierAward): readonly EntryAction[] => {
+export function listEntryActions(viewer: Judge, scope: UnitScope, entry: EarlierAward): readonly EntryAction[] {
   // A unit could otherwise choose its own name and award.
   if (entry.corrects && !findAllianceManagerSeat(viewer, scope.allianceId)) return [];
   switch (entry.state) {
@@ -65,13 +65,13 @@ export const listEntryActions = (viewer: Judge, scope: UnitScope, entry: Earlier
     case "withdrawn":
       return [];
   }
-};
+}
 
 /** Returns the catalogue code if a typed name is one of the catalogue's, so that the award counts. */
-export const resolveAwardName = (name: string): string => {
+export function resolveAwardName(name: string): string {
   const toKey = (text: string): string => slugify(text).replaceAll("y", "i");
   return grantedAwardCodes.find((code) => listAwardNames(code).some((known) => toKey(known) === toKey(name))) ?? name;
-};
+}
 
 export const summariseEntry = (entry: EarlierAward, unit: Organisation): string =>
   `${entry.nominee}${entry.nomineeKind === "individual" ? `, ${unit.name}` : ""}: ${pastAwardTitle(entry, "vi")} năm ${entry.year}, Quyết định số ${entry.number} ngày ${formatShortDate(entry.date)} của ${entry.issuer}`;

@@ -11,8 +11,8 @@ import { loadUnitScopes } from "./load-entries.ts";
 export type EarlierAwardToConfirm = { readonly entry: EarlierAward; readonly unit: Organisation };
 
 /**
- * Lists the earlier awards that the viewer may confirm, oldest first. The province is looked up on
- * each call, so waiting entries follow a merger.
+ * Lists the earlier awards that the viewer may confirm, oldest first. The province is looked up on each call, so
+ * waiting entries follow a merger.
  */
 export async function listEarlierAwardsToConfirm(
   deps: Pick<Deps, "clock" | "earlierAwards" | "registry">,

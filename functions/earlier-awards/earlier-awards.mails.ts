@@ -45,12 +45,12 @@ const aboutCorrection = {
 };
 
 /** Builds the email about an entry's new state. It is held for the recipient's daily email. */
-export const earlierAwardMail = (
+export function earlierAwardMail(
   entry: EarlierAward & { readonly state: Exclude<EarlierAward["state"], "draft"> },
   unit: Organisation,
   to: Person,
   publicUrl: string,
-): Mail => {
+): Mail {
   const { id, state, nominee, withdrawn, answered, corrects } = entry;
   const { subject, intro } = (corrects ? aboutCorrection : messages)[state];
   const reason = (withdrawn ?? answered)?.reason;
@@ -69,4 +69,4 @@ export const earlierAwardMail = (
     ]),
     mayWait: true,
   };
-};
+}

@@ -12,7 +12,7 @@ import { earlierAwardMessages } from "./earlier-awards.messages.ts";
 /** A longer gap between an award's year and its decision is taken for a typo. */
 const maxYearsToDecision = 5;
 
-export const entryForm = (language: Language, unitName: string, today: LocalDate) => {
+export function entryForm(language: Language, unitName: string, today: LocalDate) {
   const { fields: labels, errors } = earlierAwardMessages[language];
   const fields = {
     who: field.choice({
@@ -71,7 +71,7 @@ export const entryForm = (language: Language, unitName: string, today: LocalDate
           : date !== undefined && gap > maxYearsToDecision && errors.yearBefore(maxYearsToDecision),
     };
   });
-};
+}
 
 /** Converts an entry to the values that prefill the form, to correct it or enter its next year. */
 export const toEntryInput = (entry: EarlierAward) => ({

@@ -23,12 +23,12 @@ const stateShapes = {
   withdrawn: "back",
 } as const;
 
-export const EntryStateTag = ({ entry: { state } }: { readonly entry: EarlierAward }) => {
+export function EntryStateTag({ entry: { state } }: { readonly entry: EarlierAward }) {
   const { language } = usePageContext();
   return <StateTag shape={stateShapes[state]} text={earlierAwardMessages[language].states[state]} />;
-};
+}
 
-export const LineList = ({ lines }: { readonly lines: readonly PaperLine[] }) => {
+export function LineList({ lines }: { readonly lines: readonly PaperLine[] }) {
   const { language } = usePageContext();
   return lines.length === 0 ? null : (
     <ol>
@@ -39,11 +39,11 @@ export const LineList = ({ lines }: { readonly lines: readonly PaperLine[] }) =>
       ))}
     </ol>
   );
-};
+}
 
 type Row = { readonly entry: EarlierAward; readonly unit?: Organisation };
 
-const EntryTable = (props: { readonly rows: readonly Row[]; readonly caption: string; readonly empty: string }) => {
+function EntryTable(props: { readonly rows: readonly Row[]; readonly caption: string; readonly empty: string }) {
   const { language } = usePageContext();
   const messages = earlierAwardMessages[language];
   return (
@@ -73,7 +73,7 @@ const EntryTable = (props: { readonly rows: readonly Row[]; readonly caption: st
       empty={props.empty}
     />
   );
-};
+}
 
 type UnitProps = {
   readonly unit: Organisation;
@@ -85,7 +85,7 @@ type UnitProps = {
   readonly nominationId: string | undefined;
 };
 
-export const UnitEntriesPage = ({ unit, entries, form, id, nominationId }: UnitProps) => {
+export function UnitEntriesPage({ unit, entries, form, id, nominationId }: UnitProps) {
   const { language } = usePageContext();
   const messages = earlierAwardMessages[language];
   return (
@@ -124,7 +124,7 @@ export const UnitEntriesPage = ({ unit, entries, form, id, nominationId }: UnitP
       </Form>
     </Layout>
   );
-};
+}
 
 type ToConfirmProps = {
   /** The units of which the viewer is an officer. */
@@ -134,7 +134,7 @@ type ToConfirmProps = {
 };
 
 /** Renders the entries that wait for the viewer, and links to the units that the viewer enters for. */
-export const EntriesToConfirmPage = ({ units, waiting }: ToConfirmProps) => {
+export function EntriesToConfirmPage({ units, waiting }: ToConfirmProps) {
   const { language } = usePageContext();
   const messages = earlierAwardMessages[language];
   const title = waiting ? messages.toConfirm : messages.title;
@@ -154,4 +154,4 @@ export const EntriesToConfirmPage = ({ units, waiting }: ToConfirmProps) => {
       )}
     </Layout>
   );
-};
+}

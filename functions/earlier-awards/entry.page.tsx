@@ -44,7 +44,7 @@ type Props = {
 };
 
 /** Renders an entered award: its facts, its scan, who handled it, and the viewer's actions. */
-export const EntryPage = (props: Props) => {
+export function EntryPage(props: Props) {
   const pageContext = usePageContext();
   const { entry, unit, lines, form, upload, uploadStatus, problem } = props;
   const { language } = pageContext;
@@ -132,10 +132,10 @@ export const EntryPage = (props: Props) => {
       )}
     </Layout>
   );
-};
+}
 
 /** Tells a confirmer which lines of the paper her answer has not reached. */
-const LinesLeft = ({ entry, lines }: Props) => {
+function LinesLeft({ entry, lines }: Props) {
   const { language } = usePageContext();
   const { left, leftWhy } = correctionMessages[language];
   if (isOpenEntry(entry) || lines.length === 0) return null;
@@ -145,11 +145,11 @@ const LinesLeft = ({ entry, lines }: Props) => {
       <LineList lines={lines} />
     </Notice>
   );
-};
+}
 
 const scanTypes = ".pdf,.jpg,.jpeg,.png,application/pdf,image/jpeg,image/png";
 
-const Scan = ({ entry, form, upload }: Props) => {
+function Scan({ entry, form, upload }: Props) {
   const { language } = usePageContext();
   const messages = earlierAwardMessages[language];
   const pages = listScanPages(entry);
@@ -197,9 +197,9 @@ const Scan = ({ entry, form, upload }: Props) => {
       )}
     </section>
   );
-};
+}
 
-const Actions = (props: Props) => {
+function Actions(props: Props) {
   const { language } = usePageContext();
   const { entry, actions, form } = props;
   const together = selectConfirmable(entry, props.lines);
@@ -250,4 +250,4 @@ const Actions = (props: Props) => {
       )}
     </>
   );
-};
+}

@@ -35,16 +35,16 @@ export async function loadUnitScopes(
   return new Map(await mapInBatches(units, async (unit) => [unit.id, await loadUnitScope(deps, unit)] as const));
 }
 
-const findAccess = async (
+async function findAccess(
   deps: EntryDeps,
   viewer: Viewer,
   unit: Organisation | undefined,
-): Promise<UnitAccess | undefined> => {
+): Promise<UnitAccess | undefined> {
   if (!unit) return undefined;
   const scope = await loadUnitScope(deps, unit);
   const seat = findEntrySeat(viewer, scope);
   return seat && { ...scope, seat };
-};
+}
 
 /** Loads the unit named in a URL. Throws `NotFound` unless the viewer may see its entries. */
 export async function loadUnitAccess(deps: EntryDeps, viewer: Viewer, rawId: string | undefined): Promise<UnitAccess> {
@@ -56,8 +56,8 @@ export async function loadUnitAccess(deps: EntryDeps, viewer: Viewer, rawId: str
 }
 
 /**
- * Loads the entry named in a URL, for a viewer of its unit or of a unit that it merged into. Throws
- * `NotFound` for anyone else.
+ * Loads the entry named in a URL, for a viewer of its unit or of a unit that it merged into. Throws `NotFound` for
+ * anyone else.
  */
 export async function loadEntry(
   deps: EntryDeps,

@@ -12,7 +12,7 @@ import type { Guide, GuideEntries, GuideText, Mention } from "./guide.rules.ts";
 import { type HelpEntry, helpMessages, type ShortGuideRole } from "./help.messages.ts";
 import { provinceGuideMessages } from "./province-guide.messages.ts";
 
-export const HelpPage = ({ helpRole }: { readonly helpRole: HelpRole }) => {
+export function HelpPage({ helpRole }: { readonly helpRole: HelpRole }) {
   const { language, helpLine, ownAlliance } = usePageContext();
   const messages = helpMessages[language];
   const { title } = {
@@ -49,9 +49,9 @@ export const HelpPage = ({ helpRole }: { readonly helpRole: HelpRole }) => {
       </p>
     </Layout>
   );
-};
+}
 
-const ShortGuide = ({ helpRole }: { readonly helpRole: ShortGuideRole }) => {
+function ShortGuide({ helpRole }: { readonly helpRole: ShortGuideRole }) {
   const messages = helpMessages[usePageContext().language];
   const { steps, questions } = messages.guides[helpRole];
   return (
@@ -82,9 +82,9 @@ const ShortGuide = ({ helpRole }: { readonly helpRole: ShortGuideRole }) => {
       </section>
     </>
   );
-};
+}
 
-const LongGuide = <Part extends string>({ guide }: { readonly guide: Guide<Part> }) => {
+function LongGuide<Part extends string>({ guide }: { readonly guide: Guide<Part> }) {
   const parts = Object.keys(guide.headings).filter((key): key is Part | "year" => key in guide);
   return (
     <>
@@ -102,7 +102,7 @@ const LongGuide = <Part extends string>({ guide }: { readonly guide: Guide<Part>
       ))}
     </>
   );
-};
+}
 
 const renderEntries = (entries: GuideEntries, isYear: boolean) =>
   Object.entries(entries).map(([heading, lines], index) => {
@@ -113,18 +113,18 @@ const renderEntries = (entries: GuideEntries, isYear: boolean) =>
 const renderText = (text: GuideText) =>
   text.map((part) => (typeof part === "string" ? part : renderMention(part.mention)));
 
-const renderMention = (mention: Mention) => {
+function renderMention(mention: Mention) {
   if (typeof mention === "string") return <b>{mention}</b>;
   return typeof mention === "object" ? <PageLink link={mention} /> : mention;
-};
+}
 
 const EntryText = ({ entry: [, text, link] }: { readonly entry: HelpEntry }) => (
   <>{link ? [text, " ", <PageLink link={link} />, "."] : text}</>
 );
 
 /** Anyone may read any role's help, so a page that would refuse the reader is only named. */
-const PageLink = ({ link: [label, href, audience] }: { readonly link: HelpLink }) => {
+function PageLink({ link: [label, href, audience] }: { readonly link: HelpLink }) {
   const { viewer } = usePageContext();
   const mayOpen = !viewer || !audience || viewer.seats.some(({ role }) => audience.roles.includes(role));
   return mayOpen ? <a href={href}>{label}</a> : <>“{label}”</>;
-};
+}

@@ -46,7 +46,7 @@ type Props = HomeView & {
 };
 
 /** Renders new awards, what waits for a person, and what they sent. Overdue or returned work precedes the awards. */
-export const TasksPage = (props: Props) => {
+export function TasksPage(props: Props) {
   const { language } = usePageContext();
   const { viewer, rows, awards, sent, now, said, linkPath = "" } = props;
   const messages = taskMessages[language];
@@ -107,7 +107,7 @@ export const TasksPage = (props: Props) => {
       <FurtherLinks {...props} />
     </Layout>
   );
-};
+}
 
 type SentProps = {
   readonly id: string;
@@ -142,7 +142,7 @@ function fullListPath(viewer: Viewer, linkPath: string): string {
   return findViewerSeat(viewer, ["officer"]) ? routes.nominations() : `${linkPath}${routes.submissions()}`;
 }
 
-const FurtherLinks = ({ viewer, linkPath = "" }: Props) => {
+function FurtherLinks({ viewer, linkPath = "" }: Props) {
   const { language } = usePageContext();
   const messages = taskMessages[language];
   const isOfficer = findViewerSeat(viewer, ["officer"]) !== undefined;
@@ -158,4 +158,4 @@ const FurtherLinks = ({ viewer, linkPath = "" }: Props) => {
     [isHead, routes.registryOrganisationPeople(nationalAllianceId), messages.proposeAdministrator],
   ];
   return <Actions links={links.map(([isShown, href, text]) => isShown && { href, text })} />;
-};
+}

@@ -26,12 +26,12 @@ import {
 
 const maxRows = { seasons: 3, decisionsPerSeason: 3 };
 
-export const loadHome = async (
+export async function loadHome(
   deps: WorkDeps,
   viewer: Viewer,
   { language, ownAlliance }: PageContext,
   query: URLSearchParams,
-): Promise<HomeView> => {
+): Promise<HomeView> {
   const now = deps.clock.now();
   const [{ rows, areRowsCut, sent, owned, organisations }, signed, sessions] = await Promise.all([
     loadTasks(deps, viewer),
@@ -68,28 +68,25 @@ export const loadHome = async (
     now,
     said: resendOutcomes.find((outcome) => outcome === query.get("said")),
   };
-};
+}
 
-const loadRecentDecisions = async ({
-  registry,
-  decisions,
-}: WorkDeps): Promise<{ items: Decision[]; isCut: boolean }> => {
+async function loadRecentDecisions({ registry, decisions }: WorkDeps): Promise<{ items: Decision[]; isCut: boolean }> {
   const all = await registry.listSeasons();
   const seasons = all.slice(0, maxRows.seasons);
   const pages = await Promise.all(seasons.map(({ id }) => decisions.listPageBySeason(id, maxRows.decisionsPerSeason)));
   const isCut = all.length > seasons.length || pages.some(({ next }) => next !== undefined);
   return { items: pages.flatMap(({ items }) => items).sort(compareLatestFirst), isCut };
-};
+}
 
 /** Loads the recipient of a live link with all their current seats. */
-export const loadLinkRecipient = async (
+export async function loadLinkRecipient(
   { registry, clock }: Pick<Deps, "clock" | "registry">,
   personId: string,
-): Promise<Viewer> => {
+): Promise<Viewer> {
   const [person, seats] = await Promise.all([
     registry.findPerson(personId),
     registry.listSeatsByPerson(personId, toLocalDate(clock.now())),
   ]);
   if (!person) throw new NotFound(`The link's recipient ${personId} was not found`);
   return { person, seats };
-};
+}

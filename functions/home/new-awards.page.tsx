@@ -20,7 +20,7 @@ type Props = {
 
 const maxUnfoldedNames = 6;
 
-export const NewAwards = ({ awards, isCut, caption, isFirst }: Props) => {
+export function NewAwards({ awards, isCut, caption, isFirst }: Props) {
   const { language } = usePageContext();
   const messages = taskMessages[language].awards;
   const { congratulations, number, downloadCertificate } = issuedMessages[language];
@@ -66,7 +66,7 @@ export const NewAwards = ({ awards, isCut, caption, isFirst }: Props) => {
       </div>
     </div>
   );
-};
+}
 
 const Awardees = ({ awards }: Pick<Props, "awards">) => (
   <ul class="roster">

@@ -38,8 +38,8 @@ type OpenedRow = TaskRow & { readonly together?: readonly ListedNomination[] };
 const reviewsPerRead = 200;
 
 /**
- * Takes a signed-in person to a task that needs a personal link, by issuing a new one. Their emailed
- * links stay valid, and the token is stored nowhere.
+ * Takes a signed-in person to a task that needs a personal link, by issuing a new one. Their emailed links stay valid,
+ * and the token is stored nowhere.
  */
 export async function openTask(
   deps: DepsFrom<typeof dependencies>,

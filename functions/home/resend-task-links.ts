@@ -28,10 +28,10 @@ const maxRequestsPerHour = 5;
 const maxMailsPerRequest = 5;
 
 /**
- * Emails a person new links for one of their own tasks, at their registered address. The email ids
- * include the minute, so a form that arrives twice sends once.
+ * Emails a person new links for one of their own tasks, at their registered address. The email ids include the minute,
+ * so a form that arrives twice sends once.
  */
-export const resendLinks = async (deps: ResendDeps, viewer: Viewer, form: URLSearchParams): Promise<ResendOutcome> => {
+export async function resendLinks(deps: ResendDeps, viewer: Viewer, form: URLSearchParams): Promise<ResendOutcome> {
   const { person } = viewer;
   const task = await findLinkedRow(deps, viewer, form);
   if (!task) return "gone";
@@ -48,7 +48,7 @@ export const resendLinks = async (deps: ResendDeps, viewer: Viewer, form: URLSea
   if (ids.length === 0) return "gone";
   const outcome = await checkDelivery(deps, ids);
   return outcome === "sent" && task.tasks.length > maxMailsPerRequest ? "sentFirst" : outcome;
-};
+}
 
 const checkDelivery = async ({ mailRecords }: ResendDeps, ids: readonly string[]): Promise<ResendOutcome> =>
   (await mailRecords.findMany(ids)).every(({ state }) => state === "sent") ? "sent" : "queued";

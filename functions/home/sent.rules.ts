@@ -59,12 +59,12 @@ export const describeSentDossiers = (
     ...(nomination.state !== "closed" && { progress: nomination }),
   }));
 
-const describeProgress = (
+function describeProgress(
   nomination: ListedNomination,
   votes: readonly SessionSummary[],
   now: Instant,
   language: Language,
-) => {
+) {
   const messages = taskMessages[language];
   const { ending, state, route, current } = nomination;
   const proposal = formatProposalOutcome(nomination, language);
@@ -82,12 +82,12 @@ const describeProgress = (
   if (closesAt !== undefined) return `${place} ${messages.voting(formatDateTime(closesAt, language))}`;
   const deadline = nominationDeadline(nomination, now);
   return deadline ? `${place} ${describeDue(deadline.due, now, language)}` : place;
-};
+}
 
-const describeDue = (due: Instant, now: Instant, language: Language): string => {
+function describeDue(due: Instant, now: Instant, language: Language): string {
   const messages = taskMessages[language];
   return `${due < now ? messages.missed : messages.due} ${formatLongDate(toLocalDate(due), language)}.`;
-};
+}
 
 /** Describes the unanswered requests to join of a person's own units. */
 export const describeJoinRequests = (units: readonly Organisation[], now: Instant, language: Language): SentRow[] =>
@@ -110,14 +110,14 @@ export const isProvinceAward = (nomination: ListedNomination, viewer: Viewer): b
   findViewerSeat(viewer, ["reviewer"], nomination.allianceId) !== undefined;
 
 /** Gives one row per decision, latest first. It has no count, because a reviewer's list of dossiers is cut. */
-export const describeProvinceAwards = (awarded: readonly ListedNomination[], language: Language): SentRow[] => {
+export function describeProvinceAwards(awarded: readonly ListedNomination[], language: Language): SentRow[] {
   const latestFirst = awarded.toSorted((a, b) => b.since.localeCompare(a.since));
   return [...new Map(latestFirst.map((one) => [one.decisionId ?? "", one]))].map(([decision, one]) => ({
     title: shortAwardName(one.award)[language],
     href: awardsPath({ decision }),
     status: decisionDetailMessages[language].title(one.decisionNumber ?? ""),
   }));
-};
+}
 
 /** A longer list of awardees is counted instead. */
 const maxNames = 2;

@@ -24,8 +24,7 @@ type LinkRequest = Pick<PageRequest, "pageContext" | "query"> & { readonly token
 const dependencies = [...workDependencies, providers.links, providers.mailer, providers.publicUrl];
 
 /**
- * Shows the page that a reviewer's emailed link opens: their home page. A single-dossier
- * link redirects to its review.
+ * Shows the page that a reviewer's emailed link opens: their home page. A single-dossier link redirects to its review.
  */
 export async function showPendingReviews(
   deps: DepsFrom<typeof dependencies>,
@@ -69,19 +68,19 @@ export async function showPendingReviews(
 }
 
 /**
- * Returns the review path that a link names. Undefined for a single-dossier link whose dossier has
- * a newer version, so that it is replaced by a link to the list.
+ * Returns the review path that a link names. Undefined for a single-dossier link whose dossier has a newer version, so
+ * that it is replaced by a link to the list.
  */
-const loadLinkedReviewPath = async (
+async function loadLinkedReviewPath(
   { links, nominations }: Pick<Deps, "links" | "nominations">,
   token: string,
-): Promise<string | undefined> => {
+): Promise<string | undefined> {
   const link = await links.find(token);
   if (link?.purpose !== "review") return undefined;
   if (!isSingleDossierLink(link)) return reviewPathOfLink(link);
   const nomination = await nominations.find(link.subjectId);
   return nomination && nomination.dossierHash === link.dossierHash ? reviewPathOfLink(link) : undefined;
-};
+}
 
 export const handler = page({
   name: "show-waiting",

@@ -26,7 +26,7 @@ type Props = {
 };
 
 /** Renders one task: the act, until when, and one button. */
-export const TaskListItem = (props: Props) => {
+export function TaskListItem(props: Props) {
   const { language } = usePageContext();
   const { task, now } = props;
   const messages = taskMessages[language];
@@ -66,12 +66,12 @@ export const TaskListItem = (props: Props) => {
       </div>
     </li>
   );
-};
+}
 
 /** A unit may belong in no bloc, for example if its own has voted. */
 const maxAwardRefusalLinks = 3;
 
-const AwardRefusalLinks = ({ task }: Pick<Props, "task">) => {
+function AwardRefusalLinks({ task }: Pick<Props, "task">) {
   const { language } = usePageContext();
   const others = task.tasks.filter(({ isOwnCase }) => !isOwnCase);
   return (
@@ -83,12 +83,12 @@ const AwardRefusalLinks = ({ task }: Pick<Props, "task">) => {
       ))}
     </>
   );
-};
+}
 
 /** A deadline further away needs no countdown. */
 const countdownDays = 10;
 
-const Deadline = (props: Pick<Props, "now" | "task">) => {
+function Deadline(props: Pick<Props, "now" | "task">) {
   const { language } = usePageContext();
   const { task, now } = props;
   const { kind, deadline, stalledSince, isOptional } = task;
@@ -128,10 +128,10 @@ const Deadline = (props: Pick<Props, "now" | "task">) => {
       {isNear && <p class="facts">{daysLeft}</p>}
     </>
   );
-};
+}
 
 /** A reviewer's link must not yield a link of another purpose, so behind it the button sends an email. */
-const TaskButton = ({ task, kind, linkPath, email }: Props) => {
+function TaskButton({ task, kind, linkPath, email }: Props) {
   const { language } = usePageContext();
   const messages = taskMessages[language];
   const [, , label] = workLabels[language][task.kind];
@@ -154,4 +154,4 @@ const TaskButton = ({ task, kind, linkPath, email }: Props) => {
       {isEmailed && <p class="hint">{messages.mailTo(email)}</p>}
     </form>
   );
-};
+}

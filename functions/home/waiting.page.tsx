@@ -33,14 +33,12 @@ type Props = {
   readonly view: HomeView;
   readonly queue: QueueProps;
   readonly query: URLSearchParams;
-  /**
-   * Whether the link names one of these reviews, so that a program may POST its answer to this URL.
-   */
+  /** Whether the link names one of these reviews, so that a program may POST its answer to this URL. */
   readonly acceptsAnswer?: boolean;
 };
 
 /** Renders the home page behind a reviewer's link, whose buttons open reviews without an email. */
-export const PendingReviewsPage = (props: Props) => {
+export function PendingReviewsPage(props: Props) {
   const pageContext = usePageContext();
   const { reviews, more, view, queue } = props;
   const { language } = pageContext;
@@ -72,7 +70,7 @@ export const PendingReviewsPage = (props: Props) => {
       )}
     </TasksPage>
   );
-};
+}
 
 const taskStates: Readonly<Record<Urgency, TaskListItem["state"]>> = {
   late: "fix",
@@ -81,7 +79,7 @@ const taskStates: Readonly<Record<Urgency, TaskListItem["state"]>> = {
   open: "missing",
 };
 
-const toTask = (row: PendingRow, { view: { now }, more }: Props): TaskListItem => {
+function toTask(row: PendingRow, { view: { now }, more }: Props): TaskListItem {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = pendingReviewMessages[language];
@@ -99,4 +97,4 @@ const toTask = (row: PendingRow, { view: { now }, more }: Props): TaskListItem =
     state: taskStates[urgency],
     stateLabel: messages.states[urgency],
   };
-};
+}

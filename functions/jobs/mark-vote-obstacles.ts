@@ -18,8 +18,8 @@ type ObstacleDeps = Pick<Deps, "clock" | "nominations" | "registry" | "sessions"
 type Obstacles = ReadonlyMap<Id, WaitHistory["voteObstacle"]>;
 
 /**
- * Returns a function that stores on a nomination why the form that opens its vote would refuse it,
- * and returns it as stored. A bloc can only lack a place, because it can always decide in a meeting.
+ * Returns a function that stores on a nomination why the form that opens its vote would refuse it, and returns it as
+ * stored. A bloc can only lack a place, because it can always decide in a meeting.
  */
 export function createVoteObstacleMarker(
   deps: ObstacleDeps,

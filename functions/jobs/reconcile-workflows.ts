@@ -19,10 +19,10 @@ import { createSweepSteps, type SweepSteps } from "./sweep-steps.ts";
 type SessionDeps = WithdrawalDeps & VoterChangeDeps & Pick<Deps, "executions" | "links" | "publicUrl">;
 
 /**
- * Reconciles unfinished sessions with their workflows: starts or restarts missing executions, and
- * resumes those that missed a cancellation or the chair's decision. A complete vote needs nothing,
- * since its workflow counts at closing time. Also marks the nominees that have left a vote, and
- * follows a tie-breaker's seat. Returns the number of sessions recovered.
+ * Reconciles unfinished sessions with their workflows: starts or restarts missing executions, and resumes those that
+ * missed a cancellation or the chair's decision. A complete vote needs nothing, since its workflow counts at closing
+ * time. Also marks the nominees that have left a vote, and follows a tie-breaker's seat. Returns the number of sessions
+ * recovered.
  */
 export async function reconcileSessions(
   deps: SessionDeps,
@@ -33,7 +33,7 @@ export async function reconcileSessions(
   return results.filter(Boolean).length;
 }
 
-const reconcileSession = async (deps: SessionDeps, id: Id): Promise<boolean> => {
+async function reconcileSession(deps: SessionDeps, id: Id): Promise<boolean> {
   const { sessions, executions, clock } = deps;
   // A session of an earlier release has no list of changed voters.
   const listed = await sessions.find(id);
@@ -52,11 +52,11 @@ const reconcileSession = async (deps: SessionDeps, id: Id): Promise<boolean> => 
   const next = status === "absent" ? session : await sessions.save({ ...session, runs: (session.runs ?? 1) + 1 });
   await executions.startSession(next, seconds);
   return true;
-};
+}
 
 /**
- * A workflow whose store lost its last commits waits with a token that the session no longer has.
- * Only idempotent steps follow the result, so a second execution can take them.
+ * A workflow whose store lost its last commits waits with a token that the session no longer has. Only idempotent steps
+ * follow the result, so a second execution can take them.
  */
 function isLateToFinish({ state, results, chairDecision }: Session, now: Instant): boolean {
   if (state === "open" || state === "cancelled" || (state === "tied" && !chairDecision)) return false;
@@ -64,23 +64,19 @@ function isLateToFinish({ state, results, chairDecision }: Session, now: Instant
   return decidedAt !== undefined && decidedAt <= addSeconds(now, -idleThresholdSeconds);
 }
 
-/**
- * Resumes a workflow that missed a cancellation or the chair's decision. An expired task token is
- * harmless.
- */
-const resumeIfSettled = async (
+/** Resumes a workflow that missed a cancellation or the chair's decision. An expired task token is harmless. */
+async function resumeIfSettled(
   { executions }: Pick<Deps, "executions">,
   { state, taskToken, chairDecision }: Session,
-): Promise<boolean> => {
+): Promise<boolean> {
   const outcome = state === "cancelled" ? "cancelled" : state === "tied" && chairDecision ? "settled" : undefined;
   if (taskToken === undefined || outcome === undefined) return false;
   return (await executions.resume(taskToken, { outcome })) === "resumed";
-};
+}
 
 /**
- * Reconciles unfinished decisions with their workflows: delivers saved signatures, starts missing
- * executions, restarts ended ones, and cancels decisions without awardees. Returns the number of
- * decisions changed.
+ * Reconciles unfinished decisions with their workflows: delivers saved signatures, starts missing executions, restarts
+ * ended ones, and cancels decisions without awardees. Returns the number of decisions changed.
  */
 export async function reconcileDecisions(
   deps: Pick<Deps, "clock" | "decisions" | "executions" | "links" | "nominations">,
@@ -93,10 +89,10 @@ export async function reconcileDecisions(
   return results.filter(Boolean).length;
 }
 
-const reconcileDecisionWorkflow = async (
+async function reconcileDecisionWorkflow(
   { decisions, executions }: Pick<Deps, "decisions" | "executions">,
   decision: Decision,
-): Promise<boolean> => {
+): Promise<boolean> {
   const { state, taskToken, runs = 1 } = decision;
   const seconds = workingDaysToTimeoutSeconds(getStageRule("decision").workingDays);
   const executionStatus = await executions.getStatus("decision", decision);
@@ -111,8 +107,7 @@ const reconcileDecisionWorkflow = async (
     return (await executions.resume(taskToken, { outcome: "approved" })) === "resumed";
   }
   try {
-    // Save the run count first: if the start fails, the next sweep finds the execution absent and
-    // starts it.
+    // Save the run count first: if the start fails, the next sweep finds the execution absent and starts it.
     const next = await decisions.save({ ...decision, runs: runs + 1 });
     await executions.startDecision(next, seconds);
   } catch (error) {
@@ -120,4 +115,4 @@ const reconcileDecisionWorkflow = async (
     throw error;
   }
   return true;
-};
+}

@@ -64,9 +64,9 @@ const dependencies = [
 ];
 
 /**
- * Runs the periodic sweep: applies the reminder policy, and reconciles
- * records with their workflows. It never answers on a user's behalf, and one failure does not stop
- * the rest. Idempotent. A step that exceeds its time budget leaves the remainder to the next run.
+ * Runs the periodic sweep: applies the reminder policy, and reconciles records with their workflows. It never answers
+ * on a user's behalf, and one failure does not stop the rest. Idempotent. A step that exceeds its time budget leaves
+ * the remainder to the next run.
  */
 export async function sweepDeadlines(deps: DepsFrom<typeof dependencies>): Promise<SweepDeadlinesOutput> {
   const { runStep, failureCount } = createSweep(deps.clock);
@@ -225,11 +225,11 @@ async function scanNominations(
 /** Further restarts are unlikely to fix a workflow that keeps failing. */
 const hasFailedRepeatedly = ({ runs = 1 }: Nomination): boolean => runs > 2;
 
-const loadWorkflowStates = async (
+async function loadWorkflowStates(
   { nominations }: Pick<Deps, "nominations">,
   open: readonly Nomination[],
   hasWorkflowFailed: (record: ExecutionRef) => boolean,
-): Promise<NominationWorkflowState[]> => {
+): Promise<NominationWorkflowState[]> {
   const stages = await nominations.findCurrentStages(open);
   const stageByKey = new Map(stages.map((stage) => [`${stage.nominationId} ${stage.visit}`, stage]));
   return open.map((nomination) => ({
@@ -237,7 +237,7 @@ const loadWorkflowStates = async (
     stage: stageByKey.get(`${nomination.id} ${nomination.visit}`),
     hasFailed: hasWorkflowFailed(nomination),
   }));
-};
+}
 
 export const handler = step({
   name: "sweep-deadlines",

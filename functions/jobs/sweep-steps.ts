@@ -6,8 +6,8 @@ import type { Clock } from "#functions/ports/system.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
 
 /**
- * The time that each step may take. A step finishes the batch that it has begun, so the sum must
- * stay well below the function's timeout.
+ * The time that each step may take. A step finishes the batch that it has begun, so the sum must stay well below the
+ * function's timeout.
  */
 export const stepBudgetSeconds = {
   "Write registry sheets": 60,
@@ -42,8 +42,8 @@ export type SweepSteps = {
     recordId?: string,
   ) => Promise<Result | undefined>;
   /**
-   * Attempts the operation for each record, in batches, until the time is up. Omits the results of
-   * records that failed or were left to the next sweep.
+   * Attempts the operation for each record, in batches, until the time is up. Omits the results of records that failed
+   * or were left to the next sweep.
    */
   readonly attemptEach: <Item extends { readonly id: string }, Result>(
     operation: string,

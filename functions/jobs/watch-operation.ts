@@ -37,8 +37,8 @@ const closedNoticeSeconds = 7 * 86_400;
 const maxSkewSeconds = 60;
 
 /**
- * Looks for failures that raise no error: time in which voting was impossible, votes that nobody
- * answers, and emails that stay unsent. Also declares a restored copy live. Idempotent.
+ * Looks for failures that raise no error: time in which voting was impossible, votes that nobody answers, and emails
+ * that stay unsent. Also declares a restored copy live. Idempotent.
  */
 export async function watchOperation(deps: WatchDeps, input: WatchOperationInput): Promise<WatchOperationOutput> {
   const open = (await deps.sessions.listUnfinished()).filter(({ state }) => state === "open");
@@ -70,10 +70,10 @@ export async function watchOperation(deps: WatchDeps, input: WatchOperationInput
 }
 
 /** Returns whether the services that a ballot needs respond. Without an open vote none is asked. */
-const probeVoting = async (
+async function probeVoting(
   { ballotBoxes, probeVotingKeys }: WatchDeps,
   vote: { readonly id: Id; readonly round: number } | undefined,
-): Promise<boolean> => {
+): Promise<boolean> {
   try {
     if (vote) await Promise.all([ballotBoxes.find(vote.id, vote.round), probeVotingKeys()]);
     return true;
@@ -81,14 +81,14 @@ const probeVoting = async (
     log("error", "Voting is impossible", { metric: "VotingOutages" }, error);
     return false;
   }
-};
+}
 
 /** Records the check. A work table that lacks the previous check was restored, so it is held. */
-const recordCheck = async (
+async function recordCheck(
   { clock, lastCheck, operation }: WatchDeps,
   { sending, outages: reported }: WatchOperationInput,
   isVotingPossible: boolean,
-) => {
+) {
   // The embedded host restores both tables together and reports that itself.
   const previous = reported ? undefined : await lastCheck.load().catch(reportLastCheckFailure);
   const recorded = await operation.update((status) => {
@@ -105,18 +105,18 @@ const recordCheck = async (
   });
   if (recorded.checkedAt !== undefined) await lastCheck.save(recorded.checkedAt).catch(reportLastCheckFailure);
   return recorded;
-};
+}
 
 const isRolledBack = (stored: Instant | undefined, previous: Instant | undefined): boolean =>
   stored !== undefined && previous !== undefined && addSeconds(stored, maxSkewSeconds) < previous;
 
 /** The check continues, because it must record an outage of the ballot table. */
-const reportLastCheckFailure = (error: unknown): undefined => {
+function reportLastCheckFailure(error: unknown): undefined {
   reportFailure(error, { metric: "FollowUpFailures", operation: "Check for a restored table" });
-};
+}
 
 /** Extends a vote for downtime, and wakes its workflow so that it tells the voters. */
-const extend = async (deps: WatchDeps, id: Id): Promise<boolean> => {
+async function extend(deps: WatchDeps, id: Id): Promise<boolean> {
   try {
     if ((await deps.operation.load()).outages.length === 0) return false;
     const session = await deps.sessions.find(id);
@@ -133,14 +133,14 @@ const extend = async (deps: WatchDeps, id: Id): Promise<boolean> => {
     reportFailure(error, { metric: "FollowUpFailures", operation: "Extend vote", recordId: id });
     return false;
   }
-};
+}
 
 /** Checks the open votes and those that were silent before, and warns of each silence once. */
-const findSilentVotes = async (
+async function findSilentVotes(
   deps: WatchDeps,
   open: readonly { readonly id: Id }[],
   known: readonly SilentVote[],
-): Promise<SilentVote[]> => {
+): Promise<SilentVote[]> {
   const now = deps.clock.now();
   const check = async (id: Id, before: SilentVote | undefined): Promise<SilentVote[]> => {
     if (before?.closed) return addSeconds(before.since, closedNoticeSeconds) > now ? [before] : [];
@@ -177,13 +177,13 @@ const findSilentVotes = async (
     });
   });
   return checked.flat();
-};
+}
 
-const measureOldestUnsentMail = async ({ clock, mailRecords }: WatchDeps): Promise<number> => {
+async function measureOldestUnsentMail({ clock, mailRecords }: WatchDeps): Promise<number> {
   const dueAt = await mailRecords.findOldestUnsentTime();
   const ageMs = dueAt === undefined ? 0 : Date.parse(clock.now()) - Date.parse(dueAt);
   return Math.max(0, Math.floor(ageMs / 1000));
-};
+}
 
 export const handler = step({
   name: "watch-operation",

@@ -21,8 +21,8 @@ const dependencies = [providers.dataFormat];
 const maxReturnedWarnings = 5;
 
 /**
- * Migrates the work table to the current data format. A retry resumes at the unfinished page. A new
- * deployment starts again from the release that it replaces, which may have written rows since.
+ * Migrates the work table to the current data format. A retry resumes at the unfinished page. A new deployment starts
+ * again from the release that it replaces, which may have written rows since.
  */
 export async function migrateData(
   { dataFormat: store }: DepsFrom<typeof dependencies>,
@@ -85,8 +85,8 @@ async function beginRun(
   const marker = { format: currentDataFormat, writtenBy: version, completed: [] };
   if (tableFormat === undefined) return marker;
 
-  // The stacks of formats 1 and 2 had no migration step, so their upgrade is a Create. Unless the
-  // deployment names one of the two, the table tells them apart, as it did at the first attempt.
+  // The stacks of formats 1 and 2 had no migration step, so their upgrade is a Create. Unless the deployment names one
+  // of the two, the table tells them apart, as it did at the first attempt.
   const followsOldStack = deployment?.action === "create" && trustImportedAwards === true;
   const origin = followsOldStack
     ? (previousFormat ?? stored?.origin ?? (tableFormat <= 2 ? tableFormat : undefined))
@@ -115,8 +115,8 @@ function permittedSigning(input: MigrateDataInput, { origin }: FormatMarker): Mi
 }
 
 /**
- * A rollback sends an Update to the previous release, which fails if the marker names a later
- * format. So an update keeps that release's format in the marker until it is committed.
+ * A rollback sends an Update to the previous release, which fails if the marker names a later format. So an update
+ * keeps that release's format in the marker until it is committed.
  */
 function finalMarker(
   { deployment, previousFormat = currentDataFormat }: MigrateDataInput,

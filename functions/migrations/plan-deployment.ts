@@ -6,8 +6,8 @@ const formatOf = (revision: string | undefined): number =>
   revision === undefined ? currentDataFormat : Number.parseInt(revision, 10);
 
 /**
- * Translates CloudFormation's request into the migration's input. The request, unlike the table,
- * cannot be forged with write access to the data, so it alone shows which release ran before.
+ * Translates CloudFormation's request into the migration's input. The request, unlike the table, cannot be forged with
+ * write access to the data, so it alone shows which release ran before.
  */
 export function planDeployment(request: DeploymentRequest): DeploymentPlan | undefined {
   const { type, id } = request;

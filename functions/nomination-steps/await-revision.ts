@@ -17,10 +17,7 @@ const dependencies = [
   providers.publicUrl,
 ];
 
-/**
- * Workflow step that hands a returned dossier back to the cooperative and emails its officers what
- * to correct.
- */
+/** Workflow step that hands a returned dossier back to the cooperative and emails its officers what to correct. */
 export async function awaitRevision(
   deps: DepsFrom<typeof dependencies>,
   input: AwaitRevisionInput,

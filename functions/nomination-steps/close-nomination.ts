@@ -102,10 +102,10 @@ async function buildAwardRefusalNotices(
 }
 
 /** Maps the last stage's outcome to the nomination's ending and the reason to show. */
-const toEnding = (
+function toEnding(
   outcome: StageOutcome,
   award: AwardCode,
-): { readonly ending: NominationEnding; readonly reason: string } => {
+): { readonly ending: NominationEnding; readonly reason: string } {
   switch (outcome.outcome) {
     case "advanced":
       return { ending: isNationalAward(award) ? "decided" : "proposed", reason: "" };
@@ -118,7 +118,7 @@ const toEnding = (
     case "returned":
       return { ending: "lapsed", reason: "" };
   }
-};
+}
 
 export const handler = step({
   name: "close-nomination",

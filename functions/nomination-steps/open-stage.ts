@@ -29,8 +29,8 @@ const dependencies = [
 ];
 
 /**
- * Workflow step that opens a stage: assigns its holder and due date, stores the task token, and
- * notifies the holder. It runs again after a missed deadline, and so records that stall. Idempotent.
+ * Workflow step that opens a stage: assigns its holder and due date, stores the task token, and notifies the holder. It
+ * runs again after a missed deadline, and so records that stall. Idempotent.
  */
 export async function openStage(
   deps: DepsFrom<typeof dependencies>,
@@ -70,20 +70,20 @@ async function planStage(deps: DepsFrom<typeof dependencies>, nomination: Nomina
 }
 
 /**
- * Starts the objection period, once, when the desk begins appraising a nomination that a council
- * will vote on. This follows State awards, whose nominees are published for ten working days before
- * the council meets (98/2023/NĐ-CP, Art. 46).
+ * Starts the objection period, once, when the desk begins appraising a nomination that a council will vote on. This
+ * follows State awards, whose nominees are published for ten working days before the council meets (98/2023/NĐ-CP, Art.
+ * 46).
  */
-const startPublication = async (
+async function startPublication(
   { clock, registry }: Pick<Deps, "clock" | "registry">,
   { published, route, seasonId }: Nomination,
   stage: StageName,
-): Promise<Pick<Nomination, "published">> => {
+): Promise<Pick<Nomination, "published">> {
   const precedesCouncilVote = stage === "appraisal" && hasCouncilVote(route);
   const days = published || !precedesCouncilVote ? undefined : (await registry.findSeason(seasonId))?.daysPublished;
   const from = clock.now();
   return days === undefined ? {} : { published: { from, until: dueAfterWorkingDays(from, days) } };
-};
+}
 
 export const handler = step({
   name: "open-stage",

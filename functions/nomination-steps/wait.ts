@@ -17,8 +17,7 @@ type NewWait = Pick<StageRecord, "kind" | "holder" | "due" | "recused"> &
   Pick<Nomination, "clusterId" | "noted" | "published">;
 
 /**
- * `parked`: the workflow now waits for an answer. Otherwise the stage was already answered and the
- * workflow continues.
+ * `parked`: the workflow now waits for an answer. Otherwise the stage was already answered and the workflow continues.
  */
 type ParkResult =
   | { readonly parked: true; readonly nomination: Nomination; readonly stage: StageRecord }
@@ -27,9 +26,8 @@ type ParkResult =
 const actor = { kind: "system" } as const;
 
 /**
- * Stores a workflow's task token on a stage record, creating the record if needed. Idempotent: an
- * existing record retains its due date and takes the new token, and an answered one resumes the
- * workflow immediately.
+ * Stores a workflow's task token on a stage record, creating the record if needed. Idempotent: an existing record
+ * retains its due date and takes the new token, and an answered one resumes the workflow immediately.
  */
 export async function parkTaskToken(
   deps: Pick<Deps, "clock" | "executions" | "nominations">,

@@ -13,8 +13,8 @@ type Entry = Readonly<Partial<Record<keyof Labels["fields"], string | undefined>
 type Export = Readonly<Record<keyof Labels["sections"], readonly Entry[]>>;
 
 /**
- * Copies named fields only, so a field that a record gains later is not exported by accident.
- * Links and email records are left out, because they would show who voted.
+ * Copies named fields only, so a field that a record gains later is not exported by accident. Links and email records
+ * are left out, because they would show who voted.
  */
 export function buildExport(subject: DataSubject, language: Language): Export {
   const { name, email = "", person, terms, passkeys, corrections, objections, awards } = subject;

@@ -4,7 +4,7 @@ import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { noticeMessages } from "./notice.messages.ts";
 
-export const NoticePage = () => {
+export function NoticePage() {
   const { language, operator, helpLine } = usePageContext();
   const messages = noticeMessages[language];
   const orUnset = (value = "") => (value === "" ? messages.unset : value);
@@ -25,7 +25,7 @@ export const NoticePage = () => {
       ))}
     </Layout>
   );
-};
+}
 
 type SectionProps = { readonly title: string; readonly items: readonly string[] };
 

@@ -23,7 +23,7 @@ type SearchProps = {
   readonly isErased?: boolean;
 };
 
-export const SearchPage = ({ form, matches = [], isErased = false }: SearchProps) => {
+export function SearchPage({ form, matches = [], isErased = false }: SearchProps) {
   const { language } = usePageContext();
   const messages = requestMessages[language];
   return (
@@ -49,7 +49,7 @@ export const SearchPage = ({ form, matches = [], isErased = false }: SearchProps
       {isErased && <ListSection {...noticeMessages[language].kept} />}
     </Layout>
   );
-};
+}
 
 type DataSubjectProps = {
   readonly subject: DataSubject;
@@ -57,7 +57,7 @@ type DataSubjectProps = {
   readonly form: FormState;
 };
 
-export const DataSubjectPage = ({ subject, obstacle, form }: DataSubjectProps) => {
+export function DataSubjectPage({ subject, obstacle, form }: DataSubjectProps) {
   const { language } = usePageContext();
   const messages = requestMessages[language];
   const path = routes.registryPersonalData();
@@ -95,7 +95,7 @@ export const DataSubjectPage = ({ subject, obstacle, form }: DataSubjectProps) =
       </p>
     </Layout>
   );
-};
+}
 
 type StepButtonsProps = {
   readonly subjectKey: DataSubjectKey;

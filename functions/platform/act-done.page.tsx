@@ -5,7 +5,7 @@ import { usePageContext } from "./components/use-page-context.ts";
 import { problemMessages } from "./messages/problems.messages.ts";
 
 /** Confirms an act whose author may no longer open the page that follows it. */
-export const ActDonePage = () => {
+export function ActDonePage() {
   const { done, home } = problemMessages[usePageContext().language];
   return (
     <Layout title={done.title}>
@@ -13,4 +13,4 @@ export const ActDonePage = () => {
       <ButtonLink href={routes.home()}>{home}</ButtonLink>
     </Layout>
   );
-};
+}

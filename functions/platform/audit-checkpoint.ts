@@ -7,14 +7,14 @@ import { retryOnConflict } from "./retry-on-conflict.ts";
 
 const maxAttempts = 8;
 
-const reportCheckpointFailure = (error: unknown): void => {
+function reportCheckpointFailure(error: unknown): void {
   reportFailure(error, { metric: "CheckpointFailures", operation: "Write audit checkpoint" });
-};
+}
 
 /**
- * Writes the next signed audit checkpoint, with the head of every chain that changed since the last
- * one. Rewriting a chain afterwards no longer matches it. `untrackedHeads` are heads whose changes
- * `pendingHeads` does not record. Idempotent, and cheap when nothing changed.
+ * Writes the next signed audit checkpoint, with the head of every chain that changed since the last one. Rewriting a
+ * chain afterwards no longer matches it. `untrackedHeads` are heads whose changes `pendingHeads` does not record.
+ * Idempotent, and cheap when nothing changed.
  */
 export async function writeAuditCheckpoint(
   deps: Pick<Deps, "checkpoints" | "clock" | "hasher" | "pendingHeads">,
@@ -41,15 +41,12 @@ export async function writeAuditCheckpoint(
   await retryOnConflict(writeNext, { maxAttempts, onExhausted: reportCheckpointFailure });
 }
 
-/**
- * Writes an audit checkpoint, and reports a failure instead of throwing so that the caller's action
- * still succeeds.
- */
-export const tryWriteAuditCheckpoint = async (deps: Parameters<typeof writeAuditCheckpoint>[0]): Promise<void> => {
+/** Writes an audit checkpoint, and reports a failure instead of throwing so that the caller's action still succeeds. */
+export async function tryWriteAuditCheckpoint(deps: Parameters<typeof writeAuditCheckpoint>[0]): Promise<void> {
   try {
     await writeAuditCheckpoint(deps);
   } catch (error) {
     // The hourly sweep writes the checkpoint instead.
     reportCheckpointFailure(error);
   }
-};
+}

@@ -14,9 +14,8 @@ const maxStackFrames = 8;
 const maxMessageLength = 500;
 
 /**
- * Errors whose messages this project, the JavaScript engine or IAM writes. Other messages are
- * dropped because services and parsers quote their input: SES names the rejected address, and
- * `JSON.parse` repeats the text.
+ * Errors whose messages this project, the JavaScript engine or IAM writes. Other messages are dropped because services
+ * and parsers quote their input: SES names the rejected address, and `JSON.parse` repeats the text.
  */
 const namesWithSafeMessage: ReadonlySet<string> = new Set([
   "AccessDenied",
@@ -35,7 +34,7 @@ const namesWithSafeMessage: ReadonlySet<string> = new Set([
 ]);
 
 /** Describes a thrown value and its causes for the log, without personal data or tokens. */
-export const describeError = (error: unknown, causesLeft = maxCauses): ErrorDescription => {
+export function describeError(error: unknown, causesLeft = maxCauses): ErrorDescription {
   if (!(error instanceof Error)) return { name: `Thrown ${typeof error}` };
   const code: unknown = Reflect.get(error, "code");
   const hasCode = typeof code === "string";
@@ -49,7 +48,7 @@ export const describeError = (error: unknown, causesLeft = maxCauses): ErrorDesc
     stack: stackFrames(error),
     ...(hasCause && { cause: describeError(error.cause, causesLeft - 1) }),
   };
-};
+}
 
 /** Removes quoted values, email addresses and anything as long as a link or session token. */
 const redact = (message: string): string =>

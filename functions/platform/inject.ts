@@ -11,8 +11,8 @@ export type Provider<Name extends keyof Deps = keyof Deps> = {
 export type DepsFrom<Providers extends readonly Provider[]> = Pick<Deps, Providers[number]["name"]>;
 
 /**
- * Declares how a dependency is created. The instance is shared by later invocations. The annotation lets
- * a bundler drop the providers that a function does not use, and with them their adapters.
+ * Declares how a dependency is created. The instance is shared by later invocations. The annotation lets a bundler drop
+ * the providers that a function does not use, and with them their adapters.
  */
 /* @__NO_SIDE_EFFECTS__ */
 export const provide = <Name extends keyof Deps>(name: Name, create: () => NoInfer<Deps[Name]>): Provider<Name> => ({

@@ -18,8 +18,8 @@ type LogFields = Readonly<Record<string, string | number | undefined>>;
 
 const logger = once(() => new Logger({ serviceName }));
 
-// Powertools' injectLambdaContext keeps one context per logger. The embedded host runs overlapping
-// invocations in one instance, where that would log another invocation's request id.
+// Powertools' injectLambdaContext keeps one context per logger. The embedded host runs overlapping invocations in one
+// instance, where that would log another invocation's request id.
 const logContext = new AsyncLocalStorage<LogContext>();
 
 /** Runs an invocation so that everything it logs carries `context`. */
@@ -30,15 +30,10 @@ export const withLogContext = <Result>(context: LogContext, run: () => Result): 
  *
  * @example log("warn", "Webhook did not respond", { recordId: webhook.id }, error);
  */
-export const log = (
-  level: "info" | "warn" | "error",
-  message: string,
-  fields: LogFields = {},
-  error?: unknown,
-): void => {
+export function log(level: "info" | "warn" | "error", message: string, fields: LogFields = {}, error?: unknown): void {
   logger()[level](message, {
     ...logContext.getStore(),
     ...fields,
     ...(error !== undefined && { error: describeError(error) }),
   });
-};
+}

@@ -7,8 +7,8 @@ export type WrittenRow = RowKey & {
   /** The index partitions that the write put it in. Undefined for a row of an earlier request. */
   readonly partitions?: readonly string[];
   /**
-   * Set if a page may list it, so that the visitor's next requests must know of it too. When there
-   * are too many, the records come before their details.
+   * Set if a page may list it, so that the visitor's next requests must know of it too. When there are too many, the
+   * records come before their details.
    */
   readonly shownAs?: "detail" | "record";
 };

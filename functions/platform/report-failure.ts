@@ -36,31 +36,31 @@ const metrics = once(
  *   reportFailure(error, { metric: "MailFailures", operation: "Send email", recordId: id });
  * }
  */
-export const reportFailure = (error: unknown, { metric, operation, recordId }: Failure): void => {
+export function reportFailure(error: unknown, { metric, operation, recordId }: Failure): void {
   const fields = recordId === undefined ? { metric } : { metric, recordId };
   log("error", `${operation} failed`, fields, error);
   metrics().addMetric(metric, MetricUnit.Count, 1);
-};
+}
 
 /** Reports that a workflow could not be resumed after its record was saved. */
-export const reportResumeFailure = (error: unknown, recordId: string): void => {
+export function reportResumeFailure(error: unknown, recordId: string): void {
   reportFailure(error, {
     metric: "ResumeFailures",
     operation: "Resume workflow",
     recordId,
   });
-};
+}
 
 /**
- * Logs and counts an error that has a planned outcome, such as a library rejecting a user's file.
- * It raises no alarm, because a user can cause it at will.
+ * Logs and counts an error that has a planned outcome, such as a library rejecting a user's file. It raises no alarm,
+ * because a user can cause it at will.
  */
-export const reportHandledError = (error: unknown, operation: string): void => {
+export function reportHandledError(error: unknown, operation: string): void {
   const metric: ProductMetric = "HandledErrors";
   log("warn", `${operation} failed`, { metric }, error);
   metrics().addMetric(metric, MetricUnit.Count, 1);
-};
+}
 
-export const recordMetric = (metric: OperationMetric, value: number): void => {
+export function recordMetric(metric: OperationMetric, value: number): void {
   metrics().addMetric(metric, operationMetrics[metric], value);
-};
+}

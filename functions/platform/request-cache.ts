@@ -1,10 +1,10 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 
 /**
- * Memoises a factory: the value is created on first use and lives as long as the Lambda instance.
- * It is kept per environment, because the embedded host runs all functions on one copy of the code.
+ * Memoises a factory: the value is created on first use and lives as long as the Lambda instance. It is kept per
+ * environment, because the embedded host runs all functions on one copy of the code.
  */
-export const once = <Value>(create: () => Value): (() => Value) => {
+export function once<Value>(create: () => Value): () => Value {
   const byEnv = new WeakMap<object, { readonly value: Value }>();
   return () => {
     const { env } = process;
@@ -12,11 +12,11 @@ export const once = <Value>(create: () => Value): (() => Value) => {
     byEnv.set(env, cached);
     return cached.value;
   };
-};
+}
 
 /**
- * The cache keys of the current request or step. `records` is replaced after every write, and `registry`
- * after a write to the registry.
+ * The cache keys of the current request or step. `records` is replaced after every write, and `registry` after a write
+ * to the registry.
  */
 const cacheScopes = new AsyncLocalStorage<{ records: object; registry: object }>();
 
@@ -27,21 +27,17 @@ export const withRequestCache = <Result>(run: () => Promise<Result>): Promise<Re
 /** Identifies the current request or step. Undefined outside `withRequestCache`. */
 export const getRequestScope = (): object | undefined => cacheScopes.getStore();
 
-/**
- * Limits cached rows per reader, because a sweep reads without bound and a list may cover the whole
- * country.
- */
+/** Limits cached rows per reader, because a sweep reads without bound and a list may cover the whole country. */
 const maxCachedRows = 5_000;
 
 /**
- * Creates a reader that caches results by key within the current request. `kind` selects what
- * invalidates it: any write (`records`) or only a registry write (`registry`). Outside `withRequestCache`
- * nothing is cached.
+ * Creates a reader that caches results by key within the current request. `kind` selects what invalidates it: any write
+ * (`records`) or only a registry write (`registry`). Outside `withRequestCache` nothing is cached.
  */
-export const createCachedReader = <Result>(
+export function createCachedReader<Result>(
   countRows: (result: Result) => number = () => 1,
   kind: "records" | "registry" = "records",
-) => {
+) {
   const caches = new WeakMap<object, { results: Map<string, Promise<Result>>; rows: number }>();
   return (key: string, read: () => Promise<Result>): Promise<Result> => {
     const scope = cacheScopes.getStore();
@@ -67,12 +63,12 @@ export const createCachedReader = <Result>(
     );
     return result;
   };
-};
+}
 
 /** Drops cached reads after a write. Registry entries are kept if `includeRegistry` is false. */
-export const invalidateRequestCache = (includeRegistry = true): void => {
+export function invalidateRequestCache(includeRegistry = true): void {
   const scope = cacheScopes.getStore();
   if (!scope) return;
   scope.records = {};
   if (includeRegistry) scope.registry = {};
-};
+}

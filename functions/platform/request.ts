@@ -28,10 +28,7 @@ export type ParsedRequest<Params = object> = {
 type BodyOptions = { readonly files: boolean };
 
 /** Parses an HTTP API event. Throws `InvalidInput` for an unsupported method or a non-form body. */
-export const parseHttpEvent = (
-  event: APIGatewayProxyEventV2,
-  accepts: BodyOptions = { files: false },
-): ParsedRequest => {
+export function parseHttpEvent(event: APIGatewayProxyEventV2, accepts: BodyOptions = { files: false }): ParsedRequest {
   const { method } = event.requestContext.http;
   if (!["GET", "HEAD", "POST"].includes(method)) throw new InvalidInput(`The method ${method} is not supported`);
   const cookies = parseCookies(event);
@@ -51,16 +48,15 @@ export const parseHttpEvent = (
     language: cookies["language"] === "en" ? "en" : "vi",
     wantsJson: prefersJson(event.headers["accept"]),
   };
-};
+}
 
 const toNetworkPrefix = (address: string): string =>
   address.includes(".") ? address : address.split(":").slice(0, 3).join(":");
 
 /**
- * Returns our cookies by name. A cookie without the expected prefix is ignored, because another
- * site may have set it.
+ * Returns our cookies by name. A cookie without the expected prefix is ignored, because another site may have set it.
  */
-export const parseCookies = (event: APIGatewayProxyEventV2): Record<string, string> => {
+export function parseCookies(event: APIGatewayProxyEventV2): Record<string, string> {
   const prefix = cookiePrefix();
   return Object.fromEntries(
     (event.cookies ?? []).flatMap((cookie) => {
@@ -70,7 +66,7 @@ export const parseCookies = (event: APIGatewayProxyEventV2): Record<string, stri
       return [[name.slice(prefix.length), cookie.slice(separatorIndex + 1).trim()]];
     }),
   );
-};
+}
 
 const parsePathParams = (event: APIGatewayProxyEventV2): Record<string, string> =>
   Object.fromEntries(
@@ -79,7 +75,7 @@ const parsePathParams = (event: APIGatewayProxyEventV2): Record<string, string> 
 
 const maxFormLength = 512 * 1024;
 
-const parseFormBody = (event: APIGatewayProxyEventV2, { files }: BodyOptions): URLSearchParams => {
+function parseFormBody(event: APIGatewayProxyEventV2, { files }: BodyOptions): URLSearchParams {
   if (event.requestContext.http.method !== "POST") return new URLSearchParams();
   const type = event.headers["content-type"] ?? "";
   if (files && type.startsWith("multipart/form-data")) return new URLSearchParams();
@@ -88,7 +84,7 @@ const parseFormBody = (event: APIGatewayProxyEventV2, { files }: BodyOptions): U
   const body = event.isBase64Encoded ? Buffer.from(event.body ?? "", "base64").toString("utf8") : (event.body ?? "");
   if (body.length > maxFormLength) throw new InvalidInput(`The form body exceeds ${maxFormLength} characters`);
   return new URLSearchParams(body);
-};
+}
 
 /** A parsed multipart form with its file in memory. The outcome is `none` if no file was sent. */
 type UploadResult = { readonly fields: URLSearchParams } & (
@@ -96,15 +92,13 @@ type UploadResult = { readonly fields: URLSearchParams } & (
   | { readonly outcome: "none" | "too-large" }
 );
 
-/**
- * Lambda's 6 MB event holds the body as base64, which leaves just over 4 MB for an uploaded file.
- */
+/** Lambda's 6 MB event holds the body as base64, which leaves just over 4 MB for an uploaded file. */
 export const maxFormUploadBytes = 4 * 1024 * 1024;
 
 /** Reads the `file` field of a multipart form. Throws `InvalidInput` for any other body. */
-export const parseUploadedFile = async (
+export async function parseUploadedFile(
   event: Pick<APIGatewayProxyEventV2, "headers" | "body" | "isBase64Encoded">,
-): Promise<UploadResult> => {
+): Promise<UploadResult> {
   const type = event.headers["content-type"] ?? "";
   if (!type.startsWith("multipart/form-data")) throw new InvalidInput("The request body is not multipart/form-data");
   const body = Buffer.from(event.body ?? "", event.isBase64Encoded ? "base64" : "latin1");
@@ -117,9 +111,9 @@ export const parseUploadedFile = async (
   if (!(file instanceof File) || file.size === 0) return { outcome: "none", fields };
   if (file.size > maxFormUploadBytes) return { outcome: "too-large", fields };
   return { outcome: "read", fields, bytes: new Uint8Array(await file.arrayBuffer()) };
-};
+}
 
-const parseMultipart = async (body: Buffer<ArrayBuffer>, type: string): Promise<FormData> => {
+async function parseMultipart(body: Buffer<ArrayBuffer>, type: string): Promise<FormData> {
   try {
     // Deprecated on servers because it buffers the whole body, which Lambda has already done.
     // oxlint-disable-next-line typescript/no-deprecated
@@ -127,4 +121,4 @@ const parseMultipart = async (body: Buffer<ArrayBuffer>, type: string): Promise<
   } catch (cause) {
     throw new InvalidInput("The multipart body could not be parsed", { cause });
   }
-};
+}

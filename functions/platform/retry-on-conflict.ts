@@ -28,10 +28,10 @@ const backoff = {
  *   return sessions.save({ ...session, note });
  * });
  */
-export const retryOnConflict = async <Result>(
+export async function retryOnConflict<Result>(
   operation: (attempt: number) => Promise<Result>,
   { maxAttempts = 12, shouldRetry = () => true, onExhausted }: RetryOptions<NoInfer<Result>> = {},
-): Promise<Result> => {
+): Promise<Result> {
   try {
     return await pRetry(operation, {
       ...backoff,
@@ -42,4 +42,4 @@ export const retryOnConflict = async <Result>(
     if (error instanceof StaleWrite && onExhausted) return onExhausted(error);
     throw error;
   }
-};
+}

@@ -9,11 +9,7 @@ const familyOf = (address: string) => (isIP(address) === 6 ? "ipv6" : "ipv4");
  *
  * @param trustedProxies Addresses and CIDR ranges, separated by commas.
  */
-export const findVisitorAddress = (
-  sourceIp: string,
-  forwardedFor: string | undefined,
-  trustedProxies: string,
-): string => {
+export function findVisitorAddress(sourceIp: string, forwardedFor: string | undefined, trustedProxies: string): string {
   if (trustedProxies === "" || forwardedFor === undefined) return sourceIp;
   const trusted = new BlockList();
   for (const range of trustedProxies.split(",")) {
@@ -27,7 +23,7 @@ export const findVisitorAddress = (
     sender = hop;
   }
   return sender;
-};
+}
 
 /** Some proxies write `192.0.2.1:5000` or `[2001:db8::1]:5000`. */
 const withoutPort = (hop: string): string => hop.trim().replace(/^(?:\[(.+)\]|([\d.]+))(?::\d+)?$/u, "$1$2");

@@ -2,8 +2,8 @@ import type { Checkpoint, ChainHead, LoadedCheckpoint } from "#schemas/audit/che
 import type { Lagging } from "./paging.ts";
 
 /**
- * Returns the SHA-256 fingerprints of the public keys that an audit relies on: for decisions,
- * ballots (`stamps`) and checkpoints.
+ * Returns the SHA-256 fingerprints of the public keys that an audit relies on: for decisions, ballots (`stamps`) and
+ * checkpoints.
  */
 export type AuditKeyFingerprintLoader = () => Promise<Readonly<Record<"decisions" | "stamps" | "checkpoints", string>>>;
 

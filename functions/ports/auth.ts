@@ -4,21 +4,17 @@ import type { OneTimeCredential, WebSession } from "#schemas/auth/web-session.ts
 import type { Id } from "#schemas/primitives.ts";
 import type { Person } from "#schemas/registry/registry.ts";
 
-/**
- * Registers and verifies WebAuthn passkeys, which prove identity more strongly than an emailed link
- * or code.
- */
+/** Registers and verifies WebAuthn passkeys, which prove identity more strongly than an emailed link or code. */
 export type PasskeyStore = {
   readonly listByPerson: (personId: string) => Promise<Passkey[]>;
   /**
-   * Verifies an authentication response against the challenge and returns the passkey that signed
-   * it, or undefined. Without `personId`, the passkey identifies its owner and user verification is
-   * required.
+   * Verifies an authentication response against the challenge and returns the passkey that signed it, or undefined.
+   * Without `personId`, the passkey identifies its owner and user verification is required.
    */
   readonly verify: (personId: string | undefined, response: string, challenge: string) => Promise<Passkey | undefined>;
   /**
-   * Verifies a registration response against the challenge and stores the new passkey. Returns
-   * false if verification fails.
+   * Verifies a registration response against the challenge and stores the new passkey. Returns false if verification
+   * fails.
    */
   readonly register: (
     owner: Pick<Passkey, "personId" | "name">,
@@ -29,16 +25,13 @@ export type PasskeyStore = {
 };
 
 /**
- * Looks up and revokes emailed access links. The mailer creates them; only the token's hash is
- * stored. An earlier link for the same person, subject and purpose stays valid until the new email
- * has been sent.
+ * Looks up and revokes emailed access links. The mailer creates them; only the token's hash is stored. An earlier link
+ * for the same person, subject and purpose stays valid until the new email has been sent.
  */
 export type LinkStore = {
   /** Finds the link for a raw token, even if it is expired or revoked. */
   readonly find: (token: string) => Promise<Link | undefined>;
-  /**
-   * Lists a subject's links that are validly signed and not revoked. Expired links are included.
-   */
+  /** Lists a subject's links that are validly signed and not revoked. Expired links are included. */
   readonly listUnrevoked: (subjectId: Id, purpose: LinkPurpose) => Promise<Link[]>;
   readonly revoke: (
     subjectId: Id,
@@ -47,13 +40,11 @@ export type LinkStore = {
   ) => Promise<void>;
 };
 
-/**
- * Stores sign-in state: browser sessions, pending sign-ins, rate limit counters and known browsers.
- */
+/** Stores sign-in state: browser sessions, pending sign-ins, rate limit counters and known browsers. */
 export type WebSessionStore = {
   /**
-   * Starts a session and returns the cookie value. Only its hash is stored. `browsers` are known
-   * for the person's email address for a year.
+   * Starts a session and returns the cookie value. Only its hash is stored. `browsers` are known for the person's email
+   * address for a year.
    */
   readonly start: (person: Person, browsers?: readonly string[]) => Promise<string>;
   readonly find: (cookie: string) => Promise<WebSession | undefined>;
@@ -61,8 +52,8 @@ export type WebSessionStore = {
   /** Stores a pending sign-in under the hash of its secret. */
   readonly savePendingSignIn: (secret: string, signIn: OneTimeCredential) => Promise<void>;
   /**
-   * Returns and deletes a pending sign-in, so that its secret works only once. If `browser` is
-   * given, that browser alone gets it again for a minute, because a double click sends it twice.
+   * Returns and deletes a pending sign-in, so that its secret works only once. If `browser` is given, that browser
+   * alone gets it again for a minute, because a double click sends it twice.
    */
   readonly consumePendingSignIn: (secret: string, browser?: string) => Promise<OneTimeCredential | undefined>;
   /** Ends the minute in which a browser may repeat its code. */

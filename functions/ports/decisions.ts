@@ -16,14 +16,11 @@ export type DecisionStore = {
   readonly find: (id: Id) => Promise<Decision | undefined>;
   readonly findByNumber: (number: DecisionNumber, year: number) => Promise<Decision | undefined>;
   readonly save: (decision: Decision, mails?: readonly Mail[]) => Promise<Decision>;
-  /**
-   * Saves several decisions atomically, each with an optimistic lock. Throws `StaleWrite` on a
-   * conflict.
-   */
+  /** Saves several decisions atomically, each with an optimistic lock. Throws `StaleWrite` on a conflict. */
   readonly saveMany: (decisions: readonly Decision[]) => Promise<void>;
   /**
-   * Saves a decision and reserves the number that the desk entered. Returns false, without saving,
-   * if another decision has entered or been given it.
+   * Saves a decision and reserves the number that the desk entered. Returns false, without saving, if another decision
+   * has entered or been given it.
    */
   readonly saveWithEntry: (decision: Decision, mails?: readonly Mail[]) => Promise<boolean>;
   /** Whether every older decision that needs `signedPlaces` has them. */
@@ -32,9 +29,9 @@ export type DecisionStore = {
   /** Finds the decision whose issued file has this SHA-256 hash. */
   readonly findByFileHash: (sha256: string) => Promise<Decision | undefined>;
   /**
-   * Assigns the next number and the date, in the transaction that moves the decision to `numbered`.
-   * Idempotent: a numbered decision is returned unchanged. The number is higher than `above` and passes over
-   * those that the desk has entered for others, or it is `exactly` the one on a paper or in the archive.
+   * Assigns the next number and the date, in the transaction that moves the decision to `numbered`. Idempotent: a
+   * numbered decision is returned unchanged. The number is higher than `above` and passes over those that the desk has
+   * entered for others, or it is `exactly` the one on a paper or in the archive.
    */
   readonly assignNumber: (decision: Decision, date: LocalDate, bounds?: NumberBounds) => Promise<Decision>;
   /** Lists the registry's award rows of a year, for comparison with the decisions. */
@@ -72,8 +69,8 @@ export type DecisionSigner = (pdf: {
 }) => Promise<Uint8Array>;
 
 /**
- * Verifies a PDF's signature without contacting a certificate authority. `signer.publicKey` is the
- * SHA-256 hash of the key. Chains are checked against `roots`, or else the configured roots.
+ * Verifies a PDF's signature without contacting a certificate authority. `signer.publicKey` is the SHA-256 hash of the
+ * key. Chains are checked against `roots`, or else the configured roots.
  */
 export type SignatureReader = (
   pdf: Uint8Array,
@@ -87,10 +84,7 @@ export type SignatureReader = (
   readonly digest: string;
   /** The signature's Reason field; empty if the file is unsigned. */
   readonly reason: string;
-  /**
-   * The certificate's subject, whether it is a sample, and any errors in its chain to a configured
-   * root.
-   */
+  /** The certificate's subject, whether it is a sample, and any errors in its chain to a configured root. */
   readonly certificate: {
     readonly name: string;
     readonly sample: boolean;
@@ -105,8 +99,8 @@ export type SignatureReader = (
 }>;
 
 /**
- * Extracts the JSON data embedded in a decision PDF, or returns undefined. Trust it only if the
- * PDF's signature is valid.
+ * Extracts the JSON data embedded in a decision PDF, or returns undefined. Trust it only if the PDF's signature is
+ * valid.
  */
 export type DecisionDataReader = (pdf: Uint8Array) => IssuedDocument | undefined;
 
@@ -114,8 +108,7 @@ export type DecisionDataReader = (pdf: Uint8Array) => IssuedDocument | undefined
 export type ClaimedDocumentReader = (pdf: Uint8Array) => ProducedDocument | undefined;
 
 /**
- * Validates the configured seal image and certificate at the given time. Returns error messages for
- * an administrator.
+ * Validates the configured seal image and certificate at the given time. Returns error messages for an administrator.
  */
 export type SealCheck = (at: Instant) => Promise<readonly string[]>;
 
@@ -128,8 +121,8 @@ export type DecisionArchive = {
   readonly saveIfAbsent: (name: string, bytes: Uint8Array, retainUntil: Instant) => Promise<IssuedFile>;
   readonly read: (file: StoredFileRef) => Promise<Uint8Array>;
   /**
-   * Lists the first version of each file in a folder, or of all files for `""`, ignoring later
-   * overwrites and deletions.
+   * Lists the first version of each file in a folder, or of all files for `""`, ignoring later overwrites and
+   * deletions.
    */
   readonly listByPrefix: (name: string) => Promise<StoredFileRef[]>;
 };

@@ -66,8 +66,8 @@ import type { TaskSources } from "./work/task-sources.ts";
 import type { WorkflowClient } from "./workflows.ts";
 
 /**
- * All external dependencies of the application. Each function declares the ones that it uses, such
- * as `Pick<Deps, "clock" | "links">`, and receives no others.
+ * All external dependencies of the application. Each function declares the ones that it uses, such as
+ * `Pick<Deps, "clock" | "links">`, and receives no others.
  */
 export type Deps = {
   readonly archive: DecisionArchive;

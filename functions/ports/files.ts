@@ -38,8 +38,8 @@ export type UploadInbox = {
 /** Stores uploaded files and creates presigned upload forms and download URLs. */
 export type DossierFileStore = {
   /**
-   * Creates a form that adds files to a slot, or replaces the file with the id `replaces` (`"all"`
-   * for every file of the slot). S3 enforces the key, size and expiry.
+   * Creates a form that adds files to a slot, or replaces the file with the id `replaces` (`"all"` for every file of
+   * the slot). S3 enforces the key, size and expiry.
    */
   readonly createUploadForm: (nominationId: Id, slot: Slot, returnTo: string, replaces?: string) => Promise<UploadForm>;
   /** Creates a form for the files of a unit's answer to a question. */
@@ -47,8 +47,7 @@ export type DossierFileStore = {
   /** Parses the S3 key of an upload. Returns undefined if it is not a dossier upload key. */
   readonly parseUploadKey: (key: string) => UploadTarget | undefined;
   /**
-   * Creates a form for the scan of an absent member's written opinion. With `add`, the upload is an
-   * additional page.
+   * Creates a form for the scan of an absent member's written opinion. With `add`, the upload is an additional page.
    */
   readonly createOpinionUploadForm: (
     sessionId: Id,
@@ -71,8 +70,8 @@ export type DossierFileStore = {
   /** Computes the SHA-256 hash of the stored object. */
   readonly computeHash: (file: Pick<AcceptedFile, "key" | "versionId">) => Promise<string>;
   /**
-   * Creates a download URL that is valid for five minutes. Throws `Altered` if the stored bytes no
-   * longer match the file's hash.
+   * Creates a download URL that is valid for five minutes. Throws `Altered` if the stored bytes no longer match the
+   * file's hash.
    */
   readonly createViewUrl: (
     file: Pick<AcceptedFile, "key" | "versionId" | "sha256" | "mediaType" | "name"> & {
@@ -91,10 +90,7 @@ export type OpinionScanStore = {
   readonly save: (scan: OpinionScan) => Promise<void>;
 };
 
-/**
- * Validates an uploaded file by its content, in bounded time and memory. Never throws for bad
- * content.
- */
+/** Validates an uploaded file by its content, in bounded time and memory. Never throws for bad content. */
 export type FileInspector = (file: {
   readonly bytes: Uint8Array;
   /** The media type sent by the browser. An empty or generic type is ignored. */

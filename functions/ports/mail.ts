@@ -3,31 +3,31 @@ import type { Id, Instant } from "#schemas/primitives.ts";
 import type { Lagging, Page } from "./paging.ts";
 
 /**
- * Sends emails through an outbox, deduplicated by email id. Each email is stored first and stays
- * queued until it can be sent. It goes to the address that its recipient has at that time. If one call
- * has several emails with the same id, the first is kept.
+ * Sends emails through an outbox, deduplicated by email id. Each email is stored first and stays queued until it can be
+ * sent. It goes to the address that its recipient has at that time. If one call has several emails with the same id,
+ * the first is kept.
  */
 export type Mailer = {
   /**
-   * Queues all emails, and sends those that fit into five seconds. `SendMail` sends the rest, so call it
-   * once for a whole list. Throws if they cannot be stored, so that the workflow step is retried.
+   * Queues all emails, and sends those that fit into five seconds. `SendMail` sends the rest, so call it once for a
+   * whole list. Throws if they cannot be stored, so that the workflow step is retried.
    */
   readonly send: (...mails: readonly Mail[]) => Promise<void>;
   /** Takes emails that were held for a digest out of the queue, unsent. */
   readonly dropHeld: (held: readonly MailRecord[]) => Promise<void>;
   /**
-   * Like `send`, for emails that another transaction has just queued. Skips one that it did not queue.
-   * Returns whether this call sent them all, and never throws.
+   * Like `send`, for emails that another transaction has just queued. Skips one that it did not queue. Returns whether
+   * this call sent them all, and never throws.
    */
   readonly sendQueued: (...mails: readonly Mail[]) => Promise<boolean>;
   /**
-   * Sends an email immediately, with the secret in place of its link placeholder. The body is never
-   * stored, so it cannot be retried. Returns false if the mail service does not accept it.
+   * Sends an email immediately, with the secret in place of its link placeholder. The body is never stored, so it
+   * cannot be retried. Returns false if the mail service does not accept it.
    */
   readonly sendSecret: (mail: Mail, secret: string) => Promise<boolean>;
   /**
-   * Sends the emails that their callers did not, until an outage. `refresh` returns the current version of
-   * an email, or undefined to drop it. Returns how many were sent or dropped.
+   * Sends the emails that their callers did not, until an outage. `refresh` returns the current version of an email, or
+   * undefined to drop it. Returns how many were sent or dropped.
    */
   readonly retryPending: (
     refresh: (mail: Mail, queuedAt: Instant) => Promise<Mail | undefined>,
@@ -45,8 +45,8 @@ export type Mailer = {
 };
 
 /**
- * Undelivered emails, grouped by the id of the nomination, session, decision or recipient that they
- * concern. No list of them has the emails to applicants and objectors, or those that show who voted.
+ * Undelivered emails, grouped by the id of the nomination, session, decision or recipient that they concern. No list of
+ * them has the emails to applicants and objectors, or those that show who voted.
  */
 export type UndeliveredMails = ReadonlyMap<
   string,
@@ -58,8 +58,8 @@ export type MailRecordStore = {
   /** Lists the emails about a nomination, session or decision. If rechecked, none has an outdated state. */
   readonly listBySubject: (subjectId: Id, options?: { readonly isRechecked: boolean }) => Lagging<MailRecord[]>;
   /**
-   * Lists the emails that bounced, and the first page of `listDelayed`.
-   * A bounce stays listed until `resolveBounces` finds a later successful delivery.
+   * Lists the emails that bounced, and the first page of `listDelayed`. A bounce stays listed until `resolveBounces`
+   * finds a later successful delivery.
    */
   readonly listUndelivered: (now: Instant) => Lagging<UndeliveredMails>;
   /** `listUndelivered` for a page: only the first page of `listFailed`, and whether there is more. */

@@ -2,16 +2,14 @@ import type { Id, Instant } from "#schemas/primitives.ts";
 import type { EnteredDaysOff } from "#schemas/registry/days-off.ts";
 import type { NewSeatEvent } from "#schemas/registry/seat-change.ts";
 
-/**
- * Provides the current time. All code reads the time through this port, so tests can control it.
- */
+/** Provides the current time. All code reads the time through this port, so tests can control it. */
 export type Clock = { readonly now: () => Instant };
 
 /** Generates ids, tokens and codes. Application code gets all randomness through this port. */
 export type Random = {
   /**
-   * Generates a prefixed id: `n` nomination, `f` file, `s` session, `d` decision, `l` list, `h`
-   * webhook, `e` earlier award, `r` row of the legal register.
+   * Generates a prefixed id: `n` nomination, `f` file, `s` session, `d` decision, `l` list, `h` webhook, `e` earlier
+   * award, `r` row of the legal register.
    */
   readonly id: (kind: "n" | "f" | "s" | "d" | "l" | "h" | "e" | "r") => Id;
   /** Generates 256 random bits, base64url-encoded. */

@@ -4,26 +4,20 @@ import type { Id } from "#schemas/primitives.ts";
 import type { SessionSummary } from "#schemas/votes/session.ts";
 
 /**
- * The result of resuming a workflow with a task token. `already-gone` means that the token was
- * used, timed out or is invalid.
+ * The result of resuming a workflow with a task token. `already-gone` means that the token was used, timed out or is
+ * invalid.
  */
 export type ResumeResult = "resumed" | "already-gone";
 
-/**
- * Identifies the latest workflow execution of a record: its id, and how many executions were
- * started for it.
- */
+/** Identifies the latest workflow execution of a record: its id, and how many executions were started for it. */
 export type ExecutionRef = { readonly id: Id; readonly runs?: number | undefined };
 
 /**
- * Starts, resumes and inspects the nomination, session and decision workflows. Executions are named
- * after their record, so starting is idempotent.
+ * Starts, resumes and inspects the nomination, session and decision workflows. Executions are named after their record,
+ * so starting is idempotent.
  */
 export type WorkflowClient = {
-  /**
-   * Starts the workflow at the nomination's current stage. `runs` is 2 or more when a failed
-   * workflow is restarted.
-   */
+  /** Starts the workflow at the nomination's current stage. `runs` is 2 or more when a failed workflow is restarted. */
   readonly startNomination: (
     nomination: Pick<Nomination, "id" | "route" | "current" | "visit" | "state" | "runs">,
   ) => Promise<void>;

@@ -10,7 +10,7 @@ type ValidityCellProps = {
 };
 
 /** Renders a table cell with a record's validity on `day` and its start and end dates. */
-export const ValidityCell = ({ day, validity }: ValidityCellProps) => {
+export function ValidityCell({ day, validity }: ValidityCellProps) {
   const { language } = usePageContext();
   const messages = registryMessages[language];
   const { from, until } = validity;
@@ -24,9 +24,9 @@ export const ValidityCell = ({ day, validity }: ValidityCellProps) => {
       <span class="facts">{days.join(" ")}</span>
     </div>
   );
-};
+}
 
-const renderValidityTag = (state: ReturnType<typeof validityOn>, messages: (typeof registryMessages)[Language]) => {
+function renderValidityTag(state: ReturnType<typeof validityOn>, messages: (typeof registryMessages)[Language]) {
   switch (state) {
     case "in-force":
       return <StateTag shape="tick" text={messages.inForce} />;
@@ -35,12 +35,12 @@ const renderValidityTag = (state: ReturnType<typeof validityOn>, messages: (type
     case "not-yet":
       return <StateTag shape="ring" text={messages.notYet} />;
   }
-};
+}
 
-const validityOn = (
+function validityOn(
   validity: { readonly from?: string | undefined; readonly until?: string | undefined },
   day: LocalDate,
-): "in-force" | "expired" | "not-yet" => {
+): "in-force" | "expired" | "not-yet" {
   if (validity.until !== undefined && validity.until < day) return "expired";
   return validity.from !== undefined && day < validity.from ? "not-yet" : "in-force";
-};
+}

@@ -1,7 +1,7 @@
 import type { FormState } from "#functions/platform/forms/form.rules.ts";
 import { dayAskedFieldName } from "./far-day.rules.ts";
 
-export const DayAskedField = ({ form: { errors, input } }: { readonly form: FormState }) => {
+export function DayAskedField({ form: { errors, input } }: { readonly form: FormState }) {
   const isQuestioned = errors.some(({ field }) => field === "closes");
   return (
     <input
@@ -10,4 +10,4 @@ export const DayAskedField = ({ form: { errors, input } }: { readonly form: Form
       value={input.get(isQuestioned ? "closes" : dayAskedFieldName) ?? ""}
     />
   );
-};
+}

@@ -22,8 +22,8 @@ import { firstSeasonForm, listCampaignsToSave, nextSeasonForm, seasonForm, toSea
 const dependencies = [providers.clock, providers.registry];
 
 /**
- * Handles the form that opens a season, prefilled from the season named in the `like` query
- * parameter or else the latest one.
+ * Handles the form that opens a season, prefilled from the season named in the `like` query parameter or else the
+ * latest one.
  */
 export function openSeason(deps: DepsFrom<typeof dependencies>, request: AuthorisedRequest): Promise<Reply> {
   const { pageContext, seat, method, query, form } = request;
@@ -34,8 +34,8 @@ export function openSeason(deps: DepsFrom<typeof dependencies>, request: Authori
     if (method === "GET" && templateId === null) {
       // Prefer the annual season, since it recurs each year.
       const last = seasons.find(({ kind }) => kind === "annual") ?? seasons[0];
-      // Pin the template in the URL, so that going back after opening a season shows the same form,
-      // not the following year's.
+      // Pin the template in the URL, so that going back after opening a season shows the same form, not the following
+      // year's.
       return seeOther(`${routes.newSeason()}?like=${last?.id ?? ""}`);
     }
     const campaigns = await registry.findCampaignsForSeasons([...seasons, ...campaignYears]);

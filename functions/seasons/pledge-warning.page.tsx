@@ -3,7 +3,7 @@ import { usePageContext } from "#functions/platform/components/use-page-context.
 import { type PledgeWarning, warnedFieldName } from "./pledge-warning.rules.ts";
 import { seasonMessages } from "./season.messages.ts";
 
-export const PledgeWarningNotice = ({ warning }: { readonly warning: PledgeWarning | undefined }) => {
+export function PledgeWarningNotice({ warning }: { readonly warning: PledgeWarning | undefined }) {
   const { title, unopened, elsewhere } = seasonMessages[usePageContext().language].unpledged;
   return (
     <>
@@ -15,4 +15,4 @@ export const PledgeWarningNotice = ({ warning }: { readonly warning: PledgeWarni
       )}
     </>
   );
-};
+}

@@ -29,7 +29,7 @@ type ListProps = {
 };
 
 /** Renders a province's seasons and the form that opens one. */
-export const ProvinceSeasonsPage = (props: ListProps) => {
+export function ProvinceSeasonsPage(props: ListProps) {
   const { language } = usePageContext();
   const { alliance, seasons, hasCurrent, said, form } = props;
   const messages = provinceSeasonMessages[language];
@@ -83,4 +83,4 @@ export const ProvinceSeasonsPage = (props: ListProps) => {
       />
     </Layout>
   );
-};
+}

@@ -35,12 +35,12 @@ export const toSeasonInput = (season: Season): FieldInput => ({
 });
 
 /** A new season runs from today to the end of the year, with the last one's awards and places. */
-export const suggestSeason = (
+export function suggestSeason(
   { province }: Organisation,
   last: Season | undefined,
   today: LocalDate,
   isServedAlone: boolean,
-): FieldInput => {
+): FieldInput {
   const year = Number(today.slice(0, 4));
   return {
     ...(last ? toSeasonInput(last) : { flags: "1", merits: "2" }),
@@ -51,7 +51,7 @@ export const suggestSeason = (
     opens: today,
     closes: `${year}-12-31`,
   };
-};
+}
 
 export const toProvinceSeason = (
   { awards, flags, merits = 0, ...basics }: ValuesOf<typeof provinceSeasonForm>,
@@ -68,10 +68,10 @@ const usesBlocs = ({ awards }: Pick<Season, "awards">): boolean =>
   awards.filter(isAwardCode).some((code) => getAward(code).perCluster);
 
 /** Returns the error for a season that has more places than its smallest bloc has members. */
-export const checkPlaces = (language: Language, season: Season, blocs: readonly Cluster[]): string | undefined => {
+export function checkPlaces(language: Language, season: Season, blocs: readonly Cluster[]): string | undefined {
   const places = season.flagsPerCluster + (season.meritsPerCluster ?? 0);
   const [smallest] = blocs.toSorted((a, b) => a.members.length - b.members.length);
   return usesBlocs(season) && smallest && smallest.members.length < places
     ? provinceSeasonMessages[language].errors.places(places, smallest.name, smallest.members.length)
     : undefined;
-};
+}

@@ -22,7 +22,7 @@ type Props = {
 };
 
 /** Renders the form that opens a season: its name, dates, campaign and awards. */
-export const SeasonPage = ({ isFirst, template, warning, form }: Props) => {
+export function SeasonPage({ isFirst, template, warning, form }: Props) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = seasonMessages[language];
@@ -48,4 +48,4 @@ export const SeasonPage = ({ isFirst, template, warning, form }: Props) => {
       </ConfirmStep>
     </Layout>
   );
-};
+}

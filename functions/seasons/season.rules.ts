@@ -17,10 +17,9 @@ import { firstSeasonName, seasonMessages } from "./season.messages.ts";
 const firstSeasonDays = 90;
 
 /**
- * Returns the default form for the very first season: it is open for 90 days, and its campaign ends
- * on the same day.
+ * Returns the default form for the very first season: it is open for 90 days, and its campaign ends on the same day.
  */
-export const firstSeasonForm = (today: LocalDate): FieldInput => {
+export function firstSeasonForm(today: LocalDate): FieldInput {
   const year = today.slice(0, 4);
   const closes = new Date(Date.parse(today) + firstSeasonDays * 86_400_000).toISOString().slice(0, 10);
   return {
@@ -38,13 +37,13 @@ export const firstSeasonForm = (today: LocalDate): FieldInput => {
     pledge: "required",
     awards: nationalAwardCodes,
   };
-};
+}
 
 /**
- * Returns the season form prefilled from an earlier season, shifted by one year. If its campaign
- * ends too early, a new one is suggested.
+ * Returns the season form prefilled from an earlier season, shifted by one year. If its campaign ends too early, a new
+ * one is suggested.
  */
-export const nextSeasonForm = (previous: Season, campaigns: readonly Campaign[]): FieldInput => {
+export function nextSeasonForm(previous: Season, campaigns: readonly Campaign[]): FieldInput {
   const year = previous.year + 1;
   const closes = yearLater(previous.closes);
   const campaign = campaigns.find(({ id }) => id === previous.campaignId);
@@ -68,14 +67,14 @@ export const nextSeasonForm = (previous: Season, campaigns: readonly Campaign[])
     published: String(previous.daysPublished ?? ""),
     pledge: pledgeSetting(previous),
   };
-};
+}
 
 /** The year after a leap year has no 29 February. */
 const yearLater = (day: LocalDate): LocalDate =>
   `${Number(day.slice(0, 4)) + 1}${day.slice(4).replace("-02-29", "-02-28")}`;
 
 /** The fields that national and provincial seasons share. */
-export const seasonFields = (language: Language) => {
+export function seasonFields(language: Language) {
   const messages = seasonMessages[language];
   const { errors } = messages;
   return {
@@ -97,10 +96,10 @@ export const seasonFields = (language: Language) => {
     opens: field.date({ label: messages.opens, error: errors.opens }),
     closes: field.date({ label: messages.closes, error: errors.closes }),
   };
-};
+}
 
 /** Without `ofProvince` it offers the awards of a national season. */
-export const awardsField = (language: Language, ofProvince?: readonly AwardCode[]) => {
+export function awardsField(language: Language, ofProvince?: readonly AwardCode[]) {
   const messages = seasonMessages[language];
   return field.checkboxes({
     label: messages.awards,
@@ -111,22 +110,22 @@ export const awardsField = (language: Language, ofProvince?: readonly AwardCode[
       label: getAward(value).name[language],
     })),
   });
-};
+}
 
-export const flagsField = (language: Language, allianceId: string | undefined) => {
+export function flagsField(language: Language, allianceId: string | undefined) {
   const { flags, flagsHint } = provinceSeasonMessages[language];
   const texts =
     allianceId === undefined ? { label: seasonMessages[language].flags } : { label: flags, hint: flagsHint };
   return field.number({ ...texts, error: seasonMessages[language].errors.flags, min: 1, max: 50 });
-};
+}
 
-export const meritsField = (language: Language) => {
+export function meritsField(language: Language) {
   const { merits: label, meritsHint: hint, errors } = provinceSeasonMessages[language];
   return field.optional(field.number({ label, hint, error: errors.merits, min: 0, max: 50 }));
-};
+}
 
 /** The number of working days for which nominees are published. Empty means not at all. */
-export const publicationDaysField = (language: Language) => {
+export function publicationDaysField(language: Language) {
   const messages = seasonMessages[language];
   return field.optional(
     field.number({
@@ -137,17 +136,17 @@ export const publicationDaysField = (language: Language) => {
       max: 30,
     }),
   );
-};
+}
 
 export const pledgeSetting = ({ requiresPledge }: Pick<Season, "requiresPledge">) =>
   requiresPledge === false ? "optional" : "required";
 
 /** Earlier releases did not post this field. */
-export const pledgeField = (language: Language) => {
+export function pledgeField(language: Language) {
   const { label, hint, ...labels } = seasonMessages[language].pledge;
   const options = (["required", "optional"] as const).map((value) => ({ value, label: labels[value] }));
   return field.ifAbsent("required", field.choice({ label, hint, options }));
-};
+}
 
 /** Returns the season's campaign if it is not among the `known`, or must be extended to cover the season. */
 export function listCampaignsToSave(
@@ -169,17 +168,17 @@ type SeasonBasics = {
   readonly [Key in "closes" | "name" | "opens" | "year"]?: Season[Key] | undefined;
 };
 
-export const checkSeason = (language: Language, { name = "", year, opens, closes }: SeasonBasics) => {
+export function checkSeason(language: Language, { name = "", year, opens, closes }: SeasonBasics) {
   const { errors } = seasonMessages[language];
   return {
     name: slugify(name) === "" && errors.name,
     opens: year !== undefined && opens !== undefined && opens < `${year}-01-01` && errors.early,
     closes: opens !== undefined && closes !== undefined && closes < opens && errors.order,
   };
-};
+}
 
 /** The form that opens a season: its name, dates, campaign and awards. */
-export const seasonForm = (language: Language, campaigns: readonly Campaign[], years: readonly CampaignYear[]) => {
+export function seasonForm(language: Language, campaigns: readonly Campaign[], years: readonly CampaignYear[]) {
   const { errors } = seasonMessages[language];
   return defineForm(
     language,
@@ -204,7 +203,7 @@ export const seasonForm = (language: Language, campaigns: readonly Campaign[], y
       };
     },
   );
-};
+}
 
 /** Builds the season that a valid form describes. Its awards are in the order of `posted`. */
 export const toSeason = (

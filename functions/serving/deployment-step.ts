@@ -59,8 +59,8 @@ const cutLongList = (_key: string, value: unknown): unknown =>
 const responseTimeoutMs = 15_000;
 
 /**
- * Lets a step also serve as a CloudFormation custom resource. An error of the step fails the deployment, with
- * its message as the reason. Any other event goes to the step unchanged.
+ * Lets a step also serve as a CloudFormation custom resource. An error of the step fails the deployment, with its
+ * message as the reason. Any other event goes to the step unchanged.
  */
 export const deploymentStep =
   <Context>(

@@ -87,7 +87,7 @@ function keepFilterOnRedirect(request: Pick<ParsedRequest, "method" | "path">, r
   return { ...reply, headers: { ...reply.headers, location: keepListFilter(location, request) } };
 }
 
-const middlewaresFor = <Name extends string>(spec: PageSpec<Name>): RouteMiddleware[] => {
+function middlewaresFor<Name extends string>(spec: PageSpec<Name>): RouteMiddleware[] {
   if (spec.for === "everyone") return [parseRequest({ files: spec.files }), rejectCrossSitePost(), loadSession()];
   if (spec.for === "link") {
     return [
@@ -107,9 +107,9 @@ const middlewaresFor = <Name extends string>(spec: PageSpec<Name>): RouteMiddlew
     parseUpload(),
     verifyCsrfToken(sessionCookieOf),
   ];
-};
+}
 
-const runPage = <Name extends string>(spec: PageSpec<Name>, event: RouteEvent): Promise<Reply> => {
+function runPage<Name extends string>(spec: PageSpec<Name>, event: RouteEvent): Promise<Reply> {
   const parsed = withRouteParams<Name>(requestOf(event));
   const request = { ...parsed, form: withoutDraftId(parsed.form) };
   const { viewer } = event;
@@ -120,4 +120,4 @@ const runPage = <Name extends string>(spec: PageSpec<Name>, event: RouteEvent): 
   if (!viewer) throw new Error(`${spec.name} ran without the requireSignIn middleware`);
   if (spec.for === "anyone-signed-in") return spec.run({ ...request, pageContext, viewer });
   return spec.run({ ...request, pageContext, viewer, seat: admitViewer(spec.for, viewer) });
-};
+}

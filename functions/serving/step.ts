@@ -15,10 +15,10 @@ type StepSpec<In extends z.ZodType, Out extends z.ZodType> = {
 };
 
 /**
- * Makes the Lambda handler of a workflow task, a schedule or an event. Input and output are
- * validated. Errors are logged and rethrown, because the state machines match on their names.
+ * Makes the Lambda handler of a workflow task, a schedule or an event. Input and output are validated. Errors are
+ * logged and rethrown, because the state machines match on their names.
  */
-export const step = <In extends z.ZodType, Out extends z.ZodType>(spec: StepSpec<In, Out>) => {
+export function step<In extends z.ZodType, Out extends z.ZodType>(spec: StepSpec<In, Out>) {
   const chain = middy<unknown, z.output<Out>>(
     async (event: unknown) => {
       const parsed = spec.input.safeParse(event);
@@ -26,8 +26,8 @@ export const step = <In extends z.ZodType, Out extends z.ZodType>(spec: StepSpec
       await refreshCalendar();
       return spec.output.parseAsync(await withRequestCache(() => spec.run(parsed.data)));
     },
-    // The state machines retry Lambda's timeout error but not middy's, which would come first and
-    // fail the whole execution over one slow call.
+    // The state machines retry Lambda's timeout error but not middy's, which would come first and fail the whole
+    // execution over one slow call.
     { timeoutEarlyInMillis: 0 },
   ).use(logInvocation());
 
@@ -40,12 +40,12 @@ export const step = <In extends z.ZodType, Out extends z.ZodType>(spec: StepSpec
       },
       async () => chain(event, context),
     );
-};
+}
 
 /** Not `toMailId`: it ends in the recipient's id, which in an imported registry may be a name. */
 const recordIdFields = ["nominationId", "decisionId", "sessionId"];
 
-const recordIdIn = (event: unknown): string | undefined => {
+function recordIdIn(event: unknown): string | undefined {
   if (typeof event !== "object" || event === null) return undefined;
   return recordIdFields.map((field): unknown => Reflect.get(event, field)).find((value) => typeof value === "string");
-};
+}

@@ -17,7 +17,7 @@ type Props = NominationView & {
   readonly summary?: { readonly caption: string; readonly lead: string } | undefined;
 };
 
-export const AwardCeremony = ({ nomination, award, summary }: Props) => {
+export function AwardCeremony({ nomination, award, summary }: Props) {
   const { language } = usePageContext();
   const messages = issuedMessages[language];
   const { number, date, verifyUrl } = award.certificate;
@@ -56,4 +56,4 @@ export const AwardCeremony = ({ nomination, award, summary }: Props) => {
       {award.certificate.mode !== "mock" && <p class="hint">{messages.unsignedCertificate}</p>}
     </>
   );
-};
+}

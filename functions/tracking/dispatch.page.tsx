@@ -15,7 +15,7 @@ import type { NominationView } from "./status.rules.ts";
 import { traceMessages } from "./trace/trace.messages.ts";
 
 /** Renders what the holder can do with a dossier that awaits its submission. */
-export const DispatchActions = ({ nomination, holders }: NominationView) => {
+export function DispatchActions({ nomination, holders }: NominationView) {
   const { language, viewer } = usePageContext();
   if (!holders.some(({ id }) => id === viewer?.person.id)) return null;
   const messages = traceMessages[language].dispatch;
@@ -36,10 +36,10 @@ export const DispatchActions = ({ nomination, holders }: NominationView) => {
       </form>
     </div>
   );
-};
+}
 
 /** Renders to whom a nomination was sent, and then what they answered. */
-export const Proposed = ({ nomination, is }: NominationView) => {
+export function Proposed({ nomination, is }: NominationView) {
   const { language } = usePageContext();
   const { provinceSubmission: submission, voidedGrantId } = nomination;
   const answer = citeGrantorAnswer(nomination);
@@ -68,4 +68,4 @@ export const Proposed = ({ nomination, is }: NominationView) => {
       <p>{answer ? answeredNext : nominationMessages[language].endedNext.proposed}</p>
     </Notice>
   );
-};
+}

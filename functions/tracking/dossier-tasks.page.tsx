@@ -25,7 +25,7 @@ import { routes } from "#schemas/routes/routes.ts";
 import type { NominationView } from "./status.rules.ts";
 import { traceMessages } from "./trace/trace.messages.ts";
 
-export const NextCorrectionButton = (view: NominationView) => {
+export function NextCorrectionButton(view: NominationView) {
   const messages = nominationMessages[usePageContext().language];
   const { next } = planTasks(view);
   return (
@@ -35,10 +35,10 @@ export const NextCorrectionButton = (view: NominationView) => {
       </ButtonLink>
     </div>
   );
-};
+}
 
 /** Renders a returned dossier's task list, folded, because most of it needs no change. */
-export const DossierTasksFold = (view: NominationView) => {
+export function DossierTasksFold(view: NominationView) {
   const { language } = usePageContext();
   const { folds } = traceMessages[language];
   const { tasks } = planTasks(view);
@@ -48,10 +48,10 @@ export const DossierTasksFold = (view: NominationView) => {
       <TaskList items={tasks} />
     </Fold>
   );
-};
+}
 
 /** Lists a dossier's tasks, with the URL of the next one. */
-const planTasks = (view: NominationView) => {
+function planTasks(view: NominationView) {
   const { language } = usePageContext();
   const { nomination, checklist } = view;
   const messages = nominationMessages[language];
@@ -80,12 +80,9 @@ const planTasks = (view: NominationView) => {
     submitTask,
   ];
   return { tasks, next };
-};
+}
 
-/**
- * Returns a guided report's missing answers while a required document still has to be generated
- * from it.
- */
+/** Returns a guided report's missing answers while a required document still has to be generated from it. */
 const pendingReportAnswers = (view: NominationView): readonly MissingAnswer[] =>
   view.nomination.report &&
   findDossierGaps(view.checklist).some((gap) => gap.kind === "slot" && isGeneratedSlot(gap.slot))
@@ -93,14 +90,14 @@ const pendingReportAnswers = (view: NominationView): readonly MissingAnswer[] =>
     : [];
 
 /**
- * Returns the URL of the next task: what a return asks for, then the first gap; undefined when all
- * is done. Documents awaiting the head's confirmation come last.
+ * Returns the URL of the next task: what a return asks for, then the first gap; undefined when all is done. Documents
+ * awaiting the head's confirmation come last.
  */
-const nextTaskUrl = (
+function nextTaskUrl(
   list: Checklist,
   nomination: Nomination,
   unanswered: MissingAnswer | undefined,
-): string | undefined => {
+): string | undefined {
   const { id } = nomination;
   if (list.isUnchangedSinceVote) return routes.nominationFiles(id);
   if (list.textReasons.length > 0) return textEditPath(nomination);
@@ -112,7 +109,7 @@ const nextTaskUrl = (
   const toScore = gaps.find((candidate) => candidate.kind === "text" || candidate.byScale);
   const gap = toScore ?? gaps.find((candidate) => !awaitsHead(nomination, candidate)) ?? gaps[0];
   return gap && (gap.kind === "slot" ? slotEditPath(nomination, gap) : textEditPath(nomination));
-};
+}
 
 const taskStates = {
   done: "done",
@@ -124,12 +121,12 @@ const taskStates = {
   covered: "done",
 } as const satisfies Record<ChecklistEntryState, TaskListItem["state"]>;
 
-const textTask = (
+function textTask(
   { texts, textReasons }: Checklist,
   nomination: Nomination,
   unanswered: MissingAnswer | undefined,
   language: Language,
-): TaskListItem => {
+): TaskListItem {
   const messages = dossierMessages[language];
   const missing = unanswered !== undefined || texts.some(({ state }) => state === "missing");
   const state: ChecklistEntryState = textReasons.length > 0 ? "fix" : missing ? "missing" : "done";
@@ -145,7 +142,7 @@ const textTask = (
     state: taskStates[state],
     stateLabel: messages.states[state],
   };
-};
+}
 
 const slotTasks = ({ slots: entries }: Checklist, language: Language, nomination: Nomination): TaskListItem[] =>
   entries.map((entry) => ({
@@ -157,11 +154,11 @@ const slotTasks = ({ slots: entries }: Checklist, language: Language, nomination
   }));
 
 /** Returns a slot's hint: why it was returned or refused, which files it has, or how to fill it. */
-const slotHint = (
+function slotHint(
   { slot, files, reasons, refused, byScale, isCovered }: SlotEntry,
   language: Language,
   nomination: Nomination,
-): string | undefined => {
+): string | undefined {
   if (reasons.length > 0) return reasons.map(dossierMessages[language].askedBack).join(" ");
   if (refused.length > 0) {
     return refused.map(({ reason }) => describeFileRefusal(reason, language).why).join(" ");
@@ -169,4 +166,4 @@ const slotHint = (
   if (byScale) return getScaleMessages(language, nomination.award).task;
   if (files.length > 0) return files.map(({ name }) => name).join(", ");
   return isGeneratedSlot(slot) && !isCovered ? reportStatusHint(nomination, language) : undefined;
-};
+}

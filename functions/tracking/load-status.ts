@@ -44,8 +44,8 @@ import {
 type StatusDeps = Pick<Deps, "clock" | "decisions" | "hasher" | "mailRecords" | "nominations" | "registry">;
 
 /**
- * Loads a nomination's status by its id, with a timeline of every event and email. Throws `NotFound`
- * unless the viewer may read it.
+ * Loads a nomination's status by its id, with a timeline of every event and email. Throws `NotFound` unless the viewer
+ * may read it.
  */
 export async function loadNominationStatus(
   deps: StatusDeps,
@@ -155,22 +155,22 @@ export async function loadStatusOf(
 }
 
 /** Loads the later decisions that amended this award, in order. */
-const loadAmendments = async (
+async function loadAmendments(
   { decisions }: Pick<Deps, "decisions">,
   { id, state, decisionId }: Nomination,
-): Promise<readonly AmendmentSummary[]> => {
+): Promise<readonly AmendmentSummary[]> {
   const decision = state === "closed" && decisionId !== undefined ? await decisions.find(decisionId) : undefined;
   return (decision?.amendedBy ?? []).filter(({ nominationIds }) => nominationIds.includes(id));
-};
+}
 
-export const loadRecentVersions = async (
+export async function loadRecentVersions(
   { findDossier }: Pick<NominationStore, "findDossier">,
   { id, dossierVersion }: Nomination,
-): Promise<DossierVersion[]> => {
+): Promise<DossierVersion[]> {
   const numbers = Array.from({ length: dossierVersion }, (_, index) => dossierVersion - index);
   const found = await Promise.all(numbers.map((number) => findDossier(id, number)));
   return found.filter((version) => version !== undefined);
-};
+}
 
 /** Loads each person and organisation that the events refer to, once. */
 export const loadEventNames =

@@ -15,7 +15,7 @@ import type { NominationView } from "./status.rules.ts";
 import { traceMessages } from "./trace/trace.messages.ts";
 
 /** Renders a nomination's current text, pledge and scores. */
-export const NominationFacts = ({ nomination, season, owner, pledge }: NominationView) => {
+export function NominationFacts({ nomination, season, owner, pledge }: NominationView) {
   const { language } = usePageContext();
   const messages = nominationMessages[language];
   const { folds } = traceMessages[language];
@@ -55,9 +55,9 @@ export const NominationFacts = ({ nomination, season, owner, pledge }: Nominatio
       )}
     </>
   );
-};
+}
 
-export const DocumentsCard = ({ nomination, checklist }: NominationView) => {
+export function DocumentsCard({ nomination, checklist }: NominationView) {
   const { language } = usePageContext();
   const files = checklist.slots.flatMap((entry) => entry.files);
   const at = routes.nominationFiles(nomination.id);
@@ -70,4 +70,4 @@ export const DocumentsCard = ({ nomination, checklist }: NominationView) => {
       {files.length === 0 ? <p class="muted">{messages.noFiles}</p> : <DossierFileList files={files} at={at} />}
     </div>
   );
-};
+}

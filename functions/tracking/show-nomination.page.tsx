@@ -58,7 +58,7 @@ type Props = NominationView & {
 };
 
 /** Renders a nomination's page: its status, next action and track, then its content and history. */
-export const ShowNominationPage = (view: Props) => {
+export function ShowNominationPage(view: Props) {
   const { language } = usePageContext();
   const { nomination, season, is, award } = view;
   const messages = nominationMessages[language];
@@ -135,10 +135,10 @@ export const ShowNominationPage = (view: Props) => {
         )}
     </Layout>
   );
-};
+}
 
 /** Staff open a decided dossier to learn what stands, so the award comes first and the dossier is folded. */
-const StaffAwardPage = (view: Props & { readonly decision: Decision }) => {
+function StaffAwardPage(view: Props & { readonly decision: Decision }) {
   const { language } = usePageContext();
   const { nomination, decision, season, owner, is, award, amended } = view;
   const messages = registerMessages[language];
@@ -185,10 +185,10 @@ const StaffAwardPage = (view: Props & { readonly decision: Decision }) => {
       </div>
     </Layout>
   );
-};
+}
 
 /** Renders the notice that a nomination is on hold. Only the desk sees the grounds. */
-const FrozenNotice = (view: NominationView) => {
+function FrozenNotice(view: NominationView) {
   const { language } = usePageContext();
   const { nomination, is } = view;
   const frozen = activeFreeze(nomination);
@@ -211,10 +211,10 @@ const FrozenNotice = (view: NominationView) => {
       {view.showsGrounds && frozen && <FreezeFacts frozen={frozen} by={view.frozenBy} />}
     </>
   );
-};
+}
 
 /** Renders each submitted version with its files; nothing while there is only one. */
-const SubmittedVersions = (view: NominationView) => {
+function SubmittedVersions(view: NominationView) {
   const { language } = usePageContext();
   const { versions } = view;
   const messages = nominationMessages[language];
@@ -228,9 +228,9 @@ const SubmittedVersions = (view: NominationView) => {
       ))}
     </Fold>
   );
-};
+}
 
-const VersionFiles = ({ nomination, files, version }: NominationView & { readonly version: DossierVersion }) => {
+function VersionFiles({ nomination, files, version }: NominationView & { readonly version: DossierVersion }) {
   const { language } = usePageContext();
   return (
     <FileList>
@@ -245,7 +245,7 @@ const VersionFiles = ({ nomination, files, version }: NominationView & { readonl
       ))}
     </FileList>
   );
-};
+}
 
 function formatHeading({ nomination, owner }: NominationView, language: Language): string {
   const { nominee, correctedName, state } = nomination;

@@ -30,7 +30,7 @@ import { traceMessages } from "./trace/trace.messages.ts";
 import { DueDate, TraceSection } from "./trace/trace.page.tsx";
 
 /** Renders a nomination's status: its state, holder, due date and next stage. */
-export const StatusSummary = (view: NominationView) => {
+export function StatusSummary(view: NominationView) {
   const { language } = usePageContext();
   if (view.ownerEnded)
     return (
@@ -48,10 +48,10 @@ export const StatusSummary = (view: NominationView) => {
     case "closed":
       return view.nomination.ending === "proposed" ? <Proposed {...view} /> : <Closed {...view} />;
   }
-};
+}
 
 /** Reports the action that led to this page. */
-export const ActionNotice = ({ notice }: NominationView) => {
+export function ActionNotice({ notice }: NominationView) {
   const { language } = usePageContext();
   if (!notice) return null;
   const { title, next } = {
@@ -64,9 +64,9 @@ export const ActionNotice = ({ notice }: NominationView) => {
       <p>{next}</p>
     </Notice>
   );
-};
+}
 
-export const MissedSeasonNotice = ({ season, nomination }: NominationView) => {
+export function MissedSeasonNotice({ season, nomination }: NominationView) {
   const { language } = usePageContext();
   const { title, next, nextInProvince, unoffered, removed } = missedSeasonMessages[language];
   if (!offersAward(season, nomination.award)) {
@@ -82,7 +82,7 @@ export const MissedSeasonNotice = ({ season, nomination }: NominationView) => {
       <p>{season.allianceId === undefined ? next : nextInProvince}</p>
     </Notice>
   );
-};
+}
 
 const Draft = (view: NominationView) =>
   view.hasMissedSeason ? (
@@ -91,7 +91,7 @@ const Draft = (view: NominationView) =>
     <h2>{nominationMessages[usePageContext().language].prepare}</h2>
   );
 
-const Returned = (view: NominationView) => {
+function Returned(view: NominationView) {
   const { language } = usePageContext();
   const { nomination, history, trace, is, now } = view;
   const messages = nominationMessages[language];
@@ -136,9 +136,9 @@ const Returned = (view: NominationView) => {
       {trace?.missedVote && <MissedVoteNotice {...trace.missedVote} />}
     </>
   );
-};
+}
 
-const InStage = (view: NominationView) => {
+function InStage(view: NominationView) {
   const { language, viewer } = usePageContext();
   const { nomination, season, holder, holders, is, trace } = view;
   const messages = nominationMessages[language];
@@ -188,9 +188,9 @@ const InStage = (view: NominationView) => {
       {awaitsDispatch(nomination) && <DispatchActions {...view} />}
     </>
   );
-};
+}
 
-const Closed = ({ nomination, season, amended, now }: NominationView) => {
+function Closed({ nomination, season, amended, now }: NominationView) {
   const { language } = usePageContext();
   const messages = nominationMessages[language];
   const ending = nomination.ending ?? "lapsed";
@@ -234,4 +234,4 @@ const Closed = ({ nomination, season, amended, now }: NominationView) => {
       ))}
     </Notice>
   );
-};
+}

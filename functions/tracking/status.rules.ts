@@ -57,10 +57,7 @@ export type NominationStatus = {
   readonly trackSteps: readonly TrackStep[];
   readonly checklist: Checklist;
   readonly files: readonly DossierFile[];
-  /**
-   * Confirmation status of a dossier written on the cooperative's behalf; empty if the cooperative
-   * wrote it.
-   */
+  /** Confirmation status of a dossier written on the cooperative's behalf; empty if the cooperative wrote it. */
   readonly facts: readonly ConfirmableFact[];
   /** What the form of a paper declaration or comparison posts. */
   readonly paperDigest: string;
@@ -106,8 +103,8 @@ export type NominationView = NominationStatus & {
   /** Undefined for a draft or a closed nomination. */
   readonly trace: Trace | undefined;
   /**
-   * The viewer's roles towards the nomination. `owner` is also true for a person who writes it on
-   * the cooperative's behalf. A `confirmer` is an officer who is independent of that writer.
+   * The viewer's roles towards the nomination. `owner` is also true for a person who writes it on the cooperative's
+   * behalf. A `confirmer` is an officer who is independent of that writer.
    */
   readonly is: Readonly<Record<"owner" | "writer" | "confirmer" | "desk" | "reviewer", boolean>>;
   /** The certificate of an award that stands, and the QR code that verifies it. */
@@ -139,14 +136,11 @@ type TrackStep = {
   readonly state: "done" | "current" | "todo" | "stopped";
 };
 
-/**
- * Builds the progress track of a nomination along its route, which for a draft is the planned
- * route.
- */
-export const buildProgressTrack = (
+/** Builds the progress track of a nomination along its route, which for a draft is the planned route. */
+export function buildProgressTrack(
   { state, ending, current, dossierVersion }: Nomination,
   route: readonly StageName[],
-): readonly TrackStep[] => {
+): readonly TrackStep[] {
   const submitted = dossierVersion > 0;
   const prepareState = (): TrackStep["state"] => {
     if (state === "draft" || state === "returned") return "current";
@@ -163,4 +157,4 @@ export const buildProgressTrack = (
     { stage: "prepare", state: prepareState() },
     ...route.map((stage, index) => ({ stage, state: stageState(index) })),
   ];
-};
+}

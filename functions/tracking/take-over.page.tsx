@@ -5,7 +5,7 @@ import { usePageContext } from "#functions/platform/components/use-page-context.
 import { routes } from "#schemas/routes/routes.ts";
 import type { NominationView } from "./status.rules.ts";
 
-export const TakeOverCard = ({ nomination: { id, writing, current }, names, takeOver }: NominationView) => {
+export function TakeOverCard({ nomination: { id, writing, current }, names, takeOver }: NominationView) {
   const messages = nominationMessages[usePageContext().language].writing.takeOver;
   if (!takeOver || !writing) return null;
   const writer = names.people.find((person) => person.id === writing.personId);
@@ -23,4 +23,4 @@ export const TakeOverCard = ({ nomination: { id, writing, current }, names, take
       </form>
     </section>
   );
-};
+}

@@ -18,7 +18,7 @@ type Step = NominationView["trackSteps"][number];
 
 const shortDay = (at: Instant) => formatShortDate(toLocalDate(at));
 
-export const DossierTrack = (view: NominationView) => {
+export function DossierTrack(view: NominationView) {
   const { language } = usePageContext();
   return (
     <StageTrack
@@ -31,7 +31,7 @@ export const DossierTrack = (view: NominationView) => {
       }))}
     />
   );
-};
+}
 
 function describeStep(view: NominationView, { stage, state }: Step): Omit<TrackStage, "title"> {
   const { language } = usePageContext();

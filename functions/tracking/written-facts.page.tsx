@@ -24,10 +24,10 @@ const states = { open: "waiting", confirmed: "done", wrong: "fix" } as const sat
 >;
 
 /**
- * Renders the confirmation status of a dossier written on a cooperative's behalf, with a button to
- * request or give confirmation.
+ * Renders the confirmation status of a dossier written on a cooperative's behalf, with a button to request or give
+ * confirmation.
  */
-export const FactConfirmationSection = (view: NominationView) => {
+export function FactConfirmationSection(view: NominationView) {
   const { nomination, facts, is } = view;
   const { language } = usePageContext();
   const messages = nominationMessages[language].writing;
@@ -73,9 +73,9 @@ export const FactConfirmationSection = (view: NominationView) => {
       {isOpen && acceptsPaperCopy(nomination) && <PaperDeclaration {...view} isLate={isLate} />}
     </section>
   );
-};
+}
 
-const PaperDeclaration = (props: NominationView & { readonly isLate: boolean }) => {
+function PaperDeclaration(props: NominationView & { readonly isLate: boolean }) {
   const { nomination, season, facts, files, comparers, is, isLate } = props;
   const { language, viewer } = usePageContext();
   const messages = nominationMessages[language].writing.paper;
@@ -115,4 +115,4 @@ const PaperDeclaration = (props: NominationView & { readonly isLate: boolean }) 
       )}
     </>
   );
-};
+}

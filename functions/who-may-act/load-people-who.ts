@@ -4,8 +4,8 @@ import type { Person } from "#schemas/registry/registry.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 
 /**
- * Loads those of the named people whose seats of today pass a page's rule. A record names its authors
- * for good, but one who has left must not be emailed a link that no longer opens.
+ * Loads those of the named people whose seats of today pass a page's rule. A record names its authors for good, but one
+ * who has left must not be emailed a link that no longer opens.
  */
 export async function loadPeopleWho(
   { clock, registry }: Pick<Deps, "clock" | "registry">,

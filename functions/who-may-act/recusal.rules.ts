@@ -16,13 +16,10 @@ type RecusalInput = {
 };
 
 /**
- * Checks whether a person may not judge a nomination because it is their own case, or they wrote the
- * dossier or approved an earlier stage. After its own review, a province counts as a nominating unit.
+ * Checks whether a person may not judge a nomination because it is their own case, or they wrote the dossier or
+ * approved an earlier stage. After its own review, a province counts as a nominating unit.
  */
-export const isRecused = (
-  { nomination, stage, seats, participants, people }: RecusalInput,
-  person: Person,
-): boolean => {
+export function isRecused({ nomination, stage, seats, participants, people }: RecusalInput, person: Person): boolean {
   // Include the person's other accounts.
   const ids = new Set([person.id, ...people.filter((other) => areOnePerson(other, person)).map(({ id }) => id)]);
   const ownSeats = seats.filter(({ personId }) => ids.has(personId));
@@ -35,4 +32,4 @@ export const isRecused = (
     ownerIds.some((ownerId) => isOwnCase({ ...nomination, ownerId }, { person, seats: ownSeats, standsInFor })) ||
     participants.some(({ personId, approved }) => ids.has(personId) && approved !== stage)
   );
-};
+}

@@ -11,8 +11,8 @@ import { isRecused } from "./recusal.rules.ts";
 type RecusalDeps = Pick<Deps, "clock" | "nominations" | "registry">;
 
 /**
- * Loads the conflicts of interest for a nomination's stage once, and returns a predicate for
- * whether a person is recused.
+ * Loads the conflicts of interest for a nomination's stage once, and returns a predicate for whether a person is
+ * recused.
  */
 export async function loadRecusalCheck(
   { registry, nominations, clock }: RecusalDeps,

@@ -6,9 +6,7 @@ import { areIndependent } from "#schemas/rules/registry/independence.rules.ts";
 import { mayBeSamePerson } from "#schemas/rules/registry/same-person.rules.ts";
 import { isHeadSeat } from "#schemas/rules/registry/seat-log.rules.ts";
 
-/**
- * The parts of a proposal that determine who may approve it. `from` and `to` may not be known yet.
- */
+/** The parts of a proposal that determine who may approve it. `from` and `to` may not be known yet. */
 export type ProposalParties = Pick<Proposal, "seat" | "by"> &
   Partial<Pick<Proposal, "at" | "corrects" | "expires" | "from" | "refuses" | "renewal" | "standsIn" | "to">>;
 
@@ -25,16 +23,15 @@ type ApproverPool = {
 };
 
 /**
- * Returns who may give the second approval for a change to a decision-making or voting seat: the
- * outgoing holder, another holder, another administrator and, for voting seats, the desk. Excludes
- * the recipient under any account, and anyone who is not independent of the proposer, even the
- * outgoing holder.
+ * Returns who may give the second approval for a change to a decision-making or voting seat: the outgoing holder,
+ * another holder, another administrator and, for voting seats, the desk. Excludes the recipient under any account, and
+ * anyone who is not independent of the proposer, even the outgoing holder.
  */
-export const selectSecondApprovers = (
+export function selectSecondApprovers(
   parties: ProposalParties,
   { holders, overseers, heads, afterLapse, accounts }: ApproverPool,
   at: Instant,
-): SeatHolder[] => {
+): SeatHolder[] {
   const accountsOf = (one: Pick<Person, "email" | "name">) =>
     accounts.filter((account) => mayBeSamePerson(account, one));
   const proposers = [{ ...parties.by, id: parties.by.personId }, ...accountsOf(parties.by)];
@@ -47,26 +44,22 @@ export const selectSecondApprovers = (
     uniqueByPerson(approvers.filter((other) => !isRecipient(other, parties)));
   const others = [...holders, ...overseers, ...afterLapse].filter((candidate) => !isLinkedToProposer(candidate));
   const approvers = withoutRecipient([...leaving, ...others]);
-  // In a correction, the stored address may be the mistake, so its owner might never answer and
-  // cannot be the only approver.
-  // The same holds for the absent holders for whom a stand-in is proposed.
+  // In a correction, the stored address may be the mistake, so its owner might never answer and cannot be the only
+  // approver. The same holds for the absent holders for whom a stand-in is proposed.
   const mayBeAway = parties.standsIn ? holders : parties.corrects && leaving;
   const reachable = mayBeAway ? withoutRecipient(others.filter((other) => !mayBeAway.includes(other))) : approvers;
   return reachable.length > 0
     ? approvers
     : withoutRecipient([...approvers, ...heads.filter((head) => !isLinkedToProposer(head))]);
-};
+}
 
-/**
- * The outgoing holder is asked even if the recipient has the same name, since that may be an
- * impersonator.
- */
+/** The outgoing holder is asked even if the recipient has the same name, since that may be an impersonator. */
 const isRecipient = ({ person }: SeatHolder, { to, from }: ProposalParties): boolean =>
   to !== undefined && person.id !== from && (to.personId === person.id || mayBeSamePerson(to, person));
 
 /**
- * Whether the desk approves when nobody else may. Without it, a sole administrator could never appoint
- * the first chairman after the initial setup. It never overrules a head who is only affiliated.
+ * Whether the desk approves when nobody else may. Without it, a sole administrator could never appoint the first
+ * chairman after the initial setup. It never overrules a head who is only affiliated.
  */
 export function mayDeskApprove({ seat, by }: ProposalParties, holders: readonly SeatHolder[]): boolean {
   const heads = holders.filter(({ role }) => isHeadSeat(role));
@@ -82,8 +75,8 @@ export const rolesAskedAfterLapse = {
 } as const satisfies Record<NonNullable<Proposal["renewal"]>, readonly RoleName[]>;
 
 /**
- * Returns whether a person is still setting up a new system and may fill seats without approval: no
- * one else has ever held a decision-making seat, except people whom this person appointed recently.
+ * Returns whether a person is still setting up a new system and may fill seats without approval: no one else has ever
+ * held a decision-making seat, except people whom this person appointed recently.
  */
 export const isInitialSetup = (decidingTerms: readonly PersonRole[], personId: string, today: LocalDate): boolean =>
   decidingTerms.every(
@@ -98,9 +91,8 @@ const uniqueByPerson = (approvers: readonly SeatHolder[]): SeatHolder[] =>
   approvers.filter(({ person }, index) => approvers.findIndex((other) => other.person.id === person.id) === index);
 
 /**
- * State of a registry proposal. `overtaken`: its purpose was met another way. `changed`: something
- * that it shows has changed. `lastAdministrator`: approving it would leave a day without an
- * administrator.
+ * State of a registry proposal. `overtaken`: its purpose was met another way. `changed`: something that it shows has
+ * changed. `lastAdministrator`: approving it would leave a day without an administrator.
  */
 export type ProposalState =
   | "waiting"

@@ -15,8 +15,8 @@ type Options = {
 };
 
 /**
- * Finds who is asked to check what some people did in a cluster or bloc: the independent holders of
- * its overseeing seat or, if there are none, of the desk or else the administrators.
+ * Finds who is asked to check what some people did in a cluster or bloc: the independent holders of its overseeing seat
+ * or, if there are none, of the desk or else the administrators.
  */
 export async function findSecondPersons(
   { clock, registry }: Pick<Deps, "clock" | "registry">,

@@ -9,8 +9,8 @@ import { isOwnCase, type Judge, mayBeOwnCase } from "#schemas/rules/registry/own
 import { loadJudge } from "./own-case.ts";
 
 /**
- * Returns the awardees for whom a signer has a conflict of interest: the signer's own cases, and
- * those that the signer appraised or whose name the signer corrected.
+ * Returns the awardees for whom a signer has a conflict of interest: the signer's own cases, and those that the signer
+ * appraised or whose name the signer corrected.
  */
 export async function findConflictingAwardees(
   { registry, nominations, clock }: Pick<Deps, "clock" | "nominations" | "registry">,

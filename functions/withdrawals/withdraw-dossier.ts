@@ -18,8 +18,8 @@ import type { PersonRole } from "#schemas/registry/registry.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 
 /**
- * The result of a withdrawal. `moving`: the nomination is between stages, so the caller should
- * retry. `signed`: its decision was signed first. `chosen`: see `findWithdrawalWait`.
+ * The result of a withdrawal. `moving`: the nomination is between stages, so the caller should retry. `signed`: its
+ * decision was signed first. `chosen`: see `findWithdrawalWait`.
  */
 type WithdrawResult = {
   readonly outcome: "withdrawn" | "already" | "chosen" | "closed" | "moving" | "signed";
@@ -27,9 +27,9 @@ type WithdrawResult = {
 };
 
 /**
- * Withdraws a nomination that has not ended. A draft closes immediately; a submitted one closes in
- * the same write that answers its open stage, so no further action on it is possible. Withdrawal
- * and signing are serialised, and withdrawal is refused once the decision is signed.
+ * Withdraws a nomination that has not ended. A draft closes immediately; a submitted one closes in the same write that
+ * answers its open stage, so no further action on it is possible. Withdrawal and signing are serialised, and withdrawal
+ * is refused once the decision is signed.
  */
 export async function withdrawDossier(
   deps: WithdrawalDeps & Pick<Deps, "decisions" | "executions" | "links" | "publicUrl" | "registry">,
@@ -107,15 +107,12 @@ export async function findWithdrawalWait(
   return day > toLocalDate(clock.now()) ? day : undefined;
 }
 
-/**
- * Answers the open stage with a withdrawal. Returns `signed` if the nomination's decision was
- * signed first.
- */
-const answerWithWithdrawal = async (
+/** Answers the open stage with a withdrawal. Returns `signed` if the nomination's decision was signed first. */
+async function answerWithWithdrawal(
   deps: Pick<Deps, "clock" | "decisions" | "executions" | "nominations">,
   { id, visit }: Nomination,
   { actor, reason }: { readonly actor: Actor; readonly reason: string | undefined },
-): Promise<Awaited<ReturnType<typeof recordAnswerAndResume>> | "signed"> => {
+): Promise<Awaited<ReturnType<typeof recordAnswerAndResume>> | "signed"> {
   const authority = actor.kind === "person" && actor.role === "officer" ? "established-officer" : undefined;
   try {
     return await recordAnswerAndResume(deps, {
@@ -134,7 +131,7 @@ const answerWithWithdrawal = async (
     if (!(error instanceof IllegalMove)) throw error;
     return "signed";
   }
-};
+}
 
 export const isSigned = (decision: Decision | undefined): boolean =>
   decision !== undefined && decision.state !== "waiting";

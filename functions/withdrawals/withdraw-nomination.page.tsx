@@ -18,8 +18,8 @@ import { withdrawMessages } from "./withdraw.messages.ts";
 type Props = {
   readonly nomination: Nomination;
   /**
-   * Why it cannot be withdrawn: it has ended, is between stages, or its decision has been signed.
-   * Its writer cannot withdraw it once it is `submitted`.
+   * Why it cannot be withdrawn: it has ended, is between stages, or its decision has been signed. Its writer cannot
+   * withdraw it once it is `submitted`.
    */
   readonly obstacle: "chosen" | "closed" | "moving" | "signed" | "submitted" | "voted" | undefined;
   /** The day on which the obstacle `chosen` ends. */
@@ -28,10 +28,9 @@ type Props = {
 };
 
 /**
- * Renders the confirmation for withdrawing a nomination or discarding a draft, or the reason why
- * that is not possible.
+ * Renders the confirmation for withdrawing a nomination or discarding a draft, or the reason why that is not possible.
  */
-export const WithdrawNominationPage = ({ nomination, obstacle, allowedFrom, isSeasonClosed }: Props) => {
+export function WithdrawNominationPage({ nomination, obstacle, allowedFrom, isSeasonClosed }: Props) {
   const { language } = usePageContext();
   const messages = withdrawMessages[language];
   const nominationPath = routes.nomination(nomination.id);
@@ -63,4 +62,4 @@ export const WithdrawNominationPage = ({ nomination, obstacle, allowedFrom, isSe
       />
     </Layout>
   );
-};
+}

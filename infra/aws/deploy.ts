@@ -25,13 +25,13 @@ import { readSynthesisedResources } from "./deployment/stack-resources.ts";
 import { checkSettings, deployOptionNames, readRawSettings, type Settings, type UpgradeContext } from "./settings.ts";
 
 /*
- * `npm run deploy -- -c domain=suyton.example -c alarmEmail=…` runs the preflight checks and lists
- * every problem. It then deploys the mail stack and, once SES has verified the domain's DNS
- * records, the product stack. Last, it requests a page of each function.
+ * `npm run deploy -- -c domain=suyton.example -c alarmEmail=…` runs the preflight checks and lists every problem. It
+ * then deploys the mail stack and, once SES has verified the domain's DNS records, the product stack. Last, it requests
+ * a page of each function.
  */
 
 /** Parses the settings passed as `-c name=value`. */
-const parseContext = (): ReadonlyMap<string, string> => {
+function parseContext(): ReadonlyMap<string, string> {
   try {
     const { values } = parseArgs({
       args: [...readArguments("deploy")],
@@ -42,7 +42,7 @@ const parseContext = (): ReadonlyMap<string, string> => {
     const reason = error instanceof Error ? error.message : String(error);
     return exitWithError(`suy-ton: ${reason}; usage: ${commandLine("deploy")} -c name=value ...`);
   }
-};
+}
 const context = parseContext();
 
 /** Makes CloudFormation run the first administrator's step again, once per run of this command. */

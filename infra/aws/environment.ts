@@ -9,11 +9,8 @@ type EnvironmentSources = Pick<StackResources, "tables" | "buckets"> & {
   readonly settings: Settings;
 };
 
-/**
- * Builds all environment variables. Each function receives only those that its manifest entry
- * lists.
- */
-export const buildEnvironment = (sources: EnvironmentSources): Env => {
+/** Builds all environment variables. Each function receives only those that its manifest entry lists. */
+export function buildEnvironment(sources: EnvironmentSources): Env {
   const { tables, buckets, resourceArns, publicUrl, settings } = sources;
   const { account, region, stackName } = Stack.of(tables);
   return {
@@ -44,4 +41,4 @@ export const buildEnvironment = (sources: EnvironmentSources): Env => {
     DEMO_PEOPLE: "",
     OWN_ALLIANCE: "",
   };
-};
+}

@@ -16,17 +16,16 @@ export const statementsFor = (grants: Grants, arns: ResourceArns): PolicyStateme
 ];
 
 /**
- * Converts a function's key grants to IAM statements. They are separate because key policies refer
- * back to the roles.
+ * Converts a function's key grants to IAM statements. They are separate because key policies refer back to the roles.
  */
 export const keyStatementsFor = ({ keys = [] }: Grants, arns: ResourceArns): PolicyStatement[] =>
   keys.map((grant) => keyStatement(grant, arns));
 
-const tableStatements = (
+function tableStatements(
   actions: readonly TableAction[] = [],
   table: string,
   indexes: readonly { readonly name: string }[],
-): PolicyStatement[] => {
+): PolicyStatement[] {
   if (actions.length === 0) return [];
   const all = actions.map((action) => `dynamodb:${action}`);
   const indexArns = indexes.map(({ name }) => `${table}/index/${name}`);
@@ -35,9 +34,9 @@ const tableStatements = (
     // Indexes are granted Query only.
     ...(actions.includes("Query") && indexArns.length > 0 ? [allow(["dynamodb:Query"], ...indexArns)] : []),
   ];
-};
+}
 
-const fileStatements = (granted: readonly string[] = [], { buckets }: ResourceArns): PolicyStatement[] => {
+function fileStatements(granted: readonly string[] = [], { buckets }: ResourceArns): PolicyStatement[] {
   const actions = {
     read: ["s3:GetObject", "s3:GetObjectVersion"],
     write: ["s3:PutObject"],
@@ -70,7 +69,7 @@ const fileStatements = (granted: readonly string[] = [], { buckets }: ResourceAr
     // An upload has no table entry until it is checked.
     ...listStatements(buckets.dossiers, granted.includes("read incoming") ? ["incoming"] : []),
   ];
-};
+}
 
 const listStatements = (bucket: string, prefixes: readonly string[]): PolicyStatement[] =>
   prefixes.length === 0
@@ -83,7 +82,7 @@ const listStatements = (bucket: string, prefixes: readonly string[]): PolicyStat
         }),
       ];
 
-const machineStatements = (grant: NonNullable<Grants["machines"]>[number], { machines }: ResourceArns) => {
+function machineStatements(grant: NonNullable<Grants["machines"]>[number], { machines }: ResourceArns) {
   const all = Object.values(machines);
   switch (grant) {
     case "start nomination":
@@ -100,9 +99,9 @@ const machineStatements = (grant: NonNullable<Grants["machines"]>[number], { mac
         allow(["states:DescribeExecution"], ...all.map((arn) => `${arn.replace(":stateMachine:", ":execution:")}:*`)),
       ];
   }
-};
+}
 
-const keyStatement = (grant: NonNullable<Grants["keys"]>[number], { keys }: ResourceArns) => {
+function keyStatement(grant: NonNullable<Grants["keys"]>[number], { keys }: ResourceArns) {
   switch (grant) {
     case "create ballot key":
       return allow(["kms:GenerateDataKeyPairWithoutPlaintext"], keys.ballots);
@@ -125,9 +124,9 @@ const keyStatement = (grant: NonNullable<Grants["keys"]>[number], { keys }: Reso
     case "read signing key":
       return allow(["kms:GetPublicKey"], keys.decisions);
   }
-};
+}
 
-const mailStatements = ({ sender, trialMailBucket }: ResourceArns): PolicyStatement[] => {
+function mailStatements({ sender, trialMailBucket }: ResourceArns): PolicyStatement[] {
   const send = new PolicyStatement({
     actions: ["ses:SendEmail"],
     resources: [...sender.arns],
@@ -136,7 +135,7 @@ const mailStatements = ({ sender, trialMailBucket }: ResourceArns): PolicyStatem
   if (trialMailBucket === undefined) return [send];
   send.addCondition("ForAllValues:StringLike", { "ses:Recipients": [`*@${simulatorDomain}`] });
   return [send, allow(["s3:PutObject"], `${trialMailBucket}/${trialMailPrefix}*`)];
-};
+}
 
 /** Allows use of the records key only through DynamoDB and S3, on the caller's behalf. */
 const encryptionAtRestStatement = ({ keys, services }: ResourceArns) =>

@@ -7,17 +7,17 @@ import { codeRoot } from "#infra/installation.ts";
 import { prepareEntryFile } from "#infra/routes.ts";
 
 /*
- * Chunks are split by file: a cold start loads each file that the first page uses, with all that
- * the function's other pages use of that file. To keep it cheap, reuse the schemas of
- * primitives.ts, and give a store method that few functions call its own provider.
+ * Chunks are split by file: a cold start loads each file that the first page uses, with all that the function's other
+ * pages use of that file. To keep it cheap, reuse the schemas of primitives.ts, and give a store method that few
+ * functions call its own provider.
  */
 
 /** Where the package holds the Lambda bundles, relative to `dist/`. */
 export const prebuiltLambdasPath = "bundles/lambda";
 
 /**
- * Returns a cache folder with a subfolder for every function of the manifest. The same sources are
- * bundled only once, so the caller must not change it. Needs a checkout.
+ * Returns a cache folder with a subfolder for every function of the manifest. The same sources are bundled only once,
+ * so the caller must not change it. Needs a checkout.
  */
 export async function prepareLambdaBundles(report?: (progress: string) => void): Promise<string> {
   const cached = join(prepareBundleFolder(codeRoot, manifest, ["lambda"]), "functions");

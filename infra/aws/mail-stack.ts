@@ -17,8 +17,8 @@ interface MailProps {
 }
 
 /**
- * The SES domain identity. It is a separate stack, deployed first, because the product stack can be
- * created only after the DNS contains the records that this one outputs.
+ * The SES domain identity. It is a separate stack, deployed first, because the product stack can be created only after
+ * the DNS contains the records that this one outputs.
  */
 export class MailStack extends Stack {
   constructor(scope: Construct, id: string, { domain, tlsPolicy, ...props }: MailProps & StackProps) {
@@ -67,10 +67,7 @@ export function addConfigurationSet(
   return configurationSet;
 }
 
-/**
- * The configuration set of all outgoing email. The name is fixed so that IAM statements can refer
- * to it.
- */
+/** The configuration set of all outgoing email. The name is fixed so that IAM statements can refer to it. */
 const configurationSetName = "suy-ton";
 
 /** The parsed From address of all outgoing email. */
@@ -79,14 +76,14 @@ export interface Sender {
   readonly name: string;
   readonly address: string;
   /**
-   * The identities and the configuration set that sending needs permission on. In the sandbox, SES
-   * also checks the recipient's verified identity.
+   * The identities and the configuration set that sending needs permission on. In the sandbox, SES also checks the
+   * recipient's verified identity.
    */
   readonly arns: readonly string[];
 }
 
 /** Parses the `mailFrom` setting (`Name <address>`) and adds the ARNs needed to send from it. */
-export const parseSender = (stack: Stack, { domain, mailFrom }: Settings): Sender => {
+export function parseSender(stack: Stack, { domain, mailFrom }: Settings): Sender {
   const [, name = "", address = ""] = /^(.+) <(.+)>$/u.exec(mailFrom) ?? [];
   const arn = (resource: string, resourceName: string) =>
     stack.formatArn({
@@ -106,4 +103,4 @@ export const parseSender = (stack: Stack, { domain, mailFrom }: Settings): Sende
       ...[...new Set([configurationSetName, stack.stackName])].map((set) => arn("configuration-set", set)),
     ],
   };
-};
+}

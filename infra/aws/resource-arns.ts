@@ -26,7 +26,7 @@ export interface StackResources {
 }
 
 /** Collects the ARNs of a stack's tables, buckets, keys and state machines. */
-export const collectResourceArns = ({ keys, tables, buckets, sender }: StackResources): ResourceArns => {
+export function collectResourceArns({ keys, tables, buckets, sender }: StackResources): ResourceArns {
   const stack = Stack.of(keys);
   return {
     tables: { work: tables.work.tableArn, ballots: tables.ballots.tableArn },
@@ -44,16 +44,16 @@ export const collectResourceArns = ({ keys, tables, buckets, sender }: StackReso
     trialMailBucket: buckets.trialMail?.bucketArn,
     services: ["dynamodb", "s3"].map((service) => `${service}.${stack.region}.amazonaws.com`),
   };
-};
+}
 
 /** Returns a state machine's name on AWS, prefixed with the stack name. */
 export const deployedMachineName = (stack: Stack, machine: MachineName): string => `${stack.stackName}-${machine}`;
 
 /**
- * Builds the ARNs from names instead of references. State machines refer to their functions and
- * functions to the machines they resume, which would be a circular dependency in CloudFormation.
+ * Builds the ARNs from names instead of references. State machines refer to their functions and functions to the
+ * machines they resume, which would be a circular dependency in CloudFormation.
  */
-const machineArns = (stack: Stack): Readonly<Record<MachineName, string>> => {
+function machineArns(stack: Stack): Readonly<Record<MachineName, string>> {
   const arn = (machine: MachineName) =>
     stack.formatArn({
       service: "states",
@@ -62,4 +62,4 @@ const machineArns = (stack: Stack): Readonly<Record<MachineName, string>> => {
       arnFormat: ArnFormat.COLON_RESOURCE_NAME,
     });
   return { nomination: arn("nomination"), session: arn("session"), decision: arn("decision") };
-};
+}

@@ -1,10 +1,7 @@
 import * as z from "zod";
 import { HelpLine, OperatorSettings, TrustedProxies } from "#schemas/runtime/env.ts";
 
-/**
- * Per-deployment settings, from CDK context (`-c domain=…`) or else environment variables
- * (`DOMAIN=…`).
- */
+/** Per-deployment settings, from CDK context (`-c domain=…`) or else environment variables (`DOMAIN=…`). */
 export const Settings = z
   .object({
     /** The sending domain. Its DNS must contain the records that the mail stack outputs. */
@@ -102,8 +99,8 @@ export function configuredUrl({ hostName, publicUrl }: Settings): string | undef
 /** What the deploy command derives from the deployed stack, and passes to the app as context. */
 export const UpgradeContext = z.object({
   /**
-   * What the first deployment of a two-step upgrade leaves out. `routes` omits the routes. `keys`
-   * also omits the steps that write data, so that none signs with a new key.
+   * What the first deployment of a two-step upgrade leaves out. `routes` omits the routes. `keys` also omits the steps
+   * that write data, so that none signs with a new key.
    */
   preparation: z.enum(["routes", "keys"]).optional(),
   /** The data format of a stack that has no migration step yet. */
@@ -148,9 +145,9 @@ export function readTrialSettings(
 }
 
 /** Validates deployment settings. Returns them, or one message per missing or malformed setting. */
-export const checkSettings = (
+export function checkSettings(
   rawSettings: Readonly<Record<string, unknown>>,
-): { readonly settings: Settings } | { readonly problems: readonly string[] } => {
+): { readonly settings: Settings } | { readonly problems: readonly string[] } {
   const { success, data, error } = Settings.safeParse(rawSettings);
   if (success) return { settings: data };
   const problems = error.issues.map(({ path, message }) => {
@@ -158,4 +155,4 @@ export const checkSettings = (
     return rawSettings[name] === undefined ? `${name} is missing` : `${name}: ${message}`;
   });
   return { problems };
-};
+}

@@ -21,16 +21,16 @@ import { collectResourceArns } from "./resource-arns.ts";
 import { configuredUrl, type Settings, type UpgradeContext } from "./settings.ts";
 
 /**
- * Adds the mail stack and the product stack to an app. Pass `isProtected = false` for the first
- * deployment, so that a failed attempt can be deleted before the next.
+ * Adds the mail stack and the product stack to an app. Pass `isProtected = false` for the first deployment, so that a
+ * failed attempt can be deleted before the next.
  */
-export const addStacks = (
+export function addStacks(
   app: App,
   settings: Settings,
   bundlesFolder: string,
   isProtected = true,
   upgrade: UpgradeContext = {},
-) => {
+) {
   const mail = new MailStack(app, "suy-ton-mail", {
     domain: settings.domain,
     tlsPolicy: settings.mailTls ?? "require",
@@ -46,7 +46,7 @@ export const addStacks = (
   });
   product.addStackDependency(mail);
   return { mail, product };
-};
+}
 
 interface SuyTonStackProps extends StackProps {
   readonly settings: Settings;
@@ -185,10 +185,10 @@ export class SuyTonStack extends Stack {
 const ballotKeyUnwrapActions = ["kms:Decrypt", "kms:ReEncryptFrom", "kms:GenerateDataKeyPair", "kms:CreateGrant"];
 
 /**
- * Denies `actions` on a key to every principal except `roles`. A deny in the key policy also binds
- * administrators, who would first have to make a visible change to that policy.
+ * Denies `actions` on a key to every principal except `roles`. A deny in the key policy also binds administrators, who
+ * would first have to make a visible change to that policy.
  */
-const restrictKeyToRoles = (key: Key, actions: readonly string[], roles: readonly IRole[]): void => {
+function restrictKeyToRoles(key: Key, actions: readonly string[], roles: readonly IRole[]): void {
   key.addToResourcePolicy(
     new PolicyStatement({
       sid: "TheseRolesOnly",
@@ -199,4 +199,4 @@ const restrictKeyToRoles = (key: Key, actions: readonly string[], roles: readonl
       conditions: { ArnNotEquals: { "aws:PrincipalArn": roles.map(({ roleArn }) => roleArn) } },
     }),
   );
-};
+}

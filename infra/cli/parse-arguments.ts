@@ -10,13 +10,13 @@ export type CliAction =
   | { readonly kind: "refuse"; readonly reason: string };
 
 /**
- * Picks the subcommand, and checks the names of its flags. The command validates their values and
- * its other arguments. `spell` gives what the user types before a command's arguments.
+ * Picks the subcommand, and checks the names of its flags. The command validates their values and its other arguments.
+ * `spell` gives what the user types before a command's arguments.
  */
-export const parseArguments = (
+export function parseArguments(
   argv: readonly string[],
   spell: (command: string) => string = (command) => `npx suy-ton ${command}`,
-): CliAction => {
+): CliAction {
   // "--" is needed after `npm run <script>`, so people type it here too.
   const [name = "start", ...args] = argv.filter((arg) => arg !== "--");
   if (name === "help" && args.length > 0) return parseArguments([...args, "--help"], spell);
@@ -41,16 +41,16 @@ export const parseArguments = (
     return { kind: "refuse", reason };
   }
   return { kind: "run", command, args };
-};
+}
 
 /** Returns a command that may run. For any other action, prints the answer and exits. */
-export const exitUnlessRunnable = (action: CliAction): Extract<CliAction, { kind: "run" }> => {
+export function exitUnlessRunnable(action: CliAction): Extract<CliAction, { kind: "run" }> {
   if (action.kind === "run") return action;
   // Written synchronously, because `process.exit` drops what a pipe has not yet taken.
   if (action.kind === "refuse") writeSync(process.stderr.fd, `suy-ton: ${action.reason}\n`);
   else writeSync(process.stdout.fd, `${action.kind === "help" ? action.text : productVersion}\n`);
   return process.exit(action.kind === "refuse" ? 2 : 0);
-};
+}
 
 // A value may be attached to its flag, as in `-cdomain=x` and `--scale=2`.
 const isFlagOf = ({ flags = [] }: Command, arg: string) =>

@@ -13,10 +13,8 @@ import {
 
 const shutdownTimeoutSeconds = 8;
 
-/**
- * Runs the embedded host, configured from the environment, until a stop signal or a fatal error.
- */
-export const runHost = async (): Promise<void> => {
+/** Runs the embedded host, configured from the environment, until a stop signal or a fatal error. */
+export async function runHost(): Promise<void> {
   let isShuttingDown = false;
   let starting: Promise<Host> | undefined;
 
@@ -75,7 +73,7 @@ export const runHost = async (): Promise<void> => {
   } catch (error) {
     onFatalError(error);
   }
-};
+}
 
 const loadTour = () =>
   Promise.all([import("#infra/scenarios/demo/scenarios.ts"), import("#infra/scenarios/tour/tour.ts")]);
@@ -99,15 +97,15 @@ async function openDemo(host: Host, played: Promise<void>): Promise<UnfinishedDe
 
 const isServer = () => (process.env["SMTP_URL"] ?? "") !== "";
 
-const loadServerMode = async (dataDir: string, port: number) => {
+async function loadServerMode(dataDir: string, port: number) {
   if (!isServer()) return undefined;
   const { prepareServerMode } = await import("#infra/local/host/server/server-mode.ts");
   return prepareServerMode(process.env, { dataDir, port });
-};
+}
 
-const readPort = () => {
+function readPort() {
   const text = process.env["PORT"] ?? "3000";
   const port = Number(text);
   if (/^\d{1,5}$/.test(text) && port <= 65535) return port;
   throw new StartFailure(`PORT is "${text}": it must be a whole number from 0 to 65535`);
-};
+}

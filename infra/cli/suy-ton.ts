@@ -4,8 +4,8 @@ import { exitUnlessRunnable, parseArguments } from "./parse-arguments.ts";
 import { runCommand } from "./run-command.ts";
 
 /*
- * The `suy-ton` command of the installed package. It and its imports must run on Node 20; the
- * commands that it starts run on Node 24.
+ * The `suy-ton` command of the installed package. It and its imports must run on Node 20; the commands that it starts
+ * run on Node 24.
  */
 
 const { command, args } = exitUnlessRunnable(parseArguments(process.argv.slice(2)));

@@ -16,7 +16,7 @@ const verify = (record: string): Promise<unknown> =>
 /** The lines to print and the exit code. */
 type Report = { readonly lines: readonly string[]; readonly status: 0 | 1 | 2 };
 
-const formatReport = (record: string, output: VerifyRecordOutput): Report => {
+function formatReport(record: string, output: VerifyRecordOutput): Report {
   switch (output.outcome) {
     case "unreadable":
       return {
@@ -42,7 +42,7 @@ const formatReport = (record: string, output: VerifyRecordOutput): Report => {
       return { lines: [...lines, "", summary], status: failedChecks.length === 0 ? 0 : 1 };
     }
   }
-};
+}
 
 const [record, ...extraArgs] = readArguments("verify");
 if (record === undefined || extraArgs.length > 0) {

@@ -1,10 +1,7 @@
 import { createHmac } from "node:crypto";
 import { manifest, type FunctionSpec, type Grants } from "#functions/manifest.ts";
 
-/**
- * The identity that signed a request to an emulated service. The operator (the host and tests) may
- * do everything.
- */
+/** The identity that signed a request to an emulated service. The operator (the host and tests) may do everything. */
 export type Caller = { readonly name: string; readonly grants: Grants | "everything" };
 
 /** AWS credentials in the shape that the SDK takes. */
@@ -21,10 +18,10 @@ export type Access = {
 export const operator = "operator";
 
 /**
- * Creates credentials for every function. They are derived from one secret in the data folder, so
- * presigned URLs survive a restart.
+ * Creates credentials for every function. They are derived from one secret in the data folder, so presigned URLs
+ * survive a restart.
  */
-export const createAccess = (secret: string, functions: Readonly<Record<string, FunctionSpec>> = manifest): Access => {
+export function createAccess(secret: string, functions: Readonly<Record<string, FunctionSpec>> = manifest): Access {
   const callers: readonly Caller[] = [
     { name: operator, grants: "everything" },
     ...Object.entries(functions).map(([name, { grants }]) => ({ name, grants })),
@@ -46,4 +43,4 @@ export const createAccess = (secret: string, functions: Readonly<Record<string, 
     findCaller: (accessKeyId) => byKey.get(accessKeyId)?.caller,
     findSecret: (accessKeyId) => byKey.get(accessKeyId)?.secretAccessKey,
   };
-};
+}

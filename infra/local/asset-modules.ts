@@ -19,11 +19,11 @@ const fonts = {
 } as const;
 
 /**
- * Generates three modules: the asset URLs, which every page imports, the asset contents, which only
- * the asset route imports, and the fonts, which a starting host serves too. URLs contain a content
- * hash, so browsers can cache them indefinitely.
+ * Generates three modules: the asset URLs, which every page imports, the asset contents, which only the asset route
+ * imports, and the fonts, which a starting host serves too. URLs contain a content hash, so browsers can cache them
+ * indefinitely.
  */
-export const generateAssetModules = async (): Promise<readonly AssetModule[]> => {
+export async function generateAssetModules(): Promise<readonly AssetModule[]> {
   const fontAssets = await Promise.all(
     Object.entries(fonts).map(async ([name, file]) =>
       createAsset(name, "woff2", await readFile(new URL(`${fontFolder}-${file}.woff2`, root))),
@@ -46,19 +46,19 @@ export const generateAssetModules = async (): Promise<readonly AssetModule[]> =>
     { path: "functions/platform/assets/contents.ts", text: renderContentsModule(assets) },
     { path: "schemas/runtime/font-contents.ts", text: renderFontsModule(fontAssets) },
   ];
-};
+}
 
-const createAsset = (name: string, extension: string, bytes: Uint8Array): Asset => {
+function createAsset(name: string, extension: string, bytes: Uint8Array): Asset {
   const digest = createHash("sha256").update(bytes).digest("hex").slice(0, 12);
   const key = name.replace(/-(\w)/g, (_, letter: string) => letter.toUpperCase());
   return { key, path: `/assets/${name}.${digest}.${extension}`, bytes };
-};
+}
 
-const minifyFile = async (file: string, loader: "css" | "js", change = (text: string) => text) => {
+async function minifyFile(file: string, loader: "css" | "js", change = (text: string) => text) {
   const source = change(await readFile(new URL(file, root), "utf8"));
   const { code } = await transform(source, { loader, minify: true, legalComments: "none", target: oldestBrowsers });
   return Buffer.from(code);
-};
+}
 
 const buildStylesheet = (fontAssets: readonly Asset[]) =>
   minifyFile("functions/platform/assets/style.css", "css", (source) =>

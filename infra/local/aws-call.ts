@@ -22,8 +22,8 @@ type JsonService = {
 };
 
 /**
- * Returns a function that sends raw requests to an emulator as the operator. The signature is a
- * dummy: these emulators identify callers by access key, which avoids loading the SDK.
+ * Returns a function that sends raw requests to an emulator as the operator. The signature is a dummy: these emulators
+ * identify callers by access key, which avoids loading the SDK.
  */
 export const createAwsRequester =
   ({ url, name, target }: JsonService, access: Access) =>
@@ -49,10 +49,10 @@ export const createAwsRequester =
   };
 
 /**
- * Returns a function that calls an emulator's operations as the operator, parses the JSON response
- * and throws `ServiceError` on failure.
+ * Returns a function that calls an emulator's operations as the operator, parses the JSON response and throws
+ * `ServiceError` on failure.
  */
-export const createAwsCaller = (service: JsonService, access: Access) => {
+export function createAwsCaller(service: JsonService, access: Access) {
   const send = createAwsRequester(service, access);
   return async (operation: string, input: unknown): Promise<Readonly<Record<string, unknown>>> => {
     const { status, body } = await send(operation, input);
@@ -62,6 +62,6 @@ export const createAwsCaller = (service: JsonService, access: Access) => {
     const { __type: type, message = fields["Message"] } = fields;
     throw new ServiceError(stringOrEmpty(type).replace(/^.*#/, ""), stringOrEmpty(message));
   };
-};
+}
 
 const stringOrEmpty = (value: unknown) => (typeof value === "string" ? value : "");

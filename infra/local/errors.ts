@@ -9,12 +9,12 @@ const adviceByCode: Readonly<Record<string, string>> = {
 };
 
 /** Formats an error as one line for the terminal, adding advice for known file system errors. */
-export const describeError = (error: unknown): string => {
+export function describeError(error: unknown): string {
   if (error instanceof StartFailure) return error.message;
   const reason = [error, causeOf(error)].map((candidate) => adviceByCode[errorCodeOf(candidate) ?? ""]).find(Boolean);
   const message = error instanceof Error ? error.message : String(error);
   return reason === undefined ? message : `${reason} (${message})`;
-};
+}
 
 /** Whether an error is caused by the environment (disk, port or setting) rather than by a bug. */
 export const isEnvironmentError = (error: unknown): boolean =>

@@ -1,8 +1,8 @@
 /** Returns undefined if the text is not JSON. */
-export const tryParseJson = (text: string): unknown => {
+export function tryParseJson(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {
     return undefined;
   }
-};
+}

@@ -16,8 +16,8 @@ type Library = z.infer<typeof Manifest> & { readonly texts: readonly string[] };
 const packageFolderPattern = /^.*\/node_modules\/(?:@[^/]+\/)?[^./][^/]*(?=\/)/u;
 
 /**
- * Writes the licences of the libraries that the bundled files belong to, and lists their versions in
- * CycloneDX. npm and vulnerability scanners do not see a bundled library otherwise.
+ * Writes the licences of the libraries that the bundled files belong to, and lists their versions in CycloneDX. npm and
+ * vulnerability scanners do not see a bundled library otherwise.
  */
 export async function writeNotices(dist: string, bundledFiles: readonly string[]): Promise<void> {
   const folders = new Set(

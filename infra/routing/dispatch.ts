@@ -4,10 +4,10 @@ import { createMatcher, parsePathSegments, type RoutePattern } from "./router.ts
 type Handler = (event: APIGatewayProxyEventV2, context: Context) => Promise<unknown>;
 
 /**
- * Creates the entry point of a function that serves pages. An `ANY` or `$default` route stands for
- * several manifest routes, so the handler and its path parameters are found again from the request.
+ * Creates the entry point of a function that serves pages. An `ANY` or `$default` route stands for several manifest
+ * routes, so the handler and its path parameters are found again from the request.
  */
-export const createDispatcher = (routes: readonly (RoutePattern & { readonly handler: Handler })[]): Handler => {
+export function createDispatcher(routes: readonly (RoutePattern & { readonly handler: Handler })[]): Handler {
   const findRoute = createMatcher(routes);
   return async (event, context) => {
     const segments = parsePathSegments(event.rawPath);
@@ -22,7 +22,7 @@ export const createDispatcher = (routes: readonly (RoutePattern & { readonly han
     const routeKey = `${method} ${path}`;
     return handler({ ...event, routeKey, pathParameters: match.parameters }, context);
   };
-};
+}
 
 /** Plain text is enough: no link or form of the site sends such a request. */
 const refusal = (statusCode: number, body: string, headers: Record<string, string> = {}) => ({

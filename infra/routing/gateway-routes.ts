@@ -43,8 +43,8 @@ export function deriveGatewayRoutes(functions: Readonly<Record<string, FunctionS
 }
 
 /**
- * Whether API Gateway refuses to hold both routes. It answers 409 to a duplicate key, and to two
- * variable names under one parent path, whatever the methods. `{id}` and `{id+}` are two names.
+ * Whether API Gateway refuses to hold both routes. It answers 409 to a duplicate key, and to two variable names under
+ * one parent path, whatever the methods. `{id}` and `{id+}` are two names.
  */
 export function routesConflict(key: string, otherKey: string): boolean {
   const [segments = [], others = []] = [key, otherKey].map((one) => one.split("/").slice(1));

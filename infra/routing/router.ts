@@ -12,10 +12,10 @@ export type RouteMatch<Route> =
   | { readonly found: "nothing" };
 
 /**
- * Creates a matcher over `routes`. A literal segment beats a parameter, which beats a greedy
- * parameter, from left to right. HEAD is matched as GET.
+ * Creates a matcher over `routes`. A literal segment beats a parameter, which beats a greedy parameter, from left to
+ * right. HEAD is matched as GET.
  */
-export const createMatcher = <Route extends RoutePattern>(routes: readonly Route[]) => {
+export function createMatcher<Route extends RoutePattern>(routes: readonly Route[]) {
   const ranked = routes
     .map((route) => ({ route, segments: parsePattern(route.path) }))
     .sort((a, b) => Number(rank(a.segments) > rank(b.segments)) - Number(rank(a.segments) < rank(b.segments)));
@@ -33,22 +33,22 @@ export const createMatcher = <Route extends RoutePattern>(routes: readonly Route
     const methods = known.flatMap(({ route }) => (route.method === "GET" ? ["GET", "HEAD"] : [route.method]));
     return { found: "other methods", methods: [...new Set(methods)] };
   };
-};
+}
 
 /** Splits a path into decoded segments. Returns `undefined` if it is malformed. */
-export const parsePathSegments = (path: string): readonly string[] | undefined => {
+export function parsePathSegments(path: string): readonly string[] | undefined {
   try {
     return path.startsWith("/") ? path.slice(1).split("/").map(decodeURIComponent) : undefined;
   } catch {
     return undefined;
   }
-};
+}
 
 /** Splits a path pattern into segments. */
-export const parsePattern = (path: string): readonly string[] => {
+export function parsePattern(path: string): readonly string[] {
   if (/\+\}./u.test(path)) throw new Error(`Only the end of a path can be greedy: ${path}`);
   return path.slice(1).split("/");
-};
+}
 
 /** Returns the name in `{name}` or `{name+}`, or `undefined` for a literal segment. */
 export const parameterName = (segment: string): string | undefined => /^\{(.+?)\+?\}$/.exec(segment)?.[1];

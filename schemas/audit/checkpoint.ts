@@ -4,9 +4,8 @@ import { Digest, Instant, PositiveInt } from "../primitives.ts";
 /** The head of a hash chain: its length and the digest of its last entry. */
 export const ChainHead = z.object({
   /**
-   * What the chain covers: a nomination's events, a session's nominee list or counted rounds, a
-   * decision's file, the seat log, or the ballots in a box. `record` is the whole of a finished
-   * session or decision.
+   * What the chain covers: a nomination's events, a session's nominee list or counted rounds, a decision's file, the
+   * seat log, or the ballots in a box. `record` is the whole of a finished session or decision.
    */
   kind: z.enum(["nomination", "list", "session", "decision", "record", "seats", "box"]),
   id: z.string(),
@@ -18,8 +17,8 @@ export const ChainHead = z.object({
 export type ChainHead = z.infer<typeof ChainHead>;
 
 /**
- * An audit checkpoint: the heads of all chains that changed since the previous checkpoint, and that
- * checkpoint's digest.
+ * An audit checkpoint: the heads of all chains that changed since the previous checkpoint, and that checkpoint's
+ * digest.
  */
 export const Checkpoint = z.object({
   number: PositiveInt,

@@ -11,9 +11,7 @@ export const VerificationCheck = z.object({
 });
 export type VerificationCheck = z.infer<typeof VerificationCheck>;
 
-/**
- * The result of verifying a record. `unreadable`: the input is neither a decision number nor an id.
- */
+/** The result of verifying a record. `unreadable`: the input is neither a decision number nor an id. */
 export const VerifyRecordOutput = z.discriminatedUnion("outcome", [
   z.object({ outcome: z.literal("unreadable") }),
   z.object({ outcome: z.literal("not-found"), subject: z.string() }),

@@ -20,8 +20,8 @@ export const LinkPurpose = z.enum([
 export type LinkPurpose = z.infer<typeof LinkPurpose>;
 
 /**
- * The purposes of the emailed links that stand for a task of their own. Such links are indexed by
- * address, so adding an existing purpose needs a migration that runs `indexLinks`.
+ * The purposes of the emailed links that stand for a task of their own. Such links are indexed by address, so adding an
+ * existing purpose needs a migration that runs `indexLinks`.
  */
 export const linkedTaskKinds = [
   "ballot",
@@ -50,22 +50,15 @@ export const LinkVoidReason = z.enum([
 ]);
 export type LinkVoidReason = z.infer<typeof LinkVoidReason>;
 
-/**
- * A stored emailed link that authorises one action. Its key is the SHA-256 of its 256-bit random
- * token.
- */
+/** A stored emailed link that authorises one action. Its key is the SHA-256 of its 256-bit random token. */
 export const Link = z.object({
   hash: Digest,
   purpose: LinkPurpose,
   /**
-   * The id of the nomination, session, decision, seat change or cooperative. For a review link, the
-   * id of the reviewer.
+   * The id of the nomination, session, decision, seat change or cooperative. For a review link, the id of the reviewer.
    */
   subjectId: Slug,
-  /**
-   * The stage sequence number, the session's round, or the version of a request or draft. Always 1
-   * for a decision.
-   */
+  /** The stage sequence number, the session's round, or the version of a request or draft. Always 1 for a decision. */
   occasion: PositiveInt,
   personId: Slug,
   /** The member for whom a deputy votes. `role` and `organisationId` are that member's. */

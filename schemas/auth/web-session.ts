@@ -10,10 +10,7 @@ export const WebSession = z.object({
   email: z.email(),
   createdAt: Instant,
   expires: Instant,
-  /**
-   * The system's signature. A session without one is invalid, so table access alone cannot sign
-   * anyone in.
-   */
+  /** The system's signature. A session without one is invalid, so table access alone cannot sign anyone in. */
   stamp: z.string().optional(),
 });
 export type WebSession = z.infer<typeof WebSession>;
@@ -31,8 +28,8 @@ export const OneTimeCredential = z.object({
 export type OneTimeCredential = z.infer<typeof OneTimeCredential>;
 
 /**
- * Returns the work table key of a one-time credential from the SHA-256 of its secret, which is
- * never stored. The row's signature covers that hash too.
+ * Returns the work table key of a one-time credential from the SHA-256 of its secret, which is never stored. The row's
+ * signature covers that hash too.
  */
 export const oneTimeCredentialKey = (hash: Digest) => ({ PK: `COOKIE#${hash}`, SK: "WAY-IN" });
 

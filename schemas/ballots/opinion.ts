@@ -19,17 +19,15 @@ const ScanFile = z.object({
 export const maxOpinionFiles = 10;
 
 /**
- * The scan of a written opinion: its first file and any added pages, each pinned to an S3 version.
- * Adding a page changes the id.
+ * The scan of a written opinion: its first file and any added pages, each pinned to an S3 version. Adding a page
+ * changes the id.
  */
 export const PinnedScan = ScanFile.extend({ laterPages: z.array(ScanFile).optional() });
 export type PinnedScan = z.infer<typeof PinnedScan>;
 
 const receiptFields = { sessionId: Id, personId: Slug, receivedAt: Instant };
 
-/**
- * An uploaded scan of an absent member's written opinion, accepted or refused by the file check.
- */
+/** An uploaded scan of an absent member's written opinion, accepted or refused by the file check. */
 export const OpinionScan = z.discriminatedUnion("state", [
   PinnedScan.extend({ ...receiptFields, state: z.literal("accepted") }),
   z.object({

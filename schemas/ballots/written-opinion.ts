@@ -4,10 +4,7 @@ import { SignedBallot } from "./ballot-box.ts";
 import { Ballot, BallotReceipt } from "./ballot.ts";
 import { PinnedScan } from "./opinion.ts";
 
-/**
- * The votes that one person transcribed from a written opinion, with the receipt once they have
- * become a ballot.
- */
+/** The votes that one person transcribed from a written opinion, with the receipt once they have become a ballot. */
 export const OpinionTranscription = z.object({
   answers: Ballot.shape.answers,
   receipt: BallotReceipt.optional(),
@@ -18,9 +15,8 @@ export type OpinionTranscription = z.infer<typeof OpinionTranscription>;
 const StoredTranscription = z.object({ by: Slug, at: Instant, sealed: z.string() });
 
 /**
- * The ballot from two matching transcriptions, with its member's id. It is stored encrypted until
- * the round closes, so that table access is not enough to reuse it for another member or recognise
- * it in the box.
+ * The ballot from two matching transcriptions, with its member's id. It is stored encrypted until the round closes, so
+ * that table access is not enough to reuse it for another member or recognise it in the box.
  */
 export const AgreedBallot = z.object({
   personId: Slug,
@@ -31,9 +27,8 @@ export const AgreedBallot = z.object({
 export type AgreedBallot = z.infer<typeof AgreedBallot>;
 
 /**
- * An absent member's written vote for one round, transcribed independently by two people. It
- * becomes a ballot only when both transcriptions match, and a ballot that the member casts takes
- * precedence.
+ * An absent member's written vote for one round, transcribed independently by two people. It becomes a ballot only when
+ * both transcriptions match, and a ballot that the member casts takes precedence.
  */
 export const WrittenOpinion = z.object({
   sessionId: Id,

@@ -12,9 +12,9 @@ type AmendingProvision = {
 };
 
 /**
- * The provisions suggested to the desk, which may cite another. Under the decree on clerical work,
- * wrong content is corrected by a document of the same type, so a wrong name needs a decision.
- * Errors of form alone need only an official letter.
+ * The provisions suggested to the desk, which may cite another. Under the decree on clerical work, wrong content is
+ * corrected by a document of the same type, so a wrong name needs a decision. Errors of form alone need only an
+ * official letter.
  */
 export const amendingProvisions: readonly AmendingProvision[] = [
   {

@@ -130,8 +130,8 @@ export type GrantedAwardCode = Exclude<AwardCode, PaperAwardCode>;
 export const grantedAwardCodes: readonly GrantedAwardCode[] = awardCodes.filter((code) => !isPaperAward(code));
 
 /**
- * Returns the code under which an award is claimed and entered in a unit's history: for a paper row
- * the national one. Dossiers, submissions and answers keep the paper code.
+ * Returns the code under which an award is claimed and entered in a unit's history: for a paper row the national one.
+ * Dossiers, submissions and answers keep the paper code.
  */
 export function grantedAs(code: AwardCode): GrantedAwardCode {
   if (!isPaperAward(code)) return code;
@@ -148,10 +148,10 @@ export const isStateAward = (code: AwardCode): boolean =>
   ["prime-minister", "president"].includes(getAward(code).grantor);
 
 /** One achievement can earn only one certificate of merit. */
-export const isMeritCertificate = (code: AwardCode): boolean => {
+export function isMeritCertificate(code: AwardCode): boolean {
   const { conferred } = getAward(code);
   return conferred !== "title" && conferred.as === "Bằng khen";
-};
+}
 
 /**
  * Whether two awards are different certificates of merit that one nominee cannot ask for in one season. Those on paper

@@ -1,6 +1,6 @@
 /**
- * Deadlines for consulting another office about a nominee and for answering public objections. An
- * unanswered consultation blocks nothing.
+ * Deadlines for consulting another office about a nominee and for answering public objections. An unanswered
+ * consultation blocks nothing.
  */
 export const consultRules = {
   /** The default time that the office has to answer. */

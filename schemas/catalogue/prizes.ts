@@ -20,8 +20,8 @@ type PrizeMultiple = Dated & {
 };
 
 /**
- * Prize money as multiples of the base salary. The medal has no row, because the decrees set only a
- * ceiling for it. Nghị định 368/2026/NĐ-CP has not been checked for changes to these multiples.
+ * Prize money as multiples of the base salary. The medal has no row, because the decrees set only a ceiling for it.
+ * Nghị định 368/2026/NĐ-CP has not been checked for changes to these multiples.
  */
 export const prizeMultiples: readonly PrizeMultiple[] = [
   // Nghị định 98/2023/NĐ-CP, Điều 54; unchanged in Nghị định 152/2025/NĐ-CP, Điều 50

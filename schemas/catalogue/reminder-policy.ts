@@ -22,8 +22,8 @@ export type WaitPolicy = {
 const stageLapseAfter = 200;
 
 /**
- * The reminder and escalation policy for everyone who can hold up a dossier. These are product
- * defaults that an administrator may change here.
+ * The reminder and escalation policy for everyone who can hold up a dossier. These are product defaults that an
+ * administrator may change here.
  */
 export const waitPolicies = {
   /** Confirms the report. The officer can ask another leader, or upload a signed copy. */
@@ -73,8 +73,8 @@ export const waitPolicies = {
 export type WaitParty = keyof typeof waitPolicies;
 
 /**
- * The policy for voters, in hours because a vote can be shorter than a day. Nobody votes for a
- * silent member: without a quorum, the organiser opens another session.
+ * The policy for voters, in hours because a vote can be shorter than a day. Nobody votes for a silent member: without a
+ * quorum, the organiser opens another session.
  */
 export const voterPolicy = {
   remindHoursBeforeClosing: [24, 3],
@@ -82,9 +82,8 @@ export const voterPolicy = {
 } as const satisfies { remindHoursBeforeClosing: readonly number[]; passesTo: Fallback };
 
 /**
- * The policy for the chair of a tied vote. A cluster's tie passes to its deputy leader and then to
- * the council's chair. After a silent chair, `lastResort` is asked too. If nobody answers, the
- * nominees wait for a new session.
+ * The policy for the chair of a tied vote. A cluster's tie passes to its deputy leader and then to the council's chair.
+ * After a silent chair, `lastResort` is asked too. If nobody answers, the nominees wait for a new session.
  */
 export const chairPolicy = {
   firstReminderHoursBefore: 24,

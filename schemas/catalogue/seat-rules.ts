@@ -1,6 +1,6 @@
 /**
- * Rules for changing seats. A change to a `deciding` seat needs a second person's approval. These
- * are product defaults that an administrator may change here.
+ * Rules for changing seats. A change to a `deciding` seat needs a second person's approval. These are product defaults
+ * that an administrator may change here.
  */
 export const seatRules = {
   deciding: ["chairman", "council-chair", "desk", "administrator"],
@@ -13,8 +13,8 @@ export const seatRules = {
   /** The time allowed for answering a cooperative's join request before the desk is also asked. */
   workingDaysToConfirm: 3,
   /**
-   * For this many days after an appointment or a change of address, the person and the author of the change
-   * are not independent of each other.
+   * For this many days after an appointment or a change of address, the person and the author of the change are not
+   * independent of each other.
    */
   coolingOffDays: 30,
 } as const;

@@ -2,10 +2,7 @@ import type { Bilingual } from "../primitives.ts";
 
 type StageKind = "review" | "vote" | "signature";
 
-/**
- * A stage's kind and the working days that its holder has. The deadlines are defaults, by analogy
- * with NĐ 98/2023.
- */
+/** A stage's kind and the working days that its holder has. The deadlines are defaults, by analogy with NĐ 98/2023. */
 type StageRule = {
   readonly kind: StageKind;
   readonly title: Bilingual;

@@ -7,15 +7,13 @@ export const longLine = StoredLine.pipe(z.string().min(1).max(4_000));
 export const shortLine = StoredLine.pipe(z.string().min(1).max(300));
 
 /**
- * How a document is sealed. `draft` has no number, date or signature; `mock` shows a labelled
- * sample seal; `configured` shows the organisation's real seal; `external` leaves room for it.
+ * How a document is sealed. `draft` has no number, date or signature; `mock` shows a labelled sample seal; `configured`
+ * shows the organisation's real seal; `external` leaves room for it.
  */
 export const DocumentMode = z.enum(["draft", "mock", "configured", "external"]);
 export type DocumentMode = z.infer<typeof DocumentMode>;
 
-/**
- * The fields shared by the Alliance's documents: the header, the mode and the verification details.
- */
+/** The fields shared by the Alliance's documents: the header, the mode and the verification details. */
 export const Letterhead = z.object({
   mode: DocumentMode,
   /** The parent body, printed above the issuer in regular capitals. */
@@ -58,10 +56,7 @@ export const PrintedAwardee = z.object({
 });
 export type PrintedAwardee = z.infer<typeof PrintedAwardee>;
 
-/**
- * One article (`Điều`) of a decision: its paragraphs, then a numbered list if there are few
- * awardees.
- */
+/** One article (`Điều`) of a decision: its paragraphs, then a numbered list if there are few awardees. */
 export const Article = z.object({
   paragraphs: z.array(longLine).min(1),
   awardees: z.array(PrintedAwardee).optional(),

@@ -4,10 +4,7 @@ import { StoredLine, LocalDate } from "../primitives.ts";
 const longLine = StoredLine.pipe(z.string().min(1).max(9_000));
 const shortLine = StoredLine.pipe(z.string().min(1).max(400));
 
-/**
- * A numbered section of an official letter: a heading, paragraphs and an optional table with
- * numbered rows.
- */
+/** A numbered section of an official letter: a heading, paragraphs and an optional table with numbered rows. */
 export const LetterSection = z.object({
   heading: longLine.optional(),
   paragraphs: z.array(longLine),

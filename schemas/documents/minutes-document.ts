@@ -11,8 +11,8 @@ export const MinutesMember = z.object({
   /** How the member attended the meeting, if that was entered. */
   attended: z.enum(["inPerson", "remote"]).optional(),
   /**
-   * How the ballot was cast. `silent`: attended but did not vote. `recused`: may not vote on any
-   * nominee, and does not count as absent.
+   * How the ballot was cast. `silent`: attended but did not vote. `recused`: may not vote on any nominee, and does not
+   * count as absent.
    */
   presence: z.enum(["link", "written", "deputy", "silent", "absent", "recused"]),
   /** The member's seat had ended before they voted. */

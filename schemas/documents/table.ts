@@ -2,8 +2,8 @@ import * as z from "zod";
 import type { LocalDate } from "../primitives.ts";
 
 /**
- * A cell of an uploaded table: the text that Excel displays, a number without a format, a date with
- * its displayed text, or a formula that was saved without its result.
+ * A cell of an uploaded table: the text that Excel displays, a number without a format, a date with its displayed text,
+ * or a formula that was saved without its result.
  */
 export type TableCell =
   | string

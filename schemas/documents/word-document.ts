@@ -19,10 +19,7 @@ export type WordTable = {
   readonly total?: readonly SheetCell[];
 };
 
-/**
- * An administrative document as an editable Word file, laid out per Nghị định 30/2020/NĐ-CP,
- * appendix I.
- */
+/** An administrative document as an editable Word file, laid out per Nghị định 30/2020/NĐ-CP, appendix I. */
 export type WordDocument = {
   /** The issuing body, one entry per line. */
   readonly issuer: readonly string[];

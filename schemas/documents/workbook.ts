@@ -15,8 +15,8 @@ export type Sheet = {
   readonly columns: readonly string[];
   readonly rows: readonly (readonly (SheetCell | SheetDay)[])[];
   /**
-   * Drop-down validation for a template sheet: a zero-based column and the range on another sheet
-   * that lists its values.
+   * Drop-down validation for a template sheet: a zero-based column and the range on another sheet that lists its
+   * values.
    */
   readonly choices?: readonly { readonly column: number; readonly from: string }[];
 };

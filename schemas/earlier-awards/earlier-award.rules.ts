@@ -15,8 +15,8 @@ export const toPastAward = (entry: EarlierAward): PastAward => ({
 });
 
 /**
- * Lists each wording that a line had before one of `corrections`. It is marked as revoked, so that it matches only
- * its own paper: on another paper the old name may be somebody else's.
+ * Lists each wording that a line had before one of `corrections`. It is marked as revoked, so that it matches only its
+ * own paper: on another paper the old name may be somebody else's.
  */
 export const listFormerWordings = (corrections: readonly EarlierAward[]): PastAward[] =>
   corrections.flatMap((entry) => {

@@ -8,8 +8,8 @@ import { NumberAndDate } from "../submissions/submission-reference.ts";
 const Act = z.object({ by: Person, at: Instant, reason: NonEmptyString.optional() });
 
 /**
- * An award that was granted outside this system, entered from its decision. It is a `draft` until it
- * is sent with a scan, and counts in a nominee's history only while it is `confirmed`.
+ * An award that was granted outside this system, entered from its decision. It is a `draft` until it is sent with a
+ * scan, and counts in a nominee's history only while it is `confirmed`.
  */
 export const EarlierAward = z.object({
   id: Id,
@@ -29,8 +29,8 @@ export const EarlierAward = z.object({
   files: z.array(DossierFile),
   state: z.enum(["draft", "waiting", "confirmed", "refused", "withdrawn"]),
   /**
-   * Set if it was recorded with a submission's answer. The entries of one answer are confirmed
-   * together, so only one asks for a confirmation. When it stops waiting, the next becomes `isFirst`.
+   * Set if it was recorded with a submission's answer. The entries of one answer are confirmed together, so only one
+   * asks for a confirmation. When it stops waiting, the next becomes `isFirst`.
    */
   source: z.object({ submissionId: Id, answerId: Id, isFirst: z.boolean() }).optional(),
   /** Set if it corrects one line of a recorded paper. It gets its `source` when it is confirmed. */

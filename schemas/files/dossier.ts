@@ -12,15 +12,12 @@ export const maxDossierFileBytes = 20 * 1024 * 1024;
 /** The maximum number of files in the evidence slot. */
 export const maxEvidenceFiles = 10;
 
-/**
- * The maximum number of files (photographed pages, PDFs) that make up one document outside the
- * evidence slot.
- */
+/** The maximum number of files (photographed pages, PDFs) that make up one document outside the evidence slot. */
 export const maxFilesPerDocument = 20;
 
 /**
- * The maximum number of files in one dossier or list. A list's files are copied to each nomination
- * in one DynamoDB transaction, which allows 100 items: one per file and one per event.
+ * The maximum number of files in one dossier or list. A list's files are copied to each nomination in one DynamoDB
+ * transaction, which allows 100 items: one per file and one per event.
  */
 export const maxFilesPerDossier = 40;
 
@@ -57,8 +54,8 @@ export const DocumentConfirmation = z.object({ by: z.string(), email: z.email(),
 export type DocumentConfirmation = z.infer<typeof DocumentConfirmation>;
 
 /**
- * An uploaded dossier file, accepted or refused by the file check. Accepted content is pinned by S3
- * key, version and digest.
+ * An uploaded dossier file, accepted or refused by the file check. Accepted content is pinned by S3 key, version and
+ * digest.
  */
 export const DossierFile = z.discriminatedUnion("state", [
   z.object({
@@ -76,8 +73,7 @@ export const DossierFile = z.discriminatedUnion("state", [
     /** Degrees clockwise by which a photo is displayed. The dossier's hash does not cover it. */
     turned: z.literal([90, 180, 270]).optional(),
     /**
-     * Set on a document generated from the nomination's text. It is removed from the dossier when
-     * that text changes.
+     * Set on a document generated from the nomination's text. It is removed from the dossier when that text changes.
      */
     confirmed: DocumentConfirmation.optional(),
     /** Replaced or removed by the officer; kept because earlier dossier versions show it. */
@@ -95,8 +91,8 @@ export type DossierFile = z.infer<typeof DossierFile>;
 export type AcceptedFile = Extract<DossierFile, { state: "accepted" }>;
 
 /**
- * An immutable snapshot of a submitted dossier's text and files, covered by one hash. Review links
- * are bound to that hash.
+ * An immutable snapshot of a submitted dossier's text and files, covered by one hash. Review links are bound to that
+ * hash.
  */
 export const DossierVersion = z.object({
   nominationId: Id,
@@ -108,10 +104,7 @@ export const DossierVersion = z.object({
   achievements: z.string(),
   earlierAwards: z.string(),
   merit: z.string().optional(),
-  /**
-   * Who wrote it for the cooperative and who confirmed each part. Absent if the cooperative wrote
-   * it.
-   */
+  /** Who wrote it for the cooperative and who confirmed each part. Absent if the cooperative wrote it. */
   written: z
     .object({
       by: z.string(),

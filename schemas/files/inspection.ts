@@ -46,9 +46,7 @@ export const FileRefusalReason = z.enum([
 ]);
 export type FileRefusalReason = z.infer<typeof FileRefusalReason>;
 
-/**
- * The result of checking an uploaded file. `details` are technical keywords such as `JavaScript`.
- */
+/** The result of checking an uploaded file. `details` are technical keywords such as `JavaScript`. */
 export const FileInspection = z.discriminatedUnion("outcome", [
   z.object({
     outcome: z.literal("accepted"),

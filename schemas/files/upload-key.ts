@@ -14,9 +14,7 @@ export type UploadTarget = {
   readonly index: number;
 };
 
-/**
- * Builds the S3 key that an upload form signs. The page's script appends `/{index}` for each file.
- */
+/** Builds the S3 key that an upload form signs. The page's script appends `/{index}` for each file. */
 export const buildUploadKey = ({
   nominationId,
   slot,
@@ -39,7 +37,7 @@ export const deriveFileId = (
 const keyPattern = /^incoming\/([^/]+)\/([^/]+)\/([^/]+)(?:\/replace\/([^/]+)|\/answer\/(\d{1,3}))?(?:\/(\d{1,3}))?$/;
 
 /** Parses an S3 key. Returns undefined if it is not an upload to a dossier or list. */
-export const parseUploadKey = (key: string): UploadTarget | undefined => {
+export function parseUploadKey(key: string): UploadTarget | undefined {
   const [, nominationId = "", slot = "", formId = "", replaces, question, index = "0"] = keyPattern.exec(key) ?? [];
   if (!isSlot(slot) || !Id.safeParse(nominationId).success || !Id.safeParse(formId).success) {
     return undefined;
@@ -52,7 +50,7 @@ export const parseUploadKey = (key: string): UploadTarget | undefined => {
     ...(question !== undefined && { question: Number(question) }),
     index: Number(index),
   };
-};
+}
 
 /** A session also takes written opinions, so its signed minutes have a folder of their own. */
 export const minutesUploadOwner = (sessionId: string): string => [sessionId, "minutes"].join("/");

@@ -29,7 +29,7 @@ export const catalogueRegister: LegalRegister = [
 ];
 
 /** Applies the edits to the catalogue: all of them, or those made up to `asOf`. */
-export const buildLegalRegister = (changes: readonly LegalChange[], asOf?: Instant): LegalRegister => {
+export function buildLegalRegister(changes: readonly LegalChange[], asOf?: Instant): LegalRegister {
   const rows = new Map(catalogueRegister.map((row) => [row.id, row]));
   for (const { at, saved, removed } of changes) {
     if (asOf !== undefined && at > asOf) continue;
@@ -37,7 +37,7 @@ export const buildLegalRegister = (changes: readonly LegalChange[], asOf?: Insta
     for (const id of removed) rows.delete(id);
   }
   return [...rows.values()];
-};
+}
 
 export const selectLegalRows = <Kind extends LegalRowKind>(register: LegalRegister, kind: Kind): LegalRowOf<Kind>[] =>
   register.filter((row): row is LegalRowOf<Kind> => row.kind === kind);

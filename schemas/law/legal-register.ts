@@ -54,8 +54,8 @@ export type LegalRowOf<Kind extends LegalRowKind> = Extract<LegalRow, { kind: Ki
 export type LegalRegister = readonly LegalRow[];
 
 /**
- * One edit of the register. Edits are never changed, so the register can be rebuilt for any moment.
- * A saved row replaces the row with its id, which may be one of the catalogue's.
+ * One edit of the register. Edits are never changed, so the register can be rebuilt for any moment. A saved row
+ * replaces the row with its id, which may be one of the catalogue's.
  */
 export const LegalChange = z.object({
   number: PositiveInt,

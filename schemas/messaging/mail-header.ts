@@ -1,5 +1,5 @@
 /** Encodes text for an email header as RFC 2047 encoded words of at most 75 characters. */
-export const encodeMailHeader = (text: string): string => {
+export function encodeMailHeader(text: string): string {
   const chunks = [""];
   for (const character of text.replaceAll(/\s+/gu, " ")) {
     const extended = `${chunks.at(-1) ?? ""}${character}`;
@@ -7,7 +7,7 @@ export const encodeMailHeader = (text: string): string => {
     else chunks[chunks.length - 1] = extended;
   }
   return chunks.map((chunk) => `=?utf-8?B?${Buffer.from(chunk).toString("base64")}?=`).join(" ");
-};
+}
 
 /** Formats a name and email address for a header: `Name <address>`. */
 export const formatMailAddress = (name: string, address: string): string =>

@@ -95,10 +95,7 @@ export const unindexedMailKinds: ReadonlySet<MailKind> = new Set([
   "mandate-ended",
 ]);
 
-/**
- * The placeholder in an email body that is replaced with the link token or one-time code when the
- * email is sent.
- */
+/** The placeholder in an email body that is replaced with the link token or one-time code when the email is sent. */
 export const linkTokenPlaceholder = "{link}";
 
 /** The outcomes that a digest's subject counts, in the order in which it tells them. */
@@ -115,8 +112,8 @@ export const Mail = z.object({
   text: z.string(),
   html: z.string(),
   /**
-   * The ids of the nominations, sessions or decisions whose pages show this email's delivery
-   * status. For a daily digest, the recipient's id.
+   * The ids of the nominations, sessions or decisions whose pages show this email's delivery status. For a daily
+   * digest, the recipient's id.
    */
   about: z.array(Slug),
   /** The link to issue when the email is sent. */
@@ -149,10 +146,7 @@ export const isNoticeToFormerAddress = ({ id }: Pick<Mail, "id">): boolean => /^
 export const MailFailure = z.enum(["temporary", "tls", "complaint"]);
 export type MailFailure = z.infer<typeof MailFailure>;
 
-/**
- * The stored delivery record of an email. It holds the body only until it is sent, and never the
- * link token.
- */
+/** The stored delivery record of an email. It holds the body only until it is sent, and never the link token. */
 export const MailRecord = z.object({
   id: z.string(),
   kind: MailKind,
@@ -162,8 +156,8 @@ export const MailRecord = z.object({
   about: z.array(Slug),
   at: Instant,
   /**
-   * `joined`: sent as part of a daily digest. `dropped`: never sent, because its action was no
-   * longer needed, or because it had a secret and its one attempt failed.
+   * `joined`: sent as part of a daily digest. `dropped`: never sent, because its action was no longer needed, or
+   * because it had a secret and its one attempt failed.
    */
   state: z.enum(["pending", "sent", "joined", "bounced", "dropped"]),
   waiting: Mail.optional(),

@@ -22,10 +22,7 @@ export const Webhook = z.object({
 });
 export type Webhook = z.infer<typeof Webhook>;
 
-/**
- * The event kinds sent to webhooks. They show a nomination's status, but not who reviewed it or
- * how.
- */
+/** The event kinds sent to webhooks. They show a nomination's status, but not who reviewed it or how. */
 export const WebhookEventKind = EventKind.extract([
   "submitted",
   "stage-opened",

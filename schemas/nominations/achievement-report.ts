@@ -1,8 +1,7 @@
 import * as z from "zod";
 
 /**
- * A report figure as entered, for the award year and the year before. Input that is not a valid
- * number is stored too.
+ * A report figure as entered, for the award year and the year before. Input that is not a valid number is stored too.
  */
 export const ReportFigureInput = z.object({ now: z.string().max(60), before: z.string().max(60) });
 export type ReportFigureInput = z.infer<typeof ReportFigureInput>;

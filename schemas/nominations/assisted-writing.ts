@@ -5,10 +5,7 @@ import { Digest, Instant, Slug } from "../primitives.ts";
 export const FactName = z.enum(["nominee", "achievements", "earlierAwards", "papers"]);
 export type FactName = z.infer<typeof FactName>;
 
-/**
- * An officer's confirmation or dispute of one fact. It is valid only while the fact still matches
- * `digest`.
- */
+/** An officer's confirmation or dispute of one fact. It is valid only while the fact still matches `digest`. */
 export const CheckedFact = z.object({
   digest: Digest,
   personId: Slug,
@@ -23,8 +20,8 @@ export const CheckedFact = z.object({
 export type CheckedFact = z.infer<typeof CheckedFact>;
 
 /**
- * Records that a provincial reviewer or the desk wrote a dossier on a cooperative's behalf, with
- * its officers' confirmations.
+ * Records that a provincial reviewer or the desk wrote a dossier on a cooperative's behalf, with its officers'
+ * confirmations.
  */
 export const AssistedWriting = z.object({
   personId: Slug,

@@ -6,8 +6,8 @@ import { Id, Instant, NonNegativeInt, PositiveInt } from "../primitives.ts";
 export const maxOpenRequests = 5;
 
 /**
- * The council's requests about one nominee in one session. It repeats what the nomination's events
- * say, so that a ballot or a decision needs one query for all its nominees.
+ * The council's requests about one nominee in one session. It repeats what the nomination's events say, so that a
+ * ballot or a decision needs one query for all its nominees.
  */
 export const RequestCount = z.object({
   sessionId: Id,

@@ -2,10 +2,7 @@ import * as z from "zod";
 import { Digest, Id, Instant, Slug, PositiveInt } from "../primitives.ts";
 import type { EventFacts, StoredFacts } from "./event-facts.ts";
 
-/**
- * Who caused an audit event: a person in a seat, the system, or a voting body whose members are not
- * named.
- */
+/** Who caused an audit event: a person in a seat, the system, or a voting body whose members are not named. */
 export const Actor = z.discriminatedUnion("kind", [
   z.object({ kind: z.literal("person"), personId: Slug, role: z.string(), organisationId: Slug }),
   z.object({ kind: z.literal("system") }),
@@ -93,9 +90,7 @@ export const EventKind = z.enum([
 ]);
 export type EventKind = z.infer<typeof EventKind>;
 
-/**
- * One entry in a nomination's audit chain. `hash` covers the previous hash and all other fields.
- */
+/** One entry in a nomination's audit chain. `hash` covers the previous hash and all other fields. */
 export const NominationEvent = z.object({
   nominationId: Id,
   number: PositiveInt,
@@ -125,8 +120,8 @@ const Participant = z.object({ personId: Slug, approved: z.string().optional() }
 export type Participant = z.infer<typeof Participant>;
 
 /**
- * What the store copies from the events into their nomination, so that most requests need not read
- * them. A nomination from an earlier release has neither field.
+ * What the store copies from the events into their nomination, so that most requests need not read them. A nomination
+ * from an earlier release has neither field.
  */
 export const historySummaryFields = {
   participants: z.array(Participant).optional(),

@@ -10,8 +10,8 @@ export const FreezeOutcome = z.enum(["nothing-found", "remedied", "dropped", "mi
 export type FreezeOutcome = z.infer<typeof FreezeOutcome>;
 
 /**
- * A hold on a nomination. Anyone who may read the nomination sees that it is frozen and since when;
- * only the desk sees `kind`, `paper`, `note` and `violationFoundAt`.
+ * A hold on a nomination. Anyone who may read the nomination sees that it is frozen and since when; only the desk sees
+ * `kind`, `paper`, `note` and `violationFoundAt`.
  */
 export const Freeze = z.object({
   kind: FreezeKind,

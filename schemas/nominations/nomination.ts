@@ -32,8 +32,8 @@ export const Nominee = z.object({
   organisationId: Slug,
   position: z.string().max(200).optional(),
   /**
-   * Identifies a person who is not the unit's first of that name: the position that they held when
-   * first told apart. It stays when their position changes.
+   * Identifies a person who is not the unit's first of that name: the position that they held when first told apart. It
+   * stays when their position changes.
    */
   namesake: z.string().min(1).max(200).optional(),
   /** How a certificate addresses the person. */
@@ -82,10 +82,7 @@ export const StageOutcome = z.discriminatedUnion("outcome", [
 ]);
 export type StageOutcome = z.infer<typeof StageOutcome>;
 
-/**
- * What an amending decision does to an earlier one: correct a clerical error, change its content,
- * or revoke awards.
- */
+/** What an amending decision does to an earlier one: correct a clerical error, change its content, or revoke awards. */
 export const AmendingAct = z.enum(["correct", "change", "revoke"]);
 export type AmendingAct = z.infer<typeof AmendingAct>;
 
@@ -104,8 +101,8 @@ export type NominationEnding = z.infer<typeof NominationEnding>;
 export const NationalEnding = NominationEnding.exclude(["proposed"]);
 
 /**
- * One nominee proposed for one award in one season. `version` is the optimistic lock; `eventCount`
- * and `chainHead` are the head of its audit chain.
+ * One nominee proposed for one award in one season. `version` is the optimistic lock; `eventCount` and `chainHead` are
+ * the head of its audit chain.
  */
 export const Nomination = z.object({
   id: Id,
@@ -139,10 +136,7 @@ export const Nomination = z.object({
   route: z.array(PlannedStage),
   /** The index in `route` of the current stage, or of the stage that returned it. */
   current: NonNegativeInt,
-  /**
-   * The stage sequence number: how many stages and revisions have been opened. It identifies the
-   * stage record.
-   */
+  /** The stage sequence number: how many stages and revisions have been opened. It identifies the stage record. */
   visit: NonNegativeInt,
   holder: Seat.optional(),
   since: Instant,
@@ -198,9 +192,8 @@ export const Nomination = z.object({
   /** The latest amendment of its award. */
   amended: z.object({ act: AmendingAct, number: z.string(), date: LocalDate }).optional(),
   /**
-   * The name and award as an amendment or a province's confirmed correction last gave them, and
-   * the `paper` if it differs from `grantorAnswer`. No hash covers this copy, so `verify` recomputes
-   * it. Read it through `awardStanding`.
+   * The name and award as an amendment or a province's confirmed correction last gave them, and the `paper` if it
+   * differs from `grantorAnswer`. No hash covers this copy, so `verify` recomputes it. Read it through `awardStanding`.
    */
   correction: z.object({ name: NonEmptyString, award: AwardCodeSchema, paper: NumberAndDate.optional() }).optional(),
   /** How many times its workflow was started. Set if an execution failed. */
@@ -221,8 +214,7 @@ const dossierFields = {
   scoreSheet: true,
 } as const;
 /**
- * A nomination as list queries return it. The dossier's texts and scores, which are most of its
- * size, may be missing.
+ * A nomination as list queries return it. The dossier's texts and scores, which are most of its size, may be missing.
  */
 export const ListedNomination = Nomination.partial(dossierFields);
 /** Returns the attribute names that list queries read for a `ListedNomination`. */
@@ -230,10 +222,7 @@ export const listedNominationAttributes = (): readonly string[] =>
   Object.keys(Nomination.omit({ ...dossierFields, participants: true, eventKinds: true }).shape);
 export type ListedNomination = z.infer<typeof ListedNomination>;
 
-/**
- * The fields that show whom an organisation has nominated for which award, drafts included, and the
- * outcome.
- */
+/** The fields that show whom an organisation has nominated for which award, drafts included, and the outcome. */
 export const NominationSummary = Nomination.pick({
   id: true,
   seasonId: true,

@@ -10,8 +10,8 @@ export const ObjectionInput = z.object({
 export type ObjectionInput = z.infer<typeof ObjectionInput>;
 
 /**
- * A verified objection. It is stored outside the nomination's audit trail, which is widely readable
- * and append-only. Only the desk sees who objected; the text enters the trail with the answer.
+ * A verified objection. It is stored outside the nomination's audit trail, which is widely readable and append-only.
+ * Only the desk sees who objected; the text enters the trail with the answer.
  */
 export const Objection = ObjectionInput.extend({
   number: PositiveInt,

@@ -1,10 +1,7 @@
 import type * as z from "zod";
 import { Nomination } from "./nomination.ts";
 
-/**
- * The fields of a submitted nomination that reports count. Without `ending` it is still in
- * progress.
- */
+/** The fields of a submitted nomination that reports count. Without `ending` it is still in progress. */
 export const ReportedNomination = Nomination.pick({
   id: true,
   seasonId: true,

@@ -4,10 +4,7 @@ import { Slug, NonNegativeInt } from "../primitives.ts";
 
 const shortText = z.string().min(1).max(300);
 
-/**
- * One criterion of a cluster's scoring scale: what is measured, its data source and its maximum
- * points.
- */
+/** One criterion of a cluster's scoring scale: what is measured, its data source and its maximum points. */
 export const Criterion = z.object({
   /** Stable for as long as the name is unchanged. */
   id: Slug,
@@ -22,10 +19,7 @@ export const Criterion = z.object({
 });
 export type Criterion = z.infer<typeof Criterion>;
 
-/**
- * A cluster's scoring criteria for one year. Their maximum points add up to
- * `scoreRules.totalPoints`.
- */
+/** A cluster's scoring criteria for one year. Their maximum points add up to `scoreRules.totalPoints`. */
 export const ScoringScale = z.object({
   clusterId: Slug,
   /** Set for a bloc's scale. */

@@ -3,8 +3,7 @@ import { Instant, Slug, NonNegativeInt } from "../primitives.ts";
 import { Criterion } from "./scale.ts";
 
 /**
- * The points that a checker or appraiser gives for a criterion, with a reason if they differ widely
- * from earlier ones.
+ * The points that a checker or appraiser gives for a criterion, with a reason if they differ widely from earlier ones.
  */
 export const AwardedPoints = z.object({
   points: NonNegativeInt,
@@ -20,10 +19,7 @@ export const SelfAssessment = z.object({
 });
 export type SelfAssessment = z.infer<typeof SelfAssessment>;
 
-/**
- * One criterion, copied from the scale, with the points from the unit, the checking alliance and
- * the appraiser.
- */
+/** One criterion, copied from the scale, with the points from the unit, the checking alliance and the appraiser. */
 export const ScoreLine = z.object({
   criterion: Criterion,
   self: SelfAssessment,

@@ -7,9 +7,9 @@ import { Actor } from "./event.ts";
 import { StageOutcome } from "./nomination.ts";
 
 /**
- * One wait for a person in a nomination's workflow: a stage, or the cooperative's `revision` after
- * a return. The answer is saved before the workflow is resumed. If resuming fails, the next caller
- * that finds the nomination still at the answered stage retries it.
+ * One wait for a person in a nomination's workflow: a stage, or the cooperative's `revision` after a return. The answer
+ * is saved before the workflow is resumed. If resuming fails, the next caller that finds the nomination still at the
+ * answered stage retries it.
  */
 export const StageRecord = z.object({
   nominationId: Id,
@@ -92,18 +92,12 @@ export type Stall = z.infer<typeof Stall>;
 export const MissedDrafts = z.object({ seasonId: Slug, due: Instant, nominationIds: z.array(Id) });
 export type MissedDrafts = z.infer<typeof MissedDrafts>;
 
-/**
- * The number of a season's nominations that have waited at one stage and organisation since the
- * same date.
- */
+/** The number of a season's nominations that have waited at one stage and organisation since the same date. */
 export const WaitingCount = z.object({
   seasonId: Slug,
   /** A stage, or the unit's response to a return. */
   awaited: z.union([StageNameSchema, z.literal("revision")]),
-  /**
-   * The responsible organisation. Units have few nominations each, so they are grouped under their
-   * alliance.
-   */
+  /** The responsible organisation. Units have few nominations each, so they are grouped under their alliance. */
   placeId: Slug,
   since: LocalDate,
   /** Absent for blocked nominations, which cannot be overdue. */

@@ -2,8 +2,8 @@ import * as z from "zod";
 import { Email } from "../primitives.ts";
 
 /**
- * The head of a unit, who confirms its documents through an emailed link and needs no account.
- * `askedBy` requested the confirmation.
+ * The head of a unit, who confirms its documents through an emailed link and needs no account. `askedBy` requested the
+ * confirmation.
  */
 export const UnitHead = z.object({
   name: z.string().min(1).max(120),

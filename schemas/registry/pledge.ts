@@ -34,8 +34,7 @@ export function toCampaignYearId({ campaignId, year }: CampaignYearKey, sha256: 
 }
 
 /**
- * A unit's registration for a campaign year. Without `signed`, the unit is allowed to register late
- * but has not yet.
+ * A unit's registration for a campaign year. Without `signed`, the unit is allowed to register late but has not yet.
  */
 export const Pledge = CampaignYear.pick({ campaignId: true, year: true }).extend({
   organisationId: Slug,
@@ -49,10 +48,7 @@ export const Pledge = CampaignYear.pick({ campaignId: true, year: true }).extend
   signed: z.object({ personId: Slug, name: z.string(), position: z.string(), at: Instant }).optional(),
   /** The name of the reviewer who entered a signed paper. `signed` then has her id, and the signer's name. */
   enteredBy: z.string().optional(),
-  /**
-   * The reason for allowing late registration and who allowed it. Visible to everyone who can see
-   * the pledge.
-   */
+  /** The reason for allowing late registration and who allowed it. Visible to everyone who can see the pledge. */
   late: z.object({ reason: z.string(), by: z.string(), at: Instant }).optional(),
   version: NonNegativeInt,
 });

@@ -7,10 +7,7 @@ const KnownAward = z.string().refine((code): boolean => isAwardCode(code), {
   error: ({ input }) => `there is no award "${String(input)}"`,
 });
 
-/**
- * A season in a data file. Unknown award codes are rejected, because the season could never offer
- * them.
- */
+/** A season in a data file. Unknown award codes are rejected, because the season could never offer them. */
 const NewSeason = Season.extend({
   awards: z.array(KnownAward).min(1),
   openToCooperatives: z.array(KnownAward).optional(),

@@ -94,8 +94,8 @@ export const RegistryImportChange = z.object({
 export type RegistryImportChange = z.infer<typeof RegistryImportChange>;
 
 /**
- * A spreadsheet import of cooperatives. `checked`: validated but not applied. `counted`: committed,
- * though its writes may be incomplete.
+ * A spreadsheet import of cooperatives. `checked`: validated but not applied. `counted`: committed, though its writes
+ * may be incomplete.
  */
 export const RegistryImport = z.object({
   id: Id,

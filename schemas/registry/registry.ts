@@ -18,15 +18,15 @@ export const OrganisationKind = z.enum([
 export type OrganisationKind = z.infer<typeof OrganisationKind>;
 
 /**
- * The names and addresses that a record had, oldest first, each with the time of the edit that
- * replaced it. Read it through `asOf`.
+ * The names and addresses that a record had, oldest first, each with the time of the edit that replaced it. Read it
+ * through `asOf`.
  */
 const FormerFacts = z.array(z.object({ replacedAt: Instant, name: NonEmptyString, place: z.string().optional() }));
 export type FormerFacts = z.infer<typeof FormerFacts>;
 
 /**
- * An organisation under the name that it had during its validity. Names are reused after mergers,
- * so the id is its identity, and a successor finds past awards through `predecessors`.
+ * An organisation under the name that it had during its validity. Names are reused after mergers, so the id is its
+ * identity, and a successor finds past awards through `predecessors`.
  */
 export const Organisation = Validity.extend({
   id: Slug,
@@ -56,10 +56,7 @@ export const Organisation = Validity.extend({
 });
 export type Organisation = z.infer<typeof Organisation>;
 
-/**
- * An organisation's entry in its province's search index. `name` is normalised by
- * `normaliseUnitName`.
- */
+/** An organisation's entry in its province's search index. `name` is normalised by `normaliseUnitName`. */
 export const UnitName = Validity.extend({
   id: Slug,
   name: z.string(),
@@ -68,8 +65,8 @@ export const UnitName = Validity.extend({
 export type UnitName = z.infer<typeof UnitName>;
 
 /**
- * Another person who may control an account, up to and including `until`. Without `until`, that
- * person named the account as their stand-in. See `areIndependent`.
+ * Another person who may control an account, up to and including `until`. Without `until`, that person named the
+ * account as their stand-in. See `areIndependent`.
  */
 const Affiliation = z.object({ personId: Slug, until: LocalDate.optional() });
 export type Affiliation = z.infer<typeof Affiliation>;
@@ -114,8 +111,7 @@ export const SigningCapacitySchema = z.custom<SigningCapacity>(
 );
 
 /**
- * The assignment of a person to a seat for a period. `signsAs` is set for a person who signs in the
- * chairman's place.
+ * The assignment of a person to a seat for a period. `signsAs` is set for a person who signs in the chairman's place.
  */
 export const PersonRole = Validity.extend({
   role: RoleName,
@@ -132,8 +128,8 @@ export type PersonRole = z.infer<typeof PersonRole>;
 export type SeatHolder = { readonly person: Person; readonly role: PersonRole };
 
 /**
- * The provincial alliances that compete and vote together in one year. With `allianceId` it is a
- * bloc, whose members are that province's units.
+ * The provincial alliances that compete and vote together in one year. With `allianceId` it is a bloc, whose members
+ * are that province's units.
  */
 export const Cluster = z.object({
   id: Slug,
@@ -174,22 +170,19 @@ export const Season = z.object({
   closes: LocalDate,
   awards: z.array(z.string()).min(1),
   /**
-   * Titles that a cooperative's own director grants, but for which this season also accepts its
-   * nominations. If absent, there are none.
+   * Titles that a cooperative's own director grants, but for which this season also accepts its nominations. If absent,
+   * there are none.
    */
   openToCooperatives: z.array(z.string()).optional(),
   /** The quota of emulation flags per cluster. */
   flagsPerCluster: PositiveInt.default(3),
   /** The places after the flags in each bloc, proposed for the flag's `runnerUp`. */
   meritsPerCluster: PositiveInt.optional(),
-  /**
-   * The working days for which nominees are published before the council votes. If absent, they are
-   * not published.
-   */
+  /** The working days for which nominees are published before the council votes. If absent, they are not published. */
   daysPublished: z.int().min(1).max(30).optional(),
   /**
-   * Whether flags and titles need the year's signed pledge; they do if this is absent. Article 7 of
-   * the 2022 Law no longer lists registration as a ground.
+   * Whether flags and titles need the year's signed pledge; they do if this is absent. Article 7 of the 2022 Law no
+   * longer lists registration as a ground.
    */
   requiresPledge: z.boolean().optional(),
   /** When its last day was last changed. Reminders start again from then. */

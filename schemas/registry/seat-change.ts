@@ -11,8 +11,8 @@ const OpenVote = z.object({ title: z.string(), closesAt: Instant });
 export type OpenVote = z.infer<typeof OpenVote>;
 
 /**
- * A proposed change to a deciding seat, a voter, a merger or a vote regulation, or a proposed refusal. It takes effect only when a
- * second person approves it.
+ * A proposed change to a deciding seat, a voter, a merger or a vote regulation, or a proposed refusal. It takes effect
+ * only when a second person approves it.
  */
 export const Proposal = z.object({
   id: Id,
@@ -51,8 +51,8 @@ export const Proposal = z.object({
   /** A refusal never lapses. For it, this is the due date. */
   expires: Instant,
   /**
-   * `allowed`: it is renewed if it lapses unanswered. `heads` or `council`: it was renewed, and these
-   * are asked too. A proposal of an earlier release lacks this and stays lapsed.
+   * `allowed`: it is renewed if it lapses unanswered. `heads` or `council`: it was renewed, and these are asked too. A
+   * proposal of an earlier release lacks this and stays lapsed.
    */
   renewal: z.enum(["allowed", "heads", "council"]).optional(),
   answer: z
@@ -67,8 +67,8 @@ export const Proposal = z.object({
 export type Proposal = z.infer<typeof Proposal>;
 
 /**
- * The kinds of event in the log of seats, organisations and seasons. `begun` (the log's start) and
- * `loaded` (a registry file) record the holders of all deciding seats.
+ * The kinds of event in the log of seats, organisations and seasons. `begun` (the log's start) and `loaded` (a registry
+ * file) record the holders of all deciding seats.
  */
 const SeatEventKind = z.enum([
   "begun",
@@ -111,8 +111,7 @@ const SeatEventKind = z.enum([
 type SeatEventKind = z.infer<typeof SeatEventKind>;
 
 /**
- * One entry in the hash-chained log of seat and registry changes. `hash` covers the previous hash
- * and all other fields.
+ * One entry in the hash-chained log of seat and registry changes. `hash` covers the previous hash and all other fields.
  */
 export const SeatEvent = z.object({
   number: PositiveInt,

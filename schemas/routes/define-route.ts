@@ -20,9 +20,8 @@ type Methods = "GET" | "POST" | "GET|POST" | "ANY";
 export type RouteKey = `${Methods} /${string}`;
 
 /**
- * Makes the function that writes a route's path. Values are inserted as given, because an email
- * holds a placeholder in place of its link's token: encode any value that is not an id or a token.
- * A trailing `{path+}` matches all subpaths.
+ * Makes the function that writes a route's path. Values are inserted as given, because an email holds a placeholder in
+ * place of its link's token: encode any value that is not an id or a token. A trailing `{path+}` matches all subpaths.
  */
 export function defineRoute<Pattern extends `/${string}`>(pattern: Pattern): Route<Pattern> {
   const toPath = (...values: readonly PathValue[]): string => {

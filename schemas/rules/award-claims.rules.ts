@@ -9,8 +9,8 @@ import { proposedAward } from "./registry/cluster.rules.ts";
 export type AwardScope = "life" | "year" | "season";
 
 /**
- * Flags and titles reward a year's work. A new merit may earn any other award again, also within
- * the year (Article 5 of the Law on Emulation and Commendation).
+ * Flags and titles reward a year's work. A new merit may earn any other award again, also within the year (Article 5 of
+ * the Law on Emulation and Commendation).
  */
 export function awardScope(award: AwardCode, season: Pick<Season, "kind">): AwardScope {
   const { once, perCluster, pledged } = getAward(grantedAs(award));
@@ -40,8 +40,8 @@ export function holdsAward(nomination: NominationSummary, award: AwardCode = nom
 }
 
 /**
- * A corrected dossier claims its award under both names. Publication frees a person's mistyped name,
- * because a colleague may bear it.
+ * A corrected dossier claims its award under both names. Publication frees a person's mistyped name, because a
+ * colleague may bear it.
  */
 export function listClaimants({ nominee, correctedName, ending }: NominationSummary): Nominee[] {
   if (correctedName === undefined) return [nominee];

@@ -7,15 +7,15 @@ import type { Candidate } from "../votes/session.ts";
 import { isSamePosition } from "./registry/namesakes.rules.ts";
 
 /**
- * Selects a nominee's awards from those of its organisation, newest first: an individual's by name
- * and `namesake` mark, and for a collective all that were not granted to a person in it. `names` are the organisation's
- * names over time. Revoked awards are included, marked as such, and must not be counted.
+ * Selects a nominee's awards from those of its organisation, newest first: an individual's by name and `namesake` mark,
+ * and for a collective all that were not granted to a person in it. `names` are the organisation's names over time.
+ * Revoked awards are included, marked as such, and must not be counted.
  */
-export const selectNomineeAwards = (
+export function selectNomineeAwards(
   { kind, name, namesake }: Pick<Candidate, "kind" | "name" | "namesake">,
   awards: readonly PastAward[],
   names: readonly string[],
-): PastAward[] => {
+): PastAward[] {
   const knownNames = new Set([name, ...names].map(normaliseUnitForMatch));
   const personName = normalisePersonName(name);
   const nomineeAwards = awards.filter((past) => {
@@ -32,11 +32,11 @@ export const selectNomineeAwards = (
     );
   });
   return nomineeAwards.toSorted((a, b) => b.year - a.year);
-};
+}
 
 /**
- * Selects the awards that the unit's other people of a person's name hold. A mark is only the unit's
- * claim, so they may be the nominee's own.
+ * Selects the awards that the unit's other people of a person's name hold. A mark is only the unit's claim, so they may
+ * be the nominee's own.
  */
 export const selectNamesakeAwards = (
   { kind, name, namesake }: Pick<Candidate, "kind" | "name" | "namesake">,
@@ -49,8 +49,8 @@ export const selectNamesakeAwards = (
 export const cooperativeKinds: readonly OrganisationKind[] = ["cooperative", "cooperative-union", "credit-fund"];
 
 /**
- * Classifies a nominee for the fairness reports: whether it is a first-time nominee, and whether it
- * is or works in a cooperative, cooperative union or people's credit fund.
+ * Classifies a nominee for the fairness reports: whether it is a first-time nominee, and whether it is or works in a
+ * cooperative, cooperative union or people's credit fund.
  */
 export const classifyNominee = (
   history: readonly PastAward[],
@@ -73,11 +73,11 @@ const isFirstTime = (history: readonly PastAward[], year: number): boolean =>
   );
 
 /** Returns an organisation followed by all its known predecessors from mergers. */
-export const organisationLineage = (
+export function organisationLineage(
   id: string,
   known: ReadonlyMap<string, Organisation>,
   seen: ReadonlySet<string> = new Set(),
-): Organisation[] => {
+): Organisation[] {
   const organisation = known.get(id);
   if (!organisation || seen.has(id)) return [];
   const visited = new Set([...seen, id]);
@@ -85,11 +85,8 @@ export const organisationLineage = (
     organisation,
     ...organisation.predecessors.flatMap((predecessorId) => organisationLineage(predecessorId, known, visited)),
   ];
-};
+}
 
-/**
- * Returns every current and former name in an organisation's lineage, under which it may have been
- * awarded.
- */
+/** Returns every current and former name in an organisation's lineage, under which it may have been awarded. */
 export const lineageNames = (lineage: readonly Pick<Organisation, "calledBefore" | "name">[]): string[] =>
   lineage.flatMap(({ name, calledBefore = [] }) => [name, ...calledBefore]);

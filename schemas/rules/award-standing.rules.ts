@@ -24,8 +24,8 @@ export type AwardStanding<State, Award> = {
 };
 
 /**
- * `awaited` is an open dossier or an unanswered proposal, and `refused` any end without an award.
- * `voided` is a grant whose entry was refused or withdrawn as a mistake.
+ * `awaited` is an open dossier or an unanswered proposal, and `refused` any end without an award. `voided` is a grant
+ * whose entry was refused or withdrawn as a mistake.
  */
 export type DossierAwardState = "awaited" | "held" | "refused" | "revoked" | "voided";
 
@@ -82,8 +82,8 @@ function dossierAwardState(dossier: StandingFields): DossierAwardState {
 }
 
 /**
- * A draft, a mistake and a declaration that nobody has checked are not in the register. A paper's confirmed grant
- * stays after its withdrawal, which one person can do, unless a correction has taken its place.
+ * A draft, a mistake and a declaration that nobody has checked are not in the register. A paper's confirmed grant stays
+ * after its withdrawal, which one person can do, unless a correction has taken its place.
  */
 export function isListedEntry({ state, source, answered, replacedBy, isInRegistryFile }: EarlierAward): boolean {
   if (isInRegistryFile) return false;

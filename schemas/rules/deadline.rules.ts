@@ -44,7 +44,7 @@ export type DeadlineFacts = {
 };
 
 /** Applies the reminder policy to a wait. For a nomination, call `nominationDeadline`. */
-export const deadlineFacts = (wait: Wait, now: Instant): DeadlineFacts => {
+export function deadlineFacts(wait: Wait, now: Instant): DeadlineFacts {
   const { party, since, due, extensions = [], remindedAt = [], passedOn } = wait;
   const { remindOn, passOn, passesTo, lapseAfter }: WaitPolicy = waitPolicies[party];
   const askedAt = extensions.at(-1)?.at ?? since;
@@ -66,7 +66,7 @@ export const deadlineFacts = (wait: Wait, now: Instant): DeadlineFacts => {
     passedOn,
     lapsesAt: lapseAfter === undefined ? undefined : dueAfterWorkingDays(due, lapseAfter),
   };
-};
+}
 
 /** The fields of a nomination that determine its wait. List queries return all of them. */
 export type WaitingNomination = Pick<
@@ -82,16 +82,16 @@ export type WaitingNomination = Pick<
  * const facts = nominationDeadline(nomination, clock.now());
  * if (facts?.isOverdue) showMissed(facts.due, facts.originalDue, facts.passesOn);
  */
-export const nominationDeadline = (nomination: WaitingNomination, now: Instant): DeadlineFacts | undefined => {
+export function nominationDeadline(nomination: WaitingNomination, now: Instant): DeadlineFacts | undefined {
   const { state, since, due, wait } = nomination;
   if (due === undefined || state === "draft" || state === "closed") return undefined;
   const facts = deadlineFacts({ ...wait, party: awaitedParty(nomination), since, due }, now);
   // Nobody stands above a province's reviewer in the province's own season.
   const isFinal = facts.party === "reviewer" && isProvincial(nomination);
   return isFinal ? { ...facts, passesOn: undefined } : facts;
-};
+}
 
-const awaitedParty = (nomination: WaitingNomination): WaitParty => {
+function awaitedParty(nomination: WaitingNomination): WaitParty {
   const { state, route, current, holder, decisionId, wait } = nomination;
   if (state === "returned") return "revision";
   if (route[current]?.name === "decision") return decisionId === undefined ? "desk" : "chairman";
@@ -99,7 +99,7 @@ const awaitedParty = (nomination: WaitingNomination): WaitParty => {
   if (holder?.role === "officer") return "bloc-leader";
   if (holder?.role === "cluster-voter" && wait?.passedOn) return "desk";
   return holder?.role === "cluster-voter" ? "cluster-leader" : "reviewer";
-};
+}
 
 /** Returns the deadline facts of a draft, whose deadline is the end of its season. */
 export const draftDeadline = (
@@ -119,16 +119,16 @@ export const listManualReminders = ({ remindedAt, reminderTimes }: SignatureWait
   reminderTimes ?? (remindedAt === undefined ? [] : [remindedAt]);
 
 /**
- * Returns the deadline for a decision's signature. Earlier releases renewed `due` once it had
- * passed, so it counts only up to the original deadline or the last recorded extension.
+ * Returns the deadline for a decision's signature. Earlier releases renewed `due` once it had passed, so it counts only
+ * up to the original deadline or the last recorded extension.
  */
-export const signatureDue = ({ openedAt, due = openedAt, extensions }: SignatureWait): Instant => {
+export function signatureDue({ openedAt, due = openedAt, extensions }: SignatureWait): Instant {
   const original = dueAfterWorkingDays(openedAt, getStageRule("decision").workingDays);
   return extensions?.at(-1)?.to ?? (due < original ? due : original);
-};
+}
 
 /** Returns the deadline facts of a decision that awaits its signature. */
-export const signatureDeadline = (decision: SignatureWait, now: Instant): DeadlineFacts => {
+export function signatureDeadline(decision: SignatureWait, now: Instant): DeadlineFacts {
   const { openedAt: since, extensions } = decision;
   const wait = {
     since,
@@ -137,40 +137,37 @@ export const signatureDeadline = (decision: SignatureWait, now: Instant): Deadli
     remindedAt: listManualReminders(decision),
   };
   return deadlineFacts({ ...wait, party: "chairman" }, now);
-};
+}
 
 /** Returns the deadline facts of an objection that the desk has yet to answer. */
 export const objectionDeadline = (since: Instant, now: Instant): DeadlineFacts =>
   deadlineFacts({ party: "desk", since, due: dueAfterWorkingDays(since, consultRules.objectionWorkingDays) }, now);
 
 /**
- * Returns how many automatic reminders have fallen due. Used in an email's id, it sends each once,
- * and only the latest after an outage.
+ * Returns how many automatic reminders have fallen due. Used in an email's id, it sends each once, and only the latest
+ * after an outage.
  */
 export const countDueReminders = ({ reminders }: Pick<DeadlineFacts, "reminders">, now: Instant): number =>
   reminders.filter((at) => at <= now).length;
 
 /** Returns whether a nomination's holder has had the last reminder, automatic or sent by hand. */
-export const hasNoReminderLeft = (nomination: WaitingNomination, now: Instant): boolean => {
+export function hasNoReminderLeft(nomination: WaitingNomination, now: Instant): boolean {
   const { holder, wait } = nomination;
   const deadline = nominationDeadline(nomination, now);
   // A silent cluster leader remains the holder while the desk's own reminders run.
   if (holder?.role === "cluster-voter" && wait?.passedOn) return true;
   const automatic = deadline ? countDueReminders(deadline, now) : 0;
   return automatic + (wait?.remindedAt?.length ?? 0) >= maxReminders;
-};
+}
 
-/**
- * Moves a nomination's deadline and records why. The task is then reported as new, even if the date
- * stays the same.
- */
-export const extendDeadline = <Moved extends Pick<Nomination, "due" | "wait">>(
+/** Moves a nomination's deadline and records why. The task is then reported as new, even if the date stays the same. */
+export function extendDeadline<Moved extends Pick<Nomination, "due" | "wait">>(
   nomination: Moved,
   extension: Omit<DeadlineExtension, "from">,
-): Moved => {
+): Moved {
   const { to, reason } = extension;
   const { due: from = to, wait = {} } = nomination;
   const hasSameHolder = isMoreTime({ reason }) || reason === "vote-undecided";
   const extensions = [...(wait.extensions ?? []), { ...extension, from }];
   return { ...nomination, due: to, wait: { ...(hasSameHolder && wait), extensions } };
-};
+}

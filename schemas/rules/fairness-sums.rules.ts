@@ -18,8 +18,8 @@ const countFields = [
 ] as const;
 
 /**
- * Returns the non-zero increments to the report totals when a nomination changes, or is first
- * counted (`before` is undefined).
+ * Returns the non-zero increments to the report totals when a nomination changes, or is first counted (`before` is
+ * undefined).
  */
 export const nominationSumDeltas = (
   before: ReportedNomination | undefined,
@@ -33,7 +33,7 @@ export const nominationSumDeltas = (
 export const aggregateNominations = (nominated: readonly ReportedNomination[]): NominationSum[] =>
   mergeSums(nominated.filter(({ award }) => isNationalAward(award)).map(toNominationSum));
 
-const toNominationSum = (nominated: ReportedNomination): NominationSum => {
+function toNominationSum(nominated: ReportedNomination): NominationSum {
   const { seasonId, award, allianceId, ending, amended, standing, ownScore, appraisedScore } = nominated;
   const scored = ownScore !== undefined && appraisedScore !== undefined;
   const firstTime = Number(standing?.firstTime === true);
@@ -55,7 +55,7 @@ const toNominationSum = (nominated: ReportedNomination): NominationSum => {
     ownPoints: scored ? ownScore : 0,
     appraisedPoints: scored ? appraisedScore : 0,
   };
-};
+}
 
 const negateSum = (sum: NominationSum): NominationSum => ({
   ...sum,
@@ -68,7 +68,7 @@ export const zeroNominationSum = (sum: NominationSum): NominationSum => ({
   ...Object.fromEntries(countFields.map((name) => [name, 0])),
 });
 
-const mergeSums = (sums: readonly NominationSum[]): NominationSum[] => {
+function mergeSums(sums: readonly NominationSum[]): NominationSum[] {
   const byKey = new Map<string, NominationSum>();
   for (const sum of sums) {
     const key = `${sum.seasonId} ${sum.award} ${sum.allianceId}`;
@@ -78,28 +78,28 @@ const mergeSums = (sums: readonly NominationSum[]): NominationSum[] => {
     byKey.set(key, { ...sum, ...added });
   }
   return [...byKey.values()];
-};
+}
 
 /**
- * Attributes an award to an alliance or province. The national alliance and its units count for no
- * province, wherever they are based.
+ * Attributes an award to an alliance or province. The national alliance and its units count for no province, wherever
+ * they are based.
  */
-const toAwardSum = (
+function toAwardSum(
   { year, award }: Pick<PastAward, "award" | "year">,
   organisation: Pick<Organisation, "id" | "kind" | "province"> | undefined,
-): AwardSum => {
+): AwardSum {
   const sum = { year, award, awarded: 1 };
   if (!organisation) return sum;
   const { id, kind, province } = organisation;
   if (kind === "national-alliance" || kind === "unit") return sum;
   return kind === "provincial-alliance" ? { ...sum, allianceId: id } : { ...sum, province };
-};
+}
 
 /** Aggregates awards into report totals per year, award, and alliance or province. */
-export const aggregateAwards = (
+export function aggregateAwards(
   awards: readonly PastAward[],
   organisations: readonly Pick<Organisation, "id" | "kind" | "province">[],
-): AwardSum[] => {
+): AwardSum[] {
   const byId = new Map(organisations.map((organisation) => [organisation.id, organisation]));
   const byKey = new Map<string, AwardSum>();
   for (const award of awards) {
@@ -108,7 +108,7 @@ export const aggregateAwards = (
     byKey.set(key, { ...sum, awarded: (byKey.get(key)?.awarded ?? 0) + 1 });
   }
   return [...byKey.values()];
-};
+}
 
 export const awardSumKey = ({ year, award, province, allianceId }: Omit<AwardSum, "awarded">): string =>
   `${year}#${award}#${allianceId ?? province ?? ""}`;

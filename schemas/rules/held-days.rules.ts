@@ -8,8 +8,8 @@ import { type BlockFields, isBlocked, onHoldSince } from "./blocks.rules.ts";
 export type HeldNomination = BlockFields & Pick<Nomination, "wait">;
 
 /**
- * Counts the working days for which the present blocks have stopped a stage's clock. Blocks may overlap, so the
- * days before the last lifted one are left out: they were given back then.
+ * Counts the working days for which the present blocks have stopped a stage's clock. Blocks may overlap, so the days
+ * before the last lifted one are left out: they were given back then.
  */
 export function countHeldDays(nomination: HeldNomination, openedAt: Instant, at: Instant): number {
   const { state, noted, wait } = nomination;

@@ -30,8 +30,8 @@ export function listParticipants(events: readonly ReadableEvent[]): Participant[
 }
 
 /**
- * Adds new events to the summary that a nomination keeps of its history. One that an earlier release
- * created has no summary and gets none, because it would lack the earlier events.
+ * Adds new events to the summary that a nomination keeps of its history. One that an earlier release created has no
+ * summary and gets none, because it would lack the earlier events.
  */
 export function summariseHistory(
   nomination: HistorySummary & Pick<Nomination, "eventCount">,

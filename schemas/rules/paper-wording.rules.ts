@@ -41,10 +41,10 @@ export const formatArticles = (articles: readonly Article[]): { readonly lead?: 
     );
   });
 
-const formatAwardee = ({ name, kind, place, merit, note }: PrintedAwardee) => {
+function formatAwardee({ name, kind, place, merit, note }: PrintedAwardee) {
   const awardee = [name, kind, place, note].filter((part) => part !== undefined).join(", ");
   return merit === undefined ? awardee : `${awardee}. Thành tích: ${merit}`;
-};
+}
 
 const fields = ["name", "kind", "place", "merit", "note"] as const satisfies readonly (keyof PrintedAwardee)[];
 
@@ -58,11 +58,8 @@ const defaultColumnTitles = {
 
 const columnShares = { name: 6, kind: 4, place: 6.5, merit: 8, note: 3.5 } as const;
 
-/**
- * Builds the columns and rows of the awardee table in a decision's appendix. Rows are numbered from
- * 01.
- */
-export const buildAppendixTable = ({ columns, rows }: Pick<Appendix, "columns" | "rows">) => {
+/** Builds the columns and rows of the awardee table in a decision's appendix. Rows are numbered from 01. */
+export function buildAppendixTable({ columns, rows }: Pick<Appendix, "columns" | "rows">) {
   const shown = fields.filter((field) => field === "name" || rows.some((row) => row[field] !== undefined));
   return {
     columns: [
@@ -74,7 +71,7 @@ export const buildAppendixTable = ({ columns, rows }: Pick<Appendix, "columns" |
     ],
     rows: rows.map((row, index) => [String(index + 1).padStart(2, "0"), ...shown.map((field) => row[field] ?? "")]),
   };
-};
+}
 
 type Head = Pick<DecisionDocument, "number" | "code" | "date">;
 

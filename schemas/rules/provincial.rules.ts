@@ -48,18 +48,18 @@ export const listProvinceAwards = (isServedAlone: boolean, offered: readonly str
   awardCodes.filter((code) => (isPaperAward(code) ? isServedAlone || offered.includes(code) : !isNationalAward(code)));
 
 /**
- * Whether an organisation, for which `allianceId` is responsible, may ask for an award in a season.
- * A province's units reach the State only through their province, and an alliance is in no bloc.
+ * Whether an organisation, for which `allianceId` is responsible, may ask for an award in a season. A province's units
+ * reach the State only through their province, and an alliance is in no bloc.
  */
-export const isOfferedTo = (
+export function isOfferedTo(
   season: Pick<Season, "allianceId">,
   award: AwardCode,
   { id, allianceId }: { readonly id: string; readonly allianceId: string | undefined },
-): boolean => {
+): boolean {
   if (isNationalAward(award)) return season.allianceId === undefined;
   const isOwnSeason = (season.allianceId ?? nationalAllianceId) === allianceId;
   return isOwnSeason && !(id === allianceId && getAward(award).perCluster);
-};
+}
 
 const blocVoteTitles = {
   title: { vi: "Khối thi đua bình xét, suy tôn", en: "Bloc vote" },

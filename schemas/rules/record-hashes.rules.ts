@@ -11,9 +11,7 @@ type Records = {
   readonly dossiers: readonly DossierVersion[];
 };
 
-/**
- * Bookkeeping fields that the store maintains or that every event changes. Left out of the hash.
- */
+/** Bookkeeping fields that the store maintains or that every event changes. Left out of the hash. */
 const bookkeepingFields = [
   "reference",
   "version",
@@ -34,29 +32,24 @@ const bookkeepingFields = [
   "resubmittedTo",
   "renominates",
 ] as const;
-/**
- * An open nomination's position, which the workflow changes between events. Left out of the hash.
- */
+/** An open nomination's position, which the workflow changes between events. Left out of the hash. */
 const positionFields = ["state", "current", "visit", "holder", "due", "wait", "since", "decisionId"] as const;
 
 /** Key of an open nomination's hash among the record hashes. Its value changes with many events. */
 export const openNominationHashKey = "nomination";
-/**
- * Key of the amendment's hash among the record hashes. Its value changes with each amending
- * decision.
- */
+/** Key of the amendment's hash among the record hashes. Its value changes with each amending decision. */
 export const amendmentHashKey = "amendment";
 
 export const fileHashKey = (id: Id): string => `file ${id}`;
 
 /**
- * Hashes a nomination's records, keyed by record name. Each event stores the hashes of the records
- * that it wrote, so a record altered later no longer matches its history.
+ * Hashes a nomination's records, keyed by record name. Each event stores the hashes of the records that it wrote, so a
+ * record altered later no longer matches its history.
  */
-export const hashNominationRecords = (
+export function hashNominationRecords(
   { nomination, stages, files, dossiers }: Records,
   sha256: (text: string) => string,
-): Readonly<Record<string, Digest>> => {
+): Readonly<Record<string, Digest>> {
   const parsed = Nomination.parse(nomination);
   const digests = new Map<string, Digest>();
   if (parsed.amended) digests.set(amendmentHashKey, digestWithout(parsed.amended, [], sha256));
@@ -81,4 +74,4 @@ export const hashNominationRecords = (
   for (const dossier of dossiers)
     digests.set(`dossier ${dossier.number}`, digestWithout(DossierVersion.parse(dossier), [], sha256));
   return Object.fromEntries(digests);
-};
+}

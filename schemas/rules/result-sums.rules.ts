@@ -14,14 +14,13 @@ import { countHeldDays, type HeldNomination } from "./held-days.rules.ts";
 const halfYearOf = (day: LocalDate): string => `${day.slice(0, 4)}-H${Number(day.slice(5, 7)) <= 6 ? 1 : 2}`;
 
 /**
- * Returns the increments that a decision makes to the half-year totals when it is numbered. A
- * revocation subtracts from the half-year of the original grant; a correction or change affects no
- * count.
+ * Returns the increments that a decision makes to the half-year totals when it is numbered. A revocation subtracts from
+ * the half-year of the original grant; a correction or change affects no count.
  */
-export const grantSumDeltas = (
+export function grantSumDeltas(
   { award, seasonId, awardees, date, amends }: Decision,
   organisations: readonly Pick<Organisation, "id" | "kind">[],
-): GrantSum[] => {
+): GrantSum[] {
   const grantDate = amends ? amends.date : date;
   if (grantDate === undefined || (amends && amends.act !== "revoke")) return [];
   const byId = new Map(organisations.map((organisation) => [organisation.id, organisation]));
@@ -40,7 +39,7 @@ export const grantSumDeltas = (
       });
     }),
   );
-};
+}
 
 const countFields = [
   "collective",
@@ -54,14 +53,14 @@ const countFields = [
 ] as const;
 
 /** Merges grant totals that have the same half-year, season, award and province. */
-export const mergeGrantSums = (sums: readonly GrantSum[]): GrantSum[] => {
+export function mergeGrantSums(sums: readonly GrantSum[]): GrantSum[] {
   const byKey = new Map<string, GrantSum>();
   for (const sum of sums) {
     const existing = byKey.get(grantSumKey(sum));
     byKey.set(grantSumKey(sum), existing ? mapGrantCounts(sum, (name) => existing[name] + sum[name]) : sum);
   }
   return [...byKey.values()];
-};
+}
 
 /** Returns a copy of a grant total with each count replaced by the result of `countOf`. */
 export const mapGrantCounts = (sum: GrantSum, countOf: (name: (typeof countFields)[number]) => number): GrantSum => ({
@@ -70,21 +69,20 @@ export const mapGrantCounts = (sum: GrantSum, countOf: (name: (typeof countField
 });
 
 /**
- * Returns the unique key of a grant total. It starts with the half-year, so that a prefix selects a
- * year or a half. A decision is numbered in the same transaction as its totals; the limit of 100
- * rows exceeds the number of provinces.
+ * Returns the unique key of a grant total. It starts with the half-year, so that a prefix selects a year or a half. A
+ * decision is numbered in the same transaction as its totals; the limit of 100 rows exceeds the number of provinces.
  */
 export const grantSumKey = ({ half, seasonId, award, province }: GrantSum): string =>
   `${half}#${seasonId}#${award}#${province ?? ""}`;
 
 /**
- * Returns the increment that a stage's first answer makes to the half-year totals; undefined if it
- * is unanswered, withdrawn, lapsed or refused by somebody else, or the award is not the Alliance's own.
+ * Returns the increment that a stage's first answer makes to the half-year totals; undefined if it is unanswered,
+ * withdrawn, lapsed or refused by somebody else, or the award is not the Alliance's own.
  */
-export const stageSumDelta = (
+export function stageSumDelta(
   nomination: HeldNomination & Pick<Nomination, "allianceId" | "award">,
   record: StageRecord,
-): StageSum | undefined => {
+): StageSum | undefined {
   const { allianceId, award, wait } = nomination;
   const { answer, answeredAt, due, escalations, kind, openedAt, stage } = record;
   if (!answer || answeredAt === undefined || !isNationalAward(award)) return undefined;
@@ -105,4 +103,4 @@ export const stageSumDelta = (
     late: Number(escalations > 0 || isLate),
     ...Object.fromEntries(missingSlots.map((slot) => [slot, 1])),
   });
-};
+}

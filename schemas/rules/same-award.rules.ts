@@ -9,8 +9,8 @@ import { isSamePosition } from "./registry/namesakes.rules.ts";
 type AwardRecord = Pick<PastAward, "award" | "citation" | "revokedBy" | "year">;
 
 /**
- * Finds a record's award among those that `selectOwnAwards` returns for its nominee. Two records are one award
- * if they cite one paper, or if both stand and the award is granted once in a life or once for that year.
+ * Finds a record's award among those that `selectOwnAwards` returns for its nominee. Two records are one award if they
+ * cite one paper, or if both stand and the award is granted once in a life or once for that year.
  */
 export function findSameAward<Past extends AwardRecord>(record: AwardRecord, own: readonly Past[]): Past | undefined {
   const { once, pledged, perCluster } = isAwardCode(record.award) ? getAward(record.award) : noLimit;

@@ -1,6 +1,6 @@
 /**
- * The options of an AWS SDK client. Without them a call that gets no answer waits until Lambda
- * ends the function. The default leaves a page, which has ten seconds, time for a second attempt.
+ * The options of an AWS SDK client. Without them a call that gets no answer waits until Lambda ends the function. The
+ * default leaves a page, which has ten seconds, time for a second attempt.
  */
 export const clientOptions = (timeoutMs = 5_000) => ({
   requestHandler: {

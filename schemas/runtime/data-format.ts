@@ -5,8 +5,8 @@ import { PositiveInt, NonEmptyString } from "../primitives.ts";
 export const currentDataFormat = 13;
 
 /**
- * The first package version that wrote each format. Append only. From format 5 on, each format has
- * its own minor version, so that a refusal of newer data names a version that can read it.
+ * The first package version that wrote each format. Append only. From format 5 on, each format has its own minor
+ * version, so that a refusal of newer data names a version that can read it.
  */
 export const firstVersionByFormat: Readonly<Record<number, string>> = {
   1: "0.1.0",
@@ -84,8 +84,8 @@ export const ScanPosition = z.object({
 export type ScanPosition = z.infer<typeof ScanPosition>;
 
 /**
- * States the format of a data folder (`format.json`) or of the work table (one row). Every release must be able
- * to read `format` and `writtenBy` of every later one.
+ * States the format of a data folder (`format.json`) or of the work table (one row). Every release must be able to read
+ * `format` and `writtenBy` of every later one.
  */
 export const FormatMarker = z.object({
   format: PositiveInt,
@@ -114,10 +114,7 @@ export const pendingMigrations = ({
 }: Pick<FormatMarker, "completed" | "format">): readonly Migration[] =>
   migrations.filter(({ name, to }) => to > format && !completed.includes(name));
 
-/**
- * Builds the error message for data that a later release wrote. `subject` names the folder, backup
- * or table.
- */
+/** Builds the error message for data that a later release wrote. `subject` names the folder, backup or table. */
 export function newerFormatMessage(
   subject: string,
   { format, writtenBy }: Pick<FormatMarker, "format" | "writtenBy">,
@@ -134,13 +131,13 @@ export const MigrateDataInput = z.object({
   /** Package version to record in the marker. */
   version: NonEmptyString,
   /**
-   * Whether something outside the table confirms that this is the first upgrade. Only then are unsigned links
-   * signed. Otherwise, write access to the table would be enough to forge a link and have it signed.
+   * Whether something outside the table confirms that this is the first upgrade. Only then are unsigned links signed.
+   * Otherwise, write access to the table would be enough to forge a link and have it signed.
    */
   firstUpgrade: z.boolean(),
   /**
-   * Whether something outside the table confirms that the data is older than format 4. Only then are unsigned
-   * awards from a registry file signed, for the same reason.
+   * Whether something outside the table confirms that the data is older than format 4. Only then are unsigned awards
+   * from a registry file signed, for the same reason.
    */
   trustImportedAwards: z.boolean().optional(),
   /** The format of the release that the deployment replaces, if it knows. */

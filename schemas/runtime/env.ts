@@ -2,8 +2,8 @@ import * as z from "zod";
 import { NonEmptyString } from "../primitives.ts";
 
 /**
- * A phone number with an optional note: `024 1234 5678 (giờ hành chính)`. It must start with the
- * digits so that it can become a `tel:` link.
+ * A phone number with an optional note: `024 1234 5678 (giờ hành chính)`. It must start with the digits so that it can
+ * become a `tel:` link.
  */
 export const HelpLine = z
   .string()
@@ -12,9 +12,7 @@ export const HelpLine = z
     "must begin with a telephone number, as in 024 1234 5678 (giờ hành chính)",
   );
 
-/**
- * IP addresses and CIDR ranges, separated by commas. Lambda allows 4 KB for all variables together.
- */
+/** IP addresses and CIDR ranges, separated by commas. Lambda allows 4 KB for all variables together. */
 export const TrustedProxies = z
   .string()
   .max(2500, "must be at most 2,500 characters long")
@@ -51,8 +49,8 @@ export const OwnAlliance = z.object({
 export type OwnAlliance = z.infer<typeof OwnAlliance>;
 
 /**
- * Every environment variable that a function may read. Each function receives only the keys that
- * its manifest entry lists.
+ * Every environment variable that a function may read. Each function receives only the keys that its manifest entry
+ * lists.
  */
 export const Env = z.object({
   /** The work table: registry, nominations, sessions, decisions, links and email. */

@@ -16,19 +16,13 @@ export type OpenStageInput = z.infer<typeof OpenStageInput>;
 export const AwaitRevisionInput = OpenStageInput;
 export type AwaitRevisionInput = z.infer<typeof AwaitRevisionInput>;
 
-/**
- * The Lambda response of a task that stores a task token. The state's own result is sent later with
- * that token.
- */
+/** The Lambda response of a task that stores a task token. The state's own result is sent later with that token. */
 export const TaskTokenStepOutput = z.object({ parked: z.boolean() });
 export type TaskTokenStepOutput = z.infer<typeof TaskTokenStepOutput>;
 
 export const EscalateStageInput = z.object({ nominationId, visit: PositiveInt });
 export type EscalateStageInput = z.infer<typeof EscalateStageInput>;
-/**
- * `waiting`: the holder was reminded, so wait `seconds` more. Any other outcome arrived just before
- * the timeout.
- */
+/** `waiting`: the holder was reminded, so wait `seconds` more. Any other outcome arrived just before the timeout. */
 export const EscalateStageOutput = z.discriminatedUnion("outcome", [
   z.object({ outcome: z.literal("waiting"), seconds: PositiveInt }),
   StageOutcome,

@@ -1,8 +1,7 @@
 /**
- * The keys and indexes of the main DynamoDB table, shared by the CDK stack, the embedded host and
- * the stores. `byPlace` serves lists with one owner (an organisation's nominations, a year's
- * awards), `byHolder` a seat's work by due date, `byQueue` a season's nominations in a stage by
- * waiting time, and `byDue` everything open by due date.
+ * The keys and indexes of the main DynamoDB table, shared by the CDK stack, the embedded host and the stores. `byPlace`
+ * serves lists with one owner (an organisation's nominations, a year's awards), `byHolder` a seat's work by due date,
+ * `byQueue` a season's nominations in a stage by waiting time, and `byDue` everything open by due date.
  */
 export const workTable = {
   partitionKey: "PK",
@@ -17,8 +16,7 @@ export const workTable = {
 } as const;
 
 /**
- * The keys of the ballot table: voter markers, encrypted ballots and one counter per round. It has
- * no index and no TTL.
+ * The keys of the ballot table: voter markers, encrypted ballots and one counter per round. It has no index and no TTL.
  */
 export const ballotTable = {
   partitionKey: "PK",
@@ -39,7 +37,7 @@ export const registryLayoutKey = {
 export const maxKeyBytes = { partition: 2048, sort: 1024 } as const;
 
 /**
- * The `Limit` of every scan. Without one, the embedded database reads all remaining rows for each
- * page, so that a scan takes quadratic time and blocks other requests.
+ * The `Limit` of every scan. Without one, the embedded database reads all remaining rows for each page, so that a scan
+ * takes quadratic time and blocks other requests.
  */
 export const scanPageRows = 500;

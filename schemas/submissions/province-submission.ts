@@ -39,17 +39,16 @@ const SubmissionEntry = z.object({
 export type SubmissionEntry = z.infer<typeof SubmissionEntry>;
 
 /**
- * A paper that an alliance draws for nominees of one season, signs outside the system and uploads.
- * It is `issuing` while it is being recorded on its nominations, and `replaced` if it was drawn
- * again before it was issued.
+ * A paper that an alliance draws for nominees of one season, signs outside the system and uploads. It is `issuing`
+ * while it is being recorded on its nominations, and `replaced` if it was drawn again before it was issued.
  */
 export const ProvinceSubmission = z.object({
   id: Id,
   allianceId: Slug,
   seasonId: Slug,
   /**
-   * A `proposal` goes to a grantor who answers on paper. A `decision` grants the alliance's own award.
-   * Without a kind it is a province's submission (`tờ trình`) to the national Alliance.
+   * A `proposal` goes to a grantor who answers on paper. A `decision` grants the alliance's own award. Without a kind
+   * it is a province's submission (`tờ trình`) to the national Alliance.
    */
   kind: SubmissionKind.optional(),
   /** The year of its awards. Set if it has a `kind`. */

@@ -17,8 +17,8 @@ const Outcome = z.object({
 });
 
 /**
- * A grantor's paper that answers some or all entries of a submission. It is `recording` until its
- * outcomes are on the nominations and in the units' histories.
+ * A grantor's paper that answers some or all entries of a submission. It is `recording` until its outcomes are on the
+ * nominations and in the units' histories.
  */
 export const SubmissionAnswer = z.object({
   id: Id,
@@ -65,8 +65,8 @@ export const listGrantedEntries = (
   });
 
 /**
- * What a home page shows of a sent proposal that has unanswered entries, or of a decision that was
- * drawn from a list and awaits its signed copy, which is its answer.
+ * What a home page shows of a sent proposal that has unanswered entries, or of a decision that was drawn from a list
+ * and awaits its signed copy, which is its answer.
  */
 export const AwaitedAnswer = z.object({
   id: Id,

@@ -6,9 +6,8 @@ import { awaitsDispatch } from "../rules/provincial.rules.ts";
 type Progress = Pick<Nomination, "current" | "provinceSubmission" | "route" | "state">;
 
 /**
- * Whether a province has appraised an open nomination for a national award and not yet submitted it.
- * An alliance's own dossier and a national unit's have no provincial appraisal, and bring their own
- * submission.
+ * Whether a province has appraised an open nomination for a national award and not yet submitted it. An alliance's own
+ * dossier and a national unit's have no provincial appraisal, and bring their own submission.
  */
 export const lacksSubmission = ({ route, current, state, provinceSubmission }: Progress): boolean =>
   provinceSubmission === undefined &&

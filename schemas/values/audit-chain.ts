@@ -5,7 +5,7 @@ import type { Nomination } from "../nominations/nomination.ts";
 export const genesisHash = "0".repeat(64);
 
 /** Serialises a value as JSON with sorted keys, so that equal values give equal bytes. */
-export const canonicalJson = (value: unknown): string => {
+export function canonicalJson(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(canonicalJson).join(",")}]`;
   if (typeof value === "object" && value !== null) {
     const entries = Object.entries(value)
@@ -15,31 +15,28 @@ export const canonicalJson = (value: unknown): string => {
     return `{${entries.join(",")}}`;
   }
   return JSON.stringify(value ?? null);
-};
+}
 
 /** Hashes the canonical JSON of an object without the given keys. */
-export const digestWithout = <Value extends object>(
+export function digestWithout<Value extends object>(
   value: Value,
   omittedKeys: readonly (keyof Value)[],
   sha256: (text: string) => string,
-): string => {
+): string {
   const omitted = new Set<PropertyKey>(omittedKeys);
   const entries = Object.entries(value).filter(([name]) => !omitted.has(name));
   return sha256(canonicalJson(Object.fromEntries(entries)));
-};
+}
 
 /** The head of a hash chain: its number of entries and the hash of the last one. */
 type ChainEnd = { readonly eventCount: number; readonly chainHead: string };
 
-/**
- * Numbers and hashes entries so that they extend a hash chain: `SHA-256(previous hash, canonical
- * entry)`.
- */
-export const chainEntries = <Entry extends object>(
+/** Numbers and hashes entries so that they extend a hash chain: `SHA-256(previous hash, canonical entry)`. */
+export function chainEntries<Entry extends object>(
   end: ChainEnd,
   entries: readonly Entry[],
   sha256: (text: string) => string,
-) => {
+) {
   let previous = end.chainHead;
   return entries.map((entry, index) => {
     const body = { ...entry, number: end.eventCount + index + 1, previous };
@@ -47,7 +44,7 @@ export const chainEntries = <Entry extends object>(
     previous = hash;
     return { ...body, hash };
   });
-};
+}
 
 /** Numbers and hashes new events so that they extend a nomination's audit chain. */
 export const chainEvents = (
@@ -70,11 +67,8 @@ export const chainEvents = (
 
 type ChainLink = Pick<NominationEvent, "number" | "previous" | "hash">;
 
-/**
- * Verifies a hash chain. Returns the number of the first invalid event, or undefined if the chain
- * is intact.
- */
-export const findChainBreak = (events: readonly ChainLink[], sha256: (text: string) => string): number | undefined => {
+/** Verifies a hash chain. Returns the number of the first invalid event, or undefined if the chain is intact. */
+export function findChainBreak(events: readonly ChainLink[], sha256: (text: string) => string): number | undefined {
   let previous = genesisHash;
   for (const [index, { hash, ...body }] of events.entries()) {
     const isValid =
@@ -83,4 +77,4 @@ export const findChainBreak = (events: readonly ChainLink[], sha256: (text: stri
     previous = hash;
   }
   return undefined;
-};
+}

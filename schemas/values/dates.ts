@@ -25,10 +25,10 @@ export const formatLongDate = (day: LocalDate, language: Language): string =>
   `${weekdayNames[language][new Date(`${day}T00:00:00Z`).getUTCDay()] ?? ""}, ${formatShortDate(day)}`;
 
 /** Formats a timestamp in Vietnam time: `14:05, thứ Hai, 12/10/2026`. */
-export const formatDateTime = (instant: Instant, language: Language): string => {
+export function formatDateTime(instant: Instant, language: Language): string {
   const local = new Date(Date.parse(instant) + vietnamOffsetMs);
   return `${padTwoDigits(local.getUTCHours())}:${padTwoDigits(local.getUTCMinutes())}, ${formatLongDate(toLocalDate(instant), language)}`;
-};
+}
 
 /** Returns the last millisecond of a date in Vietnam. */
 export const endOfDay = (day: LocalDate): Instant =>
@@ -41,10 +41,7 @@ export const addSeconds = (instant: Instant, seconds: number): Instant =>
 export const secondsBetween = (from: Instant, to: Instant): number =>
   Math.max(1, Math.ceil((Date.parse(to) - Date.parse(from)) / 1000));
 
-/**
- * Whether a date is within a validity period. Both bounds are inclusive, and a missing bound is
- * open.
- */
+/** Whether a date is within a validity period. Both bounds are inclusive, and a missing bound is open. */
 export const isInForce = (
   validity: { readonly from?: string | undefined; readonly until?: string | undefined },
   day: LocalDate,
@@ -58,21 +55,18 @@ export const isCurrentOrFuture = (
 ): boolean => until === undefined || (until >= day && until >= from);
 
 /**
- * Formats a date for official documents: `ngày 08 tháng 5 năm 2019`. Days are zero-padded; of the
- * months, only January and February are.
+ * Formats a date for official documents: `ngày 08 tháng 5 năm 2019`. Days are zero-padded; of the months, only January
+ * and February are.
  */
-export const formatOfficialDate = (day: LocalDate): string => {
+export function formatOfficialDate(day: LocalDate): string {
   const [year = "", month = "", date = ""] = day.split("-");
   return `ngày ${date} tháng ${Number(month) <= 2 ? month : String(Number(month))} năm ${year}`;
-};
+}
 
-/**
- * Formats a timestamp for official documents, in Vietnam time: `17 giờ 00, ngày 16 tháng 10 năm
- * 2022`.
- */
-export const formatOfficialDateTime = (instant: Instant): string => {
+/** Formats a timestamp for official documents, in Vietnam time: `17 giờ 00, ngày 16 tháng 10 năm 2022`. */
+export function formatOfficialDateTime(instant: Instant): string {
   const [hour = "", minute = ""] = formatDateTime(instant, "vi").slice(0, 5).split(":");
   return `${hour} giờ ${minute}, ${formatOfficialDate(toLocalDate(instant))}`;
-};
+}
 
 export const startOfDay = (day: LocalDate): Instant => new Date(Date.parse(endOfDay(dayBefore(day))) + 1).toISOString();

@@ -1,8 +1,8 @@
 import { isVietnameseSyllable } from "./syllables.ts";
 
 /**
- * Encodings from before Unicode, whose fonts (.VnTime, VNI-Times) draw Vietnamese letters in place
- * of Latin-1 characters. Without the font, "Nguyễn" reads "NguyÔn" or "Nguyeãn".
+ * Encodings from before Unicode, whose fonts (.VnTime, VNI-Times) draw Vietnamese letters in place of Latin-1
+ * characters. Without the font, "Nguyễn" reads "NguyÔn" or "Nguyeãn".
  */
 export type LegacyFont = "tcvn3" | "vni";
 
@@ -15,10 +15,10 @@ const tcvn3Letters = zip(
 );
 
 /** TCVN3 has no capitals with a tone: a second font draws the small letters as capitals. */
-const decodeTcvn3 = (word: string): string => {
+function decodeTcvn3(word: string): string {
   const decoded = Array.from(word, (letter) => tcvn3Letters.get(letter) ?? letter).join("");
   return /^[^a-z]+[A-Z][^a-z]*$/u.test(word) ? decoded.toUpperCase() : decoded;
-};
+}
 
 const vniLetters = zip("ôöñæóòîÔÖÑÆÓÒÎ", "ơưđỉĩịỵƠƯĐỈĨỊỴ");
 
@@ -60,11 +60,11 @@ const neutralWord = /^(?:[a-z]+|.|[µμ][glms])$/iu;
 const unicodeLetter = /(?![\0-\u00ff]|\u03bc)[\p{L}\p{M}]/u;
 
 /**
- * Detects the legacy encoding of a text: the one under which nearly all accented words become
- * Vietnamese syllables, and more than as written. A text that reads well as it is ("Vò Anh") is never
- * reported, so pass as much text as is known to share one font.
+ * Detects the legacy encoding of a text: the one under which nearly all accented words become Vietnamese syllables, and
+ * more than as written. A text that reads well as it is ("Vò Anh") is never reported, so pass as much text as is known
+ * to share one font.
  */
-export const detectLegacyFont = (text: string): LegacyFont | undefined => {
+export function detectLegacyFont(text: string): LegacyFont | undefined {
   if (!/[\u00a1-\u00ff\u03bc]/u.test(text) || unicodeLetter.test(text)) return undefined;
   const accented = (text.match(words) ?? []).filter((word) => !neutralWord.test(word));
   const countSyllables = (decode: (word: string) => string) =>
@@ -77,7 +77,7 @@ export const detectLegacyFont = (text: string): LegacyFont | undefined => {
   const best = Math.max(tcvn3, vni);
   if (best <= asWritten || best < accented.length * 0.66) return undefined;
   return vni >= tcvn3 ? "vni" : "tcvn3";
-};
+}
 
 /**
  * Converts text in a legacy encoding to Unicode, and returns other text unchanged. Call it before
@@ -85,15 +85,15 @@ export const detectLegacyFont = (text: string): LegacyFont | undefined => {
  *
  * @example convertLegacyFont("NguyÔn ThÞ Hång") // "Nguyễn Thị Hồng"
  */
-export const convertLegacyFont = (text: string, font: LegacyFont | undefined = detectLegacyFont(text)): string => {
+export function convertLegacyFont(text: string, font: LegacyFont | undefined = detectLegacyFont(text)): string {
   if (font === undefined || unicodeLetter.test(text)) return text;
   const converted = text.replace(words, decoders[font]);
   return font === "tcvn3" ? restoreInitials(converted) : converted;
-};
+}
 
 /** Capitalises a word such as "ánh", which TCVN3 cannot, where every other word has a capital. */
-const restoreInitials = (text: string): string => {
+function restoreInitials(text: string): string {
   const tonedInitial = /(?<!\S)(?![a-zăâêôơưđ])\p{Ll}/gu;
   const isName = /\p{Lu}/u.test(text) && !/(?<!\S)[a-zăâêôơưđ]/u.test(text);
   return isName ? text.replace(tonedInitial, (letter) => letter.toUpperCase()) : text;
-};
+}

@@ -1,8 +1,8 @@
 import { normaliseForMatch, normaliseForSearch, stripTitles } from "./normalise-text.ts";
 
 /*
- * The one place that decides the order of names. The Vietnamese alphabet runs a ă â b c d đ e ê …
- * o ô ơ … u ư; tones only break ties.
+ * The one place that decides the order of names. The Vietnamese alphabet runs a ă â b c d đ e ê … o ô ơ … u ư; tones
+ * only break ties.
  */
 
 let collator: Intl.Collator | undefined;
@@ -58,8 +58,8 @@ const letterKeys: Readonly<Record<string, string>> = {
 };
 
 /**
- * Builds a sort key whose byte order is that of `compareUnitNames`, apart from tones and
- * punctuation, so that an index can page through names. Stored indexes hold it.
+ * Builds a sort key whose byte order is that of `compareUnitNames`, apart from tones and punctuation, so that an index
+ * can page through names. Stored indexes hold it.
  */
 export function toUnitSortKey(name: string): string {
   const letters = abbreviate(normaliseForMatch(name))

@@ -2,8 +2,8 @@ import { convertLegacyFont } from "./legacy-fonts.ts";
 import { toneMarks } from "./syllables.ts";
 
 /*
- * The one place that decides whether two spellings are the same. The results are keys for
- * comparison, never text to show. Stored indexes hold them: a change needs a migration.
+ * The one place that decides whether two spellings are the same. The results are keys for comparison, never text to
+ * show. Stored indexes hold them: a change needs a migration.
  */
 
 const apostrophes = /['`´ʹʻʼʽˈ‘’‛′＇ꞌꞋ]/gu;
@@ -36,8 +36,8 @@ const foldTonePlacement = (folded: string): string =>
   );
 
 /**
- * Normalises text for matching. Ignores case, spacing, Unicode form, tone placement, look-alike
- * letters, apostrophes and legacy fonts. Keeps the accents: "Thúy" and "Thùy" differ.
+ * Normalises text for matching. Ignores case, spacing, Unicode form, tone placement, look-alike letters, apostrophes
+ * and legacy fonts. Keeps the accents: "Thúy" and "Thùy" differ.
  */
 export const normaliseForMatch = (text: string): string =>
   foldTonePlacement(foldSpelling(text)).replace(/ ?- ?/gu, " ").normalize("NFC");
@@ -52,7 +52,7 @@ const leadingTitle = new RegExp(
 const restOfName = /^(?:thị .*|(?:văn|ích|đình|hữu|ngọc|quốc|xuân) \S+|\S*)$/iu;
 
 /** Removes forms of address and degrees before a name: "Bà TS. Tô Thị Lan" becomes "Tô Thị Lan". */
-export const stripTitles = (name: string, minWords = 1): string => {
+export function stripTitles(name: string, minWords = 1): string {
   let rest = name.normalize("NFC").replace(/\s+/gu, " ").trim();
   for (let title = leadingTitle.exec(rest); title; title = leadingTitle.exec(rest)) {
     const after = rest.slice(title[0].length);
@@ -61,7 +61,7 @@ export const stripTitles = (name: string, minWords = 1): string => {
     rest = after;
   }
   return rest;
-};
+}
 
 /** Normalises a person's name for matching: `normaliseForMatch` without titles. */
 export const normalisePersonName = (name: string): string => normaliseForMatch(stripTitles(foldSpelling(name)));
@@ -74,8 +74,8 @@ export const isSameName = (name: string, other: string): boolean =>
 export const normaliseUnitForMatch = (text: string): string => normaliseForMatch(text).replaceAll("hợp tác xã", "htx");
 
 /**
- * Normalises text for search: as for matching, but without diacritics, so that "dak lak" finds
- * "Đắk Lắk". Too coarse to tell people apart.
+ * Normalises text for search: as for matching, but without diacritics, so that "dak lak" finds "Đắk Lắk". Too coarse to
+ * tell people apart.
  */
 export const normaliseForSearch = (text: string): string =>
   foldSpelling(text).replace(/\p{M}/gu, "").replaceAll("đ", "d").replaceAll("ƀ", "b").trim();
@@ -83,18 +83,15 @@ export const normaliseForSearch = (text: string): string =>
 /** Normalises a person's name for search: `normaliseForSearch` without titles. */
 export const normalisePersonForSearch = (name: string): string => normaliseForSearch(stripTitles(foldSpelling(name)));
 
-/**
- * Normalises an organisation's name for search and duplicate detection. "Hợp tác xã" and "HTX" are
- * equivalent.
- */
+/** Normalises an organisation's name for search and duplicate detection. "Hợp tác xã" and "HTX" are equivalent. */
 export const normaliseUnitName = (name: string): string =>
   normaliseForSearch(name).replaceAll(/\bhop tac xa\b/gu, "htx");
 
 const numberLabel = /^(?:(?:ma so|ma|so|mst|msdn|mshtx|ms|thue|doanh nghiep|htx|dang ky|dkkd)(?![a-z])[\s.:#-]*)+/u;
 
 /**
- * Normalises a registration or tax number: without a label such as "MST", separators, and the leading
- * zeros that a spreadsheet drops.
+ * Normalises a registration or tax number: without a label such as "MST", separators, and the leading zeros that a
+ * spreadsheet drops.
  */
 export const normaliseRegistrationNumber = (number: string): string =>
   normaliseUnitName(number)
@@ -103,8 +100,8 @@ export const normaliseRegistrationNumber = (number: string): string =>
     .replace(/^0+(?=\d)/u, "");
 
 /**
- * Converts a name to a slug: `Cờ thi đua năm 2027` becomes `co-thi-dua-nam-2027`. Empty if the name
- * has no letters or digits.
+ * Converts a name to a slug: `Cờ thi đua năm 2027` becomes `co-thi-dua-nam-2027`. Empty if the name has no letters or
+ * digits.
  */
 export const slugify = (name: string): string =>
   normaliseForSearch(name)
@@ -113,8 +110,8 @@ export const slugify = (name: string): string =>
     .replaceAll(/^-+|-+$/gu, "");
 
 /**
- * Whether two names may be spellings of one name: they match, or one is the other typed without any
- * accents. "Dong Phu" may be "Đông Phú"; "Đồng Phú" is not.
+ * Whether two names may be spellings of one name: they match, or one is the other typed without any accents. "Dong Phu"
+ * may be "Đông Phú"; "Đồng Phú" is not.
  */
 export function mayBeSameSpelling(name: string, other: string): boolean {
   const [a, b] = [normaliseUnitForMatch(name), normaliseUnitForMatch(other)];
@@ -123,8 +120,8 @@ export function mayBeSameSpelling(name: string, other: string): boolean {
 }
 
 /**
- * Returns the id of the record with this name, or else a free slug. A slug drops accents, so a
- * different name with the same slug gets a suffix: `cum-dong`, `cum-dong-2`.
+ * Returns the id of the record with this name, or else a free slug. A slug drops accents, so a different name with the
+ * same slug gets a suffix: `cum-dong`, `cum-dong-2`.
  */
 export function idForName(name: string, records: readonly { readonly id: string; readonly name: string }[]): string {
   const slug = slugify(name);
@@ -150,9 +147,8 @@ export function toSearchWords(text: string): string[] {
 export const toSearchKey = (text: string): string => toSearchWords(text).join("");
 
 /**
- * Whether a search finds a text: the text contains the query, or has all its words in any order,
- * however they are spaced. Accents, case and a title before the query are ignored, and "HTX" is
- * "Hợp tác xã".
+ * Whether a search finds a text: the text contains the query, or has all its words in any order, however they are
+ * spaced. Accents, case and a title before the query are ignored, and "HTX" is "Hợp tác xã".
  */
 export function matchesSearch(text: string, query: string): boolean {
   const name = stripTitles(query);

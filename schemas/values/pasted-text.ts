@@ -1,6 +1,6 @@
 /**
- * Word copies characters of the Symbol and Wingdings fonts as private-use code points, which no
- * other font can show. These are the ones that carry a meaning.
+ * Word copies characters of the Symbol and Wingdings fonts as private-use code points, which no other font can show.
+ * These are the ones that carry a meaning.
  */
 const symbolFontSigns: Readonly<Record<string, string>> = {
   "\uf020": " ",
@@ -46,8 +46,8 @@ const invisibleSpace = /[\u115f\u1160\u180e\u200b\u2063\u3164\ufeff\uffa0]/u;
 const invisibleBetweenDigits = /(?<=\d)\p{Default_Ignorable_Code_Point}+(?=\d)/gu;
 
 /**
- * Turns every line break into `\n` and every other separator into a space, so that removing control
- * characters afterwards cannot join the cells of a pasted table.
+ * Turns every line break into `\n` and every other separator into a space, so that removing control characters
+ * afterwards cannot join the cells of a pasted table.
  */
 export const normalizeSeparators = (text: string): string =>
   text

@@ -12,8 +12,8 @@ const possibleFamilyName = /(?<=^|[\s.])(?:ông|anh|đồng chí) $/iu;
 const wholeName = /^(?:\S+ (?:văn|thị) |(?:nguyễn|trần|lê|phạm|huỳnh|phan|võ|đặng|bùi|đỗ|ngô) \S+ )\S/iu;
 
 /**
- * Reads a person's name without forms of address and degrees, as long as two words remain. A title
- * that may be the family name stays, unless the caller knows that the name `hasTitle`.
+ * Reads a person's name without forms of address and degrees, as long as two words remain. A title that may be the
+ * family name stays, unless the caller knows that the name `hasTitle`.
  */
 export function readPersonName(text: string, { hasTitle = false } = {}): PersonName {
   const written = text.normalize("NFC").replace(/\s+/gu, " ").trim();
@@ -35,8 +35,8 @@ const abbreviation = /^[B-DĐF-HJ-NP-TV-XZ]{2,}$/u;
 const middleName = /^(?:thị|văn)$/iu;
 
 /**
- * Checks that a table's cell holds one person's name, with or without titles, and no post, phone number or
- * second person. It judges by shape alone, so a post that is typed like a name passes.
+ * Checks that a table's cell holds one person's name, with or without titles, and no post, phone number or second
+ * person. It judges by shape alone, so a post that is typed like a name passes.
  */
 export function holdsOnlyName(cell: string): boolean {
   const name = stripTitles(Line.parse(cell)).replace(nameSuffix, "");

@@ -24,11 +24,11 @@ export const findUnprintableTexts = (content: unknown): UnprintableText[] =>
     .map((text) => ({ text, characters: findUnprintable(text) }))
     .filter(({ characters }) => characters.length > 0);
 
-const listTexts = (content: unknown): string[] => {
+function listTexts(content: unknown): string[] {
   if (typeof content === "string") return [content];
   if (typeof content !== "object" || content === null || ArrayBuffer.isView(content)) return [];
   return Object.values(content).flatMap(listTexts);
-};
+}
 
 /** Formats a character's code point: `U+1F600`. */
 export const formatCodePoint = (character: string): string =>

@@ -17,8 +17,8 @@ export const findLocality = (allianceName: string): string | undefined =>
   /(?:tỉnh|thành phố) .+$/iu.exec(allianceName.replace(/\bTP\b\.? */iu, "thành phố "))?.[0];
 
 /**
- * Formats `tỉnh Kon Tum` or `thành phố Cần Thơ`, as the alliance's own name has it. Renaming the
- * alliance therefore makes its province a city.
+ * Formats `tỉnh Kon Tum` or `thành phố Cần Thơ`, as the alliance's own name has it. Renaming the alliance therefore
+ * makes its province a city.
  */
 export const formatLocality = ({ name, province }: { readonly name: string; readonly province: string }): string =>
   findLocality(name) ?? formatLegacyLocality(province);
@@ -41,8 +41,8 @@ const toWords = (text: string): string =>
     .replaceAll(/ t ?p /gu, " thanh pho ");
 
 /**
- * Whether a text names a province with its rank. Communes, streets, products and provincial towns
- * bear provinces' names too, as in `xã Sơn La` or `thành phố Kon Tum`.
+ * Whether a text names a province with its rank. Communes, streets, products and provincial towns bear provinces' names
+ * too, as in `xã Sơn La` or `thành phố Kon Tum`.
  */
 export const namesLocality = (text: string, locality: string): boolean =>
   [locality, `tỉnh ${stripRank(locality)}`].some((name) => toWords(text).includes(toWords(name)));

@@ -11,9 +11,9 @@ const closedRhyme = "(?:[aăâeêioôơuưy]|[iy]ê|o[aăeo]|u[âêôy]|uyê|ư�
 const syllable = new RegExp(`^(?:${onset})?(?:${openRhyme}|${closedRhyme}|(?<gliding>${glidingRhyme}))$`, "u");
 
 /** Checks that a word is one syllable in Vietnamese spelling, with at most one tone. */
-export const isVietnameseSyllable = (word: string): boolean => {
+export function isVietnameseSyllable(word: string): boolean {
   const letters = word.toLowerCase().normalize("NFD");
   const match = syllable.exec(letters.replace(toneMarks, "").normalize("NFC"));
   if (!match || (letters.match(toneMarks) ?? []).length > 1) return false;
   return match.groups?.["gliding"] === undefined || !/\p{M}$/u.test(letters);
-};
+}

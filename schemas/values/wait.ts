@@ -22,8 +22,8 @@ export const DeadlineExtension = z.object({
 export type DeadlineExtension = z.infer<typeof DeadlineExtension>;
 
 /**
- * Why a nomination cannot be put to a vote: the body has too few members, too many of them
- * are recused from it, or its cluster or bloc has no place left. Only earlier releases stored `campaign`.
+ * Why a nomination cannot be put to a vote: the body has too few members, too many of them are recused from it, or its
+ * cluster or bloc has no place left. Only earlier releases stored `campaign`.
  */
 export const VoteObstacle = z.enum(["campaign", "voters", "recusals", "places"]);
 export type VoteObstacle = z.infer<typeof VoteObstacle>;

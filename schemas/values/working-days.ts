@@ -19,7 +19,7 @@ const isWeekend = (day: DayNumber): boolean => day % 7 === 2 || day % 7 === 3;
 let cachedDaysOff: ReadonlySet<DayNumber> | undefined;
 const daysOff = (): ReadonlySet<DayNumber> => (cachedDaysOff ??= computeDaysOff());
 
-const computeDaysOff = (): ReadonlySet<DayNumber> => {
+function computeDaysOff(): ReadonlySet<DayNumber> {
   const publicHolidays = listHolidays().map(toDayNumber);
   const all = new Set(publicHolidays);
   // A holiday on a weekend moves to the next working day (Labour Code, Art. 111(3)).
@@ -29,7 +29,7 @@ const computeDaysOff = (): ReadonlySet<DayNumber> => {
     all.add(dayInLieu);
   }
   return all;
-};
+}
 
 let enteredDaysOff: ReadonlySet<DayNumber> = new Set();
 
@@ -71,17 +71,17 @@ function moveByWorkingDays(from: LocalDate, count: number, step: 1 | -1): LocalD
 export const isWorkingDay = (day: LocalDate): boolean => isWorked(toDayNumber(day));
 
 /** Whether a timestamp is between 07:00 and 18:00 Vietnam time on a working day. */
-export const isWorkingHour = (now: Instant): boolean => {
+export function isWorkingHour(now: Instant): boolean {
   const hour = (new Date(now).getUTCHours() + 7) % 24;
   return isWorkingDay(toLocalDate(now)) && hour >= 7 && hour < 18;
-};
+}
 
 /** Returns `now` during working hours, otherwise 07:00 Vietnam time on the next working day. */
-export const nextWorkingTime = (now: Instant): Instant => {
+export function nextWorkingTime(now: Instant): Instant {
   if (isWorkingHour(now)) return now;
   const day = moveByWorkingDays(now.slice(0, 10), 1, 1); // Midnight UTC is 07:00 in Vietnam.
   return `${day}T00:00:00.000Z`;
-};
+}
 
 /** A working day lasts from 07:00 to 18:00. */
 export const workingDaySeconds = 11 * 3600;
@@ -126,26 +126,26 @@ export const morningBeforeDue = (due: Instant, workingDays: number): Instant =>
   `${moveByWorkingDays(toLocalDate(due), workingDays, -1)}T01:00:00.000Z`;
 
 /**
- * Returns 07:00 Vietnam time, when daily digests go out, on the day that is `workingDays` working
- * days after `due`, or before it if negative.
+ * Returns 07:00 Vietnam time, when daily digests go out, on the day that is `workingDays` working days after `due`, or
+ * before it if negative.
  */
-export const workingDayStart = (due: Instant, workingDays: number): Instant => {
+export function workingDayStart(due: Instant, workingDays: number): Instant {
   const moment = workingDays < 0 ? morningBeforeDue(due, -workingDays) : dueAfterWorkingDays(due, workingDays);
   return `${toLocalDate(moment)}T00:00:00.000Z`;
-};
+}
 
 /** Counts the working days between the dates of two timestamps. Negative if `to` is earlier. */
-export const workingDaysBetween = (from: Instant, to: Instant): number => {
+export function workingDaysBetween(from: Instant, to: Instant): number {
   const [start, end] = [toDayNumber(toLocalDate(from)), toDayNumber(toLocalDate(to))];
   const [early, late, sign] = start <= end ? [start, end, 1] : [end, start, -1];
   let count = 0;
   for (let day = early + 1; day <= late; day += 1) if (isWorked(day)) count += 1;
   return count * sign;
-};
+}
 
 /**
- * Converts working days to a workflow timeout in seconds, adding weekends and three days for
- * holidays. If it still fires before the due date, the escalation step corrects for that.
+ * Converts working days to a workflow timeout in seconds, adding weekends and three days for holidays. If it still
+ * fires before the due date, the escalation step corrects for that.
  */
 export const workingDaysToTimeoutSeconds = (workingDays: number): number =>
   (Math.ceil((workingDays * 7) / 5) + 3) * (msPerDay / 1000);
@@ -153,10 +153,10 @@ export const workingDaysToTimeoutSeconds = (workingDays: number): number =>
 const minWorkingDays = 5;
 
 /**
- * Returns the due date for a holder who receives a stage late or gets it back: the original one,
- * extended to leave five working days, or the stage's full allowance if that is shorter.
+ * Returns the due date for a holder who receives a stage late or gets it back: the original one, extended to leave five
+ * working days, or the stage's full allowance if that is shorter.
  */
-export const extendedDueDate = ({ stage, due }: Pick<StageRecord, "stage" | "due">, at: Instant): Instant => {
+export function extendedDueDate({ stage, due }: Pick<StageRecord, "stage" | "due">, at: Instant): Instant {
   const earliestDue = dueAfterWorkingDays(at, Math.min(minWorkingDays, getStageRule(stage).workingDays));
   return due > earliestDue ? due : earliestDue;
-};
+}

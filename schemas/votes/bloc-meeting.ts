@@ -17,8 +17,8 @@ const ConferenceTerms = z.object({
 export type ConferenceTerms = z.infer<typeof ConferenceTerms>;
 
 /**
- * The result that a bloc or a cluster reached in a meeting instead of by ballot. It counts once somebody
- * independent of its authors confirms it. `confirming`: confirmed, but not yet on every nomination.
+ * The result that a bloc or a cluster reached in a meeting instead of by ballot. It counts once somebody independent of
+ * its authors confirms it. `confirming`: confirmed, but not yet on every nomination.
  */
 export const BlocMeeting = z.object({
   id: Id,

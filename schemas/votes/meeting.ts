@@ -6,8 +6,8 @@ export const MeetingForm = z.enum(["in-person", "remote", "mixed", "written"]);
 export type MeetingForm = z.infer<typeof MeetingForm>;
 
 /**
- * What the person who opened a session entered about its meeting. The minutes state nothing in
- * place of an absent field.
+ * What the person who opened a session entered about its meeting. The minutes state nothing in place of an absent
+ * field.
  */
 export const Meeting = z.object({
   form: MeetingForm.optional(),

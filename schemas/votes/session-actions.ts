@@ -16,10 +16,7 @@ export const RoundExtension = z.object({
   round: PositiveInt,
   from: Instant,
   to: Instant,
-  /**
-   * For an automatic extension, where `by` is `system`: the voters whose invitation had not
-   * arrived.
-   */
+  /** For an automatic extension, where `by` is `system`: the voters whose invitation had not arrived. */
   unreached: z.array(NonEmptyString).min(1).optional(),
   /** For an automatic extension after an outage: how long voting was impossible. */
   lostSeconds: PositiveInt.optional(),
@@ -36,8 +33,8 @@ export const RoundReminder = z.object({
 export type RoundReminder = z.infer<typeof RoundReminder>;
 
 /**
- * A handover of a member's seat during an open round. It does not reveal whether the seat had
- * voted; only the ballot box knows who may still vote.
+ * A handover of a member's seat during an open round. It does not reveal whether the seat had voted; only the ballot
+ * box knows who may still vote.
  */
 export const SeatHandover = z.object({
   ...actorAndTime,
@@ -66,10 +63,7 @@ export const EarlierCancellation = SessionCancellation.extend({ title: NonEmptyS
 export const EarlyClosing = z.object({ ...actorAndTime, round: PositiveInt, from: Instant });
 export type EarlyClosing = z.infer<typeof EarlyClosing>;
 
-/**
- * The wait for the chair's tie-break: how many times the chair was asked, the deadline, and when it
- * lapsed.
- */
+/** The wait for the chair's tie-break: how many times the chair was asked, the deadline, and when it lapsed. */
 export const ChairWait = z.object({
   asked: PositiveInt,
   due: Instant,

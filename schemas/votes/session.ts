@@ -147,8 +147,8 @@ export const SessionResult = z.object({
   /** The members who did not vote, and whose seat had ended without a successor. Absent before data format 12. */
   departedIds: z.array(Slug).optional(),
   /**
-   * Integrity failures that voided the round. `refused` ballots had no valid signature and were not
-   * counted; `unmatched` is the difference between voters and valid ballots.
+   * Integrity failures that voided the round. `refused` ballots had no valid signature and were not counted;
+   * `unmatched` is the difference between voters and valid ballots.
    */
   damage: z.object({ refused: NonNegativeInt, unmatched: NonNegativeInt }).optional(),
   /** The outcome of every written opinion. Absent in data format 1. */

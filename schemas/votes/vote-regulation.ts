@@ -12,10 +12,7 @@ export const RuleChange = z.object({
   quorum: Share.optional(),
   basis: VoteRule.shape.basis.optional(),
   absent: VoteRule.shape.absent.optional(),
-  /**
-   * How a tie for the last place is settled. 2: a second round, then the chair. 1: the chair at
-   * once.
-   */
+  /** How a tie for the last place is settled. 2: a second round, then the chair. 1: the chair at once. */
   rounds: z.int().min(1).max(2).optional(),
   ties: VoteRule.shape.ties.optional(),
   placesByKind: PlacesByKind.optional(),

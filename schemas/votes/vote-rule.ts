@@ -15,15 +15,9 @@ export const PlacesByKind = z.object({
 });
 export type PlacesByKind = z.infer<typeof PlacesByKind>;
 
-/**
- * How a vote on one award is counted, with its legal source. A session stores the rules in force
- * when it opens.
- */
+/** How a vote on one award is counted, with its legal source. A session stores the rules in force when it opens. */
 export const VoteRule = z.object({
-  /**
-   * The votes in favour needed: at least a percentage or a share of the basis, or strictly more
-   * than half.
-   */
+  /** The votes in favour needed: at least a percentage or a share of the basis, or strictly more than half. */
   passing: z.union([z.literal("majority"), z.object({ percent: PositiveInt }), Share]),
   /** The required turnout: `present * of >= members * parts`. */
   quorum: Share,
@@ -38,9 +32,9 @@ export const VoteRule = z.object({
   /** The number of rounds held before the chair breaks a tie for the last place. */
   rounds: PositiveInt,
   /**
-   * Set in clusters and blocs since data format 11. Fewer ballots that do not agree rank higher, the quorum
-   * lets a unanimous vote pass, a later round only ranks, and a frozen winner keeps its place free.
-   * Without it, more agreeing votes rank higher. Digests cover it, so it must never get a default.
+   * Set in clusters and blocs since data format 11. Fewer ballots that do not agree rank higher, the quorum lets a
+   * unanimous vote pass, a later round only ranks, and a frozen winner keeps its place free. Without it, more agreeing
+   * votes rank higher. Digests cover it, so it must never get a default.
    */
   ranking: z.literal("least-dissent").optional(),
   /** Whether the appraised score separates nominees with equal support. */

@@ -13,8 +13,8 @@ import type { VoteObstacle } from "../values/wait.ts";
 export type Party = Seat | { readonly personId: string } | { readonly email: string };
 
 /**
- * Why nobody can do the work now: a hold or a duplicate (both `hold`), the public's objection period,
- * a running session, an obstacle to opening one, or a step of the system's own.
+ * Why nobody can do the work now: a hold or a duplicate (both `hold`), the public's objection period, a running
+ * session, an obstacle to opening one, or a step of the system's own.
  */
 export type WaitReason = "hold" | "publication" | "session" | VoteObstacle | "system";
 
@@ -109,7 +109,7 @@ export const appointPath = (organisationId: string, ...roles: readonly Seat["rol
 export const standInPath = (seat: Seat): string => `${routes.standIn()}?seat=${seatKey(seat)}`;
 
 /**
- * Why the desk cannot send a reminder: one was sent today, the work has changed, all are used up, or
- * nobody holds the seat.
+ * Why the desk cannot send a reminder: one was sent today, the work has changed, all are used up, or nobody holds the
+ * seat.
  */
 export type ReminderRefusal = "before" | "changed" | "enough" | "unheld";

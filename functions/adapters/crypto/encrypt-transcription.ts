@@ -7,14 +7,14 @@ import { padToBallotSize } from "./encrypt-ballot.ts";
 const byteLengths = { nonce: 12, tag: 16 } as const;
 
 /**
- * Derives the key from the scan's bytes, which are stored only in S3. The scan's hash, which is
- * stored in DynamoDB, does not reveal the key.
+ * Derives the key from the scan's bytes, which are stored only in S3. The scan's hash, which is stored in DynamoDB,
+ * does not reveal the key.
  */
 const deriveKey = (scan: Uint8Array): Buffer => createHmac("sha256", "suy-ton reading").update(scan).digest();
 
 /**
- * Encrypts transcriptions of scanned opinions, padded to one size per session. The key is derived
- * from the scan and never stored.
+ * Encrypts transcriptions of scanned opinions, padded to one size per session. The key is derived from the scan and
+ * never stored.
  */
 export const transcriptionEncryptor: TranscriptionEncryptor = {
   encrypt: (reading, scan, candidates) => {

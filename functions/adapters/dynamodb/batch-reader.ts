@@ -25,7 +25,7 @@ const maxStalls = 5;
 const toCacheKey = (key: Readonly<Record<string, unknown>>) => JSON.stringify([key["PK"], key["SK"]]);
 
 /** Creates an item reader that deduplicates concurrent reads and batches them into one DynamoDB request. */
-export const createUncachedReader = (client: TableClient, TableName: string): ReadItem => {
+export function createUncachedReader(client: TableClient, TableName: string): ReadItem {
   let pendingKeys: ItemKey[] = [];
   let pendingBatch: Promise<ReadonlyMap<string, Item>> | undefined;
 
@@ -46,17 +46,17 @@ export const createUncachedReader = (client: TableClient, TableName: string): Re
     pendingBatch ??= flush();
     return (await pendingBatch).get(toCacheKey(key));
   };
-};
+}
 
 /** `createUncachedReader` with the results cached for the current request. */
-export const createBatchReader = (client: TableClient, TableName: string): ReadItem => {
+export function createBatchReader(client: TableClient, TableName: string): ReadItem {
   const read = createUncachedReader(client, TableName);
   const cached = createCachedReader<Item | undefined>();
   const cachedRegistry = createCachedReader<Item | undefined>(undefined, "registry");
   return (key) => (isRegistryKey(key) ? cachedRegistry : cached)(toCacheKey(key), () => read(key));
-};
+}
 
-const fetchItems = async (client: TableClient, TableName: string, keys: readonly ItemKey[]): Promise<Item[]> => {
+async function fetchItems(client: TableClient, TableName: string, keys: readonly ItemKey[]): Promise<Item[]> {
   const [Key, ...others] = keys;
   if (Key && others.length === 0) {
     const response = await callAws(client.get({ TableName, Key, ConsistentRead: true }));
@@ -78,4 +78,4 @@ const fetchItems = async (client: TableClient, TableName: string, keys: readonly
     unprocessedKeys = remaining;
   }
   return items;
-};
+}

@@ -20,9 +20,9 @@ const isRefusal = (error: unknown): boolean =>
     error.name === "ValidationException");
 
 /**
- * Sends the transactions that one request starts concurrently as one, as when a step applies a
- * result to many nominations. Separately they would also conflict on the totals that they share.
- * Each caller gets its own outcome: if DynamoDB refuses the batch, its members are sent one by one.
+ * Sends the transactions that one request starts concurrently as one, as when a step applies a result to many
+ * nominations. Separately they would also conflict on the totals that they share. Each caller gets its own outcome: if
+ * DynamoDB refuses the batch, its members are sent one by one.
  */
 export function createBatchWriter(commit: Commit): Commit {
   const openBatches = new WeakMap<object, Batch>();

@@ -12,10 +12,7 @@ const batchSize = 100;
 const buildFeedCursor = ({ at, nominationId, number }: Pick<NominationEvent, "at" | "nominationId" | "number">) =>
   `${at}#${nominationId}#${String(number).padStart(6, "0")}`;
 
-/**
- * Returns the index keys that add an event to the change feed, or none if its kind is not published
- * there.
- */
+/** Returns the index keys that add an event to the change feed, or none if its kind is not published there. */
 export const buildChangeFeedKeys = (event: NominationEvent) =>
   WebhookEventKind.safeParse(event.kind).success
     ? { placePK: indexPartitions.placeOfChanges(event.at), placeSK: buildFeedCursor(event) }
@@ -47,11 +44,11 @@ export const dynamoChangeFeed = (table: WorkTable): ChangeFeed => ({
 });
 
 /** Lists the months between two timestamps, inclusive, formatted as `2022-10`. */
-const monthsBetween = (from: string, until: Instant): string[] => {
+function monthsBetween(from: string, until: Instant): string[] {
   const [year = 0, month = 1] = from.slice(0, 7).split("-").map(Number);
   const [lastYear = 0, lastMonth = 1] = until.slice(0, 7).split("-").map(Number);
   const count = (lastYear - year) * 12 + lastMonth - month + 1;
   return Array.from({ length: Math.max(count, 0) }, (_, offset) =>
     new Date(Date.UTC(year, month - 1 + offset)).toISOString().slice(0, 7),
   );
-};
+}

@@ -20,10 +20,7 @@ import { resolveBounds } from "./table-query.ts";
 import type { TableWrite } from "./table-writes.ts";
 import type { WorkTable } from "./work-table.ts";
 
-/**
- * All decisions of the Alliance are numbered in one series per year, identified by this
- * abbreviation.
- */
+/** All decisions of the Alliance are numbered in one series per year, identified by this abbreviation. */
 const series = "QĐ-LMHTXVN";
 
 const Counter = z.object({ last: z.int().nonnegative(), version: z.int() });
@@ -35,10 +32,10 @@ const recoveredPlacesKey = { PK: "SIGNED-PLACES", SK: "RECOVERED" };
 
 const reservationKey = ({ number, year }: NumberInYear) => ({ ...keys.issuedNumber(number, year), SK: "ENTERED" });
 
-const hasEntered = (decision: Decision | undefined, { number, year }: NumberInYear): boolean => {
+function hasEntered(decision: Decision | undefined, { number, year }: NumberInYear): boolean {
   const entry = decision?.cancelled ? undefined : decision?.external?.entry;
   return entry?.number === number && yearOf(entry.date) === year;
-};
+}
 
 const finalStates: readonly Decision["state"][] = ["published", "cancelled"];
 
@@ -48,10 +45,7 @@ const seasonQuery = (seasonId: string) => ({
   newestFirst: true,
 });
 
-/**
- * Builds the writes for a decision: its item, its audit heads, and the lookup item for its file
- * hash.
- */
+/** Builds the writes for a decision: its item, its audit heads, and the lookup item for its file hash. */
 const buildDecisionWrites = (decision: Decision): TableWrite[] => [
   buildDecisionPut(decision),
   ...buildFinalHashWrites(decision.id, endedDecisionDigest(decision, sha256Hex)),
@@ -86,7 +80,7 @@ const buildDecisionPut = (decision: Decision): TableWrite => ({
 
 const replacementKey = (decisionId: Id) => ({ ...keys.decision(decisionId), SK: "REPLACEMENT" });
 
-const buildReplacementPut = (progress: ReplacementProgress): TableWrite => {
+function buildReplacementPut(progress: ReplacementProgress): TableWrite {
   const { decisionId, filing, awaitsSigning, version } = progress;
   const isOpen = filing !== undefined || awaitsSigning === true;
   return {
@@ -99,12 +93,10 @@ const buildReplacementPut = (progress: ReplacementProgress): TableWrite => {
     },
     when: version === 0 ? "absent" : { version },
   };
-};
+}
 
-/**
- * Creates the DynamoDB decision store, including the counter that numbers decisions without gaps.
- */
-export const dynamoDecisions = (table: WorkTable, clock: Clock): DecisionStore => {
+/** Creates the DynamoDB decision store, including the counter that numbers decisions without gaps. */
+export function dynamoDecisions(table: WorkTable, clock: Clock): DecisionStore {
   const find = (id: Id) => table.get(Decision, keys.decision(id));
   const findByNumber = async (number: DecisionNumber, year: number) => {
     const issued = await table.get(DecisionPointer, keys.issuedNumber(number, year));
@@ -246,6 +238,6 @@ export const dynamoDecisions = (table: WorkTable, clock: Clock): DecisionStore =
       table.write([buildReplacementPut(progress), ...buildOutboxWrites(mails, clock.now())]),
     listOpenReplacements: () => listDeskNotices(table, ReplacementProgress, "REPLACEMENT"),
   };
-};
+}
 
 const unfinishedQuery = { index: "byDue", partition: indexPartitions.dueOf("DECISIONS") } as const;

@@ -12,10 +12,10 @@ const Row = OperationStatus.extend({ version: z.int().default(0) });
 const noInstallation = "none";
 
 /**
- * Creates the store of the operation status. `installation` names this stack and table, so a table
- * that is restored under another name or into another stack is recognised as a copy.
+ * Creates the store of the operation status. `installation` names this stack and table, so a table that is restored
+ * under another name or into another stack is recognised as a copy.
  */
-export const dynamoOperation = (table: WorkTable, installation: string): OperationStore => {
+export function dynamoOperation(table: WorkTable, installation: string): OperationStore {
   const read = async (): Promise<{ version: number; status: CurrentOperation }> => {
     const { version, ...stored } = (await table.get(Row, keys.operation())) ?? Row.parse({});
     const isHeld = (stored.installation ?? installation) !== installation;
@@ -40,4 +40,4 @@ export const dynamoOperation = (table: WorkTable, installation: string): Operati
         return next;
       }),
   };
-};
+}

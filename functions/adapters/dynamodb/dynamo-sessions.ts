@@ -21,13 +21,11 @@ import type { TableWrite } from "./table-writes.ts";
 import type { WorkTable } from "./work-table.ts";
 
 /**
- * Creates the DynamoDB session store. Each session has one partition, holding the session item
- * followed by its parts.
+ * Creates the DynamoDB session store. Each session has one partition, holding the session item followed by its parts.
  */
-export const dynamoSessions = (table: WorkTable): SessionStore => {
+export function dynamoSessions(table: WorkTable): SessionStore {
   const find: SessionStore["find"] = async (id) =>
-    // The session item is read before its parts and written atomically with them, so no part can be
-    // missing.
+    // The session item is read before its parts and written atomically with them, so no part can be missing.
     assembleSession(await table.queryAll(StoredSession, { partition: keys.session(id).PK }));
 
   const projection = Object.keys(SessionSummary.shape);
@@ -78,8 +76,8 @@ export const dynamoSessions = (table: WorkTable): SessionStore => {
         },
         ...(snapshot.clusterYear ? [buildClusterYearWrite(snapshot.clusterYear, seasonId)] : []),
       ];
-      // Only as many nominations are checked as fit in the transaction. A concurrent change to a
-      // later one counts as made just after the opening.
+      // Only as many nominations are checked as fit in the transaction. A concurrent change to a later one counts as
+      // made just after the opening.
       const checked = snapshot.nominations.slice(0, maxTransactionItems - writes.length);
       await table.write([
         ...writes,
@@ -122,7 +120,7 @@ export const dynamoSessions = (table: WorkTable): SessionStore => {
     listUnfinished: (only) => table.queryTracked(SessionSummary, only ? nationalQuery : unfinishedQuery),
     listUnfinishedPage: (limit) => table.queryLagging(SessionSummary, { ...nationalQuery, limit }),
   };
-};
+}
 
 /** Up to this many sessions are loaded in full without first filtering on their summaries. */
 const maxUnfilteredSessions = 3;

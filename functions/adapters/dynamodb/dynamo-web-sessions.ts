@@ -17,23 +17,23 @@ const repeatSeconds = 60;
 const yearSeconds = 365 * daySeconds;
 
 /**
- * A counter with more room than this is incremented atomically. With an optimistic lock, a burst on
- * a shared counter would be refused far below its limit.
+ * A counter with more room than this is incremented atomically. With an optimistic lock, a burst on a shared counter
+ * would be refused far below its limit.
  */
 const minRoomToIncrement = 20;
 
 const toEpochSeconds = (instant: string) => Math.ceil(Date.parse(instant) / 1000);
 
 /**
- * Creates the DynamoDB web session store, keyed by cookie hash. DynamoDB's TTL deletes late, so
- * expiry is checked on every read.
+ * Creates the DynamoDB web session store, keyed by cookie hash. DynamoDB's TTL deletes late, so expiry is checked on
+ * every read.
  */
-export const dynamoWebSessions = (
+export function dynamoWebSessions(
   table: WorkTable,
   clock: Clock,
   random: Random,
   { sign, check }: RecordSigning,
-): WebSessionStore => {
+): WebSessionStore {
   const unlessExpired = <Row extends { readonly expires: string }>(row: Row | undefined) =>
     row && row.expires > clock.now() ? row : undefined;
 
@@ -58,8 +58,8 @@ export const dynamoWebSessions = (
 
   return {
     start: async ({ id, email }, browsers = []) => {
-      // The cookie includes the person's id so that the person can be loaded in parallel with the
-      // session. The hash covers the id.
+      // The cookie includes the person's id so that the person can be loaded in parallel with the session. The hash
+      // covers the id.
       const cookie = `${random.token()}.${id}`;
       const hash = sha256Hex(cookie);
       const now = clock.now();
@@ -163,7 +163,7 @@ export const dynamoWebSessions = (
     isKnownBrowser: async (browser, email) =>
       unlessExpired(await table.get(KnownBrowserRow, keys.knownBrowser(sha256Hex(browser + email)))) !== undefined,
   };
-};
+}
 
 function buildKnownBrowserWrite(browser: string, email: string, now: Instant): TableWrite {
   const expires = addSeconds(now, yearSeconds);

@@ -4,8 +4,8 @@ import { stripTitles, toSearchWords } from "#schemas/values/normalise-text.ts";
 import { scoped, sha256Hex } from "./keys.ts";
 
 /**
- * Builds the partition keys of the secondary indexes. A method's prefix names its index: `placeOf`
- * for byPlace, `holderOf` for byHolder, `queueOf` for byQueue and `dueOf` for byDue.
+ * Builds the partition keys of the secondary indexes. A method's prefix names its index: `placeOf` for byPlace,
+ * `holderOf` for byHolder, `queueOf` for byQueue and `dueOf` for byDue.
  */
 export const indexPartitions = {
   placeOfProvince: (province: string) => `PROVINCE#${province}`,
@@ -14,10 +14,7 @@ export const indexPartitions = {
   /** A province's units with the same name, and those with the same registration number. */
   placeOfUnitName: (province: string, name: string) => `CALLED#${province}#${name}`,
   queueOfRegistrationNumber: (province: string, number: string) => `NUMBERED#${province}#${number}`,
-  /**
-   * Email addresses are sharded by a hash prefix, so that a long list can be looked up in few
-   * queries.
-   */
+  /** Email addresses are sharded by a hash prefix, so that a long list can be looked up in few queries. */
   placeOfEmail: (email: string) => `EMAILS#${sha256Hex(email.toLowerCase()).slice(0, 2)}`,
   placeOfClusters: (year: number, allianceId?: string) => scoped(`CLUSTERS#${year}`, allianceId),
   placeOfAwards: (year: number) => `AWARDS#${year}`,
@@ -35,16 +32,11 @@ export const indexPartitions = {
   /** See `buildAddressKeys`. */
   queueOfAddress: (email: string) => `ADDRESS#${sha256Hex(email.toLowerCase())}`,
   queueOfAlliances: () => "ALLIANCES",
-  /**
-   * Officers, of whom there are tens of thousands, have their own partition. All other roles share
-   * one.
-   */
+  /** Officers, of whom there are tens of thousands, have their own partition. All other roles share one. */
   queueOfRole: (role: string) => (role === "officer" ? indexPartitions.queueOfLegacyRole(role) : "ROLES"),
   /** Older seat rows have one partition per role. */
   queueOfLegacyRole: (role: string) => `ROLE#${role}`,
-  /**
-   * Nominations waiting for a cluster vote get a partition per cluster, once the cluster is known.
-   */
+  /** Nominations waiting for a cluster vote get a partition per cluster, once the cluster is known. */
   queueOfStage: (seasonId: string, stage: string, clusterId?: string) =>
     `QUEUE#${seasonId}#${stage}${clusterId === undefined ? "" : `#${clusterId}`}`,
   /** The national nominations that wait for their units. */
@@ -63,15 +55,9 @@ export const indexPartitions = {
   holderOfDeskAlerts: () => "MAILS-IN-VAIN",
   /** The partition of older objections. The registry import migrates them. */
   holderOfLegacyObjections: () => "OBJECTIONS",
-  /**
-   * Nominations to review are separate from those to vote on, of which hundreds may wait for a
-   * session.
-   */
+  /** Nominations to review are separate from those to vote on, of which hundreds may wait for a session. */
   holderOfSeat: (seat: Seat, votes = false) => `SEAT#${seat.role}@${seat.organisationId}${votes ? "#VOTES" : ""}`,
-  /**
-   * Open nominations are sharded, because a partition accepts only a limited number of writes per
-   * second.
-   */
+  /** Open nominations are sharded, because a partition accepts only a limited number of writes per second. */
   dueOfNominations: (): readonly string[] => ["NOMINATIONS", "NOMINATIONS#1", "NOMINATIONS#2"],
   dueOfNomination: (id: string): string => {
     const shards = indexPartitions.dueOfNominations();

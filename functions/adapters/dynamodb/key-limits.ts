@@ -1,6 +1,6 @@
 /*
- * DynamoDB refuses a whole request for one empty or oversized key, and a URL, a form or a file can
- * supply one. The table applies these functions, so a store need not check its keys.
+ * DynamoDB refuses a whole request for one empty or oversized key, and a URL, a form or a file can supply one. The
+ * table applies these functions, so a store need not check its keys.
  */
 
 import { maxKeyBytes, workTable } from "#schemas/runtime/tables.ts";

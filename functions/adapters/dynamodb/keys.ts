@@ -8,10 +8,7 @@ import { registryLayoutKey } from "#schemas/runtime/tables.ts";
 
 export type ItemKey = { readonly PK: string; readonly SK: string };
 
-/**
- * Returns the SHA-256 hash of a string, in hexadecimal. Tokens and cookies are stored only in this
- * form.
- */
+/** Returns the SHA-256 hash of a string, in hexadecimal. Tokens and cookies are stored only in this form. */
 export const sha256Hex = (text: string): string => createHash("sha256").update(text).digest("hex");
 
 /** A province has its own partitions, so national lists never read its rows. */
@@ -40,18 +37,13 @@ export const keys = {
     PK: `SEAT#${seat.organisationId}`,
     SK: `${seat.role}#${from}#${personId}`,
   }),
-  /**
-   * Denormalised rows: all seats that a person has ever held, and all seats that an organisation
-   * has ever had.
-   */
+  /** Denormalised rows: all seats that a person has ever held, and all seats that an organisation has ever had. */
   personSeats: (personId: string): ItemKey => ({ PK: `PERSON#${personId}`, SK: "SEATS" }),
   organisationSeats: (organisationId: string): ItemKey => ({
     PK: `ORG#${organisationId}`,
     SK: "SEATS",
   }),
-  /**
-   * A spreadsheet import of cooperatives, and its parts. Each part is written in one transaction.
-   */
+  /** A spreadsheet import of cooperatives, and its parts. Each part is written in one transaction. */
   sheet: (id: string): ItemKey => ({ PK: `SHEET#${id}`, SK: "SHEET" }),
   sheetLines: (id: string, page: number): ItemKey => ({ PK: `SHEET#${id}`, SK: `LINES#${page}` }),
   sheetPart: (id: string, number: number): ItemKey => ({

@@ -8,15 +8,14 @@ export const encodeCursor = (key: Readonly<Record<string, unknown>> | undefined)
   key && Buffer.from(JSON.stringify(key)).toString("base64url");
 
 /**
- * Decodes a pagination cursor into an `ExclusiveStartKey`. It must match `partition` and have
- * exactly the attributes in `otherKeyNames` besides. Returns undefined for a malformed cursor or
- * one from another list, which restarts the list.
+ * Decodes a pagination cursor into an `ExclusiveStartKey`. It must match `partition` and have exactly the attributes in
+ * `otherKeyNames` besides. Returns undefined for a malformed cursor or one from another list, which restarts the list.
  */
-export const decodeCursor = (
+export function decodeCursor(
   cursor: string | undefined,
   partition: KeyAttributes,
   otherKeyNames: readonly string[],
-): KeyAttributes | undefined => {
+): KeyAttributes | undefined {
   const key = cursor === undefined ? undefined : parseCursor(cursor);
   if (!key) return undefined;
   const names = new Set([...Object.keys(partition), ...otherKeyNames]);
@@ -26,7 +25,7 @@ export const decodeCursor = (
       name in partition ? key[name] === partition[name] : isKeyValue(key[name] ?? "", maxKeyBytes.sort),
     );
   return isValid ? key : undefined;
-};
+}
 
 /** The inclusive bounds of a query's sort key. */
 export type KeyRange = { readonly from: string; readonly to: string };
@@ -48,7 +47,7 @@ export const isInRange = (key: string, { from, to }: KeyRange): boolean =>
 
 export const getCursorAttribute = (cursor: string, name: string): string | undefined => parseCursor(cursor)?.[name];
 
-const parseCursor = (cursor: string): KeyAttributes | undefined => {
+function parseCursor(cursor: string): KeyAttributes | undefined {
   try {
     const parsed: unknown = JSON.parse(Buffer.from(cursor, "base64url").toString("utf8"));
     const entries = Object.entries(typeof parsed === "object" && parsed !== null ? parsed : {});
@@ -58,7 +57,7 @@ const parseCursor = (cursor: string): KeyAttributes | undefined => {
     // The cursor comes from the client, so a malformed one is bad input and not a failure.
     return undefined;
   }
-};
+}
 
 const isKeyPart = (value: unknown): value is string =>
   typeof value === "string" && isKeyValue(value, maxKeyBytes.partition);

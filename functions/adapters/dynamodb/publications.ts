@@ -28,18 +28,15 @@ export const createPublicationMethods = (
     }),
 });
 
-/**
- * Builds the write for a nomination's public listing, if that changed during the publication
- * period.
- */
-export const buildPublicationWrites = (before: Nomination | undefined, after: Nomination): TableWrite[] => {
+/** Builds the write for a nomination's public listing, if that changed during the publication period. */
+export function buildPublicationWrites(before: Nomination | undefined, after: Nomination): TableWrite[] {
   if (!after.published || after.published.until < after.updatedAt) return [];
   const entry = PublishedNomination.parse(after);
   if (before?.published && JSON.stringify(entry) === JSON.stringify(PublishedNomination.parse(before))) return [];
   const { until } = entry.published;
   const ttl = Math.ceil(Date.parse(until) / 1000);
   return [{ put: { ...keys.published(until, after.id), ttl, ...entry } }];
-};
+}
 
 /** Builds the write for an objection. It is indexed for the desk until it is answered. */
 export const buildObjectionWrite = (objection: Objection): TableWrite => ({

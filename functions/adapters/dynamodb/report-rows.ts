@@ -8,8 +8,8 @@ import { buildNominationSumWrites } from "./report-sums.ts";
 import type { TableWrite } from "./table-writes.ts";
 
 /**
- * Returns what a report row holds while its nomination awaits a submission. The
- * nomination's own item has no index left for that list.
+ * Returns what a report row holds while its nomination awaits a submission. The nomination's own item has no index left
+ * for that list.
  */
 export const buildUnsubmittedFields = (nomination: Nomination) =>
   canBeSubmitted(nomination) && {
@@ -23,11 +23,8 @@ const buildListFields = (nomination: Nomination) => ({
   ...buildReviewQueueKeys(nomination),
 });
 
-/**
- * Builds the writes for a nomination's report row and totals, on first submission and whenever the
- * row changes.
- */
-export const buildReportWrites = (before: Nomination | undefined, after: Nomination): TableWrite[] => {
+/** Builds the writes for a nomination's report row and totals, on first submission and whenever the row changes. */
+export function buildReportWrites(before: Nomination | undefined, after: Nomination): TableWrite[] {
   if (after.dossierVersion === 0) return [];
   const entry = ReportedNomination.parse(after);
   const previous = before && before.dossierVersion > 0 ? ReportedNomination.parse(before) : undefined;
@@ -45,4 +42,4 @@ export const buildReportWrites = (before: Nomination | undefined, after: Nominat
     },
     ...(isSameEntry ? [] : buildNominationSumWrites(previous, entry)),
   ];
-};
+}

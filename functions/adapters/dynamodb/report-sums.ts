@@ -15,8 +15,8 @@ import type { TableWrite } from "./table-writes.ts";
 import type { WorkTable } from "./work-table.ts";
 
 /**
- * Creates the DynamoDB store of report totals. Each total is updated in the same transaction as the
- * record that it counts, so nothing is counted twice.
+ * Creates the DynamoDB store of report totals. Each total is updated in the same transaction as the record that it
+ * counts, so nothing is counted twice.
  */
 export const dynamoReportSums = (table: WorkTable): ReportSumStore => ({
   listNominationSums: (seasonId, award) =>
@@ -57,32 +57,26 @@ export const buildAwardSumWrite = ({ awarded, ...set }: AwardSum): TableWrite =>
   add: { awarded },
 });
 
-/**
- * Builds the write that stores an announced session's comparison of votes and scores, if it has
- * one.
- */
-export const buildComparisonWrites = (session: Session): TableWrite[] => {
+/** Builds the write that stores an announced session's comparison of votes and scores, if it has one. */
+export function buildComparisonWrites(session: Session): TableWrite[] {
   const comparisons = compareVotesWithScores(session);
   if (comparisons.length === 0) return [];
   const { id, seasonId, closesAt } = session;
   return [{ put: { ...keys.comparedSession(closesAt, id), seasonId, comparisons } }];
-};
+}
 
-/**
- * Builds the writes that add a newly numbered decision's awards to the report totals, or subtract
- * them.
- */
+/** Builds the writes that add a newly numbered decision's awards to the report totals, or subtract them. */
 export const buildGrantSumWrites = (decision: Decision, organisations: readonly Organisation[]): TableWrite[] =>
   grantSumDeltas(decision, organisations).map((sum) => buildIncrement(keys.grantSum(grantSumKey(sum)), sum));
 
 /** Builds the write that adds a stage's first answer to the report totals. */
-export const buildStageSumWrites = (nomination: Nomination, stage: StageRecord): TableWrite[] => {
+export function buildStageSumWrites(nomination: Nomination, stage: StageRecord): TableWrite[] {
   const sum = stageSumDelta(nomination, stage);
   return sum ? [buildIncrement(keys.stageSum(sum.half, sum.stage, sum.allianceId), sum)] : [];
-};
+}
 
 /** Builds an update that sets the string fields and increments the non-zero counters. */
-const buildIncrement = (key: ItemKey, sum: Readonly<Record<string, string | number | undefined>>): TableWrite => {
+function buildIncrement(key: ItemKey, sum: Readonly<Record<string, string | number | undefined>>): TableWrite {
   const set: Record<string, string> = {};
   const add: Record<string, number> = {};
   for (const [name, value] of Object.entries(sum)) {
@@ -90,4 +84,4 @@ const buildIncrement = (key: ItemKey, sum: Readonly<Record<string, string | numb
     else if (value !== undefined && value !== 0) add[name] = value;
   }
   return { at: key, set, add };
-};
+}

@@ -52,22 +52,18 @@ export const buildSessionWrites = (session: Session): TableWrite[] => [
     ),
 ];
 
-/**
- * A cancelled session is finished once its members have been notified and its task token is
- * cleared.
- */
+/** A cancelled session is finished once its members have been notified and its task token is cleared. */
 const isUnfinished = ({ state, taskToken, done = false }: Session): boolean =>
   state === "cancelled" ? taskToken !== undefined : !done;
 
-const buildPartSortKey = (part: SessionPart): string => {
+function buildPartSortKey(part: SessionPart): string {
   const position = String(part.at).padStart(3, "0");
   return part.of === "results" ? `RESULTS#${part.round}#${position}` : `${part.of.toUpperCase()}#${position}`;
-};
+}
 
 /*
- * A session with hundreds of nominees exceeds DynamoDB's 400 KB item limit, so its lists are stored
- * as separate parts. Parts are immutable: the lists are fixed at opening, and a result at the
- * count.
+ * A session with hundreds of nominees exceeds DynamoDB's 400 KB item limit, so its lists are stored as separate parts.
+ * Parts are immutable: the lists are fixed at opening, and a result at the count.
  */
 
 const maxPartBytes = 150_000;
@@ -81,8 +77,8 @@ export const SessionItem = Session.omit({ electorate: true, candidates: true }).
 const part = { item: z.literal("part"), at: z.int().nonnegative() };
 
 /**
- * A part's list is stored as JSON text, which is much cheaper to read than nested attributes. Data
- * formats before 8 stored the list itself.
+ * A part's list is stored as JSON text, which is much cheaper to read than nested attributes. Data formats before 8
+ * stored the list itself.
  */
 const listOf = <Item extends z.ZodType>(item: Item) =>
   z.preprocess((stored, context): unknown => {
@@ -110,10 +106,7 @@ type SessionPart = z.infer<typeof SessionPart>;
 
 export const StoredSession = z.union([SessionItem, SessionPart]);
 
-/**
- * Splits a session's lists into parts: voters and nominees for a new session, and the results of
- * each round.
- */
+/** Splits a session's lists into parts: voters and nominees for a new session, and the results of each round. */
 const splitIntoParts = (session: Session): SessionPart[] => [
   ...(session.version === 0
     ? [
@@ -143,7 +136,7 @@ const splitIntoParts = (session: Session): SessionPart[] => [
 ];
 
 /** Builds the session item, without the lists that are stored as parts. */
-const buildSessionItem = (session: Session): z.infer<typeof SessionItem> => {
+function buildSessionItem(session: Session): z.infer<typeof SessionItem> {
   const { electorate: _electorate, candidates: _candidates, ...rest } = session;
   return {
     ...rest,
@@ -151,7 +144,7 @@ const buildSessionItem = (session: Session): z.infer<typeof SessionItem> => {
     results: session.results.map(({ candidates: _counted, ...result }) => result),
     version: session.version + 1,
   };
-};
+}
 
 export function assembleSession(stored: readonly z.infer<typeof StoredSession>[]): Session | undefined {
   const head = stored.find((row) => row.item === "session");
@@ -175,7 +168,7 @@ export function assembleSession(stored: readonly z.infer<typeof StoredSession>[]
   };
 }
 
-const chunkBySize = <Item>(items: readonly Item[]): Item[][] => {
+function chunkBySize<Item>(items: readonly Item[]): Item[][] {
   const chunks: Item[][] = [[]];
   let size = 0;
   for (const item of items) {
@@ -188,12 +181,9 @@ const chunkBySize = <Item>(items: readonly Item[]): Item[][] => {
     size += itemBytes;
   }
   return chunks;
-};
+}
 
-/**
- * The sessions that a voting body has opened in a season. Its version makes one of two concurrent
- * openings fail.
- */
+/** The sessions that a voting body has opened in a season. Its version makes one of two concurrent openings fail. */
 export const BodySessionsRow = z.object({
   sessionIds: z.array(Id),
   meetingIds: z.array(Id).optional(),

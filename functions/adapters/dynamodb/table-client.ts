@@ -26,9 +26,8 @@ type Attributes = Readonly<Record<string, unknown>> | undefined;
 export type TableClient = ReturnType<typeof createTableClient>;
 
 /**
- * The only way to DynamoDB, for both tables. It hides the SDK's `send`, so that no write can leave
- * the request cache stale or fail on a passing conflict.
- * The endpoint comes from the environment.
+ * The only way to DynamoDB, for both tables. It hides the SDK's `send`, so that no write can leave the request cache
+ * stale or fail on a passing conflict. The endpoint comes from the environment.
  */
 export function createTableClient(timeoutMs?: number) {
   const client = DynamoDBDocumentClient.from(new DynamoDBClient(clientOptions(timeoutMs)), {

@@ -26,8 +26,8 @@ export type TableQuery = PartitionQuery & QueryFilter & { readonly index?: undef
 export type IndexQuery = PartitionQuery & {
   readonly index: IndexName;
   /**
-   * Reads each listed row again by key, unless the request only shows a page. The list may still
-   * miss a new row, but has no outdated one.
+   * Reads each listed row again by key, unless the request only shows a page. The list may still miss a new row, but
+   * has no outdated one.
    */
   readonly isRechecked?: boolean;
 };
@@ -61,8 +61,8 @@ export function createQueryRunner(client: TableClient, TableName: string) {
     const { partitionKey, sortKey, partition, range, start } = resolveBounds(query);
     // DynamoDB rejects an empty key, and a range that starts after its end. Neither holds anything.
     if (partition === "" || (range && !isInRange(range.from, range))) return { rows: [], matched: 0, scanned: 0 };
-    // A range equals begins_with on DynamoDB. The embedded database answers begins_with by
-    // scanning the partition and ignoring case, but a range by its index.
+    // A range equals begins_with on DynamoDB. The embedded database answers begins_with by scanning the partition and
+    // ignoring case, but a range by its index.
     const bounds = range?.from ? "BETWEEN :s AND :t" : "<= :t";
     const input = {
       TableName,
@@ -94,8 +94,8 @@ export function createQueryRunner(client: TableClient, TableName: string) {
 }
 
 /**
- * DynamoDB returns a `LastEvaluatedKey` with every full page, even the last. One row beyond the
- * limit shows whether another page follows.
+ * DynamoDB returns a `LastEvaluatedKey` with every full page, even the last. One row beyond the limit shows whether
+ * another page follows.
  */
 export async function readPageAndPeek<Query extends IndexQuery | TableQuery>(
   readPage: (query: Query) => Promise<RowPage>,

@@ -41,7 +41,7 @@ export type TableWrite =
   /** Writes nothing, but fails the transaction if the condition is not met. */
   | { readonly check: ItemKey; readonly when: Condition };
 
-const buildCondition = (when: Condition | undefined) => {
+function buildCondition(when: Condition | undefined) {
   if (when === undefined) return {};
   if (when === "absent") return { ConditionExpression: "attribute_not_exists(PK)" };
   if (when === "present") return { ConditionExpression: "attribute_exists(PK)" };
@@ -54,15 +54,12 @@ const buildCondition = (when: Condition | undefined) => {
     ExpressionAttributeNames: Object.fromEntries(expected.map(([name]) => [`#${name}`, name])),
     ...(values.length > 0 && { ExpressionAttributeValues: Object.fromEntries(values) }),
   };
-};
+}
 
 type TransactItem = NonNullable<TransactWriteCommandInput["TransactItems"]>[number];
 
-/**
- * Converts a write to a DynamoDB transaction item, which can be combined with items for other
- * tables.
- */
-export const toTransactItem = (TableName: string, write: TableWrite): TransactItem => {
+/** Converts a write to a DynamoDB transaction item, which can be combined with items for other tables. */
+export function toTransactItem(TableName: string, write: TableWrite): TransactItem {
   if ("put" in write)
     return {
       Put: { TableName, Item: truncateIndexKeys(write.put), ...buildCondition(write.when) },
@@ -99,13 +96,13 @@ export const toTransactItem = (TableName: string, write: TableWrite): TransactIt
       },
     },
   };
-};
+}
 
-export const getWriteKey = (write: TableWrite): ItemKey => {
+export function getWriteKey(write: TableWrite): ItemKey {
   if ("put" in write) return write.put;
   if ("set" in write) return write.at;
   return "remove" in write ? write.remove : write.check;
-};
+}
 
 export type Put = Extract<TableWrite, { readonly put: unknown }>;
 
@@ -113,18 +110,14 @@ export type Put = Extract<TableWrite, { readonly put: unknown }>;
 export type StandaloneWrite = Extract<TableWrite, { readonly put: unknown } | { readonly set: unknown }>;
 
 /**
- * Returns the sole write if it can skip the transaction, which costs twice as much. Deletes and
- * increments cannot: after a lost response, reading the item would not show whether they were
- * applied.
+ * Returns the sole write if it can skip the transaction, which costs twice as much. Deletes and increments cannot:
+ * after a lost response, reading the item would not show whether they were applied.
  */
 export const asStandaloneWrite = ([write, ...others]: readonly TableWrite[]): StandaloneWrite | undefined =>
   write && others.length === 0 && ("put" in write || ("set" in write && !write.add)) ? write : undefined;
 
-/**
- * Merges unconditional updates of the same item, because a transaction may include each item only
- * once.
- */
-export const mergeUpdates = (writes: readonly TableWrite[]): TableWrite[] => {
+/** Merges unconditional updates of the same item, because a transaction may include each item only once. */
+export function mergeUpdates(writes: readonly TableWrite[]): TableWrite[] {
   const rows = new Map<unknown, TableWrite>();
   for (const write of writes) {
     const row = "set" in write && !write.add && !write.when ? canonicalJson(write.at) : write;
@@ -133,7 +126,7 @@ export const mergeUpdates = (writes: readonly TableWrite[]): TableWrite[] => {
     rows.set(row, canMerge ? { ...write, set: { ...previous.set, ...write.set } } : write);
   }
   return [...rows.values()];
-};
+}
 
 /** DynamoDB's limit on items per transaction. */
 export const maxTransactionItems = 100;
@@ -143,17 +136,17 @@ type Increment = Extract<TableWrite, { readonly set: unknown }>;
 const isIncrement = (write: TableWrite): write is Increment =>
   "set" in write && write.add !== undefined && write.when === undefined;
 
-const sumIncrements = (first: Increment, second: Increment): Increment => {
+function sumIncrements(first: Increment, second: Increment): Increment {
   const add = { ...first.add };
   for (const [name, amount] of Object.entries(second.add ?? {})) add[name] = (add[name] ?? 0) + amount;
   return { at: first.at, set: { ...first.set, ...second.set }, add };
-};
+}
 
 /**
- * Joins transactions into one, adding up the increments of a shared item and keeping one of equal
- * checks. Returns undefined if they share an item in another way, or have too many items.
+ * Joins transactions into one, adding up the increments of a shared item and keeping one of equal checks. Returns
+ * undefined if they share an item in another way, or have too many items.
  */
-export const combineTransactions = (transactions: readonly (readonly TableWrite[])[]): TableWrite[] | undefined => {
+export function combineTransactions(transactions: readonly (readonly TableWrite[])[]): TableWrite[] | undefined {
   const byKey = new Map<string, TableWrite>();
   for (const write of transactions.flatMap(mergeUpdates)) {
     const { PK, SK } = getWriteKey(write);
@@ -164,4 +157,4 @@ export const combineTransactions = (transactions: readonly (readonly TableWrite[
     else if (!("check" in write) || canonicalJson(earlier) !== canonicalJson(write)) return undefined;
   }
   return byKey.size <= maxTransactionItems ? [...byKey.values()] : undefined;
-};
+}

@@ -42,7 +42,7 @@ export type WorkTable = ReturnType<typeof dynamoWorkTable>;
 const parseCache = new WeakMap<object, WeakMap<z.ZodType, object>>();
 
 /** Parses a DynamoDB row with a schema, caching the result per row object. */
-export const parseRow = <Schema extends z.ZodType>(schema: Schema, row: object): z.output<Schema> => {
+export function parseRow<Schema extends z.ZodType>(schema: Schema, row: object): z.output<Schema> {
   const bySchema = parseCache.get(row) ?? new WeakMap<z.ZodType, object>();
   parseCache.set(row, bySchema);
   const cached = bySchema.get(schema);
@@ -51,7 +51,7 @@ export const parseRow = <Schema extends z.ZodType>(schema: Schema, row: object):
   const parsed = schema.parse(row);
   if (typeof parsed === "object" && parsed !== null) bySchema.set(schema, parsed);
   return parsed;
-};
+}
 
 const parsePage =
   <Query extends IndexQuery | TableQuery>(readPage: (query: Query) => Promise<RowPage>) =>
@@ -73,7 +73,7 @@ const collectPages =
   };
 
 /** Creates the client for the main DynamoDB table. */
-export const dynamoWorkTable = (TableName: string) => {
+export function dynamoWorkTable(TableName: string) {
   const client = createTableClient();
   const read = createBatchReader(client, TableName);
   const readUncached = createUncachedReader(client, TableName);
@@ -94,8 +94,7 @@ export const dynamoWorkTable = (TableName: string) => {
       if (Put) await client.put(Put);
       if (Update) await client.update(Update);
     } catch (error) {
-      // The SDK retries after a lost response, so the condition may have failed against our own
-      // first attempt.
+      // The SDK retries after a lost response, so the condition may have failed against our own first attempt.
       const wasRetried = error instanceof ConditionalCheckFailedException && (error.$metadata.attempts ?? 1) > 1;
       if (!wasRetried || !(await isApplied(write))) throw error;
     }
@@ -148,16 +147,16 @@ export const dynamoWorkTable = (TableName: string) => {
     queryAll: collectPages<TableQuery>(runQuery),
 
     /**
-     * Reads one page of an index. It includes the caller's own writes, but may miss anyone else's
-     * latest ones, so no rule may rest on it. A port declares such a result as `Lagging`.
+     * Reads one page of an index. It includes the caller's own writes, but may miss anyone else's latest ones, so no
+     * rule may rest on it. A port declares such a result as `Lagging`.
      */
     queryLagging: parsePage(queryLagging),
 
     queryAllLagging: collectPages(queryLagging),
 
     /**
-     * Reads a whole list of `trackedLists` with strong consistency, in three requests or more. A
-     * GET decides nothing, so there it is `queryAllLagging`.
+     * Reads a whole list of `trackedLists` with strong consistency, in three requests or more. A GET decides nothing,
+     * so there it is `queryAllLagging`.
      */
     queryTracked: async <Schema extends z.ZodType>(
       schema: Schema,
@@ -192,4 +191,4 @@ export const dynamoWorkTable = (TableName: string) => {
       noteOwnWrites(listWrittenRows(writes));
     },
   };
-};
+}

@@ -11,11 +11,8 @@ const previewOffsetTag = 0x02_01;
 const previewLengthTag = 0x02_02;
 const shortType = 3;
 
-/**
- * Reads a JPEG's Exif orientation and thumbnail. Returns the defaults if the block is missing or
- * malformed.
- */
-export const readExif = (jpeg: Buffer): Exif => {
+/** Reads a JPEG's Exif orientation and thumbnail. Returns the defaults if the block is missing or malformed. */
+export function readExif(jpeg: Buffer): Exif {
   const tiff = findExifBlock(jpeg);
   const littleEndian = tiff.toString("latin1", 0, 2) === "II";
   const read = (offset: number, size: number): number => {
@@ -38,9 +35,9 @@ export const readExif = (jpeg: Buffer): Exif => {
     orientation: orientation >= 1 && orientation <= 8 ? orientation : 1,
     ...(preview.length > 0 && { preview }),
   };
-};
+}
 
-const findExifBlock = (jpeg: Buffer): Buffer => {
+function findExifBlock(jpeg: Buffer): Buffer {
   // Application segments (E0 to EF) precede the image data.
   for (let offset = 2; offset + 4 <= jpeg.length && jpeg.readUInt16BE(offset) >> 4 === 0xf_fe;) {
     const end = offset + 2 + jpeg.readUInt16BE(offset + 2);
@@ -48,4 +45,4 @@ const findExifBlock = (jpeg: Buffer): Buffer => {
     offset = end;
   }
   return Buffer.alloc(0);
-};
+}

@@ -33,11 +33,8 @@ const inspectors: Record<FileType, (bytes: Buffer, budget: InspectionBudget) => 
   webp: inspectWebp,
 };
 
-/**
- * Checks whether an uploaded file is acceptable for a dossier. Stays within the resource limits and
- * never throws.
- */
-export const inspectFile = async (file: UploadedFile): Promise<FileInspection> => {
+/** Checks whether an uploaded file is acceptable for a dossier. Stays within the resource limits and never throws. */
+export async function inspectFile(file: UploadedFile): Promise<FileInspection> {
   try {
     return await inspect(file);
   } catch (error) {
@@ -48,9 +45,9 @@ export const inspectFile = async (file: UploadedFile): Promise<FileInspection> =
     const { reason, details } = error;
     return { outcome: "refused", reason, ...(details.length > 0 && { details: [...details] }) };
   }
-};
+}
 
-const inspect = async ({ bytes, declaredType, limits }: UploadedFile): Promise<FileInspection> => {
+async function inspect({ bytes, declaredType, limits }: UploadedFile): Promise<FileInspection> {
   const budget = createInspectionBudget({ ...defaultInspectionLimits, ...limits });
   if (bytes.length === 0) throw new InvalidFile("empty");
   if (bytes.length > budget.limits.bytes) throw new InvalidFile("too-large");
@@ -67,32 +64,32 @@ const inspect = async ({ bytes, declaredType, limits }: UploadedFile): Promise<F
     pages,
     ...(thumbnail && { thumbnail }),
   };
-};
+}
 
 /** The content decides: phones and chat apps rename files, and a download gets the true extension. */
-const detectAllowedType = (content: Buffer, declaredType: string): FileType => {
+function detectAllowedType(content: Buffer, declaredType: string): FileType {
   const declared = parseDeclaredType(declaredType);
   const sniffed = sniffContent(content);
   // If the declared type is allowed, advice to send an allowed type would mislead.
   if (!sniffed) throw new InvalidFile(isAllowedType(declared) ? "damaged" : "unknown-type");
   if ("unsupported" in sniffed) throw buildUnsupportedRefusal(content, sniffed.unsupported, declared);
   return sniffed.kind;
-};
+}
 
 const isAllowedType = (declared: string): boolean => declared !== "none" && declared !== "other";
 
-const buildUnsupportedRefusal = (content: Buffer, format: string, declared: string) => {
+function buildUnsupportedRefusal(content: Buffer, format: string, declared: string) {
   if (format === "ole") return buildOleRefusal(content);
   return new InvalidFile(isAllowedType(declared) ? "type-mismatch" : "unknown-type", format);
-};
+}
 
 /** An encrypted .docx is also an OLE container. Stream names are UTF-16. */
-const buildOleRefusal = (content: Buffer) => {
+function buildOleRefusal(content: Buffer) {
   const hasStream = (name: string) => content.includes(Buffer.from(name, "utf16le"));
   if (hasStream("EncryptedPackage")) return new InvalidFile("encrypted");
   if (hasStream("WordDocument")) return new InvalidFile("legacy-word");
   return new InvalidFile("unknown-type", "ole");
-};
+}
 
 const typesByMediaType: Readonly<Record<string, FileType | "none">> = {
   "": "none",
@@ -114,10 +111,10 @@ const typesByMediaType: Readonly<Record<string, FileType | "none">> = {
   [mediaTypes.webp]: "webp",
 };
 
-const parseDeclaredType = (declaredType: string): FileType | "none" | "other" => {
+function parseDeclaredType(declaredType: string): FileType | "none" | "other" {
   const bare = declaredType.split(";")[0]?.trim().toLowerCase() ?? "";
   return Object.hasOwn(typesByMediaType, bare) ? (typesByMediaType[bare] ?? "other") : "other";
-};
+}
 
 /** The detected content: an allowed file type, or the code of an unsupported format. */
 type SniffResult = { readonly kind: FileType } | { readonly unsupported: string };
@@ -151,7 +148,7 @@ const markupSignatures: readonly (readonly [RegExp, string])[] = [
 ];
 
 /** Detects a file's type from its magic bytes, ignoring its name and declared type. */
-const sniffContent = (bytes: Buffer): SniffResult | undefined => {
+function sniffContent(bytes: Buffer): SniffResult | undefined {
   const start = bytes.subarray(0, 1024 + 5).toString("latin1");
   const known = allowedSignatures.find(([magic]) => start.startsWith(magic));
   if (known) return { kind: known[1] };
@@ -165,4 +162,4 @@ const sniffContent = (bytes: Buffer): SniffResult | undefined => {
   if (markupMatch) return { unsupported: markupMatch[1] };
   // Web servers and mail programs leave a byte order mark or headers before a PDF.
   return start.includes("%PDF-") ? { kind: "pdf" } : undefined;
-};
+}

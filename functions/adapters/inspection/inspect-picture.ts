@@ -4,20 +4,17 @@ import { InvalidFile, assertSafeTrailingData, assertNoHiddenPdf, assertNoHiddenZ
 
 const maxScans = 200;
 
-/**
- * Validates a JPEG marker by marker. Rejects a truncated image and one with too many scans or
- * pixels.
- */
+/** Validates a JPEG marker by marker. Rejects a truncated image and one with too many scans or pixels. */
 // oxlint-disable-next-line typescript/require-await -- one shape for all inspectors
-export const inspectJpeg = async (bytes: Buffer, budget: InspectionBudget): Promise<null> => {
+export async function inspectJpeg(bytes: Buffer, budget: InspectionBudget): Promise<null> {
   assertNoHiddenPdf(bytes);
   assertNoHiddenZip(bytes);
   // Further pictures after the first (depth and gain maps) are never displayed, and may be cut off.
   assertSafeTrailingData(bytes.subarray(findImageEnd(bytes, budget)));
   return null;
-};
+}
 
-const findImageEnd = (bytes: Buffer, budget: InspectionBudget): number => {
+function findImageEnd(bytes: Buffer, budget: InspectionBudget): number {
   let offset = 2;
   let frames = 0;
   let scans = 0;
@@ -44,20 +41,20 @@ const findImageEnd = (bytes: Buffer, budget: InspectionBudget): number => {
     }
     offset = marker === 0xda ? findScanEnd(bytes, next, budget) : next;
   }
-};
+}
 
 /** SOF0 to SOF15, excluding the three codes in that range that are not frame markers. */
 const isFrameMarker = (marker: number) => marker >= 0xc0 && marker <= 0xcf && ![0xc4, 0xc8, 0xcc].includes(marker);
 
-const checkSize = (frame: Buffer, budget: InspectionBudget) => {
+function checkSize(frame: Buffer, budget: InspectionBudget) {
   if (frame.length < 6) throw new InvalidFile("damaged", "jpeg");
   const pixels = frame.readUInt16BE(1) * frame.readUInt16BE(3);
   if (pixels === 0) throw new InvalidFile("damaged", "jpeg");
   if (pixels > budget.limits.pixels) throw new InvalidFile("too-many-pixels");
-};
+}
 
 /** Finds the end of a scan. Within entropy-coded data, FF is followed by 00 or a restart marker. */
-const findScanEnd = (bytes: Buffer, start: number, budget: InspectionBudget): number => {
+function findScanEnd(bytes: Buffer, start: number, budget: InspectionBudget): number {
   for (let offset = bytes.indexOf(0xff, start); offset >= 0; offset = bytes.indexOf(0xff, offset + 1)) {
     budget.spend();
     const next = bytes[offset + 1] ?? 0;
@@ -65,14 +62,14 @@ const findScanEnd = (bytes: Buffer, start: number, budget: InspectionBudget): nu
     if (!coded) return offset;
   }
   throw new InvalidFile("damaged", "jpeg");
-};
+}
 
 type Chunk = { readonly type: string; readonly data: Buffer };
 
 const samplesPerPixel: Readonly<Record<number, number>> = { 0: 1, 2: 3, 3: 1, 4: 2, 6: 4 };
 
 /** Validates every chunk of a PNG and decompresses its pixel data once, without retaining it. */
-export const inspectPng = async (bytes: Buffer, budget: InspectionBudget): Promise<null> => {
+export async function inspectPng(bytes: Buffer, budget: InspectionBudget): Promise<null> {
   assertNoHiddenPdf(bytes);
   assertNoHiddenZip(bytes);
   const chunks = readChunks(bytes, budget);
@@ -89,9 +86,9 @@ export const inspectPng = async (bytes: Buffer, budget: InspectionBudget): Promi
   });
   if (length < expected) throw new InvalidFile("damaged", "png");
   return null;
-};
+}
 
-const readChunks = (bytes: Buffer, budget: InspectionBudget): Chunk[] => {
+function readChunks(bytes: Buffer, budget: InspectionBudget): Chunk[] {
   const chunks: Chunk[] = [];
   for (let offset = 8; offset + 12 <= bytes.length;) {
     budget.spend();
@@ -107,9 +104,9 @@ const readChunks = (bytes: Buffer, budget: InspectionBudget): Chunk[] => {
     offset = end + 4;
   }
   throw new InvalidFile("damaged", "png");
-};
+}
 
-const computePixelBytes = (header: Buffer, budget: InspectionBudget): number => {
+function computePixelBytes(header: Buffer, budget: InspectionBudget): number {
   const width = header.readUInt32BE(0);
   const height = header.readUInt32BE(4);
   const samples = samplesPerPixel[header.readUInt8(9)];
@@ -119,4 +116,4 @@ const computePixelBytes = (header: Buffer, budget: InspectionBudget): number => 
   // An interlaced image has more, shorter rows, so only a lower bound on its size is computed.
   const interlaced = header.readUInt8(12) !== 0;
   return interlaced ? Math.floor((bits * height) / 8) : (Math.ceil(bits / 8) + 1) * height;
-};
+}

@@ -3,7 +3,7 @@ import { InvalidFile, assertNoHiddenPdf, assertNoHiddenZip, assertSafeTrailingDa
 
 /** Validates the chunks of a WebP picture (RFC 9649) and rejects a truncated or oversized one. */
 // oxlint-disable-next-line typescript/require-await -- one shape for all inspectors
-export const inspectWebp = async (bytes: Buffer, budget: InspectionBudget): Promise<null> => {
+export async function inspectWebp(bytes: Buffer, budget: InspectionBudget): Promise<null> {
   assertNoHiddenPdf(bytes);
   assertNoHiddenZip(bytes);
   const end = 8 + bytes.readUInt32LE(4);
@@ -22,16 +22,16 @@ export const inspectWebp = async (bytes: Buffer, budget: InspectionBudget): Prom
   if (!hasPicture) throw new InvalidFile("damaged", "webp");
   assertSafeTrailingData(bytes.subarray(end));
   return null;
-};
+}
 
 const fourteenBits = 0x3f_ff;
 
 /** Reads the size from an extended, lossy or lossless header. Zero for any other chunk. */
-const countPixels = (type: string, data: Buffer): number => {
+function countPixels(type: string, data: Buffer): number {
   if (type === "VP8X" && data.length >= 10) return (data.readUIntLE(4, 3) + 1) * (data.readUIntLE(7, 3) + 1);
   if (type === "VP8 " && data.length >= 10)
     return (data.readUInt16LE(6) & fourteenBits) * (data.readUInt16LE(8) & fourteenBits);
   if (type !== "VP8L" || data.length < 5) return 0;
   const sides = data.readUInt32LE(1);
   return ((sides & fourteenBits) + 1) * (((sides >>> 14) & fourteenBits) + 1);
-};
+}

@@ -14,11 +14,8 @@ const otherKinds: readonly (readonly [RegExp, string])[] = [
   [/epub|opendocument/, "zip"],
 ];
 
-/**
- * Inspects every part of a `.docx` file. Rejects macros, external resources, decompression bombs
- * and unsafe paths.
- */
-export const inspectWord = async (bytes: Buffer, budget: InspectionBudget): Promise<null> => {
+/** Inspects every part of a `.docx` file. Rejects macros, external resources, decompression bombs and unsafe paths. */
+export async function inspectWord(bytes: Buffer, budget: InspectionBudget): Promise<null> {
   assertNoHiddenPdf(bytes);
   const entries = readZipEntries(bytes, budget);
   const types = entries.find(({ name }) => name === contentTypes);
@@ -27,9 +24,9 @@ export const inspectWord = async (bytes: Buffer, budget: InspectionBudget): Prom
   for (const entry of entries) await checkEntry(entry, budget);
   if (!entries.some(({ name }) => name.startsWith("word/document"))) throw new InvalidFile("damaged", "no-document");
   return null;
-};
+}
 
-const checkContentTypes = (xml: Buffer, mainType: string, budget: InspectionBudget) => {
+function checkContentTypes(xml: Buffer, mainType: string, budget: InspectionBudget) {
   const types: string[] = [];
   for (const tag of iterateXmlTags(xml, budget)) {
     const type = tag.attribute("ContentType") ?? "";
@@ -43,12 +40,12 @@ const checkContentTypes = (xml: Buffer, mainType: string, budget: InspectionBudg
   if (types.includes(mainType)) return;
   const other = otherKinds.find(([pattern]) => types.some((type) => pattern.test(type)));
   throw new InvalidFile("unknown-type", other?.[1] ?? "zip");
-};
+}
 
 /** .NET libraries store the document's properties as `.psmdcp`. */
 const isXml = (name: string) => /\.(xml|rels|psmdcp)$/i.test(name);
 
-const checkEntry = async (entry: ZipEntry, budget: InspectionBudget): Promise<void> => {
+async function checkEntry(entry: ZipEntry, budget: InspectionBudget): Promise<void> {
   if (/vba(project|data)/i.test(entry.name)) throw new InvalidFile("macros");
   if (/activeX/i.test(entry.name)) throw new InvalidFile("active-content", "ActiveX");
   if (/^word\/embeddings\/.*\.xlsx$/i.test(entry.name)) return checkChartData(entry, budget);
@@ -57,13 +54,10 @@ const checkEntry = async (entry: ZipEntry, budget: InspectionBudget): Promise<vo
   const xml = readZipEntry(entry, budget);
   if (/\.rels$/i.test(entry.name)) checkRelationships(entry.name, xml, budget);
   else checkFields(xml, budget);
-};
+}
 
-/**
- * Word stores chart data as an embedded workbook. It must pass the same checks and embed nothing
- * itself.
- */
-const checkChartData = async (workbook: ZipEntry, budget: InspectionBudget): Promise<void> => {
+/** Word stores chart data as an embedded workbook. It must pass the same checks and embed nothing itself. */
+async function checkChartData(workbook: ZipEntry, budget: InspectionBudget): Promise<void> {
   const bytes = readZipEntry(workbook, budget);
   const entries = bytes.toString("latin1", 0, 2) === "PK" ? readZipEntries(bytes, budget) : [];
   const types = entries.find(({ name }) => name === contentTypes);
@@ -75,12 +69,9 @@ const checkChartData = async (workbook: ZipEntry, budget: InspectionBudget): Pro
   }
   checkContentTypes(readZipEntry(types, budget), workbookMain, budget);
   for (const entry of entries) await checkEntry(entry, budget);
-};
+}
 
-/**
- * Relationship types (last URI segment) of parts that execute or embed content, mapped to the label
- * to report.
- */
+/** Relationship types (last URI segment) of parts that execute or embed content, mapped to the label to report. */
 const activeParts: Readonly<Record<string, string>> = {
   oleObject: "OLE",
   control: "ActiveX",
@@ -97,10 +88,10 @@ const safeHyperlink =
 const pastedStub = /^(?:about|blob|cid):/i;
 
 /**
- * Rejects relationships that execute something or fetch it from another host. Word leaves harmless
- * ones to its author's disk: the template, a pasted picture, the workbook of a chart or mail merge.
+ * Rejects relationships that execute something or fetch it from another host. Word leaves harmless ones to its author's
+ * disk: the template, a pasted picture, the workbook of a chart or mail merge.
  */
-const checkRelationships = (part: string, bytes: Buffer, budget: InspectionBudget) => {
+function checkRelationships(part: string, bytes: Buffer, budget: InspectionBudget) {
   for (const tag of iterateXmlTags(bytes, budget)) {
     if (tag.name !== "Relationship" || tag.kind === "close") continue;
     const type = tag.attribute("Type")?.split("/").at(-1) ?? "";
@@ -118,16 +109,13 @@ const checkRelationships = (part: string, bytes: Buffer, budget: InspectionBudge
       isChartSource || ["hyperlink", "image", "attachedTemplate", "mailMergeSource"].includes(type);
     if (!isLocal || (external && !mayLeavePackage)) throw new InvalidFile("external-link", type);
   }
-};
+}
 
 /** Fields that start a program or fetch another file. */
 const activeFieldPattern = /^\s*(DDEAUTO|DDE|INCLUDETEXT|INCLUDEPICTURE|INCLUDE|IMPORT|LINK|DATABASE|RD)\b/i;
 
-/**
- * Rejects a part with an active field, even if the field's name is split across runs or nested
- * fields.
- */
-const checkFields = (bytes: Buffer, budget: InspectionBudget) => {
+/** Rejects a part with an active field, even if the field's name is split across runs or nested fields. */
+function checkFields(bytes: Buffer, budget: InspectionBudget) {
   const openFields: { instruction: string; inResult: boolean }[] = [];
   for (const tag of iterateXmlTags(bytes, budget)) {
     if (tag.name === "fldSimple") rejectActiveField(tag.attribute("instr") ?? "");
@@ -150,14 +138,14 @@ const checkFields = (bytes: Buffer, budget: InspectionBudget) => {
     if (step === "end") openFields.pop();
   }
   for (const { instruction } of openFields) rejectActiveField(instruction);
-};
+}
 
 /** A pasted picture. Without the switch `\d` it is stored in the file, not fetched. */
 const storedPicturePattern = /^\s*INCLUDEPICTURE\s+"([^"]+)"(?:\s+\\\*\s*\w+)*\s*$/i;
 
-const rejectActiveField = (instruction: string) => {
+function rejectActiveField(instruction: string) {
   const source = storedPicturePattern.exec(instruction)?.[1];
   if (source && (/^https?:/i.test(source) || pastedStub.test(source) || isLocalPath(source))) return;
   const fieldName = activeFieldPattern.exec(instruction)?.[1];
   if (fieldName !== undefined) throw new InvalidFile("active-content", fieldName.toUpperCase());
-};
+}

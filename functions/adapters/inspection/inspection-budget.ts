@@ -4,18 +4,15 @@ import { startInspectionTimer, type TimeLimits } from "./inspection-timer.ts";
 import { InvalidFile } from "./invalid-file.ts";
 
 /**
- * Resource limits for inspecting one file. A file that exceeds them is rejected: Lambda memory is
- * limited and the user is waiting.
+ * Resource limits for inspecting one file. A file that exceeds them is rejected: Lambda memory is limited and the user
+ * is waiting.
  */
 export type InspectionLimits = TimeLimits & {
   readonly bytes: number;
   readonly pages: number;
   /** Maximum width times height of one image. */
   readonly pixels: number;
-  /**
-   * Maximum decompressed size of all parts of a PDF or Word file together. Images are limited by
-   * `pixels` instead.
-   */
+  /** Maximum decompressed size of all parts of a PDF or Word file together. Images are limited by `pixels` instead. */
   readonly inflatedBytes: number;
   /** Maximum size of a single part that must be held in memory. */
   readonly bufferedBytes: number;
@@ -40,30 +37,24 @@ export const defaultInspectionLimits: InspectionLimits = {
 /** The budget charged for recording one PDF object's location, in units of one parsed value. */
 export const pdfObjectCost = 16;
 
-/**
- * Deflate compresses at most 1,032:1. Legitimate parts above `suspiciousSizeBytes` stay far below
- * this ratio.
- */
+/** Deflate compresses at most 1,032:1. Legitimate parts above `suspiciousSizeBytes` stay far below this ratio. */
 const suspiciousRatio = 500;
 const suspiciousSizeBytes = 8 * 2 ** 20;
 
 /**
- * Streams are decompressed in the thread pool, where one file's CPU time cannot be measured. It is
- * estimated from their number and size.
+ * Streams are decompressed in the thread pool, where one file's CPU time cannot be measured. It is estimated from their
+ * number and size.
  */
 const cpuMsPerStream = 0.2;
 const inflatedBytesPerCpuMs = 250_000;
 
 type Format = "zlib" | "raw";
 
-/**
- * Tracks the time, values and decompressed bytes spent on one file. Throws `InvalidFile` when a limit
- * is exceeded.
- */
+/** Tracks the time, values and decompressed bytes spent on one file. Throws `InvalidFile` when a limit is exceeded. */
 export type InspectionBudget = ReturnType<typeof createInspectionBudget>;
 
 /** Creates the resource budget for one file and starts its timer. */
-export const createInspectionBudget = (limits: InspectionLimits) => {
+export function createInspectionBudget(limits: InspectionLimits) {
   const timer = startInspectionTimer(limits);
   let values = 0;
   let inflated = 0;
@@ -99,8 +90,8 @@ export const createInspectionBudget = (limits: InspectionLimits) => {
   };
 
   /**
-   * Decompresses a part as a stream without retaining it, and returns its length. Calls `onChunk`
-   * with the length so far and each chunk.
+   * Decompresses a part as a stream without retaining it, and returns its length. Calls `onChunk` with the length so
+   * far and each chunk.
    */
   const measure = async (
     compressed: Uint8Array,
@@ -132,9 +123,7 @@ export const createInspectionBudget = (limits: InspectionLimits) => {
     }
   };
 
-  /**
-   * Like `measure`, but also enforces the file's limits on decompressed size and compression ratio.
-   */
+  /** Like `measure`, but also enforces the file's limits on decompressed size and compression ratio. */
   const measureCharged = async (
     compressed: Uint8Array,
     format: Format,
@@ -149,13 +138,13 @@ export const createInspectionBudget = (limits: InspectionLimits) => {
   };
 
   return { limits, spend, inflate, measure, measureCharged };
-};
+}
 
-const inflateOrRefuse = (decompress: () => Buffer): Buffer => {
+function inflateOrRefuse(decompress: () => Buffer): Buffer {
   try {
     return decompress();
   } catch (error) {
     const tooLarge = error instanceof RangeError;
     throw tooLarge ? new InvalidFile("decompression-bomb", "size") : new InvalidFile("damaged", "inflate");
   }
-};
+}

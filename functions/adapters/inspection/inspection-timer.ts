@@ -15,22 +15,22 @@ type InspectionTimer = {
   /** Adds the estimated cost of work on another thread. */
   readonly addCpu: (estimatedMs: number) => void;
   /**
-   * Awaits I/O without charging the file for what runs meanwhile. Throws the refusal `interrupted`
-   * if both tries have run out of wall time.
+   * Awaits I/O without charging the file for what runs meanwhile. Throws the refusal `interrupted` if both tries have
+   * run out of wall time.
    */
   readonly wait: <Value>(pending: Promise<Value>) => Promise<Value>;
 };
 
-const readThreadCpuMs = (): number => {
+function readThreadCpuMs(): number {
   const { user, system } = process.threadCpuUsage();
   return (user + system) / 1000;
-};
+}
 
 /**
- * Starts timing one file's check. The embedded host runs all handlers on one thread, so the file is
- * charged only for the thread's CPU time between its waits.
+ * Starts timing one file's check. The embedded host runs all handlers on one thread, so the file is charged only for
+ * the thread's CPU time between its waits.
  */
-export const startInspectionTimer = ({ cpuMs, wallMs, retryMs }: TimeLimits): InspectionTimer => {
+export function startInspectionTimer({ cpuMs, wallMs, retryMs }: TimeLimits): InspectionTimer {
   let cpuDeadline = readThreadCpuMs() + cpuMs;
   let wallDeadline = performance.now() + wallMs;
   let isRetry = false;
@@ -58,4 +58,4 @@ export const startInspectionTimer = ({ cpuMs, wallMs, retryMs }: TimeLimits): In
       return value;
     },
   };
-};
+}

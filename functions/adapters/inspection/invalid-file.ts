@@ -1,9 +1,6 @@
 import type { FileRefusalReason } from "#schemas/files/inspection.ts";
 
-/**
- * Thrown by a file parser to reject the file. The parser's entry point catches it and reports the
- * reason.
- */
+/** Thrown by a file parser to reject the file. The parser's entry point catches it and reports the reason. */
 export class InvalidFile extends Error {
   override readonly name = "InvalidFile";
   readonly reason: FileRefusalReason;
@@ -20,11 +17,8 @@ const endOfZip = Buffer.from("PK\x05\x06", "latin1");
 const centralHeader = Buffer.from("PK\x01\x02", "latin1");
 const maxZipTailBytes = 22 + 0xff_ff;
 
-/**
- * Rejects a polyglot file that is also a valid ZIP archive. ZIP readers look for a central
- * directory near the end.
- */
-export const assertNoHiddenZip = (bytes: Buffer) => {
+/** Rejects a polyglot file that is also a valid ZIP archive. ZIP readers look for a central directory near the end. */
+export function assertNoHiddenZip(bytes: Buffer) {
   const tail = bytes.subarray(Math.max(0, bytes.length - maxZipTailBytes));
   for (let offset = tail.lastIndexOf(endOfZip); offset >= 0; offset = findPreviousEndRecord(tail, offset)) {
     if (offset + 22 > tail.length) continue;
@@ -33,26 +27,25 @@ export const assertNoHiddenZip = (bytes: Buffer) => {
     const hasDirectory = directory >= 0 && bytes.subarray(directory, directory + 4).equals(centralHeader);
     if (hasDirectory) throw new InvalidFile("polyglot", "zip");
   }
-};
+}
 
 /** Each pattern is long enough not to occur by chance in 20 MB of video. */
 const embeddedDocumentPattern = /%PDF-[12]\.|<\?php\s|<script[\s>]|<html[\s>]|<svg\s+\w{5}/i;
 
 /**
- * Checks the bytes after the end of an image or PDF. Phones append video and depth maps, and
- * scanners add padding, so only HTML, a script or a second document is rejected.
+ * Checks the bytes after the end of an image or PDF. Phones append video and depth maps, and scanners add padding, so
+ * only HTML, a script or a second document is rejected.
  */
-export const assertSafeTrailingData = (tail: Buffer): void => {
+export function assertSafeTrailingData(tail: Buffer): void {
   if (embeddedDocumentPattern.test(tail.toString("latin1"))) throw new InvalidFile("polyglot", "trailing-data");
-};
+}
 
 const findPreviousEndRecord = (tail: Buffer, offset: number) =>
   offset > 0 ? tail.lastIndexOf(endOfZip, offset - 1) : -1;
 
 /**
- * Rejects an image or Word file that would also open as a PDF. PDF viewers look for the header in
- * the first kilobyte.
+ * Rejects an image or Word file that would also open as a PDF. PDF viewers look for the header in the first kilobyte.
  */
-export const assertNoHiddenPdf = (bytes: Buffer) => {
+export function assertNoHiddenPdf(bytes: Buffer) {
   if (bytes.subarray(0, 1024 + 5).includes("%PDF-")) throw new InvalidFile("polyglot", "pdf");
-};
+}

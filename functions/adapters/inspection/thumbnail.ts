@@ -20,20 +20,20 @@ const maxBytes = 4096;
 const maxDecodedMegapixels = 6;
 
 /**
- * Creates a small upright JPEG thumbnail of a photo. Returns undefined for other files and for
- * photos that are too expensive to decode.
+ * Creates a small upright JPEG thumbnail of a photo. Returns undefined for other files and for photos that are too
+ * expensive to decode.
  */
-export const makeThumbnail = (bytes: Buffer, type: FileType): Thumbnail | undefined => {
+export function makeThumbnail(bytes: Buffer, type: FileType): Thumbnail | undefined {
   if (type !== "jpeg" && type !== "png") return undefined;
   const { orientation, preview } = type === "jpeg" ? readExif(bytes) : { orientation: 1 };
   // Prefer the photo itself: an image editor may have left the Exif preview of the unedited photo.
   const bitmap =
     tryDecode(type === "jpeg" ? decodeJpeg : decodePng, bytes) ?? (preview && tryDecode(decodeJpeg, preview));
   return bitmap && encode(applyOrientation(shrink(bitmap), orientation));
-};
+}
 
 /** The decoders throw above their limits and on variants they lack. The file is then listed by name only. */
-const tryDecode = (decode: (bytes: Buffer) => Bitmap | undefined, bytes: Buffer): Bitmap | undefined => {
+function tryDecode(decode: (bytes: Buffer) => Bitmap | undefined, bytes: Buffer): Bitmap | undefined {
   try {
     const bitmap = decode(bytes);
     return bitmap && bitmap.width * bitmap.height > 0 ? bitmap : undefined;
@@ -41,7 +41,7 @@ const tryDecode = (decode: (bytes: Buffer) => Bitmap | undefined, bytes: Buffer)
     reportHandledError(error, "Decode picture for thumbnail");
     return undefined;
   }
-};
+}
 
 const decodeJpeg = (bytes: Buffer): Bitmap =>
   jpeg.decode(bytes, {
@@ -54,7 +54,7 @@ const decodePng = (bytes: Buffer): Bitmap | undefined =>
   bytes.readUInt32BE(16) * bytes.readUInt32BE(20) > maxDecodedMegapixels * 1e6 ? undefined : PNG.sync.read(bytes);
 
 /** Averages the source pixels of each target pixel, on white where they are transparent. */
-const shrink = (source: Bitmap): Bitmap => {
+function shrink(source: Bitmap): Bitmap {
   const scale = Math.min(1, maxSidePixels / Math.max(source.width, source.height));
   const width = Math.ceil(source.width * scale - 0.5) || 1;
   const height = Math.ceil(source.height * scale - 0.5) || 1;
@@ -74,7 +74,7 @@ const shrink = (source: Bitmap): Bitmap => {
     }
   }
   return { width, height, data };
-};
+}
 
 /** `right` and `bottom` are exclusive. */
 type Area = Readonly<Record<"bottom" | "left" | "right" | "top", number>>;
@@ -95,7 +95,7 @@ function averageColour({ data, width }: Bitmap, { left, right, top, bottom }: Ar
 }
 
 /** Applies an Exif orientation: 5 to 8 swap the axes, and each mirrors none, one or both of them. */
-const applyOrientation = (source: Bitmap, orientation: number): Bitmap => {
+function applyOrientation(source: Bitmap, orientation: number): Bitmap {
   if (orientation === 1) return source;
   const swap = orientation >= 5;
   const mirrorX = [2, 3, 7, 8].includes(orientation);
@@ -113,9 +113,9 @@ const applyOrientation = (source: Bitmap, orientation: number): Bitmap => {
     }
   }
   return { width, height, data };
-};
+}
 
-const encode = (bitmap: Bitmap): Thumbnail | undefined => {
+function encode(bitmap: Bitmap): Thumbnail | undefined {
   for (const quality of [60, 40, 25, 12, 5]) {
     const { data } = jpeg.encode(bitmap, quality);
     if (data.length > maxBytes) continue;
@@ -126,4 +126,4 @@ const encode = (bitmap: Bitmap): Thumbnail | undefined => {
     };
   }
   return undefined;
-};
+}

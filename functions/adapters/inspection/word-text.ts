@@ -48,7 +48,7 @@ const visibleTags = function* (tags: Iterable<XmlTag>): Generator<XmlTag> {
 const isOn = (tag: XmlTag): boolean => !["0", "false", "off"].includes(tag.attribute("val") ?? "");
 
 /** Joins runs into the text of a paragraph or cell. `add` returns how many characters it added. */
-const createTextCollector = () => {
+function createTextCollector() {
   let text = "";
   let isBold = true;
   let run = { isBold: false, isHidden: false };
@@ -70,10 +70,10 @@ const createTextCollector = () => {
     return taken;
   };
   return { add, take };
-};
+}
 
 /** A nested table becomes lines of the cell that holds it. */
-const collectBlocks = (tags: Iterable<XmlTag>): WordText => {
+function collectBlocks(tags: Iterable<XmlTag>): WordText {
   const blocks: WordBlock[] = [];
   const collector = createTextCollector();
   let rows: { lines: string[]; span: number }[][] = [];
@@ -107,7 +107,7 @@ const collectBlocks = (tags: Iterable<XmlTag>): WordText => {
   endParagraph();
   endTable();
   return { blocks, isTruncated: chars > maxChars };
-};
+}
 
 const toCell = ({ lines, span }: { lines: readonly string[]; span: number }): WordCell => ({
   text: lines.join("\n"),

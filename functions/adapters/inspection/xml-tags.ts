@@ -1,10 +1,7 @@
 import type { InspectionBudget } from "./inspection-budget.ts";
 import { InvalidFile } from "./invalid-file.ts";
 
-/**
- * An XML tag without namespace prefixes. `text` is the content of an `instrText` element, and empty
- * for all others.
- */
+/** An XML tag without namespace prefixes. `text` is the content of an `instrText` element, and empty for all others. */
 export type XmlTag = {
   readonly name: string;
   readonly kind: "open" | "close" | "empty";
@@ -40,7 +37,7 @@ export const iterateXmlTags = function* (bytes: Buffer, budget: InspectionBudget
   }
 };
 
-const decodeXml = (bytes: Buffer): string => {
+function decodeXml(bytes: Buffer): string {
   const isUtf16 = (bytes[0] === 0xff && bytes[1] === 0xfe) || bytes[1] === 0;
   const isBigEndian = (bytes[0] === 0xfe && bytes[1] === 0xff) || bytes[0] === 0;
   if (isBigEndian) throw new InvalidFile("damaged", "encoding");
@@ -49,12 +46,10 @@ const decodeXml = (bytes: Buffer): string => {
   const expected = isUtf16 ? /^utf-16(le)?$/i : /^(utf-8|us-ascii|iso-8859-1|windows-125\d)$/i;
   if (!expected.test(declared)) throw new InvalidFile("damaged", "encoding");
   return xml;
-};
+}
 
-/**
- * Returns the offset after a comment, CDATA section or processing instruction; undefined for a tag.
- */
-const skipNonElement = (xml: string, offset: number): number | undefined => {
+/** Returns the offset after a comment, CDATA section or processing instruction; undefined for a tag. */
+function skipNonElement(xml: string, offset: number): number | undefined {
   for (const [open, close] of [
     ["<!--", "-->"],
     ["<![CDATA[", "]]>"],
@@ -66,13 +61,13 @@ const skipNonElement = (xml: string, offset: number): number | undefined => {
     return end + close.length;
   }
   return undefined;
-};
+}
 
 /** Drawings can store a whole image in an attribute. No legitimate tag is longer. */
 const maxTagLength = 4 * 2 ** 20;
 
 /** A `>` inside a quoted value does not end the tag. */
-const findTagEnd = (xml: string, offset: number): number => {
+function findTagEnd(xml: string, offset: number): number {
   let quote = "";
   for (let end = offset + 1; end < Math.min(xml.length, offset + maxTagLength); end += 1) {
     const character = xml.charAt(end);
@@ -81,24 +76,24 @@ const findTagEnd = (xml: string, offset: number): number => {
     else if (character === ">") return end + 1;
   }
   throw new InvalidFile("damaged", "xml");
-};
+}
 
 /** Reads a field instruction. Word never writes CDATA there, so it is rejected. */
-const readFieldText = (xml: string, from: number, next: number): string => {
+function readFieldText(xml: string, from: number, next: number): string {
   if (next >= 0 && xml.startsWith("<!", next)) throw new InvalidFile("damaged", "cdata");
   return decodeXmlEntities(xml.slice(from, next < 0 ? undefined : next));
-};
+}
 
 const localName = (name: string) => name.slice(name.indexOf(":") + 1);
 
 /** Scans the attributes in sequence; searching from every position would take quadratic time. */
-const readAttribute = (tag: string, attributeName: string): string | undefined => {
+function readAttribute(tag: string, attributeName: string): string | undefined {
   const attribute = /\s+([^\s=/"']+)\s*=\s*(?:"([^"]*)"|'([^']*)')/y;
   attribute.lastIndex = tag.search(/[\s/]|$/);
   for (let match = attribute.exec(tag); match; match = attribute.exec(tag))
     if (localName(match[1] ?? "") === attributeName) return decodeXmlEntities(match[2] ?? match[3] ?? "");
   return undefined;
-};
+}
 
 const namedEntities: Readonly<Record<string, string>> = {
   lt: "<",

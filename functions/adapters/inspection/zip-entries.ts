@@ -18,10 +18,10 @@ const zipError = () => new InvalidFile("damaged", "zip");
 const isPadding = (byte: number): boolean => byte <= 0x20;
 
 /**
- * Reads and validates a ZIP's central directory. The archive must span the whole file, its entries
- * must be contiguous without overlap, and no name may allow path traversal.
+ * Reads and validates a ZIP's central directory. The archive must span the whole file, its entries must be contiguous
+ * without overlap, and no name may allow path traversal.
  */
-export const readZipEntries = (bytes: Buffer, budget: InspectionBudget): readonly ZipEntry[] => {
+export function readZipEntries(bytes: Buffer, budget: InspectionBudget): readonly ZipEntry[] {
   const end = bytes.lastIndexOf("PK\x05\x06", bytes.length - 22, "latin1");
   if (end < 0) throw zipError();
   const commentBytes = bytes.readUInt16LE(end + 20);
@@ -50,11 +50,11 @@ export const readZipEntries = (bytes: Buffer, budget: InspectionBudget): readonl
   const names = new Set(entries.map(({ name }) => name.toLowerCase()));
   if (names.size < entries.length) throw zipError();
   return entries;
-};
+}
 
 type Span = { readonly from: number; readonly to: number };
 
-const readEntry = (bytes: Buffer, offset: number, nameEnd: number, directory: number) => {
+function readEntry(bytes: Buffer, offset: number, nameEnd: number, directory: number) {
   const name = bytes.toString("utf8", offset + 46, nameEnd);
   if (isUnsafePath(name)) throw new InvalidFile("unsafe-path");
   const flags = bytes.readUInt16LE(offset + 8);
@@ -73,18 +73,15 @@ const readEntry = (bytes: Buffer, offset: number, nameEnd: number, directory: nu
   const compressed = bytes.subarray(start, to);
   const checksum = bytes.readUInt32LE(offset + 16);
   return { entry: { name, compressed, stored: method === 0, size, checksum }, span: { from, to } };
-};
+}
 
 const isUnsafePath = (name: string) =>
   name === "" ||
   /^[/\\]|^[a-z]:|\\|[^\P{Cc}]/iu.test(name) ||
   name.split("/").some((part) => part === ".." || part === ".");
 
-/**
- * A data descriptor of up to 24 bytes may follow each entry. Overlapping entries indicate a ZIP
- * bomb.
- */
-const checkSpans = (spans: readonly Span[], directory: number) => {
+/** A data descriptor of up to 24 bytes may follow each entry. Overlapping entries indicate a ZIP bomb. */
+function checkSpans(spans: readonly Span[], directory: number) {
   let previous = 0;
   for (const { from, to } of [...spans].sort((a, b) => a.from - b.from)) {
     if (from < previous) throw new InvalidFile("decompression-bomb", "overlap");
@@ -92,25 +89,25 @@ const checkSpans = (spans: readonly Span[], directory: number) => {
     previous = to;
   }
   if (directory - previous > 24) throw new InvalidFile("polyglot", "hidden-data");
-};
+}
 
 /** Decompresses a ZIP entry into memory and verifies its size and CRC. */
-export const readZipEntry = (entry: ZipEntry, budget: InspectionBudget): Buffer => {
+export function readZipEntry(entry: ZipEntry, budget: InspectionBudget): Buffer {
   const bytes = entry.stored ? entry.compressed : budget.inflate(entry.compressed, "raw");
   if (bytes.length !== entry.size || crc32(bytes) !== entry.checksum) throw zipError();
   return bytes;
-};
+}
 
 /**
- * Decompresses a ZIP entry as a stream, charging it to the budget and verifying its size. Passes
- * each chunk to `onChunk`.
+ * Decompresses a ZIP entry as a stream, charging it to the budget and verifying its size. Passes each chunk to
+ * `onChunk`.
  */
-export const streamZipEntry = async (
+export async function streamZipEntry(
   entry: ZipEntry,
   budget: InspectionBudget,
   onChunk?: (chunk: Buffer) => void,
-): Promise<void> => {
+): Promise<void> {
   if (entry.stored) onChunk?.(entry.compressed);
   const size = entry.stored ? entry.compressed.length : await budget.measureCharged(entry.compressed, "raw", onChunk);
   if (size !== entry.size) throw zipError();
-};
+}

@@ -22,10 +22,10 @@ const buildEncryptionContext = (sessionId: Id, round: number) => ({
 const signedBallotsContext = { ballots: "stamped" };
 
 /**
- * Creates the ballot key service. KMS generates and decrypts each key pair, bound to its session
- * and round by the encryption context.
+ * Creates the ballot key service. KMS generates and decrypts each key pair, bound to its session and round by the
+ * encryption context.
  */
-export const kmsBallotKeys = (KeyId: string, loadVerifier: () => Promise<RecordVerifier>): BallotKeys => {
+export function kmsBallotKeys(KeyId: string, loadVerifier: () => Promise<RecordVerifier>): BallotKeys {
   const client = new KMSClient(clientOptions());
 
   const decryptPrivateKey = async ({ wrappedKey }: RoundKey, EncryptionContext: Record<string, string>) => {
@@ -102,12 +102,10 @@ export const kmsBallotKeys = (KeyId: string, loadVerifier: () => Promise<RecordV
       }
     },
   };
-};
+}
 
-/**
- * Decrypts an envelope with a round's private key. Throws `IllegalMove` if authentication fails.
- */
-const decryptEnvelope = (envelope: string, privateKey: KeyObject): unknown => {
+/** Decrypts an envelope with a round's private key. Throws `IllegalMove` if authentication fails. */
+function decryptEnvelope(envelope: string, privateKey: KeyObject): unknown {
   const bytes = Buffer.from(envelope, "base64");
   const ephemeral = bytes.subarray(0, envelopePartBytes.publicKey);
   const ciphertext = bytes.subarray(envelopePartBytes.publicKey, -envelopePartBytes.tag);
@@ -126,4 +124,4 @@ const decryptEnvelope = (envelope: string, privateKey: KeyObject): unknown => {
       cause: error,
     });
   }
-};
+}

@@ -9,7 +9,7 @@ import { callAws } from "../aws-errors.ts";
 export type RecordSigner = (record: object) => Promise<string>;
 
 /** Creates a record signer that uses an ECDSA P-256 key in KMS. */
-export const kmsRecordSigner = (KeyId: string): RecordSigner => {
+export function kmsRecordSigner(KeyId: string): RecordSigner {
   const client = new KMSClient(clientOptions());
   return async (record) => {
     const { Signature } = await callAws(
@@ -25,7 +25,7 @@ export const kmsRecordSigner = (KeyId: string): RecordSigner => {
     if (!Signature) throw new Unavailable("KMS returned no signature");
     return Buffer.from(Signature).toString("base64");
   };
-};
+}
 
 /** Returns whether a signature is valid for an object. */
 export type RecordVerifier = (record: object, signature: string) => boolean;
@@ -37,10 +37,10 @@ export type RecordSigning = {
 };
 
 /**
- * Creates a loader for the verifier of a KMS signing key. The public key is fetched once and
- * cached; signatures are verified locally.
+ * Creates a loader for the verifier of a KMS signing key. The public key is fetched once and cached; signatures are
+ * verified locally.
  */
-export const kmsRecordVerifierLoader = (KeyId: string): (() => Promise<RecordVerifier>) => {
+export function kmsRecordVerifierLoader(KeyId: string): () => Promise<RecordVerifier> {
   const client = new KMSClient(clientOptions());
   const loadVerifier = async (): Promise<RecordVerifier> => {
     const { PublicKey } = await callAws(client.send(new GetPublicKeyCommand({ KeyId })));
@@ -53,7 +53,7 @@ export const kmsRecordVerifierLoader = (KeyId: string): (() => Promise<RecordVer
       cached = undefined;
       throw error;
     }));
-};
+}
 
 const maxKeptSignatures = 1_000;
 

@@ -1,14 +1,9 @@
 import { Zip, ZipDeflate, zipSync } from "fflate";
 
-/**
- * A file to add to an archive. Its text comes in chunks, so that a large file is never fully in
- * memory.
- */
+/** A file to add to an archive. Its text comes in chunks, so that a large file is never fully in memory. */
 type ZipPart = { readonly name: string; readonly pieces: Iterable<string> };
 
-/**
- * The earliest date that ZIP can store, in local time. A fixed date makes the output deterministic.
- */
+/** The earliest date that ZIP can store, in local time. A fixed date makes the output deterministic. */
 const modifiedAt = "1980-01-01T00:00:00";
 
 /** Compresses text files into a ZIP archive. No file may reach 4 GB. */

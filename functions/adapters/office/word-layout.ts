@@ -82,11 +82,11 @@ export const textParagraph = (text: string, layout: IParagraphOptions = {}, run:
   });
 
 /** Builds a horizontal line centred in a column. Both lengths are in twips. */
-export const horizontalRule = (length: number, columnWidth: number): Paragraph => {
+export function horizontalRule(length: number, columnWidth: number): Paragraph {
   const side = Math.round((columnWidth - length) / 2);
   return new Paragraph({
     border: { top: { style: BorderStyle.SINGLE, size: 6, space: 1, color: "auto" } },
     spacing: { before: 50, line: 120, lineRule: "exact" },
     indent: { left: side, right: side },
   });
-};
+}

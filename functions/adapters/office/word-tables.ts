@@ -25,7 +25,7 @@ export const buildTwoColumns = (leftWidth: number, left: readonly Paragraph[], r
   });
 
 /** Builds a bordered table whose header row repeats on every page. Numbers align right. */
-export const buildDataTable = (table: WordTable): Table => {
+export function buildDataTable(table: WordTable): Table {
   const { columns, rows, total } = table;
   const isNumeric = columns.map((_, column) => rows.every((row) => typeof row[column] === "number"));
   const widths = computeColumnWidths(table, isNumeric);
@@ -51,10 +51,10 @@ export const buildDataTable = (table: WordTable): Table => {
       ...(total ? [buildRow(total, "total")] : []),
     ],
   });
-};
+}
 
 /** Numeric columns are narrow; text columns share the rest by their longest cell. */
-const computeColumnWidths = ({ columns, rows, shares: given }: WordTable, isNumeric: readonly boolean[]): number[] => {
+function computeColumnWidths({ columns, rows, shares: given }: WordTable, isNumeric: readonly boolean[]): number[] {
   const shares =
     given ??
     columns.map((title, column) => {
@@ -65,4 +65,4 @@ const computeColumnWidths = ({ columns, rows, shares: given }: WordTable, isNume
   const totalShares = shares.reduce((sum, share) => sum + share, 0);
   const remaining = textWidth - numberColumnWidth * isNumeric.filter(Boolean).length;
   return shares.map((share) => (share === 0 ? numberColumnWidth : Math.floor((remaining * share) / totalShares)));
-};
+}

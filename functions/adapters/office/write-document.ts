@@ -16,7 +16,7 @@ import {
 import { buildDataTable, buildTwoColumns } from "./word-tables.ts";
 
 /** Renders an editable `.docx` file in the layout of Nghị định 30/2020/NĐ-CP, appendix I. */
-export const writeDocument = (document: WordDocument): Promise<Uint8Array> => {
+export function writeDocument(document: WordDocument): Promise<Uint8Array> {
   const author = stripInvalidXmlChars(document.issuer.join(" "));
   const pageNumber = new Paragraph({
     ...centred,
@@ -47,7 +47,7 @@ export const writeDocument = (document: WordDocument): Promise<Uint8Array> => {
       ],
     }),
   );
-};
+}
 
 const paragraphFormats = {
   title: [{ style: "Heading1" }, {}],
@@ -58,13 +58,13 @@ const paragraphFormats = {
   gap: [{ style: "BodyText" }, { highlight: "yellow" }],
 } as const;
 
-const buildBodyParagraph = ({ lead, text, as }: WordParagraph, keepNext: boolean): Paragraph => {
+function buildBodyParagraph({ lead, text, as }: WordParagraph, keepNext: boolean): Paragraph {
   const [layout, run] = paragraphFormats[as];
   const children = lead === undefined ? [] : [new TextRun({ text: lead, bold: true })];
   return textParagraph(text, { ...layout, children, ...(keepNext && { keepNext }) }, run);
-};
+}
 
-const buildLetterhead = ({ issuer, code, place, year, number = " ".repeat(7), date }: WordDocument): Table => {
+function buildLetterhead({ issuer, code, place, year, number = " ".repeat(7), date }: WordDocument): Table {
   const leftWidth = mm(62);
   const day = date === undefined ? `ngày       tháng       năm ${year}` : formatOfficialDate(date);
   const heading = { bold: true, ...fontSize(13) };
@@ -82,7 +82,7 @@ const buildLetterhead = ({ issuer, code, place, year, number = " ".repeat(7), da
       textParagraph(`${place}, ${day}`, centred, { italics: true }),
     ],
   );
-};
+}
 
 const buildSignatureBlock = ({ recipients, signature, signer }: WordDocument): Table =>
   buildTwoColumns(

@@ -11,8 +11,8 @@ export type BodyStyle = {
 export const usualStyle: BodyStyle = { size: 14 };
 
 /**
- * Used only to avoid a second page. The last is the least that Nghị định 30/2020/NĐ-CP allows: 13
- * points, single spacing, an indent of 1 cm and 6 points between paragraphs.
+ * Used only to avoid a second page. The last is the least that Nghị định 30/2020/NĐ-CP allows: 13 points, single
+ * spacing, an indent of 1 cm and 6 points between paragraphs.
  */
 export const tighterStyles: readonly BodyStyle[] = [
   { size: 13 },

@@ -17,10 +17,10 @@ type LetterheadData = Pick<DecisionDocument, "parent" | "issuer" | "number" | "d
 };
 
 /**
- * Lays out the official letterhead: issuer and document number on the left; state name, motto,
- * place and date on the right.
+ * Lays out the official letterhead: issuer and document number on the left; state name, motto, place and date on the
+ * right.
  */
-export const layoutLetterhead = (head: LetterheadData): LayoutBlock[] => {
+export function layoutLetterhead(head: LetterheadData): LayoutBlock[] {
   const line = (text: string, style: TextRun["style"], size: number, box: HorizontalSpan) =>
     layoutText([{ text, style, size }], box, { align: "centre" });
   const issuer = [
@@ -53,10 +53,10 @@ export const layoutLetterhead = (head: LetterheadData): LayoutBlock[] => {
       gap: 4,
     },
   ]);
-};
+}
 
 /** Lays out the document type in capitals, its subject, and a short rule below. */
-export const layoutTitle = (kind: string, subject: string, size: number, gap = 16): LayoutBlock[] => {
+export function layoutTitle(kind: string, subject: string, size: number, gap = 16): LayoutBlock[] {
   const runs = (text: string): TextRun[] => [{ text, style: "bold", size }];
   const tag: StructureTag = { role: "H1" };
   return keepWithNext([
@@ -64,13 +64,10 @@ export const layoutTitle = (kind: string, subject: string, size: number, gap = 1
     ...layoutText(runs(subject), fullWidth, { align: "centre", tag }),
     layoutUnderline(runs(subject), 0.4, fullWidth),
   ]);
-};
+}
 
-/**
- * Lays out the recipient list (`Nơi nhận:`), each line with a leading hyphen and closing
- * punctuation.
- */
-export const layoutRecipients = (recipients: readonly string[], box: HorizontalSpan): LayoutBlock[] => {
+/** Lays out the recipient list (`Nơi nhận:`), each line with a leading hyphen and closing punctuation. */
+export function layoutRecipients(recipients: readonly string[], box: HorizontalSpan): LayoutBlock[] {
   const list: StructureTag = { role: "L" };
   return [
     ...layoutText([{ text: "Nơi nhận:", style: "boldItalic", size: 12 }], box),
@@ -79,7 +76,7 @@ export const layoutRecipients = (recipients: readonly string[], box: HorizontalS
       return layoutText([{ text: `- ${text}`, style: "regular", size: 11 }], box, { tag });
     }),
   ];
-};
+}
 
 type Column = {
   readonly box: HorizontalSpan;
@@ -88,11 +85,11 @@ type Column = {
 };
 
 /** Lays out the signer's title, the space for the signature, and the name, centred in a column. */
-export const layoutSignatureColumn = (
+export function layoutSignatureColumn(
   { above, instead, title, name }: SignatureBlock,
   { box, size, signatureSpace }: Column,
-): LayoutBlock[] => {
+): LayoutBlock[] {
   const line = (text: string) => layoutText([{ text, style: "bold", size }], box, { align: "centre" });
   const before = [above, instead].filter((text) => text !== undefined);
   return [...before.flatMap(line), ...line(title), signatureSpace, ...line(name)];
-};
+}

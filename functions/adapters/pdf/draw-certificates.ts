@@ -25,10 +25,8 @@ const signature: HorizontalSpan = { x: inner.x + inner.width - 108 * mm, width: 
 const middle: HorizontalSpan = { x: inner.x + 8 * mm, width: inner.width - 16 * mm };
 const [top, bottom] = [certificateTextInset, landscape.height - certificateTextInset];
 
-/**
- * Renders a decision's certificates as a PDF, one page per awardee. The output is deterministic.
- */
-export const drawCertificates = async (content: PrintedCertificates): Promise<Uint8Array> => {
+/** Renders a decision's certificates as a PDF, one page per awardee. The output is deterministic. */
+export async function drawCertificates(content: PrintedCertificates): Promise<Uint8Array> {
   const document = await createPdfBuilder({
     title: content.words.title,
     subject: content.merit,
@@ -45,9 +43,9 @@ export const drawCertificates = async (content: PrintedCertificates): Promise<Ui
     if (content.mode === "mock") drawSampleNotice(pen, content.words.sample);
   }
   return document.finish();
-};
+}
 
-const drawTexts = (pen: Pen, content: PrintedCertificates, holder: CertificateHolder, document: PdfBuilder) => {
+function drawTexts(pen: Pen, content: PrintedCertificates, holder: CertificateHolder, document: PdfBuilder) {
   const signatureBlock = stackBlocks(layoutSignature(content, document, signature));
   const [above, below] = [layoutDecisionNumber(content, recordBox), layoutQrCode(content, recordBox)];
   const roll = bottom - below.height - rollHeight;
@@ -62,25 +60,25 @@ const drawTexts = (pen: Pen, content: PrintedCertificates, holder: CertificateHo
   above.draw(pen, roll - above.height);
   layoutRollNumber(content, holder, recordBox).draw(pen, roll);
   below.draw(pen, bottom - below.height);
-};
+}
 
 /** Draws the sample notice outside the border, where it is visible but covers nothing. */
-const drawSampleNotice = (pen: Pen, text: string) => {
+function drawSampleNotice(pen: Pen, text: string) {
   const line = layoutText([{ text, style: "regular", size: 8.5 }], inner, { align: "centre" });
   stackBlocks(line).draw(pen, landscape.height - 7.4 * mm);
-};
+}
 
 const line = (text: string, box: HorizontalSpan) =>
   layoutText([{ text, style: "regular", size: 12 }], box, { leading: 1.25 });
 
 /** Lays out the decision's number and date, at the lower left. */
-const layoutDecisionNumber = (content: PrintedCertificates, box: HorizontalSpan): LayoutBlock => {
+function layoutDecisionNumber(content: PrintedCertificates, box: HorizontalSpan): LayoutBlock {
   const { words: messages, number, code, date } = content;
   return stackBlocks([
     ...line(`${messages.decision} ${formatDocumentNumber(number)}/${code}`, box),
     ...line(formatOfficialDate(date), box),
   ]);
-};
+}
 
 /** The height reserved for the roll number, which differs per awardee. */
 const rollHeight = 12 * 1.25 + 3 * mm;
@@ -119,7 +117,7 @@ const withoutSignatureField = (block: LayoutBlock): LayoutBlock => ({
 type Text = Pick<PrintedCertificates, "authority" | "act" | "award" | "inscription" | "merit">;
 
 /** Lays out the state name, motto and awarding authority at the top. */
-const layoutHeading = ({ authority }: Pick<Text, "authority">, box: HorizontalSpan): LayoutBlock => {
+function layoutHeading({ authority }: Pick<Text, "authority">, box: HorizontalSpan): LayoutBlock {
   const line = (text: string, size: number, gap = 0) =>
     layoutText([{ text, style: "bold", size }], box, { align: "centre", gap });
   const motto = { text: nationalHeading.motto, style: "bold", size: 15 } as const;
@@ -129,29 +127,29 @@ const layoutHeading = ({ authority }: Pick<Text, "authority">, box: HorizontalSp
     layoutUnderline([motto], 1, box),
     ...line(authority, 15, 12),
   ]);
-};
+}
 
 /**
- * Lays out the award, awardee and citation. All text shrinks together until it fits the height, and
- * a long name also shrinks until it fits in three lines.
+ * Lays out the award, awardee and citation. All text shrinks together until it fits the height, and a long name also
+ * shrinks until it fits in three lines.
  */
-const layoutBody = (text: Text, holder: CertificateHolder, box: HorizontalSpan, height: number): LayoutBlock => {
+function layoutBody(text: Text, holder: CertificateHolder, box: HorizontalSpan, height: number): LayoutBlock {
   for (const scale of scales) {
     const body = stackBlocks(layoutBodyAtScale(text, holder, box, scale));
     if (body.height <= height) return body;
   }
   return stackBlocks(layoutBodyAtScale(text, holder, box, scales.at(-1) ?? 1));
-};
+}
 
 const scales = [1, 0.94, 0.88, 0.82, 0.76, 0.7, 0.64, 0.58, 0.52, 0.46] as const;
 const maxNameLines = 3;
 
-const layoutBodyAtScale = (
+function layoutBodyAtScale(
   text: Text,
   { name, about, merit = text.merit }: CertificateHolder,
   box: HorizontalSpan,
   scale: number,
-): LayoutBlock[] => {
+): LayoutBlock[] {
   const fitText = (run: TextRun, gap: number, maxLines = 2): LayoutBlock[] => {
     const layoutAtSize = (size: number) =>
       layoutText([{ ...run, size }], box, { align: "centre", gap: gap * scale, leading: 1.16 });
@@ -169,7 +167,7 @@ const layoutBodyAtScale = (
     ...(about === undefined ? [] : fitText({ text: about, style: "regular", size: 16 }, 4, 3)),
     ...fitText({ text: merit, style: "italic", size: 18 }, 10, 3),
   ];
-};
+}
 
 /** Draws the blocks in a colour, given as three PDF RGB operands from 0 to 1. */
 const withColour = (blocks: readonly LayoutBlock[], colour: string): LayoutBlock[] =>

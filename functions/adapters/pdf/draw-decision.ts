@@ -19,10 +19,8 @@ import { layoutParagraph, layoutUnderline, type TextBlockOptions, layoutText } f
 import { layoutSealArea } from "./seal-area.ts";
 import { layoutVerificationBlock } from "./verification-block.ts";
 
-/**
- * Renders a decision as an unsigned PDF. The output is deterministic for the same data and images.
- */
-export const drawDecision = async (content: DecisionDocument, images: SealImages = {}): Promise<Uint8Array> => {
+/** Renders a decision as an unsigned PDF. The output is deterministic for the same data and images. */
+export async function drawDecision(content: DecisionDocument, images: SealImages = {}): Promise<Uint8Array> {
   const { signature: _signature, ...sealOnly } = images;
   const document = await createPdfBuilder(
     {
@@ -45,7 +43,7 @@ export const drawDecision = async (content: DecisionDocument, images: SealImages
     drawPages(document, content.mode, paginate(layoutAppendix(content, content.appendix)));
   }
   return document.finish();
-};
+}
 
 const formatTitle = ({ number, code, mode }: DecisionDocument) =>
   number === null
@@ -58,10 +56,10 @@ const right = { x: fullWidth.x + 80 * mm, width: fullWidth.width - 80 * mm };
 type Closing = Pick<DecisionDocument, "recipients" | "signature" | "mode" | "issuer" | "verifyUrl">;
 
 /**
- * Lays out recipients and the QR code on the left, and the signature and seal on the right.
- * Overflow from the left continues below.
+ * Lays out recipients and the QR code on the left, and the signature and seal on the right. Overflow from the left
+ * continues below.
  */
-const layoutClosing = (content: Closing, document: PdfBuilder, { size, gap = 14 }: BodyStyle): LayoutBlock[] => {
+function layoutClosing(content: Closing, document: PdfBuilder, { size, gap = 14 }: BodyStyle): LayoutBlock[] {
   const signatureSpace = layoutSealArea(content, document, right);
   const signatureBlocks = layoutSignatureColumn(content.signature, {
     box: right,
@@ -76,18 +74,18 @@ const layoutClosing = (content: Closing, document: PdfBuilder, { size, gap = 14 
     { ...sideBySide(signatureBlocks, items.slice(0, fitting)), gap, keep: true },
     ...keepWithNext(items.slice(fitting)),
   ];
-};
+}
 
-const countFitting = (blocks: readonly LayoutBlock[], availableHeight: number): number => {
+function countFitting(blocks: readonly LayoutBlock[], availableHeight: number): number {
   let used = 0;
   const overflowIndex = blocks.findIndex(({ gap = 0, height }) => (used += gap + height) > availableHeight);
   return overflowIndex === -1 ? blocks.length : overflowIndex;
-};
+}
 
 type Body = Pick<DecisionDocument, "subject" | "authority" | "bases" | "articles">;
 
 /** Lays out the decision from its title to the end of its last article. */
-const layoutBody = (content: Body, { size, paragraph, gap }: BodyStyle): LayoutBlock[] => {
+function layoutBody(content: Body, { size, paragraph, gap }: BodyStyle): LayoutBlock[] {
   const centred = (text: string, tag: StructureTag) =>
     keepWithNext(
       layoutText([{ text, style: "bold", size }], fullWidth, {
@@ -116,10 +114,10 @@ const layoutBody = (content: Body, { size, paragraph, gap }: BodyStyle): LayoutB
     ...lastArticle.slice(0, -2),
     ...keepWithNext(lastArticle.slice(-2)),
   ];
-};
+}
 
 /** Lays out the appendix: its heading, the reference to the decision, and the awardee table. */
-const layoutAppendix = (content: DecisionDocument, appendix: Appendix): LayoutBlock[] => {
+function layoutAppendix(content: DecisionDocument, appendix: Appendix): LayoutBlock[] {
   const heading: StructureTag = { role: "H1" };
   const centred = (text: string, style: "bold" | "italic", options: TextBlockOptions) =>
     layoutText([{ text, style, size: 14 }], fullWidth, { align: "centre", ...options });
@@ -136,4 +134,4 @@ const layoutAppendix = (content: DecisionDocument, appendix: Appendix): LayoutBl
     ]),
     ...layoutTable(columns, rows, fullWidth, 13),
   ];
-};
+}

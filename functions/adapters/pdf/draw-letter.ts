@@ -11,7 +11,7 @@ import { layoutParagraph, layoutText } from "./layout/text-block.ts";
 const size = 13;
 
 /** Renders an official letter as a PDF, to be signed by hand. The output is deterministic. */
-export const drawLetter = async (content: LetterDocument): Promise<Uint8Array> => {
+export async function drawLetter(content: LetterDocument): Promise<Uint8Array> {
   const document = await createPdfBuilder({
     title: `${content.kind}: ${content.subject}`,
     subject: content.subject,
@@ -39,9 +39,9 @@ export const drawLetter = async (content: LetterDocument): Promise<Uint8Array> =
   ];
   drawPages(document, signedByHand.mode, paginate(blocks));
   return document.finish();
-};
+}
 
-const layoutPart = ({ heading, paragraphs, table: tableData }: LetterSection, isLast: boolean): LayoutBlock[] => {
+function layoutPart({ heading, paragraphs, table: tableData }: LetterSection, isLast: boolean): LayoutBlock[] {
   const ended = isLast ? closeBody(paragraphs) : paragraphs;
   const text = ended.flatMap((line) => layoutParagraph([{ text: line, style: "regular", size }]));
   return [
@@ -50,7 +50,7 @@ const layoutPart = ({ heading, paragraphs, table: tableData }: LetterSection, is
     ...(isLast ? [...text.slice(0, -2), ...keepWithNext(text.slice(-2))] : text),
     ...(tableData === undefined ? [] : layoutNumberedTable(tableData)),
   ];
-};
+}
 
 const layoutNumberedTable = ({ columns, rows }: NonNullable<LetterSection["table"]>): LayoutBlock[] => [
   { ...spacer(6), keep: true },
@@ -77,11 +77,11 @@ const layoutClosing = ({ endorsement, recipients, signature }: LetterDocument): 
   },
 ];
 
-const layoutSignature = (signature: LetterDocument["signature"], box: HorizontalSpan) => {
+function layoutSignature(signature: LetterDocument["signature"], box: HorizontalSpan) {
   const hint = signature.hint ?? "";
   const signatureSpace = stackBlocks([
     ...layoutText([{ text: hint, style: "italic", size: 12 }], box, { align: "centre" }),
     spacer(26 * mm),
   ]);
   return layoutSignatureColumn(signature, { box, size, signatureSpace });
-};
+}

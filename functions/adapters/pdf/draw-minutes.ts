@@ -10,11 +10,8 @@ import type { TextRun } from "./layout/typeset.ts";
 import { layoutMemberTable, layoutNomineeTable } from "./minutes-tables.ts";
 import { layoutVerificationBlock } from "./verification-block.ts";
 
-/**
- * Renders a session's minutes as a PDF, to be signed by the secretary and chair. The output is
- * deterministic.
- */
-export const drawMinutes = async (content: MinutesDocument): Promise<Uint8Array> => {
+/** Renders a session's minutes as a PDF, to be signed by the secretary and chair. The output is deterministic. */
+export async function drawMinutes(content: MinutesDocument): Promise<Uint8Array> {
   const document = await createPdfBuilder({
     title: `Biên bản ${formatNumberLine(content.number, content.code).replace("Số: ", "số ")}`,
     subject: content.subject,
@@ -27,13 +24,10 @@ export const drawMinutes = async (content: MinutesDocument): Promise<Uint8Array>
   const blocks = [...layoutLetterhead(content), ...layoutBody(content, size), ...layoutClosing(content, size)];
   drawPages(document, signedByHand.mode, paginate(blocks));
   return document.finish();
-};
+}
 
-/**
- * Lays out the two main signatures side by side, then the members' signatures, the recipients and
- * the QR code.
- */
-const layoutClosing = (content: MinutesDocument, size: number): LayoutBlock[] => {
+/** Lays out the two main signatures side by side, then the members' signatures, the recipients and the QR code. */
+function layoutClosing(content: MinutesDocument, size: number): LayoutBlock[] {
   const half = fullWidth.width / 2;
   const [left = [], right = []] = content.signatures.map((block, index) =>
     layoutSignatureColumn(block, {
@@ -51,13 +45,10 @@ const layoutClosing = (content: MinutesDocument, size: number): LayoutBlock[] =>
       ...layoutVerificationBlock(content, fullWidth),
     ]),
   ];
-};
+}
 
 /** Lays out the members' signatures, three per row, each with space above the name. */
-const layoutCoSigners = (
-  { coSigners: members = [] }: Pick<MinutesDocument, "coSigners">,
-  size: number,
-): LayoutBlock[] => {
+function layoutCoSigners({ coSigners: members = [] }: Pick<MinutesDocument, "coSigners">, size: number): LayoutBlock[] {
   if (members.length === 0) return [];
   const rows = Array.from({ length: Math.ceil(members.length / 3) }, (_, row) => members.slice(row * 3, row * 3 + 3));
   const width = fullWidth.width / 3;
@@ -83,10 +74,10 @@ const layoutCoSigners = (
       return columns.reduce<LayoutBlock>((all, column) => sideBySide([all], [stackBlocks(column)]), spacer(0));
     }),
   ];
-};
+}
 
 /** Lays out the minutes from their title to the end of the conclusion. */
-const layoutBody = (content: MinutesDocument, size: number): LayoutBlock[] => {
+function layoutBody(content: MinutesDocument, size: number): LayoutBlock[] {
   const layout = createLayout(size);
   const { agenda = [] } = content;
   const hasAgenda = agenda.length > 0;
@@ -108,7 +99,7 @@ const layoutBody = (content: MinutesDocument, size: number): LayoutBlock[] => {
     ...keepLastLines(layout.prose(content.result), 2),
     ...keepWithNext(layout.prose(closeBody(content.closing))),
   ];
-};
+}
 
 const createLayout = (size: number): MinutesLayout => ({
   heading: (text) => keepWithNext(layoutParagraph([{ text, style: "bold", size }], { tag: { role: "H2" } })),
@@ -131,10 +122,10 @@ const createLayout = (size: number): MinutesLayout => ({
 });
 
 /** Creates a function that prefixes each heading with the next Roman numeral. */
-const createHeadingNumberer = (hasAgenda: boolean) => {
+function createHeadingNumberer(hasAgenda: boolean) {
   const numbers = hasAgenda ? ["I", "II", "III", "IV"] : ["I", "II", "III"];
   return (title: string): string => `${numbers.shift() ?? ""}. ${title}`;
-};
+}
 
 /** Keeps the end of a text on the page of what follows: a table, or the signatures. */
 const keepLastLines = (blocks: readonly LayoutBlock[], count: number) => [
@@ -151,10 +142,10 @@ type MinutesLayout = {
 };
 
 /**
- * Lays out the voting rule, each round's counts and ranking, the chair's tie-break, and the reasons
- * for returned dossiers.
+ * Lays out the voting rule, each round's counts and ranking, the chair's tie-break, and the reasons for returned
+ * dossiers.
  */
-const layoutVote = (content: MinutesDocument, layout: MinutesLayout): LayoutBlock[] => {
+function layoutVote(content: MinutesDocument, layout: MinutesLayout): LayoutBlock[] {
   const { threshold, rounds, chairDecision, unanimous, returned } = content;
   return [
     ...layout.prose(threshold),
@@ -171,7 +162,7 @@ const layoutVote = (content: MinutesDocument, layout: MinutesLayout): LayoutBloc
       ...layout.prose([`${name}:`, ...reasons.map((reason) => `- ${reason}`)]),
     ]),
   ];
-};
+}
 
 const layoutRound = ({ title, turnout, lists, ranking }: MinutesRound, layout: MinutesLayout) => [
   ...(title === undefined ? [] : keepWithNext(layout.prose([title], "bold"))),

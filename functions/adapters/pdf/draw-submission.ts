@@ -18,7 +18,7 @@ import { layoutParagraph, layoutText, layoutUnderline } from "./layout/text-bloc
 const size = 13;
 
 /** Renders a province's submission and its list as an unsigned PDF. The output is deterministic. */
-export const drawSubmission = async (content: SubmissionDocument): Promise<Uint8Array> => {
+export async function drawSubmission(content: SubmissionDocument): Promise<Uint8Array> {
   const document = await createPdfBuilder({
     title: `Tờ trình số ${formatDocumentNumber(content.number)}/${content.code}`,
     subject: content.subject,
@@ -34,9 +34,9 @@ export const drawSubmission = async (content: SubmissionDocument): Promise<Uint8
   );
   drawPages(document, signedByHand.mode, paginate(layoutAppendix(content.appendix)));
   return document.finish();
-};
+}
 
-const layoutBody = ({ subject, address, bases, paragraphs }: SubmissionDocument): LayoutBlock[] => {
+function layoutBody({ subject, address, bases, paragraphs }: SubmissionDocument): LayoutBlock[] {
   const prose = closeBody(paragraphs).flatMap((text) => layoutParagraph([{ text, style: "regular", size }]));
   return [
     ...layoutTitle("TỜ TRÌNH", subject, size),
@@ -52,7 +52,7 @@ const layoutBody = ({ subject, address, bases, paragraphs }: SubmissionDocument)
     ...prose.slice(0, -2),
     ...keepWithNext(prose.slice(-2)),
   ];
-};
+}
 
 const left = { x: fullWidth.x, width: 74 * mm };
 const right = { x: fullWidth.x + 80 * mm, width: fullWidth.width - 80 * mm };
@@ -66,7 +66,7 @@ const layoutClosing = ({ recipients, signature }: SubmissionDocument): LayoutBlo
   keep: true,
 });
 
-const layoutAppendix = (appendix: SubmissionDocument["appendix"]): LayoutBlock[] => {
+function layoutAppendix(appendix: SubmissionDocument["appendix"]): LayoutBlock[] {
   const tag: StructureTag = { role: "H1" };
   const bold = (text: string) => [{ text, style: "bold", size: 14 } as const];
   const reference = [{ text: `(${appendix.reference})`, style: "italic", size } as const];
@@ -91,4 +91,4 @@ const layoutAppendix = (appendix: SubmissionDocument["appendix"]): LayoutBlock[]
       ...layoutTable(submissionColumns, buildSubmissionRows(rows), fullWidth, size),
     ]),
   ];
-};
+}

@@ -23,7 +23,7 @@ const centredColumn = (title: string, share: number): PdfTableColumn => ({
 });
 
 /** Lays out the table of the voting body's members and how each took part. */
-export const layoutMemberTable = ({ members }: Pick<MinutesDocument, "members">): LayoutBlock[] => {
+export function layoutMemberTable({ members }: Pick<MinutesDocument, "members">): LayoutBlock[] {
   const hasRecusals = members.some(({ recusedFrom }) => recusedFrom !== undefined);
   const hasNotes = members.some(({ deputy, enteredBy }) => deputy ?? enteredBy);
   const columns: PdfTableColumn[] = [
@@ -41,9 +41,9 @@ export const layoutMemberTable = ({ members }: Pick<MinutesDocument, "members">)
     member.recusedFrom ?? "",
   ]);
   return layoutTable(columns, rows, fullWidth, size);
-};
+}
 
-const formatParticipation = ({ presence, hasDeparted, deputy, enteredBy, comparedBy }: MinutesMember): string => {
+function formatParticipation({ presence, hasDeparted, deputy, enteredBy, comparedBy }: MinutesMember): string {
   const label = [
     presenceLabels[presence],
     ...(hasDeparted ? ["đã thôi là thành viên trước khi đóng phiên"] : []),
@@ -52,10 +52,10 @@ const formatParticipation = ({ presence, hasDeparted, deputy, enteredBy, compare
   ].join(", ");
   if (deputy === undefined) return label;
   return presence === "deputy" ? `${label}: ${deputy}` : `${label} (đã cử ${deputy} bỏ phiếu thay)`;
-};
+}
 
 /** Lays out the table of vote counts for one list of nominees. */
-export const layoutNomineeTable = (nominees: readonly MinutesNominee[]): LayoutBlock[] => {
+export function layoutNomineeTable(nominees: readonly MinutesNominee[]): LayoutBlock[] {
   const columns: PdfTableColumn[] = [
     centredColumn("TT", 1.3),
     { title: "Tập thể, cá nhân", share: 5 },
@@ -77,7 +77,7 @@ export const layoutNomineeTable = (nominees: readonly MinutesNominee[]): LayoutB
     formatOutcome(nominee),
   ]);
   return layoutTable(columns, rows, fullWidth, size);
-};
+}
 
 const formatOutcome = ({ outcome, rank, score }: MinutesNominee): string =>
   [outcome, rank !== undefined && `hạng\u00a0${rank}`, score !== undefined && `${score}\u00a0điểm`]

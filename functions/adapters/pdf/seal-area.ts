@@ -13,8 +13,8 @@ const signatureSize = { width: 48 * mm, height: 19 * mm } as const;
 type SealAreaData = Pick<DecisionDocument, "mode" | "issuer">;
 
 /**
- * Lays out the area between the signer's title and name: the signature is centred and the seal
- * overlaps its left third. Blank in a draft.
+ * Lays out the area between the signer's title and name: the signature is centred and the seal overlaps its left third.
+ * Blank in a draft.
  */
 export const layoutSealArea = (content: SealAreaData, document: PdfBuilder, box: HorizontalSpan): LayoutBlock => ({
   height: sealDiameter + 2 * mm,
@@ -37,7 +37,7 @@ export const layoutSealArea = (content: SealAreaData, document: PdfBuilder, box:
 });
 
 /** Positions the signature and seal, vertically centred on a PDF y coordinate. */
-const positionImages = (centreY: number, box: HorizontalSpan) => {
+function positionImages(centreY: number, box: HorizontalSpan) {
   const signature = {
     x: box.x + (box.width - signatureSize.width) / 2,
     y: centreY - signatureSize.height / 2,
@@ -50,13 +50,13 @@ const positionImages = (centreY: number, box: HorizontalSpan) => {
     height: sealDiameter,
   };
   return { signature, seal };
-};
+}
 
-const drawImage = (pen: Pen, name: string, { x, y, width, height }: Rectangle) => {
+function drawImage(pen: Pen, name: string, { x, y, width, height }: Rectangle) {
   pen.raw(
     `${formatPdfNumber(width)} 0 0 ${formatPdfNumber(height)} ${formatPdfNumber(x)} ${formatPdfNumber(y)} cm /${name} Do`,
   );
-};
+}
 
 /** The sample signature's path, in percent of its size: a start point, then Bézier curves. */
 const start = [4, 38] as const;
@@ -76,20 +76,20 @@ const curves = [
 const flourish = "18 22 m 40 10 70 8 94 26 c";
 
 /** Draws a sample signature in blue, with its lower left corner at the given PDF coordinates. */
-const drawMockSignature = (pen: Pen, x: number, y: number): void => {
+function drawMockSignature(pen: Pen, x: number, y: number): void {
   const matrix = `${formatPdfNumber(signatureSize.width / 100, 4)} 0 0 ${formatPdfNumber(signatureSize.height / 100, 4)}`;
   const curvePath = curves.map((curve) => `${curve.join(" ")} c`).join(" ");
   const path = `${start.join(" ")} m ${curvePath} ${flourish} S`;
   pen.raw(`/inked gs 0.06 0.2 0.66 RG 1 J 1 j ${matrix} ${formatPdfNumber(x)} ${formatPdfNumber(y)} cm 1.3 w ${path}`);
-};
+}
 
 const red = "0.82 0.06 0.1";
 
 /**
- * Draws the sample seal centred on the given PDF coordinates: a red ring with the issuer's name and
- * MẪU (sample) in the middle.
+ * Draws the sample seal centred on the given PDF coordinates: a red ring with the issuer's name and MẪU (sample) in the
+ * middle.
  */
-const drawMockSeal = (pen: Pen, x: number, y: number, issuer: string): void => {
+function drawMockSeal(pen: Pen, x: number, y: number, issuer: string): void {
   const radius = sealDiameter / 2;
   const ring = (ringRadius: number, width: number) => `${formatPdfNumber(width)} w ${circlePath(x, y, ringRadius)} S`;
   const rings = [ring(radius - 1.2, 2.4), ring(radius - 4, 0.6), ring(radius * 0.62, 0.8)];
@@ -104,7 +104,7 @@ const drawMockSeal = (pen: Pen, x: number, y: number, issuer: string): void => {
       centredText(pen, "KHÔNG CÓ GIÁ TRỊ", 4.6, x, y - 11),
     ].join(" "),
   );
-};
+}
 
 type Arc = {
   readonly x: number;
@@ -116,7 +116,7 @@ type Arc = {
 };
 
 /** Builds the operators for text along a circular arc. Long text is set smaller. */
-const arcText = (pen: Pen, text: string, { x, y, radius, span, top }: Arc): string[] => {
+function arcText(pen: Pen, text: string, { x, y, radius, span, top }: Arc): string[] {
   const width = (part: string, size: number) => measureText(part, "bold", size);
   const size = Math.min(8, (8 * span * radius) / width(text, 8));
   const foot = top ? radius : radius + size * 0.66;
@@ -135,15 +135,15 @@ const arcText = (pen: Pen, text: string, { x, y, radius, span, top }: Arc): stri
       angle: rotation,
     });
   });
-};
+}
 
-const centredText = (pen: Pen, text: string, size: number, x: number, y: number) => {
+function centredText(pen: Pen, text: string, size: number, x: number, y: number) {
   const left = x - measureText(text, "bold", size) / 2;
   return pen.rotatedText(text, "bold", size, { x: left, y, angle: 0 });
-};
+}
 
 /** Builds the path of a circle from four Bézier curves. */
-const circlePath = (x: number, y: number, radius: number): string => {
+function circlePath(x: number, y: number, radius: number): string {
   const bend = radius * 0.5523;
   const point = (dx: number, dy: number) => `${formatPdfNumber(x + dx)} ${formatPdfNumber(y + dy)}`;
   return [
@@ -153,4 +153,4 @@ const circlePath = (x: number, y: number, radius: number): string => {
     `${point(-radius, -bend)} ${point(-bend, -radius)} ${point(0, -radius)} c`,
     `${point(bend, -radius)} ${point(radius, -bend)} ${point(radius, 0)} c h`,
   ].join(" ");
-};
+}

@@ -11,10 +11,10 @@ const qrCodeSize = 21 * mm;
 type VerificationData = Pick<DecisionDocument, "verifyUrl">;
 
 /**
- * Lays out the QR code and URL with which a reader verifies the document. Empty if there is no URL.
- * Nghị định 30/2020/NĐ-CP has no place for hashes, so only the page behind the URL shows them.
+ * Lays out the QR code and URL with which a reader verifies the document. Empty if there is no URL. Nghị định
+ * 30/2020/NĐ-CP has no place for hashes, so only the page behind the URL shows them.
  */
-export const layoutVerificationBlock = ({ verifyUrl }: VerificationData, column: HorizontalSpan): LayoutBlock[] => {
+export function layoutVerificationBlock({ verifyUrl }: VerificationData, column: HorizontalSpan): LayoutBlock[] {
   if (verifyUrl === undefined) return [];
   const box = { x: column.x + qrCodeSize + 6, width: column.width - qrCodeSize - 6 };
   const text = `Kiểm tra văn bản: ${verifyUrl}`;
@@ -41,14 +41,13 @@ export const layoutVerificationBlock = ({ verifyUrl }: VerificationData, column:
       },
     },
   ];
-};
+}
 
 /** Draws the QR code with its top left corner at the given point, in PDF coordinates. */
-const drawQrCode = (pen: Pen, url: string, x: number, y: number) => {
+function drawQrCode(pen: Pen, url: string, x: number, y: number) {
   const code = buildQrCode(url);
   const bars = code.bars.map(({ column, row, length }) => `${column} ${row} ${length} 1 re`);
-  // Use unit squares with rows running downwards, so that rounding leaves no gaps between
-  // neighbours.
+  // Use unit squares with rows running downwards, so that rounding leaves no gaps between neighbours.
   const square = formatPdfNumber(qrCodeSize / code.size, 4);
   pen.raw(`${square} 0 0 -${square} ${formatPdfNumber(x)} ${formatPdfNumber(y)} cm 0 g ${bars.join(" ")} f`);
-};
+}

@@ -12,8 +12,8 @@ import { signingKey } from "./signatures.ts";
 import { workTable, accessSigning } from "./table-and-keys.ts";
 
 /**
- * Provides the import of a registry data file. It is separate from `registry` because it recounts
- * the reports' sums, and so needs the schemas of nearly every record.
+ * Provides the import of a registry data file. It is separate from `registry` because it recounts the reports' sums,
+ * and so needs the schemas of nearly every record.
  */
 export const importRegistryFile = provide("importRegistryFile", () =>
   createRegistryImporter(workTable(), systemClock, accessSigning),

@@ -36,8 +36,8 @@ const timeAuthorityUrl = (): string => readSetting("TSA_URL");
 const sealFiles = once(() => s3SealFilesLoader(readSetting("DECISION_BUCKET")));
 
 /**
- * Provides the renderer for issued decisions, which adds the organisation's seal and signature
- * images if they are configured.
+ * Provides the renderer for issued decisions, which adds the organisation's seal and signature images if they are
+ * configured.
  */
 export const drawSealedDecision = provide(
   "drawDecision",
@@ -48,10 +48,10 @@ export const drawSealedDecision = provide(
     ),
 );
 
-const loadSealImages = async () => {
+async function loadSealImages() {
   const { seal, signature } = await sealFiles()();
   return { ...(seal && { seal }), ...(signature && { signature }) };
-};
+}
 
 /** Provides the function that digitally signs a decision PDF with KMS. */
 export const sign = provide("sign", () =>

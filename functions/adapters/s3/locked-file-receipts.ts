@@ -10,8 +10,8 @@ const keyPattern = /\/([\w-]+)\.json$/u;
 type Kind = "receipt" | "replacement";
 
 /**
- * Each entry is stored under its signature. Many functions may write below `issued/`, and could
- * otherwise take an entry's key first.
+ * Each entry is stored under its signature. Many functions may write below `issued/`, and could otherwise take an
+ * entry's key first.
  */
 export function lockedFileReceipts(texts: LockedTexts, { sign, check }: RecordSigning): FileReceiptStore {
   const folderOf = (kind: Kind, id: string) => `issued/${kind}s/${id}/`;

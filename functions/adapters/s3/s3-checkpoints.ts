@@ -17,18 +17,16 @@ type Signing = {
 };
 
 const Prefix = "checkpoints/";
-/**
- * S3 lists keys in ascending order, so numbers are subtracted from this to put the newest first.
- */
+/** S3 lists keys in ascending order, so numbers are subtracted from this to put the newest first. */
 const maxNumber = 9_999_999_999;
 const buildKey = (number: number) => `${Prefix}${String(maxNumber - number).padStart(10, "0")}.json`;
 const parseNumber = (key: string) => maxNumber - Number.parseInt(key.slice(Prefix.length), 10);
 
 /**
- * Creates the S3 checkpoint store in the decision bucket. Checkpoints are signed with their own key
- * and protected by Object Lock.
+ * Creates the S3 checkpoint store in the decision bucket. Checkpoints are signed with their own key and protected by
+ * Object Lock.
  */
-export const s3Checkpoints = (Bucket: string, { sign, check }: Signing): CheckpointStore => {
+export function s3Checkpoints(Bucket: string, { sign, check }: Signing): CheckpointStore {
   const client = createS3Client();
 
   const read = async ({ key, versionId }: StoredFileRef): Promise<LoadedCheckpoint> => {
@@ -75,16 +73,16 @@ export const s3Checkpoints = (Bucket: string, { sign, check }: Signing): Checkpo
       return mapInBatches(files.reverse(), read);
     },
   };
-};
+}
 
 const readText = async (body: GetObjectCommandOutput["Body"]): Promise<string> =>
   body ? callAws(body.transformToString()) : "";
 
-const tryParseJson = (text: string): unknown => {
+function tryParseJson(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch (error) {
     reportHandledError(error, "Parse checkpoint");
     return undefined;
   }
-};
+}

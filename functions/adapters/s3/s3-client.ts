@@ -9,7 +9,7 @@ const timeoutMs = 15_000;
 const retryableCodes = new Set(["ConditionalRequestConflict", "OperationAborted", "RequestTimeTooSkewed"]);
 
 /** Creates an S3 client with timeouts, which also retries the errors in `retryableCodes`. */
-export const createS3Client = (): S3Client => {
+export function createS3Client(): S3Client {
   const external = process.env["EXTERNAL_S3"];
   const client = external ? connectToExternalS3(external) : new S3Client(clientOptions(timeoutMs));
   client.middlewareStack.add(
@@ -22,7 +22,7 @@ export const createS3Client = (): S3Client => {
     { step: "deserialize", priority: "high", name: "markRetryable" },
   );
   return client;
-};
+}
 
 /** The embedded host's `Date` is a virtual clock, but that S3 checks signatures by the real time. */
 function connectToExternalS3(settings: string): S3Client {

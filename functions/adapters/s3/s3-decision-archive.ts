@@ -6,11 +6,8 @@ import { callAws, mapAwsError } from "../aws-errors.ts";
 import { createS3Client } from "./s3-client.ts";
 import { listFirstVersions } from "./s3-versions.ts";
 
-/**
- * Creates the write-once S3 archive of issued decisions. `If-None-Match` prevents overwriting a
- * file.
- */
-export const s3DecisionArchive = (Bucket: string, folder = "decisions"): DecisionArchive => {
+/** Creates the write-once S3 archive of issued decisions. `If-None-Match` prevents overwriting a file. */
+export function s3DecisionArchive(Bucket: string, folder = "decisions"): DecisionArchive {
   const client = createS3Client();
 
   // Not HeadObject: its errors have no body, so a temporary one could not be told from a refusal.
@@ -61,4 +58,4 @@ export const s3DecisionArchive = (Bucket: string, folder = "decisions"): Decisio
       return files;
     },
   };
-};
+}

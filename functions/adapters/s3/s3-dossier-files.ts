@@ -17,11 +17,11 @@ import { signGetObject } from "./s3-download-links.ts";
 const formExpirySeconds = 12 * 3600;
 
 /**
- * Creates the S3 store for uploads. Browsers upload directly to `incoming/`; inspected files are
- * copied to `dossiers/` and referenced by version id. With `proxyOrigin`, browsers reach the store
- * through a proxy there, which restores the signed host name.
+ * Creates the S3 store for uploads. Browsers upload directly to `incoming/`; inspected files are copied to `dossiers/`
+ * and referenced by version id. With `proxyOrigin`, browsers reach the store through a proxy there, which restores the
+ * signed host name.
  */
-export const s3DossierFiles = (Bucket: string, random: Random, proxyOrigin?: string): DossierFileStore => {
+export function s3DossierFiles(Bucket: string, random: Random, proxyOrigin?: string): DossierFileStore {
   const client = createS3Client();
   const toBrowserUrl = (url: string) =>
     proxyOrigin === undefined ? url : proxyOrigin + url.slice(new URL(url).origin.length);
@@ -127,13 +127,13 @@ export const s3DossierFiles = (Bucket: string, random: Random, proxyOrigin?: str
       return toBrowserUrl(url);
     },
   };
-};
+}
 
 /**
- * Decodes an upload's file name from its S3 metadata. The upload script percent-encodes it; if S3
- * filled it in, non-ASCII text comes back RFC 2047-encoded.
+ * Decodes an upload's file name from its S3 metadata. The upload script percent-encodes it; if S3 filled it in,
+ * non-ASCII text comes back RFC 2047-encoded.
  */
-export const decodeUploadedFileName = (metadata: string | undefined): string => {
+export function decodeUploadedFileName(metadata: string | undefined): string {
   // A long name comes back as several encoded words, and a character may span two of them.
   const words = [...(metadata ?? "").matchAll(/=\?utf-8\?([bq])\?([^?]*)\?=/giu)];
   if (words.length > 0 && metadata?.startsWith("=?") === true) {
@@ -147,7 +147,7 @@ export const decodeUploadedFileName = (metadata: string | undefined): string => 
   } catch {
     return metadata ?? ""; // Not percent-encoded: S3 stored a name that contains a literal percent sign.
   }
-};
+}
 
 const fromBase64 = (text = "") => Buffer.from(text, "base64");
 

@@ -22,11 +22,8 @@ export type LockedMarks = {
 
 const StoredMark = z.object({ personId: z.string(), stamp: z.string() });
 
-/**
- * Creates the S3 store of permanent marks about people. Each is signed, written once and protected
- * by Object Lock.
- */
-export const s3LockedMarks = (Bucket: string, { sign, check }: RecordSigning): LockedMarks => {
+/** Creates the S3 store of permanent marks about people. Each is signed, written once and protected by Object Lock. */
+export function s3LockedMarks(Bucket: string, { sign, check }: RecordSigning): LockedMarks {
   const client = createS3Client();
 
   return {
@@ -63,4 +60,4 @@ export const s3LockedMarks = (Bucket: string, { sign, check }: RecordSigning): L
       return personIds.flat();
     },
   };
-};
+}

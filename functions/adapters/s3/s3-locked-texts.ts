@@ -15,7 +15,7 @@ export type LockedTexts = {
 };
 
 /** Creates a store of texts that are written conditionally and protected by Object Lock. */
-export const s3LockedTexts = (Bucket: string, clock: Clock): LockedTexts => {
+export function s3LockedTexts(Bucket: string, clock: Clock): LockedTexts {
   const client = createS3Client();
   const list = async (Prefix: string): Promise<StoredFileRef[]> => {
     const files: StoredFileRef[] = [];
@@ -50,4 +50,4 @@ export const s3LockedTexts = (Bucket: string, clock: Clock): LockedTexts => {
     },
     listKeys: async (prefix) => (await list(prefix)).map(({ key }) => key),
   };
-};
+}

@@ -3,10 +3,8 @@ import type { Id } from "#schemas/primitives.ts";
 import type { RecordSigning } from "../kms/kms-record-signing.ts";
 import { s3LockedMarks } from "./s3-locked-marks.ts";
 
-/**
- * Creates the write-once S3 log of who voted. Each record is signed with the ballot signing key.
- */
-export const s3ParticipationLog = (bucket: string, signing: RecordSigning): ParticipationLog => {
+/** Creates the write-once S3 log of who voted. Each record is signed with the ballot signing key. */
+export function s3ParticipationLog(bucket: string, signing: RecordSigning): ParticipationLog {
   const marks = s3LockedMarks(bucket, signing);
   const roundScope = (sessionId: Id, round: number) => ({
     folder: `casts/${sessionId}/${round}/`,
@@ -16,4 +14,4 @@ export const s3ParticipationLog = (bucket: string, signing: RecordSigning): Part
     add: (sessionId, round, personId, at) => marks.add(roundScope(sessionId, round), personId, at),
     listVoterIds: (sessionId, round) => marks.listPersonIds(roundScope(sessionId, round)),
   };
-};
+}

@@ -10,8 +10,8 @@ type ListOptions = {
 };
 
 /**
- * Iterates over the first version of each S3 object under a prefix, in key order, ignoring later
- * overwrites and delete markers.
+ * Iterates over the first version of each S3 object under a prefix, in key order, ignoring later overwrites and delete
+ * markers.
  */
 export const listFirstVersions = async function* (
   client: S3Client,

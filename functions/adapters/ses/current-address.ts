@@ -7,9 +7,8 @@ import type { WorkTable } from "../dynamodb/work-table.ts";
 const codeKinds = new Set<MailKind>(["sign-in-code", "join-code", "objection-code", "first-administrator"]);
 
 /**
- * Addresses an email to where the registry has its recipient now. Sessions, links and the outbox
- * hold copies of an address, and somebody else may read a former one. A recipient without an
- * account keeps the given address.
+ * Addresses an email to where the registry has its recipient now. Sessions, links and the outbox hold copies of an
+ * address, and somebody else may read a former one. A recipient without an account keeps the given address.
  */
 export async function withCurrentAddress(table: WorkTable, mail: Mail): Promise<Mail> {
   if (codeKinds.has(mail.kind) || isNoticeToFormerAddress(mail)) return mail;

@@ -3,23 +3,23 @@ import { MailRecord } from "#schemas/messaging/mail.ts";
 import { Id } from "#schemas/primitives.ts";
 
 /**
- * Logs and counts an email that was not sent, and returns false for "not sent". The entry names
- * the record that the email is about. The email's own id would identify the recipient.
+ * Logs and counts an email that was not sent, and returns false for "not sent". The entry names the record that the
+ * email is about. The email's own id would identify the recipient.
  */
-export const reportMailFailure = (
+export function reportMailFailure(
   error: unknown,
   { kind, about }: { readonly kind: string; readonly about: readonly string[] },
-): false => {
+): false {
   reportFailure(error, {
     metric: "MailFailures",
     operation: `Send ${kind} email`,
     recordId: about.find((id) => Id.safeParse(id).success),
   });
   return false;
-};
+}
 
 /** Parses a row of the outbox, for `flatMap`. An unreadable row is reported and skipped. */
-export const parseMailRecord = (row: unknown): MailRecord[] => {
+export function parseMailRecord(row: unknown): MailRecord[] {
   const parsed = MailRecord.safeParse(row);
   if (parsed.success) return [parsed.data];
   reportFailure(parsed.error, {
@@ -27,4 +27,4 @@ export const parseMailRecord = (row: unknown): MailRecord[] => {
     operation: "Read waiting email",
   });
   return [];
-};
+}

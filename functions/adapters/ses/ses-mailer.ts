@@ -25,10 +25,7 @@ import { isClaimable, selectLeftMails, supersedes } from "./due-mails.ts";
 import { parseMailRecord, reportMailFailure } from "./mail-failures.ts";
 import type { SenderSettings } from "./ses-sender.ts";
 
-/**
- * After SES fails, sending pauses for this long, so that a long list does not wait on an outage
- * once per email.
- */
+/** After SES fails, sending pauses for this long, so that a long list does not wait on an outage once per email. */
 const outagePauseSeconds = 20;
 
 /** A warm function notices a hold after this long. */
@@ -40,20 +37,18 @@ const callerBudgetMs = 5_000;
 /** With a slow mail server a caller stops sooner, so that its page answers within ten seconds. */
 const callerLimitMs = 8_000;
 
-/**
- * How long an email without a link is retried. One with a link is retried until the link expires.
- */
+/** How long an email without a link is retried. One with a link is retried until the link expires. */
 const retryWindowSeconds = 14 * 86_400;
 
 /**
- * Creates the SES mailer. Every email of a call is stored before any is sent, and only the run that claims
- * its row sends it. Only an interrupted send is repeated. A restored copy queues emails but sends none.
+ * Creates the SES mailer. Every email of a call is stored before any is sent, and only the run that claims its row
+ * sends it. Only an interrupted send is repeated. A restored copy queues emails but sends none.
  */
-export const sesMailer = (
+export function sesMailer(
   table: WorkTable,
   deps: LinkIssuerDeps & Pick<Deps, "operation" | "ownAlliance">,
   settings: SenderSettings,
-): Mailer => {
+): Mailer {
   const { clock, operation } = deps;
   const send = createAtFirstCall(async () => (await import("./ses-sender.ts")).sesSender(settings));
   let pausedUntil = "";
@@ -89,8 +84,8 @@ export const sesMailer = (
   };
 
   /**
-   * Tries to deliver a claimed email. Returns false if it needs a retry. The held emails of a
-   * digest stay queued until it is sent, since the next day's digest may replace it.
+   * Tries to deliver a claimed email. Returns false if it needs a retry. The held emails of a digest stay queued until
+   * it is sent, since the next day's digest may replace it.
    */
   const deliver = async (mail: Mail, at: string): Promise<boolean> => {
     const record = buildPendingMailRecord(mail, at);
@@ -210,4 +205,4 @@ export const sesMailer = (
       return count;
     },
   };
-};
+}

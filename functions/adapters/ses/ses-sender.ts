@@ -37,7 +37,7 @@ function chooseTransport(ses: MailTransport): MailTransport {
 }
 
 /** Creates a function that hands one email to SES. It logs and counts a failure. */
-export const sesSender = ({ from, helpLine, privacyUrl }: SenderSettings) => {
+export function sesSender({ from, helpLine, privacyUrl }: SenderSettings) {
   const sesClient = new SESv2Client({
     maxAttempts: 2,
     requestHandler: {
@@ -83,4 +83,4 @@ export const sesSender = ({ from, helpLine, privacyUrl }: SenderSettings) => {
     }
   };
   return send;
-};
+}

@@ -10,8 +10,8 @@ import { clientOptions } from "#schemas/runtime/aws-clients.ts";
 import { callAws, mapAwsError } from "../aws-errors.ts";
 
 /**
- * The state machine ARNs. They are read lazily, because only Lambdas that start or inspect a
- * workflow have them configured.
+ * The state machine ARNs. They are read lazily, because only Lambdas that start or inspect a workflow have them
+ * configured.
  */
 type MachineArns = {
   readonly nomination: () => string;
@@ -29,7 +29,7 @@ const hasErrorName = (error: unknown, ...names: readonly string[]) =>
 const maxListResults = 1_000;
 
 /** Creates the Step Functions workflow client. Each execution is named after its record's id. */
-export const sfnWorkflowClient = (arns: MachineArns): WorkflowClient => {
+export function sfnWorkflowClient(arns: MachineArns): WorkflowClient {
   const client = new SFNClient(clientOptions());
 
   const start = async (stateMachineArn: string, name: string, input: object) => {
@@ -47,8 +47,8 @@ export const sfnWorkflowClient = (arns: MachineArns): WorkflowClient => {
         nominationId: id,
         stages: route,
         current,
-        // For a returned dossier, start at the stage that returned it. Its recorded answer leads to
-        // the wait for a revision.
+        // For a returned dossier, start at the stage that returned it. Its recorded answer leads to the wait for a
+        // revision.
         visit: state === "returned" ? stageSeq - 1 : Math.max(1, stageSeq),
       }),
     startSession: ({ id, round, runs }, secondsToAnswer) =>
@@ -97,4 +97,4 @@ export const sfnWorkflowClient = (arns: MachineArns): WorkflowClient => {
       }
     },
   };
-};
+}

@@ -10,13 +10,13 @@ type TrustOptions = {
 };
 
 /**
- * Validates the chain from the first certificate to a trusted root, using the others as
- * intermediates. Returns error messages; empty if the chain is valid.
+ * Validates the chain from the first certificate to a trusted root, using the others as intermediates. Returns error
+ * messages; empty if the chain is valid.
  */
-export const validateCertificateChain = (
+export function validateCertificateChain(
   [leaf, ...others]: readonly X509Certificate[],
   { roots, at }: TrustOptions,
-): string[] => {
+): string[] {
   if (!leaf) return ["there is no certificate"];
   const trusted = roots.map((root) => new X509Certificate(root));
   const candidates = [...trusted, ...others];
@@ -32,17 +32,17 @@ export const validateCertificateChain = (
     current = issuer;
   }
   return ["the certificate chain is circular or too long"];
-};
+}
 
 const maxChainLength = 8;
 
 /** Returns an error message if the certificate is not valid at the given time. */
-const checkValidityPeriod = (certificate: X509Certificate, at: Date): string | undefined => {
+function checkValidityPeriod(certificate: X509Certificate, at: Date): string | undefined {
   const [from, to] = [certificate.validFromDate, certificate.validToDate];
   if (at < from) return `${formatSubject(certificate)} is valid only from ${from.toISOString()}`;
   if (at > to) return `${formatSubject(certificate)} expired at ${to.toISOString()}`;
   return undefined;
-};
+}
 
 const isIssuerOf = (issuer: X509Certificate, certificate: X509Certificate): boolean =>
   certificate.checkIssued(issuer) && certificate.verify(issuer.publicKey);
@@ -51,21 +51,18 @@ const formatSubject = ({ subject }: X509Certificate) => oneLine(subject);
 const oneLine = (name: string) => name.replaceAll("\n", ", ");
 
 /** Parses the certificates of a PEM file, in order. Throws if one is malformed. */
-export const parsePemCertificates = (pem: Uint8Array | undefined): X509Certificate[] => {
+export function parsePemCertificates(pem: Uint8Array | undefined): X509Certificate[] {
   const text = Buffer.from(pem ?? []).toString("latin1");
   const pemPattern = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/gu;
   return [...text.matchAll(pemPattern)].map(([block]) => new X509Certificate(block));
-};
+}
 
-/**
- * Returns a certificate's common name verbatim. Node's `subject` string would escape special
- * characters.
- */
-export const getCommonName = (certificate: X509Certificate): string => {
+/** Returns a certificate's common name verbatim. Node's `subject` string would escape special characters. */
+export function getCommonName(certificate: X509Certificate): string {
   const { subject } = new Certificate({ schema: fromBER(Uint8Array.from(certificate.raw)).result });
   const attribute = subject.typesAndValues.find(({ type }) => type === oid.commonName);
   return attribute?.value.valueBlock.value ?? "";
-};
+}
 
 /** Returns whether a certificate is self-signed. */
 export const isRootCertificate = (certificate: X509Certificate): boolean =>

@@ -7,34 +7,26 @@ import { createDetachedCmsBuilder } from "./detached-cms.ts";
 import { encodeAttributeValue, readTimeStamp, type TimeStamp } from "./read-time-stamp.ts";
 import { parsePdfDate } from "./signature-facts.ts";
 
-/**
- * The time stamp on a signature. `valid` covers its integrity only, not whether its authority is
- * trusted.
- */
+/** The time stamp on a signature. `valid` covers its integrity only, not whether its authority is trusted. */
 export type SignatureTimeStamp = Pick<TimeStamp, "valid" | "at" | "certificates"> & {
   readonly authority: string;
 };
 
-/**
- * A certificate's common name and the SHA-256 hash of its DER public key. The name alone proves
- * nothing.
- */
+/** A certificate's common name and the SHA-256 hash of its DER public key. The name alone proves nothing. */
 type Signatory = { readonly name: string; readonly publicKey: string };
 
 /** The result of verifying a PDF's last signature offline. */
 type SignatureCheck = {
   /**
-   * The signed bytes are intact and were signed with the embedded certificate. Says nothing about
-   * trust in that certificate.
+   * The signed bytes are intact and were signed with the embedded certificate. Says nothing about trust in that
+   * certificate.
    */
   readonly valid: boolean;
   /** The signed range covers the whole file except the signature itself. */
   readonly coversWholeFile: boolean;
   /** The SHA-256 hash of the whole file. */
   readonly digest: string;
-  /**
-   * The signer according to the certificate. The caller must compare it with the expected signer.
-   */
+  /** The signer according to the certificate. The caller must compare it with the expected signer. */
   readonly signer: Signatory | null;
   /** The signer's certificate, followed by its chain. */
   readonly certificates: readonly X509Certificate[];
@@ -46,10 +38,10 @@ type SignatureCheck = {
 };
 
 /**
- * Verifies a PDF's last signature without trusting anything else in the file. If data was appended
- * after signing, `coversWholeFile` is false.
+ * Verifies a PDF's last signature without trusting anything else in the file. If data was appended after signing,
+ * `coversWholeFile` is false.
  */
-export const verifyPdfSignature = async (pdf: Uint8Array): Promise<SignatureCheck> => {
+export async function verifyPdfSignature(pdf: Uint8Array): Promise<SignatureCheck> {
   const digest = createHash("sha256").update(pdf).digest("hex");
   const range = findByteRanges(pdf).at(-1);
   const claims = range ? readSignatureFields(pdf, range) : { at: undefined, reason: "" };
@@ -85,19 +77,19 @@ export const verifyPdfSignature = async (pdf: Uint8Array): Promise<SignatureChec
     reportHandledError(error, "Parse signature");
     return invalidResult;
   }
-};
+}
 
 /** Returns a certificate's subject name and key fingerprint. */
-const describeSigner = (certificate: X509Certificate): Signatory => {
+function describeSigner(certificate: X509Certificate): Signatory {
   // Avoid `toLegacyObject`: it crashes the process (Node 24.21) on a malformed key.
   const key = certificate.publicKey.export({ type: "spki", format: "der" });
   return {
     name: getCommonName(certificate),
     publicKey: createHash("sha256").update(key).digest("hex"),
   };
-};
+}
 
-const verifyTimeStamp = (signature: Uint8Array, token: Uint8Array): SignatureTimeStamp => {
+function verifyTimeStamp(signature: Uint8Array, token: Uint8Array): SignatureTimeStamp {
   const { valid, at, imprint, certificates } = readTimeStamp(token);
   const coversSignature = createHash("sha256").update(signature).digest().equals(imprint);
   const [authority] = certificates;
@@ -107,12 +99,9 @@ const verifyTimeStamp = (signature: Uint8Array, token: Uint8Array): SignatureTim
     certificates,
     authority: authority ? getCommonName(authority) : "",
   };
-};
+}
 
-/**
- * A signature's `ByteRange`: everything up to `signedLength` is signed, except the gap from `start`
- * to `end`.
- */
+/** A signature's `ByteRange`: everything up to `signedLength` is signed, except the gap from `start` to `end`. */
 export type SignedRange = {
   /** The gap that holds the signature, including its angle brackets. */
   readonly start: number;
@@ -122,7 +111,7 @@ export type SignedRange = {
 };
 
 /** Finds every `ByteRange`, ordered by how far it extends into the file. */
-export const findByteRanges = (pdf: Uint8Array): SignedRange[] => {
+export function findByteRanges(pdf: Uint8Array): SignedRange[] {
   const text = Buffer.from(pdf.buffer, pdf.byteOffset, pdf.length).toString("latin1");
   // Signing software reserves room for the numbers, and pads them with spaces or leading zeros.
   const byteRangePattern = /\/ByteRange\s*\[\s*\+?0+\s+\+?(\d+)\s+\+?(\d+)\s+\+?(\d+)\s*\]/gu;
@@ -134,13 +123,13 @@ export const findByteRanges = (pdf: Uint8Array): SignedRange[] => {
     }))
     .filter(({ start, end, signedLength }) => start < end && signedLength <= pdf.length)
     .sort((a, b) => a.signedLength - b.signedLength);
-};
+}
 
 /**
- * Reads the time and reason from the signature dictionary. A value that is not in this
- * application's format is left empty.
+ * Reads the time and reason from the signature dictionary. A value that is not in this application's format is left
+ * empty.
  */
-const readSignatureFields = (pdf: Uint8Array, { start, end }: SignedRange) => {
+function readSignatureFields(pdf: Uint8Array, { start, end }: SignedRange) {
   const file = Buffer.from(pdf.buffer, pdf.byteOffset, pdf.length);
   const from = Math.max(0, file.lastIndexOf(" obj", start, "latin1"));
   const to = file.indexOf("endobj", end, "latin1");
@@ -153,7 +142,7 @@ const readSignatureFields = (pdf: Uint8Array, { start, end }: SignedRange) => {
     at: parsePdfDate(/\/M\s*\((D:[^()\\]+)\)/u.exec(dictionary)?.[1] ?? ""),
     reason: text("Reason"),
   };
-};
+}
 
 /** The result of verifying a CMS signature, without checking trust. */
 type CmsVerification = {
@@ -167,11 +156,10 @@ type CmsVerification = {
 };
 
 /**
- * Verifies a CMS signature over a SHA-256 digest. Throws if it cannot be parsed. The CMS must match
- * this application's encoding byte for byte, followed only by zeros, because a change to its
- * unsigned parts would otherwise go undetected.
+ * Verifies a CMS signature over a SHA-256 digest. Throws if it cannot be parsed. The CMS must match this application's
+ * encoding byte for byte, followed only by zeros, because a change to its unsigned parts would otherwise go undetected.
  */
-const verifyCms = async (padded: Uint8Array, digest: Uint8Array): Promise<CmsVerification> => {
+async function verifyCms(padded: Uint8Array, digest: Uint8Array): Promise<CmsVerification> {
   const parsed = fromBER(Uint8Array.from(padded));
   const cms = padded.subarray(0, parsed.result.blockLength);
   const content = new ContentInfo({ schema: parsed.result });
@@ -197,10 +185,10 @@ const verifyCms = async (padded: Uint8Array, digest: Uint8Array): Promise<CmsVer
     verify("sha256", new Uint8Array(info.signedAttrs.encodedValue), certificate.publicKey, signature);
   const certificates = [certificate, ...intermediates.map((der) => new X509Certificate(der))] as const;
   return { valid, certificates, signature, stamp };
-};
+}
 
-const extractTimeStampToken = ({ unsignedAttrs }: SignerInfo): Uint8Array | undefined => {
+function extractTimeStampToken({ unsignedAttrs }: SignerInfo): Uint8Array | undefined {
   const attribute = unsignedAttrs?.attributes.find(({ type }) => type === oid.timeStampToken);
   const token: unknown = attribute?.values[0];
   return token === undefined ? undefined : encodeAttributeValue(token);
-};
+}

@@ -13,9 +13,9 @@ import { type ForeignCmsResult, verifyForeignCms } from "./verify-foreign-cms.ts
 const maxSignatures = 8;
 
 /**
- * Checks a drawn document that was signed with other software: every signature is intact, the last
- * covers the whole file, the certificates are valid for signing, and the pages are the drawn ones.
- * The time that a signer claims is not used, because the signer chooses it.
+ * Checks a drawn document that was signed with other software: every signature is intact, the last covers the whole
+ * file, the certificates are valid for signing, and the pages are the drawn ones. The time that a signer claims is not
+ * used, because the signer chooses it.
  */
 export const checkSignedCopy: SignedCopyChecker = async ({ signed, drawn, at }) => {
   const ranges = findByteRanges(signed);
@@ -72,23 +72,23 @@ export const inspectSignedCopy: SignedCopyInspector = async ({ signed, drawn, is
   };
 };
 
-const verifyRange = (pdf: Uint8Array, { start, end, signedLength }: SignedRange): ForeignCmsResult => {
+function verifyRange(pdf: Uint8Array, { start, end, signedLength }: SignedRange): ForeignCmsResult {
   const gap = Buffer.from(pdf.subarray(start, end)).toString("latin1");
   // Anything else in the gap would be unsigned content.
   if (!/^<[0-9a-fA-F]+>$/.test(gap)) return { outcome: "broken" };
   const content = Buffer.concat([pdf.subarray(0, start), pdf.subarray(end, signedLength)]);
   return verifyForeignCms(Buffer.from(gap.slice(1, -1), "hex"), content);
-};
+}
 
 /** The first two bits of the key usage: digitalSignature and nonRepudiation. */
 const signingBits = 0xc0;
 
-const allowsSigning = ({ extensions = [] }: Certificate): boolean => {
+function allowsSigning({ extensions = [] }: Certificate): boolean {
   const usage = extensions.find(({ extnID }) => extnID === oid.keyUsage);
   if (!usage) return true;
   const { result } = fromBER(usage.extnValue.getValue());
   return result instanceof BitString && ((result.valueBlock.valueHexView[0] ?? 0) & signingBits) !== 0;
-};
+}
 
 const readClaims = ({ subject, issuer, notAfter }: Certificate): CertificateClaims => ({
   name: readName(subject),
@@ -104,9 +104,9 @@ const toDay = (time: Date) => toLocalDate(new Date(Math.min(time.getTime(), last
 /** The claims are copied to every listed nomination. */
 const maxNameChars = 200;
 
-const readName = ({ typesAndValues }: RelativeDistinguishedNames): string => {
+function readName({ typesAndValues }: RelativeDistinguishedNames): string {
   const attribute =
     typesAndValues.find(({ type }) => type === oid.commonName) ??
     typesAndValues.find(({ type }) => type === oid.organisation);
   return (attribute?.value.valueBlock.value ?? "").slice(0, maxNameChars);
-};
+}

@@ -18,15 +18,15 @@ import { listContentStreams, listMarks, readOperators } from "./page-marks.ts";
 const maxSignatureAreaShare = 0.15;
 
 /**
- * Returns whether a signed PDF shows the same pages as the drawn one, apart from signature fields.
- * Comparing bytes would not do: some signing software rewrites the file, and an incremental update
- * can replace a page while the original bytes stay in place.
+ * Returns whether a signed PDF shows the same pages as the drawn one, apart from signature fields. Comparing bytes
+ * would not do: some signing software rewrites the file, and an incremental update can replace a page while the
+ * original bytes stay in place.
  */
-export const showsSamePages = async (
+export async function showsSamePages(
   signed: Uint8Array,
   drawn: Uint8Array,
   { ignoresLetterhead = false } = {},
-): Promise<boolean> => {
+): Promise<boolean> {
   try {
     const [pages, expected] = [await loadPages(signed), await loadPages(drawn)];
     if (ignoresLetterhead && pages[0] && expected[0]) removeLetterheadAdditions(pages[0], expected[0]);
@@ -35,13 +35,13 @@ export const showsSamePages = async (
     reportHandledError(error, "Compare signed pages");
     return false;
   }
-};
+}
 
 /** A photo that lies across an upright page still covers more than this share of it. */
 const minScanAreaShare = 1 / 3;
 
 /** Pictures decide, not text: a scanner may add the text that it has recognised. */
-export const isScan = async (pdf: Uint8Array): Promise<boolean> => {
+export async function isScan(pdf: Uint8Array): Promise<boolean> {
   try {
     return (await loadPages(pdf)).every((page) => {
       const marks = listMarks(listContentStreams(page).map(readOperators).join("\n"), page.node.Resources());
@@ -52,7 +52,7 @@ export const isScan = async (pdf: Uint8Array): Promise<boolean> => {
     reportHandledError(error, "Look for scanned pages");
     return false;
   }
-};
+}
 
 /** The empty password opens a file that is only protected against editing. */
 const loadPages = async (pdf: Uint8Array): Promise<PDFPage[]> =>
@@ -62,7 +62,7 @@ const loadPages = async (pdf: Uint8Array): Promise<PDFPage[]> =>
 const letterheadHeightPoints = 142;
 
 /** Takes off what an editor has laid over the letterhead: notes, and content that follows the page's own. */
-const removeLetterheadAdditions = (page: PDFPage, drawn: PDFPage): void => {
+function removeLetterheadAdditions(page: PDFPage, drawn: PDFPage): void {
   const { doc, node } = page;
   const isBelow = ({ y }: { readonly y: number }) => y < page.getHeight() - letterheadHeightPoints;
   const annotations = listAnnotations(page).filter((annotation) => isBelow(rectangleOf(annotation)));
@@ -75,18 +75,18 @@ const removeLetterheadAdditions = (page: PDFPage, drawn: PDFPage): void => {
     if (!(named instanceof PDFDict)) continue;
     for (const name of named.keys()) if (!(own instanceof PDFDict && own.has(name))) named.delete(name);
   }
-};
+}
 
 const listAnnotations = ({ doc, node }: PDFPage): PDFDict[] =>
   (node.Annots()?.asArray() ?? []).map((entry) => doc.context.lookup(entry, PDFDict));
 
 const rectangleOf = (annotation: PDFDict) => annotation.lookup(PDFName.of("Rect"), PDFArray).asRectangle();
 
-const hasSmallSignatures = (page: PDFPage): boolean => {
+function hasSmallSignatures(page: PDFPage): boolean {
   const boxes = listAnnotations(page).filter(isSignatureField).map(rectangleOf);
   const area = sum(boxes.map(({ width, height }) => Math.abs(width * height)));
   return area <= maxSignatureAreaShare * page.getWidth() * page.getHeight();
-};
+}
 
 const isSignatureField = (annotation: PDFDict): boolean =>
   annotation.lookup(PDFName.of("Subtype")) === PDFName.of("Widget") &&
@@ -102,7 +102,7 @@ const pictureFilters = /DCT|JPX|CCITT|JBIG2/u;
 const maxDepth = 16;
 
 /** Hashes what a page draws and what it draws with, whatever the object numbers and compression. */
-const hashPage = (page: PDFPage): string => {
+function hashPage(page: PDFPage): string {
   const { context } = page.doc;
   const cache = new Map<PDFObject | undefined, string>();
   const hashObject = (entry: PDFObject | undefined, depth: number): string => {
@@ -144,7 +144,7 @@ const hashPage = (page: PDFPage): string => {
         ["Subtype", "Rect", "Contents", "V", "AP"].map((key) => hashObject(note.get(PDFName.of(key)), 0)),
       ),
   ].join(" ");
-};
+}
 
 /** Editors wrap a page's content in streams that only save and restore the graphics state. */
 const hashContent = (operators: string): string[] => (/^[qQ\s]*$/u.test(operators) ? [] : [sha256(operators)]);

@@ -18,11 +18,10 @@ import type { DigestSigner } from "./kms-signer.ts";
 export type TimeStamper = (signature: Uint8Array) => Promise<Uint8Array>;
 
 /**
- * Creates a builder of detached CMS signatures over a SHA-256 digest: CAdES baseline B, or baseline
- * T with a time stamp. The CMS has no signing time, which PAdES puts in the PDF, so the same input
- * gives the same bytes.
+ * Creates a builder of detached CMS signatures over a SHA-256 digest: CAdES baseline B, or baseline T with a time
+ * stamp. The CMS has no signing time, which PAdES puts in the PDF, so the same input gives the same bytes.
  */
-export const createDetachedCmsBuilder = (chain: readonly Uint8Array[]) => {
+export function createDetachedCmsBuilder(chain: readonly Uint8Array[]) {
   const [leaf] = chain;
   if (!leaf) throw new TypeError("Cannot sign with an empty certificate chain");
   const certificates = chain.map((der) => new Certificate({ schema: parseAsn1(der) }));
@@ -39,13 +38,13 @@ export const createDetachedCmsBuilder = (chain: readonly Uint8Array[]) => {
     });
     return new Uint8Array(content.toSchema().toBER());
   };
-};
+}
 
-const buildSignedData = (
+function buildSignedData(
   certificates: Certificate[],
   attributes: Attribute[],
   { signature, token }: { readonly signature: Uint8Array; readonly token: Uint8Array | undefined },
-): SignedData => {
+): SignedData {
   const sha256 = new AlgorithmIdentifier({ algorithmId: oid.sha256, algorithmParams: new Null() });
   return new SignedData({
     version: 1,
@@ -73,18 +72,15 @@ const buildSignedData = (
       }),
     ],
   });
-};
+}
 
 const parseAsn1 = (der: Uint8Array) => fromBER(Uint8Array.from(der)).result;
 
 const buildSignerId = ([leaf]: readonly Certificate[]) =>
   leaf && new IssuerAndSerialNumber({ issuer: leaf.issuer, serialNumber: leaf.serialNumber });
 
-/**
- * Builds the signed attributes (content type, document digest and signing certificate) in DER set
- * order.
- */
-const buildSignedAttributes = (digest: Uint8Array, certificate: Uint8Array): Attribute[] => {
+/** Builds the signed attributes (content type, document digest and signing certificate) in DER set order. */
+function buildSignedAttributes(digest: Uint8Array, certificate: Uint8Array): Attribute[] {
   const certificateHash = createHash("sha256").update(certificate).digest();
   const essCertificate = new Sequence({ value: [octets(certificateHash)] });
   const attributes = [
@@ -97,6 +93,6 @@ const buildSignedAttributes = (digest: Uint8Array, certificate: Uint8Array): Att
   ];
   const encoded = (attribute: Attribute) => Buffer.from(attribute.toSchema().toBER());
   return attributes.sort((a, b) => Buffer.compare(encoded(a), encoded(b)));
-};
+}
 
 const octets = (bytes: Uint8Array) => new OctetString({ valueHex: Uint8Array.from(bytes).buffer });

@@ -14,19 +14,17 @@ import { type TimeAuthority, createTimeAuthorityClient } from "./time-authority.
 import { validateSealFiles } from "./validate-seal.ts";
 
 type Options = {
-  /**
-   * Loads the organisation's seal and certificate. If omitted, a sample certificate is generated.
-   */
+  /** Loads the organisation's seal and certificate. If omitted, a sample certificate is generated. */
   readonly seal?: (() => Promise<SealFiles>) | undefined;
   /** The time-stamping authority's URL and its trusted roots. */
   readonly time?: { readonly url: string; readonly roots: () => Promise<SealFiles> } | undefined;
 };
 
 /**
- * Creates the signer that signs decisions for the Alliance with a KMS key. If the configured
- * certificate is invalid it throws, and never falls back to the sample.
+ * Creates the signer that signs decisions for the Alliance with a KMS key. If the configured certificate is invalid it
+ * throws, and never falls back to the sample.
  */
-export const kmsDecisionSigner = (keyId: string, { seal, time }: Options = {}): DecisionSigner => {
+export function kmsDecisionSigner(keyId: string, { seal, time }: Options = {}): DecisionSigner {
   const chain = async () =>
     parsePemCertificates((await seal?.())?.certificate)
       .filter((certificate) => !isRootCertificate(certificate))
@@ -55,7 +53,7 @@ export const kmsDecisionSigner = (keyId: string, { seal, time }: Options = {}): 
     const name = "Liên minh Hợp tác xã Việt Nam";
     return signPdf({ pdf: bytes, signer, time: await loadTimeAuthority(), at, reason, name });
   };
-};
+}
 
 export type SigningRequest = SignatureMetadata & {
   readonly pdf: Uint8Array;
@@ -66,10 +64,10 @@ export type SigningRequest = SignatureMetadata & {
 };
 
 /**
- * Adds the organisation's PAdES signature to a PDF as an incremental update. The input remains a
- * byte-for-byte prefix of the output, so earlier signatures stay valid.
+ * Adds the organisation's PAdES signature to a PDF as an incremental update. The input remains a byte-for-byte prefix
+ * of the output, so earlier signatures stay valid.
  */
-export const signPdf = async (request: SigningRequest): Promise<Uint8Array> => {
+export async function signPdf(request: SigningRequest): Promise<Uint8Array> {
   const { time, whenSilent = timeStampRules.onNoResponse, ...untimed } = request;
   if (!time) return embedSignature(untimed);
   try {
@@ -80,25 +78,20 @@ export const signPdf = async (request: SigningRequest): Promise<Uint8Array> => {
     reportFailure(error, { metric: "TimestampFailures", operation: "Timestamp signature" });
     return embedSignature({ ...untimed, reason: `${request.reason}${missingTimeStampNote}` });
   }
-};
+}
 
-/**
- * Appended to the signature's reason to explain that the time-stamping authority did not respond.
- */
+/** Appended to the signature's reason to explain that the time-stamping authority did not respond. */
 const missingTimeStampNote = "; không có dấu thời gian vì cơ quan cấp dấu thời gian không trả lời";
 
-/**
- * Space reserved for a typical time stamp. If it is larger, the PDF is signed again with more
- * space.
- */
+/** Space reserved for a typical time stamp. If it is larger, the PDF is signed again with more space. */
 const timeStampReserveBytes = 6 * 1024;
 /** The same authority's next time stamp may be a few bytes longer. */
 const slackBytes = 64;
 
-const embedSignature = async (
+async function embedSignature(
   { pdf, signer, ...details }: Omit<SigningRequest, "time" | "whenSilent">,
   timeStamper?: TimeStamper,
-): Promise<Uint8Array> => {
+): Promise<Uint8Array> {
   const chain = (await signer.certificate?.()) ?? [await getSampleCertificate(signer)];
   const keyLength = await getSignatureLength(signer, chain);
 
@@ -119,12 +112,10 @@ const embedSignature = async (
     return bytes;
   };
   return signWithReserve(timeStamper ? blank.length + timeStampReserveBytes : blank.length);
-};
+}
 
-/**
- * Returns the key's signature length in bytes. Throws if the key does not match the certificate.
- */
-const getSignatureLength = async (signer: DigestSigner, [leaf]: readonly Uint8Array[]): Promise<number> => {
+/** Returns the key's signature length in bytes. Throws if the key does not match the certificate. */
+async function getSignatureLength(signer: DigestSigner, [leaf]: readonly Uint8Array[]): Promise<number> {
   const key = createPublicKey({
     key: Buffer.from(await signer.publicKey()),
     format: "der",
@@ -136,4 +127,4 @@ const getSignatureLength = async (signer: DigestSigner, [leaf]: readonly Uint8Ar
   const bits = key.asymmetricKeyDetails?.modulusLength;
   if (bits === undefined) throw new TypeError("Signing key is not an RSA key");
   return bits / 8;
-};
+}

@@ -10,19 +10,16 @@ export type DigestSigner = {
   readonly publicKey: () => Promise<Uint8Array>;
   /** Signs a SHA-256 digest with RSASSA-PKCS1-v1_5. */
   readonly sign: (digest: Uint8Array) => Promise<Uint8Array>;
-  /**
-   * Returns the organisation's certificate chain, in DER. If omitted, a sample certificate is
-   * generated.
-   */
+  /** Returns the organisation's certificate chain, in DER. If omitted, a sample certificate is generated. */
   readonly certificate?: () => Promise<readonly Uint8Array[]>;
 };
 
 /** Creates a digest signer for an RSA key in KMS. The public key is fetched once and cached. */
-export const kmsSigner = (
+export function kmsSigner(
   keyId: string,
   certificate?: DigestSigner["certificate"],
   client = new KMSClient(clientOptions()),
-): DigestSigner => {
+): DigestSigner {
   let publicKey: Promise<Uint8Array> | undefined;
   const fetchPublicKey = async () => {
     const { PublicKey } = await callAws(client.send(new GetPublicKeyCommand({ KeyId: keyId })));
@@ -56,16 +53,13 @@ export const kmsSigner = (
       return Signature;
     },
   };
-};
+}
 
-/**
- * Creates a function that returns the SHA-256 fingerprint of a KMS key's public key. Needs no
- * permission to sign.
- */
-export const kmsKeyFingerprintLoader = (keyId: string): SigningKeyFingerprintLoader => {
+/** Creates a function that returns the SHA-256 fingerprint of a KMS key's public key. Needs no permission to sign. */
+export function kmsKeyFingerprintLoader(keyId: string): SigningKeyFingerprintLoader {
   const signer = kmsSigner(keyId);
   return async () =>
     createHash("sha256")
       .update(await callAws(signer.publicKey()))
       .digest("hex");
-};
+}

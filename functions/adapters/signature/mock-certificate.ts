@@ -18,10 +18,10 @@ const commonName = "MẪU – Liên minh Hợp tác xã Việt Nam (không có g
 const cache = new Map<string, Promise<Uint8Array>>();
 
 /**
- * Returns a self-signed sample certificate whose name says that it has no legal force. It is
- * deterministic and cached per key.
+ * Returns a self-signed sample certificate whose name says that it has no legal force. It is deterministic and cached
+ * per key.
  */
-export const getSampleCertificate = async (signer: DigestSigner): Promise<Uint8Array> => {
+export async function getSampleCertificate(signer: DigestSigner): Promise<Uint8Array> {
   const publicKey = await signer.publicKey();
   const digest = createHash("sha256").update(publicKey).digest();
   const key = digest.toString("hex");
@@ -30,16 +30,16 @@ export const getSampleCertificate = async (signer: DigestSigner): Promise<Uint8A
   // Do not cache a failure.
   certificate.catch(() => cache.delete(key));
   return certificate;
-};
+}
 
 /** Returns whether a certificate has the name of this application's sample certificate. */
 export const isSampleCertificate = (certificate: X509Certificate): boolean => getCommonName(certificate) === commonName;
 
-const issueCertificate = async (
+async function issueCertificate(
   signer: DigestSigner,
   publicKey: Uint8Array,
   keyDigest: Uint8Array,
-): Promise<Uint8Array> => {
+): Promise<Uint8Array> {
   const certificate = new Certificate();
   certificate.version = 2;
   certificate.serialNumber = new Integer({ valueHex: deriveSerialNumber(keyDigest) });
@@ -62,22 +62,20 @@ const issueCertificate = async (
   const signature = await signer.sign(createHash("sha256").update(signed).digest());
   certificate.signatureValue = new BitString({ valueHex: Uint8Array.from(signature).buffer });
   return new Uint8Array(certificate.toSchema(true).toBER());
-};
+}
 
-/**
- * Encoded and then parsed, because pkijs would merge all parts of a constructed name into one RDN.
- */
-const buildSampleName = () => {
+/** Encoded and then parsed, because pkijs would merge all parts of a constructed name into one RDN. */
+function buildSampleName() {
   const name = encodeSubject("Liên minh Hợp tác xã Việt Nam", commonName);
   return new RelativeDistinguishedNames({ schema: fromBER(name.toBER()).result });
-};
+}
 
 /** Derives a 16-byte serial number with no leading zero and no sign bit. */
-const deriveSerialNumber = (digest: Uint8Array): ArrayBuffer => {
+function deriveSerialNumber(digest: Uint8Array): ArrayBuffer {
   const serial = Uint8Array.from(digest.subarray(0, 16));
   serial[0] = ((serial[0] ?? 0) & 0x3f) | 0x40;
   return serial.buffer;
-};
+}
 
 const buildExtensions = () => [
   new Extension({

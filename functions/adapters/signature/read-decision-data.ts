@@ -10,8 +10,7 @@ import { hasDictName } from "../inspection/pdf/pdf-reader.ts";
 import { decompressStream } from "../inspection/pdf/pdf-streams.ts";
 
 /**
- * Extracts the JSON data embedded in a decision PDF. Returns undefined unless there is exactly one
- * valid attachment.
+ * Extracts the JSON data embedded in a decision PDF. Returns undefined unless there is exactly one valid attachment.
  */
 export const readDecisionData: DecisionDataReader = (pdf) => IssuedDocument.safeParse(readEmbeddedJson(pdf)).data;
 
@@ -22,7 +21,7 @@ export const readClaimedDocument: ClaimedDocumentReader = (pdf) => describeDocum
 export const readDrawnContent: DrawnContentReader = (pdf) =>
   z.custom<DrawnContent>((data) => typeof data === "object").safeParse(readEmbeddedJson(pdf)).data;
 
-const readEmbeddedJson = (pdf: Uint8Array): unknown => {
+function readEmbeddedJson(pdf: Uint8Array): unknown {
   try {
     const budget = createInspectionBudget(defaultInspectionLimits);
     const { streams } = findPdfObjects(Buffer.from(pdf.buffer, pdf.byteOffset, pdf.length), budget);
@@ -34,4 +33,4 @@ const readEmbeddedJson = (pdf: Uint8Array): unknown => {
     reportHandledError(error, "Read decision data from PDF");
     return undefined;
   }
-};
+}

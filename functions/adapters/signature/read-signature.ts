@@ -6,10 +6,7 @@ import { verifyPdfSignature, type SignatureTimeStamp } from "./check-signature.t
 import { isSampleCertificate } from "./mock-certificate.ts";
 import type { SealFiles } from "./s3-seal.ts";
 
-/**
- * Creates the function that verifies a PDF's last signature and, if a seal is configured, its
- * certificate chains.
- */
+/** Creates the function that verifies a PDF's last signature and, if a seal is configured, its certificate chains. */
 export const createSignatureReader =
   (loadSealFiles: () => Promise<SealFiles | undefined>): SignatureReader =>
   async (pdf, givenRoots) => {
@@ -18,8 +15,8 @@ export const createSignatureReader =
     const [signerRoots, timeRoots] = [trusted.signer, trusted.timestamp].map((roots) =>
       roots?.map((root) => Buffer.from(root, "base64")),
     );
-    // Validate the certificate at the time stamp's time, since it may have expired since. Without
-    // one, use the time that the signer claims.
+    // Validate the certificate at the time stamp's time, since it may have expired since. Without one, use the time
+    // that the signer claims.
     const at = stamp?.valid === true ? stamp.at : new Date(claimed ?? NaN);
     const [leaf] = certificates;
     const problems = signerRoots && validateCertificateChain(certificates, { roots: signerRoots, at });

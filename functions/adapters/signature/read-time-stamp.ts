@@ -25,7 +25,7 @@ export type TimeStamp = {
 };
 
 /** Parses an RFC 3161 time stamp token and verifies its signature. Throws if it is malformed. */
-export const readTimeStamp = (token: Uint8Array): TimeStamp => {
+export function readTimeStamp(token: Uint8Array): TimeStamp {
   const content = new ContentInfo({ schema: fromBER(Uint8Array.from(token)).result });
   const signed = new SignedData({ schema: content.content });
   const [info, ...others] = signed.signerInfos;
@@ -51,34 +51,29 @@ export const readTimeStamp = (token: Uint8Array): TimeStamp => {
       .filter((entry) => entry !== undefined)
       .map(asX509),
   };
-};
+}
 
 const asX509 = (certificate: Certificate) => new X509Certificate(Buffer.from(certificate.toSchema().toBER()));
 
-const isSignerCertificate = (certificate: Certificate, { sid }: SignerInfo): boolean => {
+function isSignerCertificate(certificate: Certificate, { sid }: SignerInfo): boolean {
   const signerId: unknown = sid;
   return (
     signerId instanceof IssuerAndSerialNumber &&
     certificate.issuer.isEqual(signerId.issuer) &&
     certificate.serialNumber.isEqual(signerId.serialNumber)
   );
-};
+}
 
-/**
- * Returns whether a certificate's only extended key usage is time stamping, as RFC 3161 requires.
- */
-const isTimeStampingCertificate = (certificate: Certificate): boolean => {
+/** Returns whether a certificate's only extended key usage is time stamping, as RFC 3161 requires. */
+function isTimeStampingCertificate(certificate: Certificate): boolean {
   const extension = certificate.extensions?.find(({ extnID }) => extnID === oid.extendedKeyUsage);
   if (extension?.critical !== true) return false;
   const usage = new ExtKeyUsage({ schema: fromBER(extension.extnValue.getValue()).result });
   return usage.keyPurposes.length === 1 && usage.keyPurposes[0] === oid.timeStamping;
-};
+}
 
-/**
- * Returns whether the signed attributes match the body and certificate, and were signed with the
- * certificate's key.
- */
-const isSignatureValid = (info: SignerInfo, body: Uint8Array, signerCertificate: Certificate): boolean => {
+/** Returns whether the signed attributes match the body and certificate, and were signed with the certificate's key. */
+function isSignatureValid(info: SignerInfo, body: Uint8Array, signerCertificate: Certificate): boolean {
   const { signedAttrs, digestAlgorithm, signature } = info;
   const hash = hashNames.get(digestAlgorithm.algorithmId);
   if (!signedAttrs || hash === undefined) return false;
@@ -97,23 +92,23 @@ const isSignatureValid = (info: SignerInfo, body: Uint8Array, signerCertificate:
       Buffer.from(signature.getValue()),
     )
   );
-};
+}
 
 /** Encodes an attribute value as DER. pkijs returns these values untyped. */
-export const encodeAttributeValue = (value: unknown): Uint8Array => {
+export function encodeAttributeValue(value: unknown): Uint8Array {
   if (typeof value === "object" && value !== null && "toBER" in value) {
     const { toBER } = value;
     const bytes: unknown = typeof toBER === "function" ? toBER.call(value) : undefined;
     if (bytes instanceof ArrayBuffer) return new Uint8Array(bytes);
   }
   throw new TypeError("ASN.1 attribute has no encodable value");
-};
+}
 
 /**
- * Checks the certificate's hash in the signed attributes, which prevents substituting another
- * certificate for the same key.
+ * Checks the certificate's hash in the signed attributes, which prevents substituting another certificate for the same
+ * key.
  */
-const referencesCertificate = (value: (type: string) => Buffer | undefined, signerCertificate: Certificate) => {
+function referencesCertificate(value: (type: string) => Buffer | undefined, signerCertificate: Certificate) {
   const der = Buffer.from(signerCertificate.toSchema().toBER());
   return [
     { type: oid.signingCertificateV2, hashes: ["sha256", "sha384", "sha512"] },
@@ -121,6 +116,6 @@ const referencesCertificate = (value: (type: string) => Buffer | undefined, sign
   ].some((entry) =>
     entry.hashes.some((hash) => value(entry.type)?.includes(createHash(hash).update(der).digest()) === true),
   );
-};
+}
 
 const getHashBytes = (hash: string) => Number(hash.slice(3)) / 8;

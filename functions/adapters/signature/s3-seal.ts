@@ -15,10 +15,10 @@ export type SealFiles = {
 };
 
 /**
- * Creates a loader for the organisation's seal images and certificates in S3. Nothing is cached, so
- * that a renewed certificate is used at once.
+ * Creates a loader for the organisation's seal images and certificates in S3. Nothing is cached, so that a renewed
+ * certificate is used at once.
  */
-export const s3SealFilesLoader = (Bucket: string): (() => Promise<SealFiles>) => {
+export function s3SealFilesLoader(Bucket: string): () => Promise<SealFiles> {
   const client = createS3Client();
   const read = async (name: string): Promise<Uint8Array | undefined> => {
     try {
@@ -37,4 +37,4 @@ export const s3SealFilesLoader = (Bucket: string): (() => Promise<SealFiles>) =>
     );
     return { certificate, seal, signature, timeRoots };
   };
-};
+}

@@ -7,18 +7,18 @@ export type SignatureMetadata = {
 };
 
 /** Formats a timestamp as a PDF date in Vietnam's time zone. */
-export const formatPdfDate = (at: string): string => {
+export function formatPdfDate(at: string): string {
   const local = new Date(Date.parse(at) + vietnamOffsetMs).toISOString();
   return `D:${local.slice(0, 19).replace(/\D/gu, "")}+07'00'`;
-};
+}
 
 /** Parses a PDF date in Vietnam's time zone to ISO 8601. Returns undefined for any other format. */
-export const parsePdfDate = (text: string): string | undefined => {
+export function parsePdfDate(text: string): string | undefined {
   const parts = /^D:(\d{4})(\d\d)(\d\d)(\d\d)(\d\d)(\d\d)\+07'00'$/u.exec(text)?.slice(1);
   if (!parts) return undefined;
   const [year, month, day, hour, minute, second] = parts.map(Number);
   const local = Date.UTC(year ?? 0, (month ?? 1) - 1, day, hour, minute, second);
   return new Date(local - vietnamOffsetMs).toISOString();
-};
+}
 
 const vietnamOffsetMs = 7 * 3_600_000;

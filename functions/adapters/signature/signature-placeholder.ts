@@ -7,14 +7,14 @@ type ContentsRange = { readonly start: number; readonly end: number };
 const offsetPlaceholder = 9_999_999_999;
 
 /**
- * Appends a zero-filled signature to a PDF as an incremental update and sets its `ByteRange`.
- * Returns the new file and the range to fill in.
+ * Appends a zero-filled signature to a PDF as an incremental update and sets its `ByteRange`. Returns the new file and
+ * the range to fill in.
  */
-export const addSignaturePlaceholder = async (
+export async function addSignaturePlaceholder(
   pdf: Uint8Array,
   metadata: SignatureMetadata,
   length: number,
-): Promise<{ readonly bytes: Uint8Array; readonly contentsRange: ContentsRange }> => {
+): Promise<{ readonly bytes: Uint8Array; readonly contentsRange: ContentsRange }> {
   const document = await PDFDocument.load(pdf, {
     forIncrementalUpdate: true,
     updateMetadata: false,
@@ -49,7 +49,7 @@ export const addSignaturePlaceholder = async (
   const contentsRange = findContentsRange(bytes, pdf.length, length);
   setByteRange(bytes, pdf.length, contentsRange);
   return { bytes, contentsRange };
-};
+}
 
 const valueKey = PDFName.of("V");
 
@@ -65,7 +65,7 @@ const getSignatureFields = ({ catalog, context }: PDFDocument): PDFDict[] =>
     .map((entry) => context.lookup(entry, PDFDict))
     .filter((field) => field.get(PDFName.of("FT")) === PDFName.of("Sig"));
 
-const addSignatureField = (document: PDFDocument, order: number): PDFDict => {
+function addSignatureField(document: PDFDocument, order: number): PDFDict {
   const { context, catalog } = document;
   const page = document.getPage(0);
   const field = context.obj({
@@ -85,22 +85,22 @@ const addSignatureField = (document: PDFDocument, order: number): PDFDict => {
   form.dict.set(PDFName.of("Fields"), fields);
   form.dict.set(PDFName.of("SigFlags"), context.obj(3));
   return field;
-};
+}
 
-const findContentsRange = (bytes: Uint8Array, from: number, length: number): ContentsRange => {
+function findContentsRange(bytes: Uint8Array, from: number, length: number): ContentsRange {
   const start = findOffset(bytes, `<${"00".repeat(length)}>`, from);
   return { start, end: start + 2 * length + 2 };
-};
+}
 
 /** Overwrites the placeholder, padded with spaces to the same length, so that no offsets change. */
-const setByteRange = (bytes: Uint8Array, from: number, { start, end }: ContentsRange) => {
+function setByteRange(bytes: Uint8Array, from: number, { start, end }: ContentsRange) {
   const blank = `[ 0 ${offsetPlaceholder} ${offsetPlaceholder} ${offsetPlaceholder} ]`;
   const byteRange = `[ 0 ${start} ${end} ${bytes.length - end} ]`.padEnd(blank.length, " ");
   bytes.set(Buffer.from(byteRange, "latin1"), findOffset(bytes, blank, from));
-};
+}
 
-const findOffset = (bytes: Uint8Array, text: string, from: number): number => {
+function findOffset(bytes: Uint8Array, text: string, from: number): number {
   const position = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).indexOf(text, from, "latin1");
   if (position === -1) throw new RangeError("Signature placeholder was not found in the prepared PDF");
   return position;
-};
+}

@@ -8,10 +8,7 @@ import { timeStampRules, type TimeStampRules } from "#schemas/catalogue/document
 import { oid, validateCertificateChain } from "./certificates.ts";
 import { readTimeStamp } from "./read-time-stamp.ts";
 
-/**
- * Obtains a time stamp token for a signature made at `at`. Throws `Unavailable` if no valid token
- * can be obtained.
- */
+/** Obtains a time stamp token for a signature made at `at`. Throws `Unavailable` if no valid token can be obtained. */
 export type TimeAuthority = (signature: Uint8Array, at: Date) => Promise<Uint8Array>;
 
 type Options = {
@@ -24,8 +21,8 @@ type Options = {
 const maxResponseBytes = 64 * 1024;
 
 /**
- * Creates an RFC 3161 HTTP client with retries. A response is accepted only if it matches the
- * signature and nonce, chains to one of the roots, and reports a time close to ours.
+ * Creates an RFC 3161 HTTP client with retries. A response is accepted only if it matches the signature and nonce,
+ * chains to one of the roots, and reports a time close to ours.
  */
 export const createTimeAuthorityClient =
   ({ url, roots, rules = timeStampRules }: Options): TimeAuthority =>
@@ -45,12 +42,12 @@ export const createTimeAuthorityClient =
     }
   };
 
-const requestTimeStamp = async (
+async function requestTimeStamp(
   url: string,
   roots: readonly Uint8Array[],
   signature: Uint8Array,
   { at, rules }: { readonly at: Date; readonly rules: TimeStampRules },
-): Promise<Uint8Array> => {
+): Promise<Uint8Array> {
   const imprint = createHash("sha256").update(signature).digest();
   const nonce = randomBytes(16);
   nonce[0] = ((nonce[0] ?? 0) & 0x3f) | 0x40; // No sign bit, and no leading zero that DER would drop.
@@ -80,11 +77,11 @@ const requestTimeStamp = async (
   ];
   if (errors.length > 0) throw new Error(`Time stamp is invalid: ${errors.join("; ")}`);
   return token;
-};
+}
 
 const grantedStatuses = new Set<number>([PKIStatus.granted, PKIStatus.grantedWithMods]);
 
-const readLimitedBody = async (response: Response): Promise<Uint8Array<ArrayBuffer>> => {
+async function readLimitedBody(response: Response): Promise<Uint8Array<ArrayBuffer>> {
   const parts: Uint8Array[] = [];
   let size = 0;
   for await (const part of response.body ?? []) {
@@ -95,13 +92,10 @@ const readLimitedBody = async (response: Response): Promise<Uint8Array<ArrayBuff
     if (size > maxResponseBytes) throw new Error("Time-stamping authority's response is too large");
   }
   return Uint8Array.from(Buffer.concat(parts));
-};
+}
 
-/**
- * Encodes an RFC 3161 request for a SHA-256 digest, asking for the authority's certificates to be
- * included.
- */
-const encodeTimeStampRequest = (imprint: Uint8Array, nonce: Uint8Array): Uint8Array => {
+/** Encodes an RFC 3161 request for a SHA-256 digest, asking for the authority's certificates to be included. */
+function encodeTimeStampRequest(imprint: Uint8Array, nonce: Uint8Array): Uint8Array {
   const query = new TimeStampReq({
     version: 1,
     messageImprint: new MessageImprint({
@@ -115,4 +109,4 @@ const encodeTimeStampRequest = (imprint: Uint8Array, nonce: Uint8Array): Uint8Ar
     certReq: true,
   });
   return new Uint8Array(query.toSchema().toBER());
-};
+}

@@ -17,10 +17,9 @@ type SealCheckContext = {
 };
 
 /**
- * Creates the check of the configured seal and certificate against the KMS signing key. Needs no
- * permission to sign.
+ * Creates the check of the configured seal and certificate against the KMS signing key. Needs no permission to sign.
  */
-export const kmsSealCheck = (keyId: string, seal: () => Promise<SealFiles>, hasTimeAuthority: boolean): SealCheck => {
+export function kmsSealCheck(keyId: string, seal: () => Promise<SealFiles>, hasTimeAuthority: boolean): SealCheck {
   const signer = kmsSigner(keyId);
   return async (at) =>
     validateSealFiles(await seal(), {
@@ -28,12 +27,9 @@ export const kmsSealCheck = (keyId: string, seal: () => Promise<SealFiles>, hasT
       at: new Date(at),
       hasTimeAuthority,
     });
-};
+}
 
-/**
- * Validates the organisation's seal images and certificates. Returns error messages for an
- * administrator.
- */
+/** Validates the organisation's seal images and certificates. Returns error messages for an administrator. */
 export const validateSealFiles = (
   files: SealFiles,
   { publicKey, at, hasTimeAuthority }: SealCheckContext,
@@ -53,11 +49,11 @@ export const validateSealFiles = (
     : []),
 ];
 
-const validatePemFile = (
+function validatePemFile(
   name: string,
   pem: Uint8Array | undefined,
   validate: (certificates: readonly X509Certificate[]) => string[],
-): string[] => {
+): string[] {
   if (!pem) return [`${name} is missing or not readable`];
   let certificates;
   try {
@@ -66,9 +62,9 @@ const validatePemFile = (
     return [`${name} contains a certificate that cannot be read`];
   }
   return certificates.length === 0 ? [`${name} contains no certificate`] : validate(certificates);
-};
+}
 
-const validateLeafCertificate = ([leaf]: readonly X509Certificate[], publicKey: Uint8Array): string[] => {
+function validateLeafCertificate([leaf]: readonly X509Certificate[], publicKey: Uint8Array): string[] {
   if (!leaf) return [];
   const key = createPublicKey({ key: Buffer.from(publicKey), format: "der", type: "spki" });
   const parsed = new Certificate({ schema: fromBER(Uint8Array.from(leaf.raw)).result });
@@ -76,26 +72,23 @@ const validateLeafCertificate = ([leaf]: readonly X509Certificate[], publicKey: 
     ...(leaf.publicKey.equals(key) ? [] : ["the first certificate in certificate.pem does not match the signing key"]),
     ...(canSignDocuments(parsed) ? [] : ["the first certificate in certificate.pem is not for signing (key usage)"]),
   ];
-};
+}
 
-/**
- * Returns whether the key usage allows signing documents. A certificate without the extension
- * allows any use.
- */
-const canSignDocuments = (certificate: Certificate): boolean => {
+/** Returns whether the key usage allows signing documents. A certificate without the extension allows any use. */
+function canSignDocuments(certificate: Certificate): boolean {
   const extension = certificate.extensions?.find(({ extnID }) => extnID === oid.keyUsage);
   if (!extension) return true;
   const bits = fromBER(extension.extnValue.getValue()).result;
   // The first two bits are digitalSignature and nonRepudiation.
   return bits instanceof BitString && ((bits.valueBlock.valueHexView[0] ?? 0) & 0xc0) !== 0;
-};
+}
 
-const validateChain = (chain: readonly X509Certificate[], at: Date): string[] => {
+function validateChain(chain: readonly X509Certificate[], at: Date): string[] {
   const roots = chain.slice(1).filter(isRootCertificate);
   return roots.length === 0
     ? ["certificate.pem does not include a root: append the full certificate chain"]
     : validateCertificateChain(chain, { roots: roots.map(({ raw }) => raw), at });
-};
+}
 
 /** An image's printed size, in millimetres. */
 type PrintedSize = { readonly width: number; readonly height: number };
@@ -106,7 +99,7 @@ const minPixelsPerMm = 200 / 25.4;
 const maxPixelsPerMm = 1200 / 25.4;
 
 /** Validates an image's format, aspect ratio, resolution and transparency. */
-const validateImage = (name: string, png: Uint8Array, printedSize: PrintedSize): string[] => {
+function validateImage(name: string, png: Uint8Array, printedSize: PrintedSize): string[] {
   const file = Buffer.from(png);
   if (!file.subarray(0, 8).equals(pngSignature)) {
     return [`${name} is not a PNG: export the image as a PNG with a transparent background`];
@@ -132,14 +125,14 @@ const validateImage = (name: string, png: Uint8Array, printedSize: PrintedSize):
         ]),
     ...(hasTransparentCorners(file, width) ? [] : [`${name} has no transparent background`]),
   ];
-};
+}
 
 const pngSignature = Buffer.from("89504e470d0a1a0a", "hex");
 const minPixelWidth = ({ width }: PrintedSize) => Math.ceil(width * minPixelsPerMm);
 const maxPixelWidth = ({ width }: PrintedSize) => Math.floor(width * maxPixelsPerMm);
 
 /** Checks only the top corners, because the first row can be decoded without any other. */
-const hasTransparentCorners = (file: Buffer, width: number): boolean => {
+function hasTransparentCorners(file: Buffer, width: number): boolean {
   let row;
   try {
     row = inflateSync(extractImageData(file)).subarray(0, 1 + 4 * width);
@@ -150,15 +143,14 @@ const hasTransparentCorners = (file: Buffer, width: number): boolean => {
   const alpha: number[] = [];
   for (let offset = 4; offset < row.length; offset += 4) {
     const left = alpha.at(-1) ?? 0;
-    // With no row above, the Paeth filter predicts the left byte, and the Average filter half of
-    // it.
+    // With no row above, the Paeth filter predicts the left byte, and the Average filter half of it.
     const predicted = filter === 1 || filter === 4 ? left : filter === 3 ? left >> 1 : 0;
     alpha.push(((row[offset] ?? 0) + predicted) & 0xff);
   }
   return alpha.length === width && alpha[0] === 0 && alpha.at(-1) === 0;
-};
+}
 
-const extractImageData = (file: Buffer): Buffer => {
+function extractImageData(file: Buffer): Buffer {
   const parts: Buffer[] = [];
   for (let offset = 8; offset + 12 <= file.length;) {
     const length = file.readUInt32BE(offset);
@@ -167,4 +159,4 @@ const extractImageData = (file: Buffer): Buffer => {
     offset += 12 + length;
   }
   return Buffer.concat(parts);
-};
+}

@@ -14,10 +14,10 @@ const supportedAlgorithmArcs = ["1.2.840.113549.1.1.", "1.2.840.10045."];
 const rsaPssOid = "1.2.840.113549.1.1.10";
 
 /**
- * Verifies a detached CMS signature that any software made over `content`, with RSA or ECDSA.
- * Unlike the check of our own signatures, it accepts any attributes and order of certificates.
+ * Verifies a detached CMS signature that any software made over `content`, with RSA or ECDSA. Unlike the check of our
+ * own signatures, it accepts any attributes and order of certificates.
  */
-export const verifyForeignCms = (der: Uint8Array, content: Uint8Array): ForeignCmsResult => {
+export function verifyForeignCms(der: Uint8Array, content: Uint8Array): ForeignCmsResult {
   try {
     const { result } = fromBER(Uint8Array.from(der));
     // The format `adbe.x509.rsa_sha1` holds a bare signature value.
@@ -32,9 +32,9 @@ export const verifyForeignCms = (der: Uint8Array, content: Uint8Array): ForeignC
     // The parsers throw plain errors for malformed input, which is a signature that does not verify.
     return { outcome: "broken" };
   }
-};
+}
 
-const verifyTimeStamp = (signed: SignedData, body: Uint8Array<ArrayBuffer>, content: Uint8Array): ForeignCmsResult => {
+function verifyTimeStamp(signed: SignedData, body: Uint8Array<ArrayBuffer>, content: Uint8Array): ForeignCmsResult {
   const { hashAlgorithm, hashedMessage } = new TSTInfo({ schema: fromBER(body).result }).messageImprint;
   const hash = hashNames.get(hashAlgorithm.algorithmId);
   if (hash === undefined) return { outcome: "unsupported" };
@@ -42,9 +42,9 @@ const verifyTimeStamp = (signed: SignedData, body: Uint8Array<ArrayBuffer>, cont
     return { outcome: "broken" };
   const { outcome } = verifySigner(signed, body);
   return { outcome: outcome === "signed" ? "time-stamp" : outcome };
-};
+}
 
-const verifySigner = (signed: SignedData, content: Uint8Array): ForeignCmsResult => {
+function verifySigner(signed: SignedData, content: Uint8Array): ForeignCmsResult {
   const [signer, ...others] = signed.signerInfos;
   const certificate = (signed.certificates ?? [])
     .filter((entry) => entry instanceof Certificate)
@@ -73,12 +73,12 @@ const verifySigner = (signed: SignedData, content: Uint8Array): ForeignCmsResult
     Buffer.from(signer.signature.getValue()),
   );
   return isValid ? { outcome: "signed", certificate } : { outcome: "broken" };
-};
+}
 
 const subjectKeyIdentifierOid = "2.5.29.14";
 
 /** A signer names its certificate by issuer and serial number, or by subject key identifier. */
-const belongsToSigner = (certificate: Certificate, { sid }: SignerInfo): boolean => {
+function belongsToSigner(certificate: Certificate, { sid }: SignerInfo): boolean {
   const id: unknown = sid;
   if (id instanceof IssuerAndSerialNumber)
     return certificate.issuer.isEqual(id.issuer) && certificate.serialNumber.isEqual(id.serialNumber);
@@ -86,7 +86,7 @@ const belongsToSigner = (certificate: Certificate, { sid }: SignerInfo): boolean
   // Both values have a two-byte header with different tags.
   const claimed = Buffer.from(encodeAttributeValue(id)).subarray(2);
   return keyId !== undefined && claimed.equals(new Uint8Array(keyId.extnValue.getValue(), 2));
-};
+}
 
 /** Converts a pkijs certificate to Node's type. */
 const toX509 = (certificate: Certificate): X509Certificate =>

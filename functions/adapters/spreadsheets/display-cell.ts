@@ -49,11 +49,7 @@ const lastSerialDay = 2_958_465;
 const overflow = "########";
 
 /** Creates the formatter of a number format, with Vietnamese separators: `1.234,5`. */
-export const createCellFormatter = (
-  id: string,
-  customCode: string | undefined,
-  uses1904Dates: boolean,
-): CellFormatter => {
+export function createCellFormatter(id: string, customCode: string | undefined, uses1904Dates: boolean): CellFormatter {
   const code = customCode ?? builtInFormats[id] ?? "General";
   if (/^(?:general|@|)$/iu.test(code) || code.length > maxFormatChars || !isValidFormat(code)) return (value) => value;
   const isDate = isDateFormat(code);
@@ -70,7 +66,7 @@ export const createCellFormatter = (
     const day = new Date((Math.floor(serial) - daysBefore1970) * 86_400_000).toISOString();
     return { kind: "date", text: display(serial), day: LocalDate.parse(day.slice(0, 10)) };
   };
-};
+}
 
 /** Converts an ISO date, which strict workbooks store, to a serial number. */
 export const toSerialDay = (isoDate: string, uses1904Dates: boolean): number =>

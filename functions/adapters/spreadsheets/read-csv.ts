@@ -16,7 +16,7 @@ const sampleChars = 2 ** 17;
 const otherFormat = /[^\P{Cc}\t-\r\u001a\u0080-\u009f]|^\s*(?:%PDF-|\{\\rtf|<[!?a-z])/iu;
 
 /** Reads the non-empty rows of a CSV file, numbered as a spreadsheet numbers them. */
-export const readCsv = (bytes: Buffer, { score }: TableSearch, budget: TableBudget): Table | UnreadableFile => {
+export function readCsv(bytes: Buffer, { score }: TableSearch, budget: TableBudget): Table | UnreadableFile {
   const decoded = decodeText(bytes).replace(/^\uFEFF+/u, "");
   if (otherFormat.test(decoded.slice(0, 64))) return { outcome: "not-a-table" };
   const invalidAt = decoded.indexOf("\uFFFD");
@@ -28,7 +28,7 @@ export const readCsv = (bytes: Buffer, { score }: TableSearch, budget: TableBudg
   const { rows, add } = budget.collectRows();
   const brokenRow = parseRows(text, { delimiter: declared ?? detectDelimiter(text, score) }, add);
   return brokenRow === undefined ? toTable(rows) : { outcome: "quote", row: brokenRow };
-};
+}
 
 const toTable = (rows: readonly TableRow[]): Table => ({
   rows,
@@ -38,11 +38,11 @@ const toTable = (rows: readonly TableRow[]): Table => ({
 });
 
 /** Passes each non-empty row to `add`. Returns the number of a row whose quotes do not close. */
-const parseRows = (
+function parseRows(
   text: string,
   options: { readonly delimiter: string; readonly to?: number },
   add: (row: TableRow) => void,
-): number | undefined => {
+): number | undefined {
   const source = Buffer.from(text);
   let [number, start] = [0, 0];
   try {
@@ -67,11 +67,11 @@ const parseRows = (
     if (!(error instanceof CsvError)) throw error;
     return Number(error["records"]) + Number(error["empty_lines"]) + 1;
   }
-};
+}
 
 /**
- * A space after a separator suggests that one text was split into two cells. It is only padding if
- * the cell also ends with a space, or follows the row's number.
+ * A space after a separator suggests that one text was split into two cells. It is only padding if the cell also ends
+ * with a space, or follows the row's number.
  */
 const hasSpacedSeparator = (line: string, delimiter: string): boolean =>
   [",", ";"].includes(delimiter) &&
@@ -103,10 +103,10 @@ const detectDelimiter = (text: string, score: TableSearch["score"]): string =>
 const utf8Evidence = /^\u00ef\u00bb\u00bf|\u00e1[\u00ba\u00bb][\u0080-\u00bf]/u;
 
 /** Text that is not Unicode is Windows-1258, unless it reads as a TCVN3 or VNI font. */
-const decodeText = (bytes: Buffer): string => {
+function decodeText(bytes: Buffer): string {
   const start = bytes.toString("latin1", 0, sampleChars);
   if (detectUtf16(bytes) || isUtf8(bytes) || utf8Evidence.test(start)) return decodeUnicode(bytes);
   return detectLegacyFont(start) === undefined
     ? new TextDecoder("windows-1258").decode(bytes).normalize("NFC")
     : new TextDecoder("windows-1252").decode(bytes);
-};
+}

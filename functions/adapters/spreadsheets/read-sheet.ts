@@ -25,7 +25,7 @@ const maxColumns = 16_384;
 const maxRanges = 200_000;
 
 /** Reads the displayed cells of a worksheet, with its merged and hidden ranges. */
-export const readSheet = async (entry: ZipEntry, workbook: WorkbookContext, budget: TableBudget): Promise<Table> => {
+export async function readSheet(entry: ZipEntry, workbook: WorkbookContext, budget: TableBudget): Promise<Table> {
   const { rows, add } = budget.collectRows();
   const merges: MergedRange[] = [];
   const hiddenColumns: ColumnRange[] = [];
@@ -78,13 +78,13 @@ export const readSheet = async (entry: ZipEntry, workbook: WorkbookContext, budg
   };
   await streamXml(entry, budget, { open, close });
   return { rows, merges, hiddenColumns, strikeRules: [...strikeRules], delimited: false };
-};
+}
 
 const isHidden = (attribute: AttributeReader, size: "ht" | "width"): boolean =>
   isTrue(attribute("hidden")) || Number(attribute(size)) === 0;
 
 /** Returns what a cell displays: first what stands, then what is struck out. */
-const displayCell = (stored: StoredCell, inline: RichText, workbook: WorkbookContext): [TableCell, TableCell] => {
+function displayCell(stored: StoredCell, inline: RichText, workbook: WorkbookContext): [TableCell, TableCell] {
   const rich = stored.type === "s" && stored.value ? workbook.strings[Number(stored.value)] : inline;
   if (rich === undefined) throw new InvalidFile("damaged", "cell");
   const format = (value: string | number): TableCell =>
@@ -95,13 +95,13 @@ const displayCell = (stored: StoredCell, inline: RichText, workbook: WorkbookCon
   }
   const cell = rich !== "" || stored.type === "s" ? format(rich) : displayValue(stored, workbook, format);
   return stored.isStruck ? ["", cell] : [cell, ""];
-};
+}
 
-const displayValue = (
+function displayValue(
   stored: StoredCell,
   workbook: WorkbookContext,
   format: (value: string | number) => TableCell,
-): TableCell => {
+): TableCell {
   const { type, value = "" } = stored;
   if (lacksResult(stored, workbook)) return { kind: "uncalculated" };
   if (value === "") return "";
@@ -110,7 +110,7 @@ const displayValue = (
   const parsed = parseValue(type, value, workbook);
   if (typeof parsed === "number" && !Number.isFinite(parsed)) throw new InvalidFile("damaged", "cell");
   return format(parsed);
-};
+}
 
 const lacksResult = ({ hasFormula, type, value }: StoredCell, workbook: WorkbookContext): boolean =>
   hasFormula &&
@@ -118,20 +118,20 @@ const lacksResult = ({ hasFormula, type, value }: StoredCell, workbook: Workbook
     (value === "" && type !== "str") ||
     (value === "0" && type === "n" && workbook.recalculatesOnLoad));
 
-const parseValue = (type: string, value: string, { uses1904Dates }: WorkbookContext) => {
+function parseValue(type: string, value: string, { uses1904Dates }: WorkbookContext) {
   if (type === "d") return toSerialDay(value, uses1904Dates);
   return type === "n" ? Number(value) : copyCellText(value);
-};
+}
 
 /** Parses an address such as `B7` into a zero-based column and a row number. */
-const parseAddress = (address = "") => {
+function parseAddress(address = "") {
   const [, letters, digits] = /^([A-Z]{1,3})(\d{1,7})$/u.exec(address) ?? [];
   if (letters === undefined) return undefined;
   const column = letters.split("").reduce((sum, letter) => sum * 26 + letter.charCodeAt(0) - 64, 0);
   return { column: column - 1, row: Number(digits) };
-};
+}
 
-const parseRange = (reference = ""): MergedRange[] => {
+function parseRange(reference = ""): MergedRange[] {
   const [from, to] = reference.split(":").map((address) => parseAddress(address));
   return from && to ? [{ top: from.row, left: from.column, bottom: to.row, right: to.column }] : [];
-};
+}

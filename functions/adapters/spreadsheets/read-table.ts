@@ -11,8 +11,8 @@ const encryptedStreamName = Buffer.from("EncryptedPackage", "utf16le");
 const anyTable: TableSearch = { score: () => 1, helpSheets: [], maxRows: maxTableRows };
 
 /**
- * Reads a table from a CSV or `.xlsx` file, whatever its name. Formulas, macros and other content
- * are never evaluated. Empty rows are skipped without using memory.
+ * Reads a table from a CSV or `.xlsx` file, whatever its name. Formulas, macros and other content are never evaluated.
+ * Empty rows are skipped without using memory.
  */
 export const readSpreadsheet: SpreadsheetReader = async (file, search = anyTable) => {
   const bytes = Buffer.from(file.buffer, file.byteOffset, file.length);

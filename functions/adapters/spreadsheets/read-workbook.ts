@@ -15,15 +15,14 @@ type PartFinder = (path: string) => ZipEntry | undefined;
 const styleCost = 16;
 
 /**
- * Reads the visible sheet of an `.xlsx` file that holds the wanted table, trying first the one that
- * Excel opens on. Sheets are streamed: a library that loads a whole workbook needs 142 MB for
- * the national list.
+ * Reads the visible sheet of an `.xlsx` file that holds the wanted table, trying first the one that Excel opens on.
+ * Sheets are streamed: a library that loads a whole workbook needs 142 MB for the national list.
  */
-export const readWorkbook = async (
+export async function readWorkbook(
   bytes: Buffer,
   { score, helpSheets }: TableSearch,
   budget: TableBudget,
-): Promise<UploadedTable | UnreadableFile> => {
+): Promise<UploadedTable | UnreadableFile> {
   const entries = readZipEntries(bytes, budget.zip);
   const byName = new Map(entries.map((entry) => [entry.name.toLowerCase(), entry]));
   const findPart: PartFinder = (path) => byName.get(path.toLowerCase());
@@ -52,16 +51,16 @@ export const readWorkbook = async (
     if (sheet !== best.sheet && (await hasCells(sheet.entry, budget))) otherSheets.push(sheet.name);
   const hiddenSheets = sheets.filter(({ hidden }) => hidden).map(({ name }) => name);
   return { outcome: "read", ...best.table, hiddenSheets, otherSheets };
-};
+}
 
-const nameOtherArchive = (findPart: PartFinder, budget: TableBudget): "ods" | "old" | "not-a-table" => {
+function nameOtherArchive(findPart: PartFinder, budget: TableBudget): "ods" | "old" | "not-a-table" {
   if (findPart("xl/workbook.bin")) return "old";
   const entry = findPart("mimetype");
   const mediaType = entry ? readZipEntry(entry, budget.zip).toString("latin1") : "";
   return mediaType.includes("opendocument.spreadsheet") ? "ods" : "not-a-table";
-};
+}
 
-const readSheetList = async (findPart: PartFinder, budget: TableBudget) => {
+async function readSheetList(findPart: PartFinder, budget: TableBudget) {
   const parts = new Map<string | undefined, ZipEntry | undefined>();
   await streamXml(findPart("xl/_rels/workbook.xml.rels"), budget, {
     open: (_name, attribute) => {
@@ -86,9 +85,9 @@ const readSheetList = async (findPart: PartFinder, budget: TableBudget) => {
     },
   });
   return { sheets, ...settings };
-};
+}
 
-const readSharedStrings = async (entry: ZipEntry | undefined, budget: TableBudget): Promise<RichText[]> => {
+async function readSharedStrings(entry: ZipEntry | undefined, budget: TableBudget): Promise<RichText[]> {
   const strings: RichText[] = [];
   const runs = createRunCollector(budget);
   await streamXml(entry, budget, {
@@ -101,13 +100,13 @@ const readSharedStrings = async (entry: ZipEntry | undefined, budget: TableBudge
     },
   });
   return strings;
-};
+}
 
-const readStyles = async (
+async function readStyles(
   entry: ZipEntry | undefined,
   uses1904Dates: boolean,
   budget: TableBudget,
-): Promise<Pick<WorkbookContext, "struckConditions" | "styles">> => {
+): Promise<Pick<WorkbookContext, "struckConditions" | "styles">> {
   const codes = new Map<string, string>();
   const byId = new Map<string, CellFormatter>();
   const styles: CellStyle[] = [];
@@ -138,13 +137,13 @@ const readStyles = async (
     },
   });
   return { styles, struckConditions };
-};
+}
 
 /** Tells a used sheet from an empty "Sheet2" without parsing it. */
-const hasCells = async (entry: ZipEntry, budget: TableBudget): Promise<boolean> => {
+async function hasCells(entry: ZipEntry, budget: TableBudget): Promise<boolean> {
   let found = false;
   await streamZipEntry(entry, budget.zip, (chunk) => {
     found ||= /[<:](?:v|is)>/u.test(chunk.toString("latin1"));
   });
   return found;
-};
+}

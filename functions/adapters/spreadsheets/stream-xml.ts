@@ -23,11 +23,11 @@ const maxTextChars = 2 ** 18;
 const localName = (name: string): string => name.slice(name.indexOf(":") + 1);
 
 /** Parses a part of a workbook as it is decompressed. Refuses malformed XML and a wrong checksum. */
-export const streamXml = async (
+export async function streamXml(
   entry: ZipEntry | undefined,
   budget: TableBudget,
   listener: XmlListener,
-): Promise<void> => {
+): Promise<void> {
   if (!entry) return;
   const parser = createParser(listener);
   let decoder: InstanceType<typeof TextDecoder> | undefined;
@@ -39,9 +39,9 @@ export const streamXml = async (
   });
   parser.close();
   if (checksum !== entry.checksum) throw new InvalidFile("damaged", "zip");
-};
+}
 
-const createParser = ({ open, close }: XmlListener): sax.SAXParser => {
+function createParser({ open, close }: XmlListener): sax.SAXParser {
   const parser = sax.parser(true);
   const path: string[] = [];
   let text = "";
@@ -69,15 +69,12 @@ const createParser = ({ open, close }: XmlListener): sax.SAXParser => {
   parser.ontext = addText;
   parser.oncdata = addText;
   return parser;
-};
+}
 
 /** Reads an XML Schema boolean. */
 export const isTrue = (value: string | undefined): boolean => value === "1" || value === "true";
 
-/**
- * Resolves Excel's `_x000D_` escapes, into a new string: a V8 substring would keep the whole XML
- * chunk in memory.
- */
+/** Resolves Excel's `_x000D_` escapes, into a new string: a V8 substring would keep the whole XML chunk in memory. */
 export const copyCellText = (text: string): string =>
   Buffer.from(
     text.replaceAll(/_x([\dA-Fa-f]{4})_/gu, (_, code: string) => String.fromCharCode(Number.parseInt(code, 16))),

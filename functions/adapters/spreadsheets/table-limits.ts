@@ -13,7 +13,7 @@ const maxCharacters = 30_000_000;
 export type TableBudget = ReturnType<typeof createTableBudget>;
 
 /** Creates the budget of one file, whose sheets may each show up to `maxVisibleRows` rows. */
-export const createTableBudget = (maxVisibleRows: number) => {
+export function createTableBudget(maxVisibleRows: number) {
   const zip = createInspectionBudget({
     ...defaultInspectionLimits,
     cpuMs: 25_000,
@@ -39,4 +39,4 @@ export const createTableBudget = (maxVisibleRows: number) => {
     return { rows, add };
   };
   return { zip, spendText, collectRows };
-};
+}

@@ -15,8 +15,8 @@ import { packZip } from "../office/pack-zip.ts";
 import { estimateRowHeight, layoutSheet, portraitWidth } from "./sheet-layout.ts";
 
 /**
- * Renders an `.xlsx` file. No cell is a formula or can become one when edited or exported. Rows are
- * compressed as they are generated, since a sheet may have tens of thousands.
+ * Renders an `.xlsx` file. No cell is a formula or can become one when edited or exported. Rows are compressed as they
+ * are generated, since a sheet may have tens of thousands.
  */
 export const writeWorkbook = ({ sheets }: Workbook): Promise<Uint8Array> =>
   packZip([
@@ -49,7 +49,7 @@ const renderWorkbookContentTypes = (sheets: readonly Sheet[]): string =>
     ...sheets.map((_, index) => [`xl/worksheets/sheet${index + 1}.xml`, `${sheetType}.worksheet`] as const),
   ]);
 
-const renderWorkbookXml = (sheets: readonly Sheet[]): string => {
+function renderWorkbookXml(sheets: readonly Sheet[]): string {
   const elements = sheets.map(
     ({ name }, index) =>
       `<sheet name="${escapeXml(toValidSheetName(name))}" sheetId="${index + 1}" r:id="rId${index + 1}"/>`,
@@ -60,14 +60,14 @@ const renderWorkbookXml = (sheets: readonly Sheet[]): string => {
     return `<definedName name="_xlnm.Print_Titles" localSheetId="${index}">${rows}</definedName>`;
   });
   return `${xmlDeclaration}<workbook xmlns="${spreadsheetNamespace}" xmlns:r="${relationshipsNamespace}"><sheets>${elements.join("")}</sheets><definedNames>${printTitles.join("")}</definedNames></workbook>`;
-};
+}
 
 /** Counts from 1. An empty row separates the notes from the table. */
 const findHeaderRow = ({ notes }: Sheet): number => (notes.length === 0 ? 1 : notes.length + 2);
 
 /**
- * Cell style indexes. Text uses the `@` format so that editing a cell does not reinterpret it, for
- * example as a month-first date.
+ * Cell style indexes. Text uses the `@` format so that editing a cell does not reinterpret it, for example as a
+ * month-first date.
  */
 const [noteStyle, numberStyle, textStyle, headerStyle, dateStyle] = [1, 2, 3, 4, 5];
 /** Text that is longer than its column would be cut off on paper. */
@@ -133,7 +133,7 @@ const renderSheetChunks = function* (sheet: Sheet): Generator<string> {
   yield `<pageMargins left="0.4" right="0.4" top="0.6" bottom="0.6" header="0.3" footer="0.3"/><pageSetup paperSize="9" orientation="${orientation}" ${scale}/><headerFooter><oddFooter>&amp;C&amp;"Times New Roman,Regular"&amp;11&amp;P/&amp;N</oddFooter></headerFooter></worksheet>`;
 };
 
-const renderCell = (cell: SheetCell | SheetDay, address: string, style: number | undefined): string => {
+function renderCell(cell: SheetCell | SheetDay, address: string, style: number | undefined): string {
   // An empty cell is only there for its rules. Without an address, thousands compress to nothing.
   if (cell === null) return `<c s="${style}"/>`;
   if (typeof cell === "object")
@@ -141,7 +141,7 @@ const renderCell = (cell: SheetCell | SheetDay, address: string, style: number |
   if (typeof cell === "number") return `<c r="${address}" s="${numberStyle}"><v>${cell}</v></c>`;
   const text = escapeXml(escapeFormula(stripInvalidXmlChars(cell)));
   return `<c r="${address}" s="${style}" t="inlineStr"><is><t xml:space="preserve">${text}</t></is></c>`;
-};
+}
 
 /** Spreadsheet dates count days from the end of 1899. */
 const daysBefore1970 = 25_569;

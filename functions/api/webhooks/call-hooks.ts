@@ -10,8 +10,8 @@ import { addSeconds } from "#schemas/values/dates.ts";
 import { buildWebhookPayload } from "./webhooks.rules.ts";
 
 /**
- * Changes are ordered by when their write began, so recent ones are held back until the slowest
- * writer must have finished.
+ * Changes are ordered by when their write began, so recent ones are held back until the slowest writer must have
+ * finished.
  */
 const settleDelaySeconds = 300;
 
@@ -30,9 +30,9 @@ const dependencies = [
 type DeliveryDeps = DepsFrom<typeof dependencies>;
 
 /**
- * Delivers pending nomination changes to every webhook, in order and at least once. A failed
- * delivery is retried on the next run and blocks later changes for that webhook. If saving the
- * cursor fails after a delivery, the change is sent again with the same id.
+ * Delivers pending nomination changes to every webhook, in order and at least once. A failed delivery is retried on the
+ * next run and blocks later changes for that webhook. If saving the cursor fails after a delivery, the change is sent
+ * again with the same id.
  */
 export async function deliverWebhooks(deps: DeliveryDeps): Promise<CallHooksOutput> {
   const webhooks = await deps.webhooks.listActive();
@@ -46,7 +46,7 @@ export async function deliverWebhooks(deps: DeliveryDeps): Promise<CallHooksOutp
   };
 }
 
-const deliverPending = async (deps: DeliveryDeps, webhook: Webhook, deadline: Instant) => {
+async function deliverPending(deps: DeliveryDeps, webhook: Webhook, deadline: Instant) {
   const until = addSeconds(deps.clock.now(), -settleDelaySeconds);
   let [current, taken] = [webhook, 0];
   for (;;) {
@@ -69,12 +69,10 @@ const deliverPending = async (deps: DeliveryDeps, webhook: Webhook, deadline: In
     if (failureReason !== undefined || at >= deadline) return { taken, failed: failureReason !== undefined };
     current = { ...next, version: next.version + 1 };
   }
-};
+}
 
-/**
- * Delivers changes until one fails. Returns the delivered changes and the failure reason, if any.
- */
-const deliverBatch = async (deps: DeliveryDeps, webhook: Webhook, batch: readonly ChangeFeedEntry[]) => {
+/** Delivers changes until one fails. Returns the delivered changes and the failure reason, if any. */
+async function deliverBatch(deps: DeliveryDeps, webhook: Webhook, batch: readonly ChangeFeedEntry[]) {
   const ids = [...new Set(batch.map(({ nominationId }) => nominationId))];
   const nominations = await deps.nominations.findMany(ids);
   const delivered: ChangeFeedEntry[] = [];
@@ -91,7 +89,7 @@ const deliverBatch = async (deps: DeliveryDeps, webhook: Webhook, batch: readonl
     delivered.push(change);
   }
   return { delivered };
-};
+}
 
 export const handler = step({
   name: "call-hooks",

@@ -50,8 +50,8 @@ export async function manageWebhooks(deps: ManageWebhooksDeps, request: SignedIn
 }
 
 /**
- * Adds a webhook unless its URL is registered. Simultaneous requests derive the same id, so only one
- * is stored. A later attempt takes another id, because a removed webhook keeps its own.
+ * Adds a webhook unless its URL is registered. Simultaneous requests derive the same id, so only one is stored. A later
+ * attempt takes another id, because a removed webhook keeps its own.
  */
 const addWebhook = (
   { changes, clock, hasher, webhooks, random }: ManageWebhooksDeps,
@@ -75,28 +75,21 @@ const addWebhook = (
     return "added";
   });
 
-/**
- * Converts a base64url token to a `whsec_` secret in standard base64, which verification libraries
- * expect.
- */
+/** Converts a base64url token to a `whsec_` secret in standard base64, which verification libraries expect. */
 const toWebhookSecret = (token: string) => `whsec_${token.replaceAll("-", "+").replaceAll("_", "/")}=`;
 
 /**
- * Removes or tests a webhook. Returns the value of the redirect's `said` parameter, followed by
- * `&why=` after a failed test.
+ * Removes or tests a webhook. Returns the value of the redirect's `said` parameter, followed by `&why=` after a failed
+ * test.
  */
-const removeOrTestWebhook = async (
-  deps: ManageWebhooksDeps,
-  webhook: Webhook,
-  form: URLSearchParams,
-): Promise<string> => {
+async function removeOrTestWebhook(deps: ManageWebhooksDeps, webhook: Webhook, form: URLSearchParams): Promise<string> {
   if (form.get("act") === "end")
     return (await tryWrite(deps.webhooks.save({ ...webhook, ended: true }))) ? "ended" : "changed";
   const at = deps.clock.now();
   const body = JSON.stringify({ type: "test", timestamp: at, data: {} });
   const failureReason = await deps.callWebhook(webhook, { id: deps.random.id("h"), at, body });
   return failureReason === undefined ? "taken" : `not-taken&why=${encodeURIComponent(failureReason)}`;
-};
+}
 
 const parseNotice = (value: string | null): WebhookNotice | undefined =>
   (["added", "changed", "ended", "known", "not-taken", "taken"] as const).find((notice) => notice === value);

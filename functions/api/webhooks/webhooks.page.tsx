@@ -14,12 +14,12 @@ import { formatDateTime, toLocalDate, formatShortDate } from "#schemas/values/da
 import { webhookMessages } from "./webhooks.messages.ts";
 
 /** The form that adds a webhook. The handler checks the URL with `parseWebhookUrl`. */
-export const webhookForm = (language: Language) => {
+export function webhookForm(language: Language) {
   const { url: label, urlHint: hint, problems } = webhookMessages[language];
   return defineForm(language, {
     url: field.note({ label, hint, error: problems.address, maxChars: 500 }),
   });
-};
+}
 
 /** Key of the notice shown after an action on the webhooks page. */
 export type WebhookNotice = keyof (typeof webhookMessages)["vi"]["said"];
@@ -33,7 +33,7 @@ type Props = {
 };
 
 /** Renders the registered webhooks with their delivery status, and a form to add one. */
-export const WebhooksPage = ({ webhooks, notice, failureReason = "", form }: Props) => {
+export function WebhooksPage({ webhooks, notice, failureReason = "", form }: Props) {
   const { language } = usePageContext();
   const messages = webhookMessages[language];
   return (
@@ -70,9 +70,9 @@ export const WebhooksPage = ({ webhooks, notice, failureReason = "", form }: Pro
       </section>
     </Layout>
   );
-};
+}
 
-const WebhookDetails = ({ webhook }: { readonly webhook: Webhook }) => {
+function WebhookDetails({ webhook }: { readonly webhook: Webhook }) {
   const { language } = usePageContext();
   const messages = webhookMessages[language];
   return (
@@ -98,7 +98,7 @@ const WebhookDetails = ({ webhook }: { readonly webhook: Webhook }) => {
       </details>
     </section>
   );
-};
+}
 
 type WebhookActionFormProps = {
   readonly webhook: Webhook;
@@ -106,7 +106,7 @@ type WebhookActionFormProps = {
   readonly act: "end" | "test";
 };
 
-const WebhookActionForm = ({ webhook, kind, act }: WebhookActionFormProps) => {
+function WebhookActionForm({ webhook, kind, act }: WebhookActionFormProps) {
   const { language } = usePageContext();
   return (
     <form method="post" action={routes.registryWebhooks()} class="acts">
@@ -118,22 +118,22 @@ const WebhookActionForm = ({ webhook, kind, act }: WebhookActionFormProps) => {
       </Button>
     </form>
   );
-};
+}
 
-const formatDeliveryStatus = ({ failing, toldAt }: Webhook, language: Language): string => {
+function formatDeliveryStatus({ failing, toldAt }: Webhook, language: Language): string {
   const messages = webhookMessages[language];
   if (failing) {
     return messages.failing(formatDateTime(failing.since, language), formatFailureReason(failing.why, language));
   }
   return toldAt === undefined ? messages.never : messages.toldAt(formatDateTime(toldAt, language));
-};
+}
 
 /** Translates a network error code or HTTP status into a message for the administrator. */
-const formatFailureReason = (why: string, language: Language): string => {
+function formatFailureReason(why: string, language: Language): string {
   const messages = webhookMessages[language].why;
   const [, status] = /^HTTP (\d{3})$/.exec(why) ?? [];
   if (status !== undefined) return messages.refused(status);
   if (/^(ENOTFOUND|EAI_AGAIN)$/.test(why)) return messages.unknownName;
   if (/CERT|SSL|TLS|VERIFY/.test(why)) return messages.insecure;
   return /TIMEOUT|^no answer$/.test(why) ? messages.slow : messages.unreachable;
-};
+}

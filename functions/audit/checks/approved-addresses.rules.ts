@@ -10,11 +10,10 @@ type TrackedSeat = LoggedSeat & {
 };
 
 /**
- * Replays the seat log and returns the current and future decision-making seats whose holder has an
- * unapproved email address. An address is approved by a second person, by a registry file, or by
- * the administrator during initial setup.
+ * Replays the seat log and returns the current and future decision-making seats whose holder has an unapproved email
+ * address. An address is approved by a second person, by a registry file, or by the administrator during initial setup.
  */
-export const findUnapprovedAddresses = (events: readonly SeatEvent[], today: LocalDate): TrackedSeat[] => {
+export function findUnapprovedAddresses(events: readonly SeatEvent[], today: LocalDate): TrackedSeat[] {
   const seats = new Map<string, TrackedSeat>();
   const proposals: SeatEvent[] = [];
   for (const event of events) {
@@ -44,18 +43,17 @@ export const findUnapprovedAddresses = (events: readonly SeatEvent[], today: Loc
   return [...seats.values()].filter(
     ({ email, approvedEmail, until = today }) => email !== approvedEmail && until >= today,
   );
-};
+}
 
-const mayChangeAddress = (
+function mayChangeAddress(
   event: SeatEvent,
   proposals: readonly SeatEvent[],
   seats: ReadonlyMap<string, TrackedSeat>,
-): boolean => {
+): boolean {
   const { kind, facts } = event;
   if (kind !== "corrected") return kind === "loaded";
   const actor = actorPersonId(event);
-  // Released versions do not record the proposal id in a correction entry, so the proposal is
-  // matched by content.
+  // Released versions do not record the proposal id in a correction entry, so the proposal is matched by content.
   const wasProposed = proposals.some(
     (proposal) =>
       actorPersonId(proposal) !== actor &&
@@ -63,6 +61,6 @@ const mayChangeAddress = (
       (["fromEmail", "email", "reason"] as const).every((fact) => proposal.facts[fact] === facts[fact]),
   );
   return wasProposed || [...seats.values()].every(({ personId, filledBy }) => personId === actor || filledBy === actor);
-};
+}
 
 const actorPersonId = ({ actor }: SeatEvent): string => ("personId" in actor ? actor.personId : "");

@@ -10,10 +10,7 @@ type AmendmentsEvidence = {
   readonly others: readonly Decision[];
 };
 
-/**
- * Checks that a decision and the decisions it amends or is amended by refer to each other
- * consistently.
- */
+/** Checks that a decision and the decisions it amends or is amended by refer to each other consistently. */
 export const checkAmendments = ({ decision, others }: AmendmentsEvidence): VerificationCheck => ({
   checked: `Amendments: ${describeAmendments(decision)}; compared with the references in those decisions.`,
   differences: [
@@ -23,13 +20,13 @@ export const checkAmendments = ({ decision, others }: AmendmentsEvidence): Verif
   ],
 });
 
-const describeAmendments = ({ amends, amendedBy = [] }: Decision): string => {
+function describeAmendments({ amends, amendedBy = [] }: Decision): string {
   if (amends) return `it amends ${formatDecisionNumber(amends.number)}`;
   const names = amendedBy.map(({ number }) => formatDecisionNumber(number));
   return names.length === 0 ? "none" : `it is amended by ${names.join(", ")}`;
-};
+}
 
-const diffAmendedDecision = (decision: Decision, others: readonly Decision[]): string[] => {
+function diffAmendedDecision(decision: Decision, others: readonly Decision[]): string[] {
   const { amends, awardees } = decision;
   if (!amends) return [];
   const original = others.find(({ id }) => id === amends.decisionId);
@@ -50,19 +47,19 @@ const diffAmendedDecision = (decision: Decision, others: readonly Decision[]): s
       ? [`${formatDecisionNumber(amends.number)} does not list this decision as an amendment`]
       : []),
   ];
-};
+}
 
-const diffAmendingDecision = (decision: Decision, entry: AmendmentSummary, others: readonly Decision[]): string[] => {
+function diffAmendingDecision(decision: Decision, entry: AmendmentSummary, others: readonly Decision[]): string[] {
   const name = formatDecisionNumber(entry.number);
   const other = others.find(({ id }) => id === entry.by);
   if (!other) return [`the amending decision ${name} (${entry.by}) is missing`];
   return other.amends?.decisionId === decision.id
     ? diffAmendmentEntry(entry, other)
     : [`${name} (${entry.by}) does not record that it amends this decision`];
-};
+}
 
 /** Compares a stored `amendedBy` entry with the entry derived from the amending decision. */
-const diffAmendmentEntry = (entry: AmendmentSummary, { amends, number, date, ...amending }: Decision): string[] => {
+function diffAmendmentEntry(entry: AmendmentSummary, { amends, number, date, ...amending }: Decision): string[] {
   const name = formatDecisionNumber(entry.number);
   if (!amends || number === undefined || date === undefined) {
     return [`${name} is listed as an amendment but was never issued`];
@@ -74,7 +71,7 @@ const diffAmendmentEntry = (entry: AmendmentSummary, { amends, number, date, ...
       found: buildAmendmentEntry({ ...amending, number, date }, amends),
     },
   ]);
-};
+}
 
 /** Whether a published decision amends `other` but is missing from its `amendedBy` list. */
 const isUnlistedAmendment = ({ id, state, amends }: Decision, other: Decision): boolean =>

@@ -9,10 +9,10 @@ import { type NominationRecord, isWithdrawnOrLapsed } from "./check-nominations.
 import { listDifferences } from "./differences.rules.ts";
 
 /**
- * Compares a session with its nominees' audit chains: the dossier voted on, and the figures and
- * text of the result. Skips nominees that are not in `records`.
+ * Compares a session with its nominees' audit chains: the dossier voted on, and the figures and text of the result.
+ * Skips nominees that are not in `records`.
  */
-export const checkAnnouncedResults = (session: Session, records: readonly NominationRecord[]): VerificationCheck => {
+export function checkAnnouncedResults(session: Session, records: readonly NominationRecord[]): VerificationCheck {
   const published = finalResults(session);
   const unredacted = unredactedResults(session);
   const nomineeRecords = records.filter(({ nomination }) =>
@@ -35,9 +35,9 @@ export const checkAnnouncedResults = (session: Session, records: readonly Nomina
       ];
     }),
   };
-};
+}
 
-const diffListedDossier = (session: Session, { nomination, events }: NominationRecord): string[] => {
+function diffListedDossier(session: Session, { nomination, events }: NominationRecord): string[] {
   const listed = session.candidates.find(({ nominationId }) => nominationId === nomination.id);
   if (!listed) return [];
   const submitted = events.find(
@@ -52,9 +52,9 @@ const diffListedDossier = (session: Session, { nomination, events }: NominationR
       found: submitted?.facts["hash"],
     },
   ]);
-};
+}
 
-const diffAnnouncedResult = (session: Session, result: CandidateResult, { events }: NominationRecord): string[] => {
+function diffAnnouncedResult(session: Session, result: CandidateResult, { events }: NominationRecord): string[] {
   const expected = buildAnnouncement(session, result)?.event;
   const sessionEvents = events.filter((event) => isResultOfSession(event, session.id));
   const [first, ...duplicates] = sessionEvents;
@@ -62,8 +62,8 @@ const diffAnnouncedResult = (session: Session, result: CandidateResult, { events
     return first ? [`${result.name}: the chain records a result, but none was decided`] : [];
   }
   if (!first) {
-    // No event is expected before the announcement, or for a nomination withdrawn after the count.
-    // Older records also lack the `undecided` event.
+    // No event is expected before the announcement, or for a nomination withdrawn after the count. Older records also
+    // lack the `undecided` event.
     const mayBeAbsent = session.state !== "announced" || isWithdrawnOrLapsed(events) || expected.kind === "undecided";
     return mayBeAbsent ? [] : [`${result.name}: the result is missing from the chain`];
   }
@@ -86,7 +86,7 @@ const diffAnnouncedResult = (session: Session, result: CandidateResult, { events
       })),
     ]),
   ];
-};
+}
 
 /** Events that remove a nomination from a pending vote. */
 const leavingEventKinds: readonly EventKind[] = [
@@ -100,23 +100,22 @@ const leavingEventKinds: readonly EventKind[] = [
   "closed",
 ];
 
-const diffWithdrawal = (session: Session, { nomination, events }: NominationRecord): string[] => {
+function diffWithdrawal(session: Session, { nomination, events }: NominationRecord): string[] {
   const marked = session.withdrawn?.find(({ nominationId }) => nominationId === nomination.id);
   const until = marked?.at ?? session.results.at(-1)?.countedAt ?? "";
   const since = session.calledAt ?? session.opensAt;
   const hasLeft = events.some(({ kind, at }) => leavingEventKinds.includes(kind) && since <= at && at <= until);
   return hasLeft ? [] : [`${nomination.nominee.name}: counted as withdrawn, but the chain records no withdrawal`];
-};
+}
 
 /**
- * Compares a session with the freeze events in a nominee's chain. A nominee counted or held back as
- * frozen must have been frozen at the time, and one frozen well before a count must have no result
- * in it.
+ * Compares a session with the freeze events in a nominee's chain. A nominee counted or held back as frozen must have
+ * been frozen at the time, and one frozen well before a count must have no result in it.
  */
-const diffFreeze = (
+function diffFreeze(
   { results, heldBack, candidates }: Session,
   { nomination: { id }, events }: NominationRecord,
-): string[] => {
+): string[] {
   const name = candidates.find(({ nominationId }) => nominationId === id)?.name ?? id;
   const counted = results.flatMap(({ countedAt, candidates: all }) =>
     all.filter(({ nominationId }) => nominationId === id).map((candidate) => ({ ...candidate, countedAt })),
@@ -134,4 +133,4 @@ const diffFreeze = (
       .filter(({ countedAt }) => wasCertainlyFrozen(events, countedAt))
       .map(() => `${name}: received a result while frozen`),
   ];
-};
+}

@@ -11,10 +11,7 @@ import { listDifferences } from "./differences.rules.ts";
 /** The contents of a counted round's ballot box, as read for an audit. */
 export type BoxContents = {
   readonly box: BallotBox;
-  /**
-   * Person ids on the voter markers. `inPlace` counts the markers stored under their own person's
-   * key.
-   */
+  /** Person ids on the voter markers. `inPlace` counts the markers stored under their own person's key. */
   readonly markers: readonly string[];
   readonly inPlace: number;
   readonly encrypted: number;
@@ -29,8 +26,8 @@ export type BoxContents = {
 };
 
 /**
- * Checks a ballot box: voter markers against encrypted ballots, and both against the electorate and
- * the recorded result.
+ * Checks a ballot box: voter markers against encrypted ballots, and both against the electorate and the recorded
+ * result.
  */
 export const checkBallotBox = (
   session: Session,
@@ -51,7 +48,7 @@ export const checkBallotBox = (
   ],
 });
 
-const diffBoxCounts = (session: Session, result: SessionResult, contents: BoxContents): string[] => {
+function diffBoxCounts(session: Session, result: SessionResult, contents: BoxContents): string[] {
   const { box, markers, encrypted, ballots } = contents;
   const undecryptable = encrypted - ballots.length - contents.refused;
   return [
@@ -72,14 +69,14 @@ const diffBoxCounts = (session: Session, result: SessionResult, contents: BoxCon
         ]
       : []),
   ];
-};
+}
 
-const diffVoters = (
+function diffVoters(
   session: Session,
   { round, voters, list, successions = [] }: SessionResult,
   { markers, inPlace, encrypted, misplaced, ballots }: BoxContents,
   sha256: (text: string) => string,
-): string[] => {
+): string[] {
   const votersById = new Map(roundVoters(session, round).map((voter) => [voter.personId, voter]));
   const unknownVoters = markers.filter((personId) => !votersById.has(personId)).length;
   // A ballot has an answer on a withdrawn nominee only if it was cast before the withdrawal.
@@ -123,14 +120,14 @@ const diffVoters = (
       ? [`${withCount(misplaced, "ballot is", "ballots are")} stored under an id that does not match the receipt`]
       : []),
   ];
-};
+}
 
 /** Runs the validation that the count itself applies to a ballot box. */
-const diffCountValidation = (session: Session, round: number, contents: BoxContents): string[] => {
+function diffCountValidation(session: Session, round: number, contents: BoxContents): string[] {
   if (contents.ballots.length < contents.encrypted) return [];
   const problem = findBallotBoxProblem(session, round, contents);
   return problem === undefined ? [] : [`the count would reject this box: ${problem}`];
-};
+}
 
 const joinNominationIds = (items: readonly { readonly nominationId: string }[]): string =>
   items

@@ -8,24 +8,18 @@ import type { Session } from "#schemas/votes/session.ts";
 /** The head of a hash chain, with the checkpoint that recorded it. */
 type CheckpointedHead = ChainHead & { readonly by: Pick<Checkpoint, "number" | "at"> };
 
-/**
- * The chain heads recorded by all validly signed checkpoints, and the times of the first and last
- * checkpoint.
- */
+/** The chain heads recorded by all validly signed checkpoints, and the times of the first and last checkpoint. */
 export type CheckpointedHeads = {
   readonly heads: readonly CheckpointedHead[];
   readonly first: Instant | undefined;
   readonly last: Instant | undefined;
 };
 
-/**
- * Verifies the chain of checkpoints and collects the heads recorded by those with a valid
- * signature.
- */
-export const replayCheckpoints = (
+/** Verifies the chain of checkpoints and collects the heads recorded by those with a valid signature. */
+export function replayCheckpoints(
   stored: readonly LoadedCheckpoint[],
   sha256: (text: string) => string,
-): { readonly check: VerificationCheck; readonly checkpointed: CheckpointedHeads } => {
+): { readonly check: VerificationCheck; readonly checkpointed: CheckpointedHeads } {
   const signed = stored.flatMap(({ checkpoint }) => checkpoint ?? []);
   const last = signed.at(-1);
   const byNumber = new Map(signed.map((entry) => [entry.number, entry]));
@@ -57,11 +51,11 @@ export const replayCheckpoints = (
       last: last?.at,
     },
   };
-};
+}
 
 /**
- * The current state of a hash chain: each entry's hash and, if known, when it was added. `called`
- * is its label in reports.
+ * The current state of a hash chain: each entry's hash and, if known, when it was added. `called` is its label in
+ * reports.
  */
 export type CurrentChain = Pick<ChainHead, "kind" | "id"> & {
   readonly called: string;
@@ -69,18 +63,12 @@ export type CurrentChain = Pick<ChainHead, "kind" | "id"> & {
 };
 
 /**
- * Writes run concurrently with checkpointing, so only entries this much older than the last
- * checkpoint must be covered.
+ * Writes run concurrently with checkpointing, so only entries this much older than the last checkpoint must be covered.
  */
 const checkpointMarginMs = 3_600_000;
 
-/**
- * Compares the current state of each hash chain with every head that a checkpoint recorded for it.
- */
-export const checkChainHeads = (
-  chains: readonly CurrentChain[],
-  checkpointed: CheckpointedHeads,
-): VerificationCheck => {
+/** Compares the current state of each hash chain with every head that a checkpoint recorded for it. */
+export function checkChainHeads(chains: readonly CurrentChain[], checkpointed: CheckpointedHeads): VerificationCheck {
   const withHeads = chains.map((chain) => ({
     chain,
     heads: checkpointed.heads.filter(({ kind, id }) => kind === chain.kind && id === chain.id),
@@ -97,9 +85,9 @@ export const checkChainHeads = (
       ...diffUncheckpointedEntries(chain, heads, checkpointed),
     ]),
   };
-};
+}
 
-const diffCheckpointedHeads = ({ kind, called, parts }: CurrentChain, heads: readonly CheckpointedHead[]): string[] => {
+function diffCheckpointedHeads({ kind, called, parts }: CurrentChain, heads: readonly CheckpointedHead[]): string[] {
   const mismatch = heads.find(({ count, head }) => parts[count - 1]?.hash !== head);
   if (!mismatch) return [];
   const { count, by } = mismatch;
@@ -110,14 +98,14 @@ const diffCheckpointedHeads = ({ kind, called, parts }: CurrentChain, heads: rea
         `${called}: ${checkpointLabel} recorded ${withCount(count, "entry", "entries")}, but only ${withCount(parts.length, "remains", "remain")}: the last ones were removed`,
       ]
     : [`${called}: changed since ${checkpointLabel} recorded it, at or before entry ${count}`];
-};
+}
 
 /** Returns the id under which checkpoints record a round's ballot box. */
 export const boxCheckpointId = (sessionId: string, round: number): string => `${sessionId} ${round}`;
 
 /**
- * Checks that no round counted fewer ballots than a checkpoint saw in its box. Detects a ballot
- * removed together with its voter marker.
+ * Checks that no round counted fewer ballots than a checkpoint saw in its box. Detects a ballot removed together with
+ * its voter marker.
  */
 export const checkNoBallotsRemoved = (
   sessions: readonly Session[],
@@ -139,14 +127,14 @@ export const checkNoBallotsRemoved = (
 });
 
 /**
- * Reports an entry that is in no checkpoint although one was written well after it. The entry was
- * either backdated or hidden from checkpointing.
+ * Reports an entry that is in no checkpoint although one was written well after it. The entry was either backdated or
+ * hidden from checkpointing.
  */
-const diffUncheckpointedEntries = (
+function diffUncheckpointedEntries(
   { called, parts }: CurrentChain,
   heads: readonly CheckpointedHead[],
   { first, last }: CheckpointedHeads,
-): string[] => {
+): string[] {
   const coveredCount = Math.max(0, ...heads.map(({ count }) => count));
   const at = parts[coveredCount]?.at;
   if (at === undefined || first === undefined || last === undefined) return [];
@@ -154,4 +142,4 @@ const diffUncheckpointedEntries = (
   return shouldBeCovered && Date.parse(at) + checkpointMarginMs < Date.parse(last)
     ? [`${called}: entry ${coveredCount + 1} of ${at} is in no checkpoint, although later checkpoints exist`]
     : [];
-};
+}

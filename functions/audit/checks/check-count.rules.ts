@@ -15,16 +15,13 @@ type HashFunctions = {
   readonly sha256: (text: string) => string;
 };
 
-/**
- * Recounts the decrypted ballots of a round and compares every stored figure, published vote and
- * digest.
- */
-export const checkCount = (
+/** Recounts the decrypted ballots of a round and compares every stored figure, published vote and digest. */
+export function checkCount(
   session: Session,
   result: SessionResult,
   ballots: readonly Ballot[],
   { code, sha256 }: HashFunctions,
-): VerificationCheck[] => {
+): VerificationCheck[] {
   const { round, candidates: stored, digest, ...numbers } = result;
   const day = toLocalDate(session.opensAt);
   const excluded = {
@@ -66,11 +63,11 @@ export const checkCount = (
       ]),
     },
   ];
-};
+}
 
 /**
- * Returns the ids of nominees recorded with the reason `why`. Ballots do not show who was withdrawn
- * or frozen, so the audit chains verify that separately.
+ * Returns the ids of nominees recorded with the reason `why`. Ballots do not show who was withdrawn or frozen, so the
+ * audit chains verify that separately.
  */
 const idsWithReason = (why: CandidateResult["why"], stored: readonly CandidateResult[]) =>
   new Set(stored.filter((item) => item.why === why).map(({ nominationId }) => nominationId));
@@ -85,7 +82,7 @@ const sameNominee =
 const nominationIds = (candidates: readonly { readonly nominationId: string }[]) =>
   candidates.map(({ nominationId }) => nominationId);
 
-const diffFigures = (stored: CandidateResult | undefined, counted: CandidateTally, round: number): string[] => {
+function diffFigures(stored: CandidateResult | undefined, counted: CandidateTally, round: number): string[] {
   if (!stored) return [`${counted.name}: no result is recorded`];
   const figures = new Set([...Object.keys(counted), ...Object.keys(stored)]);
   return listDifferences([
@@ -102,13 +99,13 @@ const diffFigures = (stored: CandidateResult | undefined, counted: CandidateTall
       found: describeResult(counted, round, "vi"),
     },
   ]);
-};
+}
 
-const diffPublishedVotes = (
+function diffPublishedVotes(
   { name, nominationId, entries, reasons }: CandidateResult,
   ballots: readonly Ballot[],
   code: HashFunctions["code"],
-): string[] => {
+): string[] {
   const votes = ballots.flatMap(({ receipt, answers }) =>
     answers
       .filter((answer) => answer.nominationId === nominationId)
@@ -132,6 +129,6 @@ const diffPublishedVotes = (
       ? []
       : [`${name}: the reasons for a supplement differ from those on the ballots`]),
   ];
-};
+}
 
 const withoutDigest = ({ digest: _digest, ...result }: SessionResult) => result;

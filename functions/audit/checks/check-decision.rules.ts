@@ -24,10 +24,9 @@ type DecisionEvidence = {
 };
 
 /**
- * Checks that a decision's awardees are exactly the chosen nominees, and that their audit chains
- * record the decision.
+ * Checks that a decision's awardees are exactly the chosen nominees, and that their audit chains record the decision.
  */
-export const checkDecision = (evidence: DecisionEvidence): VerificationCheck => {
+export function checkDecision(evidence: DecisionEvidence): VerificationCheck {
   const { decision, session } = evidence;
   return {
     checked: `Decision: ${withCount(decision.awardees.length, "awardee")}, compared with the vote result and their audit chains; date, tally digest and audit digest compared with their sources.`,
@@ -40,9 +39,9 @@ export const checkDecision = (evidence: DecisionEvidence): VerificationCheck => 
       ...decision.awardees.flatMap((awardee) => diffAwardee(evidence, awardee)),
     ],
   };
-};
+}
 
-const diffApprovalAndDigests = ({ decision, session, chains }: DecisionEvidence): string[] => {
+function diffApprovalAndDigests({ decision, session, chains }: DecisionEvidence): string[] {
   const { approval, tallyDigest, chainHead, number, state } = decision;
   const isUnsigned = (state === "waiting" || state === "cancelled") && number === undefined;
   return [
@@ -53,7 +52,7 @@ const diffApprovalAndDigests = ({ decision, session, chains }: DecisionEvidence)
       { what: "tally digest", recorded: tallyDigest, found: session?.results.at(-1)?.digest },
     ]),
   ];
-};
+}
 
 function diffDate(decision: Decision): string[] {
   const { approval, date, signedCopy } = decision;
@@ -64,7 +63,7 @@ function diffDate(decision: Decision): string[] {
   return isInRange ? [] : [`the date ${date} is not between the approval and the confirmation`];
 }
 
-const diffAwardeesWithVote = (decision: Decision, session: Session, records: readonly NominationRecord[]): string[] => {
+function diffAwardeesWithVote(decision: Decision, session: Session, records: readonly NominationRecord[]): string[] {
   const { awardees, award } = decision;
   const chosen = finalResults(session).filter((result) => result.award === award && result.outcome === "chosen");
   const awardeeIds = new Set(awardees.map(({ nominationId }) => nominationId));
@@ -85,30 +84,30 @@ const diffAwardeesWithVote = (decision: Decision, session: Session, records: rea
       .map(({ name }) => `${name} was chosen but is not an awardee`),
     ...(awardeeIds.size === awardees.length ? [] : ["an awardee is listed twice"]),
   ];
-};
+}
 
 const hasWithdrawn = (records: readonly NominationRecord[], id: string): boolean =>
   records.some(({ nomination, events }) => nomination.id === id && isWithdrawnOrLapsed(events));
 
 /**
- * Whether a nominee was frozen when the decision was drafted, was last listed in another draft, or
- * received the award in another decision.
+ * Whether a nominee was frozen when the decision was drafted, was last listed in another draft, or received the award
+ * in another decision.
  */
-const isDeferredToOtherDecision = (
+function isDeferredToOtherDecision(
   { id, openedAt }: Decision,
   records: readonly NominationRecord[],
   nominationId: string,
-): boolean => {
+): boolean {
   const events = records.find(({ nomination }) => nomination.id === nominationId)?.events ?? [];
   const isOtherDecision = ({ kind, facts }: NominationEvent) => kind === "decided" && facts["decision"] !== id;
   const lastDraft = events.findLast(({ kind }) => kind === "decision-drafted")?.facts["decision"] ?? id;
   return mayHaveBeenFrozen(events, openedAt) || lastDraft !== id || events.some(isOtherDecision);
-};
+}
 
-const diffAwardee = (
+function diffAwardee(
   { decision, records }: DecisionEvidence,
   { nominationId, nominee }: Decision["awardees"][number],
-): string[] => {
+): string[] {
   const record = records.find(({ nomination }) => nomination.id === nominationId);
   if (!record) return [`${nominee.name}: the nomination ${nominationId} is missing`];
   const { nomination, events } = record;
@@ -131,7 +130,7 @@ const diffAwardee = (
       : []),
   ]);
   return [...freezeDifferences, ...fieldDifferences];
-};
+}
 
 /** The decision numbers of one year, from 1 up to a given number. */
 type NumberSeries = {

@@ -6,11 +6,11 @@ import type { SeatEvent } from "#schemas/registry/seat-change.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
 
 /** Checks that the earlier awards that count are exactly those that the seat log shows as confirmed. */
-export const checkEarlierAwards = (
+export function checkEarlierAwards(
   confirmed: readonly EarlierAward[],
   events: readonly SeatEvent[],
   sha256: (text: string) => string,
-): VerificationCheck[] => {
+): VerificationCheck[] {
   const logged = new Map<string, string>();
   for (const { kind, facts } of events) {
     const { entry = "", digest = "", replaces = "" } = facts;
@@ -20,7 +20,7 @@ export const checkEarlierAwards = (
   }
   const stored = new Map(confirmed.map((entry) => [entry.id, earlierAwardDigest(entry, sha256)]));
   return compareWithLog("Confirmed earlier awards", stored, logged);
-};
+}
 
 /** Checks that the stored edits of the legal register are exactly those in the seat log. */
 export const checkLegalChanges = (changes: readonly LegalChange[], events: readonly SeatEvent[]): VerificationCheck[] =>
@@ -35,14 +35,14 @@ export const checkLegalChanges = (changes: readonly LegalChange[], events: reado
   );
 
 /** Returns no check if there is nothing on either side. */
-const compareWithLog = (
+function compareWithLog(
   subject: string,
   stored: ReadonlyMap<string, string>,
   logged: ReadonlyMap<string, string>,
-): VerificationCheck[] => {
+): VerificationCheck[] {
   const ids = [...new Set([...stored.keys(), ...logged.keys()])];
   const differences = ids
     .filter((id) => stored.get(id) !== logged.get(id))
     .map((id) => `${id}: the stored record differs from the log`);
   return ids.length === 0 ? [] : [{ checked: `${subject}: ${stored.size}, each compared with the log.`, differences }];
-};
+}

@@ -9,22 +9,19 @@ import { findChainBreak } from "#schemas/values/audit-chain.ts";
 import { withCount } from "#schemas/values/plural.ts";
 import { listDifferences } from "./differences.rules.ts";
 
-/**
- * Recomputes the hash of every dossier version and compares it with the stored record and the audit
- * chain.
- */
-export const checkDossiers = (
+/** Recomputes the hash of every dossier version and compares it with the stored record and the audit chain. */
+export function checkDossiers(
   records: readonly NominationRecord[],
   sha256: (text: string) => string,
-): VerificationCheck => {
+): VerificationCheck {
   const versions = records.reduce((sum, { dossiers }) => sum + dossiers.length, 0);
   return {
     checked: `${withCount(versions, "submitted dossier")}: each hash recomputed from the text and the recorded file digests, and compared with the audit chain.`,
     differences: records.flatMap((record) => diffDossiers(record, sha256)),
   };
-};
+}
 
-const diffDossiers = (record: NominationRecord, sha256: (text: string) => string): string[] => {
+function diffDossiers(record: NominationRecord, sha256: (text: string) => string): string[] {
   const { nomination, dossiers } = record;
   const name = formatNominationLabel(nomination);
   return [
@@ -38,13 +35,13 @@ const diffDossiers = (record: NominationRecord, sha256: (text: string) => string
       },
     ]),
   ];
-};
+}
 
-const diffDossierVersion = (
+function diffDossierVersion(
   { nomination, events, files }: NominationRecord,
   dossier: DossierVersion,
   sha256: (text: string) => string,
-): string[] => {
+): string[] {
   const name = `${formatNominationLabel(nomination)}, dossier ${dossier.number}`;
   const dossierFiles = dossier.fileIds.flatMap((id) => files.find((file) => file.id === id) ?? []);
   const accepted = dossierFiles.filter((file): file is AcceptedFile => file.state === "accepted");
@@ -61,12 +58,9 @@ const diffDossierVersion = (
     },
     { what: `${name}: hash in the chain`, recorded: dossier.hash, found: submitted?.facts["hash"] },
   ]);
-};
+}
 
-/**
- * A nomination with everything needed to audit it: events, dossier versions, files and stage
- * records.
- */
+/** A nomination with everything needed to audit it: events, dossier versions, files and stage records. */
 export type NominationRecord = {
   readonly nomination: Nomination;
   readonly events: readonly NominationEvent[];
@@ -82,22 +76,19 @@ export const formatNominationLabel = ({ id, nominee }: Pick<Nomination, "id" | "
 export const isWithdrawnOrLapsed = (events: readonly NominationEvent[]): boolean =>
   events.some(({ kind }) => kind === "withdrawn" || kind === "lapsed");
 
-/**
- * Recomputes the hash chain of each nomination's audit events and compares its head with the
- * nomination record.
- */
-export const checkAuditChains = (
+/** Recomputes the hash chain of each nomination's audit events and compares its head with the nomination record. */
+export function checkAuditChains(
   records: readonly NominationRecord[],
   sha256: (text: string) => string,
-): VerificationCheck => {
+): VerificationCheck {
   const events = records.reduce((sum, record) => sum + record.events.length, 0);
   return {
     checked: `Audit chains of ${withCount(records.length, "nomination")}: ${withCount(events, "event")}, each hash recomputed from the previous one, up to the head stored on the nomination.`,
     differences: records.flatMap((record) => diffAuditChain(record, sha256)),
   };
-};
+}
 
-const diffAuditChain = ({ nomination, events }: NominationRecord, sha256: (text: string) => string): string[] => {
+function diffAuditChain({ nomination, events }: NominationRecord, sha256: (text: string) => string): string[] {
   const name = formatNominationLabel(nomination);
   const broken = findChainBreak(events, sha256);
   // Later amendments are recorded with other event kinds.
@@ -128,7 +119,7 @@ const diffAuditChain = ({ nomination, events }: NominationRecord, sha256: (text:
       },
     ]),
   ];
-};
+}
 
 /** The events that attach a nomination to a decision. */
 const decisionEventKinds: ReadonlySet<EventKind> = new Set(["decision-drafted", "decided"]);

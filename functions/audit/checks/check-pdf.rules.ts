@@ -26,10 +26,7 @@ export type InspectedPdf = {
   } | null;
 };
 
-/**
- * Compares an archived decision PDF with its record, and its signature with the system's signing
- * key.
- */
+/** Compares an archived decision PDF with its record, and its signature with the system's signing key. */
 export const checkArchivedPdf = (
   { file, number, approval, signedCopy }: Decision,
   pdf: InspectedPdf,
@@ -61,10 +58,10 @@ export const checkArchivedPdf = (
   },
 ];
 
-const describeCertificate = ({ certificate }: InspectedPdf): string => {
+function describeCertificate({ certificate }: InspectedPdf): string {
   if (!certificate) return "there is none";
   return certificate.sample ? "a sample without legal force" : certificate.name;
-};
+}
 
 const describeTimestamp = ({ stamp }: InspectedPdf): string =>
   stamp ? `timestamped at ${stamp.at} by ${stamp.authority}` : "no timestamp";

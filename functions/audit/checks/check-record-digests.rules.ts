@@ -12,14 +12,14 @@ import type { NominationRecord } from "./check-nominations.rules.ts";
 import { listArrangements, listFormsBeforeMergers, listFormsWithObjection } from "./earlier-forms.rules.ts";
 
 /**
- * Compares each stored record of a nomination with the digest in the audit event that wrote it (the
- * event's `left` field). Older records without such a digest are counted but cannot be verified.
+ * Compares each stored record of a nomination with the digest in the audit event that wrote it (the event's `left`
+ * field). Older records without such a digest are counted but cannot be verified.
  */
-export const checkRecordDigests = (
+export function checkRecordDigests(
   records: readonly NominationRecord[],
   alliances: readonly Organisation[],
   sha256: (text: string) => string,
-): VerificationCheck => {
+): VerificationCheck {
   const alliancesById = new Map(alliances.map((alliance) => [alliance.id, alliance]));
   const comparisons = records.map((record) => compareDigests(record, alliancesById, sha256));
   const [all, older] = [
@@ -34,10 +34,10 @@ export const checkRecordDigests = (
     checked: `${withCount(all - older, "record")} of nominations, answers, files and dossiers: each compared with the digest in the event that wrote it${caveat}.`,
     differences: comparisons.flatMap(({ differences }) => differences),
   };
-};
+}
 
 /** Returns the digests that the events hold for each record, oldest first. */
-const listRecordedDigests = ({ nomination, events }: NominationRecord) => {
+function listRecordedDigests({ nomination, events }: NominationRecord) {
   const recorded = new Map<string, readonly string[]>();
   for (const { left = {} } of events) {
     for (const [name, digest] of Object.entries(left)) {
@@ -48,17 +48,17 @@ const listRecordedDigests = ({ nomination, events }: NominationRecord) => {
   // The digest of the open nomination no longer applies once it is closed.
   if (nomination.state === "closed") recorded.delete(openNominationHashKey);
   return recorded;
-};
+}
 
 /**
- * A record must match its latest digest. It must also match the earlier ones, apart from the fields
- * that a user may change: otherwise an appended event could replace what a checkpoint has locked.
+ * A record must match its latest digest. It must also match the earlier ones, apart from the fields that a user may
+ * change: otherwise an appended event could replace what a checkpoint has locked.
  */
-const compareDigests = (
+function compareDigests(
   record: NominationRecord,
   alliances: ReadonlyMap<string, Organisation>,
   sha256: (text: string) => string,
-) => {
+) {
   const { nomination, events, files } = record;
   const recorded = listRecordedDigests(record);
   const hash = (parts: Partial<NominationRecord>) =>
@@ -91,4 +91,4 @@ const compareDigests = (
       .filter((name) => !older.includes(name) && !isIntact(name))
       .map((name) => `${nomination.nominee.name} (${nomination.id}): ${name} was changed after it was recorded`),
   };
-};
+}

@@ -13,15 +13,13 @@ import { listDifferences } from "./differences.rules.ts";
 /** The entries of the seat change log, with the separately stored head that they must lead to. */
 export type SeatLog = { readonly events: readonly SeatEvent[]; readonly end: SeatLogHead };
 
-/**
- * Verifies the seat log's hash chain and compares today's holders of decision-making seats with it.
- */
-export const checkSeats = (
+/** Verifies the seat log's hash chain and compares today's holders of decision-making seats with it. */
+export function checkSeats(
   { events, end }: SeatLog,
   held: readonly LoggedSeat[],
   today: LocalDate,
   sha256: (text: string) => string,
-): VerificationCheck[] => {
+): VerificationCheck[] {
   const broken = findChainBreak(events, sha256);
   const logged = seatsInLog(events).filter((seat) => isInForce(seat, today));
   return [
@@ -50,21 +48,21 @@ export const checkSeats = (
       ],
     },
   ];
-};
+}
 
-const listSeatsNotIn = (seats: readonly LoggedSeat[], others: readonly LoggedSeat[]): string[] => {
+function listSeatsNotIn(seats: readonly LoggedSeat[], others: readonly LoggedSeat[]): string[] {
   const otherLabels = new Set(others.map(formatSeatLabel));
   return seats.map(formatSeatLabel).filter((seat) => !otherLabels.has(seat));
-};
+}
 
 const formatSeatLabel = ({ role, organisationId, personId, email }: LoggedSeat): string =>
   `${role} of ${organisationId}, ${personId} (${email})`;
 
 /**
- * Checks that a decision's signer held the signing seat on the day of signing. A seat handed over
- * during a day is logged as held until the day before, so that is accepted too.
+ * Checks that a decision's signer held the signing seat on the day of signing. A seat handed over during a day is
+ * logged as held until the day before, so that is accepted too.
  */
-export const checkSigner = ({ approval }: Decision, { events }: SeatLog, signingSeat: Seat): VerificationCheck[] => {
+export function checkSigner({ approval }: Decision, { events }: SeatLog, signingSeat: Seat): VerificationCheck[] {
   if (!approval || events.length === 0) return [];
   const day = toLocalDate(approval.at);
   const dayBefore = new Date(Date.parse(day) - 86_400_000).toISOString().slice(0, 10);
@@ -82,4 +80,4 @@ export const checkSigner = ({ approval }: Decision, { events }: SeatLog, signing
       differences: held ? [] : [`${approval.personId} did not hold the seat according to the log`],
     },
   ];
-};
+}

@@ -10,7 +10,7 @@ export const listDifferences = (comparisons: readonly FactComparison[]): string[
         `${what}: the record says ${formatValue(recorded)}, but it is ${formatValue(found)}`,
     );
 
-const formatValue = (value: unknown): string => {
+function formatValue(value: unknown): string {
   if (value === undefined) return "nothing";
   return typeof value === "string" ? value : canonicalJson(value);
-};
+}

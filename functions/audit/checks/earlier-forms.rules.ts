@@ -5,9 +5,8 @@ import type { Organisation } from "#schemas/registry/registry.ts";
 import { organisationLineage } from "#schemas/rules/award-history.rules.ts";
 
 /*
- * A few hashed fields may change after an event has recorded their record. Each has few possible
- * values, so an earlier digest is checked against every form that the record may have had. All
- * other fields stay bound to their first digest.
+ * A few hashed fields may change after an event has recorded their record. Each has few possible values, so an earlier
+ * digest is checked against every form that the record may have had. All other fields stay bound to their first digest.
  */
 
 const positions = Array.from({ length: maxFilesPerDocument }, (_, index) => index + 1);
@@ -25,13 +24,13 @@ export const listFormsWithObjection = (nomination: Nomination, events: readonly 
   events.flatMap(({ kind, at }) => (kind === "objected" ? [{ ...nomination, objected: at }] : []));
 
 /**
- * Lists a nomination as it is and as it may have been before its alliance was merged. A merger
- * moves it without an event.
+ * Lists a nomination as it is and as it may have been before its alliance was merged. A merger moves it without an
+ * event.
  */
-export const listFormsBeforeMergers = (
+export function listFormsBeforeMergers(
   nomination: Nomination,
   alliances: ReadonlyMap<string, Organisation>,
-): Nomination[] => {
+): Nomination[] {
   const predecessorsOf = (id: string) => organisationLineage(id, alliances).slice(1);
   const hasProvinceOfAlliance = alliances.get(nomination.allianceId)?.province === nomination.province;
   const homes = (hasProvinceOfAlliance ? predecessorsOf(nomination.allianceId) : []).map(({ id, province }) => ({
@@ -40,4 +39,4 @@ export const listFormsBeforeMergers = (
   }));
   const owners = predecessorsOf(nomination.ownerId).map(({ id }) => ({ ownerId: id }));
   return [{}, ...homes].flatMap((home) => [{}, ...owners].map((owner) => ({ ...nomination, ...home, ...owner })));
-};
+}

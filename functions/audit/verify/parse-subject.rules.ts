@@ -11,10 +11,10 @@ type AuditSubject = { readonly called: string } & (
 const kindByIdPrefix = { d: "decision", m: "meeting", n: "nomination", s: "session" } as const;
 
 /**
- * Parses what the user wants verified: `01/2022`, `01/QĐ-LMHTXVN/2022`, a decision number with its
- * date, a record id, `seal`, `seats` or `decisions`. Returns undefined for anything else.
+ * Parses what the user wants verified: `01/2022`, `01/QĐ-LMHTXVN/2022`, a decision number with its date, a record id,
+ * `seal`, `seats` or `decisions`. Returns undefined for anything else.
  */
-export const parseAuditSubject = (input: string): AuditSubject | undefined => {
+export function parseAuditSubject(input: string): AuditSubject | undefined {
   const text = input.normalize("NFC").trim();
   if (text === "seal") return { kind: "seal", called: "seal" };
   if (text === "seats") return { kind: "seats", called: "log of roles" };
@@ -31,7 +31,7 @@ export const parseAuditSubject = (input: string): AuditSubject | undefined => {
   }
   const { number, year } = parseDecisionNumber(text);
   return number === undefined || year === undefined ? undefined : numberSubject(number, year);
-};
+}
 
 const numberSubject = (number: DecisionNumber, year: number): AuditSubject => ({
   kind: "number",

@@ -15,10 +15,7 @@ type NominationRecordsResult = {
   readonly checks: readonly VerificationCheck[];
 };
 
-/**
- * Loads nominations for an audit. A missing or corrupt record is reported as a failed check instead
- * of thrown.
- */
+/** Loads nominations for an audit. A missing or corrupt record is reported as a failed check instead of thrown. */
 export async function loadNominationRecords(
   deps: Pick<Deps, "nominations">,
   ids: readonly Id[],
@@ -38,10 +35,7 @@ export async function loadNominationRecords(
   };
 }
 
-/**
- * Loads a consistent snapshot of a nomination and its related records. Retries if it changes during
- * the read.
- */
+/** Loads a consistent snapshot of a nomination and its related records. Retries if it changes during the read. */
 function loadNominationRecord(
   { nominations }: Pick<Deps, "nominations">,
   id: Id,
@@ -55,10 +49,7 @@ function loadNominationRecord(
   });
 }
 
-const loadRelatedRecords = async (
-  nominations: Deps["nominations"],
-  nomination: Nomination,
-): Promise<NominationRecord> => {
+async function loadRelatedRecords(nominations: Deps["nominations"], nomination: Nomination): Promise<NominationRecord> {
   const { id, dossierVersion, visit } = nomination;
   const stageKeys = Array.from({ length: visit }, (_, index) => ({ id, visit: index + 1 }));
   const [events, files, stages, dossiers] = await Promise.all([
@@ -74,28 +65,26 @@ const loadRelatedRecords = async (
     stages,
     dossiers: dossiers.flatMap((dossier) => dossier ?? []),
   };
-};
+}
 
 /** The value read, or `corrupt` with a report line if the stored data is corrupt. */
 type ReadResult<Value> =
   | { readonly outcome: "read"; readonly found: Value }
   | { readonly outcome: "corrupt"; readonly why: string };
 
-/**
- * Infrastructure and programming errors. They are no evidence of tampering, so they are rethrown.
- */
+/** Infrastructure and programming errors. They are no evidence of tampering, so they are rethrown. */
 const unrelatedErrorNames =
   /^(Unavailable|AccessDenied.*|CredentialsProviderError|TypeError|RangeError|ReferenceError)$/u;
 
 /**
- * Runs a read of data that may have been tampered with, and returns a failure as `corrupt` instead
- * of throwing. Infrastructure and programming errors are rethrown, except one named `reportedErrorName`.
+ * Runs a read of data that may have been tampered with, and returns a failure as `corrupt` instead of throwing.
+ * Infrastructure and programming errors are rethrown, except one named `reportedErrorName`.
  */
-export const tryRead = async <Value>(
+export async function tryRead<Value>(
   label: string,
   read: () => Promise<Value>,
   reportedErrorName?: string,
-): Promise<ReadResult<Value>> => {
+): Promise<ReadResult<Value>> {
   try {
     return { outcome: "read", found: await read() };
   } catch (error) {
@@ -104,11 +93,11 @@ export const tryRead = async <Value>(
     reportHandledError(error, "Read record to verify");
     return { outcome: "corrupt", why: `${label} is corrupt or unreadable (${name})` };
   }
-};
+}
 
 /**
- * For a file whose key comes from a record. S3 denies access if the key was altered to one outside the grant, and
- * also if the file is missing, because no function has `s3:ListBucket` (see the permissions of GetObject).
+ * For a file whose key comes from a record. S3 denies access if the key was altered to one outside the grant, and also
+ * if the file is missing, because no function has `s3:ListBucket` (see the permissions of GetObject).
  */
 export const tryReadFile = <Value>(label: string, read: () => Promise<Value>): Promise<ReadResult<Value>> =>
   tryRead(label, read, "AccessDenied");

@@ -15,8 +15,8 @@ import { verifyAgainstSignedFile, verifyMissingDecision } from "./verify-signed.
 const firstAwardYear = 2000;
 
 /**
- * Compares every signed decision in the archive with the tables, and every award row with the
- * archive or its own signature. After a restore it names the decisions and awards that the tables lack.
+ * Compares every signed decision in the archive with the tables, and every award row with the archive or its own
+ * signature. After a restore it names the decisions and awards that the tables lack.
  */
 export async function verifyArchive(
   deps: SignedFileDeps & Pick<Deps, "clock" | "decisions" | "importedAwards" | "nominations" | "signedCopies">,

@@ -14,9 +14,8 @@ import { tryRead } from "./read-records.ts";
 type RowDeps = SignedFileDeps & Pick<Deps, "decisions">;
 
 /**
- * Compares the registry's award rows with the signed decisions. Each award of `decisions` must have
- * its row, and each row that claims a decision in their award years, or in `moreYears`, must be
- * granted by that decision.
+ * Compares the registry's award rows with the signed decisions. Each award of `decisions` must have its row, and each
+ * row that claims a decision in their award years, or in `moreYears`, must be granted by that decision.
  */
 export async function verifyAwardRows(
   deps: RowDeps,
@@ -38,11 +37,11 @@ export async function verifyRowsOfDecision(deps: RowDeps, decision: Decision): P
   return [await verifyAwardRows(deps, [{ number, year: yearOf(date) }])];
 }
 
-const diffRows = async (
+async function diffRows(
   deps: RowDeps,
   decisions: readonly NumberInYear[],
   moreYears: readonly number[],
-): Promise<string[]> => {
+): Promise<string[]> {
   const loadGrants = createGrantLoader(deps);
   const grants = await mapInBatches(decisions, loadGrants);
   const expected = grants.flatMap(({ rows, isPublished }) => (isPublished ? rows : []));
@@ -71,10 +70,10 @@ const diffRows = async (
       ),
     ]),
   ];
-};
+}
 
 /** Creates a loader of a decision's signed awards that reads each decision once. */
-const createGrantLoader = (deps: RowDeps) => {
+function createGrantLoader(deps: RowDeps) {
   const load = async ({ number, year }: NumberInYear) => {
     const stored = await deps.decisions.findByNumber(number, year);
     const verified = await loadVerifiedDecision(deps, number, year, stored);
@@ -95,7 +94,7 @@ const createGrantLoader = (deps: RowDeps) => {
     cache.set(key, grants);
     return grants;
   };
-};
+}
 
 const holdsAward = (row: PastAward, signed: PastAward): boolean =>
   row.decidedHere === true &&
@@ -105,7 +104,7 @@ const holdsAward = (row: PastAward, signed: PastAward): boolean =>
   row.namesake === signed.namesake &&
   isSameName(row.nominee, signed.nominee);
 
-const rowFacts = (row: PastAward): string => {
+function rowFacts(row: PastAward): string {
   const { organisationId, award, nominee, namesake, year, citation, correctedTo, revokedBy } = row;
   return canonicalJson({
     organisationId,
@@ -117,7 +116,7 @@ const rowFacts = (row: PastAward): string => {
     correctedTo,
     revokedBy,
   });
-};
+}
 
 export const describeRow = (row: PastAward): string =>
   [

@@ -24,9 +24,7 @@ type AuditedRecords = {
 
 type CheckpointDeps = Pick<Deps, "checkpoints" | "hasher">;
 
-/**
- * Verifies the checkpoints themselves, and that nothing they recorded has been changed or removed.
- */
+/** Verifies the checkpoints themselves, and that nothing they recorded has been changed or removed. */
 export async function verifyCheckpoints(
   deps: CheckpointDeps & Pick<Deps, "seatChanges">,
   audited: AuditedRecords,
@@ -81,14 +79,14 @@ const buildChains = ({ records = [], sessions = [], decisions = [] }: AuditedRec
 ];
 
 /**
- * Builds a one-entry chain from each session's opening digest. Sessions older than the first
- * checkpointed opening need not be in a checkpoint.
+ * Builds a one-entry chain from each session's opening digest. Sessions older than the first checkpointed opening need
+ * not be in a checkpoint.
  */
-const buildOpeningChains = (
+function buildOpeningChains(
   { sessions = [] }: AuditedRecords,
   { heads }: CheckpointedHeads,
   sha256: Deps["hasher"],
-): CurrentChain[] => {
+): CurrentChain[] {
   const first = heads.find(({ kind }) => kind === "list")?.by.at;
   return sessions.map((session) => {
     const { id, title, opensAt, calledAt: at = opensAt } = session;
@@ -107,7 +105,7 @@ const buildOpeningChains = (
       ],
     };
   });
-};
+}
 
 /** Builds a one-entry chain from the full-record digest of each finished session and decision. */
 const buildFinishedRecordChains = (
@@ -129,9 +127,7 @@ const buildFinishedRecordChains = (
     hash === undefined ? [] : [{ kind: "record", id, called: `${name}, full record`, parts: [{ hash }] }],
   );
 
-/**
- * Reports a missing record as removed if a checkpoint recorded it. Returns undefined if none did.
- */
+/** Reports a missing record as removed if a checkpoint recorded it. Returns undefined if none did. */
 export async function verifyMissingRecord(
   deps: CheckpointDeps,
   idOrName: string,

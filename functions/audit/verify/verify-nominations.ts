@@ -31,8 +31,7 @@ type VerifyNominationsResult = {
 };
 
 /**
- * Verifies nominations: their audit chains, their dossiers, and every session that the chains or
- * the caller refer to.
+ * Verifies nominations: their audit chains, their dossiers, and every session that the chains or the caller refer to.
  */
 export async function verifyNominations(
   deps: Pick<
@@ -93,10 +92,7 @@ type RecountResult = {
   readonly checks: readonly VerificationCheck[];
 };
 
-/**
- * Recounts every counted round of a session and compares the results with the nominees' audit
- * chains.
- */
+/** Recounts every counted round of a session and compares the results with the nominees' audit chains. */
 export async function recountSession(
   deps: RecountDeps & Pick<Deps, "sessions">,
   id: Id,
@@ -125,11 +121,8 @@ const missingSessionResult = (id: Id, reason: string): RecountResult => ({
   checks: [{ checked: `Session ${id}.`, differences: [reason] }],
 });
 
-/**
- * Checks that every finished round has a result. An open round stays encrypted, and the report says
- * so.
- */
-const checkRoundsCounted = ({ id, title, bodyName, state, round, results }: Session): VerificationCheck => {
+/** Checks that every finished round has a result. An open round stays encrypted, and the report says so. */
+function checkRoundsCounted({ id, title, bodyName, state, round, results }: Session): VerificationCheck {
   const counted = results.map((result) => result.round);
   const expected = Array.from({ length: state === "open" ? round - 1 : round }, (_, index) => index + 1);
   const openRoundNote = state === "open" ? ` Round ${round} is open: its ballots stay sealed.` : "";
@@ -140,7 +133,7 @@ const checkRoundsCounted = ({ id, title, bodyName, state, round, results }: Sess
       ? []
       : [`rounds ${expected.join(", ")} should have a result, but results exist for ${counted.join(", ") || "none"}`],
   };
-};
+}
 
 /** Recounts a round from its encrypted ballots. Never decrypts a box that is not closed. */
 async function recountRound(
@@ -188,11 +181,11 @@ const unreadableBoxCheck = ({ round }: SessionResult, reason: string): Verificat
   differences: [reason],
 });
 
-const loadBoxContents = async (
+async function loadBoxContents(
   deps: Pick<Deps, "ballotBoxes" | "ballotKeys" | "ballotEncryptor">,
   session: Session,
   round: number,
-): Promise<BoxContents | string> => {
+): Promise<BoxContents | string> {
   const { ballotBoxes } = deps;
   const box = await ballotBoxes.find(session.id, round);
   const key = session.keys.find((item) => item.round === round);
@@ -217,17 +210,15 @@ const loadBoxContents = async (
     inPlace: inPlace.filter(Boolean).length,
     misplaced: ballots.filter(({ receipt }) => !ids.has(ballotIdFor(receipt))).length,
   };
-};
+}
 
-/**
- * Decrypts all ballots in one call. If that fails, decrypts them one by one to count the failures.
- */
-const decryptBallots = async (
+/** Decrypts all ballots in one call. If that fails, decrypts them one by one to count the failures. */
+async function decryptBallots(
   { ballotKeys }: Pick<Deps, "ballotKeys">,
   { id }: Session,
   encrypted: readonly EncryptedBallot[],
   key: RoundKey,
-): Promise<DecryptedBallots> => {
+): Promise<DecryptedBallots> {
   const all = await tryRead("the ballots", () => ballotKeys.decryptBallots(encrypted, key, id));
   if (all.outcome === "read") return all.found;
   const each = await mapInBatches(encrypted, (item) =>
@@ -239,4 +230,4 @@ const decryptBallots = async (
     refused: decrypted.reduce((sum, { refused }) => sum + refused, 0),
     isSigned: decrypted.some(({ isSigned }) => isSigned),
   };
-};
+}

@@ -48,10 +48,10 @@ export async function verifyNumberSeries(
 }
 
 /** Loads the summaries of all decisions in all seasons, in any state. */
-export const loadAllDecisionHeads = async ({
+export async function loadAllDecisionHeads({
   decisions,
   registry,
-}: Pick<Deps, "decisions" | "registry">): Promise<readonly DecisionReference[]> => {
+}: Pick<Deps, "decisions" | "registry">): Promise<readonly DecisionReference[]> {
   const seasons = await registry.listSeasons();
   return (await mapInBatches(seasons, ({ id }) => decisions.listSummaries(id))).flat();
-};
+}

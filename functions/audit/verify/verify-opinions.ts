@@ -31,11 +31,11 @@ type StoredOpinions = {
 };
 
 /** Checks that each counted opinion was read identically by two people other than the member. */
-const checkOpinions = (
+function checkOpinions(
   { electorate }: Session,
   { round, opinions = [], tookPart = [], mandates = [] }: SessionResult,
   { markers, stored }: StoredOpinions,
-): VerificationCheck => {
+): VerificationCheck {
   const written = markers.flatMap(({ personId, how }) => (how?.by === "written" ? [{ personId, ...how }] : []));
   const singleReaderCount = written.filter(({ comparedBy }) => comparedBy === undefined).length;
   const counted = opinions.filter(({ end }) => end === "counted");
@@ -89,6 +89,6 @@ const checkOpinions = (
       ]),
     ],
   };
-};
+}
 
 const formatIds = (ids: readonly string[]): string => [...new Set(ids)].sort().join(", ") || "nobody";

@@ -44,8 +44,8 @@ const dependencies = [
 ];
 
 /**
- * Audits a decision, nomination or session from its stored records, or checks the seat log or seal
- * configuration. Read-only.
+ * Audits a decision, nomination or session from its stored records, or checks the seat log or seal configuration.
+ * Read-only.
  */
 async function verifyRecord(
   deps: DepsFrom<typeof dependencies>,
@@ -105,32 +105,29 @@ async function verifyRecord(
 }
 
 /** Finds the decision with a number, even if the number register points to another one. */
-const findDecisionByNumber = async (
+async function findDecisionByNumber(
   { decisions, registry }: Pick<Deps, "decisions" | "registry">,
   number: DecisionNumber,
   year: number,
-): Promise<Decision | undefined> => {
+): Promise<Decision | undefined> {
   const hasNumber = (head: DecisionReference) =>
     head.number === number && head.date !== undefined && yearOf(head.date) === year;
   const registered = await decisions.findByNumber(number, year);
   if (registered && hasNumber(registered)) return registered;
   const match = (await loadAllDecisionHeads({ decisions, registry })).find(hasNumber);
   return match && decisions.find(match.id);
-};
+}
 
-/**
- * Reports the fingerprints of the keys that the audit relies on, for comparison with an independent
- * copy.
- */
-const reportKeyFingerprints = async ({
+/** Reports the fingerprints of the keys that the audit relies on, for comparison with an independent copy. */
+async function reportKeyFingerprints({
   auditKeyFingerprints,
-}: Pick<Deps, "auditKeyFingerprints">): Promise<VerificationCheck> => {
+}: Pick<Deps, "auditKeyFingerprints">): Promise<VerificationCheck> {
   const { decisions, stamps, checkpoints } = await auditKeyFingerprints();
   return {
     checked: `SHA-256 fingerprints of the public keys: decisions ${decisions}; ballot signatures ${stamps}; checkpoints ${checkpoints}.`,
     differences: [],
   };
-};
+}
 
 /** Checks that the configured seal, signing key and certificates can be used today. */
 const checkSealConfiguration = async ({

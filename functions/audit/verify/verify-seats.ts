@@ -14,8 +14,8 @@ import { checkSeats, checkSigner, type SeatLog } from "../checks/check-seats.rul
 import { tryRead } from "./read-records.ts";
 
 /**
- * Verifies the current holders of decision-making seats, the voting regulations, the legal
- * register and the confirmed earlier awards against the seat log.
+ * Verifies the current holders of decision-making seats, the voting regulations, the legal register and the confirmed
+ * earlier awards against the seat log.
  */
 export async function verifySeats(
   deps: Pick<Deps, "clock" | "hasher" | "earlierAwards" | "registry" | "seatChanges">,
@@ -72,10 +72,10 @@ export async function verifySeatOfSigner(
     : [{ checked: "Signer.", differences: [result.why] }];
 }
 
-const loadSeatLog = async ({ seatChanges }: Pick<Deps, "seatChanges">): Promise<SeatLog> => {
+async function loadSeatLog({ seatChanges }: Pick<Deps, "seatChanges">): Promise<SeatLog> {
   const end = await seatChanges.getLogHead();
   const events = await seatChanges.listEvents();
   // Read again if a concurrent write made the head and the entries inconsistent.
   const isUnchanged = (await seatChanges.getLogHead()).version === end.version;
   return isUnchanged ? { end, events } : loadSeatLog({ seatChanges });
-};
+}

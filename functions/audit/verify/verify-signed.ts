@@ -98,8 +98,8 @@ async function verifySignedCopy(
 }
 
 /**
- * Reports a decision number that has a signed PDF in the archive but no record. Returns undefined
- * if there is no such PDF.
+ * Reports a decision number that has a signed PDF in the archive but no record. Returns undefined if there is no such
+ * PDF.
  */
 export async function verifyMissingDecision(
   deps: SignedFileDeps & Pick<Deps, "decisions">,

@@ -13,8 +13,8 @@ import { diffStoredFile } from "./verify-files.ts";
 type SubmissionDeps = Pick<Deps, "checkSignedCopy" | "hasher" | "files" | "submissions">;
 
 /**
- * Verifies each province's submission that the nominations' audit chains name: its record, its
- * files and its digital signatures.
+ * Verifies each province's submission that the nominations' audit chains name: its record, its files and its digital
+ * signatures.
  */
 export function verifySubmissions(
   deps: SubmissionDeps,
@@ -30,11 +30,11 @@ export function verifySubmissions(
 
 const findIssueFacts = ({ events }: NominationRecord) => events.find(({ kind }) => kind === "submission-issued")?.facts;
 
-const verifySubmission = async (
+async function verifySubmission(
   deps: SubmissionDeps,
   id: Id,
   records: readonly NominationRecord[],
-): Promise<VerificationCheck> => {
+): Promise<VerificationCheck> {
   const lookup = await tryRead(`the submission ${id}`, () => deps.submissions.find(id));
   const submission = lookup.outcome === "read" ? lookup.found : undefined;
   const reference = submission && buildSubmissionReference(submission, deps.hasher);
@@ -68,9 +68,9 @@ const verifySubmission = async (
       ...(await diffSignatures(deps, submission)),
     ],
   };
-};
+}
 
-const diffFiles = async (deps: SubmissionDeps, { drawn, issue }: ProvinceSubmission) => {
+async function diffFiles(deps: SubmissionDeps, { drawn, issue }: ProvinceSubmission) {
   const files = [drawn, ...(issue?.signed ?? []), ...(issue?.minutes ?? [])];
   const differences = await mapInBatches(
     files,
@@ -78,9 +78,9 @@ const diffFiles = async (deps: SubmissionDeps, { drawn, issue }: ProvinceSubmiss
     4,
   );
   return differences.flat();
-};
+}
 
-const diffSignatures = async (deps: SubmissionDeps, { drawn, issue }: ProvinceSubmission) => {
+async function diffSignatures(deps: SubmissionDeps, { drawn, issue }: ProvinceSubmission) {
   const signed = issue?.signed[0];
   if (!signed || issue.certificates.length === 0) return [];
   const what = "the submission's signature";
@@ -94,4 +94,4 @@ const diffSignatures = async (deps: SubmissionDeps, { drawn, issue }: ProvinceSu
   });
   if (result.outcome === "corrupt") return [result.why];
   return listDifferences([{ what, recorded: "verified", found: result.found }]);
-};
+}

@@ -21,10 +21,7 @@ import { verifyNumberSeries } from "./verify-numbers.ts";
 import { verifySeatOfSigner, verifyLateAwardRefusals } from "./verify-seats.ts";
 import { verifyAgainstSignedFile } from "./verify-signed.ts";
 
-/**
- * Verifies a decision and everything it is based on: PDF, number, awardees, audit chains, dossiers
- * and ballots.
- */
+/** Verifies a decision and everything it is based on: PDF, number, awardees, audit chains, dossiers and ballots. */
 export async function verifyWholeDecision(
   deps: Pick<
     Deps,
@@ -58,8 +55,7 @@ export async function verifyWholeDecision(
   const sessionIds = sessionId === undefined ? [] : [sessionId];
   const underlying = await verifyNominations(deps, ids, sessionIds, [decision]);
   const session = underlying.sessions.find(({ id }) => id === sessionId);
-  // Chosen nominees who are not awardees must have been withdrawn, refused or blocked, so load their chains
-  // too.
+  // Chosen nominees who are not awardees must have been withdrawn, refused or blocked, so load their chains too.
   const others = (session ? finalResults(session) : [])
     .filter(({ nominationId, outcome }) => outcome === "chosen" && !ids.includes(nominationId))
     .map(({ nominationId }) => nominationId);
@@ -88,10 +84,7 @@ export async function verifyWholeDecision(
   ];
 }
 
-/**
- * Rebuilds the draft from the records and compares its hash with that of the draft the signer
- * approved.
- */
+/** Rebuilds the draft from the records and compares its hash with that of the draft the signer approved. */
 async function verifyDraft(
   deps: Pick<Deps, "hasher" | "registry" | "sessions">,
   decision: Decision,
@@ -129,7 +122,7 @@ async function verifyArchivedPdf(deps: ArchiveDeps, decision: Decision): Promise
   return checkArchivedPdf(decision, await inspectPdf(deps, result.found), await deps.signingKey());
 }
 
-const inspectPdf = async ({ readSignature, receipts }: ArchiveDeps, bytes: Uint8Array): Promise<InspectedPdf> => {
+async function inspectPdf({ readSignature, receipts }: ArchiveDeps, bytes: Uint8Array): Promise<InspectedPdf> {
   const receipt = await receipts.find((await readSignature(bytes, {})).digest);
   const { signer, ...found } = await readSignature(bytes, receipt?.roots);
   return {
@@ -138,11 +131,11 @@ const inspectPdf = async ({ readSignature, receipts }: ArchiveDeps, bytes: Uint8
     signedBy: signer?.publicKey,
     hasReceipt: receipt !== undefined,
   };
-};
+}
 
 /**
- * Verifies that a decision is consistent with those it amends or is amended by, and that their PDFs
- * are the issued ones. A forged record would have no PDF with the system's signature.
+ * Verifies that a decision is consistent with those it amends or is amended by, and that their PDFs are the issued
+ * ones. A forged record would have no PDF with the system's signature.
  */
 async function verifyAmendments(
   deps: ArchiveDeps & Pick<Deps, "decisions" | "hasher" | "registry" | "sessions">,
@@ -165,30 +158,24 @@ async function verifyAmendments(
 }
 
 /** Loads the decisions that amend `decision` and those it refers to, in any season. */
-const loadRelatedDecisions = async (
-  { decisions }: Pick<Deps, "decisions">,
-  decision: Decision,
-): Promise<Decision[]> => {
+async function loadRelatedDecisions({ decisions }: Pick<Deps, "decisions">, decision: Decision): Promise<Decision[]> {
   const ofSeason = await decisions.listSummaries(decision.seasonId);
   const amending = ofSeason.filter(({ amends }) => amends?.decisionId === decision.id);
   const ids = new Set([...amending.map(({ id }) => id), ...referencedDecisionIds(decision)]);
   ids.delete(decision.id);
   const found = await mapInBatches([...ids], decisions.find);
   return found.filter((item) => item !== undefined);
-};
+}
 
 const referencedDecisionIds = ({ amends, amendedBy = [] }: Decision): string[] => [
   ...(amends ? [amends.decisionId] : []),
   ...amendedBy.map(({ by }) => by),
 ];
 
-const prefixWithDecision = (
-  { id, number }: Decision,
-  { checked, differences }: VerificationCheck,
-): VerificationCheck => {
+function prefixWithDecision({ id, number }: Decision, { checked, differences }: VerificationCheck): VerificationCheck {
   const name = number === undefined ? id : formatDecisionNumber(number);
   return {
     checked: `${name}: ${checked}`,
     differences: differences.map((difference) => `${name}: ${difference}`),
   };
-};
+}

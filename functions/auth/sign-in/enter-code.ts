@@ -15,8 +15,8 @@ import { isLongSecret, sanitiseLinkCode, codeRateLimits, parseCode } from "./sig
 const dependencies = [providers.random, providers.registry, providers.webSessions];
 
 /**
- * Verifies an emailed sign-in code and starts a session. The emailed link only prefills the form,
- * so that email scanners cannot sign anyone in.
+ * Verifies an emailed sign-in code and starts a session. The emailed link only prefills the form, so that email
+ * scanners cannot sign anyone in.
  */
 export async function enterCode(deps: DepsFrom<typeof dependencies>, request: PageRequest): Promise<Reply> {
   const { pageContext, method, query, form, cookies } = request;

@@ -31,14 +31,12 @@ const dependencies = [
 
 type SignInDeps = DepsFrom<typeof dependencies>;
 
-/**
- * Longer than sending an email takes, so that the response time does not reveal who is registered.
- */
+/** Longer than sending an email takes, so that the response time does not reveal who is registered. */
 const minResponseMs = 1_000;
 
 /**
- * Emails a sign-in code to a registered address. An unregistered address receives an email saying
- * so, which keeps the response identical for both, even when the mail service is down.
+ * Emails a sign-in code to a registered address. An unregistered address receives an email saying so, which keeps the
+ * response identical for both, even when the mail service is down.
  */
 export async function requestSignInCode(deps: SignInDeps, request: PageRequest): Promise<Reply> {
   const { pageContext, method, query, form, cookies, network } = request;
@@ -83,14 +81,11 @@ type SignInRequest = {
   readonly isCrowded: boolean;
 };
 
-/**
- * Sends the sign-in code, or the "not registered" email. Returns whether the mail service accepted
- * it.
- */
-const sendSignInMail = async (
+/** Sends the sign-in code, or the "not registered" email. Returns whether the mail service accepted it. */
+async function sendSignInMail(
   deps: SignInDeps,
   { browser, email, network, returnTo, isCrowded }: SignInRequest,
-): Promise<boolean> => {
+): Promise<boolean> {
   const { publicUrl, random, hasher } = deps;
   const person = await deps.registry.findPersonByEmail(email);
   if (isCrowded) {
@@ -111,7 +106,7 @@ const sendSignInMail = async (
     ttlSeconds: signInTtlSeconds,
     mail: (id, expires) => signInCodeMail(`sign-in-${id}`, person, { publicUrl, expires }),
   });
-};
+}
 
 export const handler = page({
   name: "request-sign-in-code",

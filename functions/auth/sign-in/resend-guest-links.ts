@@ -6,13 +6,13 @@ import { guestTaskTitles } from "./sign-in.mails.ts";
 const maxMails = 3;
 
 /**
- * Emails the latest links again to an address that has tasks but no account: a unit's head, an
- * outside office or a deputy voter. Each link is sent at most once an hour.
+ * Emails the latest links again to an address that has tasks but no account: a unit's head, an outside office or a
+ * deputy voter. Each link is sent at most once an hour.
  */
-export const resendGuestLinks = async (
+export async function resendGuestLinks(
   deps: Pick<Deps, "clock" | "hasher" | "links" | "mailer" | "publicUrl" | "taskSources">,
   email: string,
-): Promise<void> => {
+): Promise<void> {
   const now = deps.clock.now();
   const hour = now.slice(0, 13).replaceAll(/\D/gu, "");
   const listed = (await deps.taskSources.listLinksSentTo(email, now))
@@ -32,7 +32,7 @@ export const resendGuestLinks = async (
   });
   const outgoing = (await Promise.all(mails)).flat();
   if (outgoing.length > 0) await deps.mailer.send(...outgoing);
-};
+}
 
 const taskKey = ({ purpose, subjectId, personId, email }: Link): string =>
   `${purpose} ${subjectId} ${personId} ${email}`;

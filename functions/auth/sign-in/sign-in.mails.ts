@@ -18,9 +18,7 @@ const messages = {
     "Mã dùng được một lần. Xin không đưa mã cho ai, kể cả người tự xưng là cán bộ Liên minh. Nếu ông/bà không yêu cầu, xin bỏ qua thư này: chưa có ai đăng nhập.",
 };
 
-/**
- * Text for an unregistered address. The address is unverified, so the email repeats no user input.
- */
+/** Text for an unregistered address. The address is unverified, so the email repeats no user input. */
 const notRegisteredMessages = {
   subject: "Địa chỉ này chưa có trong danh bạ Suy Tôn",
   hello: "Kính gửi ông/bà,",
@@ -31,10 +29,7 @@ const notRegisteredMessages = {
   ifUnexpected: "Nếu không phải ông/bà, xin bỏ qua thư này.",
 };
 
-/**
- * Builds the email that tells an unregistered address that there is no sign-in code, and what to do
- * next.
- */
+/** Builds the email that tells an unregistered address that there is no sign-in code, and what to do next. */
 export const notRegisteredMail = (id: string, email: string, publicUrl: string): Mail => ({
   id,
   kind: "sign-in-code",
@@ -50,10 +45,7 @@ export const notRegisteredMail = (id: string, email: string, publicUrl: string):
   ]),
 });
 
-/**
- * Builds the email with a sign-in code and link. The code replaces a placeholder when the email is
- * sent.
- */
+/** Builds the email with a sign-in code and link. The code replaces a placeholder when the email is sent. */
 export const signInCodeMail = (
   id: string,
   to: Person,

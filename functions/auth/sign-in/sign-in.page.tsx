@@ -28,7 +28,7 @@ type Props = {
 
 type RequestCodeProps = Props & { readonly form: FormState };
 
-export const RequestCodePage = ({ returnTo, kept, form }: RequestCodeProps) => {
+export function RequestCodePage({ returnTo, kept, form }: RequestCodeProps) {
   const { language } = usePageContext();
   const messages = signInMessages[language];
   return (
@@ -38,7 +38,7 @@ export const RequestCodePage = ({ returnTo, kept, form }: RequestCodeProps) => {
       <SignInForm returnTo={returnTo} form={form} kept={kept} />
     </Layout>
   );
-};
+}
 
 type CodeProps = Props & {
   /** The entered email address; empty if unknown. */
@@ -52,11 +52,8 @@ type CodeProps = Props & {
   readonly refused?: "code" | "elsewhere" | "tooOften";
 };
 
-/**
- * Renders the form for the sign-in code. It looks the same whether or not the address is
- * registered.
- */
-export const EnterCodePage = (props: CodeProps) => {
+/** Renders the form for the sign-in code. It looks the same whether or not the address is registered. */
+export function EnterCodePage(props: CodeProps) {
   const { language } = usePageContext();
   const { email, isKnownBrowser, formInput = "", refused, consent = "asked" } = props;
   const messages = signInMessages[language];
@@ -89,7 +86,7 @@ export const EnterCodePage = (props: CodeProps) => {
       {!byLink && <NoEmailHelp {...props} />}
     </Layout>
   );
-};
+}
 
 /** Hidden fields that carry the address, the return path and an unsent submission to the next page. */
 const PreservedFields = ({ email, returnTo, kept }: CodeProps) => (
@@ -100,7 +97,7 @@ const PreservedFields = ({ email, returnTo, kept }: CodeProps) => (
   </>
 );
 
-const NoEmailHelp = (props: CodeProps) => {
+function NoEmailHelp(props: CodeProps) {
   const { language, helpLine } = usePageContext();
   const { email } = props;
   const messages = signInMessages[language];
@@ -126,9 +123,9 @@ const NoEmailHelp = (props: CodeProps) => {
       </p>
     </section>
   );
-};
+}
 
-const OtherBrowserPage = ({ code }: { readonly code: string }) => {
+function OtherBrowserPage({ code }: { readonly code: string }) {
   const { language } = usePageContext();
   const messages = signInMessages[language];
   return (
@@ -139,12 +136,12 @@ const OtherBrowserPage = ({ code }: { readonly code: string }) => {
       </ButtonLink>
     </Layout>
   );
-};
+}
 
 type PasskeyProps = Props & { readonly challenge: string; readonly refused: boolean };
 
 /** Renders the passkey sign-in form. The passkey itself identifies the user. */
-export const PasskeySignInPage = ({ returnTo, challenge, refused }: PasskeyProps) => {
+export function PasskeySignInPage({ returnTo, challenge, refused }: PasskeyProps) {
   const { language } = usePageContext();
   const messages = signInMessages[language];
   return (
@@ -170,4 +167,4 @@ export const PasskeySignInPage = ({ returnTo, challenge, refused }: PasskeyProps
       </p>
     </Layout>
   );
-};
+}

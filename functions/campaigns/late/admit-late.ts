@@ -27,8 +27,8 @@ const dependencies = [providers.clock, providers.mailer, providers.publicUrl, pr
 type AdmitLateDeps = DepsFrom<typeof dependencies>;
 
 /**
- * Handles the page on which the desk lets a unit register after the deadline. A reason is required;
- * if the unit was already admitted, the first reason is kept.
+ * Handles the page on which the desk lets a unit register after the deadline. A reason is required; if the unit was
+ * already admitted, the first reason is kept.
  */
 export async function admitLate(deps: AdmitLateDeps, request: SignedInRequest<{ campaign: string }>): Promise<Reply> {
   const { pageContext, viewer, params, query, form } = request;
@@ -89,15 +89,13 @@ export async function admitLate(deps: AdmitLateDeps, request: SignedInRequest<{ 
 
 const readSearchTerm = (fields: URLSearchParams): string => Line.parse(fields.get("q") ?? "").slice(0, 80);
 
-/**
- * Searches for units that can sign a pledge, by part of the unit's name or by an officer's name.
- */
-const searchUnits = async (
+/** Searches for units that can sign a pledge, by part of the unit's name or by an officer's name. */
+async function searchUnits(
   { registry, clock }: Pick<Deps, "clock" | "registry">,
   search: string,
   where: UnitNamePart,
   own: OwnAlliance | undefined,
-): Promise<{ readonly found: readonly Organisation[]; readonly more: boolean }> => {
+): Promise<{ readonly found: readonly Organisation[]; readonly more: boolean }> {
   if (search === "") return { found: [], more: false };
   const today = toLocalDate(clock.now());
   const [officers, alliances, named] = await Promise.all([
@@ -114,19 +112,19 @@ const searchUnits = async (
   );
   const found = [...units, ...matchingAlliances].toSorted((a, b) => compareUnitNames(a.name, b.name));
   return { found, more: officers.hasMore || total > names.length };
-};
+}
 
-const notifyUnit = async (
+async function notifyUnit(
   { registry, clock, mailer, publicUrl }: AdmitLateDeps,
   year: CampaignYear,
   unit: Organisation,
   { reason, office }: { readonly reason: string; readonly office: string | undefined },
-): Promise<void> => {
+): Promise<void> {
   const holders = await registry.listHoldersByOrganisation(unit.id, toLocalDate(clock.now()));
   const signers = holders.filter(({ role }) => ["officer", "cluster-voter"].includes(role.role));
   const url = `${publicUrl}${routes.campaignUnit(year.id, unit.id)}`;
   await mailer.send(...signers.map(({ person }) => lateAdmissionMail(year, { unit, to: person, url, reason }, office)));
-};
+}
 
 export const handler = page({
   name: "admit-late",

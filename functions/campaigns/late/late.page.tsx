@@ -15,7 +15,7 @@ import { routes } from "#schemas/routes/routes.ts";
 import { lateAdmissionMessages } from "./late.messages.ts";
 
 /** The form that lets one of the found units register late. */
-export const lateAdmissionForm = (language: Language, found: readonly Organisation[]) => {
+export function lateAdmissionForm(language: Language, found: readonly Organisation[]) {
   const messages = lateAdmissionMessages[language];
   const { errors } = messages;
   return defineForm(language, {
@@ -31,7 +31,7 @@ export const lateAdmissionForm = (language: Language, found: readonly Organisati
       maxChars: 500,
     }),
   });
-};
+}
 
 type Props = {
   readonly year: CampaignYear;
@@ -45,11 +45,8 @@ type Props = {
   readonly form: FormState;
 };
 
-/**
- * Renders the unit search and the form that admits a unit after the deadline, with a reason shown
- * to other users.
- */
-export const LateAdmissionPage = ({ year, search, where, found, own, more, form }: Props) => {
+/** Renders the unit search and the form that admits a unit after the deadline, with a reason shown to other users. */
+export function LateAdmissionPage({ year, search, where, found, own, more, form }: Props) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = lateAdmissionMessages[language];
@@ -91,4 +88,4 @@ export const LateAdmissionPage = ({ year, search, where, found, own, more, form 
       )}
     </Layout>
   );
-};
+}

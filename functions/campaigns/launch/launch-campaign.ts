@@ -27,10 +27,10 @@ const dependencies = [
 ];
 
 /**
- * Opens a campaign's registration for a year and emails a link to each alliance in that year's
- * clusters, or with one province to its officers. A later deadline for an already open year extends it and reminds the alliances that
- * have not signed. Its text can be corrected until a unit signs.
- * Idempotent: resubmitting the form only sends emails that have not gone out.
+ * Opens a campaign's registration for a year and emails a link to each alliance in that year's clusters, or with one
+ * province to its officers. A later deadline for an already open year extends it and reminds the alliances that have
+ * not signed. Its text can be corrected until a unit signs. Idempotent: resubmitting the form only sends emails that
+ * have not gone out.
  */
 export function launchCampaign(deps: DepsFrom<typeof dependencies>, request: AuthorisedRequest): Promise<Reply> {
   return retryOnConflict(() => serveLaunchForm(deps, request));
@@ -85,8 +85,7 @@ async function serveLaunchForm(deps: DepsFrom<typeof dependencies>, request: Aut
         try {
           await registry.launchCampaignYear(launched, campaignExists ? undefined : campaign, auditEntry);
         } catch (error) {
-          // A concurrent request opened or extended the same year. Validate the form again against
-          // the new state.
+          // A concurrent request opened or extended the same year. Validate the form again against the new state.
           if (error instanceof IllegalMove) throw new StaleWrite(`Campaign year ${id} changed`, { cause: error });
           throw error;
         }

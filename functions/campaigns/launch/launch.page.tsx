@@ -15,11 +15,8 @@ type Props = {
   readonly yearWithoutClusters?: number | undefined;
 };
 
-/**
- * Renders the form that opens a campaign's registration for a year, with its deadline and pledge
- * text.
- */
-export const LaunchCampaignPage = ({ form, yearWithoutClusters }: Props) => {
+/** Renders the form that opens a campaign's registration for a year, with its deadline and pledge text. */
+export function LaunchCampaignPage({ form, yearWithoutClusters }: Props) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = launchMessages[language];
@@ -48,4 +45,4 @@ export const LaunchCampaignPage = ({ form, yearWithoutClusters }: Props) => {
       </ConfirmStep>
     </Layout>
   );
-};
+}

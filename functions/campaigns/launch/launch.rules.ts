@@ -11,24 +11,24 @@ import { launchMessages } from "./launch.messages.ts";
 /** From October, the form suggests the following year. */
 const nextYearFromMonth = 10;
 
-export const suggestRegistrationYear = (today: LocalDate): number => {
+export function suggestRegistrationYear(today: LocalDate): number {
   const [year = 0, month = 0] = today.split("-").map(Number);
   return month >= nextYearFromMonth ? year + 1 : year;
-};
+}
 
 /** The suggested deadline leaves units at least two weeks. */
 const minRegistrationDays = 14;
 
 /**
- * Returns the default launch form: the year to register for as of `today`, with a deadline of 28
- * February or two weeks from today, whichever is later.
+ * Returns the default launch form: the year to register for as of `today`, with a deadline of 28 February or two weeks
+ * from today, whichever is later.
  */
-export const defaultLaunchForm = (
+export function defaultLaunchForm(
   { campaigns, seasons }: { readonly campaigns: readonly Campaign[]; readonly seasons: readonly Season[] },
   pledge: string,
   today: LocalDate,
   askedYear: string | null,
-): FieldInput => {
+): FieldInput {
   const year = Math.max(suggestRegistrationYear(today), /^2\d{3}$/u.test(askedYear ?? "") ? Number(askedYear) : 0);
   const earliestDeadline = new Date(Date.parse(today) + minRegistrationDays * 86_400_000).toISOString().slice(0, 10);
   const usualDeadline = `${year}-02-28`;
@@ -50,7 +50,7 @@ export const defaultLaunchForm = (
       campaignUntil: `${year}-12-31`,
     }),
   };
-};
+}
 
 /** Returns the launch form prefilled from an open campaign year, for extending its deadline. */
 export const toLaunchForm = ({ year, until, pledge, campaignId }: CampaignYear): FieldInput => ({
@@ -61,7 +61,7 @@ export const toLaunchForm = ({ year, until, pledge, campaignId }: CampaignYear):
 });
 
 /** The form that opens a campaign's registration for a year, or extends its deadline. */
-export const launchForm = (language: Language, campaigns: readonly Campaign[], today: LocalDate) => {
+export function launchForm(language: Language, campaigns: readonly Campaign[], today: LocalDate) {
   const messages = launchMessages[language];
   const { errors } = messages;
   return defineForm(
@@ -93,4 +93,4 @@ export const launchForm = (language: Language, campaigns: readonly Campaign[], t
       };
     },
   );
-};
+}

@@ -15,10 +15,7 @@ import { resolveRegistrationScope } from "./registration-scope.ts";
 
 const dependencies = [providers.makeWorkbook, providers.registry];
 
-/**
- * Returns the campaign registrations as a spreadsheet, for one alliance or for all that the viewer
- * may see.
- */
+/** Returns the campaign registrations as a spreadsheet, for one alliance or for all that the viewer may see. */
 export async function downloadRegistered(
   deps: DepsFrom<typeof dependencies>,
   { pageContext: { language }, viewer, query }: SignedInRequest,
@@ -47,10 +44,10 @@ export async function downloadRegistered(
   );
 }
 
-const loadAlliancesWithPledges = async ({ registry }: Pick<Deps, "registry">, year: CampaignYear) => {
+async function loadAlliancesWithPledges({ registry }: Pick<Deps, "registry">, year: CampaignYear) {
   const sums = await registry.listPledgeSums(year);
   return registry.findOrganisations(sums.map(({ allianceId }) => allianceId));
-};
+}
 
 export const handler = page({
   name: "download-registered",

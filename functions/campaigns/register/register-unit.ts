@@ -12,8 +12,8 @@ import { signPledge } from "./sign-pledge.ts";
 const dependencies = [providers.clock, providers.registry];
 
 /**
- * Handles a unit's campaign registration by a signed-in officer or, for an alliance, its cluster
- * voter. A reviewer enters a paper pledge here.
+ * Handles a unit's campaign registration by a signed-in officer or, for an alliance, its cluster voter. A reviewer
+ * enters a paper pledge here.
  */
 export async function registerUnit(
   deps: DepsFrom<typeof dependencies>,

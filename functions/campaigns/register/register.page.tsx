@@ -23,11 +23,8 @@ type Props = {
   readonly isOnPaper: boolean;
 };
 
-/**
- * Renders the campaign registration form: the titles a unit aims for, its targets and the pledge to
- * sign.
- */
-export const PledgeFormPage = (props: Props) => {
+/** Renders the campaign registration form: the titles a unit aims for, its targets and the pledge to sign. */
+export function PledgeFormPage(props: Props) {
   const pageContext = usePageContext();
   const { year, unit, person, pledge, form, predefinedCount, isOnPaper } = props;
   const { language } = pageContext;
@@ -82,4 +79,4 @@ export const PledgeFormPage = (props: Props) => {
       </ConfirmStep>
     </Layout>
   );
-};
+}

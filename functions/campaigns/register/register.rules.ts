@@ -46,7 +46,7 @@ export const listTargetRows = ({ fields }: FormState): number[] =>
   possibleRows.filter((row) => `figure-${row}` in fields);
 
 /** Converts a unit's pledge to form input: the predefined targets, its own, and empty rows. */
-const toPledgeInput = (pledge: Pledge | undefined, { predefined, isOnPaper }: PledgeOffer): FieldInput => {
+function toPledgeInput(pledge: Pledge | undefined, { predefined, isOnPaper }: PledgeOffer): FieldInput {
   const pledged = pledge?.targets ?? [];
   const isSame = (a: PredefinedTarget, b: PredefinedTarget) => a.name === b.name && a.unit === b.unit;
   const custom = pledged.filter((target) => !predefined.some((other) => isSame(other, target)));
@@ -65,17 +65,17 @@ const toPledgeInput = (pledge: Pledge | undefined, { predefined, isOnPaper }: Pl
     ...(isOnPaper && { signer: pledge?.signed?.name }),
     position: pledge?.signed?.position,
   };
-};
+}
 
 /** The label does not say "optional", because one of the targets is required. */
 const mayBeEmpty = <Value>(definition: FieldDefinition<Value | undefined>) => field.ifEmpty(undefined, definition);
 
 /** The fields of one target. A predefined one is labelled with its name and unit. */
-const targetFields = (
+function targetFields(
   language: Language,
   row: number,
   shown: PredefinedTarget | undefined,
-): [string, FieldDefinition][] => {
+): [string, FieldDefinition][] {
   const messages = registerMessages[language];
   const section = shown ? {} : { section: messages.other };
   const figure = (unit: string) =>
@@ -104,14 +104,14 @@ const targetFields = (
     ],
     [`unit-${row}`, mayBeEmpty(field.note({ ...text, label: messages.unit, width: "medium" }))],
   ];
-};
+}
 
 /** Defines the pledge form with the rows that any of the inputs has, labelled from the first. */
-const pledgeForm = (
+function pledgeForm(
   language: Language,
   { titles, predefined, isOnPaper }: PledgeOffer,
   ...inputs: readonly URLSearchParams[]
-) => {
+) {
   const messages = registerMessages[language];
   const { errors } = messages;
   const rows = possibleRows.filter((row) => inputs.some((input) => input.has(`figure-${row}`)));
@@ -147,28 +147,28 @@ const pledgeForm = (
     const unnamed = rows.filter((row) => hasFigure(row) && values[`name-${row}`] === undefined);
     return Object.fromEntries(unnamed.map((row) => [`name-${row}`, errors.name]));
   });
-};
+}
 
 /** Returns the pledge form prefilled from a unit's pledge, if it has one. */
-export const editPledgeForm = (
+export function editPledgeForm(
   language: Language,
   offer: PledgeOffer,
   pledge: Pledge | undefined,
-): FormState<PledgeFields> => {
+): FormState<PledgeFields> {
   const stored = toPledgeInput(pledge, offer);
   return pledgeForm(language, offer, toFormInput(stored)).edit(stored);
-};
+}
 
 /**
- * Parses a posted pledge form. `own` ignores the stored pledge, which lets the caller recognise a
- * resubmission; `compared` detects a concurrent edit.
+ * Parses a posted pledge form. `own` ignores the stored pledge, which lets the caller recognise a resubmission;
+ * `compared` detects a concurrent edit.
  */
-export const parsePledgeForm = (
+export function parsePledgeForm(
   language: Language,
   offer: PledgeOffer,
   pledge: Pledge | undefined,
   posted: URLSearchParams,
-): Readonly<Record<"compared" | "own", ParsedForm<PledgeFields>>> => {
+): Readonly<Record<"compared" | "own", ParsedForm<PledgeFields>>> {
   const stored = toPledgeInput(pledge, offer);
   const storedInput = toFormInput(stored);
   const definition = pledgeForm(language, offer, posted, storedInput);
@@ -177,10 +177,10 @@ export const parsePledgeForm = (
   const input = keepRowsWhole(compared.input, posted, storedInput);
   const { fields } = pledgeForm(language, offer, input, storedInput).blank();
   return { own, compared: { ...compared, fields, input } };
-};
+}
 
 /** Restores the posted row wherever merging put a figure under another target's name. */
-const keepRowsWhole = (merged: URLSearchParams, posted: URLSearchParams, stored: URLSearchParams): URLSearchParams => {
+function keepRowsWhole(merged: URLSearchParams, posted: URLSearchParams, stored: URLSearchParams): URLSearchParams {
   const input = new URLSearchParams(merged);
   for (const row of possibleRows.filter((index) => posted.has(`figure-${index}`))) {
     const names = rowParts.map((part) => `${part}-${row}`);
@@ -189,7 +189,7 @@ const keepRowsWhole = (merged: URLSearchParams, posted: URLSearchParams, stored:
     for (const name of names) input.set(name, source.get(name) ?? "");
   }
   return input;
-};
+}
 
 /** Returns what a valid form registers. Targets without a figure are omitted. */
 export const toRegistration = (values: Values<PledgeFields>): Pick<Pledge, "targets" | "titles"> => ({

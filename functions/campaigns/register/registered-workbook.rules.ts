@@ -8,14 +8,12 @@ import { registeredMessages } from "./registered.messages.ts";
 
 type AlliancePledges = { readonly alliance: string; readonly pledges: readonly Pledge[] };
 
-/**
- * Builds the workbook of campaign registrations, with one sheet of units and one of their targets.
- */
-export const buildRegistrationsWorkbook = (
+/** Builds the workbook of campaign registrations, with one sheet of units and one of their targets. */
+export function buildRegistrationsWorkbook(
   year: CampaignYear,
   pledgesByAlliance: readonly AlliancePledges[],
   language: Language,
-): Workbook => {
+): Workbook {
   const messages = registeredMessages[language];
   const notes = [`${messages.title(year.year)}: ${year.name}`];
   const units = pledgesByAlliance.flatMap(({ alliance, pledges }) => pledges.map((pledge) => ({ alliance, pledge })));
@@ -58,4 +56,4 @@ export const buildRegistrationsWorkbook = (
       },
     ],
   };
-};
+}

@@ -19,10 +19,7 @@ import { pledgeMessages } from "../pledge.messages.ts";
 import { takesPaperPledge } from "../pledge.rules.ts";
 import { registeredMessages } from "./registered.messages.ts";
 
-/**
- * Row of the registrations overview: an alliance, its own pledge and the number of its units that
- * have signed.
- */
+/** Row of the registrations overview: an alliance, its own pledge and the number of its units that have signed. */
 export type AllianceRow = {
   readonly alliance: Organisation;
   readonly own: Pledge | undefined;
@@ -49,7 +46,7 @@ type Props = {
   readonly sentCount: number | undefined;
 };
 
-export const RegisteredPage = (props: Props) => {
+export function RegisteredPage(props: Props) {
   const pageContext = usePageContext();
   const { years, year, view, today, sentCount } = props;
   const { language } = pageContext;
@@ -122,11 +119,11 @@ export const RegisteredPage = (props: Props) => {
       )}
     </Layout>
   );
-};
+}
 
 type SectionProps = Omit<Props, "view" | "year"> & { readonly year: CampaignYear };
 
-const AlliancesTable = ({ year, rows }: SectionProps & { readonly rows: readonly AllianceRow[] }) => {
+function AlliancesTable({ year, rows }: SectionProps & { readonly rows: readonly AllianceRow[] }) {
   const { language } = usePageContext();
   const messages = registeredMessages[language];
   return (
@@ -154,7 +151,7 @@ const AlliancesTable = ({ year, rows }: SectionProps & { readonly rows: readonly
       />
     </section>
   );
-};
+}
 
 type UnitsTableProps = SectionProps & {
   readonly alliance: Organisation;
@@ -162,7 +159,7 @@ type UnitsTableProps = SectionProps & {
   readonly next?: string | undefined;
 };
 
-const UnitsTable = ({ year, alliance, pledges, next }: UnitsTableProps) => {
+function UnitsTable({ year, alliance, pledges, next }: UnitsTableProps) {
   const { language, viewer } = usePageContext();
   const messages = registeredMessages[language];
   const listUrl = `${routes.campaigns()}?year=${year.id}`;
@@ -194,15 +191,15 @@ const UnitsTable = ({ year, alliance, pledges, next }: UnitsTableProps) => {
       </div>
     </section>
   );
-};
+}
 
-const UnpledgedUnits = ({
+function UnpledgedUnits({
   year,
   today,
   alliance,
   items,
   next,
-}: SectionProps & Unpledged & { readonly alliance: Organisation }) => {
+}: SectionProps & Unpledged & { readonly alliance: Organisation }) {
   const { language, viewer, ownAlliance } = usePageContext();
   const { title, none, enter, late } = registeredMessages[language].unpledged;
   const mayEnter = findViewerSeat(viewer, ["reviewer"], alliance.id) !== undefined;
@@ -217,9 +214,9 @@ const UnpledgedUnits = ({
       <PageLinks next={next} parameter="unpledged" label={title} note={pagingMessages[language].mayBeCut} />
     </section>
   );
-};
+}
 
-const SignatureCell = ({ pledge: { signed, late, enteredBy } }: { readonly pledge: Pledge }) => {
+function SignatureCell({ pledge: { signed, late, enteredBy } }: { readonly pledge: Pledge }) {
   const { language } = usePageContext();
   const messages = registeredMessages[language];
   return (
@@ -233,4 +230,4 @@ const SignatureCell = ({ pledge: { signed, late, enteredBy } }: { readonly pledg
       {late && <p class="hint">{messages.late(late.reason, late.by)}</p>}
     </>
   );
-};
+}

@@ -22,8 +22,8 @@ export const hasEndedBefore = ({ until }: Organisation, { openedAt }: CampaignYe
   until !== undefined && until < toLocalDate(openedAt);
 
 /**
- * Resolves the campaign year and alliance that a query string selects in the list of registrations.
- * The desk may see all alliances, a reviewer only their own.
+ * Resolves the campaign year and alliance that a query string selects in the list of registrations. The desk may see
+ * all alliances, a reviewer only their own.
  */
 export async function resolveRegistrationScope(
   { registry }: Pick<Deps, "registry">,

@@ -23,7 +23,7 @@ type Props = {
 };
 
 /** Renders a unit's signed pledge, or a notice that registration closed before the unit signed. */
-export const PledgeStatusPage = ({ year, unit, pledge, open, isOfficers, isOnPaper }: Props) => {
+export function PledgeStatusPage({ year, unit, pledge, open, isOfficers, isOnPaper }: Props) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = registerMessages[language];
@@ -73,4 +73,4 @@ export const PledgeStatusPage = ({ year, unit, pledge, open, isOfficers, isOnPap
       )}
     </Layout>
   );
-};
+}

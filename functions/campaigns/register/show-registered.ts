@@ -15,10 +15,7 @@ import { hasEndedBefore, resolveRegistrationScope } from "./registration-scope.t
 
 const dependencies = [providers.clock, providers.registry];
 
-/**
- * Shows a campaign year's registrations: counts per alliance, or one alliance's units with their
- * targets.
- */
+/** Shows a campaign year's registrations: counts per alliance, or one alliance's units with their targets. */
 export async function showRegistered(
   deps: DepsFrom<typeof dependencies>,
   { pageContext, viewer, query }: SignedInRequest,
@@ -65,16 +62,13 @@ async function listUnpledged(
   return { ...page, items: units.filter((unit) => !listIds(unit).some((id) => signedIds.has(id))) };
 }
 
-/**
- * Loads one row per alliance that was invited or has a registered unit, or per id in `onlyIds` if
- * given.
- */
-const loadAllianceRows = async (
+/** Loads one row per alliance that was invited or has a registered unit, or per id in `onlyIds` if given. */
+async function loadAllianceRows(
   { registry }: Pick<Deps, "registry">,
   year: CampaignYear,
   onlyIds: readonly string[] | undefined,
   ownProvince: string | undefined,
-): Promise<AllianceRow[]> => {
+): Promise<AllianceRow[]> {
   const [invitedIds, sums] = await Promise.all([
     ownProvince === undefined
       ? registry.listClusters(year.year).then((clusters) => clusters.flatMap(({ members }) => members))
@@ -91,7 +85,7 @@ const loadAllianceRows = async (
       pledged: sums.find(({ allianceId }) => allianceId === alliance.id)?.pledged ?? 0,
     }))
     .filter((row) => row.own !== undefined || row.pledged > 0 || !hasEndedBefore(row.alliance, year));
-};
+}
 
 export const handler = page({
   name: "show-registered",

@@ -34,9 +34,9 @@ type PledgeContext = {
 };
 
 /**
- * Shows the pledge form on GET and stores the signed pledge on POST. Until the deadline a unit may
- * sign again. A version that was signed after the form was opened is shown before it is replaced.
- * Resubmitting the same form changes nothing.
+ * Shows the pledge form on GET and stores the signed pledge on POST. Until the deadline a unit may sign again. A
+ * version that was signed after the form was opened is shown before it is replaced. Resubmitting the same form changes
+ * nothing.
  */
 export function signPledge(
   deps: Pick<Deps, "clock" | "registry">,
@@ -103,20 +103,20 @@ export function signPledge(
 }
 
 /**
- * Loads the targets to offer a unit: the criteria of its cluster's scoring scale if there is one,
- * otherwise the defaults.
+ * Loads the targets to offer a unit: the criteria of its cluster's scoring scale if there is one, otherwise the
+ * defaults.
  */
-const loadPredefinedTargets = async (
+async function loadPredefinedTargets(
   { registry }: Pick<Deps, "registry">,
   { year }: CampaignYear,
   { kind }: Organisation,
   responsibleAlliance: Pick<Pledge, "allianceId">,
-): Promise<readonly PredefinedTarget[]> => {
+): Promise<readonly PredefinedTarget[]> {
   const [clusters, scales] = await Promise.all([registry.listClusters(year), registry.listScales(year)]);
   const { clusterId } = clusterSeat(clusters, responsibleAlliance);
   const scale = scales.find((candidate) => candidate.clusterId === clusterId);
   return scale?.criteria.map(({ name, unit, target }) => ({ name, unit, target })) ?? defaultPledgeTargets(kind);
-};
+}
 
 const isSamePledge = (
   { titles, targets, signed }: Pledge,

@@ -25,7 +25,7 @@ const getFormPath = ({ decisionId, act, only }: AmendView): string =>
   routes.decisionAmendment(decisionId, act) + (only ? `?nomination=${only.nominationId}` : "");
 
 /** Renders the form for correcting, changing or revoking an issued decision. */
-export const AmendDecisionPage = (view: AmendView) => {
+export function AmendDecisionPage(view: AmendView) {
   const { language } = usePageContext();
   const { act, decisionId, number, subject, form, formId, only } = view;
   const messages = amendMessages[language];
@@ -66,10 +66,10 @@ export const AmendDecisionPage = (view: AmendView) => {
       )}
     </Layout>
   );
-};
+}
 
 /** Renders one fieldset per change, and a button that adds another. */
-const ChangeRows = ({ rows, form, only }: AmendView) => {
+function ChangeRows({ rows, form, only }: AmendView) {
   const { language } = usePageContext();
   const messages = amendMessages[language];
   return (
@@ -87,12 +87,10 @@ const ChangeRows = ({ rows, form, only }: AmendView) => {
       </p>
     </>
   );
-};
+}
 
-/**
- * Renders the draft of an amending decision, with buttons to send it to the chairman or edit it.
- */
-export const AmendPreviewPage = (view: AmendView & { readonly paper: DecisionDocument }) => {
+/** Renders the draft of an amending decision, with buttons to send it to the chairman or edit it. */
+export function AmendPreviewPage(view: AmendView & { readonly paper: DecisionDocument }) {
   const { language } = usePageContext();
   const { act, number, form, formId, paper } = view;
   const messages = amendMessages[language];
@@ -118,4 +116,4 @@ export const AmendPreviewPage = (view: AmendView & { readonly paper: DecisionDoc
       </Form>
     </Layout>
   );
-};
+}

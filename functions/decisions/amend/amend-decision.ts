@@ -49,10 +49,7 @@ const dependencies = [
   providers.sessions,
 ];
 
-/**
- * Handles the form that amends an issued decision: editing, previewing the draft and sending it to
- * the chairman.
- */
+/** Handles the form that amends an issued decision: editing, previewing the draft and sending it to the chairman. */
 export async function amendDecision(
   deps: DepsFrom<typeof dependencies>,
   { pageContext, params, method, form: posted, query }: AmendRequest,
@@ -106,13 +103,13 @@ export async function amendDecision(
   return (await startAmendment(deps, amendment)) === "drafted" ? drafted : refuse();
 }
 
-const loadAmendView = async (
+async function loadAmendView(
   { registry, clock: { now } }: Pick<Deps, "clock" | "registry">,
   pageContext: PageContext,
   { decision, act, onlyId }: { decision: Decision; act: AmendingAct; onlyId: Id | undefined },
   form: URLSearchParams,
   formId: string,
-): Promise<AmendView> => {
+): Promise<AmendView> {
   const ids = decision.awardees
     .filter(({ nominationId }) => onlyId === undefined || nominationId === onlyId)
     .map(({ nominee }) => nominee.organisationId);
@@ -136,13 +133,13 @@ const loadAmendView = async (
     subject: decisionSubject(decision, season.kind),
     form: fillAmendForm(spec, form),
   };
-};
+}
 
 /** Composes the draft text, with the current holder of the signing seat as signer. */
-const composeDraft = async (
+async function composeDraft(
   deps: Pick<Deps, "clock" | "publicUrl" | "registry" | "sessions">,
   decision: Decision,
-): Promise<DecisionDocument> => {
+): Promise<DecisionDocument> {
   const day = toLocalDate(deps.clock.now());
   const [holder] = await deps.registry.listSeatHolders(signingSeat, day);
   const signer = {
@@ -150,12 +147,9 @@ const composeDraft = async (
     signsAs: holder?.role.signsAs,
   };
   return composeDecision(deps, decision, { signer, day, mode: "draft" });
-};
+}
 
-/**
- * Returns the citation of the usual legal basis for this kind of amendment on `day`, if one is
- * known.
- */
+/** Returns the citation of the usual legal basis for this kind of amendment on `day`, if one is known. */
 const findProvisionCitation = (act: AmendingAct, day: LocalDate): string | undefined =>
   amendingProvisions.find((provision) => provision.acts.includes(act) && isInForce(provision, day))?.citation;
 

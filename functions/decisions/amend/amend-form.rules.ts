@@ -36,11 +36,11 @@ const maxRows = 20;
 const maxFieldChars = 300;
 
 /** Lists the change rows of a posted form: at least one, and one more after `action=more`. */
-export const listRows = (input: URLSearchParams): readonly number[] => {
+export function listRows(input: URLSearchParams): readonly number[] {
   const all = Array.from({ length: maxRows }, (_, index) => index);
   const last = all.findLast((index) => input.has(`to-${index}`)) ?? 0;
   return all.slice(0, last + (input.get("action") === "more" ? 2 : 1));
-};
+}
 
 /** Restricts a posted form to one awardee. An empty additional row stays empty. */
 export function withOneAwardee(posted: URLSearchParams, nominationId: Id): URLSearchParams {
@@ -59,7 +59,7 @@ const activeLines = ({ lines }: AmendFormSpec) => lines.filter(({ revokedBy }) =
 const joinParts = (...parts: readonly (string | undefined)[]): string =>
   parts.filter((part) => part !== undefined).join(", ");
 
-const mainForm = (spec: AmendFormSpec) => {
+function mainForm(spec: AmendFormSpec) {
   const { language, act } = spec;
   const messages = amendMessages[language];
   const { errors } = messages;
@@ -105,10 +105,10 @@ const mainForm = (spec: AmendFormSpec) => {
       maxChars: maxFieldChars,
     }),
   });
-};
+}
 
 /** Each field may be empty, because a row that was added need not be filled in. */
-const rowsForm = (spec: AmendFormSpec) => {
+function rowsForm(spec: AmendFormSpec) {
   const messages = amendMessages[spec.language];
   const nominee = field.choice({
     label: messages.nominee,
@@ -133,22 +133,22 @@ const rowsForm = (spec: AmendFormSpec) => {
     }).map(([name, one]) => [name, { ...field.optional(one), control: one.control }] as const),
   );
   return defineForm(spec.language, Object.fromEntries(fields));
-};
+}
 
 /** Returns the amendment form with the given input and without errors. */
-export const fillAmendForm = (spec: AmendFormSpec, posted: URLSearchParams): FormState => {
+export function fillAmendForm(spec: AmendFormSpec, posted: URLSearchParams): FormState {
   const fields: Fields = { ...rowsForm(spec).blank().fields, ...mainForm(spec).blank().fields };
   const input = new URLSearchParams([...posted].filter(([name]) => Object.hasOwn(fields, name)));
   for (const name of spec.rows.map((index) => `part-${index}`))
     if (name in fields && !input.has(name)) input.set(name, "name");
   return { language: spec.language, fields, input, errors: [] };
-};
+}
 
 /** Validates the amendment form against the decision's current list. */
-export const parseAmendForm = (
+export function parseAmendForm(
   spec: AmendFormSpec,
   posted: URLSearchParams,
-): { readonly form: FormState; readonly values?: AmendmentValues } => {
+): { readonly form: FormState; readonly values?: AmendmentValues } {
   const [rows, main] = [rowsForm(spec).parse(posted), mainForm(spec).parse(posted)];
   const changes = spec.rows.map((index) => ({
     nominationId: rows.values?.[`nominee-${index}`] ?? "",
@@ -165,9 +165,9 @@ export const parseAmendForm = (
     form,
     values: { nominationIds, changes: filled, reason: Line.parse(reason), basis, askedBy },
   };
-};
+}
 
-const checkChanges = (spec: AmendFormSpec, changes: readonly Change[]): Record<string, string> => {
+function checkChanges(spec: AmendFormSpec, changes: readonly Change[]): Record<string, string> {
   const { errors } = amendMessages[spec.language];
   const isEmpty = ({ nominationId, to }: Change) => nominationId === "" && to === "";
   if (changes.every(isEmpty)) return { "nominee-0": errors.nothing };
@@ -184,4 +184,4 @@ const checkChanges = (spec: AmendFormSpec, changes: readonly Change[]): Record<s
       return line[part] === to ? [[`to-${index}`, errors.same]] : [];
     }),
   );
-};
+}

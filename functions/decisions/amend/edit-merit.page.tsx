@@ -16,7 +16,7 @@ import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import { editMeritMessages } from "./edit-merit.messages.ts";
 
 /** The desk's form for one awardee's merit line. The limit applies to the line as it is printed. */
-export const meritForm = (language: Language, kind: NomineeKind) => {
+export function meritForm(language: Language, kind: NomineeKind) {
   const { label, hint } = meritMessages[language];
   const options = { label, hint: hint(kind, maxMeritChars), maxChars: maxMeritChars, rows: 3 };
   const { control, read } = field.prose({ ...options, printed: true });
@@ -27,7 +27,7 @@ export const meritForm = (language: Language, kind: NomineeKind) => {
         read(new URLSearchParams({ [name]: normaliseMerit(input.get(name) ?? "") }), name, language),
     }),
   });
-};
+}
 
 type Props = {
   readonly decision: Decision;
@@ -36,7 +36,7 @@ type Props = {
 };
 
 /** Renders the desk's form for one awardee's merit line. */
-export const EditMeritPage = ({ decision, awardee, form }: Props) => {
+export function EditMeritPage({ decision, awardee, form }: Props) {
   const { language } = usePageContext();
   const messages = editMeritMessages[language];
   const { nominationId, nominee, merit: stored = "" } = awardee;
@@ -60,4 +60,4 @@ export const EditMeritPage = ({ decision, awardee, form }: Props) => {
       </Form>
     </Layout>
   );
-};
+}

@@ -12,8 +12,8 @@ import { loadDecision } from "../record/find-decision.ts";
 import { EditMeritPage, meritForm } from "./edit-merit.page.tsx";
 
 /**
- * Shows (GET) and saves (POST) one awardee's merit line in an unsigned decision. The nomination
- * retains the nominator's text. A signer who read the earlier draft is shown the new one first.
+ * Shows (GET) and saves (POST) one awardee's merit line in an unsigned decision. The nomination retains the nominator's
+ * text. A signer who read the earlier draft is shown the new one first.
  */
 export function editMerit(
   deps: Pick<Deps, "clock" | "decisions">,
@@ -52,8 +52,8 @@ export function editMerit(
   });
 }
 
-export const findAwardee = ({ id, amends, awardees }: Decision, nomination: string | null): Awardee => {
+export function findAwardee({ id, amends, awardees }: Decision, nomination: string | null): Awardee {
   const awardee = awardees.find(({ nominationId }) => nominationId === nomination);
   if (!awardee || amends) throw new NotFound(`Decision ${id} grants no award to that nomination`);
   return awardee;
-};
+}

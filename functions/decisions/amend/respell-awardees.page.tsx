@@ -13,7 +13,7 @@ type Props = {
   readonly action: string;
 };
 
-export const RespellAwardeesPage = ({ decisionId, form, texts, action }: Props) => {
+export function RespellAwardeesPage({ decisionId, form, texts, action }: Props) {
   const { language } = usePageContext();
   const messages = spellingMessages[language];
   return (
@@ -29,4 +29,4 @@ export const RespellAwardeesPage = ({ decisionId, form, texts, action }: Props) 
       </Form>
     </Layout>
   );
-};
+}

@@ -13,8 +13,8 @@ import { loadDecision } from "../record/find-decision.ts";
 import { RespellAwardeesPage } from "./respell-awardees.page.tsx";
 
 /**
- * Lets the desk replace the characters that an unsigned decision cannot print. A name is locked once
- * its dossier is submitted, and earlier releases accepted any character.
+ * Lets the desk replace the characters that an unsigned decision cannot print. A name is locked once its dossier is
+ * submitted, and earlier releases accepted any character.
  */
 export function respellAwardees(
   deps: Pick<Deps, "clock" | "decisions" | "registry">,

@@ -24,17 +24,14 @@ export type AmendmentInput = {
   readonly askedBy: string;
 };
 
-/**
- * `drafted`, or the reason for refusal. `nothing-left` means that the amendment would change
- * nothing.
- */
+/** `drafted`, or the reason for refusal. `nothing-left` means that the amendment would change nothing. */
 type StartAmendmentResult = "drafted" | AmendmentObstacle | "nothing-left";
 
 const { workingDays } = getStageRule("decision");
 
 /**
- * Saves an amending decision and starts its signing workflow. The original is marked `pending` in
- * the same transaction, so only one of two concurrent amendments succeeds. Idempotent.
+ * Saves an amending decision and starts its signing workflow. The original is marked `pending` in the same transaction,
+ * so only one of two concurrent amendments succeeds. Idempotent.
  */
 export async function startAmendment(
   deps: Pick<Deps, "clock" | "decisions" | "executions" | "registry">,
@@ -75,17 +72,14 @@ export const isRepeatOf = ({ amends, awardees }: Decision, input: AmendmentInput
     input.changes.some((one) => one.nominationId === nominationId && one.part === part && one.to === to),
   );
 
-/**
- * Builds the amending decision without saving it. Returns it with the original, or the reason for
- * refusal.
- */
-export const buildAmendment = async (
+/** Builds the amending decision without saving it. Returns it with the original, or the reason for refusal. */
+export async function buildAmendment(
   { decisions, registry, clock }: Pick<Deps, "clock" | "decisions" | "registry">,
   input: AmendmentInput,
 ): Promise<
   | { readonly outcome: "drafted"; readonly decision: Decision; readonly original: Decision }
   | { readonly outcome: AmendmentObstacle | "nothing-left" }
-> => {
+> {
   const original = await decisions.find(input.original);
   const season = original && (await registry.findSeason(original.seasonId));
   if (!original || !season) throw new NotFound(`Decision ${input.original} or its season was not found`);
@@ -140,4 +134,4 @@ export const buildAmendment = async (
       version: 0,
     },
   };
-};
+}

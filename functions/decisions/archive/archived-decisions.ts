@@ -64,10 +64,10 @@ export async function loadLegacyFiles(deps: ArchiveDeps, year?: number): Promise
   return readLegacyFiles(deps, await deps.archive.listByPrefix(String(year ?? "")));
 }
 
-const readLegacyFiles = async (deps: ArchiveDeps, files: readonly StoredFileRef[]) => {
+async function readLegacyFiles(deps: ArchiveDeps, files: readonly StoredFileRef[]) {
   const legacy = files.filter(({ key }) => !numberedFolder.test(key));
   return (await mapInBatches(legacy, (file) => readSignedFile(deps, file))).filter((file) => file !== undefined);
-};
+}
 
 /** Lists the numbers that have a file in the archive, in one year or in all, oldest first. */
 export async function listArchivedNumbers(deps: ArchiveDeps, onlyYear?: number): Promise<NumberInYear[]> {

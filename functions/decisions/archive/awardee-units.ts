@@ -5,8 +5,8 @@ import { organisationLineage } from "#schemas/rules/award-history.rules.ts";
 import { isAwardOfLineage, type SignedAward } from "./signed-awards.rules.ts";
 
 /**
- * Returns the unit to link for each line of a decision. Where the file has no unit id (data formats
- * 1 to 3), the stored id must be that of the nomination, and the unit must bear the signed name.
+ * Returns the unit to link for each line of a decision. Where the file has no unit id (data formats 1 to 3), the stored
+ * id must be that of the nomination, and the unit must bear the signed name.
  */
 export async function resolveAwardeeUnits(
   deps: Pick<Deps, "nominations" | "registry">,

@@ -11,22 +11,19 @@ type AwardeeList<Entry> = {
 };
 
 /** Returns the awardees of a decision whose award has not been revoked. */
-export const unrevokedAwardees = <Entry extends AwardeeRef>({
-  awardees,
-  amendedBy = [],
-}: AwardeeList<Entry>): Entry[] => {
+export function unrevokedAwardees<Entry extends AwardeeRef>({ awardees, amendedBy = [] }: AwardeeList<Entry>): Entry[] {
   const revokedIds = new Set(amendedBy.flatMap(({ act, nominationIds }) => (act === "revoke" ? nominationIds : [])));
   return awardees.filter(({ nominationId }) => !revokedIds.has(nominationId));
-};
+}
 
 /** Returns a decision's legal status. A decision that revokes awards is itself in force. */
-export const decisionLegalStatus = (decision: AwardeeList<AwardeeRef>): DecisionLegalStatus => {
+export function decisionLegalStatus(decision: AwardeeList<AwardeeRef>): DecisionLegalStatus {
   const { amendedBy = [], awardees } = decision;
   if (amendedBy.length === 0) return "in-force";
   const remaining = unrevokedAwardees(decision).length;
   if (remaining === 0) return "revoked";
   return remaining < awardees.length ? "partly-revoked" : "amended";
-};
+}
 
 /** Builds the entry that an amendment adds to the original decision's `amendedBy`. */
 export const buildAmendmentEntry = (
@@ -42,15 +39,15 @@ export const buildAmendmentEntry = (
 });
 
 /**
- * Why a decision cannot be amended: it is not published yet, is itself an amendment (amend the
- * original instead), is fully revoked, or already has a pending amendment.
+ * Why a decision cannot be amended: it is not published yet, is itself an amendment (amend the original instead), is
+ * fully revoked, or already has a pending amendment.
  */
 export type AmendmentObstacle = "not-published" | "amends-another" | "revoked" | "pending";
 
 /** Returns the reason why a decision cannot be amended, or undefined if it can. */
-export const findAmendmentObstacle = (decision: Decision): AmendmentObstacle | undefined => {
+export function findAmendmentObstacle(decision: Decision): AmendmentObstacle | undefined {
   if (decision.state !== "published") return "not-published";
   if (decision.amends) return "amends-another";
   if (unrevokedAwardees(decision).length === 0) return "revoked";
   return decision.pending === undefined ? undefined : "pending";
-};
+}

@@ -45,21 +45,21 @@ export const listSignedLines = (
   });
 
 /** Whether signed data ties a collective's award to a lineage: by unit id, or else by name. */
-export const isAwardOfLineage = (
+export function isAwardOfLineage(
   { row, isCollective, isUnitSigned }: SignedAward,
   lineage: readonly Organisation[],
-): boolean => {
+): boolean {
   if (!isCollective || !lineage.some(({ id }) => id === row.organisationId)) return false;
   const names = lineageNames(lineage).map(normaliseUnitName);
   const signedNames = [row.nominee, row.correctedTo ?? row.nominee].map(normaliseUnitName);
   return isUnitSigned || signedNames.some((name) => names.includes(name));
-};
+}
 
 const citationPattern = new RegExp(`^(\\w+)/${decisionCode}, (\\d{4})-\\d\\d-\\d\\d$`, "u");
 
 /** Returns the Alliance's decision that an award's row cites, if it cites one. */
-export const parseCitedDecision = ({ citation = "" }: PastAward): NumberInYear | undefined => {
+export function parseCitedDecision({ citation = "" }: PastAward): NumberInYear | undefined {
   const [, cited, year] = citationPattern.exec(citation) ?? [];
   const number = readDecisionNumber(cited);
   return number === undefined ? undefined : { number, year: Number(year) };
-};
+}

@@ -19,10 +19,7 @@ import { findSignedMismatches, amendmentFromSignedDocument, type SignedDocument 
 /** Dependencies for reading an archived decision file and verifying its signature. */
 export type SignedFileDeps = ArchiveDeps & Pick<Deps, "registry" | "sessions">;
 
-/**
- * Returns the archive folder that holds a decision's file and copies of its amendments, such as
- * `2022/000005`.
- */
+/** Returns the archive folder that holds a decision's file and copies of its amendments, such as `2022/000005`. */
 export const decisionArchiveFolder = (number: DecisionNumber, year: number): string => `${year}/${toNumberKey(number)}`;
 
 /** A decision as its signed files describe it, with any contradictions in the database. */
@@ -90,18 +87,18 @@ export async function loadVerifiedDecision(
 }
 
 /** Whether a file of data format 1 cites the decision in its subject, as only an amendment does. */
-const hasUnlistedLegacyAmendment = async (
+async function hasUnlistedLegacyAmendment(
   deps: ArchiveDeps,
   { number, date }: SignedDocument,
   amendedBy: readonly AmendmentSummary[],
-): Promise<boolean> => {
+): Promise<boolean> {
   const citation = `số ${formatDecisionNumber(number)} ${formatOfficialDate(date)}`;
   return (await loadLegacyFiles(deps)).some(
     ({ paper }) =>
       paper.subject.includes(citation) &&
       !amendedBy.some((listed) => listed.number === paper.number && listed.date === paper.date),
   );
-};
+}
 
 /** Reads an amendment from its own file. Data format 1 stored no copy in the amended decision's folder. */
 async function loadLegacyAmendment(
@@ -117,8 +114,8 @@ async function loadLegacyAmendment(
 }
 
 /**
- * A signed document with its record. A file of data format 1 embeds no record, so the document is composed again
- * from the stored one. If the text is identical, the signature vouches for that record.
+ * A signed document with its record. A file of data format 1 embeds no record, so the document is composed again from
+ * the stored one. If the text is identical, the signature vouches for that record.
  */
 async function attachSignedRecord(
   { registry, sessions }: Pick<Deps, "registry" | "sessions">,
@@ -136,8 +133,7 @@ async function attachSignedRecord(
     day: content.date,
     mode: content.mode,
   }).catch((error: unknown) => {
-    // A record that names a missing season cannot be compared. Other errors, such as an outage,
-    // must propagate.
+    // A record that names a missing season cannot be compared. Other errors, such as an outage, must propagate.
     if (error instanceof NotFound) return undefined;
     throw error;
   });

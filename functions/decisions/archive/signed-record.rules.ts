@@ -4,11 +4,8 @@ import type { DecisionNumber } from "#schemas/primitives.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
 import { formatAwardeeLines } from "../document/awardee-lines.rules.ts";
 
-/**
- * Builds the record that is embedded in a decision's PDF and signed with it. Returns undefined
- * before approval.
- */
-export const buildSignedRecord = (decision: Decision, printed: readonly PrintedAwardee[]): SignedRecord | undefined => {
+/** Builds the record that is embedded in a decision's PDF and signed with it. Returns undefined before approval. */
+export function buildSignedRecord(decision: Decision, printed: readonly PrintedAwardee[]): SignedRecord | undefined {
   const { id, award, year, sessionId, approval, awardees, amends, signedCopy } = decision;
   if (!approval) return undefined;
   const { name, signsAs, at, by, draft } = approval;
@@ -42,7 +39,7 @@ export const buildSignedRecord = (decision: Decision, printed: readonly PrintedA
       },
     }),
   };
-};
+}
 
 /** The content of a decision file with a valid signature: the printed text and its record. */
 export type SignedDocument = IssuedDocument & {
@@ -59,13 +56,13 @@ export type FactComparison = {
 };
 
 /**
- * Compares a stored decision with its signed file and returns the facts that differ. This exposes
- * database tampering, since the file cannot be altered without breaking its signature.
+ * Compares a stored decision with its signed file and returns the facts that differ. This exposes database tampering,
+ * since the file cannot be altered without breaking its signature.
  */
-export const findSignedMismatches = (
+export function findSignedMismatches(
   decision: Decision,
   { number, date, signature, audit, record }: SignedDocument,
-): FactComparison[] => {
+): FactComparison[] {
   const stored = buildSignedRecord(decision, decision.amends?.lines ?? formatAwardeeLines(decision, []));
   const hasUnits = record.awardees.some(({ organisationId }) => organisationId !== undefined);
   // Places are ignored, because they come from the registry and may have changed.
@@ -97,11 +94,11 @@ export const findSignedMismatches = (
       ] as const satisfies (keyof SignedRecord)[]
     ).map((what) => ({ what, recorded: stored?.[what], found: record[what] })),
   ].filter(({ recorded, found }) => canonicalJson(recorded) !== canonicalJson(found));
-};
+}
 
 /**
- * Derives the `amendedBy` entry for the original decision from an amendment's signed file. Returns
- * undefined if the file is not an amendment.
+ * Derives the `amendedBy` entry for the original decision from an amendment's signed file. Returns undefined if the
+ * file is not an amendment.
  */
 export const amendmentFromSignedDocument = ({ number, date, record }: SignedDocument): AmendmentSummary | undefined =>
   record.amends && {

@@ -13,7 +13,7 @@ import { decisionCaption } from "../document/decision-names.rules.ts";
 import { signingMessages } from "../external/signing.messages.ts";
 import { decisionDetailMessages } from "../record/decision.messages.ts";
 
-export const cancelDecisionForm = (language: Language, isApproved = false) => {
+export function cancelDecisionForm(language: Language, isApproved = false) {
   const messages = decisionDetailMessages[language];
   return defineForm(language, {
     reason: field.prose({
@@ -26,14 +26,14 @@ export const cancelDecisionForm = (language: Language, isApproved = false) => {
     }),
     unsent: field.when(isApproved, field.consent({ label: signingMessages[language].notSentOut, value: "yes" })),
   });
-};
+}
 
 type Props = {
   readonly decision: Decision;
   readonly form: StateOf<typeof cancelDecisionForm>;
 };
 
-export const TooLateToCancelPage = ({ decision, form }: Props) => {
+export function TooLateToCancelPage({ decision, form }: Props) {
   const { language } = usePageContext();
   const messages = decisionDetailMessages[language];
   const caption = decisionCaption(decision, language);
@@ -44,9 +44,9 @@ export const TooLateToCancelPage = ({ decision, form }: Props) => {
       <ButtonLink href={routes.decision(decision.id)}>{messages.keep}</ButtonLink>
     </Layout>
   );
-};
+}
 
-export const CancelDecisionPage = ({ decision, form }: Props) => {
+export function CancelDecisionPage({ decision, form }: Props) {
   const { language } = usePageContext();
   const messages = decisionDetailMessages[language];
   const caption = decisionCaption(decision, language);
@@ -64,4 +64,4 @@ export const CancelDecisionPage = ({ decision, form }: Props) => {
       </ConfirmStep>
     </Layout>
   );
-};
+}

@@ -34,8 +34,8 @@ const dependencies = [
 ];
 
 /**
- * Shows the cancellation form on GET and cancels the draft on POST, or replaces it. Responds with 409 if it has
- * already been signed.
+ * Shows the cancellation form on GET and cancels the draft on POST, or replaces it. Responds with 409 if it has already
+ * been signed.
  */
 export async function cancelDecision(deps: DepsFrom<typeof dependencies>, request: CancelRequest): Promise<Reply> {
   const { pageContext, seat, params } = request;

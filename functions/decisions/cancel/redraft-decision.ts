@@ -14,9 +14,9 @@ import { loadEligibleSigners } from "../sign/ask-signer.ts";
 type RedraftDeps = Pick<Deps, "clock" | "decisions" | "executions" | "hasher" | "links" | "nominations" | "registry">;
 
 /**
- * Cancels a draft and drafts it again without the names that block its signature. Returns the new
- * draft's id, or undefined if the draft was approved first, or nobody or everybody is blocked.
- * Idempotent: the cancellation stores who is left out, and the new id derives from the old.
+ * Cancels a draft and drafts it again without the names that block its signature. Returns the new draft's id, or
+ * undefined if the draft was approved first, or nobody or everybody is blocked. Idempotent: the cancellation stores who
+ * is left out, and the new id derives from the old.
  */
 export async function redraftWithoutBlocked(deps: RedraftDeps, read: Decision, actor: Actor): Promise<Id | undefined> {
   if (read.state === "waiting" && !read.amends) await cancelIfPartlyBlocked(deps, read, actor);

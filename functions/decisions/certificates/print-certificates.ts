@@ -25,8 +25,8 @@ const dependencies = [
 ];
 
 /**
- * Returns a PDF with one nomination's certificate, or with those of a decision that the viewer may
- * read: all for the desk, their own awardees' for an officer or a reviewer.
+ * Returns a PDF with one nomination's certificate, or with those of a decision that the viewer may read: all for the
+ * desk, their own awardees' for an officer or a reviewer.
  */
 export async function printCertificates(
   deps: DepsFrom<typeof dependencies>,

@@ -22,7 +22,7 @@ type Props = {
   readonly dossierUrl?: ((nominationId: string) => string) | undefined;
 };
 
-export const AwardeeConcernsCard = ({ decision, listed, dossierUrl }: Props) => {
+export function AwardeeConcernsCard({ decision, listed, dossierUrl }: Props) {
   const pageContext = usePageContext();
   if (decision.amends) return null;
   const standsOut = (one: Concern) => (needsOwnAnswer(one) && one.kind !== "unchecked") || isAboutUnit(one);
@@ -32,7 +32,7 @@ export const AwardeeConcernsCard = ({ decision, listed, dossierUrl }: Props) => 
       {isTooLate && <p>{awardeeConcernMessages[pageContext.language].approved}</p>}
     </ListedConcerns>
   );
-};
+}
 
 export function toRoster({ listed, dossierUrl }: Omit<Props, "decision">, pageContext: PageContext): NomineeConcerns[] {
   const isDesk = findDeskSeat(pageContext.viewer) !== undefined;
@@ -59,7 +59,7 @@ export function toRoster({ listed, dossierUrl }: Omit<Props, "decision">, pageCo
   );
 }
 
-export const RedraftNotice = ({ decision, listed }: Props) => {
+export function RedraftNotice({ decision, listed }: Props) {
   const { language } = usePageContext();
   const messages = awardeeConcernMessages[language];
   const blocked = selectBlocked(listed).map(({ awardee }) => printedName(awardee));
@@ -78,4 +78,4 @@ export const RedraftNotice = ({ decision, listed }: Props) => {
       )}
     </Notice>
   );
-};
+}

@@ -17,8 +17,7 @@ export const selectHeld = (listed: readonly AwardeeConcerns[]): AwardeeConcerns[
   listed.filter(({ concerns }) => concerns.some(({ kind }) => kind === "hold"));
 
 /**
- * Serialises the concerns that the signer must have seen. `unchecked` is left out, because the
- * approval does the check.
+ * Serialises the concerns that the signer must have seen. `unchecked` is left out, because the approval does the check.
  */
 export const serializeGraveConcerns = (listed: readonly AwardeeConcerns[]): string =>
   canonicalJson(

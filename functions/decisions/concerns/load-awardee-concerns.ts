@@ -22,8 +22,8 @@ type Options = {
 };
 
 /**
- * Lists the concerns of each awardee who is still in a decision, until its paper is filed. An
- * amendment's nominations have ended, so only the signer's conflicts concern it.
+ * Lists the concerns of each awardee who is still in a decision, until its paper is filed. An amendment's nominations
+ * have ended, so only the signer's conflicts concern it.
  */
 export async function loadAwardeeConcerns(
   deps: Pick<Deps, "clock" | "nominations" | "registry">,

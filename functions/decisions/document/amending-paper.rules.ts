@@ -7,9 +7,7 @@ import { formatBriefCitation, formatFullCitation, decisionSubject } from "./deci
 
 type AmendmentText = Pick<DecisionDocument, "subject" | "bases" | "articles" | "appendix">;
 
-/**
- * Inputs that are not in the decision record, such as the standard legal bases and layout limits.
- */
+/** Inputs that are not in the decision record, such as the standard legal bases and layout limits. */
 type AmendmentTextContext = {
   readonly season: SeasonKind;
   readonly grant: string;
@@ -20,15 +18,12 @@ type AmendmentTextContext = {
   readonly maxInlineAwardees: number;
 };
 
-/**
- * Builds the subject, legal bases, articles and appendix of a decision that corrects, changes or
- * revokes another.
- */
-export const buildAmendmentText = (
+/** Builds the subject, legal bases, articles and appendix of a decision that corrects, changes or revokes another. */
+export function buildAmendmentText(
   decision: Decision,
   amends: Amendment,
   context: AmendmentTextContext,
-): AmendmentText => {
+): AmendmentText {
   const { season, grant, decidedBy, nameColumn, maxInlineAwardees } = context;
   const { act, lines } = amends;
   const usesAppendix = act === "revoke" && lines.length > maxInlineAwardees;
@@ -55,18 +50,18 @@ export const buildAmendmentText = (
       },
     }),
   };
-};
+}
 
 /** Inserts the provision and the requester after the laws. The proposer comes last. */
-const buildLegalBases = (decision: Decision, amends: Amendment, bases: readonly string[]): string[] => {
+function buildLegalBases(decision: Decision, amends: Amendment, bases: readonly string[]): string[] {
   const laws = [...bases.slice(0, -1), `Căn cứ ${stripBasisPrefix(amends.basis)}`];
   const [requester, proposer = ""] = [trimEndPunctuation(amends.askedBy), bases.at(-1)];
   if (amends.citesBriefly) return [...laws, proposer.replace("của", () => `của ${requester} và của`)];
   const original = `Căn cứ ${formatFullCitation(amends, decision)} ${lowerFirst(amends.subject)}`;
   return [...laws, original, `Xét đề nghị của ${requester}`, proposer];
-};
+}
 
-const buildChangesArticle = (decision: Decision, { act, changes, ...amends }: Amendment): Article => {
+function buildChangesArticle(decision: Decision, { act, changes, ...amends }: Amendment): Article {
   const cited = formatFullCitation(amends, decision);
   const verb = act === "correct" ? "Đính chính" : "Sửa đổi, bổ sung";
   return {
@@ -75,15 +70,15 @@ const buildChangesArticle = (decision: Decision, { act, changes, ...amends }: Am
       ...changes.map((change, index) => `${index + 1}. ${formatChange(decision, change, act)}`),
     ],
   };
-};
+}
 
 const partLabels = { name: "Tên", kind: "Chức vụ", place: "Đơn vị, địa phương" } as const;
 
-const formatChange = (
+function formatChange(
   { awardees }: Decision,
   { nominationId, part, from, to }: AwardeeLineChange,
   act: Amendment["act"],
-): string => {
+): string {
   const nominee = awardees.find((awardee) => awardee.nominationId === nominationId)?.nominee;
   const kind = nominee?.kind === "individual" ? "cá nhân" : "tập thể";
   const partLabel = `${partLabels[part]} của ${kind}`;
@@ -92,14 +87,14 @@ const formatChange = (
   return act === "correct"
     ? `${label}: đã ghi là “${from}”; nay đính chính là “${to}”.`
     : `${label}: “${from}” được sửa đổi thành “${to}”.`;
-};
+}
 
-const buildRevocationArticle = (
+function buildRevocationArticle(
   decision: Decision,
   { whole, lines, ...amends }: Amendment,
   grant: string,
   usesAppendix: boolean,
-): Article => {
+): Article {
   const cited = formatFullCitation(amends, decision);
   const clause = whole
     ? `Hủy bỏ ${cited} ${lowerFirst(amends.subject)}`
@@ -107,7 +102,7 @@ const buildRevocationArticle = (
   return usesAppendix
     ? { paragraphs: [`${clause} (có danh sách kèm theo).`] }
     : { paragraphs: [`${clause}, gồm:`], awardees: lines.map(identityOf) };
-};
+}
 
 /** A revocation names its awardees without their merits. */
 const identityOf = ({ name, kind, place }: PrintedAwardee): PrintedAwardee => ({
@@ -116,7 +111,7 @@ const identityOf = ({ name, kind, place }: PrintedAwardee): PrintedAwardee => ({
   ...(place !== undefined && { place }),
 });
 
-const buildEffectParagraphs = (decision: Decision, amends: Amendment): string[] => {
+function buildEffectParagraphs(decision: Decision, amends: Amendment): string[] {
   const { act, whole, reason } = amends;
   const reasonClause = `Lý do: ${trimEndPunctuation(reason)}.`;
   const effectiveClause = "Quyết định này có hiệu lực kể từ ngày ký.";
@@ -126,7 +121,7 @@ const buildEffectParagraphs = (decision: Decision, amends: Amendment): string[] 
     return amends.citesBriefly ? [`${reasonClause} ${unchangedClause}`] : [reasonClause, unchangedClause];
   const recoveryClause = `Thu hồi hiện vật khen thưởng và tiền thưởng đã trao cho các ${formatAwardeeKinds(decision.awardees)} nêu tại Điều 1; Ban Tổ chức cán bộ chủ trì, phối hợp với các đơn vị có liên quan thực hiện.`;
   return [reasonClause, recoveryClause, whole ? effectiveClause : unchangedClause];
-};
+}
 
 const trimEndPunctuation = (text: string): string => text.replace(/[\s.;,]+$/u, "");
 const stripBasisPrefix = (text: string): string => trimEndPunctuation(text).replace(/^căn cứ\s+/iu, "");

@@ -13,10 +13,7 @@ import {
   stripCityPrefix,
 } from "#schemas/values/province-name.ts";
 
-/**
- * An awardee's line with all amendments applied, and the id of the decision that revoked the award,
- * if any.
- */
+/** An awardee's line with all amendments applied, and the id of the decision that revoked the award, if any. */
 export type CurrentAwardeeLine = {
   readonly nominationId: Id;
   readonly line: PrintedAwardee;
@@ -26,24 +23,21 @@ export type CurrentAwardeeLine = {
 type AwardeeUnit = Pick<Organisation, "formerly" | "id" | "name" | "place">;
 
 /**
- * Returns a decision's awardee lines in their original order, with all amendments applied. The lines
- * of the signed file, if given, take precedence over the registry.
+ * Returns a decision's awardee lines in their original order, with all amendments applied. The lines of the signed
+ * file, if given, take precedence over the registry.
  */
-export const currentAwardeeLines = (
+export function currentAwardeeLines(
   decision: Pick<Decision, "approval" | "awardees" | "amends" | "amendedBy" | "localities" | "signedPlaces">,
   organisations: readonly AwardeeUnit[],
   signedLines?: readonly PrintedAwardee[],
-): CurrentAwardeeLine[] => {
+): CurrentAwardeeLine[] {
   const { awardees, amends, amendedBy = [] } = decision;
   const printed = amends?.lines ?? signedLines ?? formatAwardeeLines(decision, organisations);
   const ids = awardees.map(({ nominationId }) => nominationId);
   return applyAmendmentsToLines(ids, printed, amendedBy);
-};
+}
 
-/**
- * Applies amendments to a decision's printed lines. `ids` holds the nomination id of each line, in
- * the same order.
- */
+/** Applies amendments to a decision's printed lines. `ids` holds the nomination id of each line, in the same order. */
 export const applyAmendmentsToLines = (
   ids: readonly Id[],
   printed: readonly PrintedAwardee[],
@@ -64,10 +58,10 @@ export const applyAmendmentsToLines = (
   });
 
 /**
- * Formats awardees as lines of a decision document, with the addresses that they had when it was
- * signed. The place is omitted if the name already states the province.
+ * Formats awardees as lines of a decision document, with the addresses that they had when it was signed. The place is
+ * omitted if the name already states the province.
  */
-export const formatAwardeeLines = (
+export function formatAwardeeLines(
   {
     awardees,
     approval,
@@ -75,7 +69,7 @@ export const formatAwardeeLines = (
     signedPlaces,
   }: Pick<Decision, "approval" | "awardees" | "localities" | "signedPlaces">,
   organisations: readonly AwardeeUnit[],
-): PrintedAwardee[] => {
+): PrintedAwardee[] {
   const units = new Map(organisations.map((unit) => [unit.id, asOf(unit, approval?.at)]));
   return awardees.map((awardee, index) => {
     const unit = units.get(awardee.nominee.organisationId);
@@ -83,13 +77,13 @@ export const formatAwardeeLines = (
     const place = signedPlaces?.[index] ?? registered;
     return place === "" ? line : { ...line, place };
   });
-};
+}
 
-const formatAwardeeLine = (
+function formatAwardeeLine(
   { nominee, organisationName, province, merit, renamed, respelled, omitsWorkplace }: Awardee,
   address: string | undefined,
   locality: string | undefined,
-): PrintedAwardee => {
+): PrintedAwardee {
   const isPerson = nominee.kind === "individual";
   const { name = nominee.name, position = nominee.position, workplace = organisationName } = renamed ?? {};
   const unitName = isPerson ? workplace : name;
@@ -105,7 +99,7 @@ const formatAwardeeLine = (
     ...(merit !== undefined && { merit: renamed?.merit ?? merit }),
     ...respelled?.line,
   };
-};
+}
 
 /** The test of decisions without `localities`, which verification composes again. */
 const containsProvince = (text: string, province: string): boolean =>

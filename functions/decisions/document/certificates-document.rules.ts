@@ -33,14 +33,14 @@ type CertificateFacts = {
 };
 
 /**
- * Builds the certificates of an issued decision: one per awardee, or those of the nominations in
- * `only`. Corrections are applied and revoked awards are skipped. Returns undefined if the decision
- * is not issued, is an amendment or has no matching awardee.
+ * Builds the certificates of an issued decision: one per awardee, or those of the nominations in `only`. Corrections
+ * are applied and revoked awards are skipped. Returns undefined if the decision is not issued, is an amendment or has
+ * no matching awardee.
  */
-export const buildCertificatesDocument = (
+export function buildCertificatesDocument(
   { decision, season, organisations, signedLines, mode, publicUrl }: CertificateFacts,
   only?: readonly Id[],
-): CertificatesDocument | undefined => {
+): CertificatesDocument | undefined {
   const { award, number, date, approval, file } = decision;
   if (!file || number === undefined || date === undefined || !approval) return undefined;
   if (decision.amends) return undefined;
@@ -78,12 +78,11 @@ export const buildCertificatesDocument = (
     },
     holders,
   };
-};
+}
 
 /**
- * Formats an awardee's entry in the roll of honour, such as `05.02/2023`: decision number, list
- * position and year. It is derived from the decision, so there is no separate counter that could
- * diverge.
+ * Formats an awardee's entry in the roll of honour, such as `05.02/2023`: decision number, list position and year. It
+ * is derived from the decision, so there is no separate counter that could diverge.
  */
 const formatRollNumber = (number: DecisionNumber, position: number, year: number): string =>
   `${padDecisionNumber(number)}.${String(position).padStart(2, "0")}/${year}`;

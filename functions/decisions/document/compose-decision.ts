@@ -11,20 +11,14 @@ import type { Signer } from "../sign/signer.rules.ts";
 import { buildDecisionDocument } from "./decision-document.rules.ts";
 import { legalTermsOn } from "./legal-terms.rules.ts";
 
-/**
- * The signer, the day that determines which regulations are cited, and whether the document is a
- * draft.
- */
+/** The signer, the day that determines which regulations are cited, and whether the document is a draft. */
 type ComposeOptions = {
   readonly signer: Signer;
   readonly day: LocalDate;
   readonly mode: DocumentMode;
 };
 
-/**
- * Loads a decision's season, organisations and council result, and builds the decision document
- * from them.
- */
+/** Loads a decision's season, organisations and council result, and builds the decision document from them. */
 export async function composeDecision(
   { registry, sessions, publicUrl }: Pick<Deps, "publicUrl" | "registry" | "sessions">,
   decision: Decision,
@@ -56,10 +50,10 @@ export async function loadLegalTerms(
   return legalTermsOn(award, day, buildLegalRegister(changes), regulations);
 }
 
-const loadCouncilResult = async (
+async function loadCouncilResult(
   sessions: Deps["sessions"],
   { sessionId, award }: Decision,
-): Promise<CouncilResult | undefined> => {
+): Promise<CouncilResult | undefined> {
   const session = sessionId === undefined ? undefined : await sessions.find(sessionId);
   const latestResult = session?.results.at(-1);
   return session && latestResult
@@ -69,4 +63,4 @@ const loadCouncilResult = async (
         regulations: (session.regulations ?? []).filter(({ awards }) => awards.includes(award)),
       }
     : undefined;
-};
+}

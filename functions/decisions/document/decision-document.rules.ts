@@ -33,10 +33,10 @@ export type DecisionFacts = {
 const maxInlineAwardees = 6;
 
 /**
- * Builds the content of a decision document. A draft has no number, date or verification data. An
- * amending decision has its own subject, legal bases, articles and appendix, and shares the rest.
+ * Builds the content of a decision document. A draft has no number, date or verification data. An amending decision has
+ * its own subject, legal bases, articles and appendix, and shares the rest.
  */
-export const buildDecisionDocument = (facts: DecisionFacts): IssuedDocument => {
+export function buildDecisionDocument(facts: DecisionFacts): IssuedDocument {
   const { decision, season, day, mode } = facts;
   const { amends } = decision;
   const printed = amends?.lines ?? formatAwardeeLines(decision, facts.organisations);
@@ -55,9 +55,9 @@ export const buildDecisionDocument = (facts: DecisionFacts): IssuedDocument => {
     nameColumn: nameColumnHeading(decision),
   };
   return { ...base, ...buildAmendmentText(decision, amends, context) };
-};
+}
 
-const buildGrantingDocument = (facts: DecisionFacts): DecisionDocument => {
+function buildGrantingDocument(facts: DecisionFacts): DecisionDocument {
   const { decision, season, council, signer, day, mode, publicUrl } = facts;
   const { authority, decidedBy } = signingBodies[getAward(decision.award).signedFor];
   const { number, date, tallyDigest, chainHead } = decision;
@@ -99,7 +99,7 @@ const buildGrantingDocument = (facts: DecisionFacts): DecisionDocument => {
       },
     }),
   };
-};
+}
 
 /** If any awardee has a merit line, the others get the standard citation as theirs. */
 const fillMissingMerits = (rows: PrintedAwardee[], standard: string): PrintedAwardee[] =>
@@ -108,14 +108,14 @@ const fillMissingMerits = (rows: PrintedAwardee[], standard: string): PrintedAwa
     : rows;
 
 /**
- * Builds Article 1. A single awardee is named in the sentence; several are counted and then listed.
- * The standard citation is part of the sentence unless the awardees have merit lines.
+ * Builds Article 1. A single awardee is named in the sentence; several are counted and then listed. The standard
+ * citation is part of the sentence unless the awardees have merit lines.
  */
-const buildFirstArticle = (
+function buildFirstArticle(
   { awardees }: Decision,
   { grant, merits }: { readonly grant: string; readonly merits: string },
   rows: readonly PrintedAwardee[],
-): Article => {
+): Article {
   const [first] = rows;
   if (first && rows.length === 1) {
     const { name, kind, place, merit } = first;
@@ -130,10 +130,10 @@ const buildFirstArticle = (
   return rows.length <= maxInlineAwardees
     ? { paragraphs: [`${act}, gồm:`], awardees: [...rows] }
     : { paragraphs: [`${act} (có danh sách kèm theo).`] };
-};
+}
 
-const nameColumnHeading = ({ awardees }: Decision): string => {
+function nameColumnHeading({ awardees }: Decision): string {
   const kinds = new Set(awardees.map(({ nominee }) => nominee.kind));
   if (kinds.size > 1) return "Tên tập thể, họ và tên cá nhân";
   return kinds.has("individual") ? "Họ và tên" : "Tên tập thể";
-};
+}

@@ -19,8 +19,8 @@ type DecisionWording = {
 };
 
 /**
- * Returns the wording of data formats 1 and 2. Verification composes those decisions again and
- * compares the text, so nothing here may change, not even a wrong citation.
+ * Returns the wording of data formats 1 and 2. Verification composes those decisions again and compares the text, so
+ * nothing here may change, not even a wrong citation.
  */
 export const legacyWording = (decision: Decision, season: SeasonKind, day: LocalDate): DecisionWording => ({
   bases: legacyBases.filter((basis) => isInForce(basis, day)).map(({ text }) => text),
@@ -41,11 +41,11 @@ const legacyTitles: Readonly<Partial<Record<AwardCode, string>>> = {
   FIGHTER_BASE: "Chiến sỹ thi đua cơ sở",
 };
 
-const formatLegacyGrant = (decision: Decision, season: SeasonKind): string => {
+function formatLegacyGrant(decision: Decision, season: SeasonKind): string {
   const title = legacyTitles[decision.award];
   if (title === undefined) return formatGrantPhrase(decision, season);
   return `tặng danh hiệu “${title}”${season === "annual" ? ` năm ${decision.year}` : ""}`;
-};
+}
 
 const citeDecree = (numberAndDate: string): string =>
   `Căn cứ Nghị định số ${numberAndDate} của Chính phủ quy định chi tiết thi hành một số điều của Luật Thi đua, khen thưởng`;

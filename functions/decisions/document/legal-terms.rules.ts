@@ -9,15 +9,15 @@ import type { LocalDate } from "#schemas/primitives.ts";
 import type { VoteRegulation } from "#schemas/votes/vote-regulation.ts";
 
 /**
- * Returns the legal bases and prize money for a decision signed on `day`. The Charter comes first,
- * because Nghị định 30/2020/NĐ-CP puts the source of the issuer's authority before the subject's law.
+ * Returns the legal bases and prize money for a decision signed on `day`. The Charter comes first, because Nghị định
+ * 30/2020/NĐ-CP puts the source of the issuer's authority before the subject's law.
  */
-export const legalTermsOn = (
+export function legalTermsOn(
   award: AwardCode,
   day: LocalDate,
   register: LegalRegister = catalogueRegister,
   regulations: readonly VoteRegulation[] = [],
-): LegalTerms => {
+): LegalTerms {
   // Rules for voting on other awards do not govern this one, unless they are the general statute.
   const own = regulations.filter(
     ({ awards, bodies, subject = "" }) =>
@@ -37,4 +37,4 @@ export const legalTermsOn = (
     ...(unpaidKinds.length > 0 && { unpaidKinds }),
     ...(getAward(award).conferred === "title" && { paysHighestTitleOnly: true }),
   };
-};
+}

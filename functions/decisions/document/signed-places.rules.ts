@@ -5,8 +5,8 @@ import { formatAwardeeLines } from "./awardee-lines.rules.ts";
 import { decisionWording } from "./wording.rules.ts";
 
 /**
- * Reads each awardee's place from a signed document. A file of data format 1 has only its printed
- * text. Where that does not show the place, the province in the decision's own record stands in.
+ * Reads each awardee's place from a signed document. A file of data format 1 has only its printed text. Where that does
+ * not show the place, the province in the decision's own record stands in.
  */
 export function readSignedPlaces(
   { record, appendix, articles: [article], date }: IssuedDocument,

@@ -9,16 +9,16 @@ import type { CurrentAwardeeLine } from "./awardee-lines.rules.ts";
 import { spellingMessages } from "./spelling.messages.ts";
 
 /**
- * Lists the texts of a decision's content that block its signature. An amendment may quote what was
- * already issued, or a name that printed as boxes could never be corrected.
+ * Lists the texts of a decision's content that block its signature. An amendment may quote what was already issued, or
+ * a name that printed as boxes could never be corrected.
  */
-export const findSigningObstacles = ({ amends }: Pick<Decision, "amends">, content: unknown): UnprintableText[] => {
+export function findSigningObstacles({ amends }: Pick<Decision, "amends">, content: unknown): UnprintableText[] {
   const issued = findUnprintableTexts([amends?.lines, amends?.subject]);
   const quoted = new Set(issued.flatMap(({ characters }) => characters));
   return findUnprintableTexts(content).filter(({ characters }) =>
     characters.some((character) => !quoted.has(character)),
   );
-};
+}
 
 /** The parts of awardees' lines that cannot be printed, by the name of their form field. */
 export const listUnprintableParts = (lines: readonly CurrentAwardeeLine[]): Readonly<Record<string, string>> =>
@@ -32,7 +32,7 @@ export const listUnprintableParts = (lines: readonly CurrentAwardeeLine[]): Read
   );
 
 /** Only the unprintable characters may change, so that the desk cannot swap one awardee for another. */
-const keepsPrintableWords = (before: string, after: string): boolean => {
+function keepsPrintableWords(before: string, after: string): boolean {
   const unprintable = findUnprintable(before);
   const printable = Array.from(before, (letter) => (unprintable.includes(letter) ? " " : letter));
   let position = 0;
@@ -41,7 +41,7 @@ const keepsPrintableWords = (before: string, after: string): boolean => {
     position = index + word.length;
     return index >= 0;
   });
-};
+}
 
 const maxPartChars = 400;
 
@@ -61,11 +61,11 @@ export const spellingForm = (language: Language, parts: Readonly<Record<string, 
   );
 
 /** Stores the respelled parts of an awardee's line, if the form has any. */
-export const respellAwardee = (
+export function respellAwardee(
   awardee: Awardee,
   values: Readonly<Record<string, string>>,
   change: { readonly at: Instant; readonly by: Actor },
-): Awardee => {
+): Awardee {
   const parts = AwardeeLinePart.options.flatMap((part) => {
     const text = values[`${part}-${awardee.nominationId}`];
     return text === undefined ? [] : [[part, text] as const];
@@ -73,11 +73,11 @@ export const respellAwardee = (
   if (parts.length === 0) return awardee;
   const line = { ...awardee.respelled?.line, ...Object.fromEntries(parts) };
   return { ...awardee, respelled: { ...change, line } };
-};
+}
 
 /**
- * Returns fields for the posted parts that can no longer be respelled and differ from what is
- * stored. Each is labelled with its stored text.
+ * Returns fields for the posted parts that can no longer be respelled and differ from what is stored. Each is labelled
+ * with its stored text.
  */
 export const listLateParts = (
   language: Language,

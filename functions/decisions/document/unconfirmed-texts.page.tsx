@@ -5,7 +5,7 @@ import type { LegalRowOf } from "#schemas/law/legal-register.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { unconfirmedTextMessages } from "./unconfirmed-texts.messages.ts";
 
-export const UnconfirmedTextsNotice = ({ texts }: { readonly texts: readonly LegalRowOf<"basis">[] }) => {
+export function UnconfirmedTextsNotice({ texts }: { readonly texts: readonly LegalRowOf<"basis">[] }) {
   const messages = unconfirmedTextMessages[usePageContext().language];
   if (texts.length === 0) return null;
   return (
@@ -23,7 +23,7 @@ export const UnconfirmedTextsNotice = ({ texts }: { readonly texts: readonly Leg
       </ul>
     </Notice>
   );
-};
+}
 
 /** The signer reads the same warning, but cannot open the registry. */
 const DeskLink = ({ href, text }: { readonly href: string; readonly text: string }) =>

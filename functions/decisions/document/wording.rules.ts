@@ -8,14 +8,14 @@ import { legacyWording } from "./legacy-wording.rules.ts";
 import { legalTermsOn } from "./legal-terms.rules.ts";
 
 /**
- * Returns the phrases of a decision. A signed decision uses the legal terms stored at signing; one
- * that has none was signed under data format 1 or 2. A draft uses the terms in force on `day`.
+ * Returns the phrases of a decision. A signed decision uses the legal terms stored at signing; one that has none was
+ * signed under data format 1 or 2. A draft uses the terms in force on `day`.
  */
-export const decisionWording = (
+export function decisionWording(
   decision: Decision,
   season: SeasonKind,
   day: LocalDate,
-): ReturnType<typeof legacyWording> => {
+): ReturnType<typeof legacyWording> {
   if (decision.approval && !decision.legalTerms) return legacyWording(decision, season, day);
   const legalTerms = decision.legalTerms ?? legalTermsOn(decision.award, day);
   const { bases } = legalTerms;
@@ -34,7 +34,7 @@ export const decisionWording = (
     ],
     recipients: [`Như Điều ${lastArticle}`, "Thường trực Liên minh Hợp tác xã Việt Nam", "Lưu: VT, TCCB"],
   };
-};
+}
 
 const fund = "Quỹ Thi đua, khen thưởng của Liên minh Hợp tác xã Việt Nam";
 const kindNames = [
@@ -43,8 +43,8 @@ const kindNames = [
 ] as const;
 
 /**
- * Returns the article on prize money, or none if nobody is paid. It names amounts only if every one
- * is known, so that nobody appears to receive nothing.
+ * Returns the article on prize money, or none if nobody is paid. It names amounts only if every one is known, so that
+ * nobody appears to receive nothing.
  */
 function formatPrizeArticles({ awardees }: Decision, terms: LegalTerms): string[] {
   const { prizeDong, unpaidKinds = [], paysHighestTitleOnly } = terms;

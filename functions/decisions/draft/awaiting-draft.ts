@@ -7,8 +7,8 @@ import type { Id } from "#schemas/primitives.ts";
 import { findDrafter } from "./drafting-work.rules.ts";
 
 /**
- * A nomination awaiting a decision. For a council-voted nomination, `before` is the earlier
- * decision that was cancelled or left it out.
+ * A nomination awaiting a decision. For a council-voted nomination, `before` is the earlier decision that was cancelled
+ * or left it out.
  */
 export type NominationAwaitingDraft = {
   readonly nomination: ListedNomination;
@@ -19,10 +19,10 @@ export type NominationAwaitingDraft = {
 const scanLimit = 200;
 
 /**
- * Loads one page of a season's nominations that still need a decision drafted. Council-voted
- * nominations get theirs from the session and appear only if it was cancelled or left them out. A
- * claim is ignored if its decision was cancelled, was not saved in time or omits the nomination.
- * Nominations claimed by the decision `ownDecisionId` are included, so that a retry finds them.
+ * Loads one page of a season's nominations that still need a decision drafted. Council-voted nominations get theirs
+ * from the session and appear only if it was cancelled or left them out. A claim is ignored if its decision was
+ * cancelled, was not saved in time or omits the nomination. Nominations claimed by the decision `ownDecisionId` are
+ * included, so that a retry finds them.
  */
 export async function loadNominationsAwaitingDraft(
   { clock, nominations, decisions }: Pick<Deps, "clock" | "decisions" | "nominations">,

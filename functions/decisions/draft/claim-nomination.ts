@@ -10,16 +10,15 @@ import { extendDeadline } from "#schemas/rules/deadline.rules.ts";
 import { dueAfterWorkingDays } from "#schemas/values/working-days.ts";
 
 /**
- * Assigns a nomination to the decision and restarts its due date from today. A claim from an
- * earlier attempt is written again, because another decision may have taken the nomination since.
+ * Assigns a nomination to the decision and restarts its due date from today. A claim from an earlier attempt is written
+ * again, because another decision may have taken the nomination since.
  */
-export const claimNomination = async (
+export async function claimNomination(
   deps: Pick<Deps, "clock" | "nominations">,
   listed: ListedNomination,
   { id, actor }: { readonly id: Id; readonly actor: Actor },
-): Promise<Nomination | undefined> => {
-  // The index may be stale, so read the nomination itself. A duplicate submission may be running
-  // concurrently.
+): Promise<Nomination | undefined> {
+  // The index may be stale, so read the nomination itself. A duplicate submission may be running concurrently.
   const [nomination, stage] = await Promise.all([
     deps.nominations.find(listed.id),
     deps.nominations.findStage(listed.id, listed.visit),
@@ -43,9 +42,8 @@ export const claimNomination = async (
     });
   } catch (error) {
     if (!(error instanceof StaleWrite)) throw error;
-    // A concurrent write won: either a duplicate submission, or another decision, which the list
-    // will show next time.
+    // A concurrent write won: either a duplicate submission, or another decision, which the list will show next time.
     const current = await deps.nominations.find(nomination.id);
     return current?.decisionId === id ? current : undefined;
   }
-};
+}

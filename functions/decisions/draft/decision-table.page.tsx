@@ -41,7 +41,7 @@ const stateShapes: Readonly<Record<Decision["state"], IconName>> = {
 };
 
 /** Lists every decision in progress, then a season's issued and cancelled ones. */
-export const DecisionTable = (props: Props) => {
+export function DecisionTable(props: Props) {
   const { seasons, season, signed, cancelled, waiting, earlierHref, now } = props;
   const messages = decisionListMessages[usePageContext().language];
   return (
@@ -86,11 +86,11 @@ export const DecisionTable = (props: Props) => {
       )}
     </>
   );
-};
+}
 
 type CellProps = { readonly decision: Decision };
 
-const Subject = ({ decision }: CellProps) => {
+function Subject({ decision }: CellProps) {
   const { language } = usePageContext();
   return (
     <>
@@ -98,9 +98,9 @@ const Subject = ({ decision }: CellProps) => {
       <span class="facts">{formatAwardeeCount(decision.awardees, language)}</span>
     </>
   );
-};
+}
 
-const State = ({ decision, now }: CellProps & { readonly now: string }) => {
+function State({ decision, now }: CellProps & { readonly now: string }) {
   const { language } = usePageContext();
   const { states, late } = decisionListMessages[language];
   const { state, cancelled } = decision;
@@ -116,9 +116,9 @@ const State = ({ decision, now }: CellProps & { readonly now: string }) => {
       {note !== undefined && <span class="facts">{note}</span>}
     </>
   );
-};
+}
 
-const Day = ({ decision }: CellProps) => {
+function Day({ decision }: CellProps) {
   const { language } = usePageContext();
   const messages = decisionListMessages[language];
   const { approval, cancelled, date } = decision;
@@ -133,9 +133,9 @@ const Day = ({ decision }: CellProps) => {
       {approval && !cancelled && <span class="facts">{formatSigner(approval)}</span>}
     </>
   );
-};
+}
 
-const Numbered = ({ decision }: CellProps) => {
+function Numbered({ decision }: CellProps) {
   const { id, state, number = 0, amends } = decision;
   const count = unrevokedAwardees(decision).length;
   return (
@@ -151,4 +151,4 @@ const Numbered = ({ decision }: CellProps) => {
       )}
     </>
   );
-};
+}

@@ -39,10 +39,9 @@ type Props = {
 };
 
 /**
- * Renders the desk's decisions page: nominations awaiting a decision, drafts awaiting signature and
- * issued decisions.
+ * Renders the desk's decisions page: nominations awaiting a decision, drafts awaiting signature and issued decisions.
  */
-export const DecisionsPage = ({ groups, blocked, nextPages, nextSeasons, result, ...lists }: Props) => {
+export function DecisionsPage({ groups, blocked, nextPages, nextSeasons, result, ...lists }: Props) {
   const { language } = usePageContext();
   const messages = decisionListMessages[language];
   return (
@@ -90,7 +89,7 @@ export const DecisionsPage = ({ groups, blocked, nextPages, nextSeasons, result,
       <PageLinks next={nextSeasons} parameter="seasons" label={messages.gatherTitle} note={messages.olderSeasons} />
     </Layout>
   );
-};
+}
 
 /** Nominations of one season and award that are waiting for a decision. */
 export type UndecidedGroup = {
@@ -111,7 +110,7 @@ type GroupProps = {
 };
 
 /** Renders a group's waiting nominations and the form that drafts their decision. */
-const DraftDecisionForm = ({ group, isFirst }: GroupProps) => {
+function DraftDecisionForm({ group, isFirst }: GroupProps) {
   const { language } = usePageContext();
   const messages = decisionListMessages[language];
   const { season, award, nominations, formId, before, after } = group;
@@ -150,4 +149,4 @@ const DraftDecisionForm = ({ group, isFirst }: GroupProps) => {
       </ConfirmStep>
     </div>
   );
-};
+}

@@ -27,8 +27,8 @@ const dependencies = [
 ];
 
 /**
- * Handles the desk's form that drafts a decision for waiting nominations. A duplicate submission
- * creates no second decision.
+ * Handles the desk's form that drafts a decision for waiting nominations. A duplicate submission creates no second
+ * decision.
  */
 export async function draftDecision(
   deps: DepsFrom<typeof dependencies>,
@@ -61,16 +61,14 @@ type DraftDecisionInput = {
   readonly actor: Actor;
   /** The cancelled, vote-based decision that the new one replaces. */
   readonly before?: Id | undefined;
-  /**
-   * Cursor of the page that the desk was shown, so that the decision covers the same nominations.
-   */
+  /** Cursor of the page that the desk was shown, so that the decision covers the same nominations. */
   readonly after?: string | undefined;
 };
 
 /**
- * Drafts one decision for the waiting nominations of a season and award on one page of the list.
- * Each nomination is first claimed with a conditional write, so two decisions never share one.
- * Blocked nominations are skipped. Idempotent for the same id.
+ * Drafts one decision for the waiting nominations of a season and award on one page of the list. Each nomination is
+ * first claimed with a conditional write, so two decisions never share one. Blocked nominations are skipped. Idempotent
+ * for the same id.
  */
 export async function draftDecisionForGroup(
   deps: DepsFrom<typeof dependencies>,
@@ -85,18 +83,18 @@ export async function draftDecisionForGroup(
   return "drafted";
 }
 
-const loadOriginalVote = async ({ decisions }: Pick<Deps, "decisions">, { before }: DraftDecisionInput) => {
+async function loadOriginalVote({ decisions }: Pick<Deps, "decisions">, { before }: DraftDecisionInput) {
   const cancelled = before === undefined ? undefined : await decisions.find(before);
   return {
     ...(cancelled?.sessionId !== undefined && { sessionId: cancelled.sessionId }),
     ...(cancelled?.tallyDigest !== undefined && { tallyDigest: cancelled.tallyDigest }),
   };
-};
+}
 
-const claimAwardees = async (
+async function claimAwardees(
   deps: Pick<Deps, "clock" | "decisions" | "nominations" | "registry">,
   input: DraftDecisionInput,
-): Promise<Awardee[]> => {
+): Promise<Awardee[]> {
   const { seasonId, after, id } = input;
   const { items: pageItems } = await loadNominationsAwaitingDraft(deps, seasonId, after, id);
   const candidates = pageItems.filter(
@@ -116,23 +114,23 @@ const claimAwardees = async (
     const { merit = "", meritEdit, respelled } = earlier ?? {};
     return { ...(meritEdit ? { ...withMerit(awardee, merit), meritEdit } : awardee), ...(respelled && { respelled }) };
   });
-};
+}
 
 /** Loads the awardees whose line the desk edited in a cancelled draft. */
-const loadEditedAwardees = async (
+async function loadEditedAwardees(
   { decisions }: Pick<Deps, "decisions">,
   candidates: readonly { readonly nomination: ListedNomination }[],
   { before }: DraftDecisionInput,
-): Promise<Awardee[]> => {
+): Promise<Awardee[]> {
   const ids = [before, ...candidates.map(({ nomination }) => nomination.decisionId)];
   const drafts = await mapInBatches([...new Set(ids.filter((id) => id !== undefined))], (id) => decisions.find(id));
   return drafts.flatMap((draft) => draft?.awardees.filter(({ meritEdit, respelled }) => meritEdit ?? respelled) ?? []);
-};
+}
 
-const loadAwardees = async (
+async function loadAwardees(
   { registry }: Pick<Deps, "registry">,
   nominations: readonly Nomination[],
-): Promise<Awardee[]> => {
+): Promise<Awardee[]> {
   const ids = nominations.map(({ nominee }) => nominee.organisationId);
   const organisations = await registry.findOrganisations(ids);
   return nominations.map(({ id, nominee, province, merit }): Awardee => {
@@ -145,7 +143,7 @@ const loadAwardees = async (
       ...(merit !== undefined && { merit }),
     };
   });
-};
+}
 
 export const handler = page({
   name: "draft-decision",

@@ -28,10 +28,9 @@ const dependencies = [
 ];
 
 /**
- * Drafts one decision per award of a council session and starts each signing workflow. Chosen
- * nominations that are blocked are set aside for a later decision. Idempotent, even under concurrent
- * attempts: the decision id derives from session and award, the execution is named after that id,
- * and each nomination is claimed before the decision is saved.
+ * Drafts one decision per award of a council session and starts each signing workflow. Chosen nominations that are
+ * blocked are set aside for a later decision. Idempotent, even under concurrent attempts: the decision id derives from
+ * session and award, the execution is named after that id, and each nomination is claimed before the decision is saved.
  */
 export async function draftDecisions(
   deps: DepsFrom<typeof dependencies>,
@@ -67,8 +66,8 @@ export async function draftDecisions(
 const setAsideReason = "Hồ sơ đang tạm dừng xét hoặc bị trùng, nên chờ quyết định sau";
 
 /**
- * Assigns a nomination to decision `id`, or to `later` if it is blocked, unless it is already
- * assigned. Returns its decision id, or undefined if it is closed.
+ * Assigns a nomination to decision `id`, or to `later` if it is blocked, unless it is already assigned. Returns its
+ * decision id, or undefined if it is closed.
  */
 const claimNomination = (
   deps: Pick<Deps, "clock" | "nominations">,
@@ -88,8 +87,8 @@ const claimNomination = (
   });
 
 /**
- * Saves an already cancelled decision for the blocked nominations. It preserves the vote for their
- * later decision and shows the desk the reason.
+ * Saves an already cancelled decision for the blocked nominations. It preserves the vote for their later decision and
+ * shows the desk the reason.
  */
 async function saveHeldDecision(
   { decisions, registry, clock }: Pick<Deps, "clock" | "decisions" | "registry">,
@@ -116,13 +115,13 @@ async function saveHeldDecision(
 type ChosenNomination = { readonly nomination: Nomination; readonly awardee: Awardee };
 
 /**
- * Groups the council's chosen nominations by award, omitting those closed since and those that
- * the State decides. Empty for a cluster session, whose choices go on to appraisal instead.
+ * Groups the council's chosen nominations by award, omitting those closed since and those that the State decides. Empty
+ * for a cluster session, whose choices go on to appraisal instead.
  */
-const groupChosenByAward = (
+function groupChosenByAward(
   session: Session,
   nominations: readonly Nomination[],
-): ReadonlyMap<AwardCode, readonly ChosenNomination[]> => {
+): ReadonlyMap<AwardCode, readonly ChosenNomination[]> {
   if (session.body !== "council") return new Map();
   const chosen = finalResults(session).flatMap(({ outcome, nominationId }) => {
     const candidate = session.candidates.find((entry) => entry.nominationId === nominationId);
@@ -142,7 +141,7 @@ const groupChosenByAward = (
     return [{ award, nomination, awardee }];
   });
   return Map.groupBy(chosen, ({ award }) => award);
-};
+}
 
 export const handler = step({
   name: "draft-decisions",

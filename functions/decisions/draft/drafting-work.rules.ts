@@ -17,9 +17,8 @@ import type { DossierRecord } from "#schemas/work/work-records.ts";
 const claimTimeoutSeconds = 120;
 
 /**
- * Says who has a nomination's decision in hand. `claim` is the decision that the nomination names.
- * After a council vote the system drafts it, and the desk only if that draft was cancelled or left
- * the nomination out.
+ * Says who has a nomination's decision in hand. `claim` is the decision that the nomination names. After a council vote
+ * the system drafts it, and the desk only if that draft was cancelled or left the nomination out.
  */
 export function findDrafter(
   { id, decisionId, route, updatedAt }: ListedNomination,

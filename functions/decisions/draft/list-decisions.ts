@@ -30,8 +30,8 @@ const dependencies = [
 ];
 
 /**
- * Shows the desk's decisions page: nominations awaiting a decision, decisions in progress, and a
- * season's issued and cancelled decisions.
+ * Shows the desk's decisions page: nominations awaiting a decision, decisions in progress, and a season's issued and
+ * cancelled decisions.
  */
 export async function listDecisions(
   deps: DepsFrom<typeof dependencies>,
@@ -111,10 +111,10 @@ async function loadUndecided(
   return loaded;
 }
 
-const groupUndecided = (
+function groupUndecided(
   { random }: Pick<Deps, "random">,
   seasons: readonly SeasonUndecided[],
-): { readonly groups: UndecidedGroup[]; readonly blocked: ListedNomination[] } => {
+): { readonly groups: UndecidedGroup[]; readonly blocked: ListedNomination[] } {
   const groups: UndecidedGroup[] = [];
   const blocked: ListedNomination[] = [];
   for (const { season, from, items: all } of seasons) {
@@ -136,7 +136,7 @@ const groupUndecided = (
     }
   }
   return { groups, blocked };
-};
+}
 
 export const handler = page({
   name: "list-decisions",

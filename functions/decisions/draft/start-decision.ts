@@ -14,8 +14,8 @@ export type NewDecision = Pick<
 const { workingDays } = getStageRule("decision");
 
 /**
- * Saves a decision that awaits signature and starts its workflow. Idempotent for the same id: an
- * existing record is kept and a running execution is not restarted.
+ * Saves a decision that awaits signature and starts its workflow. Idempotent for the same id: an existing record is
+ * kept and a running execution is not restarted.
  */
 export async function startDecision(
   { decisions, executions, registry, clock }: Pick<Deps, "clock" | "decisions" | "executions" | "registry">,

@@ -43,8 +43,8 @@ export function startSigningStep(decision: Decision, external: ExternalSigning, 
 }
 
 /**
- * On a new system the filer may have appointed everybody. The approver may confirm all the same,
- * because the decision already rests on that account.
+ * On a new system the filer may have appointed everybody. The approver may confirm all the same, because the decision
+ * already rests on that account.
  */
 export const isSecondPerson = (
   { approval }: Decision,

@@ -4,8 +4,8 @@ import type { Decision } from "#schemas/decision.ts";
 import type { NumberInYear } from "#schemas/documents/produced-document.ts";
 
 /**
- * Indexes a signed decision by the units that it honours and by its file's hash, so that the public
- * pages find it without the tables. The hash comes last and marks the decision as indexed.
+ * Indexes a signed decision by the units that it honours and by its file's hash, so that the public pages find it
+ * without the tables. The hash comes last and marks the decision as indexed.
  */
 export async function indexDecision(
   { issued }: Pick<Deps, "issued">,

@@ -49,9 +49,9 @@ const dependencies = [
 ];
 
 /**
- * Numbers, renders, signs and archives an approved decision. Each part is idempotent: the audit
- * digest is fixed before numbering, number and date are assigned once, and the first archived file
- * wins. If an awardee is frozen before numbering, the decision is cancelled instead.
+ * Numbers, renders, signs and archives an approved decision. Each part is idempotent: the audit digest is fixed before
+ * numbering, number and date are assigned once, and the first archived file wins. If an awardee is frozen before
+ * numbering, the decision is cancelled instead.
  */
 export async function issueDecision(
   deps: DepsFrom<typeof dependencies>,
@@ -113,8 +113,8 @@ async function createFile(
 }
 
 /**
- * Numbers a signed decision, or cancels it and returns `held` if an awardee is frozen. A concurrent
- * freeze takes effect strictly before or after the numbering.
+ * Numbers a signed decision, or cancels it and returns `held` if an awardee is frozen. A concurrent freeze takes effect
+ * strictly before or after the numbering.
  */
 const assignNumberUnlessFrozen = (
   deps: NumberingDeps & Pick<Deps, "clock" | "hasher" | "nominations">,
@@ -139,54 +139,50 @@ const assignNumberUnlessFrozen = (
   });
 
 /**
- * Archives the file in its number's folder. An amendment is also copied to the original's folder,
- * so that it can be found without the table.
+ * Archives the file in its number's folder. An amendment is also copied to the original's folder, so that it can be
+ * found without the table.
  */
-const archiveFile = async (
+async function archiveFile(
   { archive }: Pick<Deps, "archive">,
   { id, number = 0, date = "", amends }: Decision,
   { bytes, until }: { readonly bytes: Uint8Array; readonly until: Instant },
-): Promise<IssuedFile> => {
+): Promise<IssuedFile> {
   const archiveKey = (folderNumber: DecisionNumber, day: LocalDate) =>
     `${decisionArchiveFolder(folderNumber, yearOf(day))}/${id}.pdf`;
   if (amends) await archive.saveIfAbsent(archiveKey(amends.number, amends.date), bytes, until);
   return archive.saveIfAbsent(archiveKey(number, date), bytes, until);
-};
+}
 
-/**
- * Cancels the decision. The signature covers the whole list, so the remaining awardees need a new
- * draft.
- */
-const cancelAsFrozen = async (
+/** Cancels the decision. The signature covers the whole list, so the remaining awardees need a new draft. */
+async function cancelAsFrozen(
   { decisions, clock }: Pick<Deps, "clock" | "decisions">,
   decision: Decision,
-): Promise<void> => {
+): Promise<void> {
   const cancelled = { at: clock.now(), why: "frozen", by: { kind: "system" } } as const;
   await decisions.save({ ...decision, state: "cancelled", cancelled, resumed: true });
-};
+}
 
 /**
- * Stores the audit chain digest that the document will embed, unless already set, and marks the
- * workflow as resumed.
+ * Stores the audit chain digest that the document will embed, unless already set, and marks the workflow as resumed.
  */
-const ensureChainDigest = async (
+async function ensureChainDigest(
   deps: Pick<Deps, "clock" | "decisions" | "hasher" | "nominations">,
   decision: Decision,
   { at }: DecisionApproval,
-): Promise<Decision> => {
+): Promise<Decision> {
   if (decision.chainHead !== undefined) return decision;
   // Must precede the digest: an event written later with the same timestamp would change it.
   await recordSignedEvents(deps, decision);
   const ids = decision.awardees.map(({ nominationId }) => nominationId);
   const chainHead = await digestAuditChains(deps, ids, at);
   return deps.decisions.save({ ...decision, resumed: true, chainHead });
-};
+}
 
 /**
- * Adds a `signed` event to each open nomination. The nominations of an amendment are closed and get
- * their event on publication.
+ * Adds a `signed` event to each open nomination. The nominations of an amendment are closed and get their event on
+ * publication.
  */
-const recordSignedEvents = async (deps: Pick<Deps, "clock" | "nominations">, decision: Decision): Promise<void> => {
+async function recordSignedEvents(deps: Pick<Deps, "clock" | "nominations">, decision: Decision): Promise<void> {
   const event = {
     kind: "signed",
     actor: signerActor(decision),
@@ -197,7 +193,7 @@ const recordSignedEvents = async (deps: Pick<Deps, "clock" | "nominations">, dec
       nomination.state === "closed" ? undefined : nomination,
     ),
   );
-};
+}
 
 /** Only this function may sign with the decisions' key, so it also signs the request for its certificate. */
 const requestCertificate = inject([providers.requestCertificate], async (deps, input: CertificateRequestInput) => ({

@@ -14,9 +14,9 @@ import { startSigningStep } from "../external/signing.rules.ts";
 export type NumberingDeps = ArchiveDeps & Pick<Deps, "clock" | "decisions" | "mode" | "numbers" | "sealCheck">;
 
 /**
- * Numbers a decision above every number in the locked bucket, which a restore of the tables does
- * not roll back. A decision that was issued before such a restore gets its own number back, and
- * one that was signed elsewhere gets the number on its paper.
+ * Numbers a decision above every number in the locked bucket, which a restore of the tables does not roll back. A
+ * decision that was issued before such a restore gets its own number back, and one that was signed elsewhere gets the
+ * number on its paper.
  */
 export async function numberDecision(deps: NumberingDeps, decision: Decision, date: LocalDate): Promise<Decision> {
   if (decision.number !== undefined) return decision;
@@ -49,10 +49,10 @@ async function assertSystemCanSign({ clock, decisions, mode, sealCheck }: Number
 }
 
 /** Returns the decision as it was signed, if the archive has its file with the same content. */
-export const findEarlierIssue = async (
+export async function findEarlierIssue(
   deps: ArchiveDeps & Pick<Deps, "clock">,
   decision: Decision,
-): Promise<NumberedDecision | undefined> => {
+): Promise<NumberedDecision | undefined> {
   const { id, approval, openedAt } = decision;
   const years = new Set([openedAt, deps.clock.now()].map((at) => yearOf(toLocalDate(at))));
   const listed = await mapInBatches([...years], (year) => deps.archive.listByPrefix(String(year)));
@@ -80,7 +80,7 @@ export const findEarlierIssue = async (
     if (findSignedMismatches(issued, { ...file.paper, record }).length === 0) return issued;
   }
   return undefined;
-};
+}
 
 /** An earlier release printed the article on prize money even if the register gave no awardee any. */
 const promisedUnlistedPrize = ({ awardees, legalTerms }: Decision, { articles }: IssuedDocument): boolean =>

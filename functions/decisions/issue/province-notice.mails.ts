@@ -18,10 +18,10 @@ type NoticeFacts = DecisionMailFacts & {
   readonly allianceId: string;
 };
 
-const labelAwardee = (awardee: Awardee): string => {
+function labelAwardee(awardee: Awardee): string {
   const nominee = { ...awardee.nominee, name: printedName(awardee) };
   return nominee.kind === "individual" ? `${labelNominee(nominee)}, ${awardee.organisationName}` : nominee.name;
-};
+}
 
 const amendmentTopics = {
   correct: "Đã đính chính khen thưởng",

@@ -12,8 +12,8 @@ import { recordDecisionEvent } from "../record/listed-nominations.ts";
 import { signerActor } from "../sign/signer.rules.ts";
 
 /**
- * Applies an issued amendment: marks the original decision and clears its `pending` flag, updates
- * the registry's awards and the nominations' histories, and notifies the officers. Idempotent.
+ * Applies an issued amendment: marks the original decision and clears its `pending` flag, updates the registry's awards
+ * and the nominations' histories, and notifies the officers. Idempotent.
  */
 export async function publishAmendment(
   deps: Pick<Deps, "clock" | "decisions" | "mailer" | "nominations" | "publicUrl" | "registry">,
@@ -29,15 +29,12 @@ export async function publishAmendment(
   );
 }
 
-/**
- * Adds the amendment to the original's `amendedBy`, unless already present, and returns the
- * original.
- */
-const markOriginalAsAmended = async (
+/** Adds the amendment to the original's `amendedBy`, unless already present, and returns the original. */
+async function markOriginalAsAmended(
   { decisions }: Pick<Deps, "decisions">,
   decision: NumberedDecision,
   amends: Amendment,
-): Promise<NumberedDecision> => {
+): Promise<NumberedDecision> {
   const { decisionId, number, date } = amends;
   const found = await decisions.find(decisionId);
   if (!found) throw new NotFound(`Decision ${decisionId} was not found`);
@@ -51,15 +48,15 @@ const markOriginalAsAmended = async (
   };
   const saved = await decisions.save(marked);
   return { ...marked, version: saved.version };
-};
+}
 
-const recordAndNotify = async (
+async function recordAndNotify(
   deps: Pick<Deps, "clock" | "mailer" | "nominations" | "publicUrl" | "registry">,
   decision: NumberedDecision,
   amends: Amendment,
   original: NumberedDecision,
   { nominationId }: Awardee,
-): Promise<void> => {
+): Promise<void> {
   const number = formatDecisionNumber(decision.number);
   await recordDecisionEvent(
     deps,
@@ -80,4 +77,4 @@ const recordAndNotify = async (
   await deps.mailer.send(
     ...(await buildMailsForOfficers(deps, nomination, (facts) => awardAmendedMail(facts, decision, amends))),
   );
-};
+}

@@ -28,11 +28,10 @@ const dependencies = [
 ];
 
 /**
- * Publishes an issued decision: records the awards, completes each nomination's decision stage, and
- * notifies the desk, the signer and the provinces. Idempotent, since a stage keeps its first answer. If a
- * nomination has not reached the stage yet, the step processes the others and throws `Unavailable`
- * to be retried. An amendment is applied to its original instead. For a decision held before
- * numbering, only the desk is notified.
+ * Publishes an issued decision: records the awards, completes each nomination's decision stage, and notifies the desk,
+ * the signer and the provinces. Idempotent, since a stage keeps its first answer. If a nomination has not reached the
+ * stage yet, the step processes the others and throws `Unavailable` to be retried. An amendment is applied to its
+ * original instead. For a decision held before numbering, only the desk is notified.
  */
 export async function publishDecision(
   deps: DepsFrom<typeof dependencies>,
@@ -63,29 +62,29 @@ export async function publishDecision(
   return { published: decision.awardees.length };
 }
 
-const requireIssued = (decision: Decision | undefined): NumberedDecision => {
+function requireIssued(decision: Decision | undefined): NumberedDecision {
   if (!decision) throw new NotFound("The decision to publish was not found");
   const { number, date, file } = decision;
   if (number === undefined || date === undefined || !file)
     throw new IllegalMove(`Decision ${decision.id} has not been issued`);
   return { ...decision, number, date };
-};
+}
 
-const applyToNominations = async (
+async function applyToNominations(
   deps: Pick<Deps, "clock" | "executions" | "nominations" | "registry">,
   decision: NumberedDecision,
-): Promise<void> => {
+): Promise<void> {
   await deps.registry.recordAwards(decision.awardees.map((awardee) => buildDecidedRow(decision, awardee)));
   const outcomes = await mapInBatches(decision.awardees, (awardee) => applyToNomination(deps, decision, awardee));
   const pendingCount = outcomes.filter((outcome) => outcome === "not there yet").length;
   if (pendingCount > 0) throw new Unavailable(`${pendingCount} nominations have not reached the decision yet`);
-};
+}
 
-const applyToNomination = async (
+async function applyToNomination(
   deps: Pick<Deps, "clock" | "executions" | "nominations">,
   decision: NumberedDecision,
   { nominationId, respelled }: Awardee,
-): Promise<"served" | "not there yet"> => {
+): Promise<"served" | "not there yet"> {
   const number = formatDecisionNumber(decision.number);
   const nomination = await deps.nominations.find(nominationId);
   // Closed by an earlier attempt, or withdrawn after signing. The decision remains valid.
@@ -106,14 +105,14 @@ const applyToNomination = async (
     }),
   });
   return "served";
-};
+}
 
-const notifyDesk = async (
+async function notifyDesk(
   { registry, mailer, clock, publicUrl }: Pick<Deps, "clock" | "mailer" | "publicUrl" | "registry">,
   decision: Decision,
   buildMail: typeof decisionPublishedMail,
   signerId?: string,
-): Promise<void> => {
+): Promise<void> {
   const seat = { role: "desk", organisationId: nationalAllianceId } as const;
   const season = await registry.findSeason(decision.seasonId);
   const desk = await registry.listSeatHolders(seat, toLocalDate(clock.now()));
@@ -121,7 +120,7 @@ const notifyDesk = async (
   const people = [...desk.map(({ person }) => person), ...(signer ? [signer] : [])];
   const facts = { decision, season: { name: season?.name ?? decision.seasonId } };
   await mailer.send(...people.map((to) => buildMail({ ...facts, to }, publicUrl)));
-};
+}
 
 export const handler = step({
   name: "publish-decision",

@@ -9,8 +9,8 @@ import { acceptKey, readArchive } from "./file-receipts.ts";
 const dependencies = [...archiveDependencies, providers.checkpoints, providers.decisions];
 
 /**
- * Lists the unknown keys that signed archived files, after accepting one if the operator asks. A
- * checkpoint is only a hint, because it copies its hashes from the table.
+ * Lists the unknown keys that signed archived files, after accepting one if the operator asks. A checkpoint is only a
+ * hint, because it copies its hashes from the table.
  */
 export async function reviewKeys(
   deps: DepsFrom<typeof dependencies>,

@@ -38,11 +38,11 @@ export const amendmentMessages = {
 };
 
 /** Builds the email that notifies an officer that an award was corrected, changed or revoked. */
-export const awardAmendedMail = (
+export function awardAmendedMail(
   { nomination, to, publicUrl }: NominationMailContext,
   { id, number, date }: NumberedDecision,
   amends: Amendment,
-): Mail => {
+): Mail {
   const { act, reason } = amends;
   const subject = amendmentMessages.subjects[act](printedNominee(nomination).name);
   const closing: MailBlock[] =
@@ -87,7 +87,7 @@ export const awardAmendedMail = (
     about: [nomination.id],
     mayWait: true,
   };
-};
+}
 
 export const nameCorrectedMail = (
   { nomination, to, publicUrl }: NominationMailContext,

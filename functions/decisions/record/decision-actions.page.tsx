@@ -25,7 +25,7 @@ type Props = {
 };
 
 /** Renders the desk's actions: remind or cancel before signing, amend once published. */
-export const DecisionActions = ({ decision, mayCancel, reminderRefusal }: Props) => {
+export function DecisionActions({ decision, mayCancel, reminderRefusal }: Props) {
   const { language } = usePageContext();
   const messages = decisionDetailMessages[language];
   const { id, state, version, pending } = decision;
@@ -87,7 +87,7 @@ export const DecisionActions = ({ decision, mayCancel, reminderRefusal }: Props)
       )}
     </section>
   );
-};
+}
 
 export function listSigningActions({ decision, mayCancel }: Props): ActionLinks {
   const { language, viewer } = usePageContext();

@@ -12,7 +12,7 @@ import { decisionDetailMessages } from "./decision.messages.ts";
 type Props = { readonly decision: Decision; readonly replacement: ReplacementProgress | undefined };
 
 /** Renders a decision's amendments and its timeline, newest first. */
-export const DecisionHistory = ({ decision, replacement }: Props) => {
+export function DecisionHistory({ decision, replacement }: Props) {
   const { language } = usePageContext();
   const messages = decisionDetailMessages[language];
   const { openedAt, remindedAt, approval, publishedAt, cancelled, number, amendedBy = [] } = decision;
@@ -77,4 +77,4 @@ export const DecisionHistory = ({ decision, replacement }: Props) => {
       <Timeline items={items.toReversed()} />
     </section>
   );
-};
+}

@@ -85,10 +85,10 @@ export type DecisionMailFacts = {
 };
 
 /**
- * Builds the email that requests a signature. `occasion` makes the email id unique per request;
- * `again` words it as a reminder.
+ * Builds the email that requests a signature. `occasion` makes the email id unique per request; `again` words it as a
+ * reminder.
  */
-export const signatureRequestMail = (
+export function signatureRequestMail(
   facts: DecisionMailFacts,
   link: string,
   {
@@ -97,7 +97,7 @@ export const signatureRequestMail = (
     now,
     mode,
   }: { readonly occasion: string; readonly again: boolean; readonly now: Instant; readonly mode: DocumentMode },
-): Mail => {
+): Mail {
   const { decision, to } = facts;
   const due = signatureDue(decision);
   const day = formatLongDate(toLocalDate(due), "vi");
@@ -117,13 +117,13 @@ export const signatureRequestMail = (
       paragraph(asked.silence),
     ],
   );
-};
+}
 
 /**
- * Builds the email that announces a published decision to the desk or the signer. The signer's copy
- * warns about misuse, since another person may have used the signing link.
+ * Builds the email that announces a published decision to the desk or the signer. The signer's copy warns about misuse,
+ * since another person may have used the signing link.
  */
-export const decisionPublishedMail = (facts: DecisionMailFacts, publicUrl: string): Mail => {
+export function decisionPublishedMail(facts: DecisionMailFacts, publicUrl: string): Mail {
   const { decision, to } = facts;
   const { number = 0, date = "", approval, signedCopy } = decision;
   const isSigner = approval?.personId === to.id;
@@ -151,13 +151,12 @@ export const decisionPublishedMail = (facts: DecisionMailFacts, publicUrl: strin
   );
   // A long digest would keep only the subject.
   return isSigner || mustRecover ? mail : { ...mail, mayWait: true };
-};
+}
 
 /**
- * Builds the email that notifies the desk that a signed decision was not issued because a listed
- * nomination was frozen.
+ * Builds the email that notifies the desk that a signed decision was not issued because a listed nomination was frozen.
  */
-export const decisionNotIssuedMail = (facts: DecisionMailFacts, publicUrl: string): Mail => {
+export function decisionNotIssuedMail(facts: DecisionMailFacts, publicUrl: string): Mail {
   const { decision, to } = facts;
   return buildDecisionMail(
     "frozen",
@@ -171,7 +170,7 @@ export const decisionNotIssuedMail = (facts: DecisionMailFacts, publicUrl: strin
       { kind: "button", label: held.button, url: `${publicUrl}${routes.decisions()}` },
     ],
   );
-};
+}
 
 export function draftSentBackMail(
   facts: DecisionMailFacts,

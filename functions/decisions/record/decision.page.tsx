@@ -36,8 +36,8 @@ import { decisionListMessages } from "./decisions.messages.ts";
 import { SpellingNotice } from "./spelling-notice.page.tsx";
 
 /**
- * The notice shown after a desk action, passed in the `said` query parameter. `before` means that a
- * reminder was already sent today.
+ * The notice shown after a desk action, passed in the `said` query parameter. `before` means that a reminder was
+ * already sent today.
  */
 export type DecisionNotice = keyof typeof decisionDetailMessages.vi.notices;
 
@@ -64,7 +64,7 @@ type DecisionView = {
 };
 
 /** Renders the desk's page for one decision: status, awardees, history and available actions. */
-export const DecisionPage = (view: DecisionView) => {
+export function DecisionPage(view: DecisionView) {
   const { language } = usePageContext();
   const { decision, subject, season, notice } = view;
   const messages = decisionDetailMessages[language];
@@ -120,9 +120,9 @@ export const DecisionPage = (view: DecisionView) => {
       <DecisionActions {...view} />
     </Layout>
   );
-};
+}
 
-const DecisionSummary = ({ decision, signer }: DecisionView) => {
+function DecisionSummary({ decision, signer }: DecisionView) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = decisionDetailMessages[language];
@@ -176,9 +176,9 @@ const DecisionSummary = ({ decision, signer }: DecisionView) => {
       ]}
     />
   );
-};
+}
 
-const AwardeeTable = ({ decision, lines }: DecisionView) => {
+function AwardeeTable({ decision, lines }: DecisionView) {
   const { language } = usePageContext();
   const messages = decisionDetailMessages[language];
   const title = messages.listTitle(formatAwardeeCount(decision.awardees, language) || "0");
@@ -234,4 +234,4 @@ const AwardeeTable = ({ decision, lines }: DecisionView) => {
       />
     </>
   );
-};
+}

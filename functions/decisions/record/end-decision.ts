@@ -7,14 +7,12 @@ import type { Decision } from "#schemas/decision.ts";
 import type { Id } from "#schemas/primitives.ts";
 import { isUnsigned } from "../external/signing.rules.ts";
 
-/**
- * `already`: cancelled earlier. `signed`: the signature came first, so the decision will be issued.
- */
+/** `already`: cancelled earlier. `signed`: the signature came first, so the decision will be issued. */
 type CancelOutcome = "cancelled" | "already" | "signed";
 
 /**
- * Cancels an unsigned decision: voids its links, ends its workflow, and releases its nominations
- * and any decision it was to amend. Idempotent.
+ * Cancels an unsigned decision: voids its links, ends its workflow, and releases its nominations and any decision it
+ * was to amend. Idempotent.
  */
 export async function cancelUnsignedDecision(
   deps: Pick<Deps, "decisions" | "executions" | "links">,
@@ -44,20 +42,17 @@ const saveCancellation = (
     return { outcome: "cancelled", decision: ended };
   });
 
-/**
- * Returns the decision that this one was to amend, with `pending` cleared; empty if there is none.
- */
-const loadReleasedOriginal = async ({ find }: Deps["decisions"], { id, amends }: Decision): Promise<Decision[]> => {
+/** Returns the decision that this one was to amend, with `pending` cleared; empty if there is none. */
+async function loadReleasedOriginal({ find }: Deps["decisions"], { id, amends }: Decision): Promise<Decision[]> {
   const original = amends && (await find(amends.decisionId));
   if (original?.pending !== id) return [];
   const { pending: _pending, ...withoutPending } = original;
   return [withoutPending];
-};
+}
 
 /**
- * Resumes the workflow of an approved or cancelled decision. Failures are only reported, because
- * both cases recover: the sweep repeats an approval, and a cancelled decision's
- * workflow ends on its timeout.
+ * Resumes the workflow of an approved or cancelled decision. Failures are only reported, because both cases recover:
+ * the sweep repeats an approval, and a cancelled decision's workflow ends on its timeout.
  */
 export async function resumeDecisionWorkflow(
   { executions }: Pick<Deps, "executions">,
@@ -74,9 +69,8 @@ export async function resumeDecisionWorkflow(
 }
 
 /**
- * Cancels an unsigned decision whose nominations have all closed, so that the signer is not
- * reminded of an empty list. Amendments are exempt, since their nominations are always closed.
- * Returns whether it cancelled the decision.
+ * Cancels an unsigned decision whose nominations have all closed, so that the signer is not reminded of an empty list.
+ * Amendments are exempt, since their nominations are always closed. Returns whether it cancelled the decision.
  */
 export async function cancelIfNoAwardeesLeft(
   deps: Pick<Deps, "clock" | "decisions" | "executions" | "links" | "nominations">,
@@ -89,11 +83,11 @@ export async function cancelIfNoAwardeesLeft(
   return (await cancelUnsignedDecision(deps, id, cancellation)) === "cancelled";
 }
 
-const hasNoAwardeesLeft = async (
+async function hasNoAwardeesLeft(
   { nominations }: Pick<Deps, "nominations">,
   { state, amends, awardees }: Decision,
-): Promise<boolean> => {
+): Promise<boolean> {
   if (state !== "waiting" || amends) return false;
   const found = await nominations.findMany(awardees.map(({ nominationId }) => nominationId));
   return found.every((nomination) => nomination.state === "closed");
-};
+}

@@ -16,8 +16,8 @@ import { canonicalJson } from "#schemas/values/audit-chain.ts";
 type DecisionEvent = EventContent<"decision-drafted" | "signed" | "decided" | "amended" | "revoked"> & { actor: Actor };
 
 /**
- * Appends a decision's event to a nomination's history, at most once per event kind and decision.
- * `alter` returns the updated nomination, or undefined to skip the write.
+ * Appends a decision's event to a nomination's history, at most once per event kind and decision. `alter` returns the
+ * updated nomination, or undefined to skip the write.
  */
 export function recordDecisionEvent(
   deps: Pick<Deps, "clock" | "nominations">,
@@ -58,8 +58,8 @@ export async function findActiveDecision(
 }
 
 /**
- * Loads the awardees of a decision whose nominations are currently frozen. Empty for an amendment,
- * whose nominations are all closed.
+ * Loads the awardees of a decision whose nominations are currently frozen. Empty for an amendment, whose nominations
+ * are all closed.
  */
 export async function loadFrozenAwardees(
   { nominations }: Pick<Deps, "nominations">,
@@ -81,8 +81,8 @@ export async function hasBlockedAwardee(
 }
 
 /**
- * Computes one digest over the nominations' audit chains at a point in time, from the hash of each
- * chain's last event up to `until`. It can be recomputed from the events at any time.
+ * Computes one digest over the nominations' audit chains at a point in time, from the hash of each chain's last event
+ * up to `until`. It can be recomputed from the events at any time.
  */
 export async function digestAuditChains(
   {

@@ -14,7 +14,7 @@ type Props = {
 };
 
 /** Tells the desk which texts of an unsigned decision cannot be printed, and where to correct them. */
-export const SpellingNotice = ({ decision, lines, names }: Props) => {
+export function SpellingNotice({ decision, lines, names }: Props) {
   const { language } = usePageContext();
   if (decision.state !== "waiting") return null;
   const messages = spellingMessages[language];
@@ -29,4 +29,4 @@ export const SpellingNotice = ({ decision, lines, names }: Props) => {
       )}
     </UnprintableNotice>
   );
-};
+}

@@ -14,9 +14,9 @@ import { isUnsigned } from "../external/signing.rules.ts";
 type AlignDeps = Pick<Deps, "decisions" | "nominations">;
 
 /**
- * Gives an unsigned decision and all its nominations one deadline. A block on any awardee stops the
- * signature, so the time granted when it is lifted applies to the whole decision. Idempotent.
- * Returns the decision, unless it no longer awaits its signature.
+ * Gives an unsigned decision and all its nominations one deadline. A block on any awardee stops the signature, so the
+ * time granted when it is lifted applies to the whole decision. Idempotent. Returns the decision, unless it no longer
+ * awaits its signature.
  */
 export async function alignSignatureDeadline(deps: AlignDeps, id: Id | undefined): Promise<Decision | undefined> {
   if (id === undefined) return undefined;
@@ -45,11 +45,11 @@ export async function alignSignatureDeadline(deps: AlignDeps, id: Id | undefined
 const awaitsSignature = ({ state, route, current, decisionId }: Nomination, id: Id): boolean =>
   state === "in-stage" && decisionId === id && route[current]?.name === "decision";
 
-const adoptLiftedHolds = async (
+async function adoptLiftedHolds(
   { decisions }: AlignDeps,
   decision: Decision,
   listed: readonly Nomination[],
-): Promise<Decision> => {
+): Promise<Decision> {
   const from = signatureDue(decision);
   const stepStart =
     decision.extensions?.findLast(({ reason }) => reason === "external-signing")?.at ?? decision.openedAt;
@@ -61,7 +61,7 @@ const adoptLiftedHolds = async (
   if (!latest) return decision;
   const extensions = [...(decision.extensions ?? []), { ...latest, from }];
   return decisions.save({ ...decision, due: latest.to, extensions });
-};
+}
 
 /** A block also ends when its nomination is withdrawn or refused. */
 function findLastExtension(nomination: Nomination, decision: Decision): Omit<DeadlineExtension, "from"> | undefined {
@@ -74,7 +74,7 @@ function findLastExtension(nomination: Nomination, decision: Decision): Omit<Dea
   return isBlocked(blocked) ? buildHoldExtension(blocked, stage, at) : undefined;
 }
 
-const moveDeadline = async (deps: AlignDeps, before: Nomination, decision: Decision): Promise<void> => {
+async function moveDeadline(deps: AlignDeps, before: Nomination, decision: Decision): Promise<void> {
   const to = signatureDue(decision);
   const last = decision.extensions?.at(-1) ?? ({ at: decision.openedAt, reason: "decision-drafted" } as const);
   const stage = await deps.nominations.findStage(before.id, before.visit);
@@ -85,4 +85,4 @@ const moveDeadline = async (deps: AlignDeps, before: Nomination, decision: Decis
     events: [],
     stage: { ...stage, due: to },
   });
-};
+}

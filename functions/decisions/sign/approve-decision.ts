@@ -29,19 +29,13 @@ type SignableDecision = {
   readonly conflicting: readonly Awardee[];
 };
 
-/**
- * What a signing link resolves to: a dead link, a decision already signed, or one that awaits
- * signature.
- */
+/** What a signing link resolves to: a dead link, a decision already signed, or one that awaits signature. */
 type SignLinkResult =
   | { readonly outcome: "dead"; readonly why: DeadLinkReason }
   | { readonly outcome: "signed"; readonly decision: Decision }
   | SignableDecision;
 
-/**
- * Resolves an emailed signing link to its decision. Withdrawn nominations are removed from the
- * returned awardees.
- */
+/** Resolves an emailed signing link to its decision. Withdrawn nominations are removed from the returned awardees. */
 export async function resolveSignLink(
   deps: LinkDeps & Pick<Deps, "decisions" | "nominations">,
   token: string,
@@ -89,14 +83,14 @@ export async function resolveSignLink(
 }
 
 /**
- * Loads the name and signing capacity of a link's recipient. Throws `NotFound` if the recipient
- * does not hold the signing seat on `day`.
+ * Loads the name and signing capacity of a link's recipient. Throws `NotFound` if the recipient does not hold the
+ * signing seat on `day`.
  */
-export const loadSignerForLink = async (
+export async function loadSignerForLink(
   registry: Deps["registry"],
   { personId }: Link,
   day: LocalDate,
-): Promise<Signer> => {
+): Promise<Signer> {
   const holders = await registry.listSeatHolders(signingSeat, day);
   const holder = holders.find(({ person }) => person.id === personId);
   if (!holder) throw new NotFound(`Person ${personId} does not hold the signing seat`);
@@ -105,12 +99,11 @@ export const loadSignerForLink = async (
     name: withoutAcademicTitles(person.name),
     ...(role.signsAs !== undefined && { signsAs: role.signsAs }),
   };
-};
+}
 
 /**
- * Saves the approval of a decision, with exactly the awardees passed in, and has it issued or signed.
- * Throws `StaleWrite` if the decision has since been signed or cancelled, or an awardee was
- * withdrawn or frozen.
+ * Saves the approval of a decision, with exactly the awardees passed in, and has it issued or signed. Throws
+ * `StaleWrite` if the decision has since been signed or cancelled, or an awardee was withdrawn or frozen.
  */
 export async function approveDecision(
   deps: ArchiveDeps &

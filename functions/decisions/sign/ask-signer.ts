@@ -11,17 +11,14 @@ import { signatureRequestMail } from "../record/decision.mails.ts";
 import { signingSeat } from "./signature-work.rules.ts";
 import { noEligibleSignerMail } from "./signer-conflicts.mails.ts";
 
-/**
- * How long a signing link stays valid after the due date, so that a late signature is still
- * possible.
- */
+/** How long a signing link stays valid after the due date, so that a late signature is still possible. */
 const graceSeconds = 60 * 86_400;
 
 /**
- * Builds the emails that send a signing link to the current holders of the chairman's seat. Email
- * ids include the due date and recipient, so a retry sends no duplicate, while a new due date, holder or
- * address gets a new email. `reminder` makes the id of a manual reminder unique. Holders with a
- * conflict of interest are skipped; if that leaves no signer, the emails go to the desk instead.
+ * Builds the emails that send a signing link to the current holders of the chairman's seat. Email ids include the due
+ * date and recipient, so a retry sends no duplicate, while a new due date, holder or address gets a new email.
+ * `reminder` makes the id of a manual reminder unique. Holders with a conflict of interest are skipped; if that leaves
+ * no signer, the emails go to the desk instead.
  */
 export async function buildSignatureRequestMails(
   deps: Pick<Deps, "clock" | "hasher" | "mode" | "nominations" | "publicUrl" | "registry">,
@@ -63,8 +60,8 @@ export async function buildSignatureRequestMails(
 }
 
 /**
- * Loads the seat holders who may sign a decision today. If all have a conflict of interest, also
- * returns the awardees who cause it.
+ * Loads the seat holders who may sign a decision today. If all have a conflict of interest, also returns the awardees
+ * who cause it.
  */
 export async function loadEligibleSigners(
   deps: Pick<Deps, "clock" | "nominations" | "registry">,

@@ -24,7 +24,7 @@ type Props = {
   readonly requests: readonly CouncilRequest[];
 };
 
-export const AwardeeDossierPage = ({ requests, ...reading }: Props) => {
+export function AwardeeDossierPage({ requests, ...reading }: Props) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const { nominee, award, province, scoreSheet } = reading.nomination;
@@ -41,4 +41,4 @@ export const AwardeeDossierPage = ({ requests, ...reading }: Props) => {
       <RequestsSection requests={requests} fileUrl={(file) => `${pagePathname(pageContext)}/files/${file}`} />
     </Layout>
   );
-};
+}

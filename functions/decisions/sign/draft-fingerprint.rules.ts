@@ -13,7 +13,7 @@ type DraftFingerprint = {
 };
 
 /** Hashes a draft as a whole and section by section, so that later changes can be detected. */
-export const fingerprintDraft = (paper: DecisionDocument, sha256: (text: string) => string): DraftFingerprint => {
+export function fingerprintDraft(paper: DecisionDocument, sha256: (text: string) => string): DraftFingerprint {
   const { articles, appendix, bases, signature, recipients, ...head } = paper;
   const shortHash = (part: unknown) => sha256(canonicalJson(part)).slice(0, partHashChars);
   return {
@@ -26,26 +26,23 @@ export const fingerprintDraft = (paper: DecisionDocument, sha256: (text: string)
       recipients: shortHash(recipients),
     },
   };
-};
+}
 
 export const serializeDraftFingerprint = ({ digest, parts }: DraftFingerprint): string =>
   [digest, ...partNames.map((name) => parts[name])].join(".");
 
 /** Parses a serialised draft fingerprint. Returns undefined if it is malformed. */
-export const parseDraftFingerprint = (text: string): DraftFingerprint | undefined => {
+export function parseDraftFingerprint(text: string): DraftFingerprint | undefined {
   if (!fingerprintPattern.test(text)) return undefined;
   const [digest = "", list = "", bases = "", head = "", signature = "", recipients = ""] = text.split(".");
   return { digest, parts: { list, bases, head, signature, recipients } };
-};
+}
 
-/**
- * Returns the sections that differ between two draft fingerprints, or all sections if no section
- * hash differs.
- */
-export const changedDraftParts = (shown: DraftFingerprint, current: DraftFingerprint): readonly DraftPart[] => {
+/** Returns the sections that differ between two draft fingerprints, or all sections if no section hash differs. */
+export function changedDraftParts(shown: DraftFingerprint, current: DraftFingerprint): readonly DraftPart[] {
   const changed = partNames.filter((name) => shown.parts[name] !== current.parts[name]);
   return changed.length > 0 ? changed : partNames;
-};
+}
 
 const partHashChars = 8;
 const partNames = ["list", "bases", "head", "signature", "recipients"] as const;

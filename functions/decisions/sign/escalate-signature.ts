@@ -21,9 +21,9 @@ const dependencies = [
 ];
 
 /**
- * Handles a timeout of the wait for a signature. A signature that arrived meanwhile wins, and a
- * decision without awardees is cancelled. Otherwise the wait continues under the same deadline,
- * while the sweep sends the reminders. Never signs automatically.
+ * Handles a timeout of the wait for a signature. A signature that arrived meanwhile wins, and a decision without
+ * awardees is cancelled. Otherwise the wait continues under the same deadline, while the sweep sends the reminders.
+ * Never signs automatically.
  */
 export async function escalateSignature(
   deps: DepsFrom<typeof dependencies>,

@@ -46,7 +46,7 @@ export type ListChanges = Readonly<
 
 export type AbsentNominee = Pick<Nomination, "nominee" | "province"> & { readonly why: (typeof absences)[number][0] };
 
-const AbsentNominees = ({ absent }: Pick<Props, "absent">) => {
+function AbsentNominees({ absent }: Pick<Props, "absent">) {
   const messages = signMessages[usePageContext().language];
   const groups = absences.map(([why, shape]) => {
     const items = absent.filter((one) => one.why === why);
@@ -69,10 +69,10 @@ const AbsentNominees = ({ absent }: Pick<Props, "absent">) => {
       {groups}
     </>
   );
-};
+}
 
 /** What the signer relies on: who is absent and why, each awardee's votes and dossier, and the minutes. */
-export const EvidenceCard = ({ decision, session, absent }: Props) => {
+export function EvidenceCard({ decision, session, absent }: Props) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = signMessages[language];
@@ -127,4 +127,4 @@ export const EvidenceCard = ({ decision, session, absent }: Props) => {
       </ul>
     </div>
   );
-};
+}

@@ -21,9 +21,8 @@ const dependencies = [
 ];
 
 /**
- * Stores the workflow's task token on the decision and emails the chairman. Idempotent: the latest
- * token wins, and if the decision has already been signed or cancelled the workflow resumes
- * immediately.
+ * Stores the workflow's task token on the decision and emails the chairman. Idempotent: the latest token wins, and if
+ * the decision has already been signed or cancelled the workflow resumes immediately.
  */
 export async function requestSignature(
   deps: DepsFrom<typeof dependencies>,

@@ -16,8 +16,8 @@ type SendBackInput = {
 };
 
 /**
- * Cancels a draft on its signer's word and tells the desk, which can then draft another. Returns
- * false if the draft was signed or cancelled first.
+ * Cancels a draft on its signer's word and tells the desk, which can then draft another. Returns false if the draft was
+ * signed or cancelled first.
  */
 export async function sendDraftBack(
   deps: Pick<Deps, "clock" | "decisions" | "executions" | "links" | "mailer" | "publicUrl" | "registry">,

@@ -59,14 +59,10 @@ type Props = {
   /** Texts that would print with boxes, which block the signing. */
   readonly unprintable: readonly UnprintableText[];
   /**
-   * Sections that changed between display and submission; undefined unless the signature was
-   * refused for that reason.
+   * Sections that changed between display and submission; undefined unless the signature was refused for that reason.
    */
   readonly changed: readonly (DraftPart | "concerns")[] | undefined;
-  /**
-   * The passkey challenge, if the signer has a passkey. `unproven` is set when its verification has
-   * just failed.
-   */
+  /** The passkey challenge, if the signer has a passkey. `unproven` is set when its verification has just failed. */
   readonly proof?: PasskeyRequest;
   readonly certificateExpiresAt?: Instant | undefined;
   readonly isExternal?: boolean;
@@ -74,11 +70,8 @@ type Props = {
   readonly form: StateOf<typeof signForm>;
 };
 
-/**
- * Renders the draft decision, the effect of signing and the signing form, or the reason why it
- * cannot be signed.
- */
-export const SignDecisionPage = (props: Props) => {
+/** Renders the draft decision, the effect of signing and the signing form, or the reason why it cannot be signed. */
+export function SignDecisionPage(props: Props) {
   const pageContext = usePageContext();
   const { decision, season, paper, changes, changed, proof } = props;
   const { language } = pageContext;
@@ -162,11 +155,11 @@ export const SignDecisionPage = (props: Props) => {
       </div>
     </Layout>
   );
-};
+}
 
 const listNames = (list: ListChanges["refused"]): string => list.map(({ nominee }) => labelNominee(nominee)).join("; ");
 
-const BlockedPage = ({ decision, season, changes, listed, unprintable }: Props) => {
+function BlockedPage({ decision, season, changes, listed, unprintable }: Props) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const { title, ownTitle, lead, next, refusing } = signMessages[language].blocked;
@@ -182,4 +175,4 @@ const BlockedPage = ({ decision, season, changes, listed, unprintable }: Props) 
       <UnprintableNotice texts={unprintable}>{spellingMessages[language].forSigner}</UnprintableNotice>
     </Layout>
   );
-};
+}

@@ -55,9 +55,7 @@ const dependencies = [
   providers.sessions,
 ];
 
-/**
- * Handles the chairman's signing link: shows the draft on GET and on POST signs it or sends it back.
- */
+/** Handles the chairman's signing link: shows the draft on GET and on POST signs it or sends it back. */
 export function signDecision(deps: DepsFrom<typeof dependencies>, request: LinkRequest): Promise<Reply> {
   return retryOnConflict(() => serveSignForm(deps, request));
 }
@@ -179,10 +177,7 @@ async function loadIssuedDecision(deps: DepsFrom<typeof dependencies>, decision:
   return { paper, url, code: deps.drawCode(url) };
 }
 
-/**
- * Builds the evidence of a signature: the person, the emailed link and the digest of the draft that
- * was read.
- */
+/** Builds the evidence of a signature: the person, the emailed link and the digest of the draft that was read. */
 const buildApproval = (
   signer: Signer,
   { personId, role, organisationId, email, hash, issuedAt }: Link,

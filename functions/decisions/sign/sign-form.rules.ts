@@ -6,7 +6,7 @@ import { spellingMessages } from "../document/spelling.messages.ts";
 import { signWording } from "../external/approval.messages.ts";
 
 /** The first choice posts `action=sign`, as the button of earlier releases did. */
-export const signForm = (language: Language, isExternal = false, correctedNames: readonly string[] = []) => {
+export function signForm(language: Language, isExternal = false, correctedNames: readonly string[] = []) {
   const { acknowledged } = spellingMessages[language].typo;
   const hint = correctedNames.length > 0 ? acknowledged(abridgeNames(correctedNames, language)) : undefined;
   const { choice, legend, sendBack } = signWording(language, isExternal);
@@ -30,4 +30,4 @@ export const signForm = (language: Language, isExternal = false, correctedNames:
       }),
     ),
   });
-};
+}

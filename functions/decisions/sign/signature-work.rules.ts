@@ -76,8 +76,8 @@ export const blockedDecisionWork = (decision: Decision): Obligation<"blockedDeci
 export type SignerReminderRefusal = ReminderRefusal | "onHold";
 
 /**
- * Says why the desk cannot remind the signer now. The pages that offer the button and its handler all
- * ask here. After a bounce a second reminder may go the same day, since the address may be corrected.
+ * Says why the desk cannot remind the signer now. The pages that offer the button and its handler all ask here. After a
+ * bounce a second reminder may go the same day, since the address may be corrected.
  */
 export function findSignerReminderRefusal(
   decision: Decision,

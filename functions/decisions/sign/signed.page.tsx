@@ -33,7 +33,7 @@ type Props = {
 };
 
 /** Presents the sealed decision. Until its PDF exists, the page says so and reloads itself. */
-export const DecisionSignedPage = (props: Props) => {
+export function DecisionSignedPage(props: Props) {
   const { language } = usePageContext();
   const { decision, season, issued } = props;
   if (!issued) return <IssuingPage {...props} />;
@@ -66,9 +66,9 @@ export const DecisionSignedPage = (props: Props) => {
       </div>
     </Layout>
   );
-};
+}
 
-const IssuingPage = (props: Props) => {
+function IssuingPage(props: Props) {
   const pageContext = usePageContext();
   const { decision, season, now, certificateExpiresAt = now } = props;
   const isInOffice = decision.state === "signing";
@@ -91,9 +91,9 @@ const IssuingPage = (props: Props) => {
       <RecordCard {...props} />
     </Layout>
   );
-};
+}
 
-const RecordCard = ({ decision: { approval, external }, passkeyCount }: Props) => {
+function RecordCard({ decision: { approval, external }, passkeyCount }: Props) {
   const { language } = usePageContext();
   const messages = signWording(language, external !== undefined);
   return (
@@ -123,11 +123,11 @@ const RecordCard = ({ decision: { approval, external }, passkeyCount }: Props) =
       )}
     </div>
   );
-};
+}
 
 type SentBackProps = Pick<Props, "season"> & { readonly reason: string };
 
-export const DraftSentBackPage = ({ season, reason }: SentBackProps) => {
+export function DraftSentBackPage({ season, reason }: SentBackProps) {
   const { language } = usePageContext();
   const { sendBack } = signMessages[language];
   return (
@@ -136,4 +136,4 @@ export const DraftSentBackPage = ({ season, reason }: SentBackProps) => {
       <p class="card as-typed">“{reason}”</p>
     </Layout>
   );
-};
+}

@@ -18,16 +18,13 @@ const messages = {
   button: "Mở quyết định",
 };
 
-/**
- * Builds the email that notifies the desk that every holder of the signing seat has a conflict of
- * interest.
- */
-export const noEligibleSignerMail = (
+/** Builds the email that notifies the desk that every holder of the signing seat has a conflict of interest. */
+export function noEligibleSignerMail(
   facts: DecisionMailFacts,
   publicUrl: string,
   names: readonly string[],
   occasion: string,
-): Mail => {
+): Mail {
   const { decision, to } = facts;
   return buildDecisionMail(
     "sign-recused",
@@ -45,4 +42,4 @@ export const noEligibleSignerMail = (
       },
     ],
   );
-};
+}

@@ -12,11 +12,8 @@ import type { Actor } from "#schemas/nominations/event.ts";
 /** A signer's name and signing capacity. Without `signsAs`, the person signs in their own name. */
 export type Signer = { readonly name: string; readonly signsAs?: SigningCapacity | undefined };
 
-/**
- * Builds the signature block of a decision, such as `TM. BAN CHẤP HÀNH / KT. CHỦ TỊCH / PHÓ CHỦ
- * TỊCH / Trần Thị B`.
- */
-export const signatureBlock = (award: AwardCode, { name, signsAs = "own" }: Signer): SignatureBlock => {
+/** Builds the signature block of a decision, such as `TM. BAN CHẤP HÀNH / KT. CHỦ TỊCH / PHÓ CHỦ TỊCH / Trần Thị B`. */
+export function signatureBlock(award: AwardCode, { name, signsAs = "own" }: Signer): SignatureBlock {
   const { above } = signingBodies[getAward(award).signedFor];
   const { line, title } = signingCapacities[signsAs];
   return {
@@ -25,16 +22,13 @@ export const signatureBlock = (award: AwardCode, { name, signsAs = "own" }: Sign
     title,
     name,
   };
-};
+}
 
-/**
- * Formats a signer as `Trần Thị B (Phó Chủ tịch, ký thay Chủ tịch)`, or as the name alone for the
- * chairman.
- */
-export const formatSigner = ({ name, signsAs = "own" }: Signer): string => {
+/** Formats a signer as `Trần Thị B (Phó Chủ tịch, ký thay Chủ tịch)`, or as the name alone for the chairman. */
+export function formatSigner({ name, signsAs = "own" }: Signer): string {
   const { said } = signingCapacities[signsAs];
   return said === undefined ? name : `${name} (${said})`;
-};
+}
 
 /** Returns a decision's signer as an event actor, or the system actor if it is unsigned. */
 export const signerActor = ({ approval }: Pick<Decision, "approval">): Actor =>

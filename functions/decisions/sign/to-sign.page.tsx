@@ -18,15 +18,12 @@ import { decisionLabel } from "../document/decision-names.rules.ts";
 import { pendingSignatureMessages } from "./to-sign.messages.ts";
 
 /**
- * Outcomes of a request to resend the signing link: sent, signer not eligible (`nobody`), or no
- * longer awaiting signature (`gone`).
+ * Outcomes of a request to resend the signing link: sent, signer not eligible (`nobody`), or no longer awaiting
+ * signature (`gone`).
  */
 export const resendLinkOutcomes = ["sent", "nobody", "gone"] as const;
 
-/**
- * A decision awaiting signature. `missed` says why its email has not reached this signer, if it has
- * not.
- */
+/** A decision awaiting signature. `missed` says why its email has not reached this signer, if it has not. */
 type PendingSignature = {
   readonly decision: Decision;
   readonly missed: UnreachedRecipient["mail"] | undefined;
@@ -43,10 +40,10 @@ type Props = {
 };
 
 /**
- * Renders the decisions awaiting the viewer's signature, each with its dates and a button that
- * resends the signing link.
+ * Renders the decisions awaiting the viewer's signature, each with its dates and a button that resends the signing
+ * link.
  */
-export const PendingSignaturesPage = ({ email, waiting, next, seasonName, now, notice }: Props) => {
+export function PendingSignaturesPage({ email, waiting, next, seasonName, now, notice }: Props) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = pendingSignatureMessages[language];
@@ -91,4 +88,4 @@ export const PendingSignaturesPage = ({ email, waiting, next, seasonName, now, n
       <PageLinks next={next} note={pagingMessages[language].mayBeCut} />
     </Layout>
   );
-};
+}

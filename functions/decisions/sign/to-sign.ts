@@ -32,8 +32,8 @@ type PendingSignaturesDeps = DepsFrom<typeof dependencies>;
 const decisionsPerPage = 20;
 
 /**
- * Lists the decisions awaiting the signed-in chairman's signature. Signing requires the emailed
- * link, because a session is weaker proof of identity. POST resends that link to the viewer only.
+ * Lists the decisions awaiting the signed-in chairman's signature. Signing requires the emailed link, because a session
+ * is weaker proof of identity. POST resends that link to the viewer only.
  */
 export async function showPendingSignatures(
   deps: PendingSignaturesDeps,
@@ -76,18 +76,18 @@ export async function showPendingSignatures(
 }
 
 /** The email id includes the hour, which limits resends to one per hour. */
-const resendSigningLink = async (
+async function resendSigningLink(
   deps: PendingSignaturesDeps,
   decision: Decision | undefined,
   { id }: Person,
-): Promise<(typeof resendLinkOutcomes)[number]> => {
+): Promise<(typeof resendLinkOutcomes)[number]> {
   if (decision?.state !== "waiting") return "gone";
   const hour = deps.clock.now().slice(0, 13).replace("T", "-");
   const mails = await buildSignatureRequestMails(deps, decision, false, `own-${hour}`);
   const viewerMails = mails.filter(({ to, link }) => to.personId === id && link !== undefined);
   await deps.mailer.send(...viewerMails);
   return viewerMails.length > 0 ? "sent" : "nobody";
-};
+}
 
 export const handler = page({
   name: "to-sign",

@@ -21,9 +21,8 @@ export type UnitAwards = {
 type UnitAwardDeps = SignedFileDeps & Pick<Deps, "decisions" | "importedAwards" | "issued" | "nominations">;
 
 /**
- * Loads the awards of a unit and its predecessors. The locked index and the table's rows only say
- * which decisions to read; each award comes from the signed file, or is an imported row whose
- * signature is valid.
+ * Loads the awards of a unit and its predecessors. The locked index and the table's rows only say which decisions to
+ * read; each award comes from the signed file, or is an imported row whose signature is valid.
  */
 export async function loadUnitAwards(
   deps: UnitAwardDeps,
@@ -52,11 +51,11 @@ export async function loadUnitAwards(
   };
 }
 
-const loadAwardsOfDecision = async (
+async function loadAwardsOfDecision(
   deps: UnitAwardDeps,
   { number, year }: NumberInYear,
   lineage: readonly Organisation[],
-) => {
+) {
   const stored = await deps.decisions.findByNumber(number, year);
   const verified = await loadVerifiedDecision(deps, number, year, stored);
   if (!verified) return undefined;
@@ -70,4 +69,4 @@ const loadAwardsOfDecision = async (
       .filter((_, index) => units[index] !== undefined)
       .map(({ row }) => ({ ...row, isSample: file.paper.mode === "mock" })),
   };
-};
+}

@@ -24,11 +24,8 @@ type Props = {
   readonly code: QrCodeShape;
 };
 
-/**
- * Renders the public record of all of a unit's awards, for readers such as banks, buyers and
- * members.
- */
-export const AwardRecordPage = (props: Props) => {
+/** Renders the public record of all of a unit's awards, for readers such as banks, buyers and members. */
+export function AwardRecordPage(props: Props) {
   const { language, mock } = usePageContext();
   const { unit, predecessors, awards, day, url, code } = props;
   const messages = awardRecordMessages[language];
@@ -67,11 +64,11 @@ export const AwardRecordPage = (props: Props) => {
       </div>
     </Layout>
   );
-};
+}
 
 type TableProps = Props & { readonly caption: string; readonly rows: readonly ListedAward[] };
 
-const AwardTable = ({ caption, rows, ...props }: TableProps) => {
+function AwardTable({ caption, rows, ...props }: TableProps) {
   const messages = awardRecordMessages[usePageContext().language];
   return (
     <DataTable
@@ -90,11 +87,11 @@ const AwardTable = ({ caption, rows, ...props }: TableProps) => {
       empty={messages.none}
     />
   );
-};
+}
 
 type AwardProps = { readonly award: ListedAward };
 
-const AwardCell = ({ unit, award }: Props & AwardProps) => {
+function AwardCell({ unit, award }: Props & AwardProps) {
   const { language, mock } = usePageContext();
   const messages = awardRecordMessages[language];
   const { nominee, correctedTo = nominee, revokedBy } = award;
@@ -106,9 +103,9 @@ const AwardCell = ({ unit, award }: Props & AwardProps) => {
       {revokedBy !== undefined && <span class="facts">{messages.revoked(revokedBy)}</span>}
     </div>
   );
-};
+}
 
-const DecisionCell = ({ award }: AwardProps) => {
+function DecisionCell({ award }: AwardProps) {
   const { cited, path } = describeAwardDecision(award);
   return path === undefined ? cited : <a href={path}>{cited}</a>;
-};
+}

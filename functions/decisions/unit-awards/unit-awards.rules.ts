@@ -4,18 +4,14 @@ import { verifyPathForCitation } from "#schemas/rules/decisions/decision-number.
 import { formatOfficialDate } from "#schemas/values/dates.ts";
 
 /**
- * Returns the formatted citation of the decision behind an award, with its verification path if
- * this system issued it.
+ * Returns the formatted citation of the decision behind an award, with its verification path if this system issued it.
  */
-export const describeAwardDecision = ({
-  citation = "",
-  decidedHere,
-}: Pick<PastAward, "citation" | "decidedHere">): {
+export function describeAwardDecision({ citation = "", decidedHere }: Pick<PastAward, "citation" | "decidedHere">): {
   readonly cited: string;
   readonly path?: string;
-} => {
+} {
   const { number, date: day } = parseCitation(citation);
   if (day === undefined) return { cited: citation };
   const cited = `${number}, ${formatOfficialDate(day)}`;
   return decidedHere === true ? { cited, path: verifyPathForCitation(number, day) } : { cited };
-};
+}

@@ -18,7 +18,7 @@ const noticeKinds = {
 } as const;
 
 /** Renders the result of the file comparison at the top of the page. */
-export const ComparisonNotice = ({ compared }: ComparisonNoticeProps) => {
+export function ComparisonNotice({ compared }: ComparisonNoticeProps) {
   const { language } = usePageContext();
   const messages = comparisonMessages[language];
   if (compared.outcome === "document") return <RecognisedFileNotice file={compared.file} />;
@@ -40,4 +40,4 @@ export const ComparisonNotice = ({ compared }: ComparisonNoticeProps) => {
       <p>{next}</p>
     </Notice>
   );
-};
+}

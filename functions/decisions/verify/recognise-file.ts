@@ -7,8 +7,8 @@ import { loadVerifiedDecision, type SignedFileDeps } from "../archive/signed-fil
 import { judgeCertificates, type VisitorFileIdentity } from "./recognised-file.rules.ts";
 
 /**
- * Finds out what a visitor's file is. `claimed` is what the file says about itself, which is known
- * only for an upload. Returns undefined if the file is neither on record nor claims anything.
+ * Finds out what a visitor's file is. `claimed` is what the file says about itself, which is known only for an upload.
+ * Returns undefined if the file is neither on record nor claims anything.
  */
 export async function recogniseFile(
   deps: SignedFileDeps & Pick<Deps, "decisions" | "issued">,
@@ -38,11 +38,11 @@ export async function recogniseFile(
 }
 
 /** Decisions of data formats 1 to 3 may not be indexed yet. */
-const findStoredDecision = async (
+async function findStoredDecision(
   { decisions }: Pick<Deps, "decisions">,
   sha256: string,
-): Promise<ProducedDocument | undefined> => {
+): Promise<ProducedDocument | undefined> {
   const { number, date } = (await decisions.findByFileHash(sha256)) ?? {};
   if (number === undefined || date === undefined) return undefined;
   return { kind: "decision", number, year: yearOf(date) };
-};
+}

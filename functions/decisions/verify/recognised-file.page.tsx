@@ -6,7 +6,7 @@ import type { VisitorFileIdentity } from "./recognised-file.rules.ts";
 type Props = { readonly file: VisitorFileIdentity };
 
 /** Says what kind of document a file is. It prints no text from the file. */
-export const RecognisedFileNotice = ({ file }: Props) => {
+export function RecognisedFileNotice({ file }: Props) {
   const { language } = usePageContext();
   const messages = recognisedFileMessages[language];
   const { kind, isOnRecord, decision, certificates } = file;
@@ -23,10 +23,10 @@ export const RecognisedFileNotice = ({ file }: Props) => {
       <p class="action">{decision ? <a href={decision.path}>{messages.see(decision.number)}</a> : messages.private}</p>
     </Notice>
   );
-};
+}
 
-const noticeKind = ({ kind, isOnRecord, certificates }: VisitorFileIdentity) => {
+function noticeKind({ kind, isOnRecord, certificates }: VisitorFileIdentity) {
   const status = certificates?.status ?? "current";
   if (status === "revoked" || status === "unlisted") return "problem";
   return isOnRecord && status === "current" && kind !== "draft" ? "done" : "warning";
-};
+}

@@ -18,11 +18,11 @@ export type VisitorFileIdentity = {
 };
 
 /** Compares the award and names on certificates with the signed decision and its amendments. */
-export const judgeCertificates = (
+export function judgeCertificates(
   { award, holders }: Extract<ProducedDocument, { kind: "certificates" }>,
   paper: SignedDocument | undefined,
   amendedBy: readonly AmendmentSummary[],
-): NonNullable<VisitorFileIdentity["certificates"]> => {
+): NonNullable<VisitorFileIdentity["certificates"]> {
   const count = holders.length;
   if (!paper) return { count, status: "unconfirmed" };
   if (certificateHeadline(paper.record.award).award !== award) return { count, status: "unlisted" };
@@ -41,4 +41,4 @@ export const judgeCertificates = (
   });
   const status = certificateStatuses.find((candidate) => statuses.includes(candidate));
   return { count, status: status ?? "unlisted" };
-};
+}

@@ -6,7 +6,7 @@ import { verifyMessages } from "./verify.messages.ts";
 type Props = { readonly digests: PublishedFacts["digests"] };
 
 /** Renders the digests with which an auditor compares a decision with its records. */
-export const RecordDigests = ({ digests }: Props) => {
+export function RecordDigests({ digests }: Props) {
   const { language } = usePageContext();
   const messages = verifyMessages[language].records;
   const rows = (["tally", "chain"] as const).flatMap((name) =>
@@ -18,4 +18,4 @@ export const RecordDigests = ({ digests }: Props) => {
       <SummaryList rows={rows} />
     </details>
   );
-};
+}

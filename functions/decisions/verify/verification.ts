@@ -12,8 +12,8 @@ import type { VisitorFileIdentity } from "./recognised-file.rules.ts";
 export type VerificationDeps = SignedFileDeps & Pick<Deps, "decisions" | "nominations">;
 
 /**
- * Verifies the decision with a number and year against its signed files. Returns undefined if there
- * is no such decision.
+ * Verifies the decision with a number and year against its signed files. Returns undefined if there is no such
+ * decision.
  */
 export async function loadDecisionVerification(
   deps: VerificationDeps,
@@ -60,18 +60,17 @@ export const toVerificationJson = ({ number, proof, recordMissing, facts, file }
 });
 
 /**
- * Compares a visitor's file with an issued decision. For `linked` (digests from an external link)
- * nothing is compared.
+ * Compares a visitor's file with an issued decision. For `linked` (digests from an external link) nothing is compared.
  */
-export const compareWithIssuedFile = (
+export function compareWithIssuedFile(
   { file, facts }: DecisionVerification,
   digests: FileDigests | "linked" | undefined,
   recognised: VisitorFileIdentity | undefined,
-): FileComparison | undefined => {
+): FileComparison | undefined {
   if (digests === "linked") return { outcome: "linked" };
   const isReplaced = facts?.replacements?.some(
     ({ replaces }) => replaces === digests?.sha256 && replaces !== file?.sha256,
   );
   if (isReplaced) return { outcome: "replaced" };
   return digests && compareFileDigests(digests, file, recognised, facts?.amends);
-};
+}

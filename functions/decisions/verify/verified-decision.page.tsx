@@ -29,7 +29,7 @@ type Props = DecisionVerification & {
 };
 
 /** Renders the public verification page of a decision: authenticity, signer, awardees and file. */
-export const VerifiedDecisionPage = (props: Props) => {
+export function VerifiedDecisionPage(props: Props) {
   const pageContext = usePageContext();
   const { number, facts, file, compared } = props;
   const { language } = pageContext;
@@ -76,13 +76,13 @@ export const VerifiedDecisionPage = (props: Props) => {
       </p>
     </Layout>
   );
-};
+}
 
 type FactsProps = { readonly facts: PublishedFacts };
 type AwardeesProps = FactsProps & Pick<Props, "changes" | "count" | "units">;
 
 /** Renders the facts of the signed file, with amendments applied. */
-const DecisionFactsSection = (props: AwardeesProps) => {
+function DecisionFactsSection(props: AwardeesProps) {
   const { facts, count } = props;
   const { language } = usePageContext();
   const messages = verifyMessages[language];
@@ -108,9 +108,9 @@ const DecisionFactsSection = (props: AwardeesProps) => {
       <AwardeeTable {...props} />
     </>
   );
-};
+}
 
-const AmendedDecisionLink = ({ facts: { amends } }: FactsProps) => {
+function AmendedDecisionLink({ facts: { amends } }: FactsProps) {
   const { language } = usePageContext();
   const messages = verifyMessages[language];
   return (
@@ -121,15 +121,15 @@ const AmendedDecisionLink = ({ facts: { amends } }: FactsProps) => {
       </p>
     )
   );
-};
+}
 
 /** The system saw the approval of a decision that was signed elsewhere, but not who signed the paper. */
-const IssuedBy = ({ facts: { date, signer, signedExternally } }: FactsProps) => {
+function IssuedBy({ facts: { date, signer, signedExternally } }: FactsProps) {
   const { realBody, approvedBody } = verifyMessages[usePageContext().language];
   return <p>{(signedExternally ? approvedBody : realBody)(formatShortDate(date), signer)}</p>;
-};
+}
 
-const AmendmentsNotice = ({ facts }: FactsProps) => {
+function AmendmentsNotice({ facts }: FactsProps) {
   const { language } = usePageContext();
   const messages = verifyMessages[language];
   const isPartial = facts.standing === "partly-revoked";
@@ -146,9 +146,9 @@ const AmendmentsNotice = ({ facts }: FactsProps) => {
       ))}
     </Notice>
   );
-};
+}
 
-const VerificationNotice = ({ facts, proof }: Props) => {
+function VerificationNotice({ facts, proof }: Props) {
   const { language } = usePageContext();
   const messages = verifyMessages[language];
   if (proof !== "confirmed" || !facts) {
@@ -169,9 +169,9 @@ const VerificationNotice = ({ facts, proof }: Props) => {
       <IssuedBy facts={facts} />
     </Notice>
   );
-};
+}
 
-const AwardeeTable = ({ facts, count, units, changes = [] }: AwardeesProps) => {
+function AwardeeTable({ facts, count, units, changes = [] }: AwardeesProps) {
   const { language } = usePageContext();
   const messages = verifyMessages[language];
   const { awardees } = facts;
@@ -227,7 +227,7 @@ const AwardeeTable = ({ facts, count, units, changes = [] }: AwardeesProps) => {
       )}
     />
   );
-};
+}
 
 /** Renders an awardee's name, linked to the award record if it is a unit. */
 const AwardeeName = ({ name, unit }: { readonly name: string; readonly unit: string | undefined }) =>

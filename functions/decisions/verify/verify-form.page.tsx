@@ -22,18 +22,12 @@ import { verifyMessages } from "./verify.messages.ts";
 type Props = {
   readonly formInput: { readonly number: string; readonly year: string };
   readonly errors: readonly FieldError[];
-  /**
-   * `unknown`: the file is not on record. `linked`: the digest came from an external link, so
-   * nothing was compared.
-   */
+  /** `unknown`: the file is not on record. `linked`: the digest came from an external link, so nothing was compared. */
   readonly compared: VisitorFileIdentity | "unknown" | "linked" | undefined;
 };
 
-/**
- * Renders the lookup form for a decision's number and year, keeping the input after a validation
- * error.
- */
-export const VerifyFormPage = ({ formInput, errors, compared }: Props) => {
+/** Renders the lookup form for a decision's number and year, keeping the input after a validation error. */
+export function VerifyFormPage({ formInput, errors, compared }: Props) {
   const { language } = usePageContext();
   const messages = verifyMessages[language];
   return (
@@ -71,13 +65,13 @@ export const VerifyFormPage = ({ formInput, errors, compared }: Props) => {
       <CompareForm action={routes.verify()} />
     </Layout>
   );
-};
+}
 
 /** A province signs its papers outside the system, so an unknown number says nothing about them. */
-const OwnPapersNotice = () => {
+function OwnPapersNotice() {
   const { language, ownAlliance } = usePageContext();
   return ownAlliance ? <Notice kind="warning" title={verifyMessages[language].ownPapers(ownAlliance.name)} /> : null;
-};
+}
 
 type UnknownDecisionPageProps = {
   readonly number: DecisionNumber;
@@ -87,7 +81,7 @@ type UnknownDecisionPageProps = {
 };
 
 /** Renders the page for a decision number that was never issued, with hints on what to check. */
-export const UnknownDecisionPage = ({ number, year, isUsed }: UnknownDecisionPageProps) => {
+export function UnknownDecisionPage({ number, year, isUsed }: UnknownDecisionPageProps) {
   const { language, helpLine } = usePageContext();
   const messages = verifyMessages[language];
   const title = (isUsed ? messages.notHeld : messages.notFound)(formatDecisionNumber(number));
@@ -105,7 +99,7 @@ export const UnknownDecisionPage = ({ number, year, isUsed }: UnknownDecisionPag
       </div>
     </Layout>
   );
-};
+}
 
 type ChooseYearPageProps = {
   readonly number: DecisionNumber;
@@ -113,7 +107,7 @@ type ChooseYearPageProps = {
 };
 
 /** Renders the years that have a decision with the requested number. */
-export const ChooseYearPage = ({ number, years }: ChooseYearPageProps) => {
+export function ChooseYearPage({ number, years }: ChooseYearPageProps) {
   const { language } = usePageContext();
   const messages = verifyMessages[language];
   const title = messages.title(formatDecisionNumber(number));
@@ -131,7 +125,7 @@ export const ChooseYearPage = ({ number, years }: ChooseYearPageProps) => {
       </div>
     </Layout>
   );
-};
+}
 
 type FileProblemPageProps = {
   /** The path that the file was posted to, used for another attempt. */
@@ -140,7 +134,7 @@ type FileProblemPageProps = {
 };
 
 /** Renders the upload form again after a missing or oversized file. */
-export const FileProblemPage = ({ action, message }: FileProblemPageProps) => {
+export function FileProblemPage({ action, message }: FileProblemPageProps) {
   const { language } = usePageContext();
   const messages = verifyMessages[language];
   const errors = [{ field: "file", message }];
@@ -154,7 +148,7 @@ export const FileProblemPage = ({ action, message }: FileProblemPageProps) => {
       </p>
     </Layout>
   );
-};
+}
 
 type CompareFormProps = {
   /** The path that shows the result. */
@@ -164,11 +158,8 @@ type CompareFormProps = {
   readonly errors?: readonly FieldError[];
 };
 
-/**
- * Renders the form that compares a visitor's file with the issued one. The page must load the
- * `compare` script.
- */
-export const CompareForm = ({ action, size, errors = [] }: CompareFormProps) => {
+/** Renders the form that compares a visitor's file with the issued one. The page must load the `compare` script. */
+export function CompareForm({ action, size, errors = [] }: CompareFormProps) {
   const { language } = usePageContext();
   const messages = verifyMessages[language];
   const field = { errors, name: "file", label: messages.compareFile };
@@ -198,12 +189,12 @@ export const CompareForm = ({ action, size, errors = [] }: CompareFormProps) => 
       </form>
     </section>
   );
-};
+}
 
 /**
- * Returns the `Layout` props that load the `compare` script. After a `linked` outcome the script is
- * omitted: the browser may not send `Sec-Fetch-Site`, so the form must upload the file instead. So it
- * is after a hash that matched nothing, because an older document is recognised by its content.
+ * Returns the `Layout` props that load the `compare` script. After a `linked` outcome the script is omitted: the
+ * browser may not send `Sec-Fetch-Site`, so the form must upload the file instead. So it is after a hash that matched
+ * nothing, because an older document is recognised by its content.
  */
 export const compareScriptProps = (outcome: unknown): { readonly script?: "compare" } =>
   outcome === "linked" || outcome === "unknown" || outcome === "different" ? {} : { script: "compare" };

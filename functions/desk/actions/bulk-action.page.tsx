@@ -32,7 +32,7 @@ type Props = {
 };
 
 /** Renders the bulk action page: the selected nominations by holder, and the choice of action. */
-export const BulkActionPage = (props: Props) => {
+export function BulkActionPage(props: Props) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const { chosen, formInput, form, isActMissing = false } = props;
@@ -84,12 +84,10 @@ export const BulkActionPage = (props: Props) => {
       )}
     </Layout>
   );
-};
+}
 
-/**
- * Renders the selected nominations grouped by holder, with the reminder each holder would receive.
- */
-const HoldersTable = ({ chosen }: Props) => {
+/** Renders the selected nominations grouped by holder, with the reminder each holder would receive. */
+function HoldersTable({ chosen }: Props) {
   const { language } = usePageContext();
   const messages = bulkActionMessages[language];
   const byHolder = Map.groupBy(chosen, ({ holder }) => [holder.organisation, ...holder.people].join("\n"));
@@ -121,4 +119,4 @@ const HoldersTable = ({ chosen }: Props) => {
       })}
     />
   );
-};
+}

@@ -28,20 +28,20 @@ export type SelectedNomination = DeskRow & {
 };
 
 /**
- * Returns the form value of a selected nomination: its id and form version, so that a duplicate
- * submission can be detected.
+ * Returns the form value of a selected nomination: its id and form version, so that a duplicate submission can be
+ * detected.
  */
 export const selectionValue = ({ nomination }: Pick<SelectedNomination, "nomination">): string =>
   `${nomination.id} ${nominationFormId(nomination)}`;
 
-export const canApplyBulkAction = (
+export function canApplyBulkAction(
   act: BulkAction,
   { nomination, stage, stall, mayRemind, isOwnCase }: SelectedNomination,
-): boolean => {
+): boolean {
   if (act === "run") return stall?.kind === "adrift";
   if (!stage || stage.answer) return false;
   return act === "reassign" ? canReassignStage(nomination) && !isOwnCase : mayRemind;
-};
+}
 
 export const commonSeatChoices = (choices: readonly (readonly SeatChoice[])[]): readonly SeatChoice[] =>
   (choices[0] ?? []).filter(({ value }) => choices.every((list) => list.some((seat) => seat.value === value)));

@@ -46,8 +46,8 @@ const dependencies = [
 type BulkActionDeps = DepsFrom<typeof dependencies>;
 
 /**
- * Handles bulk actions on nominations that are selected by id (`n`) or by their `holder`. GET previews
- * them; POST applies one action to all. A duplicate submission has no further effect.
+ * Handles bulk actions on nominations that are selected by id (`n`) or by their `holder`. GET previews them; POST
+ * applies one action to all. A duplicate submission has no further effect.
  */
 export async function handleBulkAction(
   deps: BulkActionDeps,
@@ -76,8 +76,7 @@ export async function handleBulkAction(
   const reassignment = parsed.values;
   if (choices && !reassignment) return htmlReply(pageContext, BulkActionPage, { ...props, form: parsed }, 422);
 
-  // Skip nominations that changed after the page was shown, which makes a duplicate submission
-  // harmless.
+  // Skip nominations that changed after the page was shown, which makes a duplicate submission harmless.
   const unchanged = chosen.filter((item) => values.includes(selectionValue(item)));
   const eligible = unchanged.filter((item) => canApplyBulkAction(act, item));
   const count =
@@ -95,11 +94,11 @@ export async function handleBulkAction(
   return seeOther(`${routes.desk()}?said=several&done=${count}&left=${values.length - count}`);
 }
 
-const loadSelection = async (
+async function loadSelection(
   deps: BulkActionDeps,
   values: readonly string[],
   judge: Judge,
-): Promise<SelectedNomination[]> => {
+): Promise<SelectedNomination[]> {
   const ids = [...new Set(values.map((value) => value.split(" ")[0] ?? ""))];
   const found = (await deps.nominations.findMany(ids)).filter(({ state }) => state !== "closed");
   const [rows, stages, recordedStalls] = await Promise.all([
@@ -116,7 +115,7 @@ const loadSelection = async (
     stage: stages.find(({ nominationId }) => nominationId === row.nomination.id),
     stall: recordedStalls.find(({ nominationId }) => nominationId === row.nomination.id),
   }));
-};
+}
 
 const loadCommonSeats = async (
   deps: BulkActionDeps,
@@ -135,14 +134,14 @@ type BulkActionInput = {
 };
 
 /**
- * Applies the action to one nomination and returns whether it succeeded. A nomination that changed
- * concurrently is skipped.
+ * Applies the action to one nomination and returns whether it succeeded. A nomination that changed concurrently is
+ * skipped.
  */
-const applyBulkAction = async (
+async function applyBulkAction(
   deps: BulkActionDeps,
   { nomination, stage }: SelectedNomination,
   { act, reassignment, by }: BulkActionInput,
-): Promise<boolean> => {
+): Promise<boolean> {
   try {
     if (act === "run") {
       await reconcileNomination(deps, { nomination, stage, hasFailed: true });
@@ -163,7 +162,7 @@ const applyBulkAction = async (
     });
     return false;
   }
-};
+}
 
 export const handler = page({
   name: "handle-bulk-action",

@@ -61,7 +61,7 @@ export type ReminderPlan = PendingStage & {
 };
 
 /** Plans the reminder for one nomination. Empty if its stage is missing or answered. */
-export const planReminder = async (deps: PlanDeps, nomination: Nomination): Promise<ReminderPlan[]> => {
+export async function planReminder(deps: PlanDeps, nomination: Nomination): Promise<ReminderPlan[]> {
   const [found, [dossier]] = await Promise.all([
     deps.nominations.findStage(nomination.id, nomination.visit),
     loadDossiers(deps, [nomination]),
@@ -76,16 +76,16 @@ export const planReminder = async (deps: PlanDeps, nomination: Nomination): Prom
     buildQuestionReminders(deps, nomination, stage, day),
   ]);
   return [{ nomination, stage, work, people: responsible.map(({ person }) => person), others }];
-};
+}
 
 const manualReminderIds = (personId: string, day: LocalDate): string[] =>
   [1, 2, 3].map((attempt) => manualReminderId(personId, day, attempt));
 
 /**
- * Looks up which reminders were already sent today. A bounced one may be sent again, since the
- * address may have been corrected.
+ * Looks up which reminders were already sent today. A bounced one may be sent again, since the address may have been
+ * corrected.
  */
-const loadTodaysReminders = async (deps: PlanDeps, plans: readonly ReminderPlan[]) => {
+async function loadTodaysReminders(deps: PlanDeps, plans: readonly ReminderPlan[]) {
   const day = toLocalDate(deps.clock.now());
   const ids = plans.flatMap(({ people, others }) => [
     ...people.flatMap(({ id }) => manualReminderIds(id, day)),
@@ -100,4 +100,4 @@ const loadTodaysReminders = async (deps: PlanDeps, plans: readonly ReminderPlan[
   const recordsOf = ({ people, others }: ReminderPlan): (MailRecord | undefined)[] =>
     [...people.map(idFor), ...others.map(({ id }) => id)].map((id) => records.get(id));
   return { idFor, recordsOf };
-};
+}

@@ -47,9 +47,9 @@ export async function reassignReview(
 }
 
 /**
- * Loads the seats that can take over a nomination's review: reviewer and desk seats with a current
- * holder who is not recused. Excludes the present seat and the organisations of the nominator and
- * the nominee. A provincial dossier never goes to another province.
+ * Loads the seats that can take over a nomination's review: reviewer and desk seats with a current holder who is not
+ * recused. Excludes the present seat and the organisations of the nominator and the nominee. A provincial dossier never
+ * goes to another province.
  */
 export async function loadReassignmentChoices(
   deps: Pick<Deps, "clock" | "nominations" | "registry">,

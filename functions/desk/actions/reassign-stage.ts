@@ -18,8 +18,7 @@ import { ReassignPage } from "./reassign.page.tsx";
 import { reassignForm } from "./reassign.rules.ts";
 
 /**
- * Shows the reassignment form on GET and reassigns the review on POST. A duplicate submission has
- * no further effect.
+ * Shows the reassignment form on GET and reassigns the review on POST. A duplicate submission has no further effect.
  */
 export async function reassignStage(
   deps: Parameters<typeof reassignReview>[0],

@@ -19,7 +19,7 @@ type Props = {
 };
 
 /** Renders the form that reassigns a review to another seat. */
-export const ReassignPage = ({ nomination, holder, hasChoices, form }: Props) => {
+export function ReassignPage({ nomination, holder, hasChoices, form }: Props) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = reassignMessages[language];
@@ -45,4 +45,4 @@ export const ReassignPage = ({ nomination, holder, hasChoices, form }: Props) =>
       </ConfirmStep>
     </Layout>
   );
-};
+}

@@ -13,7 +13,7 @@ export type SeatChoice = {
 };
 
 /** The form that gives a review to one of the offered seats, with a reason. */
-export const reassignForm = (language: Language, choices: readonly SeatChoice[]) => {
+export function reassignForm(language: Language, choices: readonly SeatChoice[]) {
   const messages = reassignFieldMessages[language];
   return defineForm(language, {
     to: field.oneOf(
@@ -28,6 +28,6 @@ export const reassignForm = (language: Language, choices: readonly SeatChoice[])
       maxChars: 500,
     }),
   });
-};
+}
 
 export type Reassignment = ValuesOf<typeof reassignForm>;

@@ -37,9 +37,9 @@ type RemindOptions = {
 };
 
 /**
- * Reminds the holders of the given nominations, with at most one email per person per day, and
- * anyone consulted who has not answered. The `reminded` event is saved first, on condition that the
- * nomination is unchanged; a failed send is retried from the outbox.
+ * Reminds the holders of the given nominations, with at most one email per person per day, and anyone consulted who has
+ * not answered. The `reminded` event is saved first, on condition that the nomination is unchanged; a failed send is
+ * retried from the outbox.
  */
 export async function sendReminders(
   deps: RemindDeps,
@@ -95,10 +95,8 @@ async function emailRecipients(
   await deps.mailer.send(...mails, ...recorded.flatMap(({ others }) => others));
 }
 
-/**
- * Saves the `reminded` event. Returns an empty list if the nomination has changed in the meantime.
- */
-const recordReminder = async (deps: RemindDeps, plan: ReminderPlan, seat: PersonRole): Promise<ReminderPlan[]> => {
+/** Saves the `reminded` event. Returns an empty list if the nomination has changed in the meantime. */
+async function recordReminder(deps: RemindDeps, plan: ReminderPlan, seat: PersonRole): Promise<ReminderPlan[]> {
   const { nomination: before, stage } = plan;
   const at = deps.clock.now();
   const remindedAt = [...(before.wait?.remindedAt ?? []), ...(wasRemindedToday(before, at) ? [] : [at])];
@@ -115,10 +113,10 @@ const recordReminder = async (deps: RemindDeps, plan: ReminderPlan, seat: Person
     if (!(error instanceof StaleWrite)) throw error;
     return [];
   }
-};
+}
 
 /** Stores the recusals that leave nobody to remind, so that the desk's pages show the cause. */
-const saveRecusals = async (deps: RemindDeps, { nomination, stage }: ReminderPlan): Promise<void> => {
+async function saveRecusals(deps: RemindDeps, { nomination, stage }: ReminderPlan): Promise<void> {
   if (!stage.recused?.length) return;
   try {
     const saved = await saveEdit(deps, { before: nomination, after: nomination, stage, events: [] });
@@ -127,4 +125,4 @@ const saveRecusals = async (deps: RemindDeps, { nomination, stage }: ReminderPla
     // The nomination has moved on, so these recusals no longer matter.
     if (!(error instanceof StaleWrite)) throw error;
   }
-};
+}

@@ -14,13 +14,13 @@ type LimitedReminders = {
 };
 
 /**
- * Leaves out the nominations whose reminders are used up. One of today stays in, so that a bounced
- * email can be sent again.
+ * Leaves out the nominations whose reminders are used up. One of today stays in, so that a bounced email can be sent
+ * again.
  */
-export const applyReminderLimit = async (
+export async function applyReminderLimit(
   deps: LimitDeps,
   nominations: readonly Nomination[],
-): Promise<LimitedReminders> => {
+): Promise<LimitedReminders> {
   const now = deps.clock.now();
   const groups = await mapInBatches(nominations, async (one) => {
     const head = await findQueueHead(deps, one);
@@ -31,4 +31,4 @@ export const applyReminderLimit = async (
     allowed: [...new Map(allowed.flat().map((one) => [one.id, one])).values()],
     hasReachedLimit: groups.flat().some((one) => hasNoReminderLeft(one, now)),
   };
-};
+}

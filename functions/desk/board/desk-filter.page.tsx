@@ -14,7 +14,7 @@ type Props = {
 };
 
 /** Renders the board's filters, folded unless one is set. Names are searched in the header. */
-export const FilterForm = ({ filter, seasons }: Props) => {
+export function FilterForm({ filter, seasons }: Props) {
   const { language } = usePageContext();
   const messages = deskMessages[language].filter;
   const all = { value: "", label: messages.all };
@@ -54,4 +54,4 @@ export const FilterForm = ({ filter, seasons }: Props) => {
       </details>
     </form>
   );
-};
+}

@@ -26,7 +26,7 @@ export type DeskFilter = {
 };
 
 /** Parses the desk's filters from a query string, ignoring unknown values. */
-export const parseDeskFilter = (query: URLSearchParams): DeskFilter => {
+export function parseDeskFilter(query: URLSearchParams): DeskFilter {
   const stage = query.get("stage") ?? "";
   return {
     season: query.get("season") ?? "",
@@ -36,7 +36,7 @@ export const parseDeskFilter = (query: URLSearchParams): DeskFilter => {
     overdueOnly: query.get("overdue") === "yes",
     frozenOnly: query.get("frozen") === "yes",
   };
-};
+}
 
 /** Builds the URL of the board, or of another page that takes its filters. */
 export function deskUrl(
@@ -81,28 +81,28 @@ export const isOverdue = (nomination: BlockFields & Pick<ListedNomination, "due"
   nomination.due !== undefined && nomination.due < now && !isBlocked(nomination);
 
 /**
- * Returns the keys of the seats whose holder matches the name filter. Only whole words match,
- * because short syllables such as “an” occur in very many names.
+ * Returns the keys of the seats whose holder matches the name filter. Only whole words match, because short syllables
+ * such as “an” occur in very many names.
  */
-export const seatKeysByHolderName = (
+export function seatKeysByHolderName(
   { name }: Pick<DeskFilter, "name">,
   holders: readonly { readonly person: Pick<Person, "name">; readonly role: Seat }[],
-): ReadonlySet<string> => {
+): ReadonlySet<string> {
   const needle = ` ${normalisePersonForSearch(name)} `;
   const named = holders.filter(({ person }) => ` ${normaliseForSearch(person.name)} `.includes(needle));
   return new Set(named.map(({ role }) => seatKey(role)));
-};
+}
 
 /**
- * Returns whether a nomination matches the desk's filters. `named` holds the keys of the seats
- * whose holder matches the name filter.
+ * Returns whether a nomination matches the desk's filters. `named` holds the keys of the seats whose holder matches the
+ * name filter.
  */
-export const matchesDeskFilter = (
+export function matchesDeskFilter(
   nomination: ListedNomination,
   { name, season, stage, province, overdueOnly, frozenOnly }: DeskFilter,
   now: Instant,
   named: ReadonlySet<string> = new Set(),
-): boolean => {
+): boolean {
   const { holder } = nomination;
   const currentStage = nomination.state === "returned" ? "returned" : nomination.route[nomination.current]?.name;
   return (
@@ -113,4 +113,4 @@ export const matchesDeskFilter = (
     (!overdueOnly || isOverdue(nomination, now)) &&
     (!frozenOnly || isBlocked(nomination))
   );
-};
+}

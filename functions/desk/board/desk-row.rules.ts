@@ -10,11 +10,11 @@ import { deskMessages } from "./desk.messages.ts";
 import type { DeskRow } from "./desk.rules.ts";
 
 /** Returns the localised title of a row's current stage, noting if the nomination was returned. */
-export const stageTitle = ({ nomination }: DeskRow, language: Language): string => {
+export function stageTitle({ nomination }: DeskRow, language: Language): string {
   const stage = nomination.route[nomination.current];
   const title = stage ? getStageRule(stage.name).title[language] : "";
   return nomination.state === "returned" ? deskMessages[language].returnedFrom(title) : title;
-};
+}
 
 /** Stall kinds that a row detects from its own data, so its stall would repeat them. */
 const kindsShownByRow: ReadonlySet<StallKind> = new Set(["no-cluster", "recused", "unreached", "vacant"]);
@@ -23,13 +23,13 @@ export const formatStallSince = ({ since }: Stall, language: Language): string =
   stallMessages[language].since(formatShortDate(toLocalDate(since)));
 
 /** Says for each holder without an email whether it bounced or is still being retried. */
-export const describeUnreached = ({ unreached }: Pick<DeskRow, "unreached">, language: Language): readonly string[] => {
+export function describeUnreached({ unreached }: Pick<DeskRow, "unreached">, language: Language): readonly string[] {
   const messages = deskMessages[language];
   return unreached.map(({ name, mail }) => (mail === "bounced" ? messages.bounced : messages.notSent)(name));
-};
+}
 
 /** Returns localised descriptions of the problems that block a row's nomination. */
-export const describeRowProblems = (row: DeskRow, language: Language): readonly string[] => {
+export function describeRowProblems(row: DeskRow, language: Language): readonly string[] {
   const { nomination, wait, stall } = row;
   const messages = deskMessages[language];
   return [
@@ -42,7 +42,7 @@ export const describeRowProblems = (row: DeskRow, language: Language): readonly 
       ? [`${formatStallReason(stall, nomination, language)} ${formatStallSince(stall, language)}`]
       : []),
   ];
-};
+}
 
 export function describeDossier(
   { reference, province, ...dossier }: DeskRow["nomination"],

@@ -16,7 +16,7 @@ import { Contact } from "./holders/holder-rows.page.tsx";
 type Props = { readonly rows: readonly DeskRow[] };
 
 /** Renders a holder's nominations. Their actions are on each nomination's page. */
-export const DeskTable = ({ rows }: Props) => {
+export function DeskTable({ rows }: Props) {
   const { language } = usePageContext();
   const { columns, caption } = deskMessages[language];
   return (
@@ -51,11 +51,11 @@ export const DeskTable = ({ rows }: Props) => {
       </tbody>
     </table>
   );
-};
+}
 
 type CellProps = { readonly row: DeskRow };
 
-const DueCell = ({ row: { nomination, overdue, daysLeft } }: CellProps) => {
+function DueCell({ row: { nomination, overdue, daysLeft } }: CellProps) {
   const { language } = usePageContext();
   const messages = deskMessages[language];
   if (isBlocked(nomination)) return <StateTag shape="pause" text={formatBlock(nomination, language)} />;
@@ -71,4 +71,4 @@ const DueCell = ({ row: { nomination, overdue, daysLeft } }: CellProps) => {
       {!overdue && daysLeft !== undefined && <span class="facts">{uiMessages[language].daysLeft(daysLeft)}</span>}
     </>
   );
-};
+}

@@ -10,7 +10,7 @@ import { deskMessages } from "./desk.messages.ts";
 import type { DeskRow } from "./desk.rules.ts";
 
 /** Builds the desk's list as a sheet for spreadsheet or CSV export. */
-export const buildDeskSheet = (rows: readonly DeskRow[], language: Language): Omit<Sheet, "notes"> => {
+export function buildDeskSheet(rows: readonly DeskRow[], language: Language): Omit<Sheet, "notes"> {
   const messages = deskMessages[language];
   const { columns } = messages;
   return {
@@ -45,4 +45,4 @@ export const buildDeskSheet = (rows: readonly DeskRow[], language: Language): Om
       ];
     }),
   };
-};
+}

@@ -60,7 +60,7 @@ type Props = HolderListProps & {
 };
 
 /** Renders the desk's board: the piles and one row per holder, or else one holder's nominations. */
-export const DeskPage = (props: Props) => {
+export function DeskPage(props: Props) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const { notice, queue, filter } = props;
@@ -100,9 +100,9 @@ export const DeskPage = (props: Props) => {
       {queue ? <OpenedHolder {...props} queue={queue} /> : <AllHolders {...props} />}
     </Layout>
   );
-};
+}
 
-const AllHolders = (props: Props) => {
+function AllHolders(props: Props) {
   const { language } = usePageContext();
   const { rows, filter, counts } = props;
   const messages = deskMessages[language];
@@ -139,9 +139,9 @@ const AllHolders = (props: Props) => {
       )}
     </>
   );
-};
+}
 
-const ActionNotice = ({ notice, bulkResult }: Props & { readonly notice: DeskNotice }) => {
+function ActionNotice({ notice, bulkResult }: Props & { readonly notice: DeskNotice }) {
   const { language } = usePageContext();
   const messages = deskMessages[language].notices;
   if (notice === "several") {
@@ -158,9 +158,9 @@ const ActionNotice = ({ notice, bulkResult }: Props & { readonly notice: DeskNot
       <p>{messages[notice].next}</p>
     </Notice>
   );
-};
+}
 
-const DecisionsFold = ({ decisions, nextDecisions, unreached }: Props) => {
+function DecisionsFold({ decisions, nextDecisions, unreached }: Props) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = deskMessages[language].waiting;
@@ -205,4 +205,4 @@ const DecisionsFold = ({ decisions, nextDecisions, unreached }: Props) => {
       <PageLinks next={nextDecisions} parameter="decisions" label={decisionsTitle} />
     </>
   );
-};
+}

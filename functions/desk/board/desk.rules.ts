@@ -22,14 +22,14 @@ export type DeskRow = {
 export type StalledRow = DeskRow & { readonly stall: Stall };
 
 /**
- * Builds the redirect URL after a desk action: the nomination's page, or the desk's list with its
- * filters. The query carries the outcome and the ids of any `mails`.
+ * Builds the redirect URL after a desk action: the nomination's page, or the desk's list with its filters. The query
+ * carries the outcome and the ids of any `mails`.
  */
-export const deskReturnUrl = (
+export function deskReturnUrl(
   to: string | null | undefined,
   outcome: "reminded" | "reassigned" | "changed" | "before" | "unheld" | "enough",
   mails: readonly string[] = [],
-): string => {
+): string {
   const [path = "", query = ""] = sameSitePath(to).split("?");
   const isNomination = /^\/nominations\/n-[0-9a-z]{16}$/.test(path);
   const next = new URLSearchParams(path === routes.desk() ? query : "");
@@ -37,4 +37,4 @@ export const deskReturnUrl = (
   next.delete("mail");
   for (const mail of mails) next.append("mail", mail);
   return `${isNomination ? path : routes.desk()}?${next.toString()}`;
-};
+}

@@ -29,9 +29,7 @@ const maxExportRows = 2_000;
 /** Rows read per query. */
 const batchSize = 300;
 
-/**
- * Exports the open nominations by due date, with the board's filters, as a spreadsheet or CSV.
- */
+/** Exports the open nominations by due date, with the board's filters, as a spreadsheet or CSV. */
 export async function downloadDesk(
   deps: DepsFrom<typeof dependencies>,
   { pageContext: { language }, query }: SignedInRequest,

@@ -8,10 +8,7 @@ import { matchesDeskFilter, seatKeysByHolderName, type DeskFilter } from "./desk
 import { buildDeskRows } from "./desk-rows.ts";
 import type { DeskRow } from "./desk.rules.ts";
 
-/**
- * Loads one page of desk rows: open nominations by due date, with their holders and undelivered
- * emails.
- */
+/** Loads one page of desk rows: open nominations by due date, with their holders and undelivered emails. */
 export async function listDesk(deps: WaitDeps, filter: DeskFilter, cursor?: string): Promise<Page<DeskRow>> {
   const now = deps.clock.now();
   const [found, { undelivered }] = await Promise.all([
@@ -24,8 +21,8 @@ export async function listDesk(deps: WaitDeps, filter: DeskFilter, cursor?: stri
 }
 
 /**
- * Loads one page of the open nominations by due date, and keeps those that match. It may keep none.
- * The nominees that the search finds for `name` are all on the first page, wherever their due dates lie.
+ * Loads one page of the open nominations by due date, and keeps those that match. It may keep none. The nominees that
+ * the search finds for `name` are all on the first page, wherever their due dates lie.
  */
 export async function loadOpenNominations(
   { clock, nominations, registry }: Pick<Deps, "clock" | "nominations" | "registry">,

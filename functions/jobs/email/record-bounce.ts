@@ -12,8 +12,8 @@ import { classifyFeedback } from "./bounce.rules.ts";
 const dependencies = [...stallDependencies, providers.webSessions];
 
 /**
- * Records a bounce or complaint as an event on each nomination that it concerned, and as a stall of
- * those that wait for its recipient. Counts it against the network that caused the email. Idempotent.
+ * Records a bounce or complaint as an event on each nomination that it concerned, and as a stall of those that wait for
+ * its recipient. Counts it against the network that caused the email. Idempotent.
  */
 export async function recordBounce(
   deps: DepsFrom<typeof dependencies>,

@@ -16,8 +16,8 @@ import { toLocalDate } from "#schemas/values/dates.ts";
 type RefreshDeps = WorkDeps & Pick<Deps, "publicUrl">;
 
 /**
- * Rechecks a delayed email before sending. Returns it, or undefined if its request
- * has been completed, cancelled or reassigned.
+ * Rechecks a delayed email before sending. Returns it, or undefined if its request has been completed, cancelled or
+ * reassigned.
  */
 export async function refreshQueuedMail(
   deps: RefreshDeps,
@@ -73,7 +73,7 @@ async function refreshRequestMail(
 }
 
 /** Returns whether the action that a link permits is still outstanding. */
-const isLinkActionPending = async (deps: WorkDeps, link: NewLink): Promise<boolean> => {
+async function isLinkActionPending(deps: WorkDeps, link: NewLink): Promise<boolean> {
   const { purpose, subjectId, occasion } = link;
   if (purpose === "review") {
     const { reviews } = await loadPendingWork(deps, await loadReviewingSeats(deps, subjectId));
@@ -85,4 +85,4 @@ const isLinkActionPending = async (deps: WorkDeps, link: NewLink): Promise<boole
     return joining?.answer === undefined && joining?.version === occasion;
   }
   return (await loadWorkOfLink(deps, link)).length > 0;
-};
+}

@@ -15,10 +15,9 @@ import { type MergerDeps, transferAlliances, transferNomination } from "./transf
 export type ApplyMergers = (open: readonly Nomination[]) => Promise<readonly Nomination[]>;
 
 /**
- * Transfers the seats, cooperatives, clusters and nominations of merged alliances to their
- * successors. A running vote keeps its invited voters, so voter seats and clusters move only after
- * it ends. Every write is idempotent, and an alliance is processed on each sweep until nothing is
- * left. Returns the function that transfers open nominations.
+ * Transfers the seats, cooperatives, clusters and nominations of merged alliances to their successors. A running vote
+ * keeps its invited voters, so voter seats and clusters move only after it ends. Every write is idempotent, and an
+ * alliance is processed on each sweep until nothing is left. Returns the function that transfers open nominations.
  */
 export async function applyAllianceMergers(
   deps: MergerDeps,
@@ -58,15 +57,15 @@ export async function applyAllianceMergers(
 }
 
 /**
- * Replaces merged alliances with their successors in recent clusters. Returns false if a running
- * vote blocked any cluster.
+ * Replaces merged alliances with their successors in recent clusters. Returns false if a running vote blocked any
+ * cluster.
  */
-const updateClusters = async (
+async function updateClusters(
   { registry, clock }: MergerDeps,
   successors: SuccessorMap,
   pending: readonly Organisation[],
   openVotes: readonly Session[],
-): Promise<boolean> => {
+): Promise<boolean> {
   const thisYear = Number(toLocalDate(clock.now()).slice(0, 4));
   // A season may still be in progress two years later.
   const years = [-2, -1, 0, 1].map((offset) => thisYear + offset);
@@ -85,4 +84,4 @@ const updateClusters = async (
     );
   }
   return updatable.length === merged.length;
-};
+}

@@ -31,7 +31,7 @@ type SeatMergerFacts = MovedSeat & {
 };
 
 /** Builds the email that explains to a seat holder how an alliance merger affects their seat. */
-export const seatMergedMail = ({ from, holder, next, before, heir }: SeatMergerFacts): Mail => {
+export function seatMergedMail({ from, holder, next, before, heir }: SeatMergerFacts): Mail {
   const role = roleDescriptions[from.role] ?? "giữ vai trò của mình";
   const keptSeatText = from.from > heir.from ? messages.begins(formatShortDate(from.from)) : messages.goesOn(role);
   const paragraphs = [
@@ -48,4 +48,4 @@ export const seatMergedMail = ({ from, holder, next, before, heir }: SeatMergerF
     ...renderMailBody(paragraphs.map((text) => ({ kind: "paragraph", text }))),
     about: [],
   };
-};
+}

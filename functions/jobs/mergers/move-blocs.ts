@@ -8,8 +8,8 @@ import type { SeatEventFacts } from "#schemas/registry/seat-event-facts.ts";
 const actor = { kind: "system" } as const;
 
 /**
- * Moves merged alliances' blocs and scales to their successors. A running vote is no obstacle,
- * because the units' officers keep their seats. Idempotent.
+ * Moves merged alliances' blocs and scales to their successors. A running vote is no obstacle, because the units'
+ * officers keep their seats. Idempotent.
  */
 export async function moveBlocs(
   { registry }: Pick<Deps, "registry">,

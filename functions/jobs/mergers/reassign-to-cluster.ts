@@ -17,15 +17,15 @@ import type { SessionSummary } from "#schemas/votes/session.ts";
 import { seatKey } from "#schemas/work/obligation.ts";
 
 /**
- * Creates a function that reassigns a nomination awaiting a cluster vote to the cluster's current
- * leader. This is needed when a nomination predates its year's clusters or the leader changes.
- * One for which its bloc has no place left goes to the reviewer. Those in a running vote are skipped.
- * The function returns the new holder, or undefined if nothing changed.
+ * Creates a function that reassigns a nomination awaiting a cluster vote to the cluster's current leader. This is
+ * needed when a nomination predates its year's clusters or the leader changes. One for which its bloc has no place left
+ * goes to the reviewer. Those in a running vote are skipped. The function returns the new holder, or undefined if
+ * nothing changed.
  */
-export const createClusterReassigner = (
+export function createClusterReassigner(
   deps: Pick<Deps, "clock" | "nominations" | "registry">,
   unfinished: readonly SessionSummary[],
-) => {
+) {
   const clustersBySeason = new Map<string, Promise<readonly Cluster[]>>();
   const cachedClusters = (seasonId: string) => {
     const clusters = clustersBySeason.get(seasonId) ?? loadSeasonClusters(deps, seasonId);
@@ -69,15 +69,12 @@ export const createClusterReassigner = (
     });
     return next.holder;
   };
-};
+}
 
-const loadSeasonClusters = async (
-  { registry }: Pick<Deps, "registry">,
-  seasonId: string,
-): Promise<readonly Cluster[]> => {
+async function loadSeasonClusters({ registry }: Pick<Deps, "registry">, seasonId: string): Promise<readonly Cluster[]> {
   const season = await registry.findSeason(seasonId);
   return season ? registry.listClusters(season.year, season.allianceId) : [];
-};
+}
 
 /** A bloc that has voted keeps its leading unit, even if that has ended or has no officer. */
 async function isBlocLeaderGone({ clock, registry }: Pick<Deps, "clock" | "registry">, leader: Seat): Promise<boolean> {

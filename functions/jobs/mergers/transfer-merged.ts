@@ -22,16 +22,16 @@ export type MergerDeps = ReissueDeps;
 const nominationsPerStep = 50;
 
 /**
- * Transfers seats, units, seasons, drafts and closed nominations from merged alliances, given in merger
- * order, to their successor. Returns whether nothing is left to transfer.
+ * Transfers seats, units, seasons, drafts and closed nominations from merged alliances, given in merger order, to their
+ * successor. Returns whether nothing is left to transfer.
  */
-export const transferAlliances = async (
+export async function transferAlliances(
   deps: MergerDeps,
   successor: Organisation,
   predecessors: readonly Organisation[],
   openVotes: readonly Session[],
   isOutOfTime: () => boolean,
-): Promise<boolean> => {
+): Promise<boolean> {
   const { registry, nominations, clock } = deps;
   const today = toLocalDate(clock.now());
   const loadSeats = async (id: string) =>
@@ -69,14 +69,14 @@ export const transferAlliances = async (
     }
   }
   return !hasOpenVote;
-};
+}
 
 /** Dossiers of a season may still be in progress two years later. Older seasons stay as history. */
-const moveSeasons = async (
+async function moveSeasons(
   { registry, clock }: MergerDeps,
   predecessor: Organisation,
   successor: Organisation,
-): Promise<void> => {
+): Promise<void> {
   const firstYear = Number(toLocalDate(clock.now()).slice(0, 4)) - 2;
   const seasons = await registry.listSeasons(predecessor.id);
   for (const season of seasons.filter(({ year }) => year >= firstYear)) {
@@ -91,19 +91,19 @@ const moveSeasons = async (
       { kind: "corrected", actor: { kind: "system" }, facts },
     );
   }
-};
+}
 
 const isVotingSeat = ({ role, organisationId }: PersonRole, openVotes: readonly Session[]): boolean =>
   openVotes.some(({ electorate }) =>
     electorate.some((voter) => voter.role === role && voter.organisationId === organisationId),
   );
 
-const moveSeat = async (
+async function moveSeat(
   deps: MergerDeps,
   moved: MovedSeat,
   successor: Organisation,
   merged: readonly Organisation[],
-): Promise<void> => {
+): Promise<void> {
   const { registry, mailer, clock } = deps;
   const { from, to } = moved;
   const [holder, next] = [await registry.findPerson(from.personId), await registry.findPerson(to.personId)];
@@ -135,15 +135,12 @@ const moveSeat = async (
     if (!(error instanceof IllegalMove)) throw error;
   }
   await mailer.sendQueued(mail);
-};
+}
 
 const mergerReason = (predecessor: Organisation, successor: Organisation) =>
   `Sáp nhập: ${predecessor.name} → ${successor.name}`;
 
-/**
- * Transfers an open nomination to the successor alliance. The new holder is notified through the
- * daily digest.
- */
+/** Transfers an open nomination to the successor alliance. The new holder is notified through the daily digest. */
 export async function transferNomination(
   deps: MergerDeps,
   successors: SuccessorMap,

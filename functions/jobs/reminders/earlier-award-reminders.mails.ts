@@ -22,7 +22,7 @@ const messages = {
 };
 
 /** Builds an email about an earlier award that still waits for confirmation. */
-export const earlierAwardReminderMail = (
+export function earlierAwardReminderMail(
   facts: {
     readonly entry: EarlierAward;
     readonly due: Instant;
@@ -32,7 +32,7 @@ export const earlierAwardReminderMail = (
   to: Person,
   kind: keyof typeof messages,
   number = 1,
-): Mail => {
+): Mail {
   const { entry, due, now, publicUrl } = facts;
   const { subject, body } = messages[kind];
   return {
@@ -52,4 +52,4 @@ export const earlierAwardReminderMail = (
     about: [],
     mayWait: true,
   };
-};
+}

@@ -42,8 +42,8 @@ export type FollowedRecord<Type extends WorkRecordType> = {
 };
 
 /**
- * Applies the reminder policy to the work of one record: notes it for the digest or sends its own
- * emails, and passes it on from a silent party. Idempotent. Returns the number of emails.
+ * Applies the reminder policy to the work of one record: notes it for the digest or sends its own emails, and passes it
+ * on from a silent party. Idempotent. Returns the number of emails.
  */
 export async function followUp<Type extends WorkRecordType>(
   deps: ReminderDeps,

@@ -30,9 +30,9 @@ const actor = { kind: "system" } as const;
 const reason = "Quá hạn mà chưa trả lời";
 
 /**
- * Passes a nomination on when its holder has stayed silent through the reminders, and notifies the
- * nominator. A review moves to the desk; a cluster vote may then be opened by the desk; everything
- * else goes to the administrators. Never answers a stage. Idempotent.
+ * Passes a nomination on when its holder has stayed silent through the reminders, and notifies the nominator. A review
+ * moves to the desk; a cluster vote may then be opened by the desk; everything else goes to the administrators. Never
+ * answers a stage. Idempotent.
  */
 export async function passOnIfSilent(deps: PassOnDeps, work: Work): Promise<void> {
   const now = deps.clock.now();
@@ -96,12 +96,12 @@ export const buildPassOnNotices = async (
 ];
 
 /** Undefined if nobody on the desk may judge the nomination. */
-const moveReviewToDesk = async (
+async function moveReviewToDesk(
   deps: PassOnDeps,
   nomination: Nomination,
   stage: StageRecord,
   at: Instant,
-): Promise<NominationChange | undefined> => {
+): Promise<NominationChange | undefined> {
   const [holders, isRecused] = await Promise.all([
     deps.registry.listSeatHolders(deskSeat, toLocalDate(at)),
     loadRecusalCheck(deps, nomination, stage.stage),
@@ -112,10 +112,10 @@ const moveReviewToDesk = async (
   const recused = await loadRecusedHolders(deps, nomination, stage.stage, deskSeat);
   const mails = await buildMovedReviewNotices(deps, stage, next);
   return { after: next.after, events: [next.event], stage: { ...next.stage, recused }, mails };
-};
+}
 
 /** The bloc's leader can still open the vote. */
-const moveVoteToReviewer = (nomination: Nomination, stage: StageRecord, at: Instant): NominationChange => {
+function moveVoteToReviewer(nomination: Nomination, stage: StageRecord, at: Instant): NominationChange {
   const { event, ...change } = applyReassignment(
     nomination,
     stage,
@@ -124,15 +124,15 @@ const moveVoteToReviewer = (nomination: Nomination, stage: StageRecord, at: Inst
     "passed-on",
   );
   return { ...change, events: [event] };
-};
+}
 
 /** The holder can still act. The desk gets a deadline of its own; for others it stays missed. */
-const markPassedOn = (
+function markPassedOn(
   nomination: Nomination,
   stage: StageRecord,
   to: "desk" | "administrator",
   at: Instant,
-): NominationChange => {
+): NominationChange {
   const due = extendedDueDate(stage, at);
   const moved = to === "desk" ? extendDeadline(nomination, { to: due, at, reason: "passed-on" }) : nomination;
   const facts = { stage: stage.stage, to, ...(to === "desk" && { due }) };
@@ -141,4 +141,4 @@ const markPassedOn = (
     events: [{ kind: "passed-on", at, actor, facts }],
     ...(to === "desk" && { stage: { ...stage, due } }),
   };
-};
+}

@@ -29,12 +29,12 @@ export async function remindVoters(
   ];
 }
 
-const buildReminders = async (
+async function buildReminders(
   { links, mailRecords, publicUrl }: ReminderDeps,
   session: Session,
   members: readonly Voter[],
   occasion: string,
-): Promise<Mail[]> => {
+): Promise<Mail[]> {
   const { id, round } = session;
   const [ballotLinks, records] = await Promise.all([links.listUnrevoked(id, "ballot"), mailRecords.listBySubject(id)]);
   const url = { ballot: ballotUrlTemplate(publicUrl) };
@@ -59,4 +59,4 @@ const buildReminders = async (
       },
     ];
   });
-};
+}

@@ -3,15 +3,12 @@ import type { DoubtfulCitation } from "#schemas/nominations/concern.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
 import { isInForce } from "#schemas/values/dates.ts";
 
-/**
- * Checks the citations in a text against the register of regulations on a given day, and returns
- * the doubtful ones.
- */
-export const findDoubtfulCitations = (
+/** Checks the citations in a text against the register of regulations on a given day, and returns the doubtful ones. */
+export function findDoubtfulCitations(
   text: string,
   day: LocalDate,
   register: readonly Regulation[] = regulations,
-): readonly DoubtfulCitation[] => {
+): readonly DoubtfulCitation[] {
   const distinct = new Map(
     extractCitations(text).map((citation) => [`${formatCitationNumber(citation)} ${citation.date ?? ""}`, citation]),
   );
@@ -19,24 +16,23 @@ export const findDoubtfulCitations = (
     const cited = formatCitationNumber(citation);
     const regulation = register.find(({ number }) => number === cited);
     if (regulation) return checkCitation(citation, regulation, day, register);
-    // The correct date is unknown. Numbering restarts every year, so dates in different years are
-    // two documents.
+    // The correct date is unknown. Numbering restarts every year, so dates in different years are two documents.
     const earlier = all.slice(0, index).find((other) => formatCitationNumber(other) === cited && other.date);
     const dates = [earlier?.date, citation.date] as const;
     return isSameYear(dates) ? [{ cited, problem: { kind: "two-dates", dates } }] : [];
   });
-};
+}
 
 const isSameYear = (
   dates: readonly [LocalDate | undefined, LocalDate | undefined],
 ): dates is readonly [LocalDate, LocalDate] => dates[0] !== undefined && dates[0].slice(0, 4) === dates[1]?.slice(0, 4);
 
-const checkCitation = (
+function checkCitation(
   citation: Citation,
   regulation: Regulation,
   day: LocalDate,
   register: readonly Regulation[],
-): DoubtfulCitation[] => {
+): DoubtfulCitation[] {
   const cited = formatCitationNumber(citation);
   const { until, date } = regulation;
   const successor = register.find(({ id }) => id === regulation.replacedBy);
@@ -56,7 +52,7 @@ const checkCitation = (
   return citation.date !== undefined && citation.date !== date
     ? [{ cited, problem: { kind: "other-date", date } }]
     : [];
-};
+}
 
 /** A normalised citation of a legal document. `number` includes any letter suffix: `203a`. */
 type Citation = {
@@ -77,11 +73,8 @@ const citationPattern = new RegExp(
 const datePattern =
   /^[^\d;.]{0,60}?(?:ngày\s*)?(\d{1,2})\s*(?:\/|-|tháng\s*)\s*(\d{1,2})\s*(?:\/|-|năm\s*)\s*((?:19|20)\d\d)/iu;
 
-/**
- * Extracts the citations from a text, in order. Dates may be numeric or spelled out with `tháng`
- * and `năm`.
- */
-export const extractCitations = (text: string): readonly Citation[] => {
+/** Extracts the citations from a text, in order. Dates may be numeric or spelled out with `tháng` and `năm`. */
+export function extractCitations(text: string): readonly Citation[] {
   const normalized = text.normalize("NFC");
   const matches = [...normalized.matchAll(citationPattern)];
   return matches.map((match, index) => {
@@ -97,16 +90,16 @@ export const extractCitations = (text: string): readonly Citation[] => {
       ...(date !== undefined && { date }),
     };
   });
-};
+}
 
 /** Formats a citation's number as the register spells it: `178/QĐ-LMHTXVN`, `98/2023/NĐ-CP`. */
 export const formatCitationNumber = ({ number, year, type, issuer }: Citation): string =>
   `${number}/${year === undefined ? "" : `${year}/`}${type}-${issuer}`;
 
-const parseLeadingDate = (rest: string): LocalDate | undefined => {
+function parseLeadingDate(rest: string): LocalDate | undefined {
   const [, day = "", month = "", year = ""] = datePattern.exec(rest) ?? [];
   if (year === "") return undefined;
   const date = `${year}-${month.padStart(2, "0")}-${day.padStart(2, "0")}`;
   const parsed = new Date(`${date}T00:00:00Z`);
   return Number.isNaN(parsed.getTime()) || parsed.toISOString().slice(0, 10) !== date ? undefined : date;
-};
+}

@@ -38,7 +38,7 @@ type Props = ReportFieldsProps & {
 };
 
 /** Renders the form for one part of the achievement report. Each part is saved separately. */
-export const DescribeNominationPage = (props: Props) => {
+export function DescribeNominationPage(props: Props) {
   const { language } = usePageContext();
   const { nomination, editable, form, doubts, part, parts } = props;
   const messages = describeMessages[language];
@@ -89,10 +89,10 @@ export const DescribeNominationPage = (props: Props) => {
       </Form>
     </Layout>
   );
-};
+}
 
 /** Awards are only ticked here. A new one is added in the form whose entries can be confirmed. */
-const EarlierAwards = ({ form, nomination, registryAwards }: Props) => {
+function EarlierAwards({ form, nomination, registryAwards }: Props) {
   const { language } = usePageContext();
   const messages = describeMessages[language];
   const { confirmed, entered, recorded } = registryAwards;
@@ -126,4 +126,4 @@ const EarlierAwards = ({ form, nomination, registryAwards }: Props) => {
       <input type="hidden" name="earlierAwards" value="" />
     </>
   );
-};
+}

@@ -62,8 +62,8 @@ const dependencies = [
 type DescribeDeps = DepsFrom<typeof dependencies>;
 
 /**
- * Shows (GET) and saves (POST) one part of a nominee's achievement report. Incomplete input is
- * saved; invalid input is shown with errors.
+ * Shows (GET) and saves (POST) one part of a nominee's achievement report. Incomplete input is saved; invalid input is
+ * shown with errors.
  */
 export async function describeNomination(deps: DescribeDeps, request: SignedInRequest<{ id: string }>): Promise<Reply> {
   const { nomination, seat } = await loadNominationForAuthor(deps, request.viewer, request.params.id);
@@ -74,11 +74,11 @@ export async function describeNomination(deps: DescribeDeps, request: SignedInRe
     : showForm(deps, request, { nomination, spec });
 }
 
-const loadPartSpec = async (
+async function loadPartSpec(
   { clock, nominations, registry }: Pick<Deps, "clock" | "nominations" | "registry">,
   { method, form, query, pageContext }: SignedInRequest,
   nomination: Nomination,
-): Promise<PartSpec> => {
+): Promise<PartSpec> {
   const { id, award, nominee, ownerId, seasonId, dossierVersion } = nomination;
   const [season, owner, submitted] = await Promise.all([
     registry.findSeason(seasonId),
@@ -98,7 +98,7 @@ const loadPartSpec = async (
     language: pageContext.language,
     submittedName: submitted?.nomineeName,
   };
-};
+}
 
 type SaveInput = {
   readonly nomination: Nomination;
@@ -106,11 +106,11 @@ type SaveInput = {
   readonly spec: PartSpec;
 };
 
-const savePart = async (
+async function savePart(
   deps: DescribeDeps,
   request: SignedInRequest,
   { nomination, seat, spec }: SaveInput,
-): Promise<Reply> => {
+): Promise<Reply> {
   const { outline, year, part } = spec;
   const { hasher } = deps;
   const { form } = request;
@@ -163,7 +163,7 @@ const savePart = async (
   const files = await listFilesIfAny(deps, changed.nomination);
   const isComplete = hasOwnReport(files) && emptyGeneratedSlots(files).length === 0;
   return seeOther((isComplete ? routes.nominationSubmit : routes.nominationReport)(nomination.id));
-};
+}
 
 type FormState = Omit<SaveInput, "seat"> & {
   readonly input?: ReportInput;
@@ -171,11 +171,11 @@ type FormState = Omit<SaveInput, "seat"> & {
   readonly changes?: readonly FieldChange[];
 };
 
-const showForm = async (
+async function showForm(
   deps: DescribeDeps,
   { pageContext, form, query, method }: SignedInRequest,
   { nomination, spec, input, errors = [], changes }: FormState,
-) => {
+) {
   const { outline, year, part, language } = spec;
   const stored = getStoredInput(nomination, year);
   const [shown, files, registryAwards] = await Promise.all([
@@ -223,7 +223,7 @@ const showForm = async (
     },
     method === "POST" ? 422 : 200,
   );
-};
+}
 
 export const handler = page({
   name: "describe-nomination",

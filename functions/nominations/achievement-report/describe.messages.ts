@@ -111,7 +111,7 @@ export const describeMessages = defineMessages({
 });
 
 /** Formats the warning for a doubtful citation or figure. */
-export const formatDoubt = (doubt: Doubt, language: Language): string => {
+export function formatDoubt(doubt: Doubt, language: Language): string {
   const messages = describeMessages[language];
   if ("written" in doubt) {
     const sentences = {
@@ -138,11 +138,11 @@ export const formatDoubt = (doubt: Doubt, language: Language): string => {
       return sentence + (problem.instead === undefined ? "" : messages.instead(problem.instead));
     }
   }
-};
+}
 
-export const formatDetailError = (error: DetailError, language: Language): string => {
+export function formatDetailError(error: DetailError, language: Language): string {
   const messages = describeMessages[language];
   if (error.kind === "unprintable") return unprintableError(error.text, language) ?? "";
   if (error.kind === "too-long") return messages.tooLong(error.max, error.length);
   return error.kind === "missing" ? messages.nameMissing : messages.onlyTypo;
-};
+}

@@ -31,14 +31,11 @@ export type DetailError =
       readonly length: number;
     };
 
-/**
- * Parses and validates a nomination's text fields. Fields absent from the form keep their previous
- * values.
- */
-export const parseDetailsForm = (
+/** Parses and validates a nomination's text fields. Fields absent from the form keep their previous values. */
+export function parseDetailsForm(
   form: URLSearchParams,
   before: NominationDetails,
-): { readonly formInput: NominationDetails; readonly errors: readonly DetailError[] } => {
+): { readonly formInput: NominationDetails; readonly errors: readonly DetailError[] } {
   const readField = (field: DetailField, clean: (text: string) => string) => {
     const text = form.get(field);
     return text === null ? before[field] : clean(text);
@@ -59,14 +56,14 @@ export const parseDetailsForm = (
     formInput,
     errors: [...(formInput.nomineeName === "" ? [{ field: "nomineeName", kind: "missing" } as const] : []), ...invalid],
   };
-};
+}
 
 /**
- * Applies an officer's edits to the fields that are currently editable; undefined when nothing
- * changes. An empty name is ignored, because a dossier always has a nominee. `report` holds the
- * answers from which `achievements` was composed.
+ * Applies an officer's edits to the fields that are currently editable; undefined when nothing changes. An empty name
+ * is ignored, because a dossier always has a nominee. `report` holds the answers from which `achievements` was
+ * composed.
  */
-export const applyDetailChanges = (
+export function applyDetailChanges(
   nomination: Nomination,
   {
     report = nomination.report,
@@ -75,7 +72,7 @@ export const applyDetailChanges = (
   }: NominationDetails & Pick<Nomination, "merit" | "report">,
   { actor, at }: { readonly actor: Actor; readonly at: Instant },
   editable: readonly DetailField[] = editableFields(nomination),
-): NominationUpdate | undefined => {
+): NominationUpdate | undefined {
   const before = getNominationDetails(nomination);
   const reportChanged = canonicalJson(report ?? null) !== canonicalJson(nomination.report ?? null);
   const fields = editable.filter(
@@ -118,4 +115,4 @@ export const applyDetailChanges = (
       },
     ],
   };
-};
+}

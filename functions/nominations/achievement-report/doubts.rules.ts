@@ -17,19 +17,19 @@ export const citesLaw = ({ achievements, earlierAwards }: DossierText): boolean 
   extractCitations(`${achievements}\n${earlierAwards}`).length > 0;
 
 /**
- * Finds doubtful citations and figures in a dossier's text on a given day. With an `outline`, also
- * checks the report's figures.
+ * Finds doubtful citations and figures in a dossier's text on a given day. With an `outline`, also checks the report's
+ * figures.
  */
-export const findDoubts = (
+export function findDoubts(
   { achievements, earlierAwards, report }: DossierText,
   day: LocalDate,
   outline?: ReportOutline,
   legalChanges: readonly LegalChange[] = [],
-): readonly Doubt[] => {
+): readonly Doubt[] {
   const text = `${achievements}\n${earlierAwards}`;
   return [
     ...findDoubtfulCitations(text, day, selectLegalRows(buildLegalRegister(legalChanges), "basis")),
     ...findDoubtfulFigures(text),
     ...(outline && report ? findDoubtfulReportFigures(outline, report.figures) : []),
   ];
-};
+}

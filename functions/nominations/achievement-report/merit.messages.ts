@@ -2,8 +2,8 @@ import { defineMessages } from "#functions/platform/messages/catalogue.ts";
 import { withCount } from "#schemas/values/plural.ts";
 
 /**
- * Examples of a merit line. Always Vietnamese, because the line is printed on official documents.
- * None claims a rank, which is known only after the vote.
+ * Examples of a merit line. Always Vietnamese, because the line is printed on official documents. None claims a rank,
+ * which is known only after the vote.
  */
 const examples = {
   collective:

@@ -4,14 +4,14 @@ import { Line } from "#schemas/primitives.ts";
 import { isPrintable } from "#schemas/values/printable.ts";
 
 /**
- * Normalises a merit line for printing: one line with a capital first letter and no closing
- * punctuation. The result may be empty or too long.
+ * Normalises a merit line for printing: one line with a capital first letter and no closing punctuation. The result may
+ * be empty or too long.
  */
-export const normaliseMerit = (input: string): string => {
+export function normaliseMerit(input: string): string {
   const text = Line.parse(input);
   const end = text.split("").findLastIndex((character) => !" .;,".includes(character)) + 1;
   return text.slice(0, end).replace(/^./u, (first) => first.toLocaleUpperCase("vi"));
-};
+}
 
 export const isMeritTooLong = (merit: string): boolean => merit.length > maxMeritChars;
 

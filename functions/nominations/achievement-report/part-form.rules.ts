@@ -42,7 +42,7 @@ export const getStoredInput = (nomination: Nomination, year: number): ReportInpu
   merit: nomination.merit ?? "",
 });
 
-const meritField = (language: Language) => {
+function meritField(language: Language) {
   const { ask, askHint } = meritMessages[language];
   return field.prose({
     label: ask,
@@ -50,13 +50,13 @@ const meritField = (language: Language) => {
     maxChars: maxMeritChars,
     rows: 3,
   });
-};
+}
 
 /** The form of the part `merit`, for a page that does not load the report's outline. */
 export const editMeritForm = (language: Language, { merit = "" }: Nomination) =>
   defineForm(language, { merit: meritField(language) }).edit({ merit });
 
-const fieldsOf = ({ outline, year, part, language }: PartSpec, { nominee }: Nomination): Fields => {
+function fieldsOf({ outline, year, part, language }: PartSpec, { nominee }: Nomination): Fields {
   const messages = describeMessages[language];
   const labels = dossierMessages[language].fields;
   switch (part) {
@@ -114,7 +114,7 @@ const fieldsOf = ({ outline, year, part, language }: PartSpec, { nominee }: Nomi
         }),
       };
   }
-};
+}
 
 export const toFieldTexts = ({ answers, formInput, merit }: ReportInput): FieldInput => ({
   nomineeName: formInput.nomineeName,
@@ -141,11 +141,11 @@ export type PostedPart = ReportInput & {
 };
 
 /** Reads a posted part. Unlike other forms it may be incomplete, so that it can be saved for later. */
-export const parsePart = (
+export function parsePart(
   form: URLSearchParams,
   { outline, year, part, submittedName }: PartSpec,
   nomination: Nomination,
-): PostedPart => {
+): PostedPart {
   const stored = getStoredInput(nomination, year);
   const merit = normaliseMerit(form.get("merit") ?? stored.merit);
   const answers = parseReportForm(
@@ -165,25 +165,25 @@ export const parsePart = (
   if (submittedName !== undefined && !isTypoCorrection(submittedName, formInput.nomineeName))
     ownErrors.push({ field: "nomineeName", kind: "not-a-typo" });
   return { formInput, errors: ownErrors, answers, report, merit };
-};
+}
 
 /** The merit line stands for the achievements until something else is written there. */
-const withMeritAsAnswer = (stored: ReportInput, merit: string): AchievementReportInput => {
+function withMeritAsAnswer(stored: ReportInput, merit: string): AchievementReportInput {
   const { texts } = stored.answers;
   return hasOnlyMeritLine({ achievements: texts["achievements"] ?? "", merit: stored.merit })
     ? { ...stored.answers, texts: { ...texts, achievements: merit } }
     : stored.answers;
-};
+}
 
 /**
- * Merges a posted part with a save that happened after its form was opened. Without a version,
- * every field that differs counts as edited on both sides.
+ * Merges a posted part with a save that happened after its form was opened. Without a version, every field that differs
+ * counts as edited on both sides.
  */
-export const mergePart = (
+export function mergePart(
   form: URLSearchParams,
   spec: PartSpec,
   nomination: Nomination,
-): { readonly merged: ReportInput; readonly changes: readonly FieldChange[] } => {
+): { readonly merged: ReportInput; readonly changes: readonly FieldChange[] } {
   const stored = editPartForm(spec, nomination);
   const mine = toFormInput({
     ...toFieldTexts(parsePart(form, spec, nomination)),
@@ -192,10 +192,10 @@ export const mergePart = (
   const { input, changes } = mergeEdits(stored, mine, stored.input);
   // A field that was emptied elsewhere is absent, and so takes the stored text too.
   return { merged: parsePart(input, spec, nomination), changes };
-};
+}
 
 /** Replaces text that is too long or unprintable with what is stored, so that the rest can be saved. */
-export const revertRefusedFields = ({ formInput, errors, report, merit }: PostedPart, stored: Nomination) => {
+export function revertRefusedFields({ formInput, errors, report, merit }: PostedPart, stored: Nomination) {
   const refused = errors.filter(({ kind }) => kind !== "missing").map(({ field }) => field);
   return {
     ...formInput,
@@ -203,7 +203,7 @@ export const revertRefusedFields = ({ formInput, errors, report, merit }: Posted
     ...(!refused.includes("achievements") && { report }),
     ...(isValidMerit(merit) && { merit }),
   };
-};
+}
 
 /** Returns the errors of posted answers that cannot be printed. Such answers are saved all the same. */
 export const findUnprintableAnswers = (form: URLSearchParams, { outline, language }: PartSpec) =>

@@ -10,15 +10,15 @@ import type { PartSpec } from "./part-form.rules.ts";
 import { getReportAnswers, type RegistryAwardLines, findLastReport, prefillFromLastReport } from "./report.rules.ts";
 
 /** Loads the saved answers, with blanks prefilled from the same nominee's latest report. */
-export const loadPrefilledAnswers = async (
+export async function loadPrefilledAnswers(
   { nominations }: Pick<Deps, "nominations">,
   nomination: Nomination,
   { part, year }: PartSpec,
-) => {
+) {
   // The last part shows no answer that could be prefilled.
   const { items } = part === "awards" ? { items: [] } : await listOwnedPastLists(nominations, nomination.ownerId);
   return prefillFromLastReport(getReportAnswers(nomination, year), findLastReport(nomination, year, items));
-};
+}
 
 export async function loadRegistryAwardLines(
   { earlierAwards, registry }: Pick<Deps, "earlierAwards" | "registry">,

@@ -17,11 +17,8 @@ export type ReportFieldsProps = {
 
 type Props = ReportFieldsProps;
 
-/**
- * Renders each figure's fields for the report year and the year before, with the change or the
- * reason for asking.
- */
-export const ReportFigures = (props: Props) => {
+/** Renders each figure's fields for the report year and the year before, with the change or the reason for asking. */
+export function ReportFigures(props: Props) {
   const { language } = usePageContext();
   const { outline, answers } = props;
   return parseReportedFigures(outline, answers.figures).map(({ figure, change }) => (
@@ -44,13 +41,13 @@ export const ReportFigures = (props: Props) => {
       )}
     </fieldset>
   ));
-};
+}
 
-const formatChange = (change: number, language: Language): string => {
+function formatChange(change: number, language: Language): string {
   const messages = describeMessages[language];
   const percent = formatFigure(Math.abs(change), language);
   return change === 0 ? messages.same : change > 0 ? messages.rise(percent) : messages.fall(percent);
-};
+}
 
 /** Changes outside these bounds, in percent, suggest a typing mistake and are not shown. */
 const minChangePercent = -98;
@@ -58,12 +55,12 @@ const maxChangePercent = 1_000;
 
 type YearProps = Props & { readonly figure: OutlineFigure; readonly year: "before" | "now" };
 
-const formatParsedValue = (text: string, figure: OutlineFigure, language: Language): string | undefined => {
+function formatParsedValue(text: string, figure: OutlineFigure, language: Language): string | undefined {
   const parsed = parseNumber(text, reportNumberField(figure));
   return parsed.kind === "number" ? `${formatFigure(parsed.value, language)} ${figure.unit[language]}` : undefined;
-};
+}
 
-const YearField = ({ answers, form, figure, year }: YearProps) => {
+function YearField({ answers, form, figure, year }: YearProps) {
   const { language } = usePageContext();
   return (
     <TextField
@@ -77,4 +74,4 @@ const YearField = ({ answers, form, figure, year }: YearProps) => {
       maxlength={60}
     />
   );
-};
+}

@@ -11,21 +11,18 @@ import { figureFieldName, parseReportedFigures, type ReportedFigure } from "./re
 type ReportSource = Pick<Nomination, "achievements" | "report">;
 
 /**
- * Returns a nomination's report answers. For one entered as a single text or from a people list,
- * that text is the `achievements` answer.
+ * Returns a nomination's report answers. For one entered as a single text or from a people list, that text is the
+ * `achievements` answer.
  */
 export const getReportAnswers = ({ achievements, report }: ReportSource, year: number): AchievementReportInput =>
   report ?? { year, texts: achievements === "" ? {} : { achievements }, figures: {} };
 
-/**
- * Parses the report form and merges it over the previous answers. Parts absent from the form are
- * unchanged.
- */
-export const parseReportForm = (
+/** Parses the report form and merges it over the previous answers. Parts absent from the form are unchanged. */
+export function parseReportForm(
   form: URLSearchParams,
   { questions, figures }: ReportOutline,
   before: AchievementReportInput,
-): AchievementReportInput => {
+): AchievementReportInput {
   const texts = questions.flatMap(({ key }) => {
     const text = form.get(key);
     return text === null ? [] : [[key, Prose.parse(text)] as const];
@@ -41,32 +38,31 @@ export const parseReportForm = (
     texts: { ...before.texts, ...Object.fromEntries(texts) },
     figures: { ...before.figures, ...Object.fromEntries(numbers) },
   };
-};
+}
 
 const cleanFigureInput = (text: string | null): string => normaliseNumberInput(text ?? "").slice(0, 60);
 
 /**
- * Joins the ticked awards, confirmed (`award`), recorded (`recordedAward`) and declared
- * (`earlierAwards`); undefined if the form has no such field.
- * A program may send all lines as one `earlierAwards`.
+ * Joins the ticked awards, confirmed (`award`), recorded (`recordedAward`) and declared (`earlierAwards`); undefined if
+ * the form has no such field. A program may send all lines as one `earlierAwards`.
  */
-export const parseEarlierAwards = (form: URLSearchParams): string | undefined => {
+export function parseEarlierAwards(form: URLSearchParams): string | undefined {
   const declared = form.getAll("earlierAwards");
   const known = [...form.getAll("award"), ...form.getAll("recordedAward")];
   return declared.length === 0 ? undefined : [...known, ...declared].join("\n");
-};
+}
 
 /**
- * A nominee's awards that the registry knows, as lines of `earlierAwards`. Of the unconfirmed ones,
- * an alliance `recorded` those that came with a submission's answer.
+ * A nominee's awards that the registry knows, as lines of `earlierAwards`. Of the unconfirmed ones, an alliance
+ * `recorded` those that came with a submission's answer.
  */
 export type RegistryAwardLines = Readonly<Record<"confirmed" | "entered" | "recorded", readonly string[]>>;
 
 /**
- * Composes the report answers into the single text that reviewers, voters and letters use. A lone
- * `achievements` answer gets no heading.
+ * Composes the report answers into the single text that reviewers, voters and letters use. A lone `achievements` answer
+ * gets no heading.
  */
-export const composeAchievements = (outline: ReportOutline, answers: AchievementReportInput): string => {
+export function composeAchievements(outline: ReportOutline, answers: AchievementReportInput): string {
   const answered = listAnsweredQuestions(outline, answers);
   const figures = figureLines(outline, answers);
   const [first, ...rest] = answered;
@@ -75,7 +71,7 @@ export const composeAchievements = (outline: ReportOutline, answers: Achievement
   }
   const parts = answered.map(({ question, text }) => `${question.heading}:\n${text}`);
   return [...parts, ...(figures.length > 0 ? [figures.join("\n")] : [])].join("\n\n");
-};
+}
 
 export const listAnsweredQuestions = (
   { questions }: ReportOutline,
@@ -86,7 +82,7 @@ export const listAnsweredQuestions = (
     return text === "" ? [] : [{ question, text }];
   });
 
-const figureLines = (outline: ReportOutline, { figures, year }: AchievementReportInput): readonly string[] => {
+function figureLines(outline: ReportOutline, { figures, year }: AchievementReportInput): readonly string[] {
   const lines = parseReportedFigures(outline, figures).flatMap((reported) => {
     if (reported.now === undefined) return [];
     const { label, unit } = reported.figure;
@@ -97,17 +93,14 @@ const figureLines = (outline: ReportOutline, { figures, year }: AchievementRepor
     return [`- ${label.vi}: ${formatFigure(reported.now, "vi")} ${unit.vi}${before}`];
   });
   return lines.length === 0 ? [] : [`Số liệu năm ${year}:`, ...lines];
-};
+}
 
-/**
- * Formats a figure's change in Vietnamese, such as `tăng 14 %`; empty when there is no year to
- * compare with.
- */
-export const formatFigureChange = ({ change }: Pick<ReportedFigure, "change">): string => {
+/** Formats a figure's change in Vietnamese, such as `tăng 14 %`; empty when there is no year to compare with. */
+export function formatFigureChange({ change }: Pick<ReportedFigure, "change">): string {
   if (change === undefined) return "";
   if (change === 0) return "không đổi";
   return change > 0 ? `tăng ${formatFigure(change, "vi")} %` : `giảm ${formatFigure(-change, "vi")} %`;
-};
+}
 
 /** A required field of the achievement report that is still empty. */
 export type MissingAnswer = {
@@ -134,14 +127,13 @@ export const findMissingAnswers = (
 ];
 
 /**
- * Prefills unanswered fields from the same nominee's last report. A report of the same year (for
- * another award) supplies everything; an older one supplies only the `about` text and the previous
- * year's figures.
+ * Prefills unanswered fields from the same nominee's last report. A report of the same year (for another award)
+ * supplies everything; an older one supplies only the `about` text and the previous year's figures.
  */
-export const prefillFromLastReport = (
+export function prefillFromLastReport(
   answers: AchievementReportInput,
   last: AchievementReportInput | undefined,
-): AchievementReportInput => {
+): AchievementReportInput {
   if (last === undefined) return answers;
   const { texts, figures } = last.year === answers.year ? last : carryForward(last, answers.year);
   return {
@@ -149,18 +141,18 @@ export const prefillFromLastReport = (
     texts: { ...texts, ...answers.texts },
     figures: { ...figures, ...answers.figures },
   };
-};
+}
 
-export const hasPrefilledAnswers = (
+export function hasPrefilledAnswers(
   part: ReportPart,
   saved: AchievementReportInput,
   displayed: AchievementReportInput,
-): boolean => {
+): boolean {
   const texts = Object.entries(displayed.texts).filter(([key]) => !(key in saved.texts));
   const figures = Object.entries(displayed.figures).filter(([key]) => !(key in saved.figures));
   if (part === "text") return texts.some(([, text]) => text !== "");
   return part === "figures" && figures.some(([, { now, before }]) => `${now}${before}` !== "");
-};
+}
 
 const carryForward = ({ year, texts, figures }: AchievementReportInput, targetYear: number) => ({
   texts: texts["about"] ? { about: texts["about"] } : {},

@@ -15,8 +15,8 @@ import type { WorkerCounts } from "#schemas/votes/session.ts";
 import { findDoubtfulFigures } from "./figures.rules.ts";
 
 /**
- * A report figure parsed as numbers, with money in millions of đồng. A value is undefined when it
- * is blank or unreadable.
+ * A report figure parsed as numbers, with money in millions of đồng. A value is undefined when it is blank or
+ * unreadable.
  */
 export type ReportedFigure = {
   readonly figure: OutlineFigure;
@@ -44,30 +44,29 @@ const percentChange = ({ now, before }: Pick<ReportedFigure, "before" | "now">) 
   now === undefined || before === undefined || before <= 0 ? undefined : Math.round(((now - before) / before) * 100);
 
 /**
- * Returns the figures to ask for an award on a given day. The share of women is asked only where it
- * can decide the ranking.
+ * Returns the figures to ask for an award on a given day. The share of women is asked only where it can decide the
+ * ranking.
  */
-export const selectFiguresToAsk = (
+export function selectFiguresToAsk(
   { figures }: ReportOutline,
   award: AwardCode,
   day: LocalDate,
-): readonly OutlineFigure[] => {
+): readonly OutlineFigure[] {
   const rule = voteRules.find((candidate) => isInForce(candidate, day));
   const decisive = getAward(award).perCluster && rule?.womenFirst !== undefined;
   return figures.filter(({ tieBreakHint }) => tieBreakHint === undefined || decisive);
-};
+}
 
 /**
- * Returns a collective's number of workers and of women; undefined unless the report gives
- * plausible values for both.
+ * Returns a collective's number of workers and of women; undefined unless the report gives plausible values for both.
  */
-export const parseWorkerCounts = (formInput: AchievementReportInput["figures"]): WorkerCounts | undefined => {
+export function parseWorkerCounts(formInput: AchievementReportInput["figures"]): WorkerCounts | undefined {
   const readCount = (key: string) => parseStoredFigure(formInput[key]?.now ?? "", { money: false });
   const [all, women] = [readCount("workers"), readCount("women")];
   return all === undefined || women === undefined || all < 1 || women > all || all > maxWorkers
     ? undefined
     : { all, women };
-};
+}
 
 /** A larger number is treated as a typing mistake. */
 const maxWorkers = 1_000_000;
@@ -95,14 +94,14 @@ export const findUnreadableFigures = (
   );
 
 /**
- * Returns the report to store. An ambiguous input leaves the stored figure unchanged, so that no
- * document prints a guess.
+ * Returns the report to store. An ambiguous input leaves the stored figure unchanged, so that no document prints a
+ * guess.
  */
-export const dropAmbiguousFigures = (
+export function dropAmbiguousFigures(
   { figures }: ReportOutline,
   formInput: AchievementReportInput,
   stored: AchievementReportInput,
-): AchievementReportInput => {
+): AchievementReportInput {
   const settled = figures.flatMap((figure) => {
     const input = formInput.figures[figure.key];
     if (!input) return [];
@@ -113,7 +112,7 @@ export const dropAmbiguousFigures = (
     return [[figure.key, { now: settle("now"), before: settle("before") }] as const];
   });
   return { ...formInput, figures: { ...formInput.figures, ...Object.fromEntries(settled) } };
-};
+}
 
 /** Returns the form field name for a figure in the report year or the year before. */
 export const figureFieldName = (key: string, year: keyof ReportFigureInput): string =>

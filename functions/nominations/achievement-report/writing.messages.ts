@@ -67,14 +67,11 @@ export const writingMessages = defineMessages({
   },
 });
 
-/**
- * Builds the summary row that names a dossier's writer and who confirmed it; empty if the
- * cooperative wrote it.
- */
-export const writtenByRows = (
+/** Builds the summary row that names a dossier's writer and who confirmed it; empty if the cooperative wrote it. */
+export function writtenByRows(
   dossier: Pick<DossierVersion, "written"> | undefined,
   language: Language,
-): readonly { readonly label: string; readonly value: string }[] => {
+): readonly { readonly label: string; readonly value: string }[] {
   const messages = writingMessages[language];
   const cameBy = dossier?.written?.papersCameBy;
   const late = cameBy && `${messages.cameBy(formatShortDate(cameBy))} ${messages.late.check}`;
@@ -89,4 +86,4 @@ export const writtenByRows = (
         ...(late ? [{ label: messages.late.label, value: late }] : []),
       ]
     : [];
-};
+}

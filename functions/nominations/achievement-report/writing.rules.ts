@@ -7,8 +7,8 @@ import { isEditable } from "../dossier/editing.rules.ts";
 import { digestText } from "../submit/timely-attempt.rules.ts";
 
 /**
- * One part of a dossier written on a cooperative's behalf: the hash of its current content, and
- * whether the cooperative confirmed it.
+ * One part of a dossier written on a cooperative's behalf: the hash of its current content, and whether the cooperative
+ * confirmed it.
  */
 export type ConfirmableFact = {
   readonly name: FactName;
@@ -21,8 +21,8 @@ export type ConfirmableFact = {
 };
 
 /**
- * Returns the confirmation status of each fact of a dossier written on a cooperative's behalf;
- * empty if the cooperative wrote it. A fact edited after its confirmation is open again.
+ * Returns the confirmation status of each fact of a dossier written on a cooperative's behalf; empty if the cooperative
+ * wrote it. A fact edited after its confirmation is open again.
  */
 export const listConfirmableFacts = (
   nomination: Nomination,
@@ -42,28 +42,28 @@ export const listConfirmableFacts = (
       });
 
 /** Before appraisal the writer declares, and the appraiser compares. Afterwards somebody else must do both. */
-const isDeclarationValid = (
+function isDeclarationValid(
   { personId, textDigest }: CheckedFact,
   nomination: Nomination,
   sha256: (text: string) => string,
-): boolean => {
+): boolean {
   const isByWriter = personId === nomination.writing?.personId;
   return isAppraisedOfficeDossier(nomination)
     ? !isByWriter && textDigest === digestText(sha256, nomination)
     : isByWriter;
-};
+}
 
-const factStatus = (name: FactName, digest: string, answer: CheckedFact | undefined): ConfirmableFact => {
+function factStatus(name: FactName, digest: string, answer: CheckedFact | undefined): ConfirmableFact {
   if (answer?.digest !== digest) return { name, digest, state: "open" };
   const { personId: by, wrong, onPaper } = answer;
   return { name, digest, by, wrong, onPaper, state: wrong === undefined ? "confirmed" : "wrong" };
-};
+}
 
-const factContent = (
+function factContent(
   name: FactName,
   { award, nominee, achievements, earlierAwards }: Nomination,
   files: readonly DossierFile[],
-) => {
+) {
   switch (name) {
     case "nominee":
       return [award, nominee.kind, nominee.name, nominee.position ?? ""];
@@ -77,4 +77,4 @@ const factContent = (
         .map(({ slot, sha256 }) => `${slot} ${sha256}`)
         .sort();
   }
-};
+}

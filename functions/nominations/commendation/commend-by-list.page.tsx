@@ -31,7 +31,7 @@ export type CommendByListProps = {
   readonly notes?: readonly TableNote[];
 };
 
-export const CommendByListPage = (props: CommendByListProps) => {
+export function CommendByListPage(props: CommendByListProps) {
   const pageContext = usePageContext();
   const { season, form, linesError, problems = [], notes = [] } = props;
   const { language } = pageContext;
@@ -85,4 +85,4 @@ export const CommendByListPage = (props: CommendByListProps) => {
       </p>
     </Layout>
   );
-};
+}

@@ -32,9 +32,9 @@ import { loadKnownPeople } from "./load-known-people.ts";
 type ListDeps = DrawDeps & Pick<Deps, "makeWorkbook" | "nominations" | "readTable">;
 
 /**
- * Draws a decision and its certificates from a list, for the season in `?commend=`. The rows become
- * no nominations, so a long list starts no workflow and fills no shared queue. A row takes its
- * nominee's waiting dossier, so that the decision ends it.
+ * Draws a decision and its certificates from a list, for the season in `?commend=`. The rows become no nominations, so
+ * a long list starts no workflow and fills no shared queue. A row takes its nominee's waiting dossier, so that the
+ * decision ends it.
  */
 export async function commendByList(deps: ListDeps, request: SenderRequest): Promise<Reply> {
   const { pageContext, query } = request;

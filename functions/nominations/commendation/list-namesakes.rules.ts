@@ -45,8 +45,8 @@ function summarise(people: readonly KnownPerson[] = []): Namesakes {
 const isChoice = (answer: string, choice: string): boolean => normaliseForSearch(answer) === normaliseForSearch(choice);
 
 /**
- * Decides which of a unit's people of one name each nominee of a list is. A known position is that
- * person's. If the unit has namesakes, or a dossier of that name, any other position needs an answer after the name.
+ * Decides which of a unit's people of one name each nominee of a list is. A known position is that person's. If the
+ * unit has namesakes, or a dossier of that name, any other position needs an answer after the name.
  */
 export function identifyListed(nominees: readonly Nominee[], known: readonly KnownPerson[]): ListIdentity[] {
   const groups = new Map([...Map.groupBy(known, toKey)].map(([key, people]) => [key, summarise(people)]));

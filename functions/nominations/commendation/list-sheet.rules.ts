@@ -76,9 +76,9 @@ export const fromSheetRow = ({ text, at, isUnnumbered }: SheetDataRow<ListColumn
 const listMarker = /^\s*(?:\d{1,3}[.)]\s|\d{1,3}\t|[-+•]\s)/u;
 
 /**
- * Parses lines whose parts are separated by semicolons, or by tabs if they were pasted from a
- * spreadsheet. After a unit's name comes its merit, which may contain semicolons. Returns undefined,
- * without parsing any line, if there are too many.
+ * Parses lines whose parts are separated by semicolons, or by tabs if they were pasted from a spreadsheet. After a
+ * unit's name comes its merit, which may contain semicolons. Returns undefined, without parsing any line, if there are
+ * too many.
  */
 export function parseListLines(
   text: string,
@@ -121,7 +121,7 @@ export const formatListLines = (rows: readonly ListRow[]): string =>
     })
     .join("\n");
 
-export const buildListTemplate = (): Workbook => {
+export function buildListTemplate(): Workbook {
   const { list, guide, notes, examples } = listSheetText;
   const titles = columns.map((column) => heads[column]);
   return {
@@ -130,4 +130,4 @@ export const buildListTemplate = (): Workbook => {
       { name: guide, notes, columns: titles, rows: examples },
     ],
   };
-};
+}

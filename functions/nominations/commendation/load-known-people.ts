@@ -9,9 +9,9 @@ import { loadAwardsByUnit } from "../eligibility/past-awards.ts";
 import type { KnownPerson } from "./list-namesakes.rules.ts";
 
 /**
- * Loads the people of some units whom a list may mean: those with an award, a nomination in the
- * season, or an entry in one of the alliance's signed papers, whose award may still be unconfirmed.
- * Also loads the season's open dossiers for a giấy khen.
+ * Loads the people of some units whom a list may mean: those with an award, a nomination in the season, or an entry in
+ * one of the alliance's signed papers, whose award may still be unconfirmed. Also loads the season's open dossiers for
+ * a giấy khen.
  */
 export async function loadKnownPeople(
   deps: Pick<Deps, "nominations" | "registry">,

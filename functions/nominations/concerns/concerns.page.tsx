@@ -17,7 +17,7 @@ const shapes: Readonly<Record<Gravity, IconName>> = {
   fact: "ring",
 };
 
-export const ConcernTags = ({ concerns }: Props) => {
+export function ConcernTags({ concerns }: Props) {
   const { language } = usePageContext();
   return (
     <span>
@@ -28,10 +28,10 @@ export const ConcernTags = ({ concerns }: Props) => {
       ))}
     </span>
   );
-};
+}
 
 /** Each concern with its details. */
-export const ConcernList = ({ concerns }: Props) => {
+export function ConcernList({ concerns }: Props) {
   const { language, viewer } = usePageContext();
   return concerns.length === 0 ? null : (
     <ul class="concerns">
@@ -48,22 +48,22 @@ export const ConcernList = ({ concerns }: Props) => {
       ))}
     </ul>
   );
-};
+}
 
 /** Only the marks, as plain text, for a row that is one of hundreds. */
-export const ConcernMarks = ({ concerns }: Props) => {
+export function ConcernMarks({ concerns }: Props) {
   const { language } = usePageContext();
   return concerns.length === 0 ? null : (
     <span class="marks">{concerns.map((concern) => formatConcernMark(concern, language)).join(" · ")}</span>
   );
-};
+}
 
 /** For the top of a dossier's page. */
-export const ConcernNotice = ({ concerns }: Props) => {
+export function ConcernNotice({ concerns }: Props) {
   const { language } = usePageContext();
   return concerns.length === 0 ? null : (
     <Notice kind={concerns.some(needsOwnAnswer) ? "warning" : "info"} title={concernMessages[language].title}>
       <ConcernList concerns={concerns} />
     </Notice>
   );
-};
+}

@@ -26,7 +26,7 @@ type RosterProps<Item> = Props<Item> & {
 };
 
 /** Names the nominees that have a concern, gravest first. A mark that many have is a fold with its count. */
-export const ConcernRoster = <Item extends NomineeConcerns>(props: RosterProps<Item>) => {
+export function ConcernRoster<Item extends NomineeConcerns>(props: RosterProps<Item>) {
   const render = (part: readonly Item[]) => <Rows nominees={part} isBrief={props.isBrief === true} />;
   const { nominees: all, renderUnfolded = render } = props;
   return (
@@ -45,9 +45,9 @@ export const ConcernRoster = <Item extends NomineeConcerns>(props: RosterProps<I
       )}
     </div>
   );
-};
+}
 
-const Rows = ({ nominees, isBrief }: Props & { readonly isBrief: boolean }) => {
+function Rows({ nominees, isBrief }: Props & { readonly isBrief: boolean }) {
   const { language } = usePageContext();
   return (
     <ul class="nominees">
@@ -60,12 +60,12 @@ const Rows = ({ nominees, isBrief }: Props & { readonly isBrief: boolean }) => {
       ))}
     </ul>
   );
-};
+}
 
 const complaintKinds: readonly ConcernKind[] = ["hold", "objection", "office", "unchecked"];
 
 /** What is true of a whole list: the marks that all share, and that nobody has complained. */
-export const SharedConcerns = ({ nominees }: Props<Pick<NomineeConcerns, "concerns">>) => {
+export function SharedConcerns({ nominees }: Props<Pick<NomineeConcerns, "concerns">>) {
   const { language } = usePageContext();
   const messages = concernMessages[language];
   const hasComplaint = nominees.some(({ concerns }) => concerns.some(({ kind }) => complaintKinds.includes(kind)));
@@ -75,10 +75,10 @@ export const SharedConcerns = ({ nominees }: Props<Pick<NomineeConcerns, "concer
   ]);
   if (!hasComplaint && nominees.length > 0) sentences.unshift(messages.noComplaints);
   return sentences.length === 0 ? null : <p>{sentences.join(" ")}</p>;
-};
+}
 
 /** For a page that puts many nominees on one list. */
-export const ListedConcerns = ({ nominees: all, children }: Props & { readonly children?: Child }) => {
+export function ListedConcerns({ nominees: all, children }: Props & { readonly children?: Child }) {
   const messages = concernMessages[usePageContext().language];
   const { nominees } = splitShared(all);
   const count = nominees.filter(({ concerns }) => concerns.length > 0).length;
@@ -91,4 +91,4 @@ export const ListedConcerns = ({ nominees: all, children }: Props & { readonly c
       <p class="facts">{messages.checked}</p>
     </div>
   );
-};
+}

@@ -60,8 +60,8 @@ export function addEventConcerns(nomination: Nomination, events: readonly Readab
 }
 
 /**
- * An earlier release noted nothing, and nothing tells a nomination that its rival has ended, that its
- * unit has changed, or what a merger has brought. Data format 8 noted less about namesakes.
+ * An earlier release noted nothing, and nothing tells a nomination that its rival has ended, that its unit has changed,
+ * or what a merger has brought. Data format 8 noted less about namesakes.
  */
 export function mayBeOutdated(nomination: Nomination, context: UnitContext): boolean {
   const { noted, nominee, distinctFrom } = nomination;

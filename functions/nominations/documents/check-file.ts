@@ -24,8 +24,8 @@ const dependencies = [
 ];
 
 /**
- * Inspects an uploaded file and records it, accepted or refused, on its dossier, people list,
- * submission or session. Idempotent per event; another upload through the same form is a new file.
+ * Inspects an uploaded file and records it, accepted or refused, on its dossier, people list, submission or session.
+ * Idempotent per event; another upload through the same form is a new file.
  */
 export async function checkFile(deps: DepsFrom<typeof dependencies>, event: ReceivedFile): Promise<FileCheckResult> {
   const id = deriveFileId(deps.hasher, event);
@@ -62,14 +62,11 @@ async function recordUpload(
   return target.addFile({ id, nominationId, slot, ...received, ...inspection }, replaces);
 }
 
-/**
- * Maps the malware scan's verdict to a reason for refusing the file unopened; undefined if it may
- * be opened.
- */
-const scanRefusalReason = (verdict: ReceivedFile["verdict"]) => {
+/** Maps the malware scan's verdict to a reason for refusing the file unopened; undefined if it may be opened. */
+function scanRefusalReason(verdict: ReceivedFile["verdict"]) {
   if (verdict === undefined || verdict === "NO_THREATS_FOUND") return undefined;
   return verdict === "THREATS_FOUND" ? "malware" : "not-scanned";
-};
+}
 
 export const handler = step({
   name: "check-file",

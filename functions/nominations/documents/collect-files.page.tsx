@@ -32,10 +32,8 @@ type Props = {
   readonly removed: boolean;
 };
 
-/**
- * Renders a people list's upload page: each document slot with its files, and what is missing or was refused.
- */
-export const CollectFilesPage = (props: Props) => {
+/** Renders a people list's upload page: each document slot with its files, and what is missing or was refused. */
+export function CollectFilesPage(props: Props) {
   const { language } = usePageContext();
   const { pageInfo, uploadStatus, removed } = props;
   const messages = filesMessages[language];
@@ -70,9 +68,9 @@ export const CollectFilesPage = (props: Props) => {
       </div>
     </Layout>
   );
-};
+}
 
-const SlotSection = ({ entry, ...props }: Props & { readonly entry: SlotEntry }) => {
+function SlotSection({ entry, ...props }: Props & { readonly entry: SlotEntry }) {
   const { pageInfo, forms, uploadStatus } = props;
   // The page reloads itself just after an upload, which would lose a chosen file.
   const slotForms = uploadStatus.refresh ? undefined : forms.filter(({ slot }) => slot === entry.slot);
@@ -82,7 +80,7 @@ const SlotSection = ({ entry, ...props }: Props & { readonly entry: SlotEntry })
       {slotForms && <SlotUploads uploadUrl={pageInfo.uploadUrl} entry={entry} forms={slotForms} />}
     </SlotCard>
   );
-};
+}
 
 type SlotCardProps = Pick<Props, "uploadStatus"> & {
   readonly entry: SlotEntry;
@@ -115,17 +113,17 @@ type EntryTagProps = {
   readonly checking: boolean;
 };
 
-const EntryTag = ({ state, checking }: EntryTagProps) => {
+function EntryTag({ state, checking }: EntryTagProps) {
   const { language } = usePageContext();
   return checking ? (
     <StateTag shape="info" text={dossierMessages[language].checking} />
   ) : (
     <StateTag shape={shapes[state]} text={dossierMessages[language].states[state]} />
   );
-};
+}
 
 /** Reports the result of the latest upload. The reason for a refusal is shown at its slot. */
-export const ReceivedNotice = ({ files }: { readonly files: readonly DossierFile[] }) => {
+export function ReceivedNotice({ files }: { readonly files: readonly DossierFile[] }) {
   const { language } = usePageContext();
   const messages = filesMessages[language];
   const slot = files[0]?.slot;
@@ -144,4 +142,4 @@ export const ReceivedNotice = ({ files }: { readonly files: readonly DossierFile
       <p>{messages.receivedNext}</p>
     </Notice>
   );
-};
+}

@@ -30,7 +30,7 @@ export function addToEarlierAward(
 }
 
 /** Drops the thumbnail, because every history lookup of the organisation reads the entry. */
-const toScanPage = (file: DossierFile, entry: EarlierAward): DossierFile => {
+function toScanPage(file: DossierFile, entry: EarlierAward): DossierFile {
   if (file.state === "refused") return file;
   const { thumbnail: _thumbnail, ...page } = file;
   const isFull = listScanPages(entry).length >= maxEvidenceFiles;
@@ -49,4 +49,4 @@ const toScanPage = (file: DossierFile, entry: EarlierAward): DossierFile => {
     reason,
     details: [],
   };
-};
+}

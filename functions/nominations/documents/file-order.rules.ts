@@ -9,10 +9,10 @@ export const currentFiles = (files: readonly DossierFile[]): AcceptedFile[] =>
     .toSorted((a, b) => slotNames.indexOf(a.slot) - slotNames.indexOf(b.slot) || (a.position ?? 0) - (b.position ?? 0));
 
 /** Returns the files of a submitted version in their submitted order, ignoring later moves. */
-export const filesOfVersion = (
+export function filesOfVersion(
   { fileIds }: Pick<DossierVersion, "fileIds">,
   files: readonly DossierFile[],
-): AcceptedFile[] => {
+): AcceptedFile[] {
   const accepted = files.filter((file) => file.state === "accepted");
   return fileIds.flatMap((id) => accepted.find((file) => file.id === id) ?? []);
-};
+}

@@ -34,10 +34,10 @@ type FileEdit = {
 };
 
 /**
- * Parses `remove={id}`, `move={id}&to={page}` or `turn={id}&to={degrees}` into an edit; undefined
- * when nothing changes, as on a repeated request.
+ * Parses `remove={id}`, `move={id}&to={page}` or `turn={id}&to={degrees}` into an edit; undefined when nothing changes,
+ * as on a repeated request.
  */
-export const parseFileEdit = (form: URLSearchParams, files: readonly DossierFile[]): FileEdit | undefined => {
+export function parseFileEdit(form: URLSearchParams, files: readonly DossierFile[]): FileEdit | undefined {
   const id = form.get("turn") ?? form.get("move") ?? form.get("remove");
   const file = files.find((candidate) => candidate.id === id && !candidate.removed);
   if (!file) return undefined;
@@ -46,16 +46,16 @@ export const parseFileEdit = (form: URLSearchParams, files: readonly DossierFile
   if (!form.has("move")) return { kind: "file-removed", file, changed: [{ ...file, removed: true }] };
   const changed = movePage(files, file, Number(form.get("to")));
   return changed.length === 0 ? undefined : { kind: "file-moved", file, changed };
-};
+}
 
-const turnPhoto = (file: DossierFile, to: string | null): FileEdit | undefined => {
+function turnPhoto(file: DossierFile, to: string | null): FileEdit | undefined {
   const degrees = ([0, 90, 180, 270] as const).find((option) => String(option) === to);
   if (file.state !== "accepted" || !isDisplayablePhoto(file) || degrees === undefined) return undefined;
   const { turned = 0, ...upright } = file;
   if (degrees === turned) return undefined;
   const changed = degrees === 0 ? upright : { ...upright, turned: degrees };
   return { kind: "file-turned", file, changed: [changed] };
-};
+}
 
 /** Browsers display every accepted kind of photo but HEIC. */
 export const isDisplayablePhoto = ({ type }: Pick<AcceptedFile, "type">): boolean =>
@@ -65,17 +65,14 @@ export const isDisplayablePhoto = ({ type }: Pick<AcceptedFile, "type">): boolea
 export const asRequested = (file: AcceptedFile, query: URLSearchParams): AcceptedFile =>
   query.has("original") ? { ...file, turned: undefined } : file;
 
-/**
- * Returns the query or fragment to redirect to after a file edit. After a move, it points at the
- * same slot.
- */
-export const fileEditRedirectSuffix = (form: URLSearchParams, files: readonly DossierFile[]): string => {
+/** Returns the query or fragment to redirect to after a file edit. After a move, it points at the same slot. */
+export function fileEditRedirectSuffix(form: URLSearchParams, files: readonly DossierFile[]): string {
   const turned = files.find(({ id }) => id === form.get("turn"));
   if (form.has("turn")) return turned ? `#${turned.id}` : "";
   if (!form.has("move")) return "?said=removed";
   const slot = files.find(({ id }) => id === form.get("move"))?.slot;
   return slot === undefined ? "" : `#${slot}`;
-};
+}
 
 /** An upload that is not among its record's files. A written opinion's has no slot. */
 export type UnrecordedUpload = {
@@ -101,10 +98,7 @@ const maxPolls = 4;
 const filesInSlot = <File extends RecordedFile>(files: readonly File[], slot: string | null) =>
   files.filter((file) => file.slot === undefined || file.slot === slot);
 
-/**
- * Builds the query string that an upload form returns to. It records how many files the slot had
- * before.
- */
+/** Builds the query string that an upload form returns to. It records how many files the slot had before. */
 export const uploadReturnQuery = (slot: Slot | "scan", files: readonly RecordedFile[]): string =>
   `sent=${slot}&had=${filesInSlot(files, slot).length}&look=1`;
 

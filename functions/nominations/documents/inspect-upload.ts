@@ -9,10 +9,7 @@ export type EarlyRefusalReason = "too-large" | "malware" | "not-scanned";
 
 type NameAndSize = { readonly name: string; readonly size: number };
 
-/**
- * The result of inspecting an upload: accepted and stored as a fixed object version, or refused
- * with a reason.
- */
+/** The result of inspecting an upload: accepted and stored as a fixed object version, or refused with a reason. */
 export type InspectedUpload =
   | (NameAndSize & { readonly state: "accepted" } & Pick<
         AcceptedFile,

@@ -19,10 +19,7 @@ const dependencies = [
   providers.submissions,
 ];
 
-/**
- * Redirects a viewer who may read a nomination to the exact object version of a file that passed
- * its check.
- */
+/** Redirects a viewer who may read a nomination to the exact object version of a file that passed its check. */
 export async function openFile(
   deps: DepsFrom<typeof dependencies>,
   { viewer, params, query }: SignedInRequest<{ id: string; file: string }>,

@@ -17,24 +17,24 @@ const pagesOf = (files: readonly DossierFile[], slot: Slot): AcceptedFile[] =>
   currentFiles(files).filter((file) => file.slot === slot);
 
 /** Returns how many more files a slot accepts, counting those named by `replaces` as removed. */
-export const remainingSlotCapacity = (files: readonly DossierFile[], slot: Slot, replaces?: string): number => {
+export function remainingSlotCapacity(files: readonly DossierFile[], slot: Slot, replaces?: string): number {
   const pages = pagesOf(files, slot);
   const replacedCount = pages.filter(({ id }) => replaces === "all" || replaces === id).length;
   const free = Math.min(maxFilesInSlot(slot) - pages.length, maxFilesPerDossier - currentFiles(files).length);
   return free + replacedCount;
-};
+}
 
 /** Returns the refusal reason if a file would exceed the slot's or the dossier's limit. */
-export const exceededFileLimit = (
+export function exceededFileLimit(
   files: readonly DossierFile[],
   file: AcceptedFile,
   replaces?: string,
-): "dossier-full" | "too-many-files" | undefined => {
+): "dossier-full" | "too-many-files" | undefined {
   const pages = pagesOf(files, file.slot);
   if (pages.some((page) => isReplacedBy(page, file, replaces))) return undefined;
   if (pages.length >= maxFilesInSlot(file.slot)) return "too-many-files";
   return currentFiles(files).length >= maxFilesPerDossier ? "dossier-full" : undefined;
-};
+}
 
 const isSameBatch = (a: DossierFile, b: DossierFile): boolean =>
   a.batch !== undefined && a.batch.formId === b.batch?.formId;
@@ -44,8 +44,8 @@ export const wasSentBefore = ({ batch }: DossierFile, at: Instant | undefined): 
   batch?.sentAt !== undefined && at !== undefined && addSeconds(batch.sentAt, 1) <= at;
 
 /**
- * An upload replaces a page only on request, with two exceptions that lose nothing: the same file
- * sent again, and a generated document, which cannot be mixed with uploaded pages.
+ * An upload replaces a page only on request, with two exceptions that lose nothing: the same file sent again, and a
+ * generated document, which cannot be mixed with uploaded pages.
  */
 const isReplacedBy = (page: AcceptedFile, file: AcceptedFile, replaces?: string): boolean =>
   replaces === page.id ||
@@ -54,9 +54,8 @@ const isReplacedBy = (page: AcceptedFile, file: AcceptedFile, replaces?: string)
   page.confirmed !== undefined;
 
 /**
- * A new attempt clears the refusals of earlier ones. A page's refusal remains while the other pages
- * of its batch arrive, as does any refusal in the evidence slot, or one that the sender could not
- * yet have seen.
+ * A new attempt clears the refusals of earlier ones. A page's refusal remains while the other pages of its batch
+ * arrive, as does any refusal in the evidence slot, or one that the sender could not yet have seen.
  */
 const clearsRefusal = (file: DossierFile, older: DossierFile): boolean =>
   older.state === "refused" &&
@@ -72,7 +71,7 @@ const renumber = (pages: readonly AcceptedFile[], added?: AcceptedFile): Accepte
     page !== added && page.position === index + 1 ? [] : [{ ...page, position: index + 1 }],
   );
 
-const insertionIndex = (pages: readonly AcceptedFile[], file: AcceptedFile, replaces?: string): number => {
+function insertionIndex(pages: readonly AcceptedFile[], file: AcceptedFile, replaces?: string): number {
   const candidates = [
     pages.findIndex(({ id }) => id === replaces),
     replaces === "all" ? -1 : pages.findIndex((page) => isReplacedBy(page, file)),
@@ -82,14 +81,13 @@ const insertionIndex = (pages: readonly AcceptedFile[], file: AcceptedFile, repl
     candidates.find((index) => index >= 0) ??
     pages.findLastIndex((page) => !wasSentBefore(file, page.batch?.sentAt)) + 1
   );
-};
+}
 
 /**
- * Returns the records to write when a checked file enters its slot. It becomes the last page,
- * unless it replaces one or a page that was sent later was checked first. A refused file replaces no
- * page.
+ * Returns the records to write when a checked file enters its slot. It becomes the last page, unless it replaces one or
+ * a page that was sent later was checked first. A refused file replaces no page.
  */
-export const insertIntoSlot = (files: readonly DossierFile[], file: DossierFile, replaces?: string): DossierFile[] => {
+export function insertIntoSlot(files: readonly DossierFile[], file: DossierFile, replaces?: string): DossierFile[] {
   const cleared = files.filter((older) => clearsRefusal(file, older)).map(asRemoved);
   if (file.state === "refused") return [...cleared, file];
   const pages = pagesOf(files, file.slot);
@@ -98,18 +96,18 @@ export const insertIntoSlot = (files: readonly DossierFile[], file: DossierFile,
     .toSpliced(insertionIndex(pages, file, replaces), 0, file)
     .filter((page) => !replaced.includes(page));
   return [...cleared, ...replaced.map(asRemoved), ...renumber(ordered, file)];
-};
+}
 
 const asRemoved = (file: DossierFile): DossierFile => ({ ...file, removed: true });
 
 /**
- * Returns the records to write so that a file becomes page `to` (from 1); none if it already is, or
- * if there is no such page.
+ * Returns the records to write so that a file becomes page `to` (from 1); none if it already is, or if there is no such
+ * page.
  */
-export const movePage = (files: readonly DossierFile[], file: DossierFile, to: number): AcceptedFile[] => {
+export function movePage(files: readonly DossierFile[], file: DossierFile, to: number): AcceptedFile[] {
   const pages = pagesOf(files, file.slot);
   const page = pages.find(({ id }) => id === file.id);
   const occupant = pages[to - 1];
   if (!page || !occupant || page === occupant) return [];
   return renumber(pages.filter((other) => other !== page).toSpliced(to - 1, 0, page));
-};
+}

@@ -8,10 +8,7 @@ import { type InspectedUpload, inspectAndStoreUpload, type EarlyRefusalReason } 
 
 type OpinionUploadTarget = NonNullable<ReturnType<DossierFileStore["parseOpinionKey"]>>;
 
-/**
- * Inspects a scanned written opinion and stores it for its voter while the session is open.
- * Idempotent.
- */
+/** Inspects a scanned written opinion and stores it for its voter while the session is open. Idempotent. */
 export async function receiveOpinionScan(
   deps: Pick<Deps, "clock" | "files" | "inspector" | "opinionScans" | "sessions">,
   { sessionId, personId, isExtraPage }: OpinionUploadTarget,
@@ -40,11 +37,8 @@ export async function receiveOpinionScan(
   return { outcome: scan.state };
 }
 
-/**
- * Appends a page to the newest scan. The scan takes the page's id, so earlier readings of it no
- * longer count.
- */
-const appendPage = (page: OpinionScan, scans: readonly OpinionScan[]): OpinionScan => {
+/** Appends a page to the newest scan. The scan takes the page's id, so earlier readings of it no longer count. */
+function appendPage(page: OpinionScan, scans: readonly OpinionScan[]): OpinionScan {
   const current = scans.findLast((scan) => scan.state === "accepted");
   if (page.state === "refused" || !current) return page;
   const { sessionId, personId, receivedAt, state: _state, ...file } = page;
@@ -53,11 +47,9 @@ const appendPage = (page: OpinionScan, scans: readonly OpinionScan[]): OpinionSc
   return laterPages.length < maxOpinionFiles
     ? { ...current, id, receivedAt, laterPages }
     : { sessionId, personId, receivedAt, id, name, state: "refused", reason: "too-many-pages" };
-};
+}
 
-/**
- * Refuses Word files: an opinion must be a scan or photograph of a signed page, not editable text.
- */
+/** Refuses Word files: an opinion must be a scan or photograph of a signed page, not editable text. */
 const refuseWordFiles = (inspected: InspectedUpload): InspectedUpload =>
   inspected.state === "accepted" && inspected.type === "docx"
     ? {

@@ -8,8 +8,8 @@ import { hashSubmission, type SubmissionPart } from "../province-submission/prov
 import { hashDossier } from "../submit/dossier-version.rules.ts";
 
 /**
- * Redirects to a file of a submitted dossier version, after verifying the version's hash. Throws
- * `Altered` on a mismatch.
+ * Redirects to a file of a submitted dossier version, after verifying the version's hash. Throws `Altered` on a
+ * mismatch.
  */
 export async function redirectToSubmittedFile(
   deps: Pick<Deps, "hasher" | "files">,
@@ -27,8 +27,8 @@ export async function redirectToSubmittedFile(
 }
 
 /**
- * Redirects to a file of the province's submission that a nomination refers to, after verifying the
- * submission's hash. Throws `Altered` on a mismatch.
+ * Redirects to a file of the province's submission that a nomination refers to, after verifying the submission's hash.
+ * Throws `Altered` on a mismatch.
  */
 export async function redirectToSubmissionFile(
   deps: Pick<Deps, "hasher" | "files" | "submissions">,

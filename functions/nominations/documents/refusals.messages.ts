@@ -228,19 +228,16 @@ const detailNames = defineMessages({
 
 const isReason = (code: string, catalog: Reasons): code is keyof Reasons => Object.hasOwn(catalog, code);
 
-/**
- * Returns the explanation and advice for a file refusal code. An unknown code is reported as a
- * damaged file.
- */
-export const describeFileRefusal = (
+/** Returns the explanation and advice for a file refusal code. An unknown code is reported as a damaged file. */
+export function describeFileRefusal(
   code: string,
   language: Language,
   details: readonly string[] = [],
-): FileRefusalText => {
+): FileRefusalText {
   const catalog = reasons[language];
   const { why, next } = isReason(code, catalog) ? catalog[code] : catalog.damaged;
   const names: Readonly<Record<string, string>> = detailNames[language];
   const named = details.map((detail) => (Object.hasOwn(names, detail) ? `${names[detail] ?? ""}: ${detail}` : detail));
   const hasDetails = named.length > 0 && codesWithDetails.includes(code);
   return { why: hasDetails ? `${why.slice(0, -1)} (${named.join("; ")}).` : why, next };
-};
+}

@@ -48,9 +48,8 @@ export async function prepareUploads(
 }
 
 /**
- * Signs the upload forms, without any network call. A replacement form is created only if the user
- * asked for it (`?replace={file id or slot}`) or the document was returned, which keeps the page
- * small.
+ * Signs the upload forms, without any network call. A replacement form is created only if the user asked for it
+ * (`?replace={file id or slot}`) or the document was returned, which keeps the page small.
  */
 const signUploadForms = (
   deps: Pick<Deps, "files" | "publicUrl">,
@@ -76,12 +75,9 @@ const signUploadForms = (
     }),
   );
 
-const replacementTarget = (
-  { slot, files, several, state }: SlotEntry,
-  toReplace: string | null,
-): string | undefined => {
+function replacementTarget({ slot, files, several, state }: SlotEntry, toReplace: string | null): string | undefined {
   const page = files.find(({ id }) => id === toReplace);
   if (page) return page.id;
   const replacesAll = toReplace === slot || state === "fix";
   return replacesAll && !several && files.length > 0 ? "all" : undefined;
-};
+}

@@ -21,7 +21,7 @@ type Props = {
 };
 
 /** Renders a slot's files, its refused uploads with their reasons, and any return reasons. */
-export const SlotFiles = (props: Props) => {
+export function SlotFiles(props: Props) {
   const { uploadUrl, entry } = props;
   return (
     <>
@@ -38,16 +38,16 @@ export const SlotFiles = (props: Props) => {
       )}
     </>
   );
-};
+}
 
-const formatFilePosition = (entry: SlotEntry, file: AcceptedFile, language: Language) => {
+function formatFilePosition(entry: SlotEntry, file: AcceptedFile, language: Language) {
   const { files, several } = entry;
   const { pageOf, fileOf } = filesMessages[language];
   const isPage = !several && files.every(({ mediaType }) => mediaType.startsWith("image/"));
   return files.length > 1 ? (isPage ? pageOf : fileOf)(files.indexOf(file) + 1, files.length) : undefined;
-};
+}
 
-const PageRow = ({ uploadUrl, entry, forms, file }: Props & { readonly file: AcceptedFile }) => {
+function PageRow({ uploadUrl, entry, forms, file }: Props & { readonly file: AcceptedFile }) {
   const { language } = usePageContext();
   const messages = filesMessages[language];
   const count = entry.files.length;
@@ -90,7 +90,7 @@ const PageRow = ({ uploadUrl, entry, forms, file }: Props & { readonly file: Acc
       )}
     </FileRow>
   );
-};
+}
 
 /** A photo that the file check could not shrink is loaded itself, once it scrolls into view. */
 const photoAsThumbnail = (file: AcceptedFile, uploadUrl: string) =>
@@ -124,7 +124,7 @@ type FileActionProps = {
   readonly file: { readonly id: string; readonly name: string };
 };
 
-export const FileRefusalNotice = ({ file, ...props }: FileActionProps & { readonly file: RefusedFile }) => {
+export function FileRefusalNotice({ file, ...props }: FileActionProps & { readonly file: RefusedFile }) {
   const { language } = usePageContext();
   const { why, next } = describeFileRefusal(file.reason, language, file.details);
   return (
@@ -135,7 +135,7 @@ export const FileRefusalNotice = ({ file, ...props }: FileActionProps & { readon
       <RemoveButton {...props} file={file} act={filesMessages[language].dismiss} />
     </Notice>
   );
-};
+}
 
 const RemoveButton = ({ uploadUrl, file, act }: FileActionProps & { readonly act: string }) => (
   <form method="post" action={uploadUrl}>

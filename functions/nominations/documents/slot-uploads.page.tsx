@@ -25,7 +25,7 @@ type Props = {
 };
 
 /** Renders the upload forms below a slot's files: add pages, and replace the whole document. */
-export const SlotUploads = (props: Props) => {
+export function SlotUploads(props: Props) {
   const { language } = usePageContext();
   const { uploadUrl, entry, forms } = props;
   const { slot, files, several } = entry;
@@ -57,9 +57,9 @@ export const SlotUploads = (props: Props) => {
       )}
     </>
   );
-};
+}
 
-const AddFiles = ({ entry, forms, isNext = false }: Props) => {
+function AddFiles({ entry, forms, isNext = false }: Props) {
   const { language } = usePageContext();
   const { slot, files, several, state } = entry;
   const messages = filesMessages[language];
@@ -88,7 +88,7 @@ const AddFiles = ({ entry, forms, isNext = false }: Props) => {
       {form}
     </details>
   );
-};
+}
 
 type SlotUploadProps = {
   readonly name: string;
@@ -99,11 +99,11 @@ type SlotUploadProps = {
   readonly submitLabel: string;
 };
 
-const SlotUpload = ({ target, ...props }: SlotUploadProps) => {
+function SlotUpload({ target, ...props }: SlotUploadProps) {
   const { language } = usePageContext();
   const several = {
     max: target.capacity,
     tooMany: filesMessages[language].tooMany(target.capacity),
   };
   return <UploadForm {...props} form={target.form} several={several} />;
-};
+}

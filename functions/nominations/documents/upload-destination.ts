@@ -25,8 +25,8 @@ type UploadDestination = {
 };
 
 /**
- * Loads the dossier, answer, people list, submission, minutes or earlier award that an upload belongs to,
- * with a function to add the file; undefined if it no longer accepts files.
+ * Loads the dossier, answer, people list, submission, minutes or earlier award that an upload belongs to, with a
+ * function to add the file; undefined if it no longer accepts files.
  */
 export async function loadUploadDestination(
   deps: Pick<
@@ -179,11 +179,11 @@ async function addToSignedMinutes(deps: Pick<Deps, "sessions">, file: DossierFil
 }
 
 /** Turns a file that would exceed a limit into a refused file. */
-const enforceFileLimits = (
+function enforceFileLimits(
   file: DossierFile,
   files: readonly DossierFile[],
   replaces: string | undefined,
-): DossierFile => {
+): DossierFile {
   const reason = file.state === "accepted" ? exceededFileLimit(files, file, replaces) : undefined;
   if (reason === undefined) return file;
   return {
@@ -199,4 +199,4 @@ const enforceFileLimits = (
     reason,
     details: [],
   };
-};
+}

@@ -26,8 +26,8 @@ type DraftChangeResult = {
 };
 
 /**
- * Applies a change to a draft or returned dossier. Uploads arrive concurrently with the officer's
- * edits, so after a write conflict the change is rebuilt from a fresh read.
+ * Applies a change to a draft or returned dossier. Uploads arrive concurrently with the officer's edits, so after a
+ * write conflict the change is rebuilt from a fresh read.
  */
 export function changeDraft(
   deps: Pick<Deps, "nominations">,
@@ -46,14 +46,14 @@ export function changeDraft(
 }
 
 /**
- * Answers a request to edit a dossier that is no longer editable. A POST gets its text back, unless
- * the dossier already has it.
+ * Answers a request to edit a dossier that is no longer editable. A POST gets its text back, unless the dossier already
+ * has it.
  */
-export const refuseEdit = async (
+export async function refuseEdit(
   { method, form: input, pageContext }: Pick<PageRequest, "form" | "method" | "pageContext">,
   id: Id,
   stored: FormState,
-): Promise<Reply> => {
+): Promise<Reply> {
   const merged = new URLSearchParams([...[...stored.input].filter(([name]) => !input.has(name)), ...input]);
   if (method === "GET" || versionOf(stored, merged) === stored.version)
     return seeOther(`${routes.nomination(id)}?said=sealed`);
@@ -69,7 +69,7 @@ export const refuseEdit = async (
     },
     409,
   );
-};
+}
 
 /** Every file is recorded with an event, so a draft that was only written needs no query. */
 export async function listFilesIfAny(

@@ -18,8 +18,8 @@ import { compareVersions } from "./view/resubmission.rules.ts";
 export type RefusedFile = Extract<DossierFile, { state: "refused" }>;
 
 /**
- * The status of a checklist entry. `refused`: the last upload was refused; `fix`: a return asks for
- * a new version; `asked`: waiting for the unit's head to confirm; `covered`: it is in the whole scan.
+ * The status of a checklist entry. `refused`: the last upload was refused; `fix`: a return asks for a new version;
+ * `asked`: waiting for the unit's head to confirm; `covered`: it is in the whole scan.
  */
 export type ChecklistEntryState = "done" | "missing" | "asked" | "refused" | "fix" | "optional" | "covered";
 
@@ -65,17 +65,17 @@ export type DossierGap =
   | { readonly kind: "slot"; readonly slot: Slot; readonly byScale?: boolean };
 
 /** Returns the path of the page where a document slot is filled. */
-export const slotEditPath = (
+export function slotEditPath(
   { id, state: dossierState }: Pick<Nomination, "id" | "state">,
   { slot, byScale, isCovered, files: [file] = [], state }: Pick<SlotEntry, "slot"> & Partial<SlotEntry>,
-): string => {
+): string {
   if (byScale === true) return routes.nominationScores(id);
   if (isCovered === true) return `${routes.nominationFiles(id)}#whole-dossier`;
   if (!file && dossierState === "draft") return `${routes.nomination(id)}#${slot}`;
   // Generated documents come from the text, unless the unit uploaded its own file.
   if (!isGeneratedSlot(slot) || (file && !file.confirmed)) return `${routes.nominationFiles(id)}#${slot}`;
   return file && state === "fix" ? routes.nominationDetails(id) : routes.nominationReport(id);
-};
+}
 
 /** Returns the path at which the achievements are edited: the merit line's if it is all there is. */
 export const textEditPath = (nomination: Nomination): string =>
@@ -113,10 +113,7 @@ export function buildChecklist({ nomination, files, submitted, scale }: Checklis
 const selectReasons = (reasons: readonly ReturnReason[], part: Slot | undefined): string[] =>
   reasons.filter(({ slot }) => slot === part).map(({ reason }) => reason);
 
-/**
- * Returns the name of the unit's head while their confirmation of the generated documents is
- * pending.
- */
+/** Returns the name of the unit's head while their confirmation of the generated documents is pending. */
 export const pendingHeadName = ({ head }: Pick<Nomination, "head">): string | undefined =>
   head?.answered ? undefined : head?.name;
 
@@ -129,15 +126,12 @@ type DocumentOwner = Pick<Nomination, "award" | "head" | "scoreSheet"> & {
   readonly openReasons?: readonly ReturnReason[];
 };
 
-/**
- * Builds a checklist entry for each document slot of an award. With a scale, points replace the
- * score sheet file.
- */
-export const buildSlotEntries = (
+/** Builds a checklist entry for each document slot of an award. With a scale, points replace the score sheet file. */
+export function buildSlotEntries(
   owner: DocumentOwner,
   files: readonly DossierFile[],
   scale?: ScoringScale,
-): readonly SlotEntry[] => {
+): readonly SlotEntry[] {
   const { required, optional } = getAward(owner.award);
   return slotNames
     .filter((slot) => required.includes(slot) || optional.includes(slot))
@@ -146,7 +140,7 @@ export const buildSlotEntries = (
       const byScale = slot === "score-sheet" && (scale ?? owner.scoreSheet) !== undefined;
       return byScale ? toScoredEntry(owner, entry, scale) : entry;
     });
-};
+}
 
 /** Checks whether the part that a reviewer named is still unchanged. */
 export const isOpenPoint = ({ textReasons, slots }: Checklist, { slot }: ReturnReason): boolean =>
@@ -164,7 +158,7 @@ export const findDossierGaps = ({ texts, slots }: Checklist): readonly DossierGa
   ),
 ];
 
-const buildTextEntries = (nomination: Nomination): TextEntry[] => {
+function buildTextEntries(nomination: Nomination): TextEntry[] {
   const details = getNominationDetails(nomination);
   const entry = (field: DetailField, required: boolean): TextEntry => ({
     field,
@@ -177,14 +171,14 @@ const buildTextEntries = (nomination: Nomination): TextEntry[] => {
     entry("achievements", true),
     entry("earlierAwards", false),
   ];
-};
+}
 
-const buildSlotEntry = (
+function buildSlotEntry(
   nomination: DocumentOwner,
   allFiles: readonly DossierFile[],
   slot: Slot,
   required: boolean,
-): SlotEntry => {
+): SlotEntry {
   const slotFiles = allFiles.filter((file) => file.slot === slot && !file.removed);
   const files = currentFiles(slotFiles);
   const refused = slotFiles.filter((file) => file.state === "refused");
@@ -210,14 +204,11 @@ const buildSlotEntry = (
     filled: files.length > 0 || isCovered,
     isCovered,
   };
-};
+}
 
-/**
- * Turns the score sheet entry into one filled by points. A file uploaded before the scale existed
- * does not count.
- */
-const toScoredEntry = ({ scoreSheet }: DocumentOwner, entry: SlotEntry, scale: ScoringScale | undefined): SlotEntry => {
+/** Turns the score sheet entry into one filled by points. A file uploaded before the scale existed does not count. */
+function toScoredEntry({ scoreSheet }: DocumentOwner, entry: SlotEntry, scale: ScoringScale | undefined): SlotEntry {
   const filled = isSelfScored(scoreSheet, scale);
   const state = entry.reasons.length > 0 ? "fix" : filled ? "done" : "missing";
   return { ...entry, byScale: true, isCovered: false, filled, state };
-};
+}

@@ -71,9 +71,7 @@ export const dossierMessages = defineMessages({
   },
 });
 
-/**
- * Returns the label of a nomination field. The name field has a different label for individuals.
- */
+/** Returns the label of a nomination field. The name field has a different label for individuals. */
 export const detailFieldLabel = (field: DetailField, { kind }: Pick<Nominee, "kind">, language: Language): string =>
   field === "nomineeName" && kind === "individual"
     ? dossierMessages[language].nameOfIndividual

@@ -11,11 +11,11 @@ type Editable = Pick<
 >;
 
 /**
- * Returns the fields that an officer may edit now. After submission the name is locked, unless the
- * dossier was returned because of its text, so that one nominee cannot be swapped for another. It stays locked
- * once a vote has chosen the dossier, or the office that wrote it has appraised it.
+ * Returns the fields that an officer may edit now. After submission the name is locked, unless the dossier was returned
+ * because of its text, so that one nominee cannot be swapped for another. It stays locked once a vote has chosen the
+ * dossier, or the office that wrote it has appraised it.
  */
-export const editableFields = (nomination: Editable): readonly DetailField[] => {
+export function editableFields(nomination: Editable): readonly DetailField[] {
   const { state, nominee, returnReasons } = nomination;
   const textFields: readonly DetailField[] =
     nominee.kind === "individual" ? ["position", "achievements", "earlierAwards"] : ["achievements", "earlierAwards"];
@@ -32,7 +32,7 @@ export const editableFields = (nomination: Editable): readonly DetailField[] => 
     case "closed":
       return [];
   }
-};
+}
 
 /** A returned dossier whose name is locked still allows the correction of a typo in it. */
 export const allowsOnlyTypoInName = (nomination: Editable): boolean =>

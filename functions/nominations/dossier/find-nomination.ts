@@ -8,8 +8,8 @@ import type { PersonRole } from "#schemas/registry/registry.ts";
 import { organisationLineage } from "#schemas/rules/award-history.rules.ts";
 
 /**
- * Loads a nomination that the viewer may read, or throws `NotFound`. A closed nomination stays with
- * its alliance after a merger, and the successor's reviewers may read it.
+ * Loads a nomination that the viewer may read, or throws `NotFound`. A closed nomination stays with its alliance after
+ * a merger, and the successor's reviewers may read it.
  */
 export async function loadReadableNomination(
   deps: Pick<Deps, "nominations" | "registry">,
@@ -30,32 +30,29 @@ export async function mayReadNomination(
   return canReadNomination(viewer, nomination) || (await reviewsForSuccessor(deps, viewer, nomination));
 }
 
-const loadNomination = async (
-  { nominations }: Pick<Deps, "nominations">,
-  id: string | undefined,
-): Promise<Nomination> => {
+async function loadNomination({ nominations }: Pick<Deps, "nominations">, id: string | undefined): Promise<Nomination> {
   const parsedId = Id.safeParse(id);
   const nomination = parsedId.success ? await nominations.find(parsedId.data) : undefined;
   if (!nomination) throw new NotFound(`Nomination ${parsedId.data ?? "(invalid id)"} was not found`);
   return nomination;
-};
+}
 
-const reviewsForSuccessor = async (
+async function reviewsForSuccessor(
   { registry }: Pick<Deps, "registry">,
   { seats }: Viewer,
   { allianceId }: Pick<Nomination, "allianceId">,
-): Promise<boolean> => {
+): Promise<boolean> {
   const reviewerSeats = seats.filter(({ role }) => role === "reviewer");
   if (reviewerSeats.length === 0) return false;
   const alliancesById = new Map((await registry.listAlliances()).map((alliance) => [alliance.id, alliance]));
   return reviewerSeats.some(({ organisationId }) =>
     organisationLineage(organisationId, alliancesById).some(({ id }) => id === allianceId),
   );
-};
+}
 
 /**
- * Loads a nomination that the viewer prepares, as an officer or as its writer, with that seat;
- * otherwise throws `NotFound`. Does not check the nomination's state.
+ * Loads a nomination that the viewer prepares, as an officer or as its writer, with that seat; otherwise throws
+ * `NotFound`. Does not check the nomination's state.
  */
 export async function loadNominationForAuthor(
   deps: Pick<Deps, "nominations">,

@@ -27,9 +27,8 @@ export type NominationMailContext = {
 };
 
 /**
- * Builds an email about a nomination. Its id combines kind, nomination, occasion and recipient,
- * which makes sending idempotent. Emails are in Vietnamese, since most recipients have not chosen a
- * language.
+ * Builds an email about a nomination. Its id combines kind, nomination, occasion and recipient, which makes sending
+ * idempotent. Emails are in Vietnamese, since most recipients have not chosen a language.
  */
 export const buildNominationMail = (
   { nomination, to, isOffice = false }: NominationMailContext,
@@ -62,14 +61,11 @@ export const nominationFactsBlock = ({ nomination, season }: NominationMailConte
   ],
 });
 
-/**
- * Removes the due date from an email's context, for when it is not the recipient's or is already
- * stated.
- */
-export const withoutDueDate = (context: NominationMailContext): NominationMailContext => {
+/** Removes the due date from an email's context, for when it is not the recipient's or is already stated. */
+export function withoutDueDate(context: NominationMailContext): NominationMailContext {
   const { due: _due, ...nomination } = context.nomination;
   return { ...context, nomination };
-};
+}
 
 export const nominationPageButton = ({ nomination, publicUrl }: NominationMailContext, label: string): MailBlock => ({
   kind: "button",
@@ -202,7 +198,7 @@ export const submittedMail = (context: NominationMailContext, holder: string, ve
   ]);
 
 /** Builds the email that lists what an officer must correct in a returned dossier. */
-export const returnedMail = (context: NominationMailContext, stageSeq: number): Mail => {
+export function returnedMail(context: NominationMailContext, stageSeq: number): Mail {
   const { nomination } = context;
   const { ofWhole, ofParts } = listReturnRequests(nomination);
   const lapseDay = findLapseDay(nomination);
@@ -227,4 +223,4 @@ export const returnedMail = (context: NominationMailContext, stageSeq: number): 
       ...(lapseDay ? [paragraph(nominationMessages.vi.lapsesAfter(formatLongDate(lapseDay, "vi")))] : []),
     ],
   );
-};
+}

@@ -341,17 +341,15 @@ export const formatCurrentEnding = (
     : (formatProposalOutcome(nomination, language) ??
       nominationMessages[language].ended[nomination.ending ?? "lapsed"]);
 
-/**
- * Formats the reference to the later decision that amended an award; undefined if there is none.
- */
-export const formatAmendedBy = (
+/** Formats the reference to the later decision that amended an award; undefined if there is none. */
+export function formatAmendedBy(
   { amended }: Pick<ListedNomination, "amended">,
   language: Language,
-): string | undefined => {
+): string | undefined {
   if (!amended) return undefined;
   const { amendedBy: by, related } = amendmentMessages[language];
   return `${by[amended.act]} ${related(amended.number, formatShortDate(amended.date))}`;
-};
+}
 
 /** Adds a nomination's reference to the caption of its page. */
 export function withReference(

@@ -21,9 +21,8 @@ import {
 import { dossierWithdrawnMail, reviewMovedMail } from "./notices.mails.ts";
 
 /*
- * The functions in this file only build emails. A workflow step, which is retried until it
- * succeeds, sends them directly; a page saves them with the change that they report, then sends
- * them.
+ * The functions in this file only build emails. A workflow step, which is retried until it succeeds, sends them
+ * directly; a page saves them with the change that they report, then sends them.
  */
 
 type RecipientDeps = Pick<Deps, "clock" | "publicUrl" | "registry">;
@@ -41,8 +40,8 @@ export async function buildMailsForHolders(
 }
 
 /**
- * Builds an email for each officer of the nominating organisation, and for the person who wrote the
- * dossier on its behalf.
+ * Builds an email for each officer of the nominating organisation, and for the person who wrote the dossier on its
+ * behalf.
  */
 export async function buildMailsForOfficers(
   deps: RecipientDeps,
@@ -148,9 +147,8 @@ export async function loadHolderName({ registry }: RecipientDeps, { holder, alli
 }
 
 /**
- * Builds emails that alert the desk to a review whose seat is vacant or has only recused
- * holders. Eligible reviewers get the daily digest instead. `attempt` distinguishes requests, so
- * that a retry sends no duplicates.
+ * Builds emails that alert the desk to a review whose seat is vacant or has only recused holders. Eligible reviewers
+ * get the daily digest instead. `attempt` distinguishes requests, so that a retry sends no duplicates.
  */
 export async function buildNoReviewerAlerts(
   deps: RecipientDeps,
@@ -197,11 +195,11 @@ async function buildMailsForDeciders(
   return asked.map(({ context }) => buildMail(context));
 }
 
-const loadHolderContexts = async (
+async function loadHolderContexts(
   { registry, clock, publicUrl }: RecipientDeps,
   seat: Seat,
   nomination: Nomination,
-): Promise<NominationMailContext[]> => {
+): Promise<NominationMailContext[]> {
   const [season, holders] = await Promise.all([
     registry.findSeason(nomination.seasonId),
     registry.listSeatHolders(seat, toLocalDate(clock.now())),
@@ -212,4 +210,4 @@ const loadHolderContexts = async (
     to: person,
     publicUrl,
   }));
-};
+}

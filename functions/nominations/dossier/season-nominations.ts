@@ -40,8 +40,8 @@ export async function loadLatestNominations(
 }
 
 /**
- * Loads the people whom a unit has nominated for an award in other seasons, if its scope reaches
- * beyond one. They only help to tell namesakes apart; `findRivals` enforces the scope.
+ * Loads the people whom a unit has nominated for an award in other seasons, if its scope reaches beyond one. They only
+ * help to tell namesakes apart; `findRivals` enforces the scope.
  */
 export async function loadNomineesElsewhere(
   { nominations }: Pick<Deps, "nominations">,
@@ -60,8 +60,8 @@ const selectStanding = <Row extends NominationSummary>(all: readonly Row[], { id
   all.filter((nomination) => nomination.seasonId === id && holdsAward(nomination));
 
 /**
- * Marks a draft as its unit's latest of this name in the season. With `seen`, from which its person
- * was identified, the write fails if that list lacks the previous one.
+ * Marks a draft as its unit's latest of this name in the season. With `seen`, from which its person was identified, the
+ * write fails if that list lacks the previous one.
  */
 export function buildNameClaim(
   season: Season,
@@ -85,8 +85,8 @@ export function buildNameClaim(
 const maxAlikeDossiers = 5;
 
 /**
- * Loads the nominee's other dossiers that are open or awarded, drafts last. They are read again by
- * key, because `listed` may lag. One that it lacks is caught by `buildAwardClaim`.
+ * Loads the nominee's other dossiers that are open or awarded, drafts last. They are read again by key, because
+ * `listed` may lag. One that it lacks is caught by `buildAwardClaim`.
  */
 export async function loadOtherDossiers(
   { nominations }: Pick<Deps, "nominations">,
@@ -114,9 +114,8 @@ export async function keepsNominee(
 }
 
 /**
- * Finds the dossier that has this one's award: among the nominee's `others` of the season, or
- * elsewhere in the award's scope. Duplicates that an earlier release accepted do not stop each
- * other's revisions.
+ * Finds the dossier that has this one's award: among the nominee's `others` of the season, or elsewhere in the award's
+ * scope. Duplicates that an earlier release accepted do not stop each other's revisions.
  */
 export async function findFirstDossier(
   deps: Pick<Deps, "nominations" | "registry">,

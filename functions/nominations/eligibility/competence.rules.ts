@@ -30,10 +30,10 @@ export const findCompetences = (
   );
 
 /**
- * Returns an obstacle if only other offices grant the award and the season makes no exception.
- * Checked when a nomination is started, not when it is submitted, so that open ones continue.
+ * Returns an obstacle if only other offices grant the award and the season makes no exception. Checked when a
+ * nomination is started, not when it is submitted, so that open ones continue.
  */
-export const competenceObstacles = (proposal: CompetenceInput, day: LocalDate): readonly CompetenceObstacle[] => {
+export function competenceObstacles(proposal: CompetenceInput, day: LocalDate): readonly CompetenceObstacle[] {
   const { season, award } = proposal;
   const inForce = findCompetences(proposal, day);
   const isOffered =
@@ -41,14 +41,14 @@ export const competenceObstacles = (proposal: CompetenceInput, day: LocalDate): 
     inForce.some(({ grantor }) => grantor === "alliance") ||
     season.openToCooperatives?.includes(award) === true;
   return isOffered ? [] : [{ kind: "granted-by-others", award, competences: inForce }];
-};
+}
 
 /** Returns the obstacle to an award if none of a user's organisations may nominate for it. */
-export const findSharedCompetenceObstacle = (
+export function findSharedCompetenceObstacle(
   proposal: Omit<CompetenceInput, "owner">,
   owners: readonly CompetenceInput["owner"][],
   day: LocalDate,
-): CompetenceObstacle | undefined => {
+): CompetenceObstacle | undefined {
   const perOwner = owners.map((owner) => competenceObstacles({ ...proposal, owner }, day));
   return perOwner.every((obstacles) => obstacles.length > 0) ? perOwner.flat()[0] : undefined;
-};
+}

@@ -15,8 +15,8 @@ export const withoutListMark = (line: string): string => line.replace(/^\s*[-+â€
 const saysNone = /^(?:khong|chua)(?: co)?\.?$/u;
 
 /**
- * Returns the lines of a dossier's `earlierAwards` that name none of the recorded awards. A line
- * names one by its year together with its title or its decision's number.
+ * Returns the lines of a dossier's `earlierAwards` that name none of the recorded awards. A line names one by its year
+ * together with its title or its decision's number.
  */
 export function listDeclaredAwards(earlierAwards: string, recorded: readonly RecordedAward[]): string[] {
   const known = recorded.map((award) => ({

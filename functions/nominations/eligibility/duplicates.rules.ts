@@ -41,8 +41,8 @@ export const listRepeatedProposals = <Entry extends Proposed>(entries: readonly 
   [...Map.groupBy(entries, proposalKey).values()].flatMap((alike) => alike.slice(1));
 
 /**
- * Returns the repeats that stop a vote or a signature, within `entries` or of an `earlier` one. Old
- * dossiers do not mark namesakes, so people with different positions count as different people.
+ * Returns the repeats that stop a vote or a signature, within `entries` or of an `earlier` one. Old dossiers do not
+ * mark namesakes, so people with different positions count as different people.
  */
 export function listCertainRepeats<Entry extends Proposed>(
   entries: readonly Entry[],

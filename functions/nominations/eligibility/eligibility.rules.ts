@@ -54,10 +54,7 @@ export type EligibilityInput = {
   readonly lastDay?: LocalDate;
 };
 
-/**
- * Returns the season and award obstacles to a proposed nomination on a day; empty if it is
- * eligible.
- */
+/** Returns the season and award obstacles to a proposed nomination on a day; empty if it is eligible. */
 export const checkEligibility = (input: EligibilityInput, day: LocalDate): readonly NominationObstacle[] => [
   ...seasonObstacles(input, day),
   ...awardObstacles(input),
@@ -67,13 +64,11 @@ export const checkEligibility = (input: EligibilityInput, day: LocalDate): reado
 export const unitObstacles = ({ until }: Pick<Organisation, "until">, day: LocalDate): readonly NominationObstacle[] =>
   until !== undefined && until < day ? [{ kind: "unit-ended", until }] : [];
 
-/**
- * Returns the reasons why a season accepts no nominations on a day, whatever the award or nominee.
- */
-export const seasonObstacles = (
+/** Returns the reasons why a season accepts no nominations on a day, whatever the award or nominee. */
+export function seasonObstacles(
   { season, campaign, lastDay = season.closes }: Pick<EligibilityInput, "season" | "campaign" | "lastDay">,
   day: LocalDate,
-): readonly NominationObstacle[] => {
+): readonly NominationObstacle[] {
   const until = campaign?.until;
   return [
     ...(season.removed ? [{ kind: "award-not-offered" } as const] : []),
@@ -83,15 +78,15 @@ export const seasonObstacles = (
       ? []
       : [{ kind: "campaign-not-in-force", ...(until !== undefined && { until }) } as const]),
   ];
-};
+}
 
-const awardObstacles = ({
+function awardObstacles({
   season,
   award,
   nominee,
   pastAwards,
   submittedAwards = [],
-}: EligibilityInput): readonly NominationObstacle[] => {
+}: EligibilityInput): readonly NominationObstacle[] {
   const rule = getAward(award);
   const validAwards = pastAwards?.filter(({ revokedBy }) => revokedBy === undefined);
   const earlierGrant = rule.once ? validAwards?.find((past) => past.award === grantedAs(award)) : undefined;
@@ -102,15 +97,15 @@ const awardObstacles = ({
     ...(validAwards ? findMissingYears(rule.follows, validAwards, season.year) : []),
     ...certificateObstacles(award, submittedAwards),
   ];
-};
+}
 
-export const certificateObstacles = (
+export function certificateObstacles(
   award: AwardCode,
   submittedAwards: readonly AwardCode[],
-): readonly NominationObstacle[] => {
+): readonly NominationObstacle[] {
   const conflicting = submittedAwards.find((submitted) => areRivalCertificates(submitted, award));
   return conflicting === undefined ? [] : [{ kind: "merit-put-forward", award: conflicting }];
-};
+}
 
 type History = readonly Pick<PastAward, "award" | "year">[];
 

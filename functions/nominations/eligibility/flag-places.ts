@@ -11,8 +11,8 @@ const hasPlace = ({ blocResult, route = [], current }: Progress): boolean =>
   blocResult !== undefined || route.slice(0, current).some(({ name }) => name === "cluster-vote");
 
 /**
- * Finds a flag dossier's bloc or cluster if that has no flag left. This only advises, so unlike the
- * quota of a vote it does not count the places that an unfinished vote may give.
+ * Finds a flag dossier's bloc or cluster if that has no flag left. This only advises, so unlike the quota of a vote it
+ * does not count the places that an unfinished vote may give.
  */
 export async function findFullGroup(
   deps: Pick<Deps, "nominations" | "registry" | "sessions">,

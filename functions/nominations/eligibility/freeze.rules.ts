@@ -8,10 +8,7 @@ import { extendDeadline } from "#schemas/rules/deadline.rules.ts";
 import { buildHoldExtension } from "#schemas/rules/held-days.rules.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
 
-/**
- * Returns the freeze that the desk placed on a nomination; undefined if there is none or the
- * nomination is closed.
- */
+/** Returns the freeze that the desk placed on a nomination; undefined if there is none or the nomination is closed. */
 export const activeFreeze = ({ state, frozen }: Pick<Nomination, "state" | "frozen">): Freeze | undefined =>
   state === "closed" ? undefined : frozen;
 
@@ -19,19 +16,19 @@ export const activeFreeze = ({ state, frozen }: Pick<Nomination, "state" | "froz
 export const isFrozen = (nomination: HoldFields): boolean => onHoldSince(nomination) !== undefined;
 
 /**
- * Returns the updates for a nomination that resumes after a block, which `blocked` still has and `nomination` no
- * longer has.
+ * Returns the updates for a nomination that resumes after a block, which `blocked` still has and `nomination` no longer
+ * has.
  */
-export const resumeAfterHold = (
+export function resumeAfterHold(
   blocked: Nomination,
   nomination: Nomination,
   stage: StageRecord | undefined,
   at: Instant,
-): { readonly after: Nomination; readonly stage?: StageRecord } => {
+): { readonly after: Nomination; readonly stage?: StageRecord } {
   if (!stage || stage.answer) return { after: { ...nomination, updatedAt: at } };
   const extension = buildHoldExtension(blocked, stage, at);
   return { after: { ...extendDeadline(nomination, extension), updatedAt: at }, stage: { ...stage, due: extension.to } };
-};
+}
 
 export const freezeEventKinds: readonly EventKind[] = ["frozen", "unfrozen", "violation-found"];
 
@@ -40,21 +37,18 @@ type EventHistory = readonly Pick<NominationEvent, "kind" | "at">[];
 /** Longest gap between an event's timestamp and its write; the function has timed out by then. */
 const maxWriteDelaySeconds = 60;
 
-/**
- * Checks whether the events show a nomination as frozen at `moment` or just before it, allowing for
- * write delay.
- */
+/** Checks whether the events show a nomination as frozen at `moment` or just before it, allowing for write delay. */
 export const mayHaveBeenFrozen = (events: EventHistory, moment: Instant): boolean =>
   isFrozenAt(events, moment) || isFrozenAt(events, addSeconds(moment, -maxWriteDelaySeconds));
 
 /**
- * Checks whether the events show a nomination as frozen at `moment`, and early enough that a read
- * then must have seen it.
+ * Checks whether the events show a nomination as frozen at `moment`, and early enough that a read then must have seen
+ * it.
  */
 export const wasCertainlyFrozen = (events: EventHistory, moment: Instant): boolean =>
   isFrozenAt(events, moment) && isFrozenAt(events, addSeconds(moment, -maxWriteDelaySeconds));
 
-const isFrozenAt = (events: EventHistory, moment: Instant): boolean => {
+function isFrozenAt(events: EventHistory, moment: Instant): boolean {
   const kinds = events.filter(({ at }) => at <= moment).map(({ kind }) => kind);
   const countOf = (eventKind: (typeof kinds)[number]) => kinds.filter((kind) => kind === eventKind).length;
   return (
@@ -62,4 +56,4 @@ const isFrozenAt = (events: EventHistory, moment: Instant): boolean => {
     countOf("objected") > countOf("objection-answered") ||
     countOf("refusal-proposed") > countOf("refusal-dropped")
   );
-};
+}

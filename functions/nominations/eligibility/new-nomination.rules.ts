@@ -8,10 +8,7 @@ import { genesisHash } from "#schemas/values/audit-chain.ts";
 import type { NominationUpdate } from "../dossier/editing.rules.ts";
 import type { NominationObstacle } from "./eligibility.rules.ts";
 
-/**
- * Formats unrevoked past awards as Vietnamese text for the `earlierAwards` field, one per line,
- * oldest first.
- */
+/** Formats unrevoked past awards as Vietnamese text for the `earlierAwards` field, one per line, oldest first. */
 export const formatPastAwards = (pastAwards: readonly PastAward[]): string =>
   pastAwards
     .filter(({ revokedBy }) => revokedBy === undefined)
@@ -28,19 +25,19 @@ export const formatPastAwards = (pastAwards: readonly PastAward[]): string =>
     .join("\n");
 
 /**
- * Finds the lines of `earlierAwards` that were prefilled from the registry and name an award that
- * has since been revoked.
+ * Finds the lines of `earlierAwards` that were prefilled from the registry and name an award that has since been
+ * revoked.
  */
-export const findRevokedAwardLines = (
+export function findRevokedAwardLines(
   { earlierAwards }: Pick<Nomination, "earlierAwards">,
   pastAwards: readonly PastAward[],
-): readonly Extract<NominationObstacle, { readonly kind: "award-revoked" }>[] => {
+): readonly Extract<NominationObstacle, { readonly kind: "award-revoked" }>[] {
   const lines = earlierAwards.split("\n");
   return pastAwards.flatMap(({ revokedBy: decision, ...award }) => {
     const line = formatPastAwards([award]);
     return decision !== undefined && lines.includes(line) ? [{ kind: "award-revoked", line, decision }] : [];
   });
-};
+}
 
 type NewNominationInput = {
   readonly id: Id;

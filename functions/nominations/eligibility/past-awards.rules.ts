@@ -19,15 +19,15 @@ const formatAward = (past: History[number], language: Language): string =>
   `${pastAwardTitle(past, language)} (${past.year})`;
 
 /**
- * Formats an award history as a sentence: `Đã được tặng 2 lần: Bằng khen … (2021); … (2019).`
- * Revoked awards are not counted and are mentioned after it.
+ * Formats an award history as a sentence: `Đã được tặng 2 lần: Bằng khen … (2021); … (2019).` Revoked awards are not
+ * counted and are mentioned after it.
  */
-export const formatAwardHistory = (awards: History, language: Language): string => {
+export function formatAwardHistory(awards: History, language: Language): string {
   const messages = historyMessages[language];
   const valid = awards.flatMap((past) => (past.revokedBy === undefined ? formatAward(past, language) : []));
   const summary = valid.length === 0 ? messages.none : messages.history(valid.length, valid.join("; "));
   return [summary, ...formatRevocations(awards, language)].join(" ");
-};
+}
 
 export const formatRevocations = (awards: History, language: Language): string[] =>
   awards.flatMap((past) =>

@@ -53,10 +53,7 @@ export async function attachPastAwards(
   });
 }
 
-/**
- * Returns each candidate's past awards by nomination id, loading them for older session lists that
- * lack them.
- */
+/** Returns each candidate's past awards by nomination id, loading them for older session lists that lack them. */
 export async function loadCandidateAwards(
   deps: Pick<Deps, "registry">,
   candidates: readonly Candidate[],
@@ -68,10 +65,7 @@ export async function loadCandidateAwards(
   return new Map(candidates.map(({ nominationId: id, awards }) => [id, awards ?? [...(loaded.get(id) ?? [])]]));
 }
 
-/**
- * Loads each nominee's past awards, across all names and predecessors of its organisation, keyed by
- * nomination id.
- */
+/** Loads each nominee's past awards, across all names and predecessors of its organisation, keyed by nomination id. */
 export async function loadAwardHistories(
   { registry }: Pick<Deps, "registry">,
   nominees: readonly Nominee[],
@@ -138,10 +132,7 @@ export function listAwardedNamesakes(
   );
 }
 
-/**
- * Loads a nominee's current classification for the fairness reports: first-time, and cooperative or
- * not.
- */
+/** Loads a nominee's current classification for the fairness reports: first-time, and cooperative or not. */
 export async function loadNomineeClassification(
   deps: Pick<Deps, "registry">,
   nominee: Omit<Nominee, "nominationId">,

@@ -25,10 +25,7 @@ export type Rivals = {
 
 type RivalDeps = Pick<Deps, "nominations" | "registry">;
 
-/**
- * Finds who else claims a nomination's award. It reads only by key, so concurrent calls share their
- * requests.
- */
+/** Finds who else claims a nomination's award. It reads only by key, so concurrent calls share their requests. */
 export async function findRivals(
   deps: RivalDeps,
   nomination: Nomination,
@@ -116,9 +113,8 @@ function findRecordedRival(
 }
 
 /**
- * Reads the nomination's `own` claim and, for an award for life, those `inherited` from its unit's
- * predecessors. A person's `alike` claim is that of the name without a mark or, if they have no mark,
- * with their position as one.
+ * Reads the nomination's `own` claim and, for an award for life, those `inherited` from its unit's predecessors. A
+ * person's `alike` claim is that of the name without a mark or, if they have no mark, with their position as one.
  */
 async function loadClaims({ nominations, registry }: RivalDeps, nomination: Nomination) {
   const { id, award, nominee, seasonId } = nomination;

@@ -230,7 +230,7 @@ const obstacleMessages = defineMessages({
 });
 
 /** Formats why a nomination is blocked, and what the user can do instead. */
-export const formatObstacle = (obstacle: NominationObstacle, language: Language): string => {
+export function formatObstacle(obstacle: NominationObstacle, language: Language): string {
   const sentences = obstacleMessages[language];
   switch (obstacle.kind) {
     case "season-not-open":
@@ -273,4 +273,4 @@ export const formatObstacle = (obstacle: NominationObstacle, language: Language)
     case "unit-unconfirmed":
       return obstacle.refused ? sentences.unitRefused : sentences.unconfirmed(obstacle.province);
   }
-};
+}

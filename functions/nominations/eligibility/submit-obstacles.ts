@@ -18,10 +18,10 @@ import { findRevokedAwardLines } from "./new-nomination.rules.ts";
 import { loadPastAwards } from "./past-awards.ts";
 
 /**
- * Loads the gaps and obstacles that block a dossier's submission. A returned dossier may be
- * resubmitted after its season has closed.
+ * Loads the gaps and obstacles that block a dossier's submission. A returned dossier may be resubmitted after its
+ * season has closed.
  */
-export const loadSubmitObstacles = async (
+export async function loadSubmitObstacles(
   { nominations, registry, clock, hasher }: Pick<Deps, "clock" | "hasher" | "nominations" | "registry">,
   nomination: Nomination,
   preloaded?: readonly NominationSummary[],
@@ -30,7 +30,7 @@ export const loadSubmitObstacles = async (
   readonly obstacles: readonly NominationObstacle[];
   /** Set if the season's deadline is compared with this earlier submit attempt. */
   readonly pressedAt?: Instant | undefined;
-}> => {
+}> {
   const [files, scale] = await Promise.all([
     nominations.listFiles(nomination.id),
     loadScoringScale({ registry }, nomination),
@@ -83,7 +83,7 @@ export const loadSubmitObstacles = async (
     ],
     pressedAt,
   };
-};
+}
 
 export async function loadSubmitAttemptStatus(
   { nominations, clock, hasher }: Pick<Deps, "clock" | "hasher" | "nominations">,
@@ -97,8 +97,8 @@ export async function loadSubmitAttemptStatus(
   return judgeDossierSubmitAttempt(hasher, nomination, { files, events }, clock.now());
 }
 
-export const loadSeasonAndOwner = async (registry: Registry, { seasonId, ownerId }: Nomination) => {
+export async function loadSeasonAndOwner(registry: Registry, { seasonId, ownerId }: Nomination) {
   const [season, owner] = await Promise.all([registry.findSeason(seasonId), registry.findOrganisation(ownerId)]);
   if (!season || !owner) throw new NotFound(`Season ${seasonId} or organisation ${ownerId} was not found`);
   return { season, owner };
-};
+}

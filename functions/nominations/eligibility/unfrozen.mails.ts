@@ -14,11 +14,11 @@ export const unfrozenSubject = ({ nomination }: NominationMailContext): string =
   `Hồ sơ được xét tiếp: ${nomination.nominee.name}`;
 
 /** Tells an officer that a hold has ended, and whether they need to act. */
-export const unfrozenOwnerMail = (
+export function unfrozenOwnerMail(
   facts: NominationMailContext,
   { stage }: Pick<StageRecord, "stage">,
   occasion: string,
-): Mail => {
+): Mail {
   const { nomination, publicUrl } = facts;
   return buildNominationMail(facts, "unfrozen", occasion, unfrozenSubject(facts), [
     paragraph(
@@ -29,4 +29,4 @@ export const unfrozenOwnerMail = (
     nominationFactsBlock(facts),
     { kind: "button", label: "Xem hồ sơ", url: `${publicUrl}${routes.nomination(nomination.id)}` },
   ]);
-};
+}

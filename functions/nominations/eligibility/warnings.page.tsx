@@ -12,7 +12,7 @@ type DuplicateProps = {
   readonly first: FirstDossier | undefined;
 };
 
-export const DuplicateNotice = ({ kind, nominee, first }: DuplicateProps) => {
+export function DuplicateNotice({ kind, nominee, first }: DuplicateProps) {
   const messages = warningMessages[usePageContext().language];
   return first === undefined ? null : (
     <Notice kind={kind} title={messages.duplicate}>
@@ -30,9 +30,9 @@ export const DuplicateNotice = ({ kind, nominee, first }: DuplicateProps) => {
       </p>
     </Notice>
   );
-};
+}
 
-export const HeldAwardNotice = ({ nominee, held }: { readonly nominee: Nominee; readonly held: HeldAward }) => {
+export function HeldAwardNotice({ nominee, held }: { readonly nominee: Nominee; readonly held: HeldAward }) {
   const messages = warningMessages[usePageContext().language];
   return (
     <Notice kind="warning" title={[messages.held, held.citation].filter(Boolean).join(": ")}>
@@ -45,10 +45,10 @@ export const HeldAwardNotice = ({ nominee, held }: { readonly nominee: Nominee; 
       )}
     </Notice>
   );
-};
+}
 
 /** People of one name are told apart by position, so a reworded position can hide a duplicate. */
-export const NamesakeNotice = ({ other }: { readonly other: NominationSummary | undefined }) => {
+export function NamesakeNotice({ other }: { readonly other: NominationSummary | undefined }) {
   const messages = warningMessages[usePageContext().language];
   return other ? (
     <Notice kind="warning" title={messages.sameName(labelNominee(other.nominee))}>
@@ -57,16 +57,16 @@ export const NamesakeNotice = ({ other }: { readonly other: NominationSummary | 
       </p>
     </Notice>
   ) : null;
-};
+}
 
 /** A bloc or cluster that has given all its flags of the year. */
 export type FullGroup = { readonly name: string; readonly hasMeritPlace: boolean };
 
-export const NoFlagNotice = ({ group }: { readonly group: FullGroup | undefined }) => {
+export function NoFlagNotice({ group }: { readonly group: FullGroup | undefined }) {
   const messages = warningMessages[usePageContext().language];
   return group ? (
     <Notice kind="warning" title={messages.noFlag(group.name)}>
       <p>{group.hasMeritPlace ? messages.onlyMerit : messages.noPlace}</p>
     </Notice>
   ) : null;
-};
+}

@@ -22,10 +22,10 @@ export const outlineFor = ({ nomination, owner }: Pick<SubmissionDocumentInput, 
   getReportOutline(nomination.award, nomination.nominee.kind, owner.kind);
 
 /**
- * Builds the achievement report as the State's forms arrange it: parts I to III, and the submitting
- * level's confirmation beside the unit's signature.
+ * Builds the achievement report as the State's forms arrange it: parts I to III, and the submitting level's
+ * confirmation beside the unit's signature.
  */
-export const buildAchievementReport = (facts: SubmissionDocumentInput): LetterDocument => {
+export function buildAchievementReport(facts: SubmissionDocumentInput): LetterDocument {
   const { nomination, season, owner, day } = facts;
   const answered = listAnsweredQuestions(outlineFor(facts), getReportAnswers(nomination, season.year));
   const toSection = ({ question, text }: (typeof answered)[number]): LetterSection => ({
@@ -57,7 +57,7 @@ export const buildAchievementReport = (facts: SubmissionDocumentInput): LetterDo
     endorsement: messages.endorsement,
     ...buildSignatureFields({ ...form, code: form.code.replace("TTr", "BC") }, facts.confirmed),
   };
-};
+}
 
 /** Numbers a part's sections. A single one stands directly under the part's heading. */
 const buildPart = (heading: string, sections: readonly LetterSection[]): LetterSection[] =>
@@ -71,14 +71,14 @@ const buildPart = (heading: string, sections: readonly LetterSection[]): LetterS
       ]
     : [{ paragraphs: [], ...sections[0], heading }];
 
-const figuresSection = (facts: SubmissionDocumentInput): readonly LetterSection[] => {
+function figuresSection(facts: SubmissionDocumentInput): readonly LetterSection[] {
   const rows = figureRows(facts);
   const table = { columns: messages.columns(facts.season.year), rows };
   return rows.length === 0 ? [] : [{ heading: messages.figures, paragraphs: [], table }];
-};
+}
 
 /** Builds the section with the unit's self-scores, once every criterion has points. */
-const selfScoreSection = (nomination: Nomination): readonly LetterSection[] => {
+function selfScoreSection(nomination: Nomination): readonly LetterSection[] {
   const lines = nomination.scoreSheet?.lines ?? [];
   const total = sumScoreColumn(lines, "self");
   if (total === undefined) return [];
@@ -98,7 +98,7 @@ const selfScoreSection = (nomination: Nomination): readonly LetterSection[] => {
       },
     },
   ];
-};
+}
 
 export const figureRows = (facts: SubmissionDocumentInput): string[][] =>
   parseReportedFigures(outlineFor(facts), getReportAnswers(facts.nomination, facts.season.year).figures).flatMap(

@@ -7,8 +7,7 @@ import { formatOfficialDate, isInForce } from "#schemas/values/dates.ts";
 import type { VoteRegulation } from "#schemas/votes/vote-regulation.ts";
 
 /**
- * The vote that a decision is based on: the body, the day of the count, and any manually entered
- * voting regulations.
+ * The vote that a decision is based on: the body, the day of the count, and any manually entered voting regulations.
  */
 export type CouncilResult = {
   readonly bodyName: string;
@@ -34,7 +33,7 @@ export const formatSubmissionCitation = ({ number, date }: SubmissionCitation): 
 /** A decision may cite every province, which is more than one paragraph of a document holds. */
 const maxSubmissionsPerLine = 10;
 
-const buildProposerLines = (submissions: readonly SubmissionCitation[]): string[] => {
+function buildProposerLines(submissions: readonly SubmissionCitation[]): string[] {
   const cited = submissions
     .slice(0, maxSubmissionsPerLine)
     .map((submission) => `của ${submission.issuer} tại ${formatSubmissionCitation(submission)}`)
@@ -42,7 +41,7 @@ const buildProposerLines = (submissions: readonly SubmissionCitation[]): string[
   const rest = submissions.slice(maxSubmissionsPerLine);
   if (rest.length > 0) return [`Theo đề nghị ${cited}`, ...buildProposerLines(rest)];
   return [`Theo đề nghị ${cited === "" ? "" : `${cited} và `}của Trưởng Ban Tổ chức cán bộ`];
-};
+}
 
 /** Builds the line that cites the Alliance's Charter (`Điều lệ`) in force on a day, if there is one. */
 export const charterLegalBases = (day: LocalDate, register: LegalRegister): string[] =>
@@ -112,9 +111,7 @@ const documentKinds: Readonly<Record<string, string>> = {
   QC: "Quy chế",
 };
 
-/**
- * Formats a document's citation, inferring its kind from its number: `Quyết định số 45/QĐ-LMHTXVN`.
- */
+/** Formats a document's citation, inferring its kind from its number: `Quyết định số 45/QĐ-LMHTXVN`. */
 export const formatDocumentCitation = ({ number }: Pick<VoteRegulation, "number">): string =>
   `${documentKindOf(number)} số ${number}`;
 
@@ -128,15 +125,15 @@ const listTextsInForce = (register: LegalRegister, day: LocalDate) =>
     .filter((text) => !text.unconfirmed && isInForce(text, day))
     .toSorted((a, b) => a.date.localeCompare(b.date));
 
-const citeTextsInForce = (register: LegalRegister, day: LocalDate, roles: readonly CitationRole[]): string[] => {
+function citeTextsInForce(register: LegalRegister, day: LocalDate, roles: readonly CitationRole[]): string[] {
   const texts = listTextsInForce(register, day);
   return roles.flatMap((role) =>
     texts.filter(({ citedAs }) => citedAs === role).map((text) => formatLegalBasis(text, role)),
   );
-};
+}
 
 /** Formats the line with which a document cites a text. */
-const formatLegalBasis = (text: Regulation, role: CitationRole): string => {
+function formatLegalBasis(text: Regulation, role: CitationRole): string {
   const { title, date, number = "" } = text;
   switch (role) {
     case "charter":
@@ -152,7 +149,7 @@ const formatLegalBasis = (text: Regulation, role: CitationRole): string => {
     case "statute":
       return `Căn cứ Quyết định ${formatNumberAndIssuer(text)} về việc ban hành ${title}`;
   }
-};
+}
 
 /** Formats a regulation as `số 91/2017/NĐ-CP ngày 31 tháng 7 năm 2017 của Chính phủ`. */
 const formatNumberAndIssuer = ({ number, date, issuer }: Regulation): string =>

@@ -5,8 +5,8 @@ import type { Season } from "#schemas/registry/registry.ts";
 import { normalisePersonName, stripTitles } from "#schemas/values/normalise-text.ts";
 
 /**
- * Puts "Ông" or "Bà" before a person's name. If the nominator chose neither, the middle names "Văn"
- * and "Thị" decide; any other name gets both, as on a preprinted certificate.
+ * Puts "Ông" or "Bà" before a person's name. If the nominator chose neither, the middle names "Văn" and "Thị" decide;
+ * any other name gets both, as on a preprinted certificate.
  */
 export function addressHolder(name: string, nominee: Pick<Nominee, "kind" | "salutation"> | undefined): string {
   const isAddressed = /^(?:ông|bà)[ :/]/iu.test(name) && stripTitles(name) !== name;
@@ -21,13 +21,13 @@ export const isPrintedName = (printed: string, name: string): boolean =>
   ["", "Ông ", "Bà ", "Ông (Bà) "].some((prefix) => printed === prefix + name);
 
 /**
- * Returns the headline wording of an award's certificate, following the templates of Nghị định
- * 98/2023/NĐ-CP (before 2024: Nghị định 85/2014/NĐ-CP).
+ * Returns the headline wording of an award's certificate, following the templates of Nghị định 98/2023/NĐ-CP (before
+ * 2024: Nghị định 85/2014/NĐ-CP).
  */
-export const certificateHeadline = (
+export function certificateHeadline(
   award: AwardCode,
   name: string = getAward(award).name.vi,
-): Pick<CertificatesDocument, "act" | "award" | "inscription"> => {
+): Pick<CertificatesDocument, "act" | "award" | "inscription"> {
   const { conferred } = getAward(award);
   if (conferred === "title") {
     return { act: "TẶNG DANH HIỆU", award: name.toLocaleUpperCase("vi") };
@@ -38,7 +38,7 @@ export const certificateHeadline = (
     award: as.toLocaleUpperCase("vi"),
     ...(inscription !== undefined && { inscription }),
   };
-};
+}
 
 /** An annual award is signed in the next year, and a holder's own merit line need not name any. */
 export const inscribeYear = (

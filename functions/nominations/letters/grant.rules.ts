@@ -14,10 +14,10 @@ type Grant = Pick<Decision, "award" | "year"> &
 type Awardee = { readonly nominee: Pick<Nominee, "kind"> };
 
 /**
- * Returns the name under which a document prints an award. A signed decision keeps the name that it
- * was signed with, and an amendment repeats the name in the amended decision.
+ * Returns the name under which a document prints an award. A signed decision keeps the name that it was signed with,
+ * and an amendment repeats the name in the amended decision.
  */
-export const printedAwardName = ({ award, year, amends, approval, legalTerms, day }: Grant): string => {
+export function printedAwardName({ award, year, amends, approval, legalTerms, day }: Grant): string {
   const names = listAwardNames(award);
   return (
     names.find((name) => amends?.subject.includes(name) === true) ??
@@ -25,28 +25,25 @@ export const printedAwardName = ({ award, year, amends, approval, legalTerms, da
     (approval && names[0]) ??
     awardNameOn(award, day ?? `${year}-12-31`)
   );
-};
+}
 
 /**
- * Formats the Vietnamese phrase that grants an award: `tặng Cờ thi đua … năm 2022`, `tặng danh hiệu
- * “Lao động tiên tiến” …`.
+ * Formats the Vietnamese phrase that grants an award: `tặng Cờ thi đua … năm 2022`,
+ * `tặng danh hiệu “Lao động tiên tiến” …`.
  */
-export const formatGrantPhrase = (grant: Grant, season: SeasonKind): string => {
+export function formatGrantPhrase(grant: Grant, season: SeasonKind): string {
   const { award, year } = grant;
   const { conferred, once } = getAward(award);
   const name = printedAwardName(grant);
   const awardPhrase = conferred === "title" ? `danh hiệu “${name}”` : name;
   return season === "annual" && !once ? `tặng ${awardPhrase} năm ${year}` : `tặng ${awardPhrase}`;
-};
+}
 
 /** Formats a decision's subject line, `Về việc tặng …`. */
 export const formatGrantSubject = (grant: Grant, season: SeasonKind): string =>
   `Về việc ${formatGrantPhrase(grant, season)}`;
 
-/**
- * Formats the number of awardees by kind: `03 tập thể và 12 cá nhân`, or `3 collectives and 12
- * individuals`.
- */
+/** Formats the number of awardees by kind: `03 tập thể và 12 cá nhân`, or `3 collectives and 12 individuals`. */
 export const formatAwardeeCount = (awardees: readonly Pick<Awardee, "nominee">[], language: Language = "vi"): string =>
   countByKind(awardees)
     .map(({ count, vietnamese, english }) =>
@@ -60,11 +57,8 @@ export const formatAwardeeKinds = (awardees: readonly Awardee[]): string =>
     .map(({ vietnamese }) => vietnamese)
     .join(", ");
 
-/**
- * Formats, in Vietnamese, what the awardees are honoured for, based on the award and the kind of
- * season.
- */
-export const formatMerits = ({ award, year }: Grant, season: SeasonKind): string => {
+/** Formats, in Vietnamese, what the awardees are honoured for, based on the award and the kind of season. */
+export function formatMerits({ award, year }: Grant, season: SeasonKind): string {
   const { merits: awardMerits, once } = getAward(award);
   if (once) return awardMerits;
   switch (season) {
@@ -75,7 +69,7 @@ export const formatMerits = ({ award, year }: Grant, season: SeasonKind): string
     case "ad-hoc":
       return "đã có thành tích xuất sắc đột xuất trong công tác";
   }
-};
+}
 
 const countByKind = (awardees: readonly Pick<Awardee, "nominee">[]) =>
   (["collective", "individual"] as const)

@@ -32,11 +32,11 @@ export async function printReturnNotice(
   return pdfReply(bytes, `${name}.pdf`);
 }
 
-const loadReturnNotice = async (
+async function loadReturnNotice(
   { nominations, registry }: Pick<Deps, "nominations" | "registry">,
   nomination: Nomination,
   stageSeq: number,
-) => {
+) {
   const { id, seasonId, ownerId, allianceId, clusterId } = nomination;
   if (stageSeq < 2) return undefined;
   const [returned, revision] = await Promise.all([
@@ -66,25 +66,25 @@ const loadReturnNotice = async (
     reviewedVersion,
     reviewer,
   });
-};
+}
 
 /** Loads the dossier version that was current at a given time. */
-const loadVersionAt = async (
+async function loadVersionAt(
   { findDossier }: Pick<NominationStore, "findDossier">,
   { id, dossierVersion }: Nomination,
   at: Instant,
-): Promise<DossierVersion | undefined> => {
+): Promise<DossierVersion | undefined> {
   const versions = await Promise.all(Array.from({ length: dossierVersion }, (_, index) => findDossier(id, index + 1)));
   return versions.findLast((version) => version && version.submittedAt <= at);
-};
+}
 
-const loadReviewerName = async (
+async function loadReviewerName(
   { findPerson }: Pick<Registry, "findPerson">,
   { answeredBy, answeredAt }: StageRecord,
-): Promise<string | undefined> => {
+): Promise<string | undefined> {
   const person = answeredBy?.kind === "person" ? await findPerson(answeredBy.personId) : undefined;
   return person && asOf(person, answeredAt).name;
-};
+}
 
 export const handler = page({
   name: "print-return-notice",

@@ -49,13 +49,13 @@ const meritAnswer: MissingAnswer = {
 };
 
 /**
- * Returns the required fields that the generated documents still lack, and those they cannot print.
- * Beside the unit's own report, the letter needs only the merit line.
+ * Returns the required fields that the generated documents still lack, and those they cannot print. Beside the unit's
+ * own report, the letter needs only the merit line.
  */
-export const findMissingReportFields = (
+export function findMissingReportFields(
   facts: Pick<SubmissionDocumentInput, "nomination" | "owner" | "season">,
   files: readonly DossierFile[],
-): readonly MissingAnswer[] => {
+): readonly MissingAnswer[] {
   const { nomination, season } = facts;
   const { kind, position = "" } = nomination.nominee;
   const [outline, answers] = [outlineFor(facts), getReportAnswers(nomination, season.year)];
@@ -72,13 +72,13 @@ export const findMissingReportFields = (
       { part: "awards", key: "position", label: positionLabel, text: position } as const,
     ].flatMap(labelIfUnprintable),
   ];
-};
+}
 
-const labelIfUnprintable = ({ text, label, ...answer }: MissingAnswer & { readonly text: string }): MissingAnswer[] => {
+function labelIfUnprintable({ text, label, ...answer }: MissingAnswer & { readonly text: string }): MissingAnswer[] {
   const [vi, en] = [unprintableError(text, "vi"), unprintableError(text, "en")];
   if (vi === undefined || en === undefined) return [];
   return [{ ...answer, label: { vi: `${label.vi} – ${vi}`, en: `${label.en} – ${en}` } }];
-};
+}
 
 const positionLabel = {
   vi: dossierMessages.vi.fields.position,
@@ -118,8 +118,8 @@ export const findConfirmingHead = (files: readonly DossierFile[]): string | unde
   confirmedDocuments(files)[0]?.confirmed?.by;
 
 /**
- * Returns the report and letter slots that have no file. Nothing is generated for a slot with the
- * unit's own upload, or beside a scan of the whole dossier.
+ * Returns the report and letter slots that have no file. Nothing is generated for a slot with the unit's own upload, or
+ * beside a scan of the whole dossier.
  */
 export const emptyGeneratedSlots = (files: readonly DossierFile[]): readonly GeneratedSlot[] =>
   generatedSlots.filter(
@@ -128,8 +128,7 @@ export const emptyGeneratedSlots = (files: readonly DossierFile[]): readonly Gen
   );
 
 /**
- * Checks whether a confirmed document has been removed, as happens when the text changes, and must
- * be confirmed again.
+ * Checks whether a confirmed document has been removed, as happens when the text changes, and must be confirmed again.
  */
 export const needsReconfirmation = (files: readonly DossierFile[]): boolean =>
   emptyGeneratedSlots(files).some((slot) =>
@@ -142,10 +141,7 @@ export const hasHeadMailBounced = (events: readonly Pick<NominationEvent, "facts
     ({ kind, facts }) => kind === "report-asked" || (kind === "mail-bounced" && facts["kind"] === "report-asked"),
   )?.kind === "mail-bounced";
 
-/**
- * Extends an update so that it removes the confirmed documents, which no longer match the dossier's
- * text.
- */
+/** Extends an update so that it removes the confirmed documents, which no longer match the dossier's text. */
 export const removeConfirmedDocuments = (
   changed: Omit<NominationFilesUpdate, "files">,
   documents: readonly AcceptedFile[],

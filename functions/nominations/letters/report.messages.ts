@@ -162,15 +162,12 @@ export const reportMessages = defineMessages({
   },
 });
 
-/**
- * Returns the status hint for the generated report and letter while they are not yet in the
- * dossier.
- */
-export const reportStatusHint = (nomination: Pick<Nomination, "head">, language: Language): string => {
+/** Returns the status hint for the generated report and letter while they are not yet in the dossier. */
+export function reportStatusHint(nomination: Pick<Nomination, "head">, language: Language): string {
   const messages = reportMessages[language];
   const headName = pendingHeadName(nomination);
   if (headName !== undefined) return messages.waits(headName);
   const { head } = nomination;
   if (head?.returned !== undefined) return `${messages.link.sendBack.forOfficer(head.name)}: “${head.returned}”`;
   return head ? messages.reopenedTitle : messages.offer;
-};
+}

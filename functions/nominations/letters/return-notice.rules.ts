@@ -37,11 +37,10 @@ type ReturnNoticeInput = {
 const messages = letterMessages.notice;
 
 /**
- * Builds the official notice of why a dossier was returned; undefined if the stage did not return
- * it. It uses the original due date, so a later extension does not change an issued notice. The
- * issuing body fills in the number.
+ * Builds the official notice of why a dossier was returned; undefined if the stage did not return it. It uses the
+ * original due date, so a later extension does not change an issued notice. The issuing body fills in the number.
  */
-export const buildReturnNotice = (facts: ReturnNoticeInput): LetterDocument | undefined => {
+export function buildReturnNotice(facts: ReturnNoticeInput): LetterDocument | undefined {
   const { nomination, season, owner, returned, reviewedVersion } = facts;
   const { answer, answeredAt, stage } = returned;
   if (answer?.outcome !== "returned" || answeredAt === undefined) return undefined;
@@ -98,7 +97,7 @@ export const buildReturnNotice = (facts: ReturnNoticeInput): LetterDocument | un
       name: facts.reviewer ?? "",
     },
   };
-};
+}
 
 /** An older record has only `due`, which an extension may have moved beyond the usual time. */
 function findNoticeDue({ due, noticeDue, openedAt }: ReturnNoticeInput["revision"]): Instant {

@@ -37,8 +37,8 @@ export type SubmissionDocumentInput = {
 const messages = letterMessages.submission;
 
 /**
- * Builds the number, date and signature block of a cooperative's document: blank for signing by
- * hand, or showing the head's confirmation.
+ * Builds the number, date and signature block of a cooperative's document: blank for signing by hand, or showing the
+ * head's confirmation.
  */
 export const buildSignatureFields = (
   { code, title }: (typeof submissionLetterTemplates)[Organisation["kind"]],
@@ -57,7 +57,7 @@ export const buildSignatureFields = (
       };
 
 /** Builds the letter with which a cooperative submits a nomination. */
-export const buildSubmissionLetter = (facts: SubmissionDocumentInput): LetterDocument => {
+export function buildSubmissionLetter(facts: SubmissionDocumentInput): LetterDocument {
   const { nomination, season, owner, alliance, day } = facts;
   const { award, nominee } = nomination;
   const form = submissionLetterTemplates[owner.kind];
@@ -87,7 +87,7 @@ export const buildSubmissionLetter = (facts: SubmissionDocumentInput): LetterDoc
     // The unit writes in the number, from its own register of outgoing documents.
     code: form.code,
   };
-};
+}
 
 const goesToCommittee = (nomination: Nomination): boolean =>
   isProvincial(nomination) && !isPaperAward(nomination.award);
@@ -97,29 +97,27 @@ const nameSuperior = (nomination: Nomination): string =>
   goesToCommittee(nomination) ? messages.committee(nomination.province) : messages.national;
 
 /** Returns the main achievements only; the rest are in the attached report. */
-const meritLines = ({ achievements, report }: Nomination): string[] => {
+function meritLines({ achievements, report }: Nomination): string[] {
   const mainAchievements = report?.texts["achievements"] ?? "";
   return mainAchievements === "" || mainAchievements === achievements
     ? toLetterParagraphs(achievements)
     : [...toLetterParagraphs(mainAchievements), messages.more];
-};
+}
 
 /** Formats the nominee's name, position, unit and province as one line. */
-export const formatNomineeLine = ({
+export function formatNomineeLine({
   nomination: { nominee, province },
   owner,
-}: Pick<SubmissionDocumentInput, "nomination" | "owner">): string => {
+}: Pick<SubmissionDocumentInput, "nomination" | "owner">): string {
   const { name, position } = nameNominee(nominee, owner);
   return [name, position, nameWorkplace({ name, position }, owner), province].filter(Boolean).join(", ");
-};
+}
 
-/**
- * Splits a text into paragraphs for a letter, or returns the Vietnamese for "none" if it is empty.
- */
-export const toLetterParagraphs = (prose: string): string[] => {
+/** Splits a text into paragraphs for a letter, or returns the Vietnamese for "none" if it is empty. */
+export function toLetterParagraphs(prose: string): string[] {
   const lines = prose
     .split("\n")
     .map((line) => line.trim())
     .filter((line) => line !== "");
   return lines.length > 0 ? lines : [messages.none];
-};
+}

@@ -31,8 +31,8 @@ type StageAnswerResult = {
 };
 
 /**
- * Records the first answer to a stage and resumes the workflow, which then opens the next stage.
- * Idempotent: the first answer wins, and a failed resume is retried.
+ * Records the first answer to a stage and resumes the workflow, which then opens the next stage. Idempotent: the first
+ * answer wins, and a failed resume is retried.
  */
 export async function recordAnswerAndResume(
   { nominations, executions, clock }: Pick<Deps, "clock" | "executions" | "nominations">,
@@ -44,8 +44,8 @@ export async function recordAnswerAndResume(
 }
 
 /**
- * Sends a stage's recorded answer to the workflow waiting on its task token, which is accepted only
- * once. Returns `unheard` on failure; the periodic sweep then recovers the workflow.
+ * Sends a stage's recorded answer to the workflow waiting on its task token, which is accepted only once. Returns
+ * `unheard` on failure; the periodic sweep then recovers the workflow.
  */
 export async function resumeWorkflow(
   { executions }: Pick<Deps, "executions">,

@@ -23,8 +23,8 @@ type SavedMove = {
 };
 
 /**
- * Writes a move and queues its emails in one transaction. It neither sends them nor resumes the workflow, because
- * both must also happen on a repeated request, which makes no move.
+ * Writes a move and queues its emails in one transaction. It neither sends them nor resumes the workflow, because both
+ * must also happen on a repeated request, which makes no move.
  */
 export async function saveMove({ nominations }: SaveDeps, request: MoveRequest): Promise<SavedMove> {
   const { before, exclusive, listedIn, submitter, buildMails } = request;

@@ -13,7 +13,7 @@ import { listMessages } from "./list.messages.ts";
 import { displayedState } from "./nomination-groups.rules.ts";
 
 /** The people of one list. Returned dossiers and unusual outcomes come first. */
-export const ListMembers = ({ members }: { readonly members: readonly Nomination[] }) => {
+export function ListMembers({ members }: { readonly members: readonly Nomination[] }) {
   const { language } = usePageContext();
   const messages = bySheetMessages[language];
   const { fields, nameOfIndividual } = dossierMessages[language];
@@ -48,4 +48,4 @@ export const ListMembers = ({ members }: { readonly members: readonly Nomination
       )}
     />
   );
-};
+}

@@ -32,10 +32,7 @@ import { type UnitRegistration, RegistrationNotices } from "./registrations.page
 type Props = {
   /** Nominations of the viewer's own organisations; undefined unless the viewer is an officer. */
   readonly mine: NominationGroups | undefined;
-  /**
-   * Nominations pending at the viewer's provincial alliance; undefined unless the viewer is a
-   * reviewer.
-   */
+  /** Nominations pending at the viewer's provincial alliance; undefined unless the viewer is a reviewer. */
   readonly waiting: readonly Nomination[] | undefined;
   readonly nextWaiting?: string | undefined;
   /** Drafts that the viewer writes on behalf of cooperatives. */
@@ -53,10 +50,8 @@ type Props = {
   readonly isLaterPage: boolean;
 };
 
-/**
- * Renders the viewer's nominations: those needing action, then those in progress, then closed ones.
- */
-export const ListNominationsPage = (props: Props) => {
+/** Renders the viewer's nominations: those needing action, then those in progress, then closed ones. */
+export function ListNominationsPage(props: Props) {
   const { language } = usePageContext();
   const { mine, waiting, nextCursor, isLaterPage } = props;
   const messages = listMessages[language];
@@ -116,7 +111,7 @@ export const ListNominationsPage = (props: Props) => {
       </div>
     </Layout>
   );
-};
+}
 
 const isEmpty = ({ toDo, underWay, ended }: NominationGroups) => toDo.length + underWay.length + ended.length === 0;
 
@@ -125,11 +120,11 @@ const wasAwarded =
   ({ id }: Organisation): boolean =>
     mine?.ended.some(({ ownerId, ending }) => ownerId === id && ending === "decided") ?? false;
 
-const leadText = ({ toDo }: NominationGroups, unsignedPledges: number, isCut = false) => {
+function leadText({ toDo }: NominationGroups, unsignedPledges: number, isCut = false) {
   const { language } = usePageContext();
   const count = collapseLists(toDo).length + unsignedPledges;
   return count > 0 ? listMessages[language].leadTodo(count, isCut) : listMessages[language].leadNothing;
-};
+}
 
 type Section = Props & {
   readonly title: string;
@@ -153,7 +148,7 @@ type Rows = Props & {
 
 const Rows = (props: Rows) => <TaskList items={props.nominations.map((nomination) => toTask(nomination, props))} />;
 
-const toTask = (nomination: Nomination, { seasons, organisations, votes, now, byList, mine }: Rows): TaskListItem => {
+function toTask(nomination: Nomination, { seasons, organisations, votes, now, byList, mine }: Rows): TaskListItem {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = listMessages[language];
@@ -198,7 +193,7 @@ const toTask = (nomination: Nomination, { seasons, organisations, votes, now, by
           ) : undefined,
         }),
   };
-};
+}
 
 /** An applicant is in no bloc, and keeps its former province after a merger. */
 const mayHaveBloc = (unit: Organisation): boolean =>

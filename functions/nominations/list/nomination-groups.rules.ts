@@ -18,10 +18,10 @@ export const displayedState = ({ state, press }: Nomination): DisplayedState =>
   state !== "closed" && isWaiting(press) ? "pressed" : state;
 
 /** Groups and sorts an organisation's nominations into to do, under way and ended. Drafts for an award already held count as ended. */
-export const groupNominations = (
+export function groupNominations(
   nominations: readonly Nomination[],
   alreadyAwarded: readonly Nomination[] = [],
-): NominationGroups => {
+): NominationGroups {
   const inStates = (...states: readonly DisplayedState[]) =>
     nominations.filter((nomination) => states.includes(displayedState(nomination)));
   const newestFirst = (a: Nomination, b: Nomination) => (a.updatedAt > b.updatedAt ? -1 : 1);
@@ -35,17 +35,16 @@ export const groupNominations = (
     underWay: inStates("in-stage", "pressed").sort((a, b) => ((a.due ?? "9") < (b.due ?? "9") ? -1 : 1)),
     ended: [...inStates("closed"), ...alreadyAwarded].sort(newestFirst),
   };
-};
+}
 
 /**
- * Returns the id of the people list under which a nomination is still shown; undefined once it is
- * handled on its own.
+ * Returns the id of the people list under which a nomination is still shown; undefined once it is handled on its own.
  */
-export const currentListId = (nomination: Nomination): Id | undefined => {
+export function currentListId(nomination: Nomination): Id | undefined {
   if (nomination.state === "draft") return nomination.listId;
   const isAwarded = awardStanding(nomination).state === "held";
   return nomination.state === "in-stage" || isAwarded ? submittedListId(nomination) : undefined;
-};
+}
 
 /** Keeps only the first nomination of each people list, to represent the whole list. */
 export const collapseLists = (nominations: readonly Nomination[]): readonly Nomination[] =>

@@ -6,8 +6,8 @@ import type { RoleName } from "#schemas/registry/registry.ts";
 import { currentListId } from "./nomination-groups.rules.ts";
 
 /**
- * Loads a page of the nominations of the viewer's organisations, newest first. The first page also
- * includes the returned ones. With `skipsLists`, a people list is represented by its first members.
+ * Loads a page of the nominations of the viewer's organisations, newest first. The first page also includes the
+ * returned ones. With `skipsLists`, a people list is represented by its first members.
  */
 export function loadOwnNominations(
   { nominations }: Pick<Deps, "nominations">,
@@ -43,8 +43,7 @@ export const listOwnedPastLists = async (
   skipPastLists(nominations, await nominations.listByOwner(ownerId, cursor), maxListsSkipped);
 
 /**
- * Extends a page that ends inside a people list with the nominations older than that list, which is
- * shown as one row.
+ * Extends a page that ends inside a people list with the nominations older than that list, which is shown as one row.
  */
 async function skipPastLists(
   nominations: Deps["nominations"],
@@ -58,9 +57,7 @@ async function skipPastLists(
   return { ...older, items: [...page.items, ...older.items] };
 }
 
-/**
- * Loads the nominations held by the alliances for which the viewer reviews, ordered by due date.
- */
+/** Loads the nominations held by the alliances for which the viewer reviews, ordered by due date. */
 export function loadNominationsToReview(
   { nominations }: Pick<Deps, "nominations">,
   viewer: Viewer,
@@ -72,15 +69,15 @@ export function loadNominationsToReview(
 }
 
 /**
- * Merges one page per organisation in which the viewer has a role. The cursor joins theirs with
- * dots, and has an empty part for an organisation whose list has ended.
+ * Merges one page per organisation in which the viewer has a role. The cursor joins theirs with dots, and has an empty
+ * part for an organisation whose list has ended.
  */
-const loadPageForRole = async (
+async function loadPageForRole(
   { seats }: Viewer,
   roleName: RoleName,
   cursor: string | undefined,
   loadPage: (organisationId: string, cursor?: string) => Promise<Page<Nomination>>,
-): Promise<Page<Nomination>> => {
+): Promise<Page<Nomination>> {
   const cursors = cursor === "" ? [] : (cursor?.split(".") ?? []);
   const pages = await Promise.all(
     seats
@@ -94,4 +91,4 @@ const loadPageForRole = async (
     items: pages.flatMap(({ items }) => items),
     ...(hasMore && { next: pages.map(({ next = "" }) => next).join(".") }),
   };
-};
+}

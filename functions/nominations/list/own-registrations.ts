@@ -4,10 +4,7 @@ import type { Deps } from "#functions/ports/deps.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import type { UnitRegistration } from "./registrations.page.tsx";
 
-/**
- * Loads the campaigns of this year or later for which the given units can register now or have
- * registered.
- */
+/** Loads the campaigns of this year or later for which the given units can register now or have registered. */
 export async function loadUnitRegistrations(
   { registry, clock }: Pick<Deps, "clock" | "registry">,
   unitIds: readonly string[],

@@ -19,11 +19,8 @@ type Props = {
   readonly ownOrganisations: readonly Organisation[];
 };
 
-/**
- * Renders invitations for the viewer's units to register for campaigns, and links to signed
- * registrations.
- */
-export const RegistrationNotices = ({ registrations, ownOrganisations }: Props) => {
+/** Renders invitations for the viewer's units to register for campaigns, and links to signed registrations. */
+export function RegistrationNotices({ registrations, ownOrganisations }: Props) {
   const { language } = usePageContext();
   const messages = listMessages[language];
   return (
@@ -48,4 +45,4 @@ export const RegistrationNotices = ({ registrations, ownOrganisations }: Props) 
       })}
     </>
   );
-};
+}

@@ -6,7 +6,7 @@ import { routes } from "#schemas/routes/routes.ts";
 import { awardStanding } from "#schemas/rules/award-standing.rules.ts";
 
 /** One download for each decision that honours some of the nominees. */
-export const CertificateLinks = ({ nominations }: { readonly nominations: readonly Nomination[] }) => {
+export function CertificateLinks({ nominations }: { readonly nominations: readonly Nomination[] }) {
   const { language, mock } = usePageContext();
   const { downloadOwnCertificates: label, unsignedCertificate } = issuedMessages[language];
   const numbers = new Map(
@@ -28,4 +28,4 @@ export const CertificateLinks = ({ nominations }: { readonly nominations: readon
       {numbers.size > 0 && !mock && <p class="hint">{unsignedCertificate}</p>}
     </>
   );
-};
+}

@@ -14,10 +14,7 @@ export type PeopleColumn = DetailField | "merit" | "whichPerson";
 /** Why a row may not be one person. */
 export type RowDoubt = "collective" | "not-a-name" | "unnumbered";
 
-/**
- * A parsed row of the people spreadsheet, with the errors that the nomination form would report for
- * it.
- */
+/** A parsed row of the people spreadsheet, with the errors that the nomination form would report for it. */
 export type PeopleSheetRow = {
   readonly person: ListedPerson;
   readonly errors: readonly DetailError[];
@@ -69,10 +66,10 @@ type ValidationContext = Omit<PeopleListTarget, "owner"> & {
 };
 
 /**
- * Validates every row by the rules for a single nomination. People are identified by name and
- * workplace; those who only share a name are returned as `namesakes`, for a warning.
+ * Validates every row by the rules for a single nomination. People are identified by name and workplace; those who only
+ * share a name are returned as `namesakes`, for a warning.
  */
-export const validatePeopleRows = (personRows: readonly PeopleSheetRow[], context: ValidationContext) => {
+export function validatePeopleRows(personRows: readonly PeopleSheetRow[], context: ValidationContext) {
   const nominated = new Set(context.nominated.map(personKey));
   const rows = new Map<string, number>();
   const wrong = personRows.flatMap((row) => {
@@ -95,7 +92,7 @@ export const validatePeopleRows = (personRows: readonly PeopleSheetRow[], contex
     earlierAwards: person.earlierAwards || formatPastAwards(context.histories.get(person.row) ?? []),
   }));
   return { wrong, people, namesakes: findDuplicateNames([...context.nominated, ...people]) };
-};
+}
 
 const personKey = ({ nomineeName, position }: PersonIdentity) =>
   `${normalisePersonName(nomineeName)}\n${normaliseUnitForMatch(position)}`;
@@ -118,7 +115,7 @@ type RowContext = {
   readonly rows: ReadonlyMap<string, number>;
 };
 
-const personProblems = (person: ListedPerson, { known: context, nominated, rows }: RowContext): CellProblem[] => {
+function personProblems(person: ListedPerson, { known: context, nominated, rows }: RowContext): CellProblem[] {
   const { day, histories } = context;
   const pastAwards = histories.get(person.row) ?? [];
   const earlierRow = rows.get(personKey(person));
@@ -127,7 +124,7 @@ const personProblems = (person: ListedPerson, { known: context, nominated, rows 
     ...(nominated.has(personKey(person)) ? [{ kind: "nominated-already" } as const] : []),
     ...(earlierRow === undefined ? [] : [{ kind: "listed-above", row: earlierRow } as const]),
   ].map((problem) => ["nomineeName", problem]);
-};
+}
 
 const findDuplicateNames = (people: readonly PersonIdentity[]): string[] =>
   [...Map.groupBy(people, ({ nomineeName }) => normalisePersonName(nomineeName)).values()].flatMap(([first, second]) =>

@@ -9,8 +9,8 @@ import { saveMove } from "../lifecycle/save-nomination.ts";
 import { discardedListReason } from "./people-list.rules.ts";
 
 /**
- * Withdraws a row of a discarded list if it is a draft, or unblocked at its first review. Anything
- * further may be in a vote or a decision, and is left for its own page. Idempotent.
+ * Withdraws a row of a discarded list if it is a draft, or unblocked at its first review. Anything further may be in a
+ * vote or a decision, and is left for its own page. Idempotent.
  */
 export async function discardRow(
   deps: Pick<Deps, "clock" | "executions" | "nominations">,

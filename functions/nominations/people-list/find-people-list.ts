@@ -8,8 +8,8 @@ import type { PersonRole } from "#schemas/registry/registry.ts";
 import { findSuccessorSeat } from "../eligibility/load-lineages.ts";
 
 /**
- * Loads a people list of the viewer's organisation, with the viewer's officer seat; otherwise
- * throws `NotFound`. A merged alliance's list belongs to its successor, like its drafts.
+ * Loads a people list of the viewer's organisation, with the viewer's officer seat; otherwise throws `NotFound`. A
+ * merged alliance's list belongs to its successor, like its drafts.
  */
 export async function loadOwnPeopleList(
   deps: Pick<Deps, "clock" | "peopleLists" | "registry">,

@@ -12,8 +12,8 @@ import type { PeopleSheetRow } from "./check-people.rules.ts";
 import { maxNamesakes, peopleSheetText } from "./people-list.messages.ts";
 
 /**
- * Decides for each row which of the unit's people of that name it means, as the form for one
- * nominee does. Each row counts as nominated for the rows below it.
+ * Decides for each row which of the unit's people of that name it means, as the form for one nominee does. Each row
+ * counts as nominated for the rows below it.
  */
 export function identifyPeople(
   rows: readonly PeopleSheetRow[],

@@ -47,10 +47,8 @@ type Props = {
   readonly stale?: boolean;
 };
 
-/**
- * Renders a people list: a preview before its nominations are created, and their status afterwards.
- */
-export const NominatePeoplePage = (props: Props) => {
+/** Renders a people list: a preview before its nominations are created, and their status afterwards. */
+export function NominatePeoplePage(props: Props) {
   const pageContext = usePageContext();
   const { list, target, created, stale = false } = props;
   const messages = bySheetMessages[pageContext.language];
@@ -89,7 +87,7 @@ export const NominatePeoplePage = (props: Props) => {
       )}
     </Layout>
   );
-};
+}
 
 const newListUrl = ({ season, award }: PeopleListTarget): string =>
   `${routes.newPeopleList()}?season=${season.id}&award=${award}`;
@@ -97,7 +95,7 @@ const newListUrl = ({ season, award }: PeopleListTarget): string =>
 /** Enough rows to check that each column holds the right data. */
 const maxPreviewRows = 5;
 
-const PeoplePreview = ({ people }: Props) => {
+function PeoplePreview({ people }: Props) {
   const { language } = usePageContext();
   const { fields, nameOfIndividual, none } = dossierMessages[language];
   const first = people.slice(0, maxPreviewRows);
@@ -119,11 +117,11 @@ const PeoplePreview = ({ people }: Props) => {
       }))}
     />
   );
-};
+}
 
 type CreatedProps = Props & { readonly created: readonly Nomination[]; readonly over: string };
 
-const CreatedNominationsPage = (props: CreatedProps) => {
+function CreatedNominationsPage(props: CreatedProps) {
   const { language } = usePageContext();
   const { list, created, over, obstacles = [] } = props;
   const messages = bySheetMessages[language];
@@ -169,9 +167,9 @@ const CreatedNominationsPage = (props: CreatedProps) => {
       </p>
     </Layout>
   );
-};
+}
 
-const DiscardPage = ({ list, target, created, over, obstacles = [] }: CreatedProps) => {
+function DiscardPage({ list, target, created, over, obstacles = [] }: CreatedProps) {
   const { language } = usePageContext();
   const { discard, again } = bySheetMessages[language];
   const listUrl = routes.peopleList(list.id);
@@ -212,9 +210,9 @@ const DiscardPage = ({ list, target, created, over, obstacles = [] }: CreatedPro
       <ListMembers members={created} />
     </Layout>
   );
-};
+}
 
-const SubmitStep = ({ papers, left, uploadStatus: { pending }, press }: CreatedProps & { readonly left: number }) => {
+function SubmitStep({ papers, left, uploadStatus: { pending }, press }: CreatedProps & { readonly left: number }) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = bySheetMessages[language];
@@ -238,10 +236,10 @@ const SubmitStep = ({ papers, left, uploadStatus: { pending }, press }: CreatedP
       <InformNominee />
     </ConfirmStep>
   );
-};
+}
 
 /** Renders the progress page shown while a long people list is processed. */
-export const PeopleListProgressPage = ({ list }: Pick<Props, "list">) => {
+export function PeopleListProgressPage({ list }: Pick<Props, "list">) {
   const pageContext = usePageContext();
   const messages = bySheetMessages[pageContext.language];
   return (
@@ -252,4 +250,4 @@ export const PeopleListProgressPage = ({ list }: Pick<Props, "list">) => {
       </p>
     </Layout>
   );
-};
+}

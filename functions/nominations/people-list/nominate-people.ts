@@ -27,8 +27,7 @@ type PageDeps = PeopleListDeps & Pick<Deps, "uploadInbox">;
 const timeBudgetSeconds = 12;
 
 /**
- * Shows a validated people list, creates a draft nomination for each person on it, and submits or
- * discards them all.
+ * Shows a validated people list, creates a draft nomination for each person on it, and submits or discards them all.
  */
 export async function nominatePeople(deps: PageDeps, request: SignedInRequest<{ list: string }>): Promise<Reply> {
   const { pageContext, viewer, method, params, query } = request;
@@ -113,11 +112,11 @@ async function loadRowDigests(
 }
 
 /** Validates the list again, since the data may have changed after the upload. */
-const isStillValid = async (
+async function isStillValid(
   deps: Pick<Deps, "clock" | "nominations" | "registry">,
   people: readonly ListedPerson[],
   target: PeopleListTarget,
-): Promise<boolean> => {
+): Promise<boolean> {
   const personRows = people.map((person) => ({ person, errors: [], at: () => "" }));
   const [obstacles, { wrong, people: latest }] = await Promise.all([
     loadPeopleListObstacles(deps, target),
@@ -125,7 +124,7 @@ const isStillValid = async (
   ]);
   const hasNewNamesake = latest.some(({ namesake }, index) => namesake !== people[index]?.namesake);
   return obstacles.length + wrong.length === 0 && !hasNewNamesake;
-};
+}
 
 export const handler = page({
   name: "nominate-people",

@@ -13,11 +13,11 @@ import {
 
 const maxNames = 30;
 
-const listNames = (lead: string, members: readonly Nomination[]): MailBlock[] => {
+function listNames(lead: string, members: readonly Nomination[]): MailBlock[] {
   const names = members.slice(0, maxNames).map(({ nominee }) => labelNominee(nominee));
   const rest = members.length > maxNames ? [`và ${members.length - maxNames} người khác`] : [];
   return members.length === 0 ? [] : [paragraph(lead), { kind: "list", items: [...names, ...rest] }];
-};
+}
 
 type ListResult = { readonly listId: Id; readonly members: readonly Nomination[] };
 

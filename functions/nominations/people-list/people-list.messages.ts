@@ -17,10 +17,7 @@ export const maxNamesakes = 30;
 
 const { fields, nameOfIndividual } = dossierMessages.vi;
 
-/**
- * Text of the spreadsheet template. Like documents and emails, it is Vietnamese whatever the page
- * language.
- */
+/** Text of the spreadsheet template. Like documents and emails, it is Vietnamese whatever the page language. */
 export const peopleSheetText = {
   fileName: "mau-danh-sach-de-nghi-khen-thuong.xlsx",
   list: "Danh sách",
@@ -188,7 +185,7 @@ export const bySheetMessages = defineMessages({
 });
 
 /** Formats the message that explains how to correct a cell of the people spreadsheet. */
-export const formatPersonProblem = (problem: PersonProblem, language: Language): string => {
+export function formatPersonProblem(problem: PersonProblem, language: Language): string {
   const messages = bySheetMessages[language];
   if (
     problem.kind === "missing" ||
@@ -215,4 +212,4 @@ export const formatPersonProblem = (problem: PersonProblem, language: Language):
     return messages.whichPerson(heads.whichPerson, choices.join(", "));
   }
   return formatObstacle(problem, language);
-};
+}

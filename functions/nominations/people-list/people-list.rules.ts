@@ -6,10 +6,7 @@ import { type NominationFilesUpdate, addCheckedFile, type UnrecordedUpload } fro
 import { type SlotEntry, buildSlotEntries, countMissingDocuments } from "../dossier/checklist.rules.ts";
 import { judgeSubmitAttempt, type SubmitAttemptStatus } from "../submit/timely-attempt.rules.ts";
 
-/**
- * Derives the nomination id for a row of a people list. Deterministic, so that retries create no
- * duplicates.
- */
+/** Derives the nomination id for a row of a people list. Deterministic, so that retries create no duplicates. */
 export const nominationIdForRow = (
   hasher: (text: string) => string,
   { id }: Pick<PeopleList, "id">,
@@ -17,8 +14,8 @@ export const nominationIdForRow = (
 ): Id => `n-${hasher(`${id} ${row}`).slice(0, 16)}`;
 
 /**
- * Returns the id of the people list that a nomination was submitted with. Undefined when it is
- * handled on its own, for example after resubmission.
+ * Returns the id of the people list that a nomination was submitted with. Undefined when it is handled on its own, for
+ * example after resubmission.
  */
 export const submittedListId = ({
   listId,
@@ -46,15 +43,15 @@ export const takesFiles = ({ state }: PeopleList): boolean => state === "checked
 export const discardedListReason = "Đơn vị hủy cả danh sách";
 
 /**
- * Fills a nomination's empty slots with its list's shared documents, as its own file records that
- * point to the same bytes. Filled slots are left alone, and a copy that the officer removed stays
- * removed. Returns undefined when there is nothing to add.
+ * Fills a nomination's empty slots with its list's shared documents, as its own file records that point to the same
+ * bytes. Filled slots are left alone, and a copy that the officer removed stays removed. Returns undefined when there
+ * is nothing to add.
  */
-export const addSharedDocuments = (
+export function addSharedDocuments(
   nomination: Nomination,
   ownFiles: readonly DossierFile[],
   { papers, at }: { readonly papers: readonly SlotEntry[]; readonly at: Instant },
-): NominationFilesUpdate | undefined => {
+): NominationFilesUpdate | undefined {
   const emptySlots = buildSlotEntries(nomination, ownFiles).filter(({ files }) => files.length === 0);
   const copies = papers
     .filter(({ slot }) => emptySlots.some((entry) => entry.slot === slot))
@@ -68,4 +65,4 @@ export const addSharedDocuments = (
         files: copies,
         events: copies.flatMap((file) => addCheckedFile(nomination, [], file).events),
       };
-};
+}

@@ -3,7 +3,7 @@ import { peopleSheetText } from "./people-list.messages.ts";
 import { peopleColumns } from "./people-sheet.rules.ts";
 
 /** Builds the spreadsheet template for a people list, with a sheet of instructions. */
-export const buildPeopleTemplate = (): Workbook => {
+export function buildPeopleTemplate(): Workbook {
   const { list, guide, notes, heads, example } = peopleSheetText;
   const columns = peopleColumns.map((column) => heads[column]);
   const row = peopleColumns.map((column) => example[column]);
@@ -13,4 +13,4 @@ export const buildPeopleTemplate = (): Workbook => {
       { name: guide, notes, columns, rows: [row] },
     ],
   };
-};
+}

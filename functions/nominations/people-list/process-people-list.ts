@@ -54,8 +54,8 @@ export const loadListMembers = (
 const batchSize = 24;
 
 /**
- * Drafts, submits or withdraws the nominations of a people list, depending on its state, until done or out of
- * time. Idempotent: no person is nominated twice, and an officer's edits are preserved.
+ * Drafts, submits or withdraws the nominations of a people list, depending on its state, until done or out of time.
+ * Idempotent: no person is nominated twice, and an officer's edits are preserved.
  */
 export async function processPeopleList(
   deps: PeopleListDeps,
@@ -95,8 +95,8 @@ async function buildResultMails(deps: PeopleListDeps, job: ListJob): Promise<Mai
 }
 
 /**
- * Saves a people list with its emails and returns it. After a write conflict, returns the stored list instead and
- * sends nothing, since the page and the sweep may finish one list at once.
+ * Saves a people list with its emails and returns it. After a write conflict, returns the stored list instead and sends
+ * nothing, since the page and the sweep may finish one list at once.
  */
 async function savePeopleList(
   { mailer, peopleLists }: Pick<Deps, "mailer" | "peopleLists">,
@@ -114,7 +114,7 @@ async function savePeopleList(
   }
 }
 
-const createDrafts = async (deps: PeopleListDeps, { list, people, seat, purpose }: ListJob): Promise<void> => {
+async function createDrafts(deps: PeopleListDeps, { list, people, seat, purpose }: ListJob): Promise<void> {
   const home = await findResponsibleAlliance(deps, purpose.owner);
   if (!home) throw new NotFound(`No alliance was found for organisation ${purpose.owner.id}`);
   const by = { actor: actorFromSeat(seat), at: deps.clock.now() };
@@ -152,16 +152,13 @@ const createDrafts = async (deps: PeopleListDeps, { list, people, seat, purpose 
       }),
     );
   });
-};
+}
 
-/**
- * Submits every remaining draft. A draft that cannot be submitted is left as it is, and its page
- * shows why.
- */
-const submitDrafts = async (
+/** Submits every remaining draft. A draft that cannot be submitted is left as it is, and its page shows why. */
+async function submitDrafts(
   deps: PeopleListDeps,
   job: ListJob & { readonly nominated: readonly NominationSummary[] },
-): Promise<void> => {
+): Promise<void> {
   const { list, people, papers, seat, nominated } = job;
   const submitOne = async (person: ListedPerson) => {
     const nominationId = nominationIdForRow(deps.hasher, list, person);
@@ -184,7 +181,7 @@ const submitDrafts = async (
   };
   // The page and the sweep may work on one row at once, and the receipt must not miss it.
   await mapInBatches(people, async (person) => (await submitOne(person)) === "changed-meanwhile" && submitOne(person));
-};
+}
 
 /** From the closing day on, each draft gets the list's timely attempt, and a day of grace if it is refused. */
 function buildRowSubmitAttempt(

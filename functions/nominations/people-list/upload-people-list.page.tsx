@@ -22,9 +22,7 @@ import type { PeopleListTarget, InvalidPersonCell } from "./check-people.rules.t
 import { bySheetMessages, formatPersonProblem } from "./people-list.messages.ts";
 
 type Props = PeopleListTarget & {
-  /**
-   * Organisations for which the user may nominate. A selector is shown only when there are several.
-   */
+  /** Organisations for which the user may nominate. A selector is shown only when there are several. */
   readonly owners: readonly Organisation[];
   readonly obstacles: readonly NominationObstacle[];
   /** Why the uploaded file could not be read. */
@@ -33,11 +31,8 @@ type Props = PeopleListTarget & {
   readonly wrong?: readonly InvalidPersonCell[];
 };
 
-/**
- * Renders the page for downloading the template and uploading a people list, with any invalid
- * cells.
- */
-export const UploadPeopleListPage = (props: Props) => {
+/** Renders the page for downloading the template and uploading a people list, with any invalid cells. */
+export function UploadPeopleListPage(props: Props) {
   const { language } = usePageContext();
   const { season, award, obstacles, wrong = [] } = props;
   const messages = bySheetMessages[language];
@@ -71,11 +66,11 @@ export const UploadPeopleListPage = (props: Props) => {
       </p>
     </Layout>
   );
-};
+}
 
 type Errors = { readonly errors: readonly { readonly field: string; readonly message: string }[] };
 
-const UploadSteps = ({ season, award, owner, owners, errors }: Props & Errors) => {
+function UploadSteps({ season, award, owner, owners, errors }: Props & Errors) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = bySheetMessages[language];
@@ -115,4 +110,4 @@ const UploadSteps = ({ season, award, owner, owners, errors }: Props & Errors) =
       </section>
     </>
   );
-};
+}

@@ -33,8 +33,8 @@ const dependencies = [
 type UploadDeps = DepsFrom<typeof dependencies>;
 
 /**
- * Validates an uploaded spreadsheet of people, all or nothing, and stores it as a list for the
- * officer to confirm. Also serves the template.
+ * Validates an uploaded spreadsheet of people, all or nothing, and stores it as a list for the officer to confirm. Also
+ * serves the template.
  */
 export async function uploadPeopleList(
   deps: UploadDeps,
@@ -79,11 +79,11 @@ export async function uploadPeopleList(
 }
 
 /** Unless the form names an organisation, one that may nominate for the award is preferred. */
-const loadTarget = async (
+async function loadTarget(
   deps: UploadDeps,
   fields: URLSearchParams,
   organisations: readonly Organisation[],
-): Promise<PeopleListTarget> => {
+): Promise<PeopleListTarget> {
   const selection = await loadSeasonAndAward(deps, fields);
   const owners = await requireOfferedOwners(deps, selection, organisations);
   const [first] = owners;
@@ -94,18 +94,18 @@ const loadTarget = async (
     owners.find(({ id }) => id === fields.get("organisation")) ??
     owners.find((owner) => competenceObstacles({ ...selection, owner, legalChanges }, day).length === 0);
   return { ...selection, owner: chosen ?? first };
-};
+}
 
-const loadSeasonAndAward = async (
+async function loadSeasonAndAward(
   { registry }: Pick<Deps, "registry">,
   fields: URLSearchParams,
-): Promise<Omit<PeopleListTarget, "owner">> => {
+): Promise<Omit<PeopleListTarget, "owner">> {
   const award = fields.get("award") ?? "";
   const season = await registry.findSeason(fields.get("season") ?? "");
   if (!season || !isAwardCode(award) || !getAward(award).for.includes("individual"))
     throw new NotFound("The requested season was not found, or the award is not one for individuals");
   return { season, award };
-};
+}
 
 export const handler = page({
   name: "upload-people-list",

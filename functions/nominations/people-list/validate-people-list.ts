@@ -13,10 +13,7 @@ import { identifyPeople } from "./identify-people.rules.ts";
 
 type ValidationDeps = Pick<Deps, "clock" | "nominations" | "registry">;
 
-/**
- * Loads the obstacles that prevent an organisation from nominating any individual for this
- * award and season.
- */
+/** Loads the obstacles that prevent an organisation from nominating any individual for this award and season. */
 export async function loadPeopleListObstacles(
   { registry, clock }: Pick<Deps, "clock" | "registry">,
   { season, award, owner }: PeopleListTarget,
@@ -36,10 +33,7 @@ export async function loadPeopleListObstacles(
   ];
 }
 
-/**
- * Validates spreadsheet rows against past awards in the registry and the organisation's existing
- * nominations.
- */
+/** Validates spreadsheet rows against past awards in the registry and the organisation's existing nominations. */
 export async function validatePeopleList(
   deps: ValidationDeps,
   personRows: readonly PeopleSheetRow[],

@@ -6,19 +6,19 @@ import type { LocalDate } from "#schemas/primitives.ts";
 import { isInForce } from "#schemas/values/dates.ts";
 
 /** Returns the prize in đồng, or undefined unless both the multiple and the salary are confirmed. */
-export const calculatePrize = (
+export function calculatePrize(
   award: AwardCode,
   kind: NomineeKind,
   day: LocalDate,
   register: LegalRegister,
-): number | undefined => {
+): number | undefined {
   const salary = selectLegalRows(register, "salary").find((row) => !row.unconfirmed && isInForce(row, day));
   const tenths = selectLegalRows(register, "multiple").find(
     (row) => !row.unconfirmed && row.awards.includes(award) && isInForce(row, day),
   )?.tenths[kind];
   if (!salary || tenths === undefined) return undefined;
   return Math.ceil((salary.dong * tenths) / (10 * prizeRoundingDong)) * prizeRoundingDong;
-};
+}
 
 /** Whether an award carries money for a nominee, and a decision of that day could not state the amount. */
 export const lacksConfirmedPrize = (

@@ -4,7 +4,7 @@ import { findDeskSeat } from "#functions/platform/pure/permissions.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { prizeMessages } from "./prize.messages.ts";
 
-export const UnconfirmedPrizeNotice = () => {
+export function UnconfirmedPrizeNotice() {
   const { language, viewer } = usePageContext();
   const messages = prizeMessages[language];
   return (
@@ -14,4 +14,4 @@ export const UnconfirmedPrizeNotice = () => {
       </p>
     </Notice>
   );
-};
+}

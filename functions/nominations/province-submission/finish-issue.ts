@@ -34,9 +34,8 @@ async function areStagesOpen({ nominations }: FinishDeps, listed: readonly Nomin
 }
 
 /**
- * Adds an `issuing` submission to each open nomination and its audit chain, which completes a
- * `dispatch` stage, then marks it issued. It stays `issuing` if the time budget runs out. A decision's
- * signed copy is also its answer.
+ * Adds an `issuing` submission to each open nomination and its audit chain, which completes a `dispatch` stage, then
+ * marks it issued. It stays `issuing` if the time budget runs out. A decision's signed copy is also its answer.
  */
 export async function finishIssue(
   deps: FinishDeps,

@@ -52,7 +52,7 @@ type DrawnProps = SummaryProps &
   };
 
 /** Renders a drawn submission: download it, upload the signed copy and the minutes, send it. */
-export const DrawnSubmissionPage = (props: DrawnProps) => {
+export function DrawnSubmissionPage(props: DrawnProps) {
   const pageContext = usePageContext();
   const { submission, certificates, problem, uploadForms, discardConsent = "asked" } = props;
   const { issue: messages, problems } = getSubmissionMessages(pageContext.language, submission.kind);
@@ -138,7 +138,7 @@ export const DrawnSubmissionPage = (props: DrawnProps) => {
       </Fold>
     </SubmissionLayout>
   );
-};
+}
 
 function redrawUrl({ submission }: SubmissionProps): string {
   const pageContext = usePageContext();
@@ -149,7 +149,7 @@ function redrawUrl({ submission }: SubmissionProps): string {
   return `${listUrlOf(pageContext)}?${new URLSearchParams(query).toString()}`;
 }
 
-const TakenDossiers = ({ submission: { listSource, entries } }: SubmissionProps) => {
+function TakenDossiers({ submission: { listSource, entries } }: SubmissionProps) {
   const { takenDossiers } = answerMessages[usePageContext().language];
   const names = listSource ? entries.flatMap(({ name, nominationId }) => (nominationId === undefined ? [] : name)) : [];
   return names.length === 0 ? null : (
@@ -157,9 +157,9 @@ const TakenDossiers = ({ submission: { listSource, entries } }: SubmissionProps)
       <BulletList items={names} />
     </Notice>
   );
-};
+}
 
-const SpoiledPaper = (props: DrawnProps) => {
+function SpoiledPaper(props: DrawnProps) {
   const { language } = usePageContext();
   const { spoiled, redraw } = getSubmissionMessages(language, props.submission.kind).issue;
   const names = props.concerns.filter(({ spoilsPaper }) => spoilsPaper).map(({ name }) => name);
@@ -172,9 +172,9 @@ const SpoiledPaper = (props: DrawnProps) => {
       </a>
     </Notice>
   );
-};
+}
 
-const RepeatedNames = ({ submission }: SubmissionProps) => {
+function RepeatedNames({ submission }: SubmissionProps) {
   const { repeated } = answerMessages[usePageContext().language];
   const lines = submission.entries.flatMap(({ name, alsoIn }) =>
     alsoIn ? repeated.line(name, alsoIn.number, formatShortDate(alsoIn.date)) : [],
@@ -185,9 +185,9 @@ const RepeatedNames = ({ submission }: SubmissionProps) => {
       <p>{repeated.next}</p>
     </Notice>
   );
-};
+}
 
-const LegalWarnings = ({ submission, files }: SubmissionProps) => {
+function LegalWarnings({ submission, files }: SubmissionProps) {
   const { language } = usePageContext();
   const { addressee, allianceId, entries } = submission;
   if (addressee === undefined) return null;
@@ -206,4 +206,4 @@ const LegalWarnings = ({ submission, files }: SubmissionProps) => {
       <p>{messages.warningsLead}</p>
     </Notice>
   );
-};
+}

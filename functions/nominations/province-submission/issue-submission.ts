@@ -34,8 +34,9 @@ import { type IssueProblem, issueForm, preventsIssue } from "./submission-forms.
 type IssueDeps = FinishDeps & RedrawDeps & Pick<Deps, "checkSignedCopy" | "files" | "sessions" | "uploadInbox">;
 
 /**
- * Handles one submission: shows it, opens one of its files (`?file=`), removes an upload (`remove`),
- * discards it (`discard`) or issues it (`how`). A sent one takes answers. Idempotent: a repeated POST finishes an interrupted issue.
+ * Handles one submission: shows it, opens one of its files (`?file=`), removes an upload (`remove`), discards it
+ * (`discard`) or issues it (`how`). A sent one takes answers. Idempotent: a repeated POST finishes an interrupted
+ * issue.
  */
 export function issueSubmission(deps: IssueDeps, request: SenderRequest): Promise<Reply> {
   return retryOnConflict(async () => {
@@ -125,11 +126,11 @@ async function findFile(
 }
 
 /** Checks the uploads as a digitally signed copy of the drawn document. */
-const checkUploads = async (
+async function checkUploads(
   deps: IssueDeps,
   { drawn, id }: ProvinceSubmission,
   files: readonly DossierFile[],
-): Promise<{ readonly problem?: IssueProblem; readonly certificates?: CertificateClaims[] }> => {
+): Promise<{ readonly problem?: IssueProblem; readonly certificates?: CertificateClaims[] }> {
   const uploads = uploadsOfPart(files, "signed");
   const [upload] = uploads;
   if (!upload) return { problem: "missing" };
@@ -144,7 +145,7 @@ const checkUploads = async (
   const at = deps.clock.now();
   const result = await deps.checkSignedCopy({ signed: copy.bytes, drawn: original.bytes, at });
   return result.outcome === "verified" ? { certificates: result.certificates } : { problem: result.outcome };
-};
+}
 
 type DrawnView = {
   readonly submission: ProvinceSubmission;
@@ -171,12 +172,12 @@ async function loadListedConcerns(deps: IssueDeps, submission: ProvinceSubmissio
     }));
 }
 
-const showDrawn = async (
+async function showDrawn(
   deps: IssueDeps,
   { pageContext, through }: SenderRequest,
   view: DrawnView,
   status: number,
-): Promise<Reply> => {
+): Promise<Reply> {
   const { submission, files, problem, certificates } = view;
   const signForm = (part: SubmissionPart, replaces?: string) => {
     const slot = submissionSlots[part];
@@ -199,4 +200,4 @@ const showDrawn = async (
     { ...view, through, uploadForms, unsignedBallots, concerns, units },
     status,
   );
-};
+}

@@ -47,7 +47,7 @@ type Props = {
   readonly backUrl: string;
 };
 
-export const SubmissionsPage = ({ groups, submissions, listSeasons, preparing, next, backUrl }: Props) => {
+export function SubmissionsPage({ groups, submissions, listSeasons, preparing, next, backUrl }: Props) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = getSubmissionMessages(language);
@@ -114,15 +114,15 @@ export const SubmissionsPage = ({ groups, submissions, listSeasons, preparing, n
       </p>
     </Layout>
   );
-};
+}
 
 const withRecipient = (title: string, { isNational }: AwaitingGroup, language: Language): string =>
   isNational ? `${title} (${getSubmissionMessages(language).toNational})` : title;
 
-const hasUndrawn = ({ awaiting, drafts }: AwaitingGroup): boolean => {
+function hasUndrawn({ awaiting, drafts }: AwaitingGroup): boolean {
   const drawn = new Set(drafts.flatMap(({ entries }) => entries.map((one) => one.nominationId)));
   return awaiting.some(({ id }) => !drawn.has(id));
-};
+}
 
 function groupUrl(pageContext: PageContext, { alliance, season, kind, isNational }: AwaitingGroup): string {
   const after = new URLSearchParams(pageContext.path.split("?")[1]).get("after");
@@ -136,7 +136,7 @@ function groupUrl(pageContext: PageContext, { alliance, season, kind, isNational
   return `${pagePathname(pageContext)}?${query.toString()}`;
 }
 
-const PrepareForm = ({ group, form, isCut }: Preparing & { readonly isCut: boolean }) => {
+function PrepareForm({ group, form, isCut }: Preparing & { readonly isCut: boolean }) {
   const pageContext = usePageContext();
   const { prepare: messages, waiting, overflow } = getSubmissionMessages(pageContext.language, group.kind);
   const count = waiting(group.awaiting.length, isCut);
@@ -161,4 +161,4 @@ const PrepareForm = ({ group, form, isCut }: Preparing & { readonly isCut: boole
       </Form>
     </section>
   );
-};
+}

@@ -22,9 +22,9 @@ import { findLatestStatute, prepareForm } from "./submission-forms.rules.ts";
 import { getSubmissionMessages } from "./submission.messages.ts";
 
 /**
- * Lists a sender's submissions with the form for the dossiers that have none, and on POST draws one.
- * `?alliance=`, `?season=`, `?kind=` and `?to=` choose the dossiers if there are several groups, and `?after=`
- * the page of a longer list.
+ * Lists a sender's submissions with the form for the dossiers that have none, and on POST draws one. `?alliance=`,
+ * `?season=`, `?kind=` and `?to=` choose the dossiers if there are several groups, and `?after=` the page of a longer
+ * list.
  */
 export async function prepareSubmission(deps: DrawDeps, request: SenderRequest): Promise<Reply> {
   const { pageContext, query, backUrl } = request;
@@ -110,7 +110,7 @@ const isUndrawn = ({ drafts }: AwaitingGroup): boolean => drafts.length === 0;
 /** The form for a list is offered for this many of a province's latest seasons. */
 const maxListSeasons = 3;
 
-const loadOverview = async (deps: DrawDeps, request: SenderRequest) => {
+async function loadOverview(deps: DrawDeps, request: SenderRequest) {
   const ids = [...new Set(request.seats.map(({ organisationId }) => organisationId))];
   const alliances = await deps.registry.findOrganisations(ids);
   const overviews = await Promise.all(
@@ -138,7 +138,7 @@ const loadOverview = async (deps: DrawDeps, request: SenderRequest) => {
     listSeasons: overviews.flatMap(({ listSeasons }) => listSeasons),
     next: overviews.find(({ next }) => next !== undefined)?.next,
   };
-};
+}
 
 /** A submission is drawn from the nominations themselves, because the list may lag behind them. */
 async function loadUnsubmitted(

@@ -76,25 +76,25 @@ export const buildSubmissionReference = (
 export const submissionFileName = (part: SubmissionPart, page: number): string => `submission-${part}-${page}`;
 
 /** Parses the result of `submissionFileName`; undefined for any other text. */
-export const parseSubmissionFileName = (
+export function parseSubmissionFileName(
   name = "",
-): { readonly part: SubmissionPart; readonly index: number } | undefined => {
+): { readonly part: SubmissionPart; readonly index: number } | undefined {
   const [, part, page] = /^submission-(signed|minutes)-([1-9]\d?)$/u.exec(name) ?? [];
   return part === "signed" || part === "minutes" ? { part, index: Number(page) - 1 } : undefined;
-};
+}
 
 const sortKey = ({ date, issuer, number }: SubmissionCitation): string =>
   `${date} ${issuer} ${number.padStart(20, "0")}`;
 
 /** Lists the distinct submissions of some nominations, oldest first. */
-export const listSubmissionCitations = (
+export function listSubmissionCitations(
   nominations: readonly Pick<ListedNomination, "provinceSubmission">[],
-): SubmissionCitation[] => {
+): SubmissionCitation[] {
   const references = nominations.flatMap(({ provinceSubmission }) => provinceSubmission ?? []);
   return [...new Map(references.map((reference) => [reference.id, reference])).values()]
     .toSorted((a, b) => (sortKey(a) < sortKey(b) ? -1 : 1))
     .map(({ number, date, issuer }) => ({ number, date, issuer }));
-};
+}
 
 export const listEmployerIds = ({ entries }: ProvinceSubmission): string[] =>
   entries.flatMap(({ nominee }) => (nominee?.kind === "individual" ? nominee.organisationId : []));

@@ -69,13 +69,13 @@ function trimCitation(text: string): string | undefined {
 }
 
 /** The form from which a submission is drawn for some of the `awaiting` nominations. */
-export const prepareForm = (
+export function prepareForm(
   language: Language,
   awaiting: readonly UnsubmittedNomination[],
   today: LocalDate,
   paper: Paper = {},
   units: Parameters<typeof labelLine>[2] = [],
-) => {
+) {
   const messages = getSubmissionMessages(language, paper.kind).prepare;
   const unprintable = awaiting.filter(({ nominee, merit }) => findUnprintableTexts([nominee, merit]).length > 0);
   return defineForm(
@@ -110,10 +110,10 @@ export const prepareForm = (
               .map(({ nominee }) => messages.unprintable(nominee.name))[0],
     }),
   );
-};
+}
 
 /** The form that issues a submission. Nothing is preselected, so a mail scanner cannot send it. */
-export const issueForm = (language: Language, kind?: Paper["kind"]) => {
+export function issueForm(language: Language, kind?: Paper["kind"]) {
   const { how, ways } = getSubmissionMessages(language, kind).issue;
   return defineForm(language, {
     how: field.choice({
@@ -124,7 +124,7 @@ export const issueForm = (language: Language, kind?: Paper["kind"]) => {
       ],
     }),
   });
-};
+}
 
 /** Why a submission cannot be issued. */
 export type IssueProblem = keyof SubmissionMessages["problems"];

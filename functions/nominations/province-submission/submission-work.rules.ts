@@ -9,8 +9,8 @@ import { aboutNomination, aboutStage, currentStageName } from "../dossier/dossie
 import { formatSubmissionNumber } from "./province-submission.rules.ts";
 
 /**
- * A missing submission stops nothing, so it has no deadline. The province is asked after its
- * appraisal, and again whenever the dossiers reach another stage without one.
+ * A missing submission stops nothing, so it has no deadline. The province is asked after its appraisal, and again
+ * whenever the dossiers reach another stage without one.
  */
 export function submissionWork({ nomination }: DossierRecord): Obligation<"submission">[] {
   if (!lacksSubmission(nomination)) return [];

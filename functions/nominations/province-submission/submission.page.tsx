@@ -30,18 +30,18 @@ export type SubmissionProps = {
   readonly files: readonly DossierFile[];
 };
 
-export const titleOf = ({ submission }: Omit<SubmissionProps, "files">): string => {
+export function titleOf({ submission }: Omit<SubmissionProps, "files">): string {
   const { language } = usePageContext();
   return formatSubmissionName({ ...submission, number: formatSubmissionNumber(submission) }, language);
-};
+}
 
 export const listUrlOf = (pageContext: PageContext): string =>
   pagePathname(pageContext).split("/").slice(0, -1).join("/");
 
-const messagesOf = ({ submission }: SubmissionProps) => {
+function messagesOf({ submission }: SubmissionProps) {
   const { language } = usePageContext();
   return getSubmissionMessages(language, submission.kind);
-};
+}
 
 type LayoutProps = SubmissionProps & {
   readonly hasUploads: boolean;
@@ -51,7 +51,7 @@ type LayoutProps = SubmissionProps & {
 };
 
 /** The frame of a submission's page, which reloads while an upload is being checked. */
-export const SubmissionLayout = (props: LayoutProps) => {
+export function SubmissionLayout(props: LayoutProps) {
   const pageContext = usePageContext();
   const { uploadStatus } = props;
   return (
@@ -68,12 +68,12 @@ export const SubmissionLayout = (props: LayoutProps) => {
       </p>
     </Layout>
   );
-};
+}
 
 type PartProps = SubmissionProps & { readonly part: UploadPart };
 
 /** Renders the uploads of one part, removable until they are sent or recorded. */
-export const Files = (props: PartProps) => {
+export function Files(props: PartProps) {
   const pageContext = usePageContext();
   const { submission, files, part } = props;
   const uploads = uploadsOfPart(files, part);
@@ -100,16 +100,16 @@ export const Files = (props: PartProps) => {
       ))}
     </FileList>
   );
-};
+}
 
-export const refusalErrors = ({ files }: SubmissionProps, part: UploadPart): FieldError[] => {
+export function refusalErrors({ files }: SubmissionProps, part: UploadPart): FieldError[] {
   const { language } = usePageContext();
   return files.flatMap((file) => {
     if (file.state !== "refused" || file.removed || file.slot !== submissionSlots[part]) return [];
     const { why, next } = describeFileRefusal(file.reason, language, file.details);
     return [{ field: `${part}-file`, message: `${file.name}: ${why} ${next}` }];
   });
-};
+}
 
 const scanTypes = ".pdf,.jpg,.jpeg,.png,application/pdf,image/jpeg,image/png";
 
@@ -119,7 +119,7 @@ type UploadsProps = PartProps & {
   readonly uploadForm: PresignedUploadForm;
 };
 
-export const Uploads = (props: UploadsProps) => {
+export function Uploads(props: UploadsProps) {
   const { language } = usePageContext();
   const { part, texts, errors } = props;
   const { why: tooMany } = describeFileRefusal("too-many-files", language);
@@ -143,7 +143,7 @@ export const Uploads = (props: UploadsProps) => {
       </div>
     </section>
   );
-};
+}
 
 export const CertificatesLink = (props: SubmissionProps) =>
   props.submission.certificateSheets ? (
@@ -157,7 +157,7 @@ export const CertificatesLink = (props: SubmissionProps) =>
 /** `units` employ the people whom the paper lists. */
 export type SummaryProps = SubmissionProps & { readonly units: readonly Organisation[] };
 
-export const Summary = (props: SummaryProps) => {
+export function Summary(props: SummaryProps) {
   const { signer, entries, addressee, kind } = props.submission;
   const { issue, prepare, dossiers } = messagesOf(props);
   return (
@@ -183,4 +183,4 @@ export const Summary = (props: SummaryProps) => {
       </details>
     </>
   );
-};
+}

@@ -7,7 +7,7 @@ import { answerMessages } from "./answers/answers.messages.ts";
 export type UnsignedMinutesProps = { readonly unsignedBallots: ProvinceSubmission["ballots"] };
 
 /** Warns of blocs whose minutes would enter the bundle unsigned. */
-export const UnsignedMinutes = ({ unsignedBallots = [] }: UnsignedMinutesProps) => {
+export function UnsignedMinutes({ unsignedBallots = [] }: UnsignedMinutesProps) {
   const messages = answerMessages[usePageContext().language];
   return unsignedBallots.length === 0 ? null : (
     <Notice kind="warning" title={messages.unsignedTitle}>
@@ -21,4 +21,4 @@ export const UnsignedMinutes = ({ unsignedBallots = [] }: UnsignedMinutesProps) 
       <p>{messages.unsigned}</p>
     </Notice>
   );
-};
+}

@@ -24,10 +24,8 @@ type Props = {
   readonly form: StateOf<typeof officeAnswerForm>;
 };
 
-/**
- * Renders the form on which an outside office, without an account, gives its opinion on a nominee.
- */
-export const AnswerForOfficePage = (props: Props) => {
+/** Renders the form on which an outside office, without an account, gives its opinion on a nominee. */
+export function AnswerForOfficePage(props: Props) {
   const pageContext = usePageContext();
   const { nomination, unit, consultation, form } = props;
   const { language } = pageContext;
@@ -74,4 +72,4 @@ export const AnswerForOfficePage = (props: Props) => {
       )}
     </Layout>
   );
-};
+}

@@ -23,8 +23,8 @@ const dependencies = [
 ];
 
 /**
- * Lets an office outside the alliance read (GET) and answer (POST) a question through an emailed
- * link. The first answer wins.
+ * Lets an office outside the alliance read (GET) and answer (POST) a question through an emailed link. The first answer
+ * wins.
  */
 export async function answerForOffice(
   deps: DepsFrom<typeof dependencies>,

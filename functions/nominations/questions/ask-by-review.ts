@@ -21,8 +21,8 @@ const dependencies = [
 ];
 
 /**
- * Lets a reviewer ask the unit or an outside office a question through the review link: the form on
- * GET, sending on POST.
+ * Lets a reviewer ask the unit or an outside office a question through the review link: the form on GET, sending on
+ * POST.
  */
 export async function askByReview(
   deps: DepsFrom<typeof dependencies>,

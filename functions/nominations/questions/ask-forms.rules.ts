@@ -16,7 +16,7 @@ const maxAnswerChars = 2000;
 const maxNameChars = 120;
 
 /** The form on which a reviewer asks the nominating unit. */
-export const unitQuestionForm = (language: Language) => {
+export function unitQuestionForm(language: Language) {
   const { question: label, questionHint: hint, errors } = questionMessages[language];
   return defineForm(language, {
     question: field.prose({
@@ -27,28 +27,28 @@ export const unitQuestionForm = (language: Language) => {
       rows: 4,
     }),
   });
-};
+}
 
 export const answerFieldName = (questionNumber: number): string => `answer-${questionNumber}`;
 
 /** With files the text is optional, and an empty one is recorded as a sentence that points to them. */
-export const unitAnswerForm = (language: Language, questionNumber: number, files: readonly AcceptedFile[] = []) => {
+export function unitAnswerForm(language: Language, questionNumber: number, files: readonly AcceptedFile[] = []) {
   const { answer: label, errors } = questionMessages[language];
   const text = field.prose({ label, error: errors.answer, maxChars: maxAnswerChars, rows: 4 });
   return defineForm(language, {
     [answerFieldName(questionNumber)]: files.length === 0 ? text : field.ifEmpty(requestMessages.vi.onlyFiles, text),
   });
-};
+}
 
 /**
- * The form on which a reviewer asks an outside office. `interestedParties` may not be consulted:
- * the unit, its people and the asker.
+ * The form on which a reviewer asks an outside office. `interestedParties` may not be consulted: the unit, its people
+ * and the asker.
  */
-export const officeQuestionForm = (
+export function officeQuestionForm(
   language: Language,
   now: Instant,
   interestedParties: readonly (Pick<Person, "name"> & Partial<Pick<Person, "email">>)[] = [],
-) => {
+) {
   const { errors, ...messages } = officeMessages[language];
   return defineForm(
     language,
@@ -80,10 +80,10 @@ export const officeQuestionForm = (
         errors.own,
     }),
   );
-};
+}
 
 /** The form on which an outside office gives its opinion. Only `against` needs `what`. */
-export const officeAnswerForm = (language: Language) => {
+export function officeAnswerForm(language: Language) {
   const { answerErrors: errors, ...messages } = officeMessages[language];
   const what = field.prose({
     label: messages.what,
@@ -112,4 +112,4 @@ export const officeAnswerForm = (language: Language) => {
       autocomplete: "organization-title",
     }),
   });
-};
+}

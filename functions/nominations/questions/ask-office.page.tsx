@@ -20,11 +20,8 @@ type Props = {
   readonly form: StateOf<typeof officeQuestionForm>;
 };
 
-/**
- * Renders the form on which a reviewer asks an outside office a question, with the earlier
- * consultations.
- */
-export const AskOfficePage = (props: Props) => {
+/** Renders the form on which a reviewer asks an outside office a question, with the earlier consultations. */
+export function AskOfficePage(props: Props) {
   const pageContext = usePageContext();
   const { nomination, back, consulted, done, form } = props;
   const { language } = pageContext;
@@ -55,4 +52,4 @@ export const AskOfficePage = (props: Props) => {
       )}
     </Layout>
   );
-};
+}

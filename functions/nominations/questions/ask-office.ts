@@ -20,10 +20,7 @@ import { recordQuestionOrAnswer, type QuestionParticipant } from "./record-quest
 type OfficeQuestionDeps = QuestionDeps & Pick<Deps, "hasher">;
 type QuestionRequest = Pick<PageRequest, "form" | "pageContext" | "method" | "query">;
 
-/**
- * Handles a reviewer's question to the nominating unit or, with `whom=office`, to an office outside
- * the alliance.
- */
+/** Handles a reviewer's question to the nominating unit or, with `whom=office`, to an office outside the alliance. */
 export function askUnitOrOffice(
   deps: OfficeQuestionDeps,
   request: QuestionRequest,
@@ -35,8 +32,7 @@ export function askUnitOrOffice(
 }
 
 /**
- * Asks an office without an account about the nominee, through an emailed link. The stage's
- * deadline does not change.
+ * Asks an office without an account about the nominee, through an emailed link. The stage's deadline does not change.
  */
 async function askOffice(
   deps: OfficeQuestionDeps,
@@ -125,13 +121,13 @@ export async function buildOfficeQuestionMail(
 }
 
 /**
- * Loads the nominee, the unit and its representatives. They cannot be consulted as an office,
- * because the dossier is already their statement.
+ * Loads the nominee, the unit and its representatives. They cannot be consulted as an office, because the dossier is
+ * already their statement.
  */
-const loadUnitParties = async (
+async function loadUnitParties(
   { clock, registry }: Pick<Deps, "clock" | "registry">,
   { ownerId, nominee, head }: Nomination,
-) => {
+) {
   const ids = [...new Set([ownerId, nominee.organisationId])];
   const today = toLocalDate(clock.now());
   const [units, ...holders] = await Promise.all([
@@ -140,4 +136,4 @@ const loadUnitParties = async (
   ]);
   const people = holders.flat().map(({ person }) => person);
   return [{ name: nominee.name }, ...units, ...people, ...(head ? [head] : [])];
-};
+}

@@ -26,8 +26,8 @@ export type QuestionDeps = Pick<Deps, "clock" | "mailer" | "nominations" | "publ
 const linkLifetimeSeconds = 60 * 86_400;
 
 /**
- * Handles a reviewer's question to the nominating unit and emails each officer a link. The stage's
- * deadline does not change.
+ * Handles a reviewer's question to the nominating unit and emails each officer a link. The stage's deadline does not
+ * change.
  */
 export async function askUnit(
   deps: QuestionDeps,

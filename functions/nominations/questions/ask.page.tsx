@@ -22,7 +22,7 @@ type Props = {
 };
 
 /** Renders the form on which a reviewer asks the unit a question, with the earlier questions. */
-export const AskUnitPage = (props: Props) => {
+export function AskUnitPage(props: Props) {
   const pageContext = usePageContext();
   const { nomination, unit, back, questions, notice, form } = props;
   const { language } = pageContext;
@@ -52,4 +52,4 @@ export const AskUnitPage = (props: Props) => {
       )}
     </Layout>
   );
-};
+}

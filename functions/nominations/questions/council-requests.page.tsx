@@ -16,7 +16,7 @@ type Props = {
 /** The time of a request could tell who made it, so pages show only the day. */
 export const formatRequestDay = (at: Instant): string => formatShortDate(toLocalDate(at));
 
-export const RequestList = ({ requests, fileUrl }: Props) => {
+export function RequestList({ requests, fileUrl }: Props) {
   const { language } = usePageContext();
   const messages = requestMessages[language];
   if (requests.length === 0) return null;
@@ -64,10 +64,10 @@ export const RequestList = ({ requests, fileUrl }: Props) => {
       </ul>
     </div>
   );
-};
+}
 
 /** The requests as a part of a dossier that is read; nothing if there are none. */
-export const RequestsSection = (props: Props) => {
+export function RequestsSection(props: Props) {
   const { language } = usePageContext();
   return props.requests.length === 0 ? null : (
     <section aria-labelledby="requests">
@@ -75,4 +75,4 @@ export const RequestsSection = (props: Props) => {
       <RequestList {...props} />
     </section>
   );
-};
+}

@@ -24,8 +24,8 @@ export type OfficeConsultation = Question & {
 };
 
 /**
- * Builds the recipient id of an email to an office. It hides the address and differs per question,
- * so each question has its own link.
+ * Builds the recipient id of an email to an office. It hides the address and differs per question, so each question has
+ * its own link.
  */
 export const officeRecipientId = (mailbox: string, number: number): string => `office-${mailbox}-${number}`;
 
@@ -46,17 +46,17 @@ export const extractConsultations = (events: readonly NominationEvent[], now: In
   });
 
 /**
- * Returns the unanswered questions asked since a stage opened, leaving out offices that are past
- * their due date, and the council's requests, which hold nothing up.
+ * Returns the unanswered questions asked since a stage opened, leaving out offices that are past their due date, and
+ * the council's requests, which hold nothing up.
  */
-export const findUnansweredQuestions = (
+export function findUnansweredQuestions(
   events: readonly NominationEvent[],
   { openedAt }: Pick<StageRecord, "openedAt">,
   now: Instant,
-): { readonly offices: readonly OfficeConsultation[]; readonly questions: readonly Question[] } => {
+): { readonly offices: readonly OfficeConsultation[]; readonly questions: readonly Question[] } {
   const isOpen = ({ at, answer }: Question) => !answer && at >= openedAt;
   return {
     offices: extractConsultations(events, now).filter((consultation) => isOpen(consultation) && !consultation.late),
     questions: extractQuestions(events).filter((question) => isOpen(question) && !isCouncilRequest(question)),
   };
-};
+}

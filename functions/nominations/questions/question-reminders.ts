@@ -11,8 +11,8 @@ import { findUnansweredQuestions } from "./offices.rules.ts";
 import { questionAskedMail } from "./questions.mails.ts";
 
 /**
- * Builds reminder emails for the questions asked during a stage that are still unanswered, once per
- * `occasion` and within the limit. An office's address is read from its link, the only place where it is stored.
+ * Builds reminder emails for the questions asked during a stage that are still unanswered, once per `occasion` and
+ * within the limit. An office's address is read from its link, the only place where it is stored.
  */
 export async function buildQuestionReminders(
   deps: Omit<QuestionDeps, "mailer"> & Pick<Deps, "links">,

@@ -16,17 +16,15 @@ import {
 import type { QuestionAddressee } from "./questions.rules.ts";
 
 /**
- * Marks an email as a reminder of an unanswered question. `again` becomes part of the email's id
- * and is absent on the first email.
+ * Marks an email as a reminder of an unanswered question. `again` becomes part of the email's id and is absent on the
+ * first email.
  */
 export type ReminderTag = { readonly again?: string };
 
 const mailOccasion = ({ number, again }: { readonly number: number } & ReminderTag): string =>
   [number, again].filter((part) => part !== undefined).join("-");
 
-/**
- * Builds the email that asks an officer of the unit a question. `number` identifies the question.
- */
+/** Builds the email that asks an officer of the unit a question. `number` identifies the question. */
 export const questionAskedMail = (
   facts: NominationMailContext,
   question: { readonly number: number; readonly text: string; readonly from: string } & ReminderTag,
@@ -77,7 +75,7 @@ export const questionAnsweredMail = (
   );
 
 /** Builds the email that asks an outside office for its opinion on a nominee. */
-export const officeAskedMail = (
+export function officeAskedMail(
   facts: NominationMailContext,
   question: {
     readonly number: number;
@@ -86,7 +84,7 @@ export const officeAskedMail = (
     readonly unit: string;
     readonly due: Instant;
   } & ReminderTag,
-): Mail => {
+): Mail {
   const { nomination, season, publicUrl } = facts;
   const { nominee, province } = nomination;
   const day = toLocalDate(question.due);
@@ -125,4 +123,4 @@ export const officeAskedMail = (
       ),
     ],
   );
-};
+}

@@ -12,25 +12,19 @@ type Statement = {
 };
 
 /**
- * Who a question is addressed to: an outside office (`office`) or the nominating unit (`question`).
- * Also the prefix of the event kinds.
+ * Who a question is addressed to: an outside office (`office`) or the nominating unit (`question`). Also the prefix of
+ * the event kinds.
  */
 export type QuestionAddressee = "office" | "question";
 
-/**
- * A question about a nomination, with its answer if there is one. It does not pause the stage's
- * deadline.
- */
+/** A question about a nomination, with its answer if there is one. It does not pause the stage's deadline. */
 export type Question = Statement & { readonly number: number; readonly answer?: Statement };
 
-/**
- * Extracts the questions to the unit (the default) or to outside offices from a nomination's
- * events, oldest first.
- */
-export const extractQuestions = (
+/** Extracts the questions to the unit (the default) or to outside offices from a nomination's events, oldest first. */
+export function extractQuestions(
   events: readonly ReadableEvent[],
   addressee: QuestionAddressee = "question",
-): readonly Question[] => {
+): readonly Question[] {
   const toStatement = (event: ReadableEvent): Statement => ({
     text: event.facts["question"] ?? event.facts["answer"] ?? "",
     from: event.facts["from"] ?? "",
@@ -49,4 +43,4 @@ export const extractQuestions = (
       const answer = answers.get(index + 1);
       return { ...toStatement(event), number: index + 1, ...(answer && { answer }) };
     });
-};
+}

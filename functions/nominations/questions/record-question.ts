@@ -22,9 +22,7 @@ export type QuestionParticipant = {
   readonly seat: Pick<PersonRole, "organisationId" | "personId" | "role">;
 };
 
-/**
- * A question, or the answer to question number `to`. Exchanges with an office carry extra `facts`.
- */
+/** A question, or the answer to question number `to`. Exchanges with an office carry extra `facts`. */
 type QuestionOrAnswer =
   | { addressee?: "question"; question: string; facts?: ExtraFacts<"question-asked"> }
   | { addressee?: "question"; answer: string; to: number; facts?: ExtraFacts<"question-answered"> }
@@ -56,16 +54,16 @@ export type QuestionMailBuilder = (
 
 type RecordResult = {
   /**
-   * `duplicate`: the same question is still open, or the question already has an answer. `over`: the
-   * nomination's state no longer allows it. `full`: the council has too many open requests.
+   * `duplicate`: the same question is still open, or the question already has an answer. `over`: the nomination's state
+   * no longer allows it. `full`: the council has too many open requests.
    */
   readonly outcome: "said" | "duplicate" | "over" | "full";
   readonly mailCount: number;
 };
 
 /**
- * Appends a question or answer to a nomination's events and sends its emails. Idempotent. The
- * nomination's stage and due date do not change.
+ * Appends a question or answer to a nomination's events and sends its emails. Idempotent. The nomination's stage and
+ * due date do not change.
  */
 export async function recordQuestionOrAnswer(
   deps: Pick<Deps, "clock" | "mailer" | "nominations" | "registry">,
@@ -126,18 +124,18 @@ export async function recordQuestionOrAnswer(
 }
 
 /**
- * Resolves the display name and actor of an author. A string is the name that an outside office
- * gave in its answer, or stands for a member of the council.
+ * Resolves the display name and actor of an author. A string is the name that an outside office gave in its answer, or
+ * stands for a member of the council.
  */
-const resolveAuthor = async (
+async function resolveAuthor(
   { registry }: Pick<Deps, "registry">,
   author: QuestionParticipant | string,
-): Promise<{ readonly from: string; readonly actor: Actor }> => {
+): Promise<{ readonly from: string; readonly actor: Actor }> {
   if (typeof author === "string") return { from: author, actor: { kind: "body", name: author } };
   const { person, seat } = author;
   const body = await registry.findOrganisation(seat.organisationId);
   return { from: [person.name, body?.name].filter(Boolean).join(", "), actor: actorFromSeat(seat) };
-};
+}
 
 /** Returns a builder for the email that sends an answer to the person who asked, unless they have left. */
 export const buildAnswerMails =

@@ -10,9 +10,9 @@ import { resolveReviewerLink } from "./resolve-review-link.ts";
 import { reviewDossier, reviewProviders } from "./serve-review.ts";
 
 /**
- * Records an answer posted to the link itself, as clients of the first release do. It applies to
- * the one review that the link was emailed about, never to whatever is pending now: a repeated
- * request must not approve a dossier that the reviewer has not seen.
+ * Records an answer posted to the link itself, as clients of the first release do. It applies to the one review that
+ * the link was emailed about, never to whatever is pending now: a repeated request must not approve a dossier that the
+ * reviewer has not seen.
  */
 export async function answerLinkedReview(
   deps: DepsFrom<typeof reviewProviders>,

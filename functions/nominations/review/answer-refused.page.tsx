@@ -4,11 +4,8 @@ import { usePageContext } from "#functions/platform/components/use-page-context.
 import { pendingReviewMessages } from "../stages/waiting.messages.ts";
 import { pendingReviewsUrl } from "../stages/waiting.rules.ts";
 
-/**
- * Renders the error for an answer that was not recorded because neither it nor its link names a
- * nomination.
- */
-export const AnswerRefusedPage = () => {
+/** Renders the error for an answer that was not recorded because neither it nor its link names a nomination. */
+export function AnswerRefusedPage() {
   const pageContext = usePageContext();
   const messages = pendingReviewMessages[pageContext.language];
   return (
@@ -19,4 +16,4 @@ export const AnswerRefusedPage = () => {
       </p>
     </Layout>
   );
-};
+}

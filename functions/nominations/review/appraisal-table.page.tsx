@@ -8,7 +8,7 @@ import { minDifferenceNeedingReason, parsePoints, sumScoreColumn } from "../scor
 type Props = { readonly form: FormState; readonly lines: readonly ScoreLine[] };
 
 /** The appraiser's points beside the earlier ones. points.js adds the total and reveals reasons. */
-export const AppraisalTable = ({ form, lines }: Props) => {
+export function AppraisalTable({ form, lines }: Props) {
   const { columns, criterionShort, total } = scoreMessages[form.language];
   return (
     <table class="points">
@@ -39,9 +39,9 @@ export const AppraisalTable = ({ form, lines }: Props) => {
       </tfoot>
     </table>
   );
-};
+}
 
-const CriterionRows = ({ form, line }: { readonly form: FormState; readonly line: ScoreLine }) => {
+function CriterionRows({ form, line }: { readonly form: FormState; readonly line: ScoreLine }) {
   const { language, input, errors } = form;
   const messages = scoreMessages[language];
   const { criterion, self, checked } = line;
@@ -95,4 +95,4 @@ const CriterionRows = ({ form, line }: { readonly form: FormState; readonly line
       </tr>
     </>
   );
-};
+}

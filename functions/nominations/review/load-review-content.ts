@@ -13,8 +13,8 @@ import type { ReviewContext } from "./load-review.ts";
 import type { ReviewContent } from "./review-content.rules.ts";
 
 /**
- * Gathers what a reviewer reads: the bound version, the history, and the concerns.
- * Returns `undefined` if the link is bound to another version of the dossier.
+ * Gathers what a reviewer reads: the bound version, the history, and the concerns. Returns `undefined` if the link is
+ * bound to another version of the dossier.
  */
 export async function loadReviewContent(
   deps: Pick<Deps, "clock" | "nominations" | "registry">,
@@ -74,8 +74,7 @@ type LinkedDossier = {
 };
 
 /**
- * Loads the nomination's latest dossier version and its files, but only if it is the version that
- * the link is bound to.
+ * Loads the nomination's latest dossier version and its files, but only if it is the version that the link is bound to.
  */
 export async function loadLinkedDossier(
   { nominations }: Pick<Deps, "nominations">,

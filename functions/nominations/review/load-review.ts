@@ -8,9 +8,7 @@ import type { StageRecord } from "#schemas/nominations/stage.ts";
 import { outdatedLinkReason, parseReviewPath, isStageReassigned } from "../stages/waiting.rules.ts";
 import { resolveLinkToReview, type ReviewAddress } from "./resolve-review-link.ts";
 
-/**
- * One review: the reviewer's link, the nomination and the stage record that the link is bound to.
- */
+/** One review: the reviewer's link, the nomination and the stage record that the link is bound to. */
 export type ReviewContext = {
   readonly link: Link;
   readonly nomination: Nomination;
@@ -41,13 +39,13 @@ export async function loadReview(
 }
 
 /**
- * Loads the link, nomination and stage that a review URL names. The link is not checked yet: show
- * nothing of the result before `checkReviewAccess` allows it.
+ * Loads the link, nomination and stage that a review URL names. The link is not checked yet: show nothing of the result
+ * before `checkReviewAccess` allows it.
  */
-export const loadReviewRecords = async (
+export async function loadReviewRecords(
   { links, nominations }: Pick<Deps, "links" | "nominations">,
   { token, nominationId, seen }: ReviewAddress,
-): Promise<ReviewContext> => {
+): Promise<ReviewContext> {
   const target = parseReviewPath(nominationId, seen);
   if (!target) throw new NotFound("The URL names no review");
   const [link, nomination, stage] = await Promise.all([
@@ -66,17 +64,17 @@ export const loadReviewRecords = async (
     nomination,
     stage,
   };
-};
+}
 
 /**
- * Decides whether the link's holder may answer a review. An answered stage shows its answer even
- * after the link has expired, as long as the reviewer still has a part in it.
+ * Decides whether the link's holder may answer a review. An answered stage shows its answer even after the link has
+ * expired, as long as the reviewer still has a part in it.
  */
-export const checkReviewAccess = async (
+export async function checkReviewAccess(
   deps: LinkDeps & Pick<Deps, "nominations">,
   address: ReviewAddress,
   { link: { personId }, nomination, stage }: ReviewContext,
-): Promise<LoadReviewResult> => {
+): Promise<LoadReviewResult> {
   const [resolved, person, isRecused] = await Promise.all([
     resolveLinkToReview(deps, address),
     deps.registry.findPerson(personId),
@@ -98,4 +96,4 @@ export const checkReviewAccess = async (
   return person && isRecused?.(person) === false
     ? { outcome: "open", link, nomination, stage }
     : { outcome: "dead", why: "own-matter" };
-};
+}

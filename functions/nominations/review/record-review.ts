@@ -13,16 +13,15 @@ import type { ReviewContext } from "./load-review.ts";
 import { type ReviewAnswer, toVerdict } from "./review.rules.ts";
 
 /**
- * Records a reviewer's answer and resumes the workflow. Returns false if a different answer was
- * recorded first, the link is outdated, or an approval meets a blocked nomination or one that only
- * a submission advances.
+ * Records a reviewer's answer and resumes the workflow. Returns false if a different answer was recorded first, the
+ * link is outdated, or an approval meets a blocked nomination or one that only a submission advances.
  */
-export const recordReview = async (
+export async function recordReview(
   deps: Pick<Deps, "clock" | "executions" | "nominations">,
   context: ReviewContext,
   review: ReviewAnswer,
   { isForList = false }: { readonly isForList?: boolean } = {},
-): Promise<boolean> => {
+): Promise<boolean> {
   const { link, stage } = context;
   if (stage.stage === "dispatch" && review.answer === "approve") return false;
   try {
@@ -60,13 +59,13 @@ export const recordReview = async (
     if (!(error instanceof IllegalMove)) throw error;
     return false;
   }
-};
+}
 
 /** Checks whether a posted review repeats the answer that the same reviewer already recorded. */
-export const isRepeatedAnswer = (
+export function isRepeatedAnswer(
   { link, nomination, stage }: Pick<ReviewContext, "link" | "nomination" | "stage">,
   review: ReviewAnswer | false,
-): boolean => {
+): boolean {
   const { answer, answeredBy } = stage;
   if (review === false || answeredBy?.kind !== "person") return false;
   const outcome = toStageOutcome(toVerdict(stage.stage, review));
@@ -75,10 +74,10 @@ export const isRepeatedAnswer = (
     JSON.stringify(outcome) === JSON.stringify(answer) &&
     hasSameScore(nomination, review)
   );
-};
+}
 
 /** The stage record holds only the outcome; an approval's points are stored on the nomination. */
-const hasSameScore = ({ appraisedScore, scoreSheet }: Nomination, review: ReviewAnswer): boolean => {
+function hasSameScore({ appraisedScore, scoreSheet }: Nomination, review: ReviewAnswer): boolean {
   if (review.answer !== "approve" || review.score === undefined) return true;
   const { score, given } = review;
   return (
@@ -87,4 +86,4 @@ const hasSameScore = ({ appraisedScore, scoreSheet }: Nomination, review: Review
       !given ||
       canonicalJson(withGivenPoints(scoreSheet, "appraised", given)) === canonicalJson(scoreSheet))
   );
-};
+}

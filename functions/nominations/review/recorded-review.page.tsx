@@ -24,7 +24,7 @@ type Props = {
 };
 
 /** Renders a review's recorded answer: what it was, who gave it and when, and what happens next. */
-export const RecordedReviewPage = ({ recorded, tooLate, listUrl }: Props) => {
+export function RecordedReviewPage({ recorded, tooLate, listUrl }: Props) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = reviewMessages[language].recorded;
@@ -67,16 +67,16 @@ export const RecordedReviewPage = ({ recorded, tooLate, listUrl }: Props) => {
       </div>
     </Layout>
   );
-};
+}
 
-const formatAnsweredBy = ({ by, stage }: RecordedReview, language: PageContext["language"]) => {
+function formatAnsweredBy({ by, stage }: RecordedReview, language: PageContext["language"]) {
   const messages = reviewMessages[language].recorded;
   const at = stage.answeredAt === undefined ? "" : formatDateTime(stage.answeredAt, language);
   if (by.isReader) return messages.byReader(at);
   return by.name === undefined ? messages.bySystem(at) : messages.byOther(by.name, at);
-};
+}
 
-const reasonRows = (answer: StageOutcome, language: PageContext["language"]): SummaryRow[] => {
+function reasonRows(answer: StageOutcome, language: PageContext["language"]): SummaryRow[] {
   const messages = reviewMessages[language];
   if (answer.outcome === "returned") {
     return answer.reasons.map(({ slot, reason }) => ({
@@ -87,4 +87,4 @@ const reasonRows = (answer: StageOutcome, language: PageContext["language"]): Su
   return answer.outcome === "rejected" || answer.outcome === "not-chosen"
     ? [{ label: messages.recorded.reasons, value: answer.reason }]
     : [];
-};
+}

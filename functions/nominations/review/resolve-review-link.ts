@@ -8,8 +8,8 @@ import { loadReviewingSeats } from "../stages/pending-work.ts";
 import { isSingleDossierLink, parseReviewPath, reviewPathOfLink } from "../stages/waiting.rules.ts";
 
 /**
- * The unvalidated parts of a review URL. `seen` is `{stage sequence number}-{dossier hash}`, the
- * version that the reviewer was shown.
+ * The unvalidated parts of a review URL. `seen` is `{stage sequence number}-{dossier hash}`, the version that the
+ * reviewer was shown.
  */
 export type ReviewAddress = {
   readonly token: string;
@@ -26,17 +26,16 @@ export const reviewAddressFromParams = (token: string, { nomination, seen }: Rev
 });
 
 /**
- * Builds a review address from a link token and a review path, `{nomination}/{stage sequence
- * number}-{dossier hash}`.
+ * Builds a review address from a link token and a review path, `{nomination}/{stage sequence number}-{dossier hash}`.
  */
-export const reviewAddressFromPath = (token: string, reviewPath: string): ReviewAddress => {
+export function reviewAddressFromPath(token: string, reviewPath: string): ReviewAddress {
   const [nominationId, seen] = reviewPath.split("/");
   return { token, nominationId, seen };
-};
+}
 
 /**
- * Resolves a reviewer's emailed link, which opens all their pending reviews. A single-dossier link
- * is live only for its own `reviewPath`.
+ * Resolves a reviewer's emailed link, which opens all their pending reviews. A single-dossier link is live only for its
+ * own `reviewPath`.
  */
 export async function resolveReviewerLink(deps: LinkDeps, token: string, reviewPath?: string): Promise<ResolvedLink> {
   const resolved = await resolveLink(deps, token, "review");
@@ -49,13 +48,13 @@ export async function resolveReviewerLink(deps: LinkDeps, token: string, reviewP
 }
 
 /**
- * Resolves a reviewer's link and binds it to the one review in the URL: its nomination, stage
- * sequence number, dossier hash and holding seat.
+ * Resolves a reviewer's link and binds it to the one review in the URL: its nomination, stage sequence number, dossier
+ * hash and holding seat.
  */
-export const resolveLinkToReview = async (
+export async function resolveLinkToReview(
   deps: LinkDeps & Pick<Deps, "nominations">,
   { token, nominationId, seen }: ReviewAddress,
-): Promise<ResolvedLink> => {
+): Promise<ResolvedLink> {
   const target = parseReviewPath(nominationId, seen);
   if (!target) throw new NotFound("The review path is malformed");
   const [resolved, stage] = await Promise.all([
@@ -69,26 +68,22 @@ export const resolveLinkToReview = async (
   // A single-dossier link stays bound to the seat that it was emailed to.
   const seat = isSingleDossierLink(link) ? undefined : await resolveActingSeat(deps, link, stage.holder);
   return { ...resolved, link: { ...link, ...seat, subjectId, occasion, dossierHash } };
-};
+}
 
 /**
- * Returns the seat in which the reviewer acts: the stage's holder if they occupy that seat,
- * otherwise the link's seat.
+ * Returns the seat in which the reviewer acts: the stage's holder if they occupy that seat, otherwise the link's seat.
  */
-const resolveActingSeat = async (deps: Pick<Deps, "clock" | "registry">, link: Link, holder: Seat): Promise<Seat> => {
+async function resolveActingSeat(deps: Pick<Deps, "clock" | "registry">, link: Link, holder: Seat): Promise<Seat> {
   const linkSeat = { role: link.role, organisationId: link.organisationId };
   if (isSameSeat(linkSeat, holder)) return linkSeat;
   const seats = await loadReviewingSeats(deps, link.personId);
   return seats.some((seat) => isSameSeat(seat, holder)) ? holder : linkSeat;
-};
+}
 
 const isSameSeat = (seat: Seat, other: Seat) =>
   seat.role === other.role && seat.organisationId === other.organisationId;
 
-/**
- * Binds a reviewer's link to one nomination of a people list, at its current stage, dossier version
- * and holder.
- */
+/** Binds a reviewer's link to one nomination of a people list, at its current stage, dossier version and holder. */
 export const bindLinkToNomination = (
   link: Link,
   { id: subjectId, visit: occasion, holder, dossierHash }: Nomination,

@@ -19,10 +19,10 @@ type Props = {
 };
 
 /**
- * Renders the reviewer's choice: approve, return or reject. The chosen one shows its consequence and
- * fields, and the stylesheet makes the button name it.
+ * Renders the reviewer's choice: approve, return or reject. The chosen one shows its consequence and fields, and the
+ * stylesheet makes the button name it.
  */
-export const ReviewAnswers = (props: Props) => {
+export function ReviewAnswers(props: Props) {
   const { language } = usePageContext();
   const { content, form } = props;
   const { approve, returnDossier, reject, frozen, send, atDispatch, duplicate } = reviewMessages[language];
@@ -66,9 +66,9 @@ export const ReviewAnswers = (props: Props) => {
       <ChoiceButton label={send} labels={{ approve: approve.act, return: returnDossier.act, reject: reject.act }} />
     </Form>
   );
-};
+}
 
-const ApprovalFields = ({ content: { nomination, stage }, form }: Props) => {
+function ApprovalFields({ content: { nomination, stage }, form }: Props) {
   const next = nextStageTitle(nomination, stage.stage, form.language);
   return (
     <>
@@ -76,4 +76,4 @@ const ApprovalFields = ({ content: { nomination, stage }, form }: Props) => {
       {takesScore(stage.stage, nomination.award) && !nomination.scoreSheet && <FormField form={form} name="score" />}
     </>
   );
-};
+}

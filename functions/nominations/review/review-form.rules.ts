@@ -33,7 +33,7 @@ const offeredAnswers = ({ stage, nomination }: Reviewed): readonly (typeof answe
 const reasonLimits = { maxChars: 2000, printed: true } as const;
 
 /** A score breaks ties in a ranking, so an award that is not ranked needs none. */
-const scoreField = (language: Language, award: AwardCode): FieldDefinition => {
+function scoreField(language: Language, award: AwardCode): FieldDefinition {
   const { approve, errors } = reviewMessages[language];
   const score = wholePoints({
     label: approve.score,
@@ -42,7 +42,7 @@ const scoreField = (language: Language, award: AwardCode): FieldDefinition => {
     error: errors.score,
   });
   return getAward(award).perCluster ? score : field.optional(score);
-};
+}
 
 /** The criteria that the reviewer scores: none except at the appraisal of a scored dossier. */
 export const scoredLines = ({ stage, nomination }: Reviewed): readonly ScoreLine[] =>
@@ -54,7 +54,7 @@ const approvalFields = (language: Language, reviewed: Reviewed): Fields =>
     : pointsFields(language, scoredLines(reviewed), "appraised");
 
 /** A box and a reason per part. A reason counts without its box, but a ticked box needs a reason. */
-const returnFields = (language: Language, { nomination }: Reviewed): Fields => {
+function returnFields(language: Language, { nomination }: Reviewed): Fields {
   const { returnDossier, errors } = reviewMessages[language];
   return Object.fromEntries(
     listReturnableParts(nomination.award).flatMap((part): [string, FieldDefinition][] => {
@@ -78,12 +78,12 @@ const returnFields = (language: Language, { nomination }: Reviewed): Fields => {
       ];
     }),
   );
-};
+}
 
 const onlyFor = (answer: ReviewAnswer["answer"], fields: Fields): Fields =>
   Object.fromEntries(Object.entries(fields).map(([name, one]) => [name, field.onlyIf("answer", answer, one)]));
 
-const reviewForm = (language: Language, reviewed: Reviewed) => {
+function reviewForm(language: Language, reviewed: Reviewed) {
   const { answerLegend, approve, returnDossier, reject, errors } = reviewMessages[language];
   const titles = { approve: approve.title, return: returnDossier.title, reject: reject.title };
   const fields: Fields = {
@@ -113,7 +113,7 @@ const reviewForm = (language: Language, reviewed: Reviewed) => {
     ...checkReasons(language, values, scoredLines(reviewed), "appraised"),
     "fix-text": values["answer"] === "return" && returnsNothing(values) && errors["nothing-returned"],
   }));
-};
+}
 
 /** The review form with no answer chosen. The appraiser's points start from the latest ones. */
 export const blankReviewForm = (language: Language, reviewed: Reviewed): FormState =>
@@ -135,7 +135,7 @@ type ParsedReview = {
 };
 
 /** Parses a posted review form into the reviewer's answer, or into its errors. */
-export const parseReviewForm = (language: Language, reviewed: Reviewed, posted: URLSearchParams): ParsedReview => {
+export function parseReviewForm(language: Language, reviewed: Reviewed, posted: URLSearchParams): ParsedReview {
   const form = reviewForm(language, reviewed).parse(posted);
   if (!hasOnlyOfferedValues(form)) return { form: { ...form, errors: [] }, notOffered: true };
   return {
@@ -143,7 +143,7 @@ export const parseReviewForm = (language: Language, reviewed: Reviewed, posted: 
     notOffered: false,
     ...(form.values && { review: toReview(form.values, reviewed) }),
   };
-};
+}
 
 const hasOnlyOfferedValues = ({ fields, input }: FormState): boolean =>
   new Set(input.keys()).size === input.size &&
@@ -153,7 +153,7 @@ const hasOnlyOfferedValues = ({ fields, input }: FormState): boolean =>
     return !name.startsWith("fix-") || value === "yes";
   });
 
-const toReview = (values: FormValues, reviewed: Reviewed): ReviewAnswer => {
+function toReview(values: FormValues, reviewed: Reviewed): ReviewAnswer {
   const { answer, reason, score } = values;
   if (typeof reason === "string") return { answer: "reject", reason };
   if (answer === "return") {
@@ -168,10 +168,10 @@ const toReview = (values: FormValues, reviewed: Reviewed): ReviewAnswer => {
   if (given.size === 0) return { answer: "approve" };
   const total = [...given.values()].reduce((sum, { points }) => sum + points, 0);
   return { answer: "approve", score: total, given };
-};
+}
 
 /** The form that approves several dossiers at once. None of them is ranked. */
-export const listReviewForm = (language: Language, stages: readonly StageName[]) => {
+export function listReviewForm(language: Language, stages: readonly StageName[]) {
   const { choice, score: label, scoreHint: hint } = reviewListMessages[language];
   const score = wholePoints({
     label,
@@ -186,4 +186,4 @@ export const listReviewForm = (language: Language, stages: readonly StageName[])
       field.optional(score),
     ),
   });
-};
+}

@@ -50,7 +50,7 @@ type Props = SectionProps & {
 };
 
 /** Renders the review of one dossier: the report and documents beside the answer. */
-export const ReviewPage = (props: Props) => {
+export function ReviewPage(props: Props) {
   const { language } = usePageContext();
   const { content, form, notOffered = false, refused = false, done, left } = props;
   const messages = reviewMessages[language];
@@ -86,10 +86,10 @@ export const ReviewPage = (props: Props) => {
       </Beside>
     </Layout>
   );
-};
+}
 
 /** Renders the notice that the nomination is frozen, and which answers remain possible. */
-const OnHoldNotice = ({ content: { nomination } }: SectionProps) => {
+function OnHoldNotice({ content: { nomination } }: SectionProps) {
   const { language } = usePageContext();
   const since = onHoldSince(nomination);
   if (since === undefined) return null;
@@ -103,9 +103,9 @@ const OnHoldNotice = ({ content: { nomination } }: SectionProps) => {
       {nomination.holder?.role === "desk" && <AnswerObjectionLink nomination={nomination} />}
     </Notice>
   );
-};
+}
 
-const AwardAndDueDate = ({ content }: SectionProps) => {
+function AwardAndDueDate({ content }: SectionProps) {
   const { language } = usePageContext();
   const { nomination, now } = content;
   const day = pendingDueDate(content);
@@ -120,9 +120,9 @@ const AwardAndDueDate = ({ content }: SectionProps) => {
       )}
     </>
   );
-};
+}
 
-const Dossier = ({ content }: SectionProps) => {
+function Dossier({ content }: SectionProps) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = reviewMessages[language];
@@ -178,9 +178,9 @@ const Dossier = ({ content }: SectionProps) => {
       <PublicObjections objections={content.objections} published={nomination.published} />
     </>
   );
-};
+}
 
-const OtherActions = ({ content: { nomination } }: SectionProps) => {
+function OtherActions({ content: { nomination } }: SectionProps) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const questionsUrl = `${pagePathname(pageContext)}/questions`;
@@ -200,4 +200,4 @@ const OtherActions = ({ content: { nomination } }: SectionProps) => {
       ))}
     </ul>
   );
-};
+}

@@ -23,17 +23,17 @@ export type ReviewAnswer =
 type ReturnPart = Slot | "text";
 
 /** Returns the parts of a dossier that a reviewer can return for an award, in reading order. */
-export const listReturnableParts = (award: AwardCode): readonly ReturnPart[] => {
+export function listReturnableParts(award: AwardCode): readonly ReturnPart[] {
   const { required, optional } = getAward(award);
   return ["text", ...slotNames.filter((slot) => required.includes(slot) || optional.includes(slot))];
-};
+}
 
 /** Checks whether an approval at a stage takes a score. A bloc ranks by its province's score. */
 export const takesScore = (stage: StageName, award?: AwardCode): boolean =>
   stage === "appraisal" ||
   (stage === "province-review" && award !== undefined && !isNationalAward(award) && getAward(award).perCluster);
 
-export const toVerdict = (stage: StageName, review: ReviewAnswer): Verdict => {
+export function toVerdict(stage: StageName, review: ReviewAnswer): Verdict {
   switch (review.answer) {
     case "approve":
       return {
@@ -68,20 +68,18 @@ export const toVerdict = (stage: StageName, review: ReviewAnswer): Verdict => {
         event: { kind: "rejected", facts: { stage, reason: review.reason } },
       };
   }
-};
+}
 
-/**
- * Returns the title of the stage after `stage` on a nomination's route; undefined after the last.
- */
-export const nextStageTitle = (
+/** Returns the title of the stage after `stage` on a nomination's route; undefined after the last. */
+export function nextStageTitle(
   nomination: Pick<Nomination, "award" | "route">,
   stage: StageName,
   language: Language,
-): string | undefined => {
+): string | undefined {
   const { route } = nomination;
   const next = route[route.findIndex(({ name }) => name === stage) + 1];
   return next && getStageTitles(next.name, nomination).title[language];
-};
+}
 
 /** Returns the display name of a returnable part of a dossier. */
 export const returnPartTitle = (part: ReturnPart, language: Language): string =>

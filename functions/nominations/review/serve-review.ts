@@ -45,8 +45,8 @@ export const reviewProviders = [
 ];
 
 /**
- * Handles the review of one dossier through an emailed link: shows it on GET and records the answer
- * on POST. The first answer wins.
+ * Handles the review of one dossier through an emailed link: shows it on GET and records the answer on POST. The first
+ * answer wins.
  */
 export async function reviewDossier(deps: DepsFrom<typeof reviewProviders>, request: LinkRequest): Promise<Reply> {
   const { pageContext, method, token, params, form, query } = request;
@@ -72,8 +72,7 @@ export async function reviewDossier(deps: DepsFrom<typeof reviewProviders>, requ
   const refused = review?.answer === "approve" && (await checkBlocked(deps, nomination));
   if (review && !refused) {
     const storedLink = await deps.links.find(token);
-    // If the state changed concurrently, handle the request again, which shows the new state and
-    // preserves the input.
+    // If the state changed concurrently, handle the request again, which shows the new state and preserves the input.
     if (!(await recordReview(deps, context, review))) return reviewDossier(deps, request);
     // A single-dossier link opens no next review, so it leads to the recorded answer.
     if (storedLink && isSingleDossierLink(storedLink)) return seeOther(pagePathname(pageContext));
@@ -103,15 +102,15 @@ async function checkBlocked(deps: RefreshDeps, nomination: Nomination): Promise<
 }
 
 /**
- * Returns the URL to redirect to after an answer: the seat's next review or else the pending list,
- * with a notice that the answer was recorded.
+ * Returns the URL to redirect to after an answer: the seat's next review or else the pending list, with a notice that
+ * the answer was recorded.
  */
-const findNextReviewUrl = async (
+async function findNextReviewUrl(
   deps: Pick<Deps, "nominations">,
   { pageContext }: LinkRequest,
   answered: Nomination,
   seat: ReviewContext["link"],
-): Promise<string> => {
+): Promise<string> {
   const { queue, more } = await loadReviewQueue(deps, seat, answered.id);
   // In a long queue the next due dossier may be of any province, so stay with this one.
   const next = (more ? findTablePath(answered) : undefined) ?? nextReviewPath(queue, answered);
@@ -122,18 +121,18 @@ const findNextReviewUrl = async (
   });
   const listUrl = pendingReviewsUrl(pageContext);
   return `${next === undefined ? listUrl : `${listUrl}/${next}`}?${after.toString()}`;
-};
+}
 
 /** Validates the `after` parameter, the path of the review that was just answered. */
 const parsePreviousReviewPath = (reviewPath: string): string | undefined =>
   parseReviewPath(...reviewPath.split("/")) ? reviewPath : undefined;
 
-const showRecordedAnswer = async (
+async function showRecordedAnswer(
   { registry }: Pick<Deps, "registry">,
   pageContext: PageContext,
   { link, nomination, stage }: ReviewContext,
   tooLate: boolean,
-): Promise<Reply> => {
+): Promise<Reply> {
   const { answer, answeredBy: by } = stage;
   if (!answer || answer.outcome === "withdrawn" || answer.outcome === "lapsed") {
     throw new IllegalMove(`Stage ${stage.visit} of nomination ${nomination.id} has no recorded review answer`);
@@ -151,4 +150,4 @@ const showRecordedAnswer = async (
   };
   const listUrl = pendingReviewsUrl(pageContext);
   return htmlReply(pageContext, RecordedReviewPage, { recorded, tooLate, listUrl }, tooLate ? 409 : 200);
-};
+}

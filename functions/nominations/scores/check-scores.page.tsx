@@ -26,7 +26,7 @@ type Props = {
 };
 
 /** Renders a unit's report and documents beside the cross-checker's points for each criterion. */
-export const CheckScoresPage = ({ nomination, sheet, files, due, form }: Props) => {
+export function CheckScoresPage({ nomination, sheet, files, due, form }: Props) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = scoreMessages[language].check;
@@ -52,14 +52,14 @@ export const CheckScoresPage = ({ nomination, sheet, files, due, form }: Props) 
       </Beside>
     </Layout>
   );
-};
+}
 
 /** Renders the recorded result of a cross-check. */
-export const ScoresCheckedPage = ({
+export function ScoresCheckedPage({
   nomination,
   sheet,
   tooLate,
-}: Pick<Props, "nomination" | "sheet"> & { readonly tooLate: boolean }) => {
+}: Pick<Props, "nomination" | "sheet"> & { readonly tooLate: boolean }) {
   const { language } = usePageContext();
   const messages = scoreMessages[language].check;
   return (
@@ -72,4 +72,4 @@ export const ScoresCheckedPage = ({
       <ScoreTable award={nomination.award} sheet={sheet} />
     </Layout>
   );
-};
+}

@@ -32,8 +32,8 @@ const dependencies = [
 ];
 
 /**
- * Lets another alliance of the cluster cross-check a unit's self-scores through an emailed link:
- * shown on GET, recorded once on POST.
+ * Lets another alliance of the cluster cross-check a unit's self-scores through an emailed link: shown on GET, recorded
+ * once on POST.
  */
 export async function checkScores(deps: DepsFrom<typeof dependencies>, request: LinkRequest): Promise<Reply> {
   const { pageContext, method, token, form } = request;
@@ -72,13 +72,13 @@ export async function checkScores(deps: DepsFrom<typeof dependencies>, request: 
   });
 }
 
-const repeatsCheck = (form: URLSearchParams, { lines }: ScoreSheet): boolean => {
+function repeatsCheck(form: URLSearchParams, { lines }: ScoreSheet): boolean {
   const given = toGivenPoints(crossCheckForm("vi", lines).parse(form).values ?? {}, lines);
   return lines.every(({ criterion, checked }) => {
     const posted = given.get(criterion.id);
     return posted?.points === checked?.points && posted?.reason === checked?.reason;
   });
-};
+}
 
 /** Checks whether a link is bound to the nomination's current dossier version. */
 const isForCurrentVersion = ({ dossierHash }: Link, nomination: Nomination | undefined): nomination is Nomination =>

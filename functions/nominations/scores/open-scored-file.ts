@@ -19,9 +19,7 @@ const dependencies = [
   providers.registry,
 ];
 
-/**
- * Redirects a cross-checker to a file of the dossier version whose scores they were asked to check.
- */
+/** Redirects a cross-checker to a file of the dossier version whose scores they were asked to check. */
 export async function openScoredFile(
   deps: DepsFrom<typeof dependencies>,
   {

@@ -28,7 +28,7 @@ export const wholePoints = (
 });
 
 /** The cross-checker's or appraiser's fields: points and an optional reason per criterion. */
-export const pointsFields = (language: Language, lines: readonly ScoreLine[], column: GivenColumn): Fields => {
+export function pointsFields(language: Language, lines: readonly ScoreLine[], column: GivenColumn): Fields {
   const { columns, errors, reason } = scoreMessages[language];
   return Object.fromEntries(
     lines.flatMap(({ criterion: { id, name, most } }): [string, FieldDefinition][] => [
@@ -44,7 +44,7 @@ export const pointsFields = (language: Language, lines: readonly ScoreLine[], co
       [`reason-${id}`, field.optional(field.prose({ label: reason, maxChars: maxScoreTextChars.reason, rows: 2 }))],
     ]),
   );
-};
+}
 
 /** Collects the values of `pointsFields` by criterion. */
 export const toGivenPoints = (values: FormValues, lines: readonly ScoreLine[]): ReadonlyMap<string, AwardedPoints> =>
@@ -66,12 +66,12 @@ export function needsReason({ criterion, self, checked }: ScoreLine, points: num
 }
 
 /** Returns the errors for missing reasons. */
-export const checkReasons = (
+export function checkReasons(
   language: Language,
   values: FormValues,
   lines: readonly ScoreLine[],
   column: GivenColumn,
-): Readonly<Record<string, string>> => {
+): Readonly<Record<string, string>> {
   const given = toGivenPoints(values, lines);
   const unexplained = lines.filter((line) => {
     const { points, reason } = given.get(line.criterion.id) ?? {};
@@ -83,7 +83,7 @@ export const checkReasons = (
       scoreMessages[language].errors.unexplained(name),
     ]),
   );
-};
+}
 
 /** The cross-checker's form. It starts empty, so that no number is accepted unread. */
 export const crossCheckForm = (language: Language, lines: readonly ScoreLine[]) =>

@@ -12,9 +12,9 @@ import { scoresAskedMail } from "../stages/stages.mails.ts";
 import { sumScoreColumn } from "./scores.rules.ts";
 
 /**
- * Builds the emails that ask the cross-checking alliance's reviewers, or its voters if it has none,
- * to check a score sheet. In a bloc they go to the checking unit's officers.
- * Includes a scheduled reminder, sent only if the sheet is still unchecked.
+ * Builds the emails that ask the cross-checking alliance's reviewers, or its voters if it has none, to check a score
+ * sheet. In a bloc they go to the checking unit's officers. Includes a scheduled reminder, sent only if the sheet is
+ * still unchecked.
  */
 export async function buildScoreCheckMails(
   deps: Pick<Deps, "clock" | "nominations" | "publicUrl" | "registry">,

@@ -27,7 +27,7 @@ type Props = {
 };
 
 /** Renders the form on which a unit scores itself, criterion by criterion. */
-export const ScoreSelfPage = (props: Props) => {
+export function ScoreSelfPage(props: Props) {
   const { language } = usePageContext();
   const { nomination, scale, form, changed = false } = props;
   const messages = { ...scoreMessages[language], ...getScaleMessages(language, nomination.award) };
@@ -64,4 +64,4 @@ export const ScoreSelfPage = (props: Props) => {
       </Form>
     </Layout>
   );
-};
+}

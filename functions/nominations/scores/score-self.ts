@@ -21,10 +21,7 @@ import { selfScoreForm, toSelfScoreTexts } from "./self-score-form.rules.ts";
 
 const dependencies = [providers.clock, providers.hasher, providers.nominations, providers.registry];
 
-/**
- * Shows (GET) and saves (POST) a unit's self-scores on its cluster's scale. Incomplete input is
- * saved too.
- */
+/** Shows (GET) and saves (POST) a unit's self-scores on its cluster's scale. Incomplete input is saved too. */
 export async function scoreSelf(
   deps: DepsFrom<typeof dependencies>,
   request: SignedInRequest<{ id: string }>,

@@ -5,17 +5,14 @@ import type { AwardedPoints, SelfAssessment, ScoreLine, ScoreSheet } from "#sche
 import { type Instant, Prose } from "#schemas/primitives.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
 
-/**
- * A column of the score sheet: the unit's own points, the cross-checking alliance's, or the
- * appraiser's.
- */
+/** A column of the score sheet: the unit's own points, the cross-checking alliance's, or the appraiser's. */
 export type ScoreColumn = "self" | "checked" | "appraised";
 
 /** Sums a column of a score sheet; undefined while any criterion lacks points. */
-export const sumScoreColumn = (lines: readonly ScoreLine[], column: ScoreColumn): number | undefined => {
+export function sumScoreColumn(lines: readonly ScoreLine[], column: ScoreColumn): number | undefined {
   const points = lines.flatMap((line) => line[column]?.points ?? []);
   return lines.length > 0 && points.length === lines.length ? points.reduce((sum, value) => sum + value, 0) : undefined;
-};
+}
 
 export const hasOtherScale = ({ lines }: ScoreSheet, { criteria }: Pick<ScoringScale, "criteria">): boolean =>
   canonicalJson(lines.map(({ criterion }) => criterion)) !== canonicalJson(criteria);
@@ -39,15 +36,15 @@ export const maxScoreTextChars = { reached: 300, evidence: 1000, reason: 1000 } 
 export const pointsField: NumberField = { kind: "measure", unit: "điểm" };
 
 /**
- * Parses a criterion's points. Returns `missing` if blank, and `most` unless they are a whole
- * number within the criterion's maximum.
+ * Parses a criterion's points. Returns `missing` if blank, and `most` unless they are a whole number within the
+ * criterion's maximum.
  */
-export const parsePoints = (formInput: string, { most }: Pick<Criterion, "most">): number | "missing" | "most" => {
+export function parsePoints(formInput: string, { most }: Pick<Criterion, "most">): number | "missing" | "most" {
   const parsed = parseNumber(formInput, pointsField);
   if (parsed.kind === "empty") return "missing";
   const isInRange = parsed.kind === "number" && parsed.value >= 0 && parsed.value <= most;
   return isInRange && Number.isInteger(parsed.value) ? Math.abs(parsed.value) : "most";
-};
+}
 
 type SelfScoresResult = {
   readonly lines: ScoreLine[];
@@ -55,14 +52,14 @@ type SelfScoresResult = {
 };
 
 /**
- * Parses the self-scoring form, returning every valid value alongside the errors. A cross-check is
- * preserved for each criterion that the unit did not change.
+ * Parses the self-scoring form, returning every valid value alongside the errors. A cross-check is preserved for each
+ * criterion that the unit did not change.
  */
-export const parseSelfScores = (
+export function parseSelfScores(
   form: URLSearchParams,
   { criteria }: Pick<ScoringScale, "criteria">,
   before: ScoreSheet | undefined,
-): SelfScoresResult => {
+): SelfScoresResult {
   const parsed = criteria.map((criterion) => {
     const { id } = criterion;
     const savedLine = before?.lines.find((line) => canonicalJson(line.criterion) === canonicalJson(criterion));
@@ -85,7 +82,7 @@ export const parseSelfScores = (
     return { line: isUnchanged ? savedLine : { criterion, self }, errors };
   });
   return { lines: parsed.map(({ line }) => line), errors: parsed.flatMap(({ errors }) => errors) };
-};
+}
 
 /** Returns the smallest difference from another party's points that requires a reason. */
 export const minDifferenceNeedingReason = ({ most }: Criterion): number =>
@@ -105,17 +102,15 @@ export const withGivenPoints = (
 });
 
 /**
- * Returns the alliance that cross-checks a cluster member: the next on the list, so that no two
- * check each other. Undefined in a cluster of fewer than three.
+ * Returns the alliance that cross-checks a cluster member: the next on the list, so that no two check each other.
+ * Undefined in a cluster of fewer than three.
  */
 export const pickCrossChecker = (members: readonly string[], allianceId: string): string | undefined =>
   members.length < 3 || !members.includes(allianceId)
     ? undefined
     : members[(members.indexOf(allianceId) + 1) % members.length];
 
-/**
- * Returns the score sheet with the unit's new lines and timestamp; undefined if nothing changed.
- */
+/** Returns the score sheet with the unit's new lines and timestamp; undefined if nothing changed. */
 export const updateSelfScores = (
   before: ScoreSheet | undefined,
   lines: ScoreLine[],

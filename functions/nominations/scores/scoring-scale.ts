@@ -9,10 +9,7 @@ import { clusterSeat, competesIn, competitorIn } from "#schemas/rules/registry/c
 import { dueAfterWorkingDays } from "#schemas/values/working-days.ts";
 import { pickCrossChecker, sumScoreColumn } from "./scores.rules.ts";
 
-/**
- * Loads the scale on which a nomination is scored; undefined if its cluster has none or its award
- * needs no scores.
- */
+/** Loads the scale on which a nomination is scored; undefined if its cluster has none or its award needs no scores. */
 export async function loadScoringScale(
   { registry }: Pick<Deps, "registry">,
   { award, seasonId, ...nomination }: Pick<Nomination, "allianceId" | "award" | "ownerId" | "seasonId">,
@@ -30,8 +27,8 @@ export async function loadScoringScale(
 }
 
 /**
- * Assigns another member to cross-check a score sheet on submission, unless it is already checked
- * or the cluster has voted.
+ * Assigns another member to cross-check a score sheet on submission, unless it is already checked or the cluster has
+ * voted.
  */
 export async function assignScoreChecker(
   { registry, clock }: Pick<Deps, "clock" | "registry">,

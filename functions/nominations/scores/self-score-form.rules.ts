@@ -7,7 +7,7 @@ import { scoreMessages } from "./scores.messages.ts";
 import { maxScoreTextChars, pointsField } from "./scores.rules.ts";
 
 /** The form on which a unit scores itself: three fields per criterion. */
-export const selfScoreForm = (language: Language, { criteria }: Pick<ScoringScale, "criteria">) => {
+export function selfScoreForm(language: Language, { criteria }: Pick<ScoringScale, "criteria">) {
   const messages = scoreMessages[language];
   const fields = criteria.flatMap(({ id, name: section, unit, most }, index) =>
     Object.entries({
@@ -33,7 +33,7 @@ export const selfScoreForm = (language: Language, { criteria }: Pick<ScoringScal
     } satisfies Fields),
   );
   return defineForm<Fields>(language, Object.fromEntries(fields));
-};
+}
 
 export const toSelfScoreTexts = (sheet: ScoreSheet | undefined): FieldInput =>
   Object.fromEntries(

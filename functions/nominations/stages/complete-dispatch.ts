@@ -16,8 +16,8 @@ type Dispatch = {
 };
 
 /**
- * Records that a submission has sent a nomination to its grantor, so that it ends as `proposed`.
- * Idempotent. Returns false if it was returned, refused, withdrawn or frozen in the meantime.
+ * Records that a submission has sent a nomination to its grantor, so that it ends as `proposed`. Idempotent. Returns
+ * false if it was returned, refused, withdrawn or frozen in the meantime.
  */
 export async function completeDispatch(
   deps: Pick<Deps, "clock" | "executions" | "nominations">,

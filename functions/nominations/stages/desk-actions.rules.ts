@@ -11,16 +11,16 @@ import type { SessionScope } from "./waiting.rules.ts";
 type Progress = Pick<Nomination, "current" | "route" | "state">;
 
 /**
- * Checks whether the desk may reassign the current stage. A vote belongs to its members, and a
- * submission to the body that signs it.
+ * Checks whether the desk may reassign the current stage. A vote belongs to its members, and a submission to the body
+ * that signs it.
  */
 export const canReassignStage = (nomination: Progress): boolean =>
   isInReview(nomination) && !awaitsDispatch(nomination);
 
-export const isInReview = ({ state, route, current }: Progress): boolean => {
+export function isInReview({ state, route, current }: Progress): boolean {
   const stage = route[current];
   return state === "in-stage" && stage !== undefined && getStageRule(stage.name).kind === "review";
-};
+}
 
 /** `clusterId` follows a change of the blocs only at the next sweep. */
 const lacksBloc = (nomination: ListedNomination): boolean =>
@@ -43,16 +43,14 @@ export const findAwardRefusalSeat = (
   nomination: Pick<Nomination, "allianceId" | "award">,
 ) => findAllianceManagerSeat(viewer, isProvincial(nomination) ? nomination.allianceId : undefined);
 
-/**
- * Builds a form's idempotency key from the nomination's state, so that a double submit acts once.
- */
+/** Builds a form's idempotency key from the nomination's state, so that a double submit acts once. */
 export const nominationFormId = ({ visit, version }: Pick<Nomination, "visit" | "version">): string =>
   `${visit}-${version}`;
 
 /** Returns the body that votes on a nomination in its current stage; empty in any other stage. */
-export const votingScopes = (nomination: ListedNomination): Omit<SessionScope, "state">[] => {
+export function votingScopes(nomination: ListedNomination): Omit<SessionScope, "state">[] {
   const { state, route, current, seasonId, clusterId } = nomination;
   const stage = state === "in-stage" ? route[current]?.name : undefined;
   if (stage === "cluster-vote") return [{ seasonId, body: "cluster", clusterId }];
   return stage === "council-vote" ? [{ seasonId, body: "council" }] : [];
-};
+}

@@ -18,8 +18,8 @@ type HolderAssignment = {
 };
 
 /**
- * Determines the seat and due date for a nomination entering a stage. A resubmitted dossier goes
- * back to the seat that returned it.
+ * Determines the seat and due date for a nomination entering a stage. A resubmitted dossier goes back to the seat that
+ * returned it.
  */
 export async function determineNextHolder(
   deps: Pick<Deps, "clock" | "nominations" | "registry">,
@@ -34,27 +34,27 @@ export async function determineNextHolder(
 }
 
 /** One vote or submission lists a season's nominees, so it is not late while more may come. */
-const findDue = async (
+async function findDue(
   { clock, registry }: Pick<Deps, "clock" | "registry">,
   { seasonId, clusterId }: Nomination,
   stage: StageName,
-): Promise<Instant> => {
+): Promise<Instant> {
   const now = clock.now();
   const season = stage === "dispatch" || clusterId !== undefined ? await registry.findSeason(seasonId) : undefined;
   if (season && stage === "cluster-vote") return clusterVoteDue(season, now);
   const start = season && endOfDay(season.closes) > now ? endOfDay(season.closes) : now;
   return dueAfterWorkingDays(start, getStageRule(stage).workingDays);
-};
+}
 
 /**
- * Finds the seat that returned the dossier, which sees it again even if it got the review by
- * reassignment. Undefined if there was no such review or the seat is now vacant.
+ * Finds the seat that returned the dossier, which sees it again even if it got the review by reassignment. Undefined if
+ * there was no such review or the seat is now vacant.
  */
-const findReturningSeat = async (
+async function findReturningSeat(
   { nominations, registry, clock }: Pick<Deps, "clock" | "nominations" | "registry">,
   { id, visit, state, dossierVersion }: Nomination,
   stage: StageName,
-): Promise<Seat | undefined> => {
+): Promise<Seat | undefined> {
   const wasReturned = state === "returned" || dossierVersion > 1;
   // On resubmission the current stage is the revision, so the returning stage is the previous one.
   const previousStage = wasReturned && visit > 1 ? await nominations.findStage(id, visit - 1) : undefined;
@@ -62,14 +62,14 @@ const findReturningSeat = async (
   if (previousStage.answer?.outcome !== "returned") return undefined;
   const holders = await registry.listSeatHolders(previousStage.holder, toLocalDate(clock.now()));
   return holders.length > 0 ? previousStage.holder : undefined;
-};
+}
 
 /** Returns a stage's default holder. For a vote, that is the seat that opens the session. */
-const findDefaultHolder = async (
+async function findDefaultHolder(
   { registry }: Pick<Deps, "registry">,
   nomination: Nomination,
   stage: StageName,
-): Promise<Omit<HolderAssignment, "due">> => {
+): Promise<Omit<HolderAssignment, "due">> {
   switch (stage) {
     case "province-review":
       return { holder: { role: "reviewer", organisationId: nomination.allianceId } };
@@ -86,4 +86,4 @@ const findDefaultHolder = async (
     case "decision":
       return { holder: { role: "chairman", organisationId: nationalAllianceId } };
   }
-};
+}

@@ -5,7 +5,7 @@ import { routes } from "#schemas/routes/routes.ts";
 import { dossierMessages } from "../dossier/dossier.messages.ts";
 import { ownCaseMessages } from "./own-case.messages.ts";
 
-export const OwnCasePage = ({ id, names }: { readonly id: string; readonly names: readonly string[] }) => {
+export function OwnCasePage({ id, names }: { readonly id: string; readonly names: readonly string[] }) {
   const { language } = usePageContext();
   const messages = ownCaseMessages[language];
   return (
@@ -15,4 +15,4 @@ export const OwnCasePage = ({ id, names }: { readonly id: string; readonly names
       <ButtonLink href={routes.nomination(id)}>{dossierMessages[language].back}</ButtonLink>
     </Layout>
   );
-};
+}

@@ -17,8 +17,8 @@ export async function loadReviewingSeats(
 }
 
 /**
- * Loads the reviews pending at one person's seats, leaving out recusals. A
- * just-answered nomination is still indexed under its holder, so the stage records decide.
+ * Loads the reviews pending at one person's seats, leaving out recusals. A just-answered nomination is still indexed
+ * under its holder, so the stage records decide.
  */
 export async function loadPendingWork(
   { nominations }: Pick<Deps, "nominations">,

@@ -7,13 +7,13 @@ import { extendDeadline } from "#schemas/rules/deadline.rules.ts";
 import { extendedDueDate } from "#schemas/values/working-days.ts";
 
 /** Computes the nomination, stage and event that result from reassigning a review to `seat`. */
-export const applyReassignment = (
+export function applyReassignment(
   nomination: Nomination,
   stage: StageRecord,
   seat: Seat,
   { actor, at, reason }: { readonly actor: Actor; readonly at: Instant; readonly reason: string },
   cause: "passed-on" | "reassigned" = "reassigned",
-): { readonly after: Nomination; readonly stage: StageRecord; readonly event: NewEvent } => {
+): { readonly after: Nomination; readonly stage: StageRecord; readonly event: NewEvent } {
   const due = extendedDueDate(stage, at);
   const extended = extendDeadline(nomination, { to: due, at, reason: cause });
   return {
@@ -32,4 +32,4 @@ export const applyReassignment = (
       },
     },
   };
-};
+}

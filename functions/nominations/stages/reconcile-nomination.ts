@@ -6,9 +6,7 @@ import { addSeconds } from "#schemas/values/dates.ts";
 import { resumeWorkflow } from "../lifecycle/answer-stage.ts";
 import { saveEdit } from "../lifecycle/save-nomination.ts";
 
-/**
- * The action taken to reconcile a nomination with its workflow. `sound` means that none was needed.
- */
+/** The action taken to reconcile a nomination with its workflow. `sound` means that none was needed. */
 export type ReconcileOutcome = "resumed" | "started" | "restarted" | "sound";
 
 /** A nomination, its current stage, and whether its workflow is known to have failed. */
@@ -22,22 +20,18 @@ export type NominationWorkflowState = {
 export const idleThresholdSeconds = 600;
 
 /**
- * Returns whether the workflow is late in opening the stage, processing an answer or recording a
- * missed deadline. Other workflows are assumed to be running, which saves a status call.
+ * Returns whether the workflow is late in opening the stage, processing an answer or recording a missed deadline. Other
+ * workflows are assumed to be running, which saves a status call.
  */
-const isIdle = (
-  { nomination, stage }: Pick<NominationWorkflowState, "nomination" | "stage">,
-  now: Instant,
-): boolean => {
+function isIdle({ nomination, stage }: Pick<NominationWorkflowState, "nomination" | "stage">, now: Instant): boolean {
   if (stage && !stage.answer && stage.escalations > 0) return false;
   const expectedAt = !stage ? nomination.since : stage.answer ? stage.answeredAt : stage.due;
   return (expectedAt ?? "") <= addSeconds(now, -idleThresholdSeconds);
-};
+}
 
 /**
- * Reconciles a nomination with its workflow: delivers a saved answer, starts a missing execution,
- * or restarts an ended one from the current stage. Never answers a stage itself. Throws if it
- * cannot recover the workflow.
+ * Reconciles a nomination with its workflow: delivers a saved answer, starts a missing execution, or restarts an ended
+ * one from the current stage. Never answers a stage itself. Throws if it cannot recover the workflow.
  */
 export async function reconcileNomination(
   deps: Pick<Deps, "clock" | "executions" | "nominations">,
@@ -58,8 +52,7 @@ export async function reconcileNomination(
       return "started";
     case "ended": {
       const next = { ...nomination, runs: (nomination.runs ?? 1) + 1 };
-      // Save the run count first: if the start fails, the next sweep finds the execution absent
-      // and starts it.
+      // Save the run count first: if the start fails, the next sweep finds the execution absent and starts it.
       await deps.executions.startNomination(await saveEdit(deps, { before: nomination, after: next, events: [] }));
       return "restarted";
     }
@@ -67,8 +60,8 @@ export async function reconcileNomination(
 }
 
 /**
- * A workflow whose store lost its last commits still waits at an earlier stage, and does not know
- * the later tokens. Given that stage's answer again, it catches up from the stored answers.
+ * A workflow whose store lost its last commits still waits at an earlier stage, and does not know the later tokens.
+ * Given that stage's answer again, it catches up from the stored answers.
  */
 async function repeatEarlierAnswers(
   deps: Pick<Deps, "executions" | "nominations">,

@@ -46,8 +46,8 @@ export async function refreshReview(deps: RefreshRecusalsDeps, nomination: Nomin
 }
 
 /**
- * Records which current holders are recused from each pending review, and asks the desk for a
- * reviewer if all of them are. All are compared first, because a write drops the request's cache.
+ * Records which current holders are recused from each pending review, and asks the desk for a reviewer if all of them
+ * are. All are compared first, because a write drops the request's cache.
  */
 export async function refreshRecusals(deps: RefreshRecusalsDeps, waiting: readonly Nomination[]): Promise<void> {
   const outdated = await mapInBatches(

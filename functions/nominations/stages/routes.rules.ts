@@ -11,10 +11,7 @@ export type StageRouteInput = {
   readonly owner: OrganisationKind;
 };
 
-/**
- * Returns a nomination's route: the one fixed at submission, or for a draft the one it would get
- * now.
- */
+/** Returns a nomination's route: the one fixed at submission, or for a draft the one it would get now. */
 export const getStageRoute = (
   { award, route }: Pick<Nomination, "award" | "route">,
   season: Pick<Season, "kind">,
@@ -22,10 +19,7 @@ export const getStageRoute = (
 ): readonly PlannedStage[] =>
   route.length > 0 ? route : planStageRoute({ award, season: season.kind, owner: owner.kind });
 
-/**
- * Plans the stages for an award, season and organisation kind, in order, each with its timeout in
- * seconds.
- */
+/** Plans the stages for an award, season and organisation kind, in order, each with its timeout in seconds. */
 export const planStageRoute = (input: StageRouteInput): PlannedStage[] =>
   getAward(input.award)
     .routes[input.season].filter((stage) => !skippedStages(input).includes(stage))
@@ -35,14 +29,14 @@ export const planStageRoute = (input: StageRouteInput): PlannedStage[] =>
     }));
 
 /**
- * A national unit has no province, and a provincial alliance does not review its own dossier. What
- * a province proposes to another grantor never passes the national bodies.
+ * A national unit has no province, and a provincial alliance does not review its own dossier. What a province proposes
+ * to another grantor never passes the national bodies.
  */
-const skippedStages = ({ award, owner }: StageRouteInput): readonly StageName[] => {
+function skippedStages({ award, owner }: StageRouteInput): readonly StageName[] {
   if (owner === "unit" || owner === "national-alliance") return ["province-review", "cluster-vote"];
   const national: readonly StageName[] = isNationalAward(award) ? [] : ["appraisal", "council-vote"];
   return owner === "provincial-alliance" ? ["province-review", ...national] : national;
-};
+}
 
 export const hasCouncilVote = (route: readonly PlannedStage[]): boolean =>
   route.some(({ name }) => name === "council-vote");

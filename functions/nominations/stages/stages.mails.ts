@@ -17,13 +17,11 @@ import {
 import { describeLapse } from "../dossier/nomination.messages.ts";
 import { formatProposalOutcome } from "../dossier/submission-facts.messages.ts";
 
-/**
- * Builds the email that asks another alliance of the cluster to cross-check a unit's self-scores.
- */
-export const scoresAskedMail = (
+/** Builds the email that asks another alliance of the cluster to cross-check a unit's self-scores. */
+export function scoresAskedMail(
   facts: NominationMailContext,
   { due, link, again = false }: { readonly due: Instant; readonly link: string; readonly again?: boolean },
-): Mail => {
+): Mail {
   const { nomination } = facts;
   return buildNominationMail(
     facts,
@@ -42,10 +40,10 @@ export const scoresAskedMail = (
       ),
     ],
   );
-};
+}
 
 /** Builds the email that reports how a nomination ended. */
-export const nominationEndedMail = (facts: NominationMailContext, ending: NominationEnding, reason: string): Mail => {
+export function nominationEndedMail(facts: NominationMailContext, ending: NominationEnding, reason: string): Mail {
   const { nomination } = facts;
   const { body, button, outcome } = endingTexts[ending];
   // The answer has an email of its own.
@@ -73,7 +71,7 @@ export const nominationEndedMail = (facts: NominationMailContext, ending: Nomina
     ...(outcome && { result: { outcome, nominationIds: [nomination.id] } }),
     ...(ending === "decided" && { grant: { title, awardee: labelNominee(printedNominee(nomination)) } }),
   };
-};
+}
 
 /** Has no button, because a council member cannot open the dossier's page. */
 export const awardRefusalNoticeMail = (facts: NominationMailContext, reason: string): Mail =>

@@ -23,8 +23,8 @@ export type PendingWork = {
 export type Urgency = "late" | "due" | "frozen" | "open";
 
 /**
- * Returns a pending stage's due date. The nomination's date takes precedence, because extending an
- * overdue stage does not make it punctual.
+ * Returns a pending stage's due date. The nomination's date takes precedence, because extending an overdue stage does
+ * not make it punctual.
  */
 export const pendingDueDate = ({ nomination, stage }: PendingStage): Instant => nomination.due ?? stage.due;
 
@@ -32,10 +32,10 @@ export const pendingDueDate = ({ nomination, stage }: PendingStage): Instant => 
 export const classifyUrgency = (pending: PendingStage, now: Instant): Urgency =>
   isBlocked(pending.nomination) ? "frozen" : urgencyForDueDate(pendingDueDate(pending), now);
 
-export const urgencyForDueDate = (due: Instant, now: Instant): Urgency => {
+export function urgencyForDueDate(due: Instant, now: Instant): Urgency {
   if (due < now) return "late";
   return workingDaysBetween(now, due) <= 1 ? "due" : "open";
-};
+}
 
 /** A row of pending work: one nomination, or a whole people list, which is answered together. */
 export type PendingRow = {
@@ -45,31 +45,25 @@ export type PendingRow = {
 };
 
 /** Groups pending stages into display rows, one per people list or single nomination. */
-export const groupPendingRows = (pending: readonly PendingStage[]): readonly PendingRow[] => {
+export function groupPendingRows(pending: readonly PendingStage[]): readonly PendingRow[] {
   const groups = Map.groupBy(pending, ({ nomination }) => submittedListId(nomination) ?? nomination.id);
   return [...groups.values()].flatMap((group) => {
     const [first] = group;
     return first ? [{ first, listId: submittedListId(first.nomination), people: group.length }] : [];
   });
-};
+}
 
 /** The nomination, stage sequence number and dossier version that an answer applies to. */
 type ReviewTarget = { readonly id: Id; readonly visit: number; readonly dossierHash: string };
 
-/**
- * Builds a review's path below the reviewer's link: `{nomination}/{stage sequence number}-{dossier
- * hash}`.
- */
+/** Builds a review's path below the reviewer's link: `{nomination}/{stage sequence number}-{dossier hash}`. */
 export const buildReviewPath = ({
   id,
   visit,
   dossierHash = "",
 }: Pick<Nomination, "dossierHash" | "id" | "visit">): string => `${id}/${visit}-${dossierHash}`;
 
-/**
- * Checks whether a review link opens only one dossier. The first release emailed such a link for
- * every review.
- */
+/** Checks whether a review link opens only one dossier. The first release emailed such a link for every review. */
 export const isSingleDossierLink = (link: Link): boolean => link.subjectId !== link.personId;
 
 /** Returns the path of the one review that a link names; undefined if its email listed several. */
@@ -87,13 +81,13 @@ export const pendingReviewsUrl = (pageContext: Pick<PageContext, "path">): strin
   pagePathname(pageContext).split("/").slice(0, 3).join("/");
 
 /** Parses the two segments of a review path; undefined if they are malformed. */
-export const parseReviewPath = (nomination = "", seen = ""): ReviewTarget | undefined => {
+export function parseReviewPath(nomination = "", seen = ""): ReviewTarget | undefined {
   const id = Id.safeParse(nomination);
   const [, visit, dossierHash] = /^([1-9]\d{0,4})-([0-9a-f]{64})$/.exec(seen) ?? [];
   return id.success && visit !== undefined && dossierHash !== undefined
     ? { id: id.data, visit: Number(visit), dossierHash }
     : undefined;
-};
+}
 
 /** Returns a pending row's path below the reviewer's link. */
 export const pendingRowPath = ({ first, listId }: PendingRow): string => listId ?? buildReviewPath(first.nomination);
@@ -103,17 +97,17 @@ export const excludeBlocked = (reviews: readonly PendingStage[]): readonly Pendi
   reviews.filter(({ nomination }) => !isBlocked(nomination));
 
 /**
- * Returns the path of the next unblocked review after the given one, wrapping around to the first;
- * undefined if none is left.
+ * Returns the path of the next unblocked review after the given one, wrapping around to the first; undefined if none is
+ * left.
  */
-export const nextReviewPath = (
+export function nextReviewPath(
   queue: readonly QueuedReview[],
   current: Pick<Nomination, "due" | "id">,
-): string | undefined => {
+): string | undefined {
   const others = queue.filter((review) => !isBlocked(review) && review.id !== current.id);
   const next = others.find((review) => pendingSortKey(review) > pendingSortKey(current)) ?? others[0];
   return next && (submittedListId(next) ?? buildReviewPath(next));
-};
+}
 
 /** Returns a stable sort key for pending nominations: due date, then id. */
 export const pendingSortKey = ({ due = "", id }: Pick<Nomination, "due" | "id">): string => `${due} ${id}`;
@@ -136,20 +130,20 @@ export const isCoveredBySession = (
   );
 
 /**
- * Returns why a review link no longer matches its nomination's stage, dossier version or holder;
- * undefined if it still does.
+ * Returns why a review link no longer matches its nomination's stage, dossier version or holder; undefined if it still
+ * does.
  */
-export const outdatedLinkReason = (
+export function outdatedLinkReason(
   link: Link,
   nomination: Nomination,
   stage: StageRecord | undefined,
-): LinkVoidReason | undefined => {
+): LinkVoidReason | undefined {
   if (nomination.ending === "withdrawn") return "withdrawn";
   if (link.dossierHash !== nomination.dossierHash) return "new-version";
   if (nomination.state !== "in-stage" || nomination.visit !== link.occasion) return "superseded";
   if (stage && isStageReassigned(link, stage)) return "reassigned";
   return isDifferentSeat(link, nomination.holder) ? "reassigned" : undefined;
-};
+}
 
 /** Checks whether a stage is held by a different seat than the link names. */
 export const isStageReassigned = (link: Link, { holder }: StageRecord) => isDifferentSeat(link, holder);

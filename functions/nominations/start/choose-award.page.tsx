@@ -22,7 +22,7 @@ type Props = {
   readonly today: LocalDate;
 };
 
-export const ChooseAwardPage = (props: Props) => {
+export function ChooseAwardPage(props: Props) {
   const { language } = usePageContext();
   const { seasons, blockedBy, unit } = props;
   const messages = startMessages[language];
@@ -71,21 +71,21 @@ export const ChooseAwardPage = (props: Props) => {
       <ComingSeasons {...props} />
     </Layout>
   );
-};
+}
 
 const nomineeGroups = ["both", "collective", "individual"] as const;
 
 const nomineeGroupOf = ({ for: kinds }: Award) =>
   kinds.length > 1 ? "both" : kinds.includes("collective") ? "collective" : "individual";
 
-const formatFirstDeadline = (offers: readonly AwardOffer[], language: Language) => {
+function formatFirstDeadline(offers: readonly AwardOffer[], language: Language) {
   const [first] = offers.flatMap(({ seasons }) => seasons.map(({ closes }) => closes)).toSorted();
   return first && formatLongDate(first, language);
-};
+}
 
 type FoldedProps = Props & { readonly title: string; readonly offers: readonly AwardOffer[]; readonly open: boolean };
 
-const FoldedOffers = (props: FoldedProps) => {
+function FoldedOffers(props: FoldedProps) {
   const { language } = usePageContext();
   const { title, offers, open } = props;
   const result = startMessages[language].otherOffers(offers.length, formatFirstDeadline(offers, language) ?? "");
@@ -96,9 +96,9 @@ const FoldedOffers = (props: FoldedProps) => {
       </Fold>
     </div>
   );
-};
+}
 
-const AwardList = ({ offers, unit, today }: Props & { readonly offers: readonly AwardOffer[] }) => {
+function AwardList({ offers, unit, today }: Props & { readonly offers: readonly AwardOffer[] }) {
   const { language } = usePageContext();
   return (
     <LinkList
@@ -118,10 +118,10 @@ const AwardList = ({ offers, unit, today }: Props & { readonly offers: readonly 
       })}
     />
   );
-};
+}
 
 /** Names the titles that the unit grants itself, which an officer would otherwise look for. */
-const OwnTitles = (props: Pick<Props, "seasons"> & { readonly offers: readonly AwardOffer[] }) => {
+function OwnTitles(props: Pick<Props, "seasons"> & { readonly offers: readonly AwardOffer[] }) {
   const { language } = usePageContext();
   const own = props.seasons
     .filter(({ obstacles }) => obstacles.length === 0)
@@ -138,9 +138,9 @@ const OwnTitles = (props: Pick<Props, "seasons"> & { readonly offers: readonly A
       </Fold>
     </div>
   );
-};
+}
 
-const ComingSeasons = ({ seasons }: Props) => {
+function ComingSeasons({ seasons }: Props) {
   const { language } = usePageContext();
   const coming = seasons.filter(({ obstacles }) => obstacles.length > 0);
   return coming.length === 0 ? null : (
@@ -153,4 +153,4 @@ const ComingSeasons = ({ seasons }: Props) => {
       ))}
     </section>
   );
-};
+}

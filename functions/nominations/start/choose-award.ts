@@ -29,11 +29,11 @@ export const chooseAward = async (
   });
 
 /** Loads the seasons that still take a draft, each with the awards that the user's organisations are offered. */
-export const loadOfferedSeasons = async (
+export async function loadOfferedSeasons(
   deps: Pick<Deps, "clock" | "registry">,
   seats: readonly PersonRole[],
   unit: string | undefined,
-) => {
+) {
   const { registry, clock } = deps;
   const day = toLocalDate(clock.now());
   const [organisations, national, legalChanges] = await Promise.all([
@@ -77,22 +77,19 @@ export const loadOfferedSeasons = async (
       };
     }),
   };
-};
+}
 
-/**
- * Returns the pledge obstacles if none of the organisations can nominate for the titles of the
- * season's year.
- */
-const unpledged = async (
+/** Returns the pledge obstacles if none of the organisations can nominate for the titles of the season's year. */
+async function unpledged(
   deps: Pick<Deps, "clock" | "registry">,
   season: Season,
   owners: readonly Organisation[],
-): Promise<readonly NominationObstacle[]> => {
+): Promise<readonly NominationObstacle[]> {
   const award = season.awards.filter(isAwardCode).find((code) => getAward(code).pledged);
   if (!award) return [];
   const perOwner = await mapInBatches(owners, (owner) => findPledgeObstacles(deps, { season, award, owner }));
   return perOwner.every((obstacles) => obstacles.length > 0) ? perOwner.flat() : [];
-};
+}
 
 /** Loads the organisations for which the user nominates: their own, or the one they write for. */
 export const loadOwners = (

@@ -57,8 +57,7 @@ type CreateDraftResult =
   | { readonly outcome: "no-alliance" };
 
 /**
- * Checks eligibility and creates a draft nomination. Idempotent: submitting the same form twice
- * returns the same draft.
+ * Checks eligibility and creates a draft nomination. Idempotent: submitting the same form twice returns the same draft.
  */
 export function createDraftNomination(deps: DraftDeps, input: DraftInput): Promise<CreateDraftResult> {
   return retryOnConflict((attempt) => tryToCreateDraft(deps, input, attempt > 1), {

@@ -60,8 +60,8 @@ export function identifyPerson(
 }
 
 /**
- * Lists the awards of the nominations that are this nominee's only by name. A draft's person cannot be
- * changed, so a conflict even with another draft must show at the start, where the nominator can still deny it.
+ * Lists the awards of the nominations that are this nominee's only by name. A draft's person cannot be changed, so a
+ * conflict even with another draft must show at the start, where the nominator can still deny it.
  */
 export function listAwardsMatchedByName(
   nominee: Pick<Nominee, "name" | "namesake" | "position">,

@@ -10,12 +10,12 @@ import { firstOfName } from "./identify-nominee.rules.ts";
 const maxChars = 200;
 
 /** The form that names the nominee of a new nomination. */
-export const startForm = (
+export function startForm(
   language: Language,
   organisations: readonly Pick<Organisation, "name">[],
   /** The marks of the known namesakes of the name that was entered. */
   namesakes: readonly string[] = [],
-) => {
+) {
   const messages = startMessages[language];
   const unitName = organisations.length === 1 ? organisations[0]?.name : undefined;
   const error = messages.nameMissing;
@@ -80,7 +80,7 @@ export const startForm = (
       }),
     ),
   });
-};
+}
 
 export const toNominee = (
   { teamName, personName, position = "", salutation }: ValuesOf<typeof startForm>,

@@ -31,9 +31,7 @@ type Props = {
   /** The open seasons to choose among. With fewer than two, `season` is fixed. */
   readonly choices: readonly Season[];
   readonly award: AwardCode;
-  /**
-   * Organisations for which the user may nominate. A selector is shown only when there are several.
-   */
+  /** Organisations for which the user may nominate. A selector is shown only when there are several. */
   readonly organisations: readonly Organisation[];
   /** Set if none of the organisations may nominate for the award. */
   readonly grantedByOthers: CompetenceObstacle | undefined;
@@ -51,7 +49,7 @@ type Props = {
 };
 
 /** Renders the form that names the nominee. Submitting it creates the draft. */
-export const StartNominationPage = (props: Props) => {
+export function StartNominationPage(props: Props) {
   const pageContext = usePageContext();
   const { season, choices, award, organisations, isScored, unit, form, id } = props;
   const { language } = pageContext;
@@ -165,9 +163,9 @@ export const StartNominationPage = (props: Props) => {
       </section>
     </Layout>
   );
-};
+}
 
-const PeopleListLinks = ({ season, choices, award }: Props) => {
+function PeopleListLinks({ season, choices, award }: Props) {
   const { many } = startMessages[usePageContext().language];
   const urlIn = ({ id }: Season) => `${routes.newPeopleList()}?season=${id}&award=${award}`;
   return choices.length > 1 ? (
@@ -180,9 +178,9 @@ const PeopleListLinks = ({ season, choices, award }: Props) => {
       <a href={urlIn(season)}>{many}</a>
     </p>
   );
-};
+}
 
-const SeasonField = ({ choices, form }: Props) => {
+function SeasonField({ choices, form }: Props) {
   const { language } = usePageContext();
   const messages = startMessages[language];
   return (
@@ -198,7 +196,7 @@ const SeasonField = ({ choices, form }: Props) => {
       }))}
     />
   );
-};
+}
 
 const PersonFields = ({ form }: Props) => (
   <>

@@ -39,8 +39,8 @@ const dependencies = [
 ];
 
 /**
- * Starts a nomination: the user chooses an award, then names the nominee, which creates the draft.
- * The season is asked for only if several offer the award.
+ * Starts a nomination: the user chooses an award, then names the nominee, which creates the draft. The season is asked
+ * for only if several offer the award.
  */
 export async function startNomination(deps: DepsFrom<typeof dependencies>, request: SignedInRequest): Promise<Reply> {
   const fields = request.method === "POST" ? request.form : request.query;
@@ -79,11 +79,11 @@ type FormState = Selection & {
   readonly id?: Id;
 };
 
-const showForm = async (
+async function showForm(
   deps: DepsFrom<typeof dependencies>,
   { pageContext, viewer }: SignedInRequest,
   { season, choices, award, seats, unit, form, id = deps.random.id("n") }: FormState,
-) => {
+) {
   const [organisations, legalChanges] = await Promise.all([
     loadOwners(deps.registry, seats, unit).then((owners) => requireOfferedOwners(deps, { season, award }, owners)),
     deps.registry.listLegalChanges(),
@@ -111,15 +111,15 @@ const showForm = async (
     },
     form ? 422 : 200,
   );
-};
+}
 
 /** Loads whether a unit's bloc or cluster has a scoring scale, and whether its flags are given. */
-const loadGroupFacts = async (
+async function loadGroupFacts(
   deps: DepsFrom<typeof dependencies>,
   season: Season,
   award: AwardCode,
   owner: Organisation | undefined,
-) => {
+) {
   const { required, perCluster } = getAward(award);
   const competes = owner && (perCluster || required.includes("score-sheet"));
   const home = competes && (await findResponsibleAlliance(deps, owner));
@@ -127,13 +127,13 @@ const loadGroupFacts = async (
   const competitor = { award, seasonId: season.id, ownerId: owner.id, ...home };
   const [scale, fullGroup] = await Promise.all([loadScoringScale(deps, competitor), findFullGroup(deps, competitor)]);
   return { isScored: scale !== undefined, fullGroup };
-};
+}
 
-const submitStartForm = async (
+async function submitStartForm(
   deps: DepsFrom<typeof dependencies>,
   request: SignedInRequest,
   selection: Selection,
-): Promise<Reply> => {
+): Promise<Reply> {
   const { season, choices, award, seats, unit } = selection;
   const { language } = request.pageContext;
   const id = Id.safeParse(request.form.get("id"));
@@ -205,17 +205,17 @@ const submitStartForm = async (
       );
     }
   }
-};
+}
 
 /**
- * Returns the seat with which the viewer may write on behalf of a cooperative in a province that
- * they manage; otherwise throws `NotFound`.
+ * Returns the seat with which the viewer may write on behalf of a cooperative in a province that they manage; otherwise
+ * throws `NotFound`.
  */
-const requireWriterSeat = async (
+async function requireWriterSeat(
   { registry, clock }: Pick<Deps, "clock" | "registry">,
   viewer: Viewer,
   unit: string,
-): Promise<PersonRole> => {
+): Promise<PersonRole> {
   const owner = await registry.findOrganisation(unit);
   const alliance = owner && (await registry.findAllianceByProvince(owner.province, toLocalDate(clock.now())));
   const seat = findAllianceManagerSeat(viewer, alliance?.id);
@@ -223,7 +223,7 @@ const requireWriterSeat = async (
   if (!seat || !canBeWrittenFor || findViewerSeat(viewer, ["officer"], unit))
     throw new NotFound("The organisation was not found, or the viewer may not write on its behalf");
   return seat;
-};
+}
 
 export const handler = page({
   name: "start-nomination",

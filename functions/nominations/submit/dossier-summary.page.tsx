@@ -31,7 +31,7 @@ type Props = {
 };
 
 /** Renders the whole dossier for a final check, with a link to change each item. */
-export const DossierSummary = (props: Props) => {
+export function DossierSummary(props: Props) {
   const { language } = usePageContext();
   const { nomination, season, owner, list } = props;
   const messages = dossierMessages[language];
@@ -56,18 +56,18 @@ export const DossierSummary = (props: Props) => {
       <SummaryList rows={list.slots.map((entry) => slotRow(props, entry))} />
     </>
   );
-};
+}
 
 /** Links to where a gap is filled. The merit line is the least that fills the achievements. */
-export const GapLink = ({ nomination, gap }: { readonly nomination: Nomination; readonly gap: DossierGap }) => {
+export function GapLink({ nomination, gap }: { readonly nomination: Nomination; readonly gap: DossierGap }) {
   const { language } = usePageContext();
   if (gap.kind === "text" && gap.field === "achievements")
     return <a href={meritEditPath(nomination.id)}>{meritMessages[language].ask}</a>;
   const href = gap.kind === "text" ? detailFieldUrl(nomination.id, gap.field) : slotEditPath(nomination, gap);
   return <a href={href}>{gapLabel(gap, nomination, language)}</a>;
-};
+}
 
-const textRow = ({ nomination }: Props, field: DetailField, required: boolean): SummaryRow => {
+function textRow({ nomination }: Props, field: DetailField, required: boolean): SummaryRow {
   const { language } = usePageContext();
   const messages = dossierMessages[language];
   const value = getNominationDetails(nomination)[field];
@@ -80,9 +80,9 @@ const textRow = ({ nomination }: Props, field: DetailField, required: boolean): 
       change: { href: detailFieldUrl(nomination.id, field), label: messages.change },
     }),
   };
-};
+}
 
-const slotRow = ({ nomination, uploadStatus }: Props, entry: SlotEntry): SummaryRow => {
+function slotRow({ nomination, uploadStatus }: Props, entry: SlotEntry): SummaryRow {
   const { language } = usePageContext();
   const messages = submitMessages[language];
   const { slot, files, required, byScale } = entry;
@@ -112,4 +112,4 @@ const slotRow = ({ nomination, uploadStatus }: Props, entry: SlotEntry): Summary
       ),
     change: { ...change, label: messages.changeFiles },
   };
-};
+}

@@ -36,10 +36,10 @@ export function toDossierContent(nomination: Nomination, files: readonly Dossier
 }
 
 /** Fixes a nomination's text and current files as its next version. */
-export const buildDossierVersion = (
+export function buildDossierVersion(
   { nomination, files, written, at }: DossierVersionInput,
   sha256: (text: string) => string,
-): DossierVersion => {
+): DossierVersion {
   const content = {
     ...toDossierContent(nomination, files),
     nominationId: nomination.id,
@@ -49,12 +49,9 @@ export const buildDossierVersion = (
   };
   const hash = hashDossier({ ...content, files: currentFiles(files) }, sha256);
   return { ...content, hash, submittedAt: at };
-};
+}
 
-/**
- * What a dossier version's hash covers: nomination id, version number, text, scores and file
- * hashes.
- */
+/** What a dossier version's hash covers: nomination id, version number, text, scores and file hashes. */
 type HashedContent = Pick<
   DossierVersion,
   "nominationId" | "number" | "nomineeName" | "achievements" | "earlierAwards" | "merit" | "written" | "scores"
@@ -63,10 +60,7 @@ type HashedContent = Pick<
     readonly files: readonly Pick<AcceptedFile, "id" | "slot" | "sha256">[];
   };
 
-/**
- * Computes a dossier version's hash, which can be recomputed from the version and its files to
- * detect tampering.
- */
+/** Computes a dossier version's hash, which can be recomputed from the version and its files to detect tampering. */
 export const hashDossier = (content: HashedContent, sha256: (text: string) => string): string =>
   sha256(
     canonicalJson({

@@ -40,8 +40,8 @@ import {
 } from "./timely-attempt.rules.ts";
 
 /**
- * A request to submit a dossier. `seenVersion` is an optimistic lock: only the version that the
- * officer saw is submitted.
+ * A request to submit a dossier. `seenVersion` is an optimistic lock: only the version that the officer saw is
+ * submitted.
  */
 type SubmitInput = {
   readonly nominationId: Id;
@@ -52,8 +52,7 @@ type SubmitInput = {
   /** To the reasons for a return. If undefined, that of an earlier attempt stands. */
   readonly reply?: string | undefined;
   /**
-   * Set when submitting as part of a people list: the organisation's nominations of the season,
-   * loaded once for all.
+   * Set when submitting as part of a people list: the organisation's nominations of the season, loaded once for all.
    */
   readonly listNominations?: readonly NominationSummary[];
 };
@@ -82,14 +81,13 @@ type SubmitResult =
     };
 
 /**
- * Submits or resubmits a dossier: stores an immutable version, then starts or resumes the workflow
- * and sends receipts. Idempotent: a repeat retries only the workflow and emails.
+ * Submits or resubmits a dossier: stores an immutable version, then starts or resumes the workflow and sends receipts.
+ * Idempotent: a repeat retries only the workflow and emails.
  */
 export async function submitDossier(deps: SubmitDossierDeps, input: SubmitInput): Promise<SubmitResult> {
   const done = await saveSubmission(deps, input);
   if (done.outcome === "submitted" || done.outcome === "already") {
-    // The submission is saved. The sweep recovers any failure here, so it must not be reported as
-    // an error.
+    // The submission is saved. The sweep recovers any failure here, so it must not be reported as an error.
     const results = await Promise.allSettled([
       startOrResumeWorkflow(deps, done.nomination),
       done.written
@@ -111,10 +109,10 @@ export async function submitDossier(deps: SubmitDossierDeps, input: SubmitInput)
 /** A submission result with the emails saved in the same transaction. */
 type SaveResult = SubmitResult & { readonly written?: readonly Mail[] };
 
-const saveSubmission = async (
+async function saveSubmission(
   deps: SubmitDossierDeps,
   { nominationId, seat, seenVersion, seenDigest, listNominations, ...input }: SubmitInput,
-): Promise<SaveResult> => {
+): Promise<SaveResult> {
   const { clock, hasher, nominations, registry, uploadInbox } = deps;
   const pressedAt = clock.now();
   const nomination = await nominations.find(nominationId);
@@ -199,14 +197,14 @@ const saveSubmission = async (
     if (error instanceof StaleWrite) return { outcome: "changed-meanwhile" };
     throw error;
   }
-};
+}
 
 /** Loads the names of who wrote a dossier on its cooperative's behalf and who confirmed it. */
-const loadAuthorship = async (
+async function loadAuthorship(
   { nominations, registry }: Pick<Deps, "nominations" | "registry">,
   { id: nominationId, writing, allianceId, dossierVersion }: Nomination,
   { closes }: Season,
-): Promise<DossierVersion["written"]> => {
+): Promise<DossierVersion["written"]> {
   if (!writing) return undefined;
   const ids = new Set(Object.values(writing.checked).map(({ personId }) => personId));
   const [writer, alliance, ...officers] = await Promise.all([
@@ -226,16 +224,16 @@ const loadAuthorship = async (
     ...(isPaperDossier({ writing }) && { onPaper: true }),
     ...(papersCameBy && { papersCameBy }),
   };
-};
+}
 
 /** Starts a new nomination's workflow, or resumes the one that is waiting for a revision. */
-const startOrResumeWorkflow = async (
+async function startOrResumeWorkflow(
   deps: Pick<Deps, "executions" | "links" | "nominations">,
   nomination: Nomination,
-): Promise<void> => {
+): Promise<void> {
   if (nomination.visit === 0) return deps.executions.startNomination(nomination);
   const stage = await deps.nominations.findStage(nomination.id, nomination.visit);
   if (stage?.kind !== "revision") return;
   await deps.links.revoke(nomination.id, "new-version");
   await resumeWorkflow(deps, stage);
-};
+}

@@ -54,10 +54,8 @@ type Props = {
   readonly changed: boolean;
 };
 
-/**
- * Renders the check-your-answers page: what is missing, the whole dossier, then the submit button.
- */
-export const SubmitNominationPage = (props: Props) => {
+/** Renders the check-your-answers page: what is missing, the whole dossier, then the submit button. */
+export function SubmitNominationPage(props: Props) {
   const { language } = usePageContext();
   const { nomination, obstacles, doubts, list, next, changed, declaration } = props;
   const messages = submitMessages[language];
@@ -143,9 +141,9 @@ export const SubmitNominationPage = (props: Props) => {
       )}
     </Layout>
   );
-};
+}
 
-const Gaps = ({ nomination, gaps }: Props) => {
+function Gaps({ nomination, gaps }: Props) {
   const { language } = usePageContext();
   const { missingTitle, awaitsHeadTitle } = submitMessages[language];
   const byTitle = Map.groupBy(gaps, (gap) => (awaitsHead(nomination, gap) ? awaitsHeadTitle : missingTitle));
@@ -164,7 +162,7 @@ const Gaps = ({ nomination, gaps }: Props) => {
       ))}
     </>
   );
-};
+}
 
 const Obstacles = (props: { readonly obstacles: readonly NominationObstacle[]; readonly unitId: string }) =>
   props.obstacles.length === 0 ? null : (
@@ -177,7 +175,7 @@ const Obstacles = (props: { readonly obstacles: readonly NominationObstacle[]; r
   );
 
 /** Warns about return reasons that have not been addressed. They do not block submission. */
-const UnaddressedReasons = ({ list }: { readonly list: Checklist }) => {
+function UnaddressedReasons({ list }: { readonly list: Checklist }) {
   const { language } = usePageContext();
   const messages = submitMessages[language];
   const unaddressed = [
@@ -192,4 +190,4 @@ const UnaddressedReasons = ({ list }: { readonly list: Checklist }) => {
       <p>{messages.unaddressedNext}</p>
     </Notice>
   );
-};
+}

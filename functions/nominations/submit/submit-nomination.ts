@@ -76,12 +76,12 @@ export async function submitNomination(
   }
 }
 
-const showSummary = async (
+async function showSummary(
   deps: Pick<Deps, "clock" | "hasher" | "nominations" | "registry" | "uploadInbox">,
   request: SignedInRequest,
   nomination: Nomination,
   failure?: "changed-meanwhile" | "refused" | "uploads-pending",
-): Promise<Reply> => {
+): Promise<Reply> {
   const { nominations, registry } = deps;
   const { season, owner } = await loadSeasonAndOwner(registry, nomination);
   // After a refusal, the page must find its cause, which the index may not show yet.
@@ -130,7 +130,7 @@ const showSummary = async (
     },
     failure === undefined ? 200 : failure === "refused" ? 422 : 409,
   );
-};
+}
 
 export const handler = page({
   name: "submit-nomination",

@@ -8,7 +8,7 @@ import { formatDateTime } from "#schemas/values/dates.ts";
 import { submitMessages } from "./submit.messages.ts";
 import { type SubmitAttemptNotice, willBeSubmitted } from "./timely-attempt.rules.ts";
 
-export const TimelyAttemptNotice = ({ status, isSeasonClosed, submitUrl }: SubmitAttemptNotice) => {
+export function TimelyAttemptNotice({ status, isSeasonClosed, submitUrl }: SubmitAttemptNotice) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const isInGrace = isSeasonClosed && status?.counts === true;
@@ -38,14 +38,14 @@ export const TimelyAttemptNotice = ({ status, isSeasonClosed, submitUrl }: Submi
       {link}
     </Notice>
   );
-};
+}
 
 /** For the pages that edit a dossier. */
-export const WaitingAttemptWarning = ({ press }: { readonly press: SubmitAttempt | undefined }) => {
+export function WaitingAttemptWarning({ press }: { readonly press: SubmitAttempt | undefined }) {
   const messages = submitMessages[usePageContext().language].press;
   return isWaiting(press) ? (
     <Notice kind="warning" title={messages.waiting}>
       <p>{messages.editsStop}</p>
     </Notice>
   ) : null;
-};
+}

@@ -1,7 +1,6 @@
 /*
- * A malware scan can take minutes, and nothing is submitted while it runs. A submit attempt during
- * a scan is an order that the sweep carries out. Release 0.7.0 recorded only an event, which counts
- * for a further attempt within a day.
+ * A malware scan can take minutes, and nothing is submitted while it runs. A submit attempt during a scan is an order
+ * that the sweep carries out. Release 0.7.0 recorded only an event, which counts for a further attempt within a day.
  */
 
 import type { DossierFile } from "#schemas/files/dossier.ts";

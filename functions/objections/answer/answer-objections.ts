@@ -22,10 +22,7 @@ const dependencies = [
   providers.registry,
 ];
 
-/**
- * Handles the page on which the desk answers public objections to a nominee, one at a time or in
- * bulk.
- */
+/** Handles the page on which the desk answers public objections to a nominee, one at a time or in bulk. */
 export async function answerObjections(
   deps: DepsFrom<typeof dependencies>,
   { pageContext, viewer, seat, method, params, form }: AuthorisedRequest<{ id: string }>,

@@ -7,8 +7,8 @@ import { type Objection, objectionAnswerMailId, type ObjectionFinding } from "#s
 import { routes } from "#schemas/routes/routes.ts";
 
 /**
- * Builds the email that answers an objector. It is not linked to the nomination, because readers of
- * a nomination can see the recipients of its emails.
+ * Builds the email that answers an objector. It is not linked to the nomination, because readers of a nomination can
+ * see the recipients of its emails.
  */
 export const objectionAnswerMail = (
   nomination: Nomination,

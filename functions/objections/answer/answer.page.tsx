@@ -28,11 +28,8 @@ type Props = {
   readonly isTooLate?: boolean;
 };
 
-/**
- * Renders the oldest unanswered objection with its answer form, followed by the answered
- * objections.
- */
-export const AnswerObjectionsPage = (props: Props) => {
+/** Renders the oldest unanswered objection with its answer form, followed by the answered objections. */
+export function AnswerObjectionsPage(props: Props) {
   const { language } = usePageContext();
   const { nomination, open, answered } = props;
   const messages = objectionAnswerMessages[language];
@@ -66,14 +63,14 @@ export const AnswerObjectionsPage = (props: Props) => {
       )}
     </Layout>
   );
-};
+}
 
 type FormProps = Props & {
   readonly first: Objection;
   readonly back: string;
 };
 
-const AnswerForm = ({ open, first, form, back }: FormProps) => {
+function AnswerForm({ open, first, form, back }: FormProps) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = objectionAnswerMessages[language];
@@ -94,4 +91,4 @@ const AnswerForm = ({ open, first, form, back }: FormProps) => {
       </ConfirmStep>
     </section>
   );
-};
+}

@@ -6,13 +6,11 @@ import { type Objection, ObjectionFinding } from "#schemas/nominations/objection
 import type { Language } from "#schemas/primitives.ts";
 import { objectionAnswerMessages } from "./answer.messages.ts";
 
-/**
- * Limit on objections answered in one submission; each adds an email and several rows to the write.
- */
+/** Limit on objections answered in one submission; each adds an email and several rows to the write. */
 const maxAnswersPerPost = 20;
 
 /** The form that answers an objection. The text is optional when the finding is `vague`. */
-export const objectionAnswerForm = (language: Language, openCount: number) => {
+export function objectionAnswerForm(language: Language, openCount: number) {
   const messages = objectionAnswerMessages[language];
   const text = field.prose({ label: messages.answer, hint: messages.answerHint, maxChars: 2000 });
   return defineForm(
@@ -34,7 +32,7 @@ export const objectionAnswerForm = (language: Language, openCount: number) => {
       answer: finding !== "vague" && answer.length < 10 && messages.errors.answer,
     }),
   );
-};
+}
 
 /** Checks whether an objection already has exactly this answer, as after a repeated submission. */
 export const hasSameAnswer = (
@@ -51,17 +49,17 @@ export const hasSameAnswer = (
   );
 
 /**
- * Selects the unanswered objections that a submission answers: the one shown or, with `all`, as
- * many as the batch limit allows.
+ * Selects the unanswered objections that a submission answers: the one shown or, with `all`, as many as the batch limit
+ * allows.
  */
-export const selectObjectionsToAnswer = (
+export function selectObjectionsToAnswer(
   objections: readonly Objection[],
   shownNumber: number,
   { all }: { readonly all: boolean },
-): readonly Objection[] => {
+): readonly Objection[] {
   const open = objections.filter(({ answeredAt }) => answeredAt === undefined);
   // If the form is submitted twice, the second submission must not answer other objections.
   return open.some(({ number }) => number === shownNumber)
     ? open.filter(({ number }) => all || number === shownNumber).slice(0, maxAnswersPerPost)
     : [];
-};
+}

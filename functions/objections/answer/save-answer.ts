@@ -19,9 +19,8 @@ type ObjectionAnswer = {
 };
 
 /**
- * Stores and emails the answer to the objection shown, or to all unanswered ones. Answering the
- * last one resumes the nomination. Existing answers are never overwritten: returns false if the
- * objection has a different one.
+ * Stores and emails the answer to the objection shown, or to all unanswered ones. Answering the last one resumes the
+ * nomination. Existing answers are never overwritten: returns false if the objection has a different one.
  */
 export async function saveObjectionAnswer(
   deps: Pick<Deps, "clock" | "mailer" | "nominations" | "publicUrl" | "registry">,

@@ -21,7 +21,7 @@ type Props = {
 };
 
 /** Renders the public list of nominees, grouped by season, each with a link to object. */
-export const NomineesPage = ({ nominees, units, seasons, total, isCut, next }: Props) => {
+export function NomineesPage({ nominees, units, seasons, total, isCut, next }: Props) {
   const { language } = usePageContext();
   const messages = nomineesMessages[language];
   const unitName = ({ nominee }: PublishedNomination) =>
@@ -76,4 +76,4 @@ export const NomineesPage = ({ nominees, units, seasons, total, isCut, next }: P
       <PageLinks next={next} />
     </Layout>
   );
-};
+}

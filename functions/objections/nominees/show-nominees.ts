@@ -11,9 +11,9 @@ const dependencies = [providers.clock, providers.nominations, providers.registry
 const pageSize = 50;
 
 /**
- * Shows the public list of nominees currently open for objections. It is stored by closing day, so
- * each batch that the store returns is ordered by name and cut into pages. `after` holds the offset
- * in the batch and, after a dot, the batch's cursor.
+ * Shows the public list of nominees currently open for objections. It is stored by closing day, so each batch that the
+ * store returns is ordered by name and cut into pages. `after` holds the offset in the batch and, after a dot, the
+ * batch's cursor.
  */
 export async function showNominees(
   { clock, nominations, registry }: DepsFrom<typeof dependencies>,

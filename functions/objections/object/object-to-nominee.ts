@@ -33,8 +33,8 @@ const dependencies = [
 type ObjectToNomineeDeps = DepsFrom<typeof dependencies>;
 
 /**
- * Handles the public form for objecting to a published nominee. The objector verifies their email
- * address with an emailed code.
+ * Handles the public form for objecting to a published nominee. The objector verifies their email address with an
+ * emailed code.
  */
 export async function objectToNominee(
   deps: ObjectToNomineeDeps,
@@ -122,8 +122,8 @@ async function redeemCode(
 }
 
 /**
- * Applies the hourly rate limits on objections. They are per email address and per nominee, so
- * flooding one nominee does not block objections to another.
+ * Applies the hourly rate limits on objections. They are per email address and per nominee, so flooding one nominee
+ * does not block objections to another.
  */
 const isWithinRateLimits = async (
   { webSessions }: Pick<Deps, "webSessions">,

@@ -22,10 +22,9 @@ type Props = {
 };
 
 /**
- * Renders the objection form: the nominee and award, then fields for the objection and the
- * objector's contact details.
+ * Renders the objection form: the nominee and award, then fields for the objection and the objector's contact details.
  */
-export const ObjectionFormPage = ({ nomination, unit, form }: Props) => {
+export function ObjectionFormPage({ nomination, unit, form }: Props) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = objectionFormMessages[language];
@@ -54,7 +53,7 @@ export const ObjectionFormPage = ({ nomination, unit, form }: Props) => {
       </form>
     </Layout>
   );
-};
+}
 
 type OutcomeProps = {
   readonly outcome: "over" | "sent" | "stood";
@@ -63,10 +62,10 @@ type OutcomeProps = {
 };
 
 /**
- * Renders the outcome of an objection: `sent`, `stood` (this address had already objected) or
- * `over` (the nominee is no longer open to objections).
+ * Renders the outcome of an objection: `sent`, `stood` (this address had already objected) or `over` (the nominee is no
+ * longer open to objections).
  */
-export const ObjectionOutcomePage = ({ outcome, unsaved }: OutcomeProps) => {
+export function ObjectionOutcomePage({ outcome, unsaved }: OutcomeProps) {
   const { language, helpLine } = usePageContext();
   const messages = objectionFormMessages[language];
   return (
@@ -83,4 +82,4 @@ export const ObjectionOutcomePage = ({ outcome, unsaved }: OutcomeProps) => {
       </p>
     </Layout>
   );
-};
+}

@@ -6,7 +6,7 @@ import { objectionFormMessages } from "./object.messages.ts";
 /** Hourly limits on objections, per email address and per nominee. */
 export const maxObjectionsPerHour = { perAddress: 5, perNominee: 20 } as const;
 
-export const objectionForm = (language: Language) => {
+export function objectionForm(language: Language) {
   const messages = objectionFormMessages[language];
   const { errors } = messages;
   return defineForm(language, {
@@ -40,11 +40,8 @@ export const objectionForm = (language: Language) => {
       autocomplete: "email",
     }),
   });
-};
+}
 
-/**
- * Joins an objection and its evidence into one text. The label is Vietnamese, the desk's working
- * language.
- */
+/** Joins an objection and its evidence into one text. The label is Vietnamese, the desk's working language. */
 export const formatObjectionText = ({ what, evidence }: ValuesOf<typeof objectionForm>): string =>
   evidence === undefined ? what : `${what}\n\nCăn cứ: ${evidence}`;

@@ -6,9 +6,9 @@ import type { ObjectionInput } from "#schemas/nominations/objection.ts";
 import { normaliseMailbox } from "#schemas/rules/registry/same-person.rules.ts";
 
 /**
- * Stores an objection, which pauses the nomination until the desk answers. The desk is notified in
- * the daily digest. Returns `stood` if the same mailbox has already sent a different objection, and
- * `over` if the nominee is not published; neither changes anything.
+ * Stores an objection, which pauses the nomination until the desk answers. The desk is notified in the daily digest.
+ * Returns `stood` if the same mailbox has already sent a different objection, and `over` if the nominee is not
+ * published; neither changes anything.
  */
 export async function raiseObjection(
   deps: Pick<Deps, "clock" | "nominations">,

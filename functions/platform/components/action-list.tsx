@@ -20,7 +20,7 @@ type Props = {
 };
 
 /** Renders actions in order of usefulness. The first is a button; later links stay plain. */
-export const ActionList = ({ actions, about, isPrimary }: Props) => {
+export function ActionList({ actions, about, isPrimary }: Props) {
   const pageContext = usePageContext();
   const first = actions.find(({ href, isPlain }) => href !== undefined && !isPlain);
   const renderAction = (action: Action) => {
@@ -53,4 +53,4 @@ export const ActionList = ({ actions, about, isPrimary }: Props) => {
     );
   };
   return <>{actions.map(renderAction)}</>;
-};
+}

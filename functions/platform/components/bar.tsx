@@ -12,7 +12,7 @@ type Props = {
 };
 
 /** Shares of a whole. Lengths are SVG attributes, because the content security policy forbids inline styles. */
-export const Bar = ({ parts, whole, needed, label }: Props) => {
+export function Bar({ parts, whole, needed, label }: Props) {
   const toPercent = (count: number) =>
     `${Math.round((1000 * Math.min(Math.max(count, 0), whole)) / (whole || 1)) / 10}%`;
   return (
@@ -30,4 +30,4 @@ export const Bar = ({ parts, whole, needed, label }: Props) => {
       {needed !== undefined && <line x1={toPercent(needed)} x2={toPercent(needed)} y2="18" />}
     </svg>
   );
-};
+}

@@ -14,11 +14,11 @@ export const earlierAwardsAction = (language: Language, unitId?: string): Action
   text: linkMessages[language].earlierAwards,
 });
 
-export const EarlierAwardsLink = ({ unitId }: Props) => {
+export function EarlierAwardsLink({ unitId }: Props) {
   const { href, text } = earlierAwardsAction(usePageContext().language, unitId);
   return (
     <p class="action">
       <a href={href}>{text}</a>
     </p>
   );
-};
+}

@@ -37,7 +37,7 @@ type Props<Item> = FoldsProps<Item> & {
  *   render={(part) => <ResultTable results={part} />}
  * />
  */
-export const FoldedList = <Item,>(props: Props<Item>) => {
+export function FoldedList<Item>(props: Props<Item>) {
   const { items, render, countBy, isException = () => false } = props;
   const messages = longListMessages[usePageContext().language];
   if (items.length <= maxUnfoldedItems) return <>{render(items)}</>;
@@ -55,9 +55,9 @@ export const FoldedList = <Item,>(props: Props<Item>) => {
       {rest.length > 0 && <NameFolds {...props} items={rest} title={title} />}
     </div>
   );
-};
+}
 
-const Totals = ({ labels }: { readonly labels: readonly string[] }) => {
+function Totals({ labels }: { readonly labels: readonly string[] }) {
   const rows: (readonly [string, readonly string[]])[] = [...Map.groupBy(labels, (label) => label)].toSorted(
     ([a], [b]) => compareNames(a, b),
   );
@@ -72,10 +72,10 @@ const Totals = ({ labels }: { readonly labels: readonly string[] }) => {
       ))}
     </dl>
   );
-};
+}
 
 /** The folded part of a `FoldedList`, for items that are folded however few they are. */
-export const NameFolds = <Item,>(props: Omit<FoldsProps<Item>, "title"> & { readonly title: Child }) => {
+export function NameFolds<Item>(props: Omit<FoldsProps<Item>, "title"> & { readonly title: Child }) {
   const { items, render, groupBy, isOpen = () => false, badge } = props;
   const groups = groupBy && items.length > maxUnfoldedItems ? [...Map.groupBy(items, groupBy)] : [];
   const fold = (title: Child, part: readonly Item[], content: Child) => (
@@ -93,4 +93,4 @@ export const NameFolds = <Item,>(props: Omit<FoldsProps<Item>, "title"> & { read
       ? groups.toSorted(([a], [b]) => compareNames(a, b)).map(([title, part]) => fold(title, part, render(part)))
       : render(items),
   );
-};
+}

@@ -26,7 +26,7 @@ type Props = {
 };
 
 /** The HTML document around a page. `htmlReply` adds the doctype. */
-export const Layout = ({ title, width = "reading", script, refresh, children }: Props) => {
+export function Layout({ title, width = "reading", script, refresh, children }: Props) {
   const { language, postedForm } = usePageContext();
   return (
     <html lang={language}>
@@ -52,10 +52,10 @@ export const Layout = ({ title, width = "reading", script, refresh, children }: 
       </body>
     </html>
   );
-};
+}
 
 /** Every page loads it, because the page after a successful submission deletes the draft. */
-export const DraftScript = () => {
+export function DraftScript() {
   const { language, viewer, postedForm, linkDraft } = usePageContext();
   const { draft } = formMessages[language];
   return (
@@ -71,10 +71,10 @@ export const DraftScript = () => {
       data-discard={draft.discard}
     ></script>
   );
-};
+}
 
 /** The footer: the product's purpose, the help line, the privacy notice and the trial edition warning. */
-const SiteFooter = () => {
+function SiteFooter() {
   const { language, helpLine, mock, ownAlliance } = usePageContext();
   const messages = uiMessages[language];
   return (
@@ -100,12 +100,12 @@ const SiteFooter = () => {
       </div>
     </footer>
   );
-};
+}
 
 const maxHeaderLinks = 6;
 
 /** The header. Where its links do not fit in the row, they open by `:target`, which needs no script. */
-const SiteHeader = () => {
+function SiteHeader() {
   const { language, viewer, path, ownAlliance } = usePageContext();
   const messages = uiMessages[language];
   const items = navigationItemsFor(viewer, ownAlliance !== undefined);
@@ -158,7 +158,7 @@ const SiteHeader = () => {
       </div>
     </header>
   );
-};
+}
 
 /** The drawing of icon.svg, inline so that the header needs no further request. */
 const Emblem = () => (
@@ -170,7 +170,7 @@ const Emblem = () => (
 );
 
 /** A button that reloads the current page in the other language. */
-const LanguageSwitch = () => {
+function LanguageSwitch() {
   const { language, path } = usePageContext();
   const other = language === "vi" ? "en" : "vi";
   return (
@@ -182,7 +182,7 @@ const LanguageSwitch = () => {
       </button>
     </form>
   );
-};
+}
 
 type PageHeadProps = {
   readonly title: string;

@@ -25,7 +25,7 @@ export const MarkDefinitions = () => (
 type Props = { readonly runs: MarkRuns; readonly columns: number; readonly isPile?: boolean };
 
 /** A mark is 1em wide. Screen readers skip the marks, because the figures beside them say the same. */
-export const Marks = ({ runs, columns, isPile = false }: Props) => {
+export function Marks({ runs, columns, isPile = false }: Props) {
   const rows = Math.ceil(countMarks(runs) / columns);
   return rows === 0 ? null : (
     <svg
@@ -41,4 +41,4 @@ export const Marks = ({ runs, columns, isPile = false }: Props) => {
       })}
     </svg>
   );
-};
+}

@@ -13,10 +13,7 @@ const icons: Readonly<Record<NoticeKind, IconName>> = {
 
 type Props = { readonly kind: NoticeKind; readonly title: string; readonly children?: Child };
 
-/**
- * A status banner. The title says what happened; the children say what was saved and what comes
- * next.
- */
+/** A status banner. The title says what happened; the children say what was saved and what comes next. */
 export const Notice = ({ kind, title, children }: Props) => (
   <section class={`notice ${kind}`} role={kind === "problem" ? "alert" : "status"}>
     <h2>

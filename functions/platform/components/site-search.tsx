@@ -7,7 +7,7 @@ import { Icon } from "./state-tag.tsx";
 import { usePageContext } from "./use-page-context.ts";
 
 /** The header's search field, for those who may search. On the results it keeps what was typed. */
-export const SiteSearch = () => {
+export function SiteSearch() {
   const pageContext = usePageContext();
   const { language, path, viewer } = pageContext;
   if (!findViewerSeat(viewer, audiences.provinceManagers.roles)) return null;
@@ -27,4 +27,4 @@ export const SiteSearch = () => {
       </button>
     </form>
   );
-};
+}

@@ -23,7 +23,7 @@ const icons: Readonly<Partial<Record<TrackStage["state"], IconName>>> = {
 
 type Props = { readonly stages: readonly TrackStage[] };
 
-export const StageTrack = ({ stages }: Props) => {
+export function StageTrack({ stages }: Props) {
   const { language } = usePageContext();
   return (
     <ol class="track">
@@ -51,7 +51,7 @@ export const StageTrack = ({ stages }: Props) => {
       })}
     </ol>
   );
-};
+}
 
 type DotsProps = {
   /** Zero-based. */
@@ -60,7 +60,7 @@ type DotsProps = {
 };
 
 /** The track's small form, for a row of a list. Put the stage's name beside it. */
-export const StageDots = ({ current, count }: DotsProps) => {
+export function StageDots({ current, count }: DotsProps) {
   const { language } = usePageContext();
   return (
     <svg
@@ -80,4 +80,4 @@ export const StageDots = ({ current, count }: DotsProps) => {
       ))}
     </svg>
   );
-};
+}

@@ -7,9 +7,7 @@ export type SummaryRow = {
   readonly change?: { readonly href: string; readonly label: string } | undefined;
 };
 
-/**
- * A list of labels and values, such as form input to check. Line breaks in values are preserved.
- */
+/** A list of labels and values, such as form input to check. Line breaks in values are preserved. */
 export const SummaryList = ({ rows }: { readonly rows: readonly SummaryRow[] }) => (
   <dl class="summary">
     {rows.map(({ label, value, change }) => (

@@ -30,7 +30,7 @@ type Props = {
 };
 
 /** A checklist of tasks, each with a status badge. The whole row is clickable. */
-export const TaskList = ({ items, id = "task", class: variant }: Props) => {
+export function TaskList({ items, id = "task", class: variant }: Props) {
   const { language } = usePageContext();
   return (
     <ul class={variant === undefined ? "tasks" : `tasks ${variant}`}>
@@ -53,4 +53,4 @@ export const TaskList = ({ items, id = "task", class: variant }: Props) => {
       ))}
     </ul>
   );
-};
+}

@@ -14,7 +14,7 @@ export type TimelineItem = {
 type Props = { readonly items: readonly TimelineItem[] };
 
 /** A list of dated events, in the order given. */
-export const Timeline = ({ items }: Props) => {
+export function Timeline({ items }: Props) {
   const { language } = usePageContext();
   return (
     <ol class="timeline">
@@ -34,4 +34,4 @@ export const Timeline = ({ items }: Props) => {
       ))}
     </ol>
   );
-};
+}

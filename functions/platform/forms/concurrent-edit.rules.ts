@@ -24,17 +24,17 @@ type Definition = {
 };
 
 /**
- * A polynomial checksum of a field's value, so that two spellings of one date are no change. It is
- * no protection against forgery.
+ * A polynomial checksum of a field's value, so that two spellings of one date are no change. It is no protection
+ * against forgery.
  */
-const checksumOf = ({ fields, language }: Definition, input: URLSearchParams, name: string): string => {
+function checksumOf({ fields, language }: Definition, input: URLSearchParams, name: string): string {
   const result = fields[name]?.read(input, name, language);
   const value = result && "value" in result ? result.value : textsOf(input, name);
   let sum = 0;
   for (const character of JSON.stringify([name, value]))
     sum = (sum * 8209 + (character.codePointAt(0) ?? 0)) % 999_999_999_989;
   return sum.toString(36);
-};
+}
 
 export const versionOf = (form: Definition, stored: URLSearchParams): string =>
   Object.keys(form.fields)
@@ -42,15 +42,14 @@ export const versionOf = (form: Definition, stored: URLSearchParams): string =>
     .join(".");
 
 /**
- * Merges posted input with what was saved elsewhere in the meantime. A field that the user left
- * alone takes the saved text, and one that both edited keeps the user's. Input without a version
- * has no changes: it replaces what is stored.
+ * Merges posted input with what was saved elsewhere in the meantime. A field that the user left alone takes the saved
+ * text, and one that both edited keeps the user's. Input without a version has no changes: it replaces what is stored.
  */
-export const mergeEdits = (
+export function mergeEdits(
   form: Definition,
   posted: URLSearchParams,
   stored: URLSearchParams,
-): { readonly input: URLSearchParams; readonly changes: readonly FieldChange[] } => {
+): { readonly input: URLSearchParams; readonly changes: readonly FieldChange[] } {
   const version = posted.get(versionFieldName);
   if (version === null) return { input: posted, changes: [] };
   const served = new Set(version.split("."));
@@ -67,4 +66,4 @@ export const mergeEdits = (
     } else changes.push({ field, saved, yours: textsOf(posted, field) });
   }
   return { input, changes };
-};
+}

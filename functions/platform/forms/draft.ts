@@ -8,12 +8,12 @@ export const withoutDraftId = (form: URLSearchParams): URLSearchParams =>
   new URLSearchParams([...form].filter(([name]) => name !== draftField));
 
 /**
- * Tells `draft.js` that a submission succeeded, so that it deletes the draft. The script cannot
- * tell by itself whether a page follows a redirect or a lost connection.
+ * Tells `draft.js` that a submission succeeded, so that it deletes the draft. The script cannot tell by itself whether
+ * a page follows a redirect or a lost connection.
  */
-export const confirmDraftSent = (form: URLSearchParams, reply: Reply): Reply => {
+export function confirmDraftSent(form: URLSearchParams, reply: Reply): Reply {
   const value = form.get(draftField) ?? "";
   if (reply.status !== 303 || !/^[\w-]{1,40}$/u.test(value)) return reply;
   const cookie = { name: "draft-sent", value, maxAge: 86_400, readableByScript: true } as const;
   return { ...reply, cookies: [...(reply.cookies ?? []), cookie] };
-};
+}

@@ -77,7 +77,7 @@ type NumberOptions = FieldTexts & {
   readonly width?: "short" | "medium";
 };
 
-const number = (options: NumberOptions): FieldDefinition<number> => {
+function number(options: NumberOptions): FieldDefinition<number> {
   const { label, error, of = { kind: "count" }, unit = "", min, max } = options;
   const inputmode = of.kind === "count" ? "numeric" : "decimal";
   return {
@@ -95,7 +95,7 @@ const number = (options: NumberOptions): FieldDefinition<number> => {
       return { value, understood: `${formatFigure(value, language)} ${unit}`.trim() };
     }),
   };
-};
+}
 
 const year = (options: FieldTexts): FieldDefinition<number> => ({
   control: { ...options, kind: "text", width: "short", inputmode: "numeric" },
@@ -186,8 +186,8 @@ export const field = {
   /** A yes-or-no setting. */
   checkbox,
   /**
-   * A box that must be ticked. With `value` it posts `name=value`, such as `action=sign`. Without,
-   * name it `consent`: clients that were not served the box need not send it.
+   * A box that must be ticked. With `value` it posts `name=value`, such as `action=sign`. Without, name it `consent`:
+   * clients that were not served the box need not send it.
    */
   consent,
   optional,

@@ -35,14 +35,14 @@ type FormProps = StateProps & {
 };
 
 /** A form that posts, with its CSRF token and version. The children are its fields and buttons. */
-export const Form = ({
+export function Form({
   form,
   action: givenAction,
   class: className,
   draftChoices = false,
   autocomplete,
   children,
-}: FormProps) => {
+}: FormProps) {
   const pageContext = usePageContext();
   const action = keepListFilter(givenAction ?? pagePathname(pageContext), pageContext);
   return (
@@ -58,7 +58,7 @@ export const Form = ({
       <SubmitScope action={action}>{children}</SubmitScope>
     </form>
   );
-};
+}
 
 /** The hidden field with which a form that edits stored values detects a concurrent edit. */
 export const VersionField = ({ form: { version } }: StateProps) =>
@@ -88,7 +88,7 @@ type FormFieldProps<F extends Fields> = {
 };
 
 /** Renders one field with its input, its error and the value as it was understood. */
-export const FormField = <F extends Fields>({ form, name, more, omit = [] }: FormFieldProps<F>) => {
+export function FormField<F extends Fields>({ form, name, more, omit = [] }: FormFieldProps<F>) {
   const { language, input, errors } = form;
   const fields: Fields = form.fields;
   const definition = fields[name];
@@ -141,14 +141,14 @@ export const FormField = <F extends Fields>({ form, name, more, omit = [] }: For
         </>
       );
   }
-};
+}
 
 /** Adds the order of day and month to a hint that has no example of it. */
 const withDateFormat = (hint = "", language: Language): string =>
   /\d\/\d+\/\d{4}/u.test(hint) ? hint : `${hint} ${formMessages[language].dateHint}`.trim();
 
 /** Shows a form's errors, and both versions after a concurrent edit. Place it first on the page. */
-export const FormProblems = ({ form }: StateProps) => {
+export function FormProblems({ form }: StateProps) {
   const { language, errors, changes = [] } = form;
   const messages = formMessages[language];
   return (
@@ -164,9 +164,9 @@ export const FormProblems = ({ form }: StateProps) => {
       )}
     </>
   );
-};
+}
 
-const BothVersions = ({ form, change }: StateProps & { readonly change: FieldChange }) => {
+function BothVersions({ form, change }: StateProps & { readonly change: FieldChange }) {
   const messages = formMessages[form.language];
   const control = form.fields[change.field]?.control;
   const options = control && "options" in control ? control.options : [];
@@ -190,4 +190,4 @@ const BothVersions = ({ form, change }: StateProps & { readonly change: FieldCha
       />
     </>
   );
-};
+}

@@ -70,11 +70,11 @@ export const toFormInput = (texts: FieldInput): URLSearchParams =>
  * const questionForm = (language: Language) =>
  *   defineForm(language, { question: field.prose({ label: "Câu hỏi", maxChars: 1000 }) });
  */
-export const defineForm = <F extends Fields>(
+export function defineForm<F extends Fields>(
   language: Language,
   fields: F,
   check: (values: Partial<Values<F>>) => FieldMessages<NoInfer<F>> = () => ({}),
-): FormDefinition<F> => {
+): FormDefinition<F> {
   const names = Object.keys(fields);
   const blank = (defaults: FieldInput = {}): FormState<F> => ({
     language,
@@ -107,7 +107,7 @@ export const defineForm = <F extends Fields>(
     return errors.length === 0 && hasAllFields(fields, values) ? { ...parsed, values } : parsed;
   };
   return { blank, edit, parse };
-};
+}
 
 /** Returns the text of each single-valued field, for a later step to carry in hidden fields. */
 export const carryInput = ({ fields, input }: FormState): Readonly<Record<string, string>> =>
@@ -118,11 +118,11 @@ export const carryAllInput = ({ fields, input }: FormState): Readonly<Record<str
   Object.fromEntries(Object.keys(fields).map((name) => [name, input.getAll(name)]));
 
 /** Unticks the consent boxes, because what the user consented to has changed. */
-export const withoutConsent = <F extends Fields>(form: FormState<F>): FormState<F> => {
+export function withoutConsent<F extends Fields>(form: FormState<F>): FormState<F> {
   const input = new URLSearchParams(form.input);
   for (const [name, { control }] of Object.entries(form.fields)) if (control.kind === "consent") input.delete(name);
   return { ...form, input };
-};
+}
 
 /** Adds errors that the handler found, such as a name that is already taken. */
 export const withErrors = <F extends Fields>(

@@ -11,7 +11,7 @@ type Props<F extends Fields> = {
 };
 
 /** Folds fields that few people need. They stay open while one has a value or an error. */
-export const OptionalFields = <F extends Fields>({ form, title, names, children }: Props<F>) => {
+export function OptionalFields<F extends Fields>({ form, title, names, children }: Props<F>) {
   const isInUse = (name: string) =>
     form.input.getAll(name).join("") !== "" || form.errors.some(({ field }) => field === name);
   return (
@@ -20,4 +20,4 @@ export const OptionalFields = <F extends Fields>({ form, title, names, children 
       <FormFields form={form} names={names} />
     </Fold>
   );
-};
+}

@@ -11,10 +11,10 @@ const invalid: Reading = { kind: "invalid" };
 /** NFKC turns the full-width digits and signs of some phone keyboards into ASCII. */
 const normalise = (text: string): string => Line.parse(text).normalize("NFKC").toLowerCase();
 
-const suggest = (readings: readonly (string | undefined)[]): Reading => {
+function suggest(readings: readonly (string | undefined)[]): Reading {
   const distinct = [...new Set(readings.filter((reading) => reading !== undefined))];
   return distinct.length === 0 ? invalid : { kind: "ambiguous", readings: distinct };
-};
+}
 
 /** Formats a date the way it is typed: `16/10/2022`. */
 export const formatDateForInput = (date: LocalDate): string => date.split("-").toReversed().join("/");
@@ -28,11 +28,11 @@ const toDate = (year: string, month: string, day: string): LocalDate | undefined
 const monthNames = "jan feb mar apr may jun jul aug sep oct nov dec".split(" ");
 
 /**
- * Reads a date, day first: `5/3/2022`, `05-03-2022`, `05032022`, `ngày 5 tháng 3 năm 2022`, `5 March
- * 2022` or `2022-03-05`. A weekday, a letter's place name and Excel's `00:00` are ignored. A two-digit
- * year and a month-first date are queried.
+ * Reads a date, day first: `5/3/2022`, `05-03-2022`, `05032022`, `ngày 5 tháng 3 năm 2022`, `5 March 2022` or
+ * `2022-03-05`. A weekday, a letter's place name and Excel's `00:00` are ignored. A two-digit year and a month-first
+ * date are queried.
  */
-export const readDate = (text: string): Reading => {
+export function readDate(text: string): Reading {
   const numeric = normalise(text)
     .replace(/^(?:thứ \S+|chủ nhật|[a-z]+day),? /u, "")
     .replace(/^\D+, (?=ngày )/u, "")
@@ -50,7 +50,7 @@ export const readDate = (text: string): Reading => {
   const year = third.length === 2 ? `20${third}` : third;
   const guess = toDate(year, second, first) ?? toDate(year, first, second);
   return suggest([guess === undefined ? undefined : formatDateForInput(guess)]);
-};
+}
 
 const maxEmailInputChars = 1000;
 
@@ -58,10 +58,10 @@ const maxEmailInputChars = 1000;
 const fullStopPattern = /(?<=^(?:\d+|mrs?|ms|dr|ts|ths)|@\S+\.(?:vn|com(?! ?\. ?vn))) ?\. /gu;
 
 /**
- * Reads an email address, also when it is pasted as `Hoa <Hoa@htx.vn>` or `mailto:hoa@htx.vn`, or has
- * a keyboard's space after a dot. Several addresses, and slips such as `gmail.con`, are queried.
+ * Reads an email address, also when it is pasted as `Hoa <Hoa@htx.vn>` or `mailto:hoa@htx.vn`, or has a keyboard's
+ * space after a dot. Several addresses, and slips such as `gmail.con`, are queried.
  */
-export const readEmail = (text: string): Reading => {
+export function readEmail(text: string): Reading {
   if (text.length > maxEmailInputChars) return invalid;
   const addresses = normalise(text)
     .replaceAll("mailto:", "")
@@ -81,25 +81,25 @@ export const readEmail = (text: string): Reading => {
     .replace(/\.(?:con|cmo|comm|vom)$/u, ".com")
     .replace(/@(?:(?:gmial|gamil|gmai|gmal|gmaill|gnail)\.com|gmail\.co)$/u, "@gmail.com");
   return corrected === value ? { kind: "value", value } : suggest([corrected]);
-};
+}
 
-const toPhone = (text: string): string | undefined => {
+function toPhone(text: string): string | undefined {
   const digits = text.replaceAll(/[ .()–-]/gu, "").replace(/^00/u, "+");
   const national = /^(?:\+?840?|0)?([35789]\d{8}|2\d{9})$/u.exec(digits)?.[1];
   if (national !== undefined) return `0${national}`;
   return /^(?:\+(?!84)[1-9]\d{7,14}|1[89]00\d{4,6})$/u.test(digits) ? digits : undefined;
-};
+}
 
 /**
- * Reads a phone number with any grouping, with `+84` or without the leading zero. The value is
- * `0912345678`, or `+…` for another country. Several numbers are queried.
+ * Reads a phone number with any grouping, with `+84` or without the leading zero. The value is `0912345678`, or `+…`
+ * for another country. Several numbers are queried.
  */
-export const readPhone = (text: string): Reading => {
+export function readPhone(text: string): Reading {
   const input = normalise(text).replace(/^(?:tel|s?đt|dđ|di động|(?:số )?điện thoại)[:. ]*/u, "");
   const value = toPhone(input);
   if (value !== undefined) return { kind: "value", value };
   return suggest(input.split(/[,;/]| - | hoặc | or /u).map(toPhone));
-};
+}
 
 /** Groups a Vietnamese phone number for display: `0912 345 678`. */
 export const formatPhone = (phone: string): string => phone.replace(/^(0\d{3})(\d{3})(\d{3,4})$/u, "$1 $2 $3");

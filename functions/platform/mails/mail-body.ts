@@ -21,7 +21,7 @@ export const paragraph = (text: string): MailBlock => ({ kind: "paragraph", text
 /** An email body as plain text and as HTML. `withMailLayout` adds the header and footer. */
 type MailBody = { readonly text: string; readonly html: string };
 
-const renderBlockText = (block: MailBlock): string => {
+function renderBlockText(block: MailBlock): string {
   switch (block.kind) {
     case "paragraph":
       return wrapText(block.text);
@@ -34,9 +34,9 @@ const renderBlockText = (block: MailBlock): string => {
     case "button":
       return `${block.label}:\n${block.url}`;
   }
-};
+}
 
-const renderBlockHtml = (block: MailBlock): string => {
+function renderBlockHtml(block: MailBlock): string {
   switch (block.kind) {
     case "paragraph":
       return `<p style="margin:0 0 16px">${escapeLines(block.text)}</p>`;
@@ -54,7 +54,7 @@ const renderBlockHtml = (block: MailBlock): string => {
     case "button":
       return `<p style="margin:24px 0"><a href="${escapeHtml(block.url)}" style="background:#a5161d;color:#ffffff;padding:14px 24px;border-radius:9px;text-decoration:none;font-weight:600;display:inline-block">${escapeHtml(block.label)}</a></p><p style="margin:0 0 16px;font-size:14px;color:#655b54;word-break:break-all">${escapeHtml(block.url)}</p>`;
   }
-};
+}
 
 /** The greeting and the opening sentence stay above a button. */
 const openingBlocks = 2;
@@ -87,11 +87,8 @@ export function withReplacedLinkNotice({ text, html }: MailBody): MailBody {
   };
 }
 
-/**
- * Appends other emails for the same recipient to a body, each under its subject and without its
- * greeting.
- */
-export const combineMailBodies = (first: MailBody, others: readonly (MailBody & Pick<Mail, "subject">)[]): MailBody => {
+/** Appends other emails for the same recipient to a body, each under its subject and without its greeting. */
+export function combineMailBodies(first: MailBody, others: readonly (MailBody & Pick<Mail, "subject">)[]): MailBody {
   const titles = others.map(({ subject }) => renderMailBody([{ kind: "title", text: subject }]));
   const greetingEndTag = "</p>";
   return {
@@ -107,7 +104,7 @@ export const combineMailBodies = (first: MailBody, others: readonly (MailBody & 
       ]),
     ].join(""),
   };
-};
+}
 
 const escapeHtml = (text: string): string =>
   text
@@ -137,10 +134,7 @@ const wrapText = (text: string, indent = ""): string =>
     })
     .join("\n");
 
-/**
- * The header and footer of every email. They are in Vietnamese, because most recipients have not
- * chosen a language.
- */
+/** The header and footer of every email. They are in Vietnamese, because most recipients have not chosen a language. */
 const messages = {
   product: "Suy Tôn",
   replacesLink: "Thư này thay cho thư trước về cùng việc. Đường dẫn trong thư trước không dùng được nữa.",
@@ -152,15 +146,15 @@ const messages = {
 };
 
 /** Wraps an email body in the shared layout: the product name and a footer with the help line and the privacy notice. */
-export const withMailLayout = (
+export function withMailLayout(
   { subject, text, html }: Pick<Mail, "subject" | "text" | "html">,
   helpLine: string,
   privacyUrl: string,
   alliance?: string,
-): MailBody => {
+): MailBody {
   const footer = alliance === undefined ? messages.footer(helpLine) : messages.ownFooter(helpLine, alliance);
   return {
     text: `${text}\n\n-- \n${wrapText(footer)}\n${messages.privacy}:\n${privacyUrl}\n`,
     html: `<!doctype html><html lang="vi"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width"><title>${escapeHtml(subject)}</title></head><body style="margin:0;padding:16px 8px;background:#faf7f2"><div style="max-width:600px;margin:0 auto;padding:24px 20px;border:1px solid #e8e0d4;border-radius:14px;background:#ffffff;color:#231c19;font:17px/1.55 'Be Vietnam Pro',system-ui,sans-serif"><p style="margin:0 0 24px;padding-bottom:12px;border-bottom:2px solid #b98e35;color:#a5161d;font-size:20px;font-weight:600">${escapeHtml(messages.product)}</p>${html}<p style="margin:32px 0 0;padding-top:16px;border-top:1px solid #e8e0d4;font-size:14px;color:#655b54">${escapeHtml(footer)} <a href="${escapeHtml(privacyUrl)}" style="color:#655b54">${messages.privacy}</a></p></div></body></html>`,
   };
-};
+}

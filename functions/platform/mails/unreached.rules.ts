@@ -30,11 +30,11 @@ export const findUnreachedRecipients = (records: readonly DeliveryStatus[], now:
   });
 
 /** Returns the creation time of the first email after the last delivered one. */
-const firstUndeliveredAt = (records: readonly DeliveryStatus[]): Instant | undefined => {
+function firstUndeliveredAt(records: readonly DeliveryStatus[]): Instant | undefined {
   const sentTimes = records.flatMap(({ state, at }) => (state === "sent" ? [at] : []));
   const lastSentAt = sentTimes.toSorted().at(-1) ?? "";
   return records
     .map(({ at }) => at)
     .filter((at) => at > lastSentAt)
     .toSorted()[0];
-};
+}

@@ -9,13 +9,13 @@ const deadlineMessages = defineMessages({
 });
 
 /** Formats the day of a deadline for a task that is still open, and says so if it was missed. */
-export const formatDeadline = (
+export function formatDeadline(
   due: Instant,
   pageContext: Pick<PageContext, "language" | "now">,
   length: "long" | "short" = "long",
-): string => {
+): string {
   const { language } = pageContext;
   const date = toLocalDate(due);
   const day = length === "long" ? formatLongDate(date, language) : formatShortDate(date);
   return isMissed(due, pageContext) ? deadlineMessages[language].missed(day) : day;
-};
+}

@@ -18,10 +18,10 @@ export const unprintableMessages = defineMessages({
 });
 
 /** Returns the error for a field whose text is printed on a document; undefined if it can be. */
-export const unprintableError = (text: string, language: Language): string | undefined => {
+export function unprintableError(text: string, language: Language): string | undefined {
   const characters = findUnprintable(text);
   return characters.length === 0 ? undefined : unprintableMessages[language].atField(nameCharacters(characters));
-};
+}
 
 /** Returns the errors of printed fields, given as pairs of name and text. */
 export const unprintableErrors = (

@@ -13,10 +13,7 @@ export class Forbidden extends Error {
   override readonly name = "Forbidden";
 }
 
-/**
- * An optimistic lock failed because another writer came first (HTTP 409). Reading again and
- * retrying may succeed.
- */
+/** An optimistic lock failed because another writer came first (HTTP 409). Reading again and retrying may succeed. */
 export class StaleWrite extends Error {
   override readonly name = "StaleWrite";
 }

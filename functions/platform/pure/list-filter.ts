@@ -26,8 +26,8 @@ function parseFilteredList(path: string): URL | undefined {
 }
 
 /**
- * Keeps the filter of the list that is shown, or that the visitor came from. An address of that list
- * gets the filters that it does not set itself, and any other page of the site passes them on.
+ * Keeps the filter of the list that is shown, or that the visitor came from. An address of that list gets the filters
+ * that it does not set itself, and any other page of the site passes them on.
  */
 export function keepListFilter(href: string, { path }: Pick<PageContext, "path">): string {
   const list = parseFilteredList(path) ?? parseFilteredList(parsePath(path).searchParams.get(backParameter) ?? "");

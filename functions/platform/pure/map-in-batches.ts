@@ -2,15 +2,14 @@ export const splitIntoBatches = <Item>(items: readonly Item[], size: number): It
   Array.from({ length: Math.ceil(items.length / size) }, (_, index) => items.slice(index * size, (index + 1) * size));
 
 /**
- * Maps items through an async function in concurrent batches and returns the results in order. If
- * one fails, the rest of its batch settles before the error is thrown, so a retry never overlaps
- * with it.
+ * Maps items through an async function in concurrent batches and returns the results in order. If one fails, the rest
+ * of its batch settles before the error is thrown, so a retry never overlaps with it.
  */
-export const mapInBatches = async <Item, Result>(
+export async function mapInBatches<Item, Result>(
   items: readonly Item[],
   mapper: (item: Item) => Promise<Result>,
   batchSize = 12,
-): Promise<Result[]> => {
+): Promise<Result[]> {
   const results: Result[] = [];
   for (let start = 0; start < items.length; start += batchSize) {
     const batch = items.slice(start, start + batchSize).map(mapper);
@@ -18,4 +17,4 @@ export const mapInBatches = async <Item, Result>(
     results.push(...(await Promise.all(batch)));
   }
   return results;
-};
+}

@@ -4,16 +4,13 @@ import { type Language, Line } from "#schemas/primitives.ts";
 export const formatFigure = (figure: number, language: Language): string =>
   figure.toLocaleString(language === "vi" ? "vi-VN" : "en-GB", { maximumFractionDigits: 4 });
 
-/**
- * Formats a number to prefill a field in either language, so that `parseNumber` reads it back
- * unchanged.
- */
-export const formatFigureForInput = (figure: number, field: NumberField): string => {
+/** Formats a number to prefill a field in either language, so that `parseNumber` reads it back unchanged. */
+export function formatFigureForInput(figure: number, field: NumberField): string {
   const text = figure.toLocaleString("vi-VN", { maximumFractionDigits: 12 });
   const parsed = parseNumber(text, field);
   if (parsed.kind !== "ambiguous") return text;
   return parsed.doubt === "comma" ? parsed.spellings[1] : parsed.spellings[0];
-};
+}
 
 export type NumberField =
   /** A whole number; any word may follow: `1.391 thành viên`. */
@@ -40,33 +37,30 @@ export type ParsedNumber =
   | AmbiguousNumber;
 
 /** Returns the kind of number field for a unit of measure, such as `triệu đồng/tháng` or `ha`. */
-export const fieldForUnit = (unit: string): NumberField => {
+export function fieldForUnit(unit: string): NumberField {
   const { exponent, rest } = splitScale(normaliseUnit(unit));
   return currencyPattern.test(rest) && rest !== ""
     ? { kind: "money", exponent: exponent ?? 0, isRate: rest.includes("/") }
     : { kind: "measure", unit };
-};
+}
 
-/**
- * Normalises a number field's input to one line. Pasted cells stay separate: `120⇥350` does not
- * become `120 350`.
- */
+/** Normalises a number field's input to one line. Pasted cells stay separate: `120⇥350` does not become `120 350`. */
 export const normaliseNumberInput = (formInput: string): string =>
   Line.parse(formInput.trim().replace(cellGapPattern, "; "));
 
 const cellGapPattern = /(?<=\d)(?: *[\p{Cc}\u2028\u2029][\s\p{Cc}]*| {2,})(?=\d)/gu;
 
 /**
- * An amount this large without a unit may have been entered in đồng rather than millions. Rates,
- * such as wages, have a lower threshold.
+ * An amount this large without a unit may have been entered in đồng rather than millions. Rates, such as wages, have a
+ * lower threshold.
  */
 const dongThresholds = { total: 10_000_000, rate: 10_000 };
 
 /**
- * Parses a number as users type it: `1.234,5`, `1,234.5`, `1 200 000`, `12 tỷ`, `1 tỷ 200 triệu`. A
- * point before three digits separates thousands. `1,500` is ambiguous where decimals are allowed.
+ * Parses a number as users type it: `1.234,5`, `1,234.5`, `1 200 000`, `12 tỷ`, `1 tỷ 200 triệu`. A point before three
+ * digits separates thousands. `1,500` is ambiguous where decimals are allowed.
  */
-export const parseNumber = (formInput: string, field: NumberField): ParsedNumber => {
+export function parseNumber(formInput: string, field: NumberField): ParsedNumber {
   const input = normaliseNumberInput(formInput);
   if (input === "") return { kind: "empty" };
   const [, sign = "", numeral = "", suffix = ""] = /^([-−–+]?) ?(\d(?:[\d.,]| (?=\d))*)(.*)$/u.exec(input) ?? [];
@@ -102,41 +96,35 @@ export const parseNumber = (formInput: string, field: NumberField): ParsedNumber
     };
   }
   return { kind: "number", value };
-};
+}
 
-/**
- * Rewrites `1,500` as `1,5` and `1,125` as `1,1250`, because only three decimals look like
- * thousands.
- */
+/** Rewrites `1,500` as `1,5` and `1,125` as `1,1250`, because only three decimals look like thousands. */
 const disambiguateDecimal = (numeral: string): string =>
   numeral.endsWith("0") ? numeral.replace(/,?0+$/u, "") : `${numeral}0`;
 
 /** Returns the field's unit if the amount is so large that the user must state one. */
-const unitToAdd = (amount: number, field: NumberField): string | undefined => {
+function unitToAdd(amount: number, field: NumberField): string | undefined {
   if (field.kind !== "money") return undefined;
   const limit = field.isRate === true ? dongThresholds.rate : dongThresholds.total;
   return Math.abs(amount) >= limit ? scaleNames[field.exponent] : undefined;
-};
+}
 
-/**
- * Returns the kind of number field for a figure of an achievement report. Money is in millions of
- * đồng.
- */
+/** Returns the kind of number field for a figure of an achievement report. Money is in millions of đồng. */
 export const reportNumberField = ({ money }: { readonly money: boolean }): NumberField =>
   money ? { kind: "money", exponent: 6 } : { kind: "count" };
 
 /**
- * Parses a stored figure of a report. The form stores no ambiguous input, but reports of formats 1
- * and 2 may contain some, which retains the meaning that it was signed with.
+ * Parses a stored figure of a report. The form stores no ambiguous input, but reports of formats 1 and 2 may contain
+ * some, which retains the meaning that it was signed with.
  */
-export const parseStoredFigure = (stored: string, figure: { readonly money: boolean }): number | undefined => {
+export function parseStoredFigure(stored: string, figure: { readonly money: boolean }): number | undefined {
   const parsed = parseNumber(stored, reportNumberField(figure));
   if (parsed.kind === "ambiguous") return parsed.conventional;
   return parsed.kind === "number" ? parsed.value : undefined;
-};
+}
 
 /** Returns every meaning of a numeral in JavaScript notation, the decimal one first. */
-const interpretNumeral = (numeral: string): readonly string[] => {
+function interpretNumeral(numeral: string): readonly string[] {
   if (/^\d+$/u.test(numeral)) return [numeral];
   if (/^[1-9]\d{0,2},\d{3}$/u.test(numeral)) {
     return [numeral.replace(",", "."), numeral.replace(",", "")];
@@ -144,7 +132,7 @@ const interpretNumeral = (numeral: string): readonly string[] => {
   const grouped = /^([1-9]\d{0,2}([., ])\d{3}(?:\2\d{3})*)(?:(?!\2)[.,](\d+))?$/u.exec(numeral);
   if (grouped) return [`${(grouped[1] ?? "").replaceAll(/\D/gu, "")}.${grouped[3] ?? "0"}`];
   return /^\d+[.,]\d+$/u.test(numeral) ? [numeral.replace(",", ".")] : [];
-};
+}
 
 type Unit = {
   /** The power of ten that turns the numeral into đồng, or into the field's unit if it is no money. */
@@ -154,7 +142,7 @@ type Unit = {
   readonly whole: boolean;
 };
 
-const parseUnit = (suffix: string, field: NumberField): Unit | undefined => {
+function parseUnit(suffix: string, field: NumberField): Unit | undefined {
   if (field.kind === "measure") {
     const isKnownUnit = suffix === "" || suffix === normaliseUnit(field.unit);
     return isKnownUnit ? { exponent: 0, remainder: 0, whole: false } : undefined;
@@ -174,14 +162,14 @@ const parseUnit = (suffix: string, field: NumberField): Unit | undefined => {
   return smaller.kind === "number" && smaller.value < 10 ** exponent
     ? { exponent, remainder: smaller.value, whole: false }
     : undefined;
-};
+}
 
 /** Matches nothing or the currency, optionally followed by `/tháng`, `một người` and the like. */
 const currencyPattern = /^(?:đồng|dong|vnđ|vnd|đ|d|₫)?\.?(?: ?\/\D+| ?(?:một|mỗi) \D+)?$/u;
 
 /**
- * Matches a suffix that changes the amount and so cannot be ignored: a digit, "and a half", a scale,
- * a percentage, "loss" or a foreign currency.
+ * Matches a suffix that changes the amount and so cannot be ignored: a digit, "and a half", a scale, a percentage,
+ * "loss" or a foreign currency.
  */
 const amountModifierPattern =
   /[\d$€%]|(?<!\p{L})(?:rưỡi|ruoi|tỷ|tỉ|triệu|vạn|nghìn|ngàn|trăm|chục|lỗ|âm|usd|đô|eur|euro)(?!\p{L})/u;
@@ -199,7 +187,7 @@ const scalePatterns: readonly (readonly [RegExp, number])[] = [
 const scaleNames: Readonly<Record<number, string>> = { 3: "nghìn", 6: "triệu", 9: "tỷ" };
 
 /** Splits leading scale words off; they multiply, as in `nghìn tỷ`. */
-const splitScale = (text: string): { readonly exponent?: number; readonly rest: string } => {
+function splitScale(text: string): { readonly exponent?: number; readonly rest: string } {
   let rest = text;
   let exponent: number | undefined;
   for (const [pattern, power] of scalePatterns.toReversed()) {
@@ -208,12 +196,12 @@ const splitScale = (text: string): { readonly exponent?: number; readonly rest: 
     rest = rest.replace(pattern, "").trim();
   }
   return exponent === undefined ? { rest } : { exponent, rest };
-};
+}
 
 const normaliseUnit = (text: string): string => text.normalize("NFC").toLowerCase().trim();
 
 /** Multiplies by a power of ten without a binary rounding error. */
-const shiftDecimal = (value: number, places: number): number => {
+function shiftDecimal(value: number, places: number): number {
   const [digits = "", exponent = ""] = value.toExponential().split("e");
   return Number(`${digits}e${Number(exponent) + places}`);
-};
+}

@@ -1,6 +1,6 @@
 /**
- * Returns a share in percent for display, rounded half up. Comparisons use the counts. A share just
- * below the whole is rounded down, so that a missed target does not seem met.
+ * Returns a share in percent for display, rounded half up. Comparisons use the counts. A share just below the whole is
+ * rounded down, so that a missed target does not seem met.
  */
 export function roundPercent(count: number, of: number, decimals = 0): number {
   const scale = 10 ** decimals;

@@ -15,16 +15,13 @@ export const findViewerSeat = (
     (seat) => roles.includes(seat.role) && (organisationId === undefined || seat.organisationId === organisationId),
   );
 
-/**
- * Returns the seat that lets the viewer edit a nomination: officer of the organisation that owns
- * it.
- */
+/** Returns the seat that lets the viewer edit a nomination: officer of the organisation that owns it. */
 export const findOwnerSeat = (viewer: Viewer | undefined, nomination: Pick<Nomination, "ownerId">) =>
   findViewerSeat(viewer, ["officer"], nomination.ownerId);
 
 /**
- * Returns the viewer's seat if they wrote this nomination on behalf of the cooperative that owns it
- * and may still edit it.
+ * Returns the viewer's seat if they wrote this nomination on behalf of the cooperative that owns it and may still edit
+ * it.
  */
 export const findWriterSeat = (
   viewer: Viewer | undefined,
@@ -47,8 +44,8 @@ export const findNextWriterSeat = (
     : undefined;
 
 /**
- * Returns the seat that lets the viewer manage a provincial alliance's cooperatives: its reviewer,
- * the desk or an administrator.
+ * Returns the seat that lets the viewer manage a provincial alliance's cooperatives: its reviewer, the desk or an
+ * administrator.
  */
 export const findAllianceManagerSeat = (viewer: Viewer | undefined, allianceId: string | undefined) =>
   (allianceId === undefined ? undefined : findViewerSeat(viewer, ["reviewer"], allianceId)) ?? findDeskSeat(viewer);
@@ -57,15 +54,13 @@ export const findAllianceManagerSeat = (viewer: Viewer | undefined, allianceId: 
 export const findDeskSeat = (viewer: Viewer | undefined) => findViewerSeat(viewer, ["desk", "administrator"]);
 
 /**
- * Returns the seat that lets the viewer freeze or unfreeze a nomination and read the grounds: the
- * desk's. A provincial alliance reports to the desk instead, because it may be the nominee, the
- * nominator or the subject of the complaint.
+ * Returns the seat that lets the viewer freeze or unfreeze a nomination and read the grounds: the desk's. A provincial
+ * alliance reports to the desk instead, because it may be the nominee, the nominator or the subject of the complaint.
  */
 export const findFreezeSeat = findDeskSeat;
 
 /**
- * Returns the seat that lets the viewer read reports on all seasons: desk, administrator, council
- * chair or chairman.
+ * Returns the seat that lets the viewer read reports on all seasons: desk, administrator, council chair or chairman.
  */
 export const findReportSeat = (viewer: Viewer | undefined) =>
   findViewerSeat(viewer, ["desk", "administrator", "council-chair", "chairman"]);

@@ -1,6 +1,6 @@
 /**
- * Cuts one page out of a list that is held in memory, in the shape that `PageLinks` takes. The
- * cursor is an offset; one that is malformed or past the end starts the list again.
+ * Cuts one page out of a list that is held in memory, in the shape that `PageLinks` takes. The cursor is an offset; one
+ * that is malformed or past the end starts the list again.
  */
 export function slicePage<Item>(
   all: readonly Item[],

@@ -8,11 +8,8 @@ import { Notice } from "../components/notice.tsx";
 import { usePageContext } from "../components/use-page-context.ts";
 import { homeMessages } from "./home.messages.ts";
 
-/**
- * The home page: sign in, verify a decision or view nominees. A signed-in viewer sees it only if
- * they hold no seat.
- */
-export const HomePage = () => {
+/** The home page: sign in, verify a decision or view nominees. A signed-in viewer sees it only if they hold no seat. */
+export function HomePage() {
   const pageContext = usePageContext();
   const { language, viewer, ownAlliance } = pageContext;
   const messages = homeMessages[language];
@@ -35,10 +32,10 @@ export const HomePage = () => {
       {!ownAlliance && <PublicSections />}
     </Layout>
   );
-};
+}
 
 /** A province's papers are signed outside this system, and its nominees are not published. */
-const PublicSections = () => {
+function PublicSections() {
   const messages = homeMessages[usePageContext().language];
   return (
     <>
@@ -60,4 +57,4 @@ const PublicSections = () => {
       </section>
     </>
   );
-};
+}

@@ -20,8 +20,8 @@ import type { Lagging, Page, BatchPosition } from "../paging.ts";
 import type { savePermit } from "./save-permit.ts";
 
 /**
- * Claims a value for a nomination. The write throws `StaleWrite` if the nomination that claimed it
- * last is a rival, which closes the gap between a check and the write.
+ * Claims a value for a nomination. The write throws `StaleWrite` if the nomination that claimed it last is a rival,
+ * which closes the gap between a check and the write.
  */
 export type NominationClaim = {
   readonly kind: "award" | "nominee-name";
@@ -32,21 +32,19 @@ export type NominationClaim = {
 
 /** A nomination update and everything that is written with it in one transaction. */
 export type NominationChange = {
-  /**
-   * The nomination as it was read; its version is the optimistic lock. Absent for a new nomination.
-   */
+  /** The nomination as it was read; its version is the optimistic lock. Absent for a new nomination. */
   readonly before?: Nomination;
   /** The new state. The store sets the reference, version, event count, chain head and history summary. */
   readonly after: Nomination;
   /**
-   * The decision that lists this nomination, if the change affects its list. The decision's version
-   * is checked and incremented, so that the outdated list cannot be signed or numbered.
+   * The decision that lists this nomination, if the change affects its list. The decision's version is checked and
+   * incremented, so that the outdated list cannot be signed or numbered.
    */
   readonly listedIn?: Pick<Decision, "id" | "version"> | undefined;
   readonly exclusive?: NominationClaim | undefined;
   /**
-   * The owner as it was read for a first submission. The write throws `StaleWrite` if its end date
-   * has changed, and raises its `SubmitCount`.
+   * The owner as it was read for a first submission. The write throws `StaleWrite` if its end date has changed, and
+   * raises its `SubmitCount`.
    */
   readonly submitter?: Organisation | undefined;
   readonly events: readonly NewEvent[];
@@ -73,14 +71,14 @@ export type NominationStore = {
   readonly findClaimHolder: (claim: NominationClaim) => Promise<Nomination | undefined>;
   readonly findMany: (ids: readonly Id[]) => Promise<Nomination[]>;
   /**
-   * Writes the change atomically. Throws `StaleWrite` if the nomination changed since it was read.
-   * Call `saveMove`, `saveEdit` or `saveDraft` instead, which hold the permit.
+   * Writes the change atomically. Throws `StaleWrite` if the nomination changed since it was read. Call `saveMove`,
+   * `saveEdit` or `saveDraft` instead, which hold the permit.
    */
   readonly save: (change: NominationChange, permit: typeof savePermit) => Promise<Nomination>;
   readonly findStage: (id: Id, stageSeq: number) => Promise<StageRecord | undefined>;
   /**
-   * Loads the current stage record of each nomination, in no particular order. Stages that have not
-   * been opened are omitted.
+   * Loads the current stage record of each nomination, in no particular order. Stages that have not been opened are
+   * omitted.
    */
   readonly findCurrentStages: (nominations: readonly Pick<Nomination, "id" | "visit">[]) => Promise<StageRecord[]>;
   readonly listEvents: (id: Id) => Promise<NominationEvent[]>;
@@ -105,8 +103,7 @@ export type NominationStore = {
   /** Lists all unanswered objections, oldest first. Pages use `TaskSources` instead. */
   readonly listOpenObjections: () => Lagging<Objection[]>;
   /**
-   * Lists one page of the nominations that are published at the given time, those whose publication
-   * ends soonest first.
+   * Lists one page of the nominations that are published at the given time, those whose publication ends soonest first.
    */
   readonly listPublished: (at: Instant, cursor?: string) => Promise<Page<PublishedNomination>>;
   /** Lists one page of an organisation's nominations, newest first. */
@@ -134,10 +131,7 @@ export type NominationStore = {
   readonly listSubmitted: (seasonId: string, afterId?: string) => Promise<Page<Nomination>>;
   /** Lists summaries of the nominations that an organisation created on or after `from`. */
   readonly listCreatedSince: (ownerId: string, from: LocalDate, latest?: number) => Lagging<NominationSummary[]>;
-  /**
-   * Lists the open nominations waiting for a seat, by due date: those to review or, with `votes`,
-   * those to vote on.
-   */
+  /** Lists the open nominations waiting for a seat, by due date: those to review or, with `votes`, those to vote on. */
   readonly listByHolder: (seat: Seat, cursor?: string, votes?: boolean) => Lagging<Page<Nomination>>;
   /** Lists the national nominations that were returned to their units, by due date. */
   readonly listReturned: (cursor?: string) => Lagging<Page<Nomination>>;
@@ -146,8 +140,8 @@ export type NominationStore = {
   /** Lists the first page of `listByHolder` with a few fields. */
   readonly listQueuedReviews: (seat: Seat) => Lagging<Page<QueuedReview>>;
   /**
-   * Lists the reviews of a seat that are due first and last. The last are the latest arrivals, which
-   * a long list would otherwise hide.
+   * Lists the reviews of a seat that are due first and last. The last are the latest arrivals, which a long list would
+   * otherwise hide.
    */
   readonly listQueueEnds: (seat: Seat) => Lagging<{ items: Nomination[]; hasMore: boolean }>;
   /** Lists one alliance's reviews at a seat. Each nomination is current, and may have moved on. */
@@ -161,9 +155,8 @@ export type NominationStore = {
   /** Lists the drafts that a person is writing on behalf of cooperatives, oldest first. */
   readonly listDraftsByWriter: (personId: string, cursor?: string) => Lagging<Page<Nomination>>;
   /**
-   * Lists a season's nominations in a stage, longest waiting first. The cluster vote stage is
-   * queried by `clusterId`; without it, only nominations whose cluster is not yet known are
-   * returned.
+   * Lists a season's nominations in a stage, longest waiting first. The cluster vote stage is queried by `clusterId`;
+   * without it, only nominations whose cluster is not yet known are returned.
    */
   readonly listByStage: (
     seasonId: string,
@@ -177,8 +170,8 @@ export type NominationStore = {
   /** Lists one page of the open national nominations, by due date. */
   readonly listOpen: (cursor?: string, limit?: number) => Lagging<Page<ListedNomination>>;
   /**
-   * Passes all open nominations to `processBatch` in batches, resuming where the previous sweep
-   * stopped. The batches are `Lagging`. Stops at the end of the list, or when `processBatch` returns true.
+   * Passes all open nominations to `processBatch` in batches, resuming where the previous sweep stopped. The batches
+   * are `Lagging`. Stops at the end of the list, or when `processBatch` returns true.
    */
   readonly sweep: (
     processBatch: (part: readonly Nomination[], position: BatchPosition) => Promise<boolean>,
@@ -194,14 +187,11 @@ export type PeopleListStore = {
   readonly find: (id: Id) => Promise<PeopleList | undefined>;
   /** Lists the people in spreadsheet row order. */
   readonly listPeople: (id: Id) => Promise<ListedPerson[]>;
-  /**
-   * Lists the files shared by everyone on the list, including rejected and removed ones, oldest
-   * first.
-   */
+  /** Lists the files shared by everyone on the list, including rejected and removed ones, oldest first. */
   readonly listFiles: (id: Id) => Promise<DossierFile[]>;
   /**
-   * Saves the list and any changed files, and queues the emails, with an optimistic lock. Throws
-   * `StaleWrite` on a conflict.
+   * Saves the list and any changed files, and queues the emails, with an optimistic lock. Throws `StaleWrite` on a
+   * conflict.
    */
   readonly save: (list: PeopleList, files?: readonly DossierFile[], mails?: readonly Mail[]) => Promise<PeopleList>;
 };

@@ -32,8 +32,8 @@ export type SubmissionStore = {
   /** Lists every upload, including refused and removed ones, oldest first. */
   readonly listFiles: (id: Id) => Promise<DossierFile[]>;
   /**
-   * Saves a submission, changed files and a new answer. Saving it as `issuing` takes its number. Throws
-   * `StaleWrite` if it changed since it was read, or if the number is taken.
+   * Saves a submission, changed files and a new answer. Saving it as `issuing` takes its number. Throws `StaleWrite` if
+   * it changed since it was read, or if the number is taken.
    */
   readonly save: (
     submission: ProvinceSubmission,
@@ -47,8 +47,8 @@ export type SubmissionStore = {
     },
   ) => Promise<boolean>;
   /**
-   * Lists the nominations that wait for a submission of an alliance, oldest first. A
-   * page holds more than one submission can.
+   * Lists the nominations that wait for a submission of an alliance, oldest first. A page holds more than one
+   * submission can.
    */
   readonly listUnsubmitted: (allianceId: string, cursor?: string) => Lagging<Page<UnsubmittedNomination>>;
 };
@@ -67,8 +67,8 @@ type SignedCopyProblem =
   | "other-document";
 
 /**
- * Checks a PDF that was signed with other software. `verified` says nothing about who issued the
- * certificates, whether they were revoked, or what a signature's picture shows and covers.
+ * Checks a PDF that was signed with other software. `verified` says nothing about who issued the certificates, whether
+ * they were revoked, or what a signature's picture shows and covers.
  */
 export type SignedCopyChecker = (request: {
   readonly signed: Uint8Array;

@@ -21,14 +21,14 @@ export type EarlierAwardStore = {
   readonly findMany: (entries: readonly Pick<EarlierAward, "id" | "organisationId">[]) => Promise<EarlierAward[]>;
   readonly listByOrganisation: (organisationId: string) => Promise<EarlierAward[]>;
   /**
-   * Lists the entries of all organisations, oldest first, from an index that may lag. Of those that
-   * wait with one answer, it lists only the first.
+   * Lists the entries of all organisations, oldest first, from an index that may lag. Of those that wait with one
+   * answer, it lists only the first.
    */
   readonly listByState: (state: "waiting" | "confirmed", limit?: number) => Lagging<EarlierAward[]>;
   readonly listConfirmedPage: (cursor?: string) => Lagging<Page<EarlierAward>>;
   /**
-   * Saves the next version of an entry. With `logged`, its new state and its hash go to the seat log
-   * in the same transaction, which also saves `nextInLine` and `correction`. Throws `StaleWrite` on a conflict.
+   * Saves the next version of an entry. With `logged`, its new state and its hash go to the seat log in the same
+   * transaction, which also saves `nextInLine` and `correction`. Throws `StaleWrite` on a conflict.
    */
   readonly save: (
     entry: EarlierAward,

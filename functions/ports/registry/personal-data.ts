@@ -17,8 +17,8 @@ export type Erasure = {
 export type PersonalDataStore = {
   readonly listObjections: (email: string) => Lagging<Objection[]>;
   /**
-   * Erases an address and its copies, and logs that once. The record by which the person is found
-   * changes last, so an interrupted erasure can be repeated.
+   * Erases an address and its copies, and logs that once. The record by which the person is found changes last, so an
+   * interrupted erasure can be repeated.
    */
   readonly erase: (erasure: Erasure) => Promise<void>;
 };

@@ -9,8 +9,8 @@ export type PledgeStore = {
   /** Lists every campaign year that was ever open for registration, latest deadline first. */
   readonly listCampaignYears: () => Promise<CampaignYear[]>;
   /**
-   * Opens a campaign year for registration, extends it or corrects its text, and logs the event. Throws
-   * `IllegalMove` if that changes nothing, moves the deadline earlier or changes a signed text.
+   * Opens a campaign year for registration, extends it or corrects its text, and logs the event. Throws `IllegalMove`
+   * if that changes nothing, moves the deadline earlier or changes a signed text.
    */
   readonly launchCampaignYear: (
     year: CampaignYear,
@@ -21,8 +21,7 @@ export type PledgeStore = {
   /** Loads the pledges of the given units. Units that have not registered are omitted. */
   readonly findPledges: (campaignYear: CampaignYearKey, organisationIds: readonly string[]) => Promise<Pledge[]>;
   /**
-   * Saves a pledge with an optimistic lock on `before` (undefined for a new pledge). Throws
-   * `StaleWrite` on a conflict.
+   * Saves a pledge with an optimistic lock on `before` (undefined for a new pledge). Throws `StaleWrite` on a conflict.
    */
   readonly savePledge: (pledge: Pledge, before: Pledge | undefined) => Promise<void>;
   /** Lists one page of the pledges in an alliance, ordered by unit name. */

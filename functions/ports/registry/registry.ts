@@ -28,17 +28,14 @@ import type { Precondition, SeatChangeContext } from "./seat-log.ts";
 /** The registry rows to write in one change, grouped by kind. */
 export type RegistryRows = Partial<Omit<RegistryFile, "pastAwards">>;
 
-/**
- * The audit event of a registry edit (actor and reason), with anything else to write in the same
- * transaction.
- */
+/** The audit event of a registry edit (actor and reason), with anything else to write in the same transaction. */
 type RegistryEditContext = SeatEventContent<"added" | "appointed" | "corrected" | "season-removed" | "withdrawn"> & {
   readonly precondition?: Precondition | undefined;
   readonly mails?: readonly Mail[];
   readonly proposal?: Proposal | undefined;
   /**
-   * The cooperative whose join request this edit answers. The write throws `StaleWrite` if the
-   * request changed concurrently.
+   * The cooperative whose join request this edit answers. The write throws `StaleWrite` if the request changed
+   * concurrently.
    */
   readonly answeredRequest?: Organisation;
   /** Of a unit that this edit ends. The write throws `StaleWrite` if it has submitted since. */
@@ -46,8 +43,8 @@ type RegistryEditContext = SeatEventContent<"added" | "appointed" | "corrected" 
 };
 
 /**
- * Stores master data: organisations, people, seats, clusters and seasons. Methods that take a `day`
- * return what is in force on that day.
+ * Stores master data: organisations, people, seats, clusters and seasons. Methods that take a `day` return what is in
+ * force on that day.
  */
 export type Registry = PledgeStore & {
   readonly findOrganisation: (id: string) => Promise<Organisation | undefined>;
@@ -72,8 +69,8 @@ export type Registry = PledgeStore & {
   /** Counts the units of a province, including its alliance. */
   readonly countUnits: (province: string, day: LocalDate) => Promise<number>;
   /**
-   * Searches a province for units whose name contains the text, ignoring diacritics. Returns the
-   * total count; `names` is truncated when there are many matches.
+   * Searches a province for units whose name contains the text, ignoring diacritics. Returns the total count; `names`
+   * is truncated when there are many matches.
    */
   readonly searchUnits: (
     province: string,
@@ -81,8 +78,8 @@ export type Registry = PledgeStore & {
     name: string,
   ) => Promise<{ readonly names: readonly UnitName[]; readonly total: number }>;
   /**
-   * Lists a province's active units with this registration number or this name, ignoring accents.
-   * Only the matches by name lag, and they serve only to warn or to suggest.
+   * Lists a province's active units with this registration number or this name, ignoring accents. Only the matches by
+   * name lag, and they serve only to warn or to suggest.
    */
   readonly listSimilarUnits: (
     unit: Pick<Organisation, "name" | "province" | "registrationNumber">,
@@ -95,8 +92,8 @@ export type Registry = PledgeStore & {
   /** Lists all seats of an organisation, including past ones. */
   readonly listSeatsByOrganisation: (organisationId: string) => Promise<PersonRole[]>;
   /**
-   * Searches for the holders of seats by their name, their unit's name, or their email address.
-   * `hasMore` means that the result is truncated and needs a narrower search.
+   * Searches for the holders of seats by their name, their unit's name, or their email address. `hasMore` means that
+   * the result is truncated and needs a narrower search.
    */
   readonly searchHolders: (
     name: string,
@@ -126,8 +123,8 @@ export type Registry = PledgeStore & {
   readonly findScale: (clusterId: string, year: number, allianceId?: string) => Promise<ScoringScale | undefined>;
   readonly listScales: (year: number, allianceId?: string) => Promise<ScoringScale[]>;
   /**
-   * Saves a scoring scale and logs the event. Throws `IllegalMove` if the existing scale has
-   * already been used for scoring, or its version is not `shownVersion` (0 for no scale).
+   * Saves a scoring scale and logs the event. Throws `IllegalMove` if the existing scale has already been used for
+   * scoring, or its version is not `shownVersion` (0 for no scale).
    */
   readonly saveScale: (
     scale: Pick<ScoringScale, "clusterId" | "allianceId" | "year" | "criteria">,
@@ -135,8 +132,7 @@ export type Registry = PledgeStore & {
     shownVersion?: number,
   ) => Promise<void>;
   /**
-   * Marks a scale as used for scoring, which locks it. Throws `StaleWrite` if it has been replaced
-   * since it was read.
+   * Marks a scale as used for scoring, which locks it. Throws `StaleWrite` if it has been replaced since it was read.
    */
   readonly markScaleUsed: (scale: ScoringScale) => Promise<void>;
   readonly findSeason: (id: string) => Promise<Season | undefined>;
@@ -153,8 +149,8 @@ export type Registry = PledgeStore & {
   /** Records awards that were decided in this system. Idempotent: each award is counted once. */
   readonly recordAwards: (awards: readonly PastAward[]) => Promise<void>;
   /**
-   * Ends a holder's term and starts the successor's on the next day, in one transaction with the
-   * seat log event. Throws `IllegalMove` if the seat was already handed over.
+   * Ends a holder's term and starts the successor's on the next day, in one transaction with the seat log event. Throws
+   * `IllegalMove` if the seat was already handed over.
    */
   readonly handOverSeat: (
     from: PersonRole,
@@ -163,8 +159,8 @@ export type Registry = PledgeStore & {
     context?: SeatChangeContext<HandOverFacts>,
   ) => Promise<void>;
   /**
-   * Ends a holder's term without a successor, in one transaction with the seat log event. `until`
-   * is the last day. Throws `IllegalMove` if the term already ended or was handed over.
+   * Ends a holder's term without a successor, in one transaction with the seat log event. `until` is the last day.
+   * Throws `IllegalMove` if the term already ended or was handed over.
    */
   readonly endSeat: (seat: PersonRole, context: SeatChangeContext<SeatEventFacts["ended"]>) => Promise<void>;
   /** Lists cooperatives whose join request awaits an answer or its follow-up, oldest first. */
@@ -175,8 +171,8 @@ export type Registry = PledgeStore & {
     from?: string,
   ) => Lagging<Page<Organisation>>;
   /**
-   * Saves the next version of a cooperative's join request, without listing the cooperative in the
-   * registry. Throws `StaleWrite` on a conflict.
+   * Saves the next version of a cooperative's join request, without listing the cooperative in the registry. Throws
+   * `StaleWrite` on a conflict.
    */
   readonly saveJoinRequest: (
     unit: Organisation,
@@ -187,28 +183,26 @@ export type Registry = PledgeStore & {
   /** Saves an edit made through the web UI, in one transaction with its log event. */
   readonly saveEdit: (rows: RegistryRows, context: RegistryEditContext) => Promise<void>;
   /**
-   * Replaces the predecessors with the merged alliance from its first day on, and logs the event.
-   * Throws `IllegalMove` if a predecessor has already ended or merged.
+   * Replaces the predecessors with the merged alliance from its first day on, and logs the event. Throws `IllegalMove`
+   * if a predecessor has already ended or merged.
    */
   readonly mergeAlliances: (
     mergedAlliance: Organisation,
     context: SeatChangeContext<SeatEventFacts["merged"]>,
   ) => Promise<void>;
   /**
-   * Cancels a merger that has not taken effect yet, which restores the predecessors. Throws
-   * `IllegalMove` if no merger is pending.
+   * Cancels a merger that has not taken effect yet, which restores the predecessors. Throws `IllegalMove` if no merger
+   * is pending.
    */
   readonly cancelMerger: (
     mergedAllianceId: string,
     context: SeatChangeContext<SeatEventFacts["unmerged"]>,
   ) => Promise<void>;
-  /**
-   * Lists the voting regulations that were entered manually and approved, except withdrawn ones.
-   */
+  /** Lists the voting regulations that were entered manually and approved, except withdrawn ones. */
   readonly listRegulations: () => Promise<VoteRegulation[]>;
   /**
-   * Adds or withdraws a voting regulation and logs the event. Throws `IllegalMove` if it conflicts
-   * with another regulation, or is withdrawn after taking effect.
+   * Adds or withdraws a voting regulation and logs the event. Throws `IllegalMove` if it conflicts with another
+   * regulation, or is withdrawn after taking effect.
    */
   readonly saveRegulation: (
     regulation: VoteRegulation,
@@ -218,10 +212,7 @@ export type Registry = PledgeStore & {
   readonly listLegalChanges: () => Promise<LegalChange[]>;
   /** Appends an edit and logs it. Throws `StaleWrite` if its number is taken. */
   readonly saveLegalChange: (change: LegalChange, context: SeatChangeContext<{ name: string }>) => Promise<void>;
-  /**
-   * Saves the effects of a merger on many organisations, in batches: their `province` and
-   * `followed` fields.
-   */
+  /** Saves the effects of a merger on many organisations, in batches: their `province` and `followed` fields. */
   readonly saveMergerEffects: (organisations: readonly Organisation[]) => Promise<void>;
 };
 

@@ -19,8 +19,8 @@ import type { Page } from "../paging.ts";
 import type { Precondition } from "./seat-log.ts";
 
 /**
- * Supports importing and exporting lists of cooperatives as spreadsheets. An import is applied
- * completely or not at all.
+ * Supports importing and exporting lists of cooperatives as spreadsheets. An import is applied completely or not at
+ * all.
  */
 export type RegistrySheetStore = {
   /** Lists the active and ended organisations of the given provinces, with their officers. */
@@ -41,22 +41,18 @@ export type RegistrySheetStore = {
   /** Logs nothing, because each row of a staff list has its own log event. */
   readonly markStaffSaved: (id: Id) => Promise<void>;
   /**
-   * Commits an import with a single log event; its rows are written afterwards. Throws
-   * `IllegalMove` if its provinces changed since validation, and `StaleWrite` if it is already
-   * committed.
+   * Commits an import with a single log event; its rows are written afterwards. Throws `IllegalMove` if its provinces
+   * changed since validation, and `StaleWrite` if it is already committed.
    */
   readonly commit: (sheet: RegistryImport, event: SeatEventContent<"listed">) => Promise<void>;
   /**
-   * Continues writing the rows of the latest committed import for up to `seconds`, and returns the
-   * fraction written (0 to 1). Earlier imports are always complete.
+   * Continues writing the rows of the latest committed import for up to `seconds`, and returns the fraction written (0
+   * to 1). Earlier imports are always complete.
    */
   readonly resumeImport: (seconds: number, sheetId?: Id) => Promise<number>;
 };
 
-/**
- * Stores the seat log and proposals to change a deciding seat, which need a second person's
- * approval.
- */
+/** Stores the seat log and proposals to change a deciding seat, which need a second person's approval. */
 export type SeatChangeStore = {
   readonly find: (id: Id) => Promise<Proposal | undefined>;
   /** Lists unanswered proposals, including expired ones. */
@@ -68,10 +64,7 @@ export type SeatChangeStore = {
     mails?: readonly Mail[],
     precondition?: Precondition,
   ) => Promise<void>;
-  /**
-   * Lists the events of the hash-chained seat log, oldest first: all of them, or only the last
-   * `latest`.
-   */
+  /** Lists the events of the hash-chained seat log, oldest first: all of them, or only the last `latest`. */
   readonly listEvents: (latest?: number) => Promise<SeatEvent[]>;
   /** Newest first. */
   readonly listEventPage: (limit: number, cursor?: string) => Promise<Page<SeatEvent>>;

@@ -2,16 +2,10 @@ import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Actor } from "#schemas/nominations/event.ts";
 import type { Proposal } from "#schemas/registry/seat-change.ts";
 
-/**
- * A check that throws to abort a registry write. No other logged change can happen between the
- * check and the write.
- */
+/** A check that throws to abort a registry write. No other logged change can happen between the check and the write. */
 export type Precondition = () => Promise<void>;
 
-/**
- * The context of a logged seat change: the actor, the facts to log, and the proposal that the
- * change answers.
- */
+/** The context of a logged seat change: the actor, the facts to log, and the proposal that the change answers. */
 export type SeatChangeContext<Facts> = {
   readonly actor: Actor;
   readonly facts: Facts;

@@ -24,19 +24,16 @@ export type CastOutcome =
   /** The member's seat has passed to another voter. */
   | { readonly outcome: "seat-passed" };
 
-/**
- * Stores ballot boxes, encrypted ballots and voter markers, in a separate table with its own IAM
- * grants.
- */
+/** Stores ballot boxes, encrypted ballots and voter markers, in a separate table with its own IAM grants. */
 export type BallotBoxStore = {
   readonly open: (box: BallotBox) => Promise<void>;
   readonly find: (sessionId: Id, round: number) => Promise<BallotBox | undefined>;
   /** Returns whether the voter has a marker. The time of voting is not stored. */
   readonly hasVoted: (sessionId: Id, round: number, personId: string) => Promise<boolean>;
   /**
-   * Writes the voter marker, encrypted ballot and count in one transaction that also checks the
-   * closing time and who may vote. Idempotent: retrying the same ballot reports `cast`. A written
-   * opinion is accepted only after the box has closed.
+   * Writes the voter marker, encrypted ballot and count in one transaction that also checks the closing time and who
+   * may vote. Idempotent: retrying the same ballot reports `cast`. A written opinion is accepted only after the box has
+   * closed.
    */
   readonly cast: (
     ballot: SignedBallot,
@@ -50,18 +47,18 @@ export type BallotBoxStore = {
   /** Returns whether the box contains a ballot with this id. */
   readonly hasBallot: (sessionId: Id, round: number, id: string) => Promise<boolean>;
   /**
-   * Closes the box and returns it. A cancelled box stays cancelled. A box whose closing time was
-   * moved stays open until that time, or until every member has voted.
+   * Closes the box and returns it. A cancelled box stays cancelled. A box whose closing time was moved stays open until
+   * that time, or until every member has voted.
    */
   readonly close: (sessionId: Id, round: number, now: Instant) => Promise<BallotBox>;
   /**
-   * Changes the closing time of an open box and returns whether it did. With `now`, the current
-   * closing time must not have passed.
+   * Changes the closing time of an open box and returns whether it did. With `now`, the current closing time must not
+   * have passed.
    */
   readonly setClosingTime: (sessionId: Id, round: number, to: Instant, now?: Instant) => Promise<boolean>;
   /**
-   * Cancels a box without a count and returns its resulting state. A closed box is left unchanged,
-   * and so is a box with ballots if `onlyIfEmpty` is set.
+   * Cancels a box without a count and returns its resulting state. A closed box is left unchanged, and so is a box with
+   * ballots if `onlyIfEmpty` is set.
    */
   readonly cancel: (sessionId: Id, round: number, onlyIfEmpty?: boolean) => Promise<BallotBox>;
   /** Lists the encrypted ballots, ordered by id. Call only after closing. */
@@ -73,8 +70,8 @@ export type BallotBoxStore = {
   /** Lists all written opinions. Only the count and the audit have permission to list a box. */
   readonly listOpinions: (sessionId: Id, round: number) => Promise<WrittenOpinion[]>;
   /**
-   * Saves a written opinion with an optimistic lock on its version (0 for a new one), provided that
-   * the box still accepts ballots.
+   * Saves a written opinion with an optimistic lock on its version (0 for a new one), provided that the box still
+   * accepts ballots.
    */
   readonly saveOpinion: (
     opinion: WrittenOpinion,
@@ -84,8 +81,8 @@ export type BallotBoxStore = {
 };
 
 /**
- * A write-once record of who voted in each round, used to detect a ballot that was deleted together
- * with its voter marker. It reveals no more than the receipt email does.
+ * A write-once record of who voted in each round, used to detect a ballot that was deleted together with its voter
+ * marker. It reveals no more than the receipt email does.
  */
 export type ParticipationLog = {
   readonly add: (sessionId: Id, round: number, personId: string, at: Instant) => Promise<void>;
@@ -106,9 +103,8 @@ export type SeatingOutcome =
   | "closed";
 
 /**
- * Stores who votes in a member's place in a round: a deputy, or a successor to the seat. A change
- * succeeds only while the box is open, no ballot has been cast for the seat, and the box's seating
- * version still equals `seatingVersion`.
+ * Stores who votes in a member's place in a round: a deputy, or a successor to the seat. A change succeeds only while
+ * the box is open, no ballot has been cast for the seat, and the box's seating version still equals `seatingVersion`.
  */
 export type SeatingStore = {
   /** Finds the mandate of a member's deputy. */
@@ -117,9 +113,7 @@ export type SeatingStore = {
   readonly isDeputy: (sessionId: Id, round: number, personId: string) => Promise<boolean>;
   /** Finds the record of who took over a member's seat. */
   readonly findSuccession: (sessionId: Id, round: number, memberId: string) => Promise<Succession | undefined>;
-  /**
-   * Lists all mandates and successions. Only the count and the audit have permission to list a box.
-   */
+  /** Lists all mandates and successions. Only the count and the audit have permission to list a box. */
   readonly listAll: (
     sessionId: Id,
     round: number,
@@ -137,16 +131,13 @@ export type SeatingStore = {
 };
 
 /**
- * Encrypts ballots so that only the count can read them, and derives receipts and ids. Makes no
- * network calls, so casting is fast.
+ * Encrypts ballots so that only the count can read them, and derives receipts and ids. Makes no network calls, so
+ * casting is fast.
  */
 export type BallotEncryptor = {
   /** Encrypts a ballot, padded to a size that depends only on the number of candidates. */
   readonly encrypt: (ballot: Ballot, publicKey: string, candidates: number) => string;
-  /**
-   * Derives the receipt from the voting link's token, so the link holder can get the same receipt
-   * again.
-   */
+  /** Derives the receipt from the voting link's token, so the link holder can get the same receipt again. */
   readonly deriveReceipt: (sessionId: Id, round: number, token: string) => string;
   /** Encrypts a written opinion's ballot, with the member's identity, to be held until closing. */
   readonly encryptPending: (agreed: AgreedBallot, publicKey: string) => string;
@@ -157,25 +148,22 @@ export type BallotEncryptor = {
 };
 
 /**
- * Signs an encrypted ballot. Only the casting Lambdas may use the key, so write access to the table
- * is not enough to add a ballot that counts.
+ * Signs an encrypted ballot. Only the casting Lambdas may use the key, so write access to the table is not enough to
+ * add a ballot that counts.
  */
 export type BallotSigner = (ballot: EncryptedBallot) => Promise<SignedBallot>;
 
 export type DecryptedBallots = {
   readonly ballots: readonly Ballot[];
-  /**
-   * The number of ballots rejected unread for an invalid signature, which means that they were
-   * replaced or added.
-   */
+  /** The number of ballots rejected unread for an invalid signature, which means that they were replaced or added. */
   readonly refused: number;
   /** Whether the box requires signed ballots. A box of data format 1 does not. */
   readonly isSigned: boolean;
 };
 
 /**
- * Encrypts the transcription of a scanned written opinion with a key derived from the scan, so that
- * decrypting requires the scan's bytes.
+ * Encrypts the transcription of a scanned written opinion with a key derived from the scan, so that decrypting requires
+ * the scan's bytes.
  */
 export type TranscriptionEncryptor = {
   /** Encrypts a transcription, padded to a size that depends only on the number of candidates. */
@@ -184,8 +172,8 @@ export type TranscriptionEncryptor = {
 };
 
 /**
- * Generates the key pair of a voting round and decrypts its ballots. The private key is stored
- * encrypted; only the count and the audit may decrypt it.
+ * Generates the key pair of a voting round and decrypts its ballots. The private key is stored encrypted; only the
+ * count and the audit may decrypt it.
  */
 export type BallotKeys = {
   readonly generate: (sessionId: Id, round: number) => Promise<RoundKey>;

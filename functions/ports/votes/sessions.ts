@@ -22,10 +22,7 @@ export type Openings = {
   readonly clusterYear?: ClusterYear | undefined;
 };
 
-/**
- * The state that a new session is based on, as it was read. Used as an optimistic lock when opening
- * the session.
- */
+/** The state that a new session is based on, as it was read. Used as an optimistic lock when opening the session. */
 type SessionOpeningSnapshot = Openings & {
   readonly nominations: readonly Pick<Nomination, "id" | "version">[];
 };
@@ -37,13 +34,13 @@ export type SessionStore = {
   /** Saves a session with an optimistic lock on its version. Throws `StaleWrite` on a conflict. */
   readonly save: (session: Session) => Promise<Session>;
   /**
-   * Creates a session if the snapshot is still current. Throws `StaleWrite` if the voting body has
-   * opened another session since, or a nomination has changed.
+   * Creates a session if the snapshot is still current. Throws `StaleWrite` if the voting body has opened another
+   * session since, or a nomination has changed.
    */
   readonly create: (session: Session, snapshot: SessionOpeningSnapshot) => Promise<Session>;
   /**
-   * Lists a voting body's sessions in a season that match the predicate. Strongly consistent:
-   * includes a session that was just opened.
+   * Lists a voting body's sessions in a season that match the predicate. Strongly consistent: includes a session that
+   * was just opened.
    */
   readonly listByBody: (
     scope: Pick<SessionSummary, "seasonId" | "body" | "clusterId">,
@@ -63,8 +60,8 @@ export type SessionStore = {
   /** Saves the count with the changed files. Throws `StaleWrite` on a conflict. */
   readonly saveSignedMinutes: (minutes: SignedMinutes, files: readonly DossierFile[]) => Promise<void>;
   /**
-   * Saves a meeting record and any changed files. With `opened` it counts as an opening of its
-   * bloc, so that no session starts at the same moment. Throws `StaleWrite` on a conflict.
+   * Saves a meeting record and any changed files. With `opened` it counts as an opening of its bloc, so that no session
+   * starts at the same moment. Throws `StaleWrite` on a conflict.
    */
   readonly saveMeeting: (
     meeting: BlocMeeting,

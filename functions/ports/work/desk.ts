@@ -6,8 +6,8 @@ import type { Escalation } from "#schemas/work/escalation.ts";
 import type { BatchPosition, Lagging, Page } from "../paging.ts";
 
 /**
- * Stores which open nominations are stalled, and why. The sweep precomputes this so that pages read
- * only what they show.
+ * Stores which open nominations are stalled, and why. The sweep precomputes this so that pages read only what they
+ * show.
  */
 export type StallStore = {
   /** Lists one page of stalls, most severe first. */
@@ -40,8 +40,8 @@ export type WaitingCountStore = {
   readonly beginRecount: (now: Instant) => Promise<{
     readonly add: (batch: readonly Nomination[], position: BatchPosition) => void;
     /**
-     * Removes the counters that are zero. If one run saw every nomination, it also corrects what an
-     * earlier release, which keeps no counters, wrote during a deployment, and returns those alliances.
+     * Removes the counters that are zero. If one run saw every nomination, it also corrects what an earlier release,
+     * which keeps no counters, wrote during a deployment, and returns those alliances.
      */
     readonly finish: (now: Instant) => Promise<string[]>;
   }>;

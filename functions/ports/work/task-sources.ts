@@ -17,8 +17,8 @@ import type { StallStore } from "./desk.ts";
 /** The reads, across subjects, from which a person's list of tasks is built. */
 export type TaskSources = {
   /**
-   * Lists the unexpired, unrevoked links for tasks that were emailed to an address. Their signatures
-   * are not checked, so they only say where to look; `LinkStore.listUnrevoked` checks them.
+   * Lists the unexpired, unrevoked links for tasks that were emailed to an address. Their signatures are not checked,
+   * so they only say where to look; `LinkStore.listUnrevoked` checks them.
    */
   readonly listLinksSentTo: (email: string, now: Instant) => Lagging<Link[]>;
   /** `listLinksSentTo` without lag or a limit. Not for a page. */

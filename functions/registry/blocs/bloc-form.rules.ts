@@ -9,7 +9,7 @@ import { blocMessages } from "./blocs.messages.ts";
 type Named = Pick<Organisation, "id" | "name">;
 
 /** `members` are the stored ones. A province has too many units to offer all, so new ones are typed. */
-export const blocForm = (language: Language, alliance: Named, members: readonly Named[]) => {
+export function blocForm(language: Language, alliance: Named, members: readonly Named[]) {
   const messages = blocMessages[language].form;
   const toOption = ({ id, name }: Named) => ({ value: id, label: name });
   const options = members.map(toOption);
@@ -44,7 +44,7 @@ export const blocForm = (language: Language, alliance: Named, members: readonly 
             deputy: deputy !== undefined && (deputy === leader || !ids.includes(deputy)) && messages.deputyError,
           },
   );
-};
+}
 
 /** Checks a bloc against the year's others. `names` has those of the units that are being added. */
 export function checkBloc(

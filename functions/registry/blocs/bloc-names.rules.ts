@@ -19,8 +19,8 @@ export function mayBeSameBloc(name: string, other: string): boolean {
 }
 
 /**
- * Maps each typed name to the name of the bloc that it means: a stored one, or else its first
- * spelling with accents. A name is left out if missing accents let it mean several blocs.
+ * Maps each typed name to the name of the bloc that it means: a stored one, or else its first spelling with accents. A
+ * name is left out if missing accents let it mean several blocs.
  */
 export function resolveBlocNames(typed: readonly string[], stored: readonly string[]): ReadonlyMap<string, string> {
   const byKey = Map.groupBy(new Set([...stored, ...typed]), blocNameKey);
@@ -45,8 +45,8 @@ export function resolveBlocNames(typed: readonly string[], stored: readonly stri
 }
 
 /**
- * The id follows from the name, so that next year's bloc of that name is offered this year's scale.
- * Stored ids fix what it follows from: the name without accents and punctuation.
+ * The id follows from the name, so that next year's bloc of that name is offered this year's scale. Stored ids fix what
+ * it follows from: the name without accents and punctuation.
  */
 export function newBlocId(
   { allianceId, blocs }: { readonly allianceId: string; readonly blocs: readonly { readonly id: string }[] },

@@ -14,7 +14,7 @@ type Props = {
   readonly isNew: boolean;
 };
 
-export const BlocPage = ({ year, form, isNew }: Props) => {
+export function BlocPage({ year, form, isNew }: Props) {
   const { language, path } = usePageContext();
   const messages = blocMessages[language];
   const title = isNew ? messages.add : messages.actions.edit;
@@ -36,4 +36,4 @@ export const BlocPage = ({ year, form, isNew }: Props) => {
       </ConfirmStep>
     </Layout>
   );
-};
+}

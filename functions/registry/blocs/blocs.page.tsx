@@ -45,7 +45,7 @@ const stateShapes: Readonly<Record<BlocProgress["state"], IconName>> = {
   done: "tick",
 };
 
-export const BlocsPage = (props: Props) => {
+export function BlocsPage(props: Props) {
   const { language } = usePageContext();
   const { alliance, year, season, rows, unplaced, isReviewer } = props;
   const messages = blocMessages[language];
@@ -114,9 +114,9 @@ export const BlocsPage = (props: Props) => {
       </div>
     </Layout>
   );
-};
+}
 
-const Result = ({ row }: { readonly row: BlocRow }) => {
+function Result({ row }: { readonly row: BlocRow }) {
   const { language } = usePageContext();
   const messages = blocMessages[language];
   return (
@@ -141,9 +141,9 @@ const Result = ({ row }: { readonly row: BlocRow }) => {
         ))}
     </div>
   );
-};
+}
 
-const Actions = ({ row, season, alliance, isReviewer }: Props & { readonly row: BlocRow }) => {
+function Actions({ row, season, alliance, isReviewer }: Props & { readonly row: BlocRow }) {
   const { actions } = blocMessages[usePageContext().language];
   const { bloc } = row;
   // The nominee's own unit does not vote on it.
@@ -168,9 +168,9 @@ const Actions = ({ row, season, alliance, isReviewer }: Props & { readonly row: 
       ))}
     </div>
   );
-};
+}
 
-const SetUp = ({ alliance, year, years, canCopy }: Props) => {
+function SetUp({ alliance, year, years, canCopy }: Props) {
   const { language } = usePageContext();
   const messages = blocMessages[language];
   return (
@@ -193,4 +193,4 @@ const SetUp = ({ alliance, year, years, canCopy }: Props) => {
       </div>
     </>
   );
-};
+}

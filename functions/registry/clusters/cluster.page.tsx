@@ -17,7 +17,7 @@ type Props = {
 };
 
 /** Renders the form that sets a cluster's members, leader and deputy for a year. */
-export const ClusterPage = ({ context, existing, form }: Props) => {
+export function ClusterPage({ context, existing, form }: Props) {
   const pageContext = usePageContext();
   const messages = clusterMessages[pageContext.language];
   const title = messages.title(context.year);
@@ -50,4 +50,4 @@ export const ClusterPage = ({ context, existing, form }: Props) => {
       </ConfirmStep>
     </Layout>
   );
-};
+}

@@ -5,10 +5,7 @@ import type { Cluster, Organisation } from "#schemas/registry/registry.ts";
 import { idForName } from "#schemas/values/normalise-text.ts";
 import { clusterMessages } from "./cluster.messages.ts";
 
-/**
- * What the cluster form is validated against: the year, the selectable alliances and the year's
- * other clusters.
- */
+/** What the cluster form is validated against: the year, the selectable alliances and the year's other clusters. */
 export type ClusterContext = {
   readonly year: number;
   /** Id of an existing cluster. A new cluster's id is derived from its name. */
@@ -17,11 +14,8 @@ export type ClusterContext = {
   readonly others: readonly Cluster[];
 };
 
-/**
- * The cluster form: at least two members, a leader among them, and no alliance in two clusters in
- * one year.
- */
-export const clusterForm = (language: Language, { id, alliances, others }: ClusterContext) => {
+/** The cluster form: at least two members, a leader among them, and no alliance in two clusters in one year. */
+export function clusterForm(language: Language, { id, alliances, others }: ClusterContext) {
   const messages = clusterMessages[language];
   const { errors } = messages;
   const options = alliances.map((alliance) => ({ value: alliance.id, label: alliance.province }));
@@ -47,7 +41,7 @@ export const clusterForm = (language: Language, { id, alliances, others }: Clust
       };
     },
   );
-};
+}
 
 export const toCluster = (
   { name, members, leader, deputy }: ValuesOf<typeof clusterForm>,

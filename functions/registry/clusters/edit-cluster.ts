@@ -21,9 +21,8 @@ import { saveCluster } from "./save-cluster.ts";
 const dependencies = [providers.clock, providers.registry, providers.sessions];
 
 /**
- * Creates or edits a cluster for a year, prefilling the form from the previous year. Membership is
- * locked once the cluster has opened a session; otherwise an editor could choose who votes on a
- * nominee.
+ * Creates or edits a cluster for a year, prefilling the form from the previous year. Membership is locked once the
+ * cluster has opened a session; otherwise an editor could choose who votes on a nominee.
  */
 export function editCluster(
   deps: DepsFrom<typeof dependencies>,

@@ -39,11 +39,10 @@ export type RowChange = {
 };
 
 /**
- * Validates the rows of a cooperatives spreadsheet against the registry. Returns the invalid cells
- * and the valid rows' changes; the caller must apply none if any cell is invalid or any question
- * is unanswered.
+ * Validates the rows of a cooperatives spreadsheet against the registry. Returns the invalid cells and the valid rows'
+ * changes; the caller must apply none if any cell is invalid or any question is unanswered.
  */
-export const validateSheet = (rows: readonly SheetRow[], snapshot: RegistrySnapshot) => {
+export function validateSheet(rows: readonly SheetRow[], snapshot: RegistrySnapshot) {
   const invalidCells: InvalidSheetCell[] = [];
   const context = buildSheetContext(rows, snapshot);
   const questions = new Map<string, IdentityQuestion>();
@@ -65,10 +64,10 @@ export const validateSheet = (rows: readonly SheetRow[], snapshot: RegistrySnaps
     return change && rowErrors.length === 0 ? [change] : [];
   });
   return { wrong: invalidCells, changes, lines, questions: [...questions.values()] };
-};
+}
 
 /** Counts a spreadsheet's row changes by kind, and its new officers. */
-export const countSheetChanges = (changes: readonly RowChange[]): RegistryImportCounts => {
+export function countSheetChanges(changes: readonly RowChange[]): RegistryImportCounts {
   const count = (effect: RowChange["effect"]) => changes.filter((change) => change.effect === effect).length;
   return {
     added: count("added"),
@@ -77,7 +76,7 @@ export const countSheetChanges = (changes: readonly RowChange[]): RegistryImport
     unchanged: count("unchanged"),
     officers: changes.reduce((sum, { officers }) => sum + officers.length, 0),
   };
-};
+}
 
 /** Checks each cell by itself. Invalid ones get placeholders, so that the rest is still validated. */
 function validateCells(row: SheetRow, context: SheetContext, report: ReportError) {
@@ -179,10 +178,10 @@ function describeNewUnit(nameLine: Pick<ImportLine, "cell" | "subject">, lines: 
   return details.length === 0 ? skipped : [...skipped, { ...nameLine, kind: "added", details }];
 }
 
-const classifyChange = (before: Organisation, now: Organisation, hasOfficers: boolean) => {
+function classifyChange(before: Organisation, now: Organisation, hasOfficers: boolean) {
   if (before.until !== now.until) return "ended";
   return hasOfficers || unitFacts.some((fact) => before[fact] !== now[fact]) ? "corrected" : "unchanged";
-};
+}
 
 type DuplicateCheckOptions = {
   readonly stored: Organisation | undefined;
@@ -192,8 +191,8 @@ type DuplicateCheckOptions = {
 };
 
 /**
- * Rejects a number that an earlier row or another unit has, and a name that nothing tells from
- * another unit's. Returns the name of a unit that only resembles this one.
+ * Rejects a number that an earlier row or another unit has, and a name that nothing tells from another unit's. Returns
+ * the name of a unit that only resembles this one.
  */
 function checkDuplicates(
   candidate: Organisation,

@@ -14,10 +14,7 @@ import { commitSheetForm } from "./preview/commit-form.rules.ts";
 import { CommitSheetPage, SheetProgressPage } from "./preview/commit-sheet.page.tsx";
 import { commitStaff } from "./staff/commit-staff.ts";
 
-/**
- * Time that one request spends writing. The user then sees the progress, and the next request
- * continues.
- */
+/** Time that one request spends writing. The user then sees the progress, and the next request continues. */
 const writeBudgetSeconds = 15;
 
 const dependencies = [
@@ -38,9 +35,8 @@ const dependencies = [
 ];
 
 /**
- * Previews a validated spreadsheet import and commits all of it at once. The rows are then written
- * by this page, the next registry change or the sweep, whichever comes first, so a partial import
- * is never visible for long.
+ * Previews a validated spreadsheet import and commits all of it at once. The rows are then written by this page, the
+ * next registry change or the sweep, whichever comes first, so a partial import is never visible for long.
  */
 export async function commitSheet(
   deps: DepsFrom<typeof dependencies>,

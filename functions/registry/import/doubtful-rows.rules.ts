@@ -31,8 +31,8 @@ function leavesNumbering(row: SheetRow, neighbour: SheetRow | undefined, next: S
 }
 
 /**
- * Finds the rows that could be a heading or a total as well as a unit. A bare name alone is no ground,
- * because offices list units of which they know nothing more. It must also differ from the other rows.
+ * Finds the rows that could be a heading or a total as well as a unit. A bare name alone is no ground, because offices
+ * list units of which they know nothing more. It must also differ from the other rows.
  */
 export function findDoubtfulRows(rows: readonly SheetRow[]): ReadonlySet<SheetRow> {
   const fullRows = rows.filter((row) => !isBare(row));

@@ -17,8 +17,8 @@ const messages = {
 };
 
 /**
- * Builds the email with the first administrator's sign-in link. The secret replaces the link's
- * placeholder when the email is sent.
+ * Builds the email with the first administrator's sign-in link. The secret replaces the link's placeholder when the
+ * email is sent.
  */
 export const firstAdministratorMail = (
   to: Person,

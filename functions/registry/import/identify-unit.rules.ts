@@ -28,8 +28,8 @@ export type RowIdentity = {
 };
 
 /**
- * Finds the stored unit, active or ended, that a row without an id means. A registration number
- * decides. A name decides only if nothing else in the row contradicts the unit.
+ * Finds the stored unit, active or ended, that a row without an id means. A registration number decides. A name decides
+ * only if nothing else in the row contradicts the unit.
  */
 export function identifyUnit(row: SheetRow, province: string, context: SheetContext): RowIdentity {
   const numbered = row.number === "" ? undefined : context.byNumber.get(numberKey(province, row.number));

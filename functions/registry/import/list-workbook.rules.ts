@@ -10,15 +10,12 @@ import { cooperativeSheetText } from "./workbook.messages.ts";
 
 const { kinds } = registryMessages.vi;
 
-/**
- * Builds the editable workbook of cooperatives, with a guide sheet and drop-down lists for kind and
- * province.
- */
-export const buildCooperativesWorkbook = (
+/** Builds the editable workbook of cooperatives, with a guide sheet and drop-down lists for kind and province. */
+export function buildCooperativesWorkbook(
   units: readonly UnitWithOfficers[],
   provinces: readonly string[],
   blocs: readonly Cluster[] = [],
-): Workbook => {
+): Workbook {
   const blocOf = new Map(blocs.flatMap((bloc) => bloc.members.map((id) => [id, bloc])));
   const columns = sheetColumns.map((column) => cooperativeSheetText.heads[column]);
   const { heads, example } = cooperativeSheetText;
@@ -79,9 +76,9 @@ export const buildCooperativesWorkbook = (
       },
     ],
   };
-};
+}
 
-const toRow = ({ organisation, officers }: UnitWithOfficers) => {
+function toRow({ organisation, officers }: UnitWithOfficers) {
   const { id, kind, name, registrationNumber = null, province, place = null, until } = organisation;
   return [
     id,
@@ -94,7 +91,7 @@ const toRow = ({ organisation, officers }: UnitWithOfficers) => {
     officers.map((officer) => officer.name).join("; "),
     officers.map(({ email }) => email).join("; "),
   ];
-};
+}
 
 function toBlocCells(id: string, bloc: Cluster | undefined): (string | null)[] {
   if (!bloc) return [null, null];

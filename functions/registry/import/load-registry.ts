@@ -19,10 +19,7 @@ import { cleanRegistryFile } from "./clean-registry-file.ts";
 import { firstAdministratorMail } from "./first-administrator.mails.ts";
 import { placeAwards } from "./place-awards.rules.ts";
 
-/**
- * A registry data file, plus the email address of the first administrator if there has never been
- * one.
- */
+/** A registry data file, plus the email address of the first administrator if there has never been one. */
 const LoadRegistryInput = RegistryFile.extend({
   firstAdministrator: z.email().toLowerCase().optional(),
 });
@@ -85,11 +82,10 @@ const ignoredReason =
 const signInLinkTtlSeconds = 7 * 86_400;
 
 /**
- * Appoints the first administrator through an ordinary registry load and emails a sign-in link.
- * Naming the same address again resends the link until its owner has signed in, since an email can
- * be lost or its link can expire.
+ * Appoints the first administrator through an ordinary registry load and emails a sign-in link. Naming the same address
+ * again resends the link until its owner has signed in, since an email can be lost or its link can expire.
  */
-const appointFirstAdministrator = async (deps: LoadRegistryDeps, email: string): Promise<AppointmentOutcome> => {
+async function appointFirstAdministrator(deps: LoadRegistryDeps, email: string): Promise<AppointmentOutcome> {
   const { clock, registry } = deps;
   const day = toLocalDate(clock.now());
   const seats = await registry.listSeatsByOrganisation(nationalAllianceId);
@@ -103,14 +99,14 @@ const appointFirstAdministrator = async (deps: LoadRegistryDeps, email: string):
     };
   }
   const seat = { role: "administrator", organisationId: nationalAllianceId, from: day };
-  // Send the email first: if this fails halfway, the next run repeats both steps, so the
-  // administrator is never left without a link.
+  // Send the email first: if this fails halfway, the next run repeats both steps, so the administrator is never left
+  // without a link.
   const outcome = await sendSignInLink(deps, person);
   await deps.importRegistryFile(RegistryFile.parse({ people: [person], roles: [{ ...seat, personId: person.id }] }));
   return { firstAdministratorEmail: outcome };
-};
+}
 
-const sendSignInLink = async (deps: LoadRegistryDeps, person: Person): Promise<EmailOutcome> => {
+async function sendSignInLink(deps: LoadRegistryDeps, person: Person): Promise<EmailOutcome> {
   const now = deps.clock.now();
   const secret = deps.random.token();
   const occasion = deps.hasher(secret).slice(0, 16);
@@ -125,7 +121,7 @@ const sendSignInLink = async (deps: LoadRegistryDeps, person: Person): Promise<E
     secret,
   );
   return isSent ? "sent" : "not-sent";
-};
+}
 
 export const handler = deploymentStep(
   step({

@@ -15,8 +15,8 @@ import { parseSheetDate, type SheetRow, splitCellList } from "./read-sheet.rules
 import type { RegistrySnapshot } from "./sheet-lookups.rules.ts";
 
 /**
- * Applies a row's filled cells to a unit, except values that somebody has replaced since. `lines`
- * describe each difference for the preview.
+ * Applies a row's filled cells to a unit, except values that somebody has replaced since. `lines` describe each
+ * difference for the preview.
  */
 export function mergeRow(row: SheetRow, stored: Organisation, known: RegistrySnapshot) {
   const values: Readonly<Record<UnitFact, string>> = {

@@ -32,8 +32,8 @@ export function readKindFromName(name: string): Organisation["kind"] | undefined
 }
 
 /**
- * Finds the rows that would get the form's province, although their group heading or the last row with
- * a province names another.
+ * Finds the rows that would get the form's province, although their group heading or the last row with a province names
+ * another.
  */
 export function findMisplacedRows(
   rows: readonly SheetRow[],
@@ -63,9 +63,9 @@ type Provinces = { readonly home: string | undefined } & Readonly<
 >;
 
 /**
- * Finds the headings that name a province. "Thành phố Pleiku" and "Tỉnh Kon Tum (cũ)" are places within one.
- * Communes share names such as "Hòa Bình", so a bare name counts only beside the form's own province, or
- * if most places beside it are provinces too. It never counts if an address below it calls it a commune.
+ * Finds the headings that name a province. "Thành phố Pleiku" and "Tỉnh Kon Tum (cũ)" are places within one. Communes
+ * share names such as "Hòa Bình", so a bare name counts only beside the form's own province, or if most places beside
+ * it are provinces too. It never counts if an address below it calls it a commune.
  */
 function findProvinceGroups(rows: readonly SheetRow[], { home, current, mergedElsewhere }: Provinces): Set<Group> {
   const withoutCount = ({ text }: Group): string => stripGroupNumber(text.replace(/:.*/u, ""));

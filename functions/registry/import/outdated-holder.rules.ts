@@ -17,8 +17,8 @@ type ListedHolder = {
 };
 
 /**
- * Says why a list must not give a seat to somebody who does not hold it. A list may be older than
- * the registry, so only a form can undo an ending, a correction or an erasure.
+ * Says why a list must not give a seat to somebody who does not hold it. A list may be older than the registry, so only
+ * a form can undo an ending, a correction or an erasure.
  */
 export function findSkipReason(
   { name, owner, isAddressReplaced }: ListedHolder,

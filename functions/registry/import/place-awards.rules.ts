@@ -7,8 +7,8 @@ import { normaliseUnitName, stripTitles } from "#schemas/values/normalise-text.t
 type Placement = { readonly placed: PastAward[]; readonly skipped: PastAward[] };
 
 /**
- * Gives each of a file's awards of one unit the row that it adds or corrects, and skips those on record in another
- * way. A corrected row keeps the name in its key, because an import cannot delete.
+ * Gives each of a file's awards of one unit the row that it adds or corrects, and skips those on record in another way.
+ * A corrected row keeps the name in its key, because an import cannot delete.
  */
 export function placeAwards(
   rows: readonly PastAward[],

@@ -4,9 +4,9 @@ import type { UnitIdentity } from "../organisations/duplicate-unit.rules.ts";
 type NamedRow = UnitIdentity & { readonly isRegistered: boolean };
 
 /**
- * Returns a function that adds a row under its name's key and lists the rows above that it must be
- * compared with. Thousands may share a key, so it lists only one of each kind that `matchUnits`
- * tells apart: any spelling, the row's own and one without accents, with and without a number.
+ * Returns a function that adds a row under its name's key and lists the rows above that it must be compared with.
+ * Thousands may share a key, so it lists only one of each kind that `matchUnits` tells apart: any spelling, the row's
+ * own and one without accents, with and without a number.
  */
 export function trackRowsAbove(): (key: string, row: NamedRow) => NamedRow[] {
   const groups = new Map<string, Map<string, Map<string, NamedRow>>>();

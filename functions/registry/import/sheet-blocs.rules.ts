@@ -43,8 +43,8 @@ export const namesBloc = ({ row }: Pick<RowChange, "row">): boolean =>
   !isBlank(row.bloc) || parseRole(row.role) !== undefined;
 
 /**
- * Applies one province's rows to its blocs, and returns those that change. An empty cell changes
- * nothing. The alliance leads a bloc that has no leading unit, and one without members is dissolved.
+ * Applies one province's rows to its blocs, and returns those that change. An empty cell changes nothing. The alliance
+ * leads a bloc that has no leading unit, and one without members is dissolved.
  */
 export function planSheetBlocs(
   changes: readonly RowChange[],

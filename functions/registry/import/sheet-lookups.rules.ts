@@ -64,14 +64,14 @@ export function similarNameKey(province: string, name: string): string {
 }
 
 /** Memoises a lookup: tens of thousands of rows share only a few distinct values. */
-const memoise = <Value>(compute: (text: string) => Value) => {
+function memoise<Value>(compute: (text: string) => Value) {
   const cache = new Map<string, { readonly value: Value }>();
   return (text: string): Value => {
     const found = cache.get(text) ?? { value: compute(text) };
     cache.set(text, found);
     return found.value;
   };
-};
+}
 
 /** Builds the lookup maps used to validate an imported spreadsheet against the registry. */
 export function buildSheetContext(rows: readonly SheetRow[], known: RegistrySnapshot) {

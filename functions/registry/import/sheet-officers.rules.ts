@@ -19,7 +19,7 @@ type OfficerCheckOptions = {
 };
 
 /** Validates a row's officers and returns the new ones. A spreadsheet never removes an officer. */
-export const validateOfficers = (row: SheetRow, { organisation, unit, context, report }: OfficerCheckOptions) => {
+export function validateOfficers(row: SheetRow, { organisation, unit, context, report }: OfficerCheckOptions) {
   const { known, newPeople } = context;
   const emails = splitCellList(row.emails).map((email) => email.toLowerCase());
   // An address without an officer's name is the representative's.
@@ -73,4 +73,4 @@ export const validateOfficers = (row: SheetRow, { organisation, unit, context, r
       lines.push({ ...line, kind: "officer", person: `${person.name}, ${email}` });
     }
   return { people, officers, lines };
-};
+}

@@ -6,8 +6,8 @@ import { sheetBlocMessages } from "../blocs/sheet-blocs.messages.ts";
 import type { SheetProblem } from "./read-sheet.rules.ts";
 
 /**
- * If an import adds more officers than this, none is emailed: the mail service sends about a dozen
- * per second, and other emails would be delayed.
+ * If an import adds more officers than this, none is emailed: the mail service sends about a dozen per second, and
+ * other emails would be delayed.
  */
 export const maxOfficersNotified = 300;
 

@@ -45,19 +45,16 @@ type StageResult =
       readonly questions: readonly IdentityQuestion[];
     };
 
-/**
- * Validates a spreadsheet against the registry and stages its changes for the uploader to review.
- */
-export const stageUnits = async (
+/** Validates a spreadsheet against the registry and stages its changes for the uploader to review. */
+export async function stageUnits(
   deps: StageUnitsDeps,
   viewer: Viewer,
   { rows, notes, year, provinces, homeProvince, answers }: UploadedUnits,
-): Promise<StageResult> => {
+): Promise<StageResult> {
   const { clock, hasher, registrySheets } = deps;
   const at = clock.now();
   const today = toLocalDate(at);
-  // Read the log version first, so that any later registry change is detected when the import is
-  // committed.
+  // Read the log version first, so that any later registry change is detected when the import is committed.
   const { version: seen } = await deps.seatChanges.getLogHead();
   const id = deps.random.id("l");
   const units = await registrySheets.listUnits(provinces, today);
@@ -137,7 +134,7 @@ export const stageUnits = async (
     [...lines, ...moves],
   );
   return { id };
-};
+}
 
 const toSheetChange = (
   { organisation, effect, people, officers }: RowChange,

@@ -39,11 +39,8 @@ type Props = UploadProblems & {
   readonly isAdministrator: boolean;
 };
 
-/**
- * Renders the page that exports and uploads the cooperatives spreadsheet, listing any invalid
- * cells.
- */
-export const UploadSheetPage = (props: Props) => {
+/** Renders the page that exports and uploads the cooperatives spreadsheet, listing any invalid cells. */
+export function UploadSheetPage(props: Props) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const { provinces, isAdministrator, isStaff = false, questions = [] } = props;
@@ -142,4 +139,4 @@ export const UploadSheetPage = (props: Props) => {
       </section>
     </Layout>
   );
-};
+}

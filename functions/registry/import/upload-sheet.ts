@@ -92,12 +92,12 @@ export async function uploadSheet(
   return refuse({ invalidCells, notes, questions: result.questions });
 }
 
-const downloadSheet = async (
+async function downloadSheet(
   { clock, makeWorkbook, registry, registrySheets }: UploadSheetDeps,
   provinces: readonly string[],
   query: URLSearchParams,
   year: number,
-): Promise<Reply> => {
+): Promise<Reply> {
   const today = toLocalDate(clock.now());
   const province = provinces.find((entry) => entry === query.get("province"));
   const selectedProvinces = province === undefined ? provinces : [province];
@@ -110,7 +110,7 @@ const downloadSheet = async (
   const day = formatShortDate(today).replaceAll("/", "-");
   const name = empty ? cooperativeSheetText.emptyName : cooperativeSheetText.fileName(province, day);
   return xlsxReply(bytes, name);
-};
+}
 
 export const handler = page({
   name: "upload-sheet",

@@ -1,9 +1,6 @@
 import type { SheetColumn } from "./read-sheet.rules.ts";
 
-/**
- * Text of the cooperatives spreadsheet. Like documents and emails, it is in Vietnamese whatever the
- * page language.
- */
+/** Text of the cooperatives spreadsheet. Like documents and emails, it is in Vietnamese whatever the page language. */
 export const cooperativeSheetText = {
   list: "Danh sách",
   guide: "Hướng dẫn",

@@ -24,8 +24,8 @@ export type JoinRequestView = {
 
 type Props = JoinRequestView & {
   /**
-   * Identifies what the page showed (request version and duplicate). A confirmation is accepted
-   * only if that has not changed.
+   * Identifies what the page showed (request version and duplicate). A confirmation is accepted only if that has not
+   * changed.
    */
   readonly seenState: string;
   readonly form: StateOf<typeof confirmJoinForm>;
@@ -38,10 +38,9 @@ type Props = JoinRequestView & {
 };
 
 /**
- * Renders a cooperative's join request, with one form to correct and confirm it and another to
- * refuse it with a reason.
+ * Renders a cooperative's join request, with one form to correct and confirm it and another to refuse it with a reason.
  */
-export const JoinRequestPage = (props: Props) => {
+export function JoinRequestPage(props: Props) {
   const pageContext = usePageContext();
   const { joining, form, refusalForm, duplicate, matchedBy, changed } = props;
   const { language } = pageContext;
@@ -86,9 +85,9 @@ export const JoinRequestPage = (props: Props) => {
       <BackLink />
     </Layout>
   );
-};
+}
 
-const ApplicantDetails = ({ unit, joining, applicant }: JoinRequestView) => {
+function ApplicantDetails({ unit, joining, applicant }: JoinRequestView) {
   const { language } = usePageContext();
   const messages = admitMessages[language];
   return (
@@ -102,9 +101,9 @@ const ApplicantDetails = ({ unit, joining, applicant }: JoinRequestView) => {
       ]}
     />
   );
-};
+}
 
-const DuplicateNotice = ({ duplicate, matchedBy, officers }: Props & { readonly duplicate: Organisation }) => {
+function DuplicateNotice({ duplicate, matchedBy, officers }: Props & { readonly duplicate: Organisation }) {
   const { language } = usePageContext();
   const messages = admitMessages[language];
   return (
@@ -115,13 +114,10 @@ const DuplicateNotice = ({ duplicate, matchedBy, officers }: Props & { readonly 
       {matchedBy === "number" && <p>{messages.different}</p>}
     </Notice>
   );
-};
+}
 
-/**
- * Renders the outcome of a join request, or a notice that applicants cannot answer their own
- * request.
- */
-export const JoinRequestOutcomePage = (view: JoinRequestView) => {
+/** Renders the outcome of a join request, or a notice that applicants cannot answer their own request. */
+export function JoinRequestOutcomePage(view: JoinRequestView) {
   const { language } = usePageContext();
   const { unit, joining } = view;
   const messages = admitMessages[language];
@@ -145,12 +141,10 @@ export const JoinRequestOutcomePage = (view: JoinRequestView) => {
       <BackLink />
     </Layout>
   );
-};
+}
 
-/**
- * Link back to the list, for signed-in viewers only and not for those who followed an emailed link.
- */
-const BackLink = () => {
+/** Link back to the list, for signed-in viewers only and not for those who followed an emailed link. */
+function BackLink() {
   const pageContext = usePageContext();
   const { viewer, language } = pageContext;
   return viewer ? (
@@ -158,4 +152,4 @@ const BackLink = () => {
       <a href={keepListFilter(routes.registryOrganisations(), pageContext)}>{admitMessages[language].back}</a>
     </p>
   ) : null;
-};
+}

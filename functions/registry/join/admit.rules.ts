@@ -7,7 +7,7 @@ import { reasonField } from "../reason-field.rules.ts";
 import { admitMessages } from "./admit.messages.ts";
 
 /** The form that confirms a join request, with the unit's details as the approver corrects them. */
-export const confirmJoinForm = (language: Language) => {
+export function confirmJoinForm(language: Language) {
   const messages = admitMessages[language];
   const { errors } = messages;
   return defineForm(language, {
@@ -31,12 +31,12 @@ export const confirmJoinForm = (language: Language) => {
     ),
     answer: field.consent({ label: messages.choice, value: "confirmed" }),
   });
-};
+}
 
-export const refuseJoinForm = (language: Language) => {
+export function refuseJoinForm(language: Language) {
   const { reason: label, reasonHint: hint, errors } = admitMessages[language];
   return defineForm(language, { reason: reasonField({ label, hint, error: errors.reason }) });
-};
+}
 
 /** The details of a unit that the approver may correct. */
 export type UnitDetails = Pick<Organisation, "name" | "place" | "registrationNumber">;

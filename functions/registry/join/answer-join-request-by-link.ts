@@ -16,10 +16,7 @@ const dependencies = [
   providers.registry,
 ];
 
-/**
- * Handles the emailed link to a cooperative's join request: GET shows the request, POST answers it
- * once.
- */
+/** Handles the emailed link to a cooperative's join request: GET shows the request, POST answers it once. */
 export async function answerJoinRequestByLink(
   deps: DepsFrom<typeof dependencies>,
   request: Pick<PageRequest, "pageContext" | "method" | "form"> & { readonly token: string },

@@ -15,9 +15,8 @@ import { applyUnitCorrections, confirmJoinForm, refuseJoinForm } from "./admit.r
 import { type AnswerJoinRequestDeps, confirmRequest, type Manager, refuseRequest } from "./record-answer.ts";
 
 /**
- * Shows a cooperative's join request and records the first answer from a manager of its province.
- * If the cooperative is already registered, no duplicate is created: the applicant becomes an
- * officer of the existing unit.
+ * Shows a cooperative's join request and records the first answer from a manager of its province. If the cooperative is
+ * already registered, no duplicate is created: the applicant becomes an officer of the existing unit.
  */
 export async function answerJoinRequest(
   deps: AnswerJoinRequestDeps,
@@ -65,8 +64,8 @@ export async function answerJoinRequest(
     const refused = withErrors(pageProps.form, { name: admitMessages[language].errors.alliance });
     return htmlReply(pageContext, JoinRequestPage, { ...pageProps, form: refused }, 422);
   }
-  // The page invites the manager to change the name, after which the duplicate it showed no
-  // longer matches. That is not a conflict.
+  // The page invites the manager to change the name, after which the duplicate it showed no longer matches. That is not
+  // a conflict.
   const shownDuplicate = duplicate ?? (await findDuplicate(deps, unit)).duplicate;
   const acceptedStates = [seenState, `${version} ${shownDuplicate?.id ?? ""}`];
   if (details && !acceptedStates.includes(form.get("seen") ?? "")) {
@@ -98,7 +97,7 @@ export async function answerJoinRequest(
 }
 
 /** Finds the existing unit that a request most likely duplicates, and that unit's officers. */
-const findDuplicate = async (deps: AnswerJoinRequestDeps, unit: Organisation) => {
+async function findDuplicate(deps: AnswerJoinRequestDeps, unit: Organisation) {
   const today = toLocalDate(deps.clock.now());
   const [match] = await listDuplicateUnits(deps, unit, today);
   const holders = match
@@ -109,4 +108,4 @@ const findDuplicate = async (deps: AnswerJoinRequestDeps, unit: Organisation) =>
     matchedBy: match?.by,
     officers: holders.map(({ person }) => person),
   };
-};
+}

@@ -7,8 +7,8 @@ import type { Organisation } from "#schemas/registry/registry.ts";
 import { dayBefore, toLocalDate } from "#schemas/values/dates.ts";
 
 /**
- * Completes a confirmed join request: moves the drafts made in the meantime to the registered unit,
- * under its registered name. Idempotent; the sweep retries it if interrupted.
+ * Completes a confirmed join request: moves the drafts made in the meantime to the registered unit, under its
+ * registered name. Idempotent; the sweep retries it if interrupted.
  */
 export async function completeUnitJoin(
   deps: Pick<Deps, "clock" | "nominations" | "registry">,
@@ -39,15 +39,15 @@ export async function completeUnitJoin(
 }
 
 /**
- * Returns the change that aligns a draft with its registered unit; undefined if it already matches
- * or is no longer a draft.
+ * Returns the change that aligns a draft with its registered unit; undefined if it already matches or is no longer a
+ * draft.
  */
-const alignDraftWithUnit = (
+function alignDraftWithUnit(
   draft: Nomination,
   requestedName: string,
   unit: Organisation,
   { allianceId = draft.allianceId, at }: { readonly allianceId?: string | undefined; readonly at: string },
-): NominationUpdate | undefined => {
+): NominationUpdate | undefined {
   const { nominee, ownerId } = draft;
   const isSameUnit = ownerId === unit.id && draft.province === unit.province;
   const name = nominee.kind === "collective" && nominee.name === requestedName ? unit.name : nominee.name;
@@ -74,4 +74,4 @@ const alignDraftWithUnit = (
       },
     ],
   };
-};
+}

@@ -11,8 +11,8 @@ import { joinRequestMail } from "./joining.mails.ts";
 const graceSeconds = 60 * 86_400;
 
 /**
- * Builds the emails, each with a personal link, that ask to confirm a cooperative's request to join
- * the registry. `occasion` makes the email ids unique per request.
+ * Builds the emails, each with a personal link, that ask to confirm a cooperative's request to join the registry.
+ * `occasion` makes the email ids unique per request.
  */
 export function buildJoinApprovalMails(
   { clock, publicUrl }: Pick<Deps, "clock" | "publicUrl">,

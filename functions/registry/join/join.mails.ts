@@ -10,9 +10,7 @@ const messages = {
   ifUnexpected: "Nếu không phải ông/bà, xin bỏ qua thư này: không có mã thì không có đơn nào được gửi.",
 };
 
-/**
- * Builds the email with the code that verifies the address of a person registering a cooperative.
- */
+/** Builds the email with the code that verifies the address of a person registering a cooperative. */
 export const joinCodeMail = (
   id: string,
   email: string,

@@ -10,7 +10,7 @@ import type { joinForm } from "./join.rules.ts";
 type Props = { readonly form: StateOf<typeof joinForm> };
 
 /** Renders the join request form, which asks for the cooperative's and the applicant's details. */
-export const JoinPage = ({ form }: Props) => {
+export function JoinPage({ form }: Props) {
   const { language } = usePageContext();
   const messages = joinMessages[language];
   return (
@@ -28,4 +28,4 @@ export const JoinPage = ({ form }: Props) => {
       </form>
     </Layout>
   );
-};
+}

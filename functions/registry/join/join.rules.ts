@@ -14,10 +14,7 @@ export const joinPaths = { form: routes.join(), code: routes.joinCode() } as con
 /** Hourly limit on join requests per province. Genuine requests arrive a few per day. */
 export const maxJoinRequestsPerHour = 30;
 
-/**
- * Rejects URLs and email addresses, because this text comes from unauthenticated users and is
- * emailed to officials.
- */
+/** Rejects URLs and email addresses, because this text comes from unauthenticated users and is emailed to officials. */
 const plainName = {
   minChars: 3,
   schema: { safeParse: (text: string) => ({ success: !/:\/\/|www\.|@/iu.test(text) }) },
@@ -35,7 +32,7 @@ const anyPhone = ({ control, read }: FieldDefinition<string>): FieldDefinition<s
 });
 
 /** The form by which a cooperative asks to join. */
-export const joinForm = (language: Language, provinces: readonly string[]) => {
+export function joinForm(language: Language, provinces: readonly string[]) {
   const messages = joinMessages[language];
   const { errors } = messages;
   return defineForm(language, {
@@ -99,7 +96,7 @@ export const joinForm = (language: Language, provinces: readonly string[]) => {
       ),
     ),
   });
-};
+}
 
 export const toJoinRequest = ({
   email: _email,
@@ -114,11 +111,8 @@ export const toJoinRequest = ({
   phone,
 });
 
-/**
- * Infers an organisation's kind (credit fund, union or cooperative) from the start of its
- * Vietnamese name.
- */
-export const inferOrganisationKind = (name: string): Organisation["kind"] => {
+/** Infers an organisation's kind (credit fund, union or cooperative) from the start of its Vietnamese name. */
+export function inferOrganisationKind(name: string): Organisation["kind"] {
   if (/^quỹ tín dụng/iu.test(name)) return "credit-fund";
   return /^liên hiệp/iu.test(name) ? "cooperative-union" : "cooperative";
-};
+}

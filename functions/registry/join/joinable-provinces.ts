@@ -4,10 +4,10 @@ import { toLocalDate, isInForce } from "#schemas/values/dates.ts";
 import { compareNames } from "#schemas/values/name-order.ts";
 
 /** Lists the provinces whose alliance can confirm join requests in this system. */
-export const listJoinableProvinces = async (
+export async function listJoinableProvinces(
   { registry, clock }: Pick<Deps, "clock" | "registry">,
   { ownAlliance }: SiteContact,
-): Promise<readonly string[]> => {
+): Promise<readonly string[]> {
   const today = toLocalDate(clock.now());
   const provinces = (await registry.listAlliances())
     .filter((alliance) => isInForce(alliance, today))
@@ -15,4 +15,4 @@ export const listJoinableProvinces = async (
     .toSorted(compareNames);
   // After a merger, the system may serve a province that no longer exists.
   return ownAlliance && provinces.includes(ownAlliance.province) ? [ownAlliance.province] : provinces;
-};
+}

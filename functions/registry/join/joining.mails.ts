@@ -64,14 +64,14 @@ type JoinRequestFacts = {
 };
 
 /**
- * Builds the email that asks an approver to confirm a cooperative's join request. `occasion` makes
- * the email id unique per request.
+ * Builds the email that asks an approver to confirm a cooperative's join request. `occasion` makes the email id unique
+ * per request.
  */
-export const joinRequestMail = (
+export function joinRequestMail(
   { unit, joining, asker }: JoinRequestFacts,
   to: Person,
   options: { readonly link: string; readonly occasion: string; readonly now: Instant },
-): Mail => {
+): Mail {
   const { subject, body, late, button, silence } = messages.asked;
   const { registrationNumber, province, place } = unit;
   const rows = [
@@ -97,13 +97,12 @@ export const joinRequestMail = (
       paragraph(silence),
     ],
   );
-};
+}
 
 /**
- * Builds the email that notifies the requester of the answer to a join request. Returns undefined
- * if it is unanswered.
+ * Builds the email that notifies the requester of the answer to a join request. Returns undefined if it is unanswered.
  */
-export const joinAnsweredMail = ({ unit, joining, asker }: JoinRequestFacts, publicUrl: string): Mail | undefined => {
+export function joinAnsweredMail({ unit, joining, asker }: JoinRequestFacts, publicUrl: string): Mail | undefined {
   const { answer, version } = joining;
   if (!answer) return undefined;
   const head = { id: `unit-answered-${unit.id}-${version}`, kind: "unit-answered" } as const;
@@ -121,14 +120,14 @@ export const joinAnsweredMail = ({ unit, joining, asker }: JoinRequestFacts, pub
     paragraph(next),
     { kind: "button", label: button, url: `${publicUrl}${routes.nominations()}` },
   ]);
-};
+}
 
 /** Builds the email that notifies a cooperative's officer that another officer has been added. */
-export const officerJoinedMail = ({ unit, joining, asker }: JoinRequestFacts, to: Person, by: string): Mail => {
+export function officerJoinedMail({ unit, joining, asker }: JoinRequestFacts, to: Person, by: string): Mail {
   const { subject, body, wrong } = messages.another;
   const id = `officer-joined-${asker.id}-${joining.version}-${unit.id}`.slice(0, 80);
   return buildMail(to, { id, kind: "seat-changed", subject: subject(unit.name) }, [
     paragraph(body(asker.name, asker.email, by)),
     paragraph(wrong),
   ]);
-};
+}

@@ -21,32 +21,32 @@ export type Manager = {
 type JoinAnswer = NonNullable<JoinRequestView["joining"]["answer"]>;
 
 /** Returns the next version of a join request, with the answer added. */
-const withAnswer = (
+function withAnswer(
   { unit, joining, applicant }: JoinRequestView,
   answer: Omit<JoinAnswer, "at" | "by">,
   { person: { id: personId, name } }: Manager,
   at: string,
-) => {
+) {
   const next = {
     ...joining,
     version: joining.version + 1,
     answer: { ...answer, by: { personId, name }, at },
   };
   return { unit: { ...unit, joining: next }, joining: next, asker: applicant };
-};
+}
 
-export const refuseRequest = async (
+export async function refuseRequest(
   deps: AnswerJoinRequestDeps,
   view: JoinRequestView,
   reason: string,
   manager: Manager,
-): Promise<void> => {
+): Promise<void> {
   const answer = { given: "refused", reason, settled: true } as const;
   const answeredRequest = withAnswer(view, answer, manager, deps.clock.now());
   const mails = await buildOfficerMails(deps, answeredRequest);
   await deps.registry.saveJoinRequest(answeredRequest.unit, { mails });
   await deps.mailer.sendQueued(...mails);
-};
+}
 
 type ConfirmOptions = {
   readonly manager: Manager;
@@ -54,12 +54,12 @@ type ConfirmOptions = {
   readonly officers: readonly Person[];
 };
 
-export const confirmRequest = async (
+export async function confirmRequest(
   deps: AnswerJoinRequestDeps,
   view: JoinRequestView,
   details: UnitDetails,
   { manager, duplicate, officers }: ConfirmOptions,
-): Promise<void> => {
+): Promise<void> {
   const at = deps.clock.now();
   const { applicant } = view;
   const answer = {
@@ -118,7 +118,7 @@ export const confirmRequest = async (
       recordId: answeredRequest.unit.id,
     });
   });
-};
+}
 
 /** The applicant may have handed the officer's seat over while the request waited. */
 async function buildOfficerMails(

@@ -29,9 +29,8 @@ const dependencies = [
 ];
 
 /**
- * Handles the form by which an unregistered cooperative asks to join, and emails a verification
- * code; entering the code submits the request. The response does not reveal whether the address or
- * the cooperative is already known.
+ * Handles the form by which an unregistered cooperative asks to join, and emails a verification code; entering the code
+ * submits the request. The response does not reveal whether the address or the cooperative is already known.
  */
 export async function requestToJoin(deps: DepsFrom<typeof dependencies>, request: PageRequest): Promise<Reply> {
   const { pageContext, method, form } = request;
@@ -68,20 +67,17 @@ export async function requestToJoin(deps: DepsFrom<typeof dependencies>, request
   return method === "GET" ? withBrowserCookie(request, deps.random, reply) : reply;
 }
 
-/**
- * Prefills the form from a signed-in person's earlier request, so that they can correct and resend
- * it.
- */
-const loadPrefilledForm = async (
+/** Prefills the form from a signed-in person's earlier request, so that they can correct and resend it. */
+async function loadPrefilledForm(
   { registry }: Pick<Deps, "registry">,
   viewer: Viewer | undefined,
-): Promise<FieldInput> => {
+): Promise<FieldInput> {
   if (!viewer) return {};
   const { name, email } = viewer.person;
   const ids = viewer.seats.filter(({ role }) => role === "officer").map(({ organisationId }) => organisationId);
   const unit = (await registry.findOrganisations(ids)).find((entry) => !isListedOrganisation(entry));
   return { name, email, ...(unit && toJoinForm(unit)) };
-};
+}
 
 const toJoinForm = ({ name, registrationNumber, province, place, joining }: Organisation) => ({
   unit: name,

@@ -37,8 +37,8 @@ const dependencies = [
 type VerifyJoinCodeDeps = DepsFrom<typeof dependencies>;
 
 /**
- * Verifies the emailed code of a join request, submits the request to the province's managers and
- * signs the applicant in.
+ * Verifies the emailed code of a join request, submits the request to the province's managers and signs the applicant
+ * in.
  */
 export async function verifyJoinCode(deps: VerifyJoinCodeDeps, request: PageRequest): Promise<Reply> {
   const { pageContext, method, query, form } = request;
@@ -73,16 +73,15 @@ export async function verifyJoinCode(deps: VerifyJoinCodeDeps, request: PageRequ
 }
 
 /**
- * Stores a join request, or updates the applicant's open one, and notifies the province's managers.
- * Does nothing if the applicant is already an officer of that cooperative. Returns false if the
- * province's rate limit is exceeded.
+ * Stores a join request, or updates the applicant's open one, and notifies the province's managers. Does nothing if the
+ * applicant is already an officer of that cooperative. Returns false if the province's rate limit is exceeded.
  */
-const submitJoinRequest = async (
+async function submitJoinRequest(
   deps: VerifyJoinCodeDeps,
   person: Person,
   joinRequest: JoinRequest,
   codeExpires: Instant,
-): Promise<boolean> => {
+): Promise<boolean> {
   const { registry, clock, hasher } = deps;
   const at = clock.now();
   const today = toLocalDate(at);
@@ -132,7 +131,7 @@ const submitJoinRequest = async (
   // Otherwise the request was stored or answered concurrently, and the next page shows its state.
   if (isSaved) await deps.mailer.sendQueued(...mails);
   return true;
-};
+}
 
 const toUnitDetails = ({ unit, registrationNumber, province, place }: JoinRequest) => ({
   kind: inferOrganisationKind(unit),

@@ -17,7 +17,7 @@ type Props = FormProps & {
   readonly isNew: boolean;
 };
 
-export const EditLawPage = ({ form, kind, id, isNew }: Props) => {
+export function EditLawPage({ form, kind, id, isNew }: Props) {
   const { language } = usePageContext();
   const messages = lawMessages[language];
   const title = messages.kinds[kind][isNew ? "add" : "title"];
@@ -35,9 +35,9 @@ export const EditLawPage = ({ form, kind, id, isNew }: Props) => {
       )}
     </Layout>
   );
-};
+}
 
-export const SeasonCompetencePage = ({ form, season }: FormProps & { readonly season: Season }) => {
+export function SeasonCompetencePage({ form, season }: FormProps & { readonly season: Season }) {
   const { language } = usePageContext();
   const messages = lawMessages[language];
   return (
@@ -47,9 +47,9 @@ export const SeasonCompetencePage = ({ form, season }: FormProps & { readonly se
       <SaveForm form={form} action={routes.registrySeasonCompetence(season.id)} />
     </Layout>
   );
-};
+}
 
-const SaveForm = (props: FormProps & { readonly action: string }) => {
+function SaveForm(props: FormProps & { readonly action: string }) {
   const messages = lawMessages[usePageContext().language];
   return (
     <Form {...props}>
@@ -60,4 +60,4 @@ const SaveForm = (props: FormProps & { readonly action: string }) => {
       </div>
     </Form>
   );
-};
+}

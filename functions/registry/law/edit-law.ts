@@ -20,8 +20,8 @@ import { type LegalEditResult, legalRowKinds, planLegalEdit, summariseLegalRow }
 const dependencies = [providers.clock, providers.random, providers.registry];
 
 /**
- * Adds, edits or removes one row of the legal register. The form of a new row posts to the id that
- * the row will have, so submitting it twice adds one row.
+ * Adds, edits or removes one row of the legal register. The form of a new row posts to the id that the row will have,
+ * so submitting it twice adds one row.
  */
 export function editLaw(
   { clock, random, registry }: DepsFrom<typeof dependencies>,
@@ -71,10 +71,10 @@ export function editLaw(
 const summariseForLog = (row: LegalRow): string =>
   `${lawMessages.vi.kinds[row.kind].title}: ${summariseLegalRow(row, "vi")}${"unconfirmed" in row ? ` (${lawMessages.vi.unconfirmed})` : ""}`;
 
-const explainRefusal = (
+function explainRefusal(
   plan: Exclude<LegalEditResult, { outcome: "valid" }>,
   language: Language,
-): Record<string, string> => {
+): Record<string, string> {
   const messages = lawMessages[language];
   const other = summariseLegalRow(plan.other, language);
   return plan.outcome === "taken"
@@ -82,7 +82,7 @@ const explainRefusal = (
     : {
         from: messages.overlaps(other) + (plan.canSupersede ? messages.orSupersede(messages.supersede) : ""),
       };
-};
+}
 
 export const handler = page({
   name: "edit-law",

@@ -22,7 +22,7 @@ import {
 } from "./row-fields.rules.ts";
 
 /** Returns the form that adds a row of a kind, or edits `stored`. */
-export const legalRowForm = (language: Language, kind: LegalRowKind, stored: LegalRow | undefined): RowForm => {
+export function legalRowForm(language: Language, kind: LegalRowKind, stored: LegalRow | undefined): RowForm {
   switch (kind) {
     case "salary":
       return salaryForm(language, stored?.kind === kind ? stored : undefined);
@@ -33,9 +33,9 @@ export const legalRowForm = (language: Language, kind: LegalRowKind, stored: Leg
     case "competence":
       return competenceForm(language, stored?.kind === kind ? stored : undefined);
   }
-};
+}
 
-const salaryForm = (language: Language, stored: LegalRowOf<"salary"> | undefined): RowForm => {
+function salaryForm(language: Language, stored: LegalRowOf<"salary"> | undefined): RowForm {
   // The bounds catch a missing or an extra group of zeros.
   const dong = field.number({ label: lawMessages[language].dong, min: 100_000, max: 100_000_000 });
   return toRowForm(
@@ -43,12 +43,12 @@ const salaryForm = (language: Language, stored: LegalRowOf<"salary"> | undefined
     stored && { ...sourceInput(stored), dong: String(stored.dong) },
     (values, id) => ({ ...values, ...confirmation(values), id, kind: "salary" }),
   );
-};
+}
 
 const toTenths = (text: string | undefined): number | undefined =>
   text === undefined ? undefined : Math.round(Number(text.replace(",", ".")) * 10);
 
-const multipleForm = (language: Language, stored: LegalRowOf<"multiple"> | undefined): RowForm => {
+function multipleForm(language: Language, stored: LegalRowOf<"multiple"> | undefined): RowForm {
   const messages = lawMessages[language];
   const isMultiple = (text: string): boolean => /^\d{1,2}(?:[.,]\d0?)?$/u.test(text) && toTenths(text) !== 0;
   const multiple = (kind: NomineeKind) =>
@@ -96,9 +96,9 @@ const multipleForm = (language: Language, stored: LegalRowOf<"multiple"> | undef
       tenths: { collective: toTenths(values.collective), individual: toTenths(values.individual) },
     }),
   );
-};
+}
 
-const basisForm = (language: Language, stored: LegalRowOf<"basis"> | undefined): RowForm => {
+function basisForm(language: Language, stored: LegalRowOf<"basis"> | undefined): RowForm {
   const messages = lawMessages[language];
   const fields = {
     title: field.line({
@@ -141,9 +141,9 @@ const basisForm = (language: Language, stored: LegalRowOf<"basis"> | undefined):
       replacedBy: values.until === undefined ? undefined : stored?.replacedBy,
     }),
   );
-};
+}
 
-const competenceForm = (language: Language, stored: LegalRowOf<"competence"> | undefined): RowForm => {
+function competenceForm(language: Language, stored: LegalRowOf<"competence"> | undefined): RowForm {
   const messages = lawMessages[language];
   const { kinds } = registryMessages[language];
   const period = periodFields(language);
@@ -180,4 +180,4 @@ const competenceForm = (language: Language, stored: LegalRowOf<"competence"> | u
       citation: vi === undefined ? undefined : { vi, en: vi === stored?.citation?.vi ? stored.citation.en : vi },
     }),
   );
-};
+}

@@ -30,7 +30,7 @@ type Props = {
 };
 
 /** Renders the legal register, with the unconfirmed rows in force flagged at the top. */
-export const LawPage = (props: Props) => {
+export function LawPage(props: Props) {
   const { language } = usePageContext();
   const { day, register, seasons, touched, hasMoreDecisions, isSaved } = props;
   const messages = lawMessages[language];
@@ -94,23 +94,23 @@ export const LawPage = (props: Props) => {
       </section>
     </Layout>
   );
-};
+}
 
-const RowLink = ({ row }: { readonly row: LegalRow }) => {
+function RowLink({ row }: { readonly row: LegalRow }) {
   const { language } = usePageContext();
   return <a href={routes.registryLawRow(row.kind, row.id)}>{describeLegalRow(row, language)[0]}</a>;
-};
+}
 
-const Successor = ({ row, register }: { readonly row: LegalRow; readonly register: LegalRegister }) => {
+function Successor({ row, register }: { readonly row: LegalRow; readonly register: LegalRegister }) {
   const { language } = usePageContext();
   const id = row.kind === "basis" ? row.replacedBy : undefined;
   const successor = selectLegalRows(register, "basis").find((other) => other.id === id);
   if (!successor) return null;
   const { replacedBy } = registryMessages[language].regulations;
   return <span class="facts">{replacedBy(successor.number ?? successor.title)}</span>;
-};
+}
 
-const KindSection = ({ day, register, kind }: Props & { readonly kind: LegalRowKind }) => {
+function KindSection({ day, register, kind }: Props & { readonly kind: LegalRowKind }) {
   const { language } = usePageContext();
   const messages = lawMessages[language];
   const { title, add } = messages.kinds[kind];
@@ -156,4 +156,4 @@ const KindSection = ({ day, register, kind }: Props & { readonly kind: LegalRowK
       </details>
     </section>
   );
-};
+}

@@ -12,7 +12,7 @@ import { lawMessages } from "./law.messages.ts";
 export const legalRowKinds = ["basis", "salary", "multiple", "competence"] as const;
 
 /** Describes a row in a few lines. The first one names it. */
-export const describeLegalRow = (row: LegalRow, language: Language): string[] => {
+export function describeLegalRow(row: LegalRow, language: Language): string[] {
   const messages = lawMessages[language];
   const awards = "awards" in row ? row.awards.map((code) => getAward(code).name[language]).join("; ") : "";
   switch (row.kind) {
@@ -41,17 +41,17 @@ export const describeLegalRow = (row: LegalRow, language: Language): string[] =>
         ...(row.citation ? [row.citation[language]] : []),
       ];
   }
-};
+}
 
 /** Describes a row with its dates on one line, for error messages and the log. */
-export const summariseLegalRow = (row: LegalRow, language: Language): string => {
+export function summariseLegalRow(row: LegalRow, language: Language): string {
   const messages = registryMessages[language];
   return [
     ...describeLegalRow(row, language),
     ...(row.from === undefined ? [] : [messages.from(formatShortDate(row.from))]),
     ...(row.until === undefined ? [] : [messages.until(formatShortDate(row.until))]),
   ].join(", ");
-};
+}
 
 /** The rows to save for an edit, or why the register cannot take it. */
 export type LegalEditResult =
@@ -60,10 +60,10 @@ export type LegalEditResult =
   | { readonly outcome: "overlaps"; readonly other: LegalRow; readonly canSupersede: boolean };
 
 /**
- * Checks that one value applies on each day. With `supersede`, earlier rows that the new one wholly
- * replaces end on the day before it.
+ * Checks that one value applies on each day. With `supersede`, earlier rows that the new one wholly replaces end on the
+ * day before it.
  */
-export const planLegalEdit = (register: LegalRegister, row: LegalRow, supersede: boolean): LegalEditResult => {
+export function planLegalEdit(register: LegalRegister, row: LegalRow, supersede: boolean): LegalEditResult {
   const others = register.filter(({ id }) => id !== row.id);
   const twin = others.find((other) => isSameText(row, other));
   if (twin) return { outcome: "taken", other: twin };
@@ -77,7 +77,7 @@ export const planLegalEdit = (register: LegalRegister, row: LegalRow, supersede:
     ...(earlier.kind === "basis" && { replacedBy: row.id }),
   }));
   return { outcome: "valid", saved: [row, ...ended] };
-};
+}
 
 const lastDay = "9999-12-31";
 
@@ -92,7 +92,7 @@ const isSameText = (a: LegalRow, b: LegalRow): boolean =>
   a.date.slice(0, 4) === b.date.slice(0, 4);
 
 /** Lists what a row sets. Two rows that share an item cannot be in force together. */
-const listSubjects = (row: LegalRow): readonly string[] => {
+function listSubjects(row: LegalRow): readonly string[] {
   switch (row.kind) {
     case "salary":
       return [row.kind];
@@ -108,7 +108,7 @@ const listSubjects = (row: LegalRow): readonly string[] => {
     case "competence":
       return row.awards.flatMap((award) => row.within.map((kind) => `${row.grantor} ${award} ${kind}`));
   }
-};
+}
 
 const setsSameValue = (a: LegalRow, b: LegalRow): boolean =>
   listSubjects(a).some((subject) => listSubjects(b).includes(subject));

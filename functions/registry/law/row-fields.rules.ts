@@ -35,14 +35,14 @@ export const toRowForm = <F extends Fields>(
 
 type Period = { readonly from?: LocalDate | undefined; readonly until?: LocalDate | undefined };
 
-export const periodFields = (language: Language) => {
+export function periodFields(language: Language) {
   const messages = lawMessages[language];
   return {
     from: field.date({ label: messages.from }),
     until: field.optional(field.date({ label: messages.until })),
     supersede: field.checkbox({ label: messages.supersede, hint: messages.supersedeHint }),
   };
-};
+}
 
 export const checkPeriod = (language: Language, { from, until }: Period) => ({
   until: from !== undefined && until !== undefined && until < from && lawMessages[language].order,
@@ -54,14 +54,14 @@ export const periodInput = ({ from, until }: Period) => ({
 });
 
 /** The fields for the days in force, the source, and whether it was compared. */
-export const sourceFields = (language: Language) => {
+export function sourceFields(language: Language) {
   const messages = lawMessages[language];
   return {
     ...periodFields(language),
     note: field.optional(field.line({ label: messages.note, maxChars: 500 })),
     confirmed: field.checkbox({ label: messages.confirmed, hint: messages.confirmedHint }),
   };
-};
+}
 
 export const sourceInput = (row: Exclude<LegalRow, { kind: "competence" }>) => ({
   ...periodInput(row),

@@ -32,8 +32,8 @@ const dependencies = [
 type MergeDeps = DepsFrom<typeof dependencies>;
 
 /**
- * Merges several alliances into one from a given day, in three steps: form, preview and
- * confirmation. If any of them has a cluster voter, a second approval is needed.
+ * Merges several alliances into one from a given day, in three steps: form, preview and confirmation. If any of them
+ * has a cluster voter, a second approval is needed.
  */
 export async function mergeAlliances(deps: MergeDeps, request: AuthorisedRequest): Promise<Reply> {
   const { pageContext, viewer, seat: administrator, method, form } = request;
@@ -103,11 +103,11 @@ export async function mergeAlliances(deps: MergeDeps, request: AuthorisedRequest
 }
 
 /** Stores a merger, treating a resubmitted form as success. */
-const saveMerger = async (
+async function saveMerger(
   { registry }: Pick<Deps, "registry">,
   successor: Organisation,
   audit: Parameters<Deps["registry"]["mergeAlliances"]>[1],
-): Promise<void> => {
+): Promise<void> {
   try {
     await registry.mergeAlliances(successor, audit);
   } catch (error) {
@@ -118,7 +118,7 @@ const saveMerger = async (
       stored?.name === successor.name && stored.predecessors.join() === successor.predecessors.join();
     if (!isResubmission) throw error;
   }
-};
+}
 
 export const handler = page({
   name: "merge-alliances",

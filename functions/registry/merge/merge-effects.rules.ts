@@ -1,10 +1,7 @@
 import type { Instant } from "#schemas/primitives.ts";
 import type { Cluster, PersonRole } from "#schemas/registry/registry.ts";
 
-/**
- * Preview of a merger of alliances: what moves to the successor, and which open sessions must
- * finish first.
- */
+/** Preview of a merger of alliances: what moves to the successor, and which open sessions must finish first. */
 export type MergeEffects = {
   readonly cooperatives: number;
   readonly nominations: number;

@@ -73,11 +73,11 @@ export async function previewMergeEffects(
   };
 }
 
-export const loadOpenClusterSessions = async ({ sessions }: Pick<Deps, "sessions">): Promise<Session[]> => {
+export async function loadOpenClusterSessions({ sessions }: Pick<Deps, "sessions">): Promise<Session[]> {
   const heads = (await sessions.listUnfinished("national")).filter(({ body }) => body === "cluster");
   const found = await mapInBatches(heads, ({ id }) => sessions.find(id));
   return found.filter((session) => session !== undefined);
-};
+}
 
 const countNominationsInProgress = async (
   { nominations }: Pick<Deps, "nominations">,
@@ -90,8 +90,8 @@ const countNominationsInProgress = async (
   );
 
 /**
- * Returns the latest day on which a seat began at one of the alliances, or a session with one of
- * them in its electorate opened. Sessions before `since` are ignored.
+ * Returns the latest day on which a seat began at one of the alliances, or a session with one of them in its electorate
+ * opened. Sessions before `since` are ignored.
  */
 export async function findLastActivityDay(
   { registry, sessions }: Pick<Deps, "registry" | "sessions">,
@@ -115,14 +115,14 @@ export async function findLastActivityDay(
 }
 
 /**
- * Lists a season's sessions that opened on or after a day. Pages are newest first, so paging stops
- * at the first older session.
+ * Lists a season's sessions that opened on or after a day. Pages are newest first, so paging stops at the first older
+ * session.
  */
-const listSessionsOpenedSince = async (
+async function listSessionsOpenedSince(
   sessions: Deps["sessions"],
   seasonId: string,
   day: LocalDate,
-): Promise<SessionSummary[]> => {
+): Promise<SessionSummary[]> {
   const recent: SessionSummary[] = [];
   let cursor: string | undefined;
   do {
@@ -132,4 +132,4 @@ const listSessionsOpenedSince = async (
     cursor = found.length === items.length ? next : undefined;
   } while (cursor !== undefined);
   return recent;
-};
+}

@@ -19,7 +19,7 @@ type Props = {
 };
 
 /** Renders the merger form: the alliances to merge, the successor's name and the effective date. */
-export const MergePage = ({ form, unmergeable, planned }: Props) => {
+export function MergePage({ form, unmergeable, planned }: Props) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = mergeMessages[language];
@@ -51,4 +51,4 @@ export const MergePage = ({ form, unmergeable, planned }: Props) => {
       )}
     </Layout>
   );
-};
+}

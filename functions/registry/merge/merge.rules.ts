@@ -16,10 +16,10 @@ export const listUnmergeable = (alliances: readonly Organisation[], day: LocalDa
 const maxNoticeMs = 366 * 86_400_000;
 
 /**
- * The merger form. It needs at least two alliances with no end date, and a name and province that
- * no other alliance has. `alliances` are all of them: past, current and future.
+ * The merger form. It needs at least two alliances with no end date, and a name and province that no other alliance
+ * has. `alliances` are all of them: past, current and future.
  */
-export const mergeForm = (language: Language, alliances: readonly Organisation[], today: LocalDate) => {
+export function mergeForm(language: Language, alliances: readonly Organisation[], today: LocalDate) {
   const messages = mergeMessages[language];
   const { errors } = messages;
   const options = alliances.toSorted(compareAlliances).map(({ id, name }) => ({ value: id, label: name }));
@@ -61,13 +61,13 @@ export const mergeForm = (language: Language, alliances: readonly Organisation[]
       from: (isTooFar || chosen.some((alliance) => from <= alliance.from)) && errors.from,
     };
   });
-};
+}
 
-const checkMembers = (
+function checkMembers(
   language: Language,
   chosen: readonly Organisation[],
   alliances: readonly Organisation[],
-): string | false => {
+): string | false {
   const { errors } = mergeMessages[language];
   if (chosen.length < 2) return errors.members;
   const alliancesById = new Map(alliances.map((alliance) => [alliance.id, alliance]));
@@ -77,7 +77,7 @@ const checkMembers = (
   if (ancestors.length > 0) return errors.circle(listNames(ancestors));
   const alreadyEnded = chosen.filter(({ until }) => until !== undefined);
   return alreadyEnded.length > 0 && errors.merged(listNames(alreadyEnded));
-};
+}
 
 const listNames = (alliances: readonly Organisation[]): string => alliances.map(({ name }) => name).join("; ");
 
@@ -108,9 +108,9 @@ export const isResultOf = (
   });
 
 /** The form that cancels a merger before it takes effect. */
-export const undoMergerForm = (language: Language) => {
+export function undoMergerForm(language: Language) {
   const { reason: label, undo } = mergeMessages[language];
   return defineForm(language, {
     reason: reasonField({ label, hint: undo.reasonHint, error: undo.reasonError }),
   });
-};
+}

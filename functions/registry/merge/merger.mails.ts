@@ -34,11 +34,8 @@ const messages = {
 
 type MailContext = { readonly proposal: Proposal };
 
-/**
- * Builds the email that asks a second approver to approve a merger of alliances, or its
- * cancellation.
- */
-export const mergerProposedMail = ({ proposal }: MailContext, to: Person, url: string): Mail => {
+/** Builds the email that asks a second approver to approve a merger of alliances, or its cancellation. */
+export function mergerProposedMail({ proposal }: MailContext, to: Person, url: string): Mail {
   const until = formatShortDate(proposal.expires.slice(0, 10));
   const { subject, proposedIntro, ifUnanswered } = messagesFor(proposal);
   const subjectLine = subject(until, proposal.merges?.heir.name ?? "");
@@ -48,16 +45,16 @@ export const mergerProposedMail = ({ proposal }: MailContext, to: Person, url: s
     { kind: "button", label: messages.button, url },
     { kind: "paragraph", text: ifUnanswered },
   ]);
-};
+}
 
 /** Builds the email that tells the proposer that a merger, or its cancellation, was refused. */
-export const mergerRefusedMail = ({ proposal }: MailContext, to: Person, by: string): Mail => {
+export function mergerRefusedMail({ proposal }: MailContext, to: Person, by: string): Mail {
   const { refused, refusedIntro } = messagesFor(proposal);
   return buildRoleMail("seat-refused", `seat-refused-${proposal.id}`, to, refused, [
     { kind: "paragraph", text: refusedIntro(by) },
     factsBlock(proposal),
   ]);
-};
+}
 
 const messagesFor = ({ merges }: Proposal) => (merges?.undone ? messages.undo : messages);
 

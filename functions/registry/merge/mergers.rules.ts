@@ -10,16 +10,16 @@ export type SuccessorMap = ReadonlyMap<string, Organisation>;
 export type MovedSeat = { readonly from: PersonRole; readonly to: PersonRole };
 
 /**
- * Maps the seats of merged alliances to seats at the successor. Every holder continues, except that
- * an alliance has a single cluster voter, so the first one keeps that seat. `existing` are the
- * successor's seats. A term that begins later keeps its days.
+ * Maps the seats of merged alliances to seats at the successor. Every holder continues, except that an alliance has a
+ * single cluster voter, so the first one keeps that seat. `existing` are the successor's seats. A term that begins
+ * later keeps its days.
  */
-export const planSeatMoves = (
+export function planSeatMoves(
   seats: readonly PersonRole[],
   existing: readonly PersonRole[],
   organisationId: string,
   from: LocalDate,
-): MovedSeat[] => {
+): MovedSeat[] {
   const held = [...existing];
   const startOf = (seat: PersonRole) => (seat.from > from ? seat.from : from);
   const byStart = seats.toSorted((a, b) => startOf(a).localeCompare(startOf(b)));
@@ -31,13 +31,13 @@ export const planSeatMoves = (
     if (!match) held.push(to);
     return { from: seat, to };
   });
-};
+}
 
 /**
- * Returns a cluster with merged members replaced by their successors. Duplicates are removed, as is
- * a deputy that became the leader.
+ * Returns a cluster with merged members replaced by their successors. Duplicates are removed, as is a deputy that
+ * became the leader.
  */
-export const clusterAfterMergers = ({ deputy, ...cluster }: Cluster, successors: SuccessorMap): Cluster => {
+export function clusterAfterMergers({ deputy, ...cluster }: Cluster, successors: SuccessorMap): Cluster {
   const currentId = (id: string) => successors.get(id)?.id ?? id;
   const leader = currentId(cluster.leader);
   const currentDeputy = deputy === undefined ? leader : currentId(deputy);
@@ -49,24 +49,21 @@ export const clusterAfterMergers = ({ deputy, ...cluster }: Cluster, successors:
     leader,
     ...(currentDeputy !== leader && { deputy: currentDeputy }),
   };
-};
+}
 
 /**
- * Returns a nomination with its owner and alliance replaced by their successors. The nominee keeps
- * its original name.
+ * Returns a nomination with its owner and alliance replaced by their successors. The nominee keeps its original name.
  */
-export const nominationAfterMergers = (nomination: Nomination, successors: SuccessorMap): Nomination => {
+export function nominationAfterMergers(nomination: Nomination, successors: SuccessorMap): Nomination {
   const successor = successors.get(nomination.allianceId);
   return {
     ...nomination,
     ownerId: successors.get(nomination.ownerId)?.id ?? nomination.ownerId,
     ...(successor && { allianceId: successor.id, province: successor.province }),
   };
-};
+}
 
-/**
- * Returns the same seat at the successor alliance, or the seat unchanged if there was no merger.
- */
+/** Returns the same seat at the successor alliance, or the seat unchanged if there was no merger. */
 export const seatAfterMergers = ({ role, organisationId }: Seat, successors: SuccessorMap): Seat => ({
   role,
   organisationId: successors.get(organisationId)?.id ?? organisationId,

@@ -25,7 +25,7 @@ type Props = {
 };
 
 /** Renders a preview of everything that a merger will move, with the form that confirms it. */
-export const PreviewMergePage = (props: Props) => {
+export function PreviewMergePage(props: Props) {
   const { language } = usePageContext();
   const { successor, predecessors, effects, noApprover = false } = props;
   const messages = mergeMessages[language].preview;
@@ -56,9 +56,9 @@ export const PreviewMergePage = (props: Props) => {
       <ConfirmMergeForm {...props} />
     </Layout>
   );
-};
+}
 
-const SeatsSection = ({ effects }: Props) => {
+function SeatsSection({ effects }: Props) {
   const { language } = usePageContext();
   const messages = mergeMessages[language].preview;
   return (
@@ -86,9 +86,9 @@ const SeatsSection = ({ effects }: Props) => {
       />
     </section>
   );
-};
+}
 
-const VotingSections = ({ effects: { clusters, sessions } }: Props) => {
+function VotingSections({ effects: { clusters, sessions } }: Props) {
   const { language } = usePageContext();
   const messages = mergeMessages[language].preview;
   return (
@@ -118,9 +118,9 @@ const VotingSections = ({ effects: { clusters, sessions } }: Props) => {
       )}
     </>
   );
-};
+}
 
-const ConfirmMergeForm = ({ effects, form, formVersion }: Props) => {
+function ConfirmMergeForm({ effects, form, formVersion }: Props) {
   const pageContext = usePageContext();
   const messages = mergeMessages[pageContext.language].preview;
   const needsApproval = effects.seats.some(({ role }) => role === "cluster-voter");
@@ -135,4 +135,4 @@ const ConfirmMergeForm = ({ effects, form, formVersion }: Props) => {
       {needsApproval && <p>{messages.approvalNote}</p>}
     </ConfirmStep>
   );
-};
+}

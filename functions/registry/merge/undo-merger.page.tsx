@@ -22,7 +22,7 @@ type Props = {
 };
 
 /** Renders a merger that has not taken effect yet, with the form that cancels it. */
-export const UndoMergerPage = ({ merges, needsApproval, form, formVersion, noApprover = false }: Props) => {
+export function UndoMergerPage({ merges, needsApproval, form, formVersion, noApprover = false }: Props) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = mergeMessages[language];
@@ -56,4 +56,4 @@ export const UndoMergerPage = ({ merges, needsApproval, form, formVersion, noApp
       </ConfirmStep>
     </Layout>
   );
-};
+}

@@ -24,8 +24,8 @@ const dependencies = [
 ];
 
 /**
- * Cancels a merger that has not taken effect yet. As for the merger itself, a second approval is
- * needed if one of the alliances has a cluster voter.
+ * Cancels a merger that has not taken effect yet. As for the merger itself, a second approval is needed if one of the
+ * alliances has a cluster voter.
  */
 export async function undoMerger(
   deps: DepsFrom<typeof dependencies>,

@@ -10,7 +10,7 @@ import { operationMessages } from "./operation.messages.ts";
 type Props = { readonly isExternal?: boolean; readonly certificateExpiresAt?: Instant | undefined };
 
 /** Renders the operator's settings, each with the command that changes it. */
-export const OperationPage = ({ isExternal, certificateExpiresAt }: Props) => {
+export function OperationPage({ isExternal, certificateExpiresAt }: Props) {
   const pageContext = usePageContext();
   const messages = operationMessages[pageContext.language];
   const { helpLine = "–", mock } = pageContext;
@@ -54,9 +54,9 @@ export const OperationPage = ({ isExternal, certificateExpiresAt }: Props) => {
       <OperatorSection />
     </Layout>
   );
-};
+}
 
-const OperatorSection = () => {
+function OperatorSection() {
   const { language, operator } = usePageContext();
   const messages = operationMessages[language];
   const isNamed = isOperatorNamed(operator);
@@ -74,14 +74,14 @@ const OperatorSection = () => {
       />
     </section>
   );
-};
+}
 
 type SetupCommandsProps = {
   readonly selfHosted: string;
   readonly cloud: string;
 };
 
-const SetupCommands = ({ selfHosted, cloud }: SetupCommandsProps) => {
+function SetupCommands({ selfHosted, cloud }: SetupCommandsProps) {
   const { language } = usePageContext();
   const messages = operationMessages[language];
   return (
@@ -98,4 +98,4 @@ const SetupCommands = ({ selfHosted, cloud }: SetupCommandsProps) => {
       </p>
     </>
   );
-};
+}

@@ -4,8 +4,8 @@ import { mayBeSameSpelling, normaliseRegistrationNumber, normaliseUnitName } fro
 export type UnitIdentity = Pick<Organisation, "name" | "registrationNumber">;
 
 /**
- * What two units have in common, strongest first. Only `number` proves that they are one unit.
- * `name` may be one name in two spellings; `letters` is two names that differ only in accents.
+ * What two units have in common, strongest first. Only `number` proves that they are one unit. `name` may be one name
+ * in two spellings; `letters` is two names that differ only in accents.
  */
 const unitMatches = ["number", "name", "letters"] as const;
 export type UnitMatch = (typeof unitMatches)[number];
@@ -44,8 +44,8 @@ export function rankDuplicateUnits(
 }
 
 /**
- * Returns whether a text looks like a registration number: letters, digits and separators, with at
- * least three consecutive digits. A spreadsheet's rounded "5.9E09" is not one.
+ * Returns whether a text looks like a registration number: letters, digits and separators, with at least three
+ * consecutive digits. A spreadsheet's rounded "5.9E09" is not one.
  */
 export const isRegistrationNumber = (text: string): boolean =>
   /^[\p{L}\d][\p{L}\d .:/\p{Pd}]{2,29}$/u.test(text) &&

@@ -44,8 +44,8 @@ const dependencies = [
 type EditOrganisationDeps = DepsFrom<typeof dependencies>;
 
 /**
- * Handles the page that adds a unit, or corrects or ends an existing one. Resubmitting the form
- * makes no further change.
+ * Handles the page that adds a unit, or corrects or ends an existing one. Resubmitting the form makes no further
+ * change.
  */
 export function editOrganisation(
   deps: EditOrganisationDeps,
@@ -172,10 +172,10 @@ export function editOrganisation(
   });
 }
 
-const applyCorrection = (
+function applyCorrection(
   existing: Organisation,
   details: Omit<Organisation, "from" | "id" | "joining" | "predecessors" | "sample">,
-): Organisation => {
+): Organisation {
   const { id, from, predecessors, sample, joining, formerly, replaced } = existing;
   const unchanged = {
     id,
@@ -187,11 +187,11 @@ const applyCorrection = (
     ...(replaced && { replaced }),
   };
   return { ...unchanged, ...details, ...withNewName(existing, details.name) };
-};
+}
 
 /**
- * Derives the id from the name and the day, so that a form sent twice finds its own unit. If a unit
- * with other details has that id, the next one is tried.
+ * Derives the id from the name and the day, so that a form sent twice finds its own unit. If a unit with other details
+ * has that id, the next one is tried.
  */
 async function buildOrganisation(
   { hasher, registry }: Pick<Deps, "hasher" | "registry">,

@@ -13,8 +13,8 @@ import { type PendingJoinRequests, maxUnitsShown, OrganisationsPage } from "./or
 const dependencies = [providers.clock, providers.registry];
 
 /**
- * Lists the units of one province that the viewer manages, paginated or searched by name (accents
- * optional). Pending join requests from all the viewer's provinces are listed first.
+ * Lists the units of one province that the viewer manages, paginated or searched by name (accents optional). Pending
+ * join requests from all the viewer's provinces are listed first.
  */
 export async function listOrganisations(
   deps: DepsFrom<typeof dependencies>,
@@ -39,33 +39,33 @@ export async function listOrganisations(
   });
 }
 
-const listUnits = async (
+async function listUnits(
   { registry, clock }: DepsFrom<typeof dependencies>,
   province: string,
   after: string | undefined,
-) => {
+) {
   const { items, next } = await registry.listOrganisationsPage(province, toLocalDate(clock.now()), after);
   // The index orders the pages, but ignores tones.
   const found = [...Map.groupBy(items, ({ kind }) => kind).values()].flatMap((units) =>
     units.toSorted((a, b) => compareUnitNames(a.name, b.name)),
   );
   return { found, next, isLaterPage: after !== undefined };
-};
+}
 
-const searchUnits = async ({ registry, clock }: DepsFrom<typeof dependencies>, province: string, search: string) => {
+async function searchUnits({ registry, clock }: DepsFrom<typeof dependencies>, province: string, search: string) {
   const today = toLocalDate(clock.now());
   const { names, total } = await registry.searchUnits(province, today, search);
   const sorted = names.toSorted((a, b) => (a.name < b.name ? -1 : 1));
   const units = await registry.findOrganisations(sorted.slice(0, maxUnitsShown).map(({ id }) => id));
   return { found: units.toSorted((a, b) => compareUnitNames(a.name, b.name)), total };
-};
+}
 
 /** Loads a page of unanswered join requests, oldest first. */
-const loadPendingJoinRequests = async (
+async function loadPendingJoinRequests(
   { registry }: Pick<Deps, "registry">,
   provinces: readonly string[] | undefined,
   after: string | undefined,
-): Promise<PendingJoinRequests> => {
+): Promise<PendingJoinRequests> {
   const { items, next } = await registry.listUnansweredJoinRequests(provinces, after);
   const waiting = items.flatMap((unit) => (unit.joining ? [{ ...unit.joining, unit }] : []));
   const people = await registry.findPeople(waiting.map(({ personId }) => personId));
@@ -74,7 +74,7 @@ const loadPendingJoinRequests = async (
     return { unit, asker: applicant?.name ?? "", at, due };
   });
   return { units, next, isLaterPage: after !== undefined };
-};
+}
 
 export const handler = page({
   name: "list-organisations",

@@ -10,8 +10,8 @@ import { toLocalDate, isInForce } from "#schemas/values/dates.ts";
 import { compareNames } from "#schemas/values/name-order.ts";
 
 /**
- * Lists the provinces whose cooperatives and officers the viewer manages: all for the desk and
- * administrators, their own for a provincial reviewer. Throws `Forbidden` for anyone else.
+ * Lists the provinces whose cooperatives and officers the viewer manages: all for the desk and administrators, their
+ * own for a provincial reviewer. Throws `Forbidden` for anyone else.
  */
 export async function loadManagedProvinces(
   { registry, clock }: Pick<Deps, "clock" | "registry">,
@@ -35,8 +35,8 @@ export async function loadManagedProvinces(
 }
 
 /**
- * Loads a listed organisation that the viewer manages. Throws `NotFound` for any other, so that its
- * existence is not revealed.
+ * Loads a listed organisation that the viewer manages. Throws `NotFound` for any other, so that its existence is not
+ * revealed.
  */
 export async function loadManagedOrganisation(
   deps: Pick<Deps, "clock" | "registry">,
@@ -51,29 +51,28 @@ export async function loadManagedOrganisation(
 }
 
 /**
- * Returns an already loaded organisation if it is listed and the viewer manages it, given the
- * viewer's provinces. Throws `NotFound` otherwise.
+ * Returns an already loaded organisation if it is listed and the viewer manages it, given the viewer's provinces.
+ * Throws `NotFound` otherwise.
  */
-export const requireManagedOrganisation = (
+export function requireManagedOrganisation(
   provinces: readonly string[],
   viewer: Viewer,
   found: Organisation | undefined,
-): Organisation => {
+): Organisation {
   const canManage = found && (findDeskSeat(viewer) !== undefined || provinces.includes(found.province));
   if (!canManage || !isListedOrganisation(found))
     throw new NotFound("Organisation was not found among those that the viewer manages");
   return found;
-};
+}
 
 /** Returns the actor to record in the seat log for a viewer who manages the registry. */
-export const managerActor = (viewer: Viewer): Actor => {
+export function managerActor(viewer: Viewer): Actor {
   const seat = findViewerSeat(viewer, ["administrator", "desk", "reviewer"]);
   return seat ? actorFromSeat(seat) : { kind: "system" };
-};
+}
 
 /**
- * Returns whether a unit has submitted nominations still in progress, which prevents ending it.
- * Drafts do not count.
+ * Returns whether a unit has submitted nominations still in progress, which prevents ending it. Drafts do not count.
  */
 export async function hasNominationsInProgress(
   { nominations }: Pick<Deps, "nominations">,

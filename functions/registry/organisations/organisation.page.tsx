@@ -48,7 +48,7 @@ type Props = {
 };
 
 /** Renders one unit: its role holders and the form that adds or corrects it. */
-export const OrganisationPage = (props: Props) => {
+export function OrganisationPage(props: Props) {
   const { language } = usePageContext();
   const { existing, notice, form, dossiers } = props;
   const located = locatedMessages[language];
@@ -81,7 +81,7 @@ export const OrganisationPage = (props: Props) => {
       {(!existing || props.canRename === true || isEditableOrganisation(existing)) && <OrganisationFields {...props} />}
     </Layout>
   );
-};
+}
 
 function listActions(unit: Organisation, pledgeYears: readonly CampaignYear[]): ActionLinks {
   const { language, viewer } = usePageContext();
@@ -99,7 +99,7 @@ function listActions(unit: Organisation, pledgeYears: readonly CampaignYear[]): 
   ];
 }
 
-const RoleHoldersSection = ({ people, existing }: Props & { existing: Organisation }) => {
+function RoleHoldersSection({ people, existing }: Props & { existing: Organisation }) {
   const { language, viewer } = usePageContext();
   const messages = organisationMessages[language];
   const { roles, roleNames } = registryMessages[language];
@@ -137,9 +137,9 @@ const RoleHoldersSection = ({ people, existing }: Props & { existing: Organisati
       />
     </section>
   );
-};
+}
 
-const OrganisationFields = ({ existing, form, duplicate }: Props) => {
+function OrganisationFields({ existing, form, duplicate }: Props) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = organisationMessages[language];
@@ -169,4 +169,4 @@ const OrganisationFields = ({ existing, form, duplicate }: Props) => {
       )}
     </ConfirmStep>
   );
-};
+}

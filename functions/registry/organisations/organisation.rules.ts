@@ -7,36 +7,27 @@ import { registryMessages } from "../registry.messages.ts";
 import { organisationMessages } from "./organisations.messages.ts";
 import { registrationNumberField } from "./registration-number-field.rules.ts";
 
-/**
- * Organisation kinds that can be added and edited in the web UI. Alliances come from the registry
- * file.
- */
+/** Organisation kinds that can be added and edited in the web UI. Alliances come from the registry file. */
 export const editableOrganisationKinds = ["cooperative", "cooperative-union", "credit-fund"] as const;
 
 /** Returns whether an organisation is of a kind that can be edited in the web UI. */
 export const isEditableOrganisation = ({ kind }: Pick<Organisation, "kind">): boolean =>
   editableOrganisationKinds.some((candidate) => candidate === kind);
 
-/**
- * Returns an organisation's name fields after a rename, with its former names in `calledBefore`.
- */
-export const withNewName = (
+/** Returns an organisation's name fields after a rename, with its former names in `calledBefore`. */
+export function withNewName(
   { name: previousName, calledBefore = [] }: Pick<Organisation, "calledBefore" | "name">,
   name: string,
-): Pick<Organisation, "calledBefore" | "name"> => {
+): Pick<Organisation, "calledBefore" | "name"> {
   const formerNames = [...new Set([...calledBefore, previousName])].filter((candidate) => candidate !== name);
   return { name, ...(formerNames.length > 0 && { calledBefore: formerNames }) };
-};
+}
 
 /**
- * The form that adds a unit, or corrects or ends an existing one. The province of an
- * existing unit cannot change. `heir` names the successor.
+ * The form that adds a unit, or corrects or ends an existing one. The province of an existing unit cannot change.
+ * `heir` names the successor.
  */
-export const organisationForm = (
-  language: Language,
-  provinces: readonly string[],
-  existing: Organisation | undefined,
-) => {
+export function organisationForm(language: Language, provinces: readonly string[], existing: Organisation | undefined) {
   const messages = organisationMessages[language];
   const isNew = existing === undefined;
   const kind = field.choice<OrganisationKind>({
@@ -96,7 +87,7 @@ export const organisationForm = (
       until: existing && until !== undefined && until < existing.from && messages.errors.until,
     }),
   );
-};
+}
 
 export const toOrganisationDetails = (
   {

@@ -40,7 +40,7 @@ export type PendingJoinRequests = {
 export const maxUnitsShown = 100;
 
 /** Renders the searchable list of a province's cooperatives. */
-export const OrganisationsPage = (props: Props) => {
+export function OrganisationsPage(props: Props) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const { provinces, province, search, found, next, isLaterPage = false, total = found.length } = props;
@@ -108,9 +108,9 @@ export const OrganisationsPage = (props: Props) => {
       </div>
     </Layout>
   );
-};
+}
 
-const JoinRequestsSection = ({ province, asking: { units, next, isLaterPage } }: Props) => {
+function JoinRequestsSection({ province, asking: { units, next, isLaterPage } }: Props) {
   const pageContext = usePageContext();
   const messages = organisationMessages[pageContext.language];
   const pageUrl = (cursor: { readonly asking?: string }) =>
@@ -147,4 +147,4 @@ const JoinRequestsSection = ({ province, asking: { units, next, isLaterPage } }:
       </div>
     </section>
   );
-};
+}

@@ -14,10 +14,10 @@ type SuccessorSearch = {
 };
 
 /** Finds the successor of an ending unit in its province, by id, name or registration number. */
-export const findSuccessor = async (
+export async function findSuccessor(
   { registry }: Pick<Deps, "registry">,
   { organisation: { id, until, province }, successorQuery, today, previousSuccessor }: SuccessorSearch,
-): Promise<Organisation | undefined> => {
+): Promise<Organisation | undefined> {
   if (successorQuery === "" || until === undefined) return undefined;
   // The recorded successor may itself have ended since, so it is not looked up again.
   if (successorQuery === previousSuccessor?.name) return previousSuccessor;
@@ -35,17 +35,16 @@ export const findSuccessor = async (
   // Of two units with one name, only the id or the registration number picks one.
   if (!best || best.by === "letters" || second?.by === best.by) return undefined;
   return isEditableOrganisation(best.unit) ? best.unit : undefined;
-};
+}
 
 /**
- * Returns the records to save for a unit: the unit, its new successor if any, and its former
- * successor if that changed.
+ * Returns the records to save for a unit: the unit, its new successor if any, and its former successor if that changed.
  */
-export const withSuccessorLinks = (
+export function withSuccessorLinks(
   unit: Organisation,
   successor: Organisation | undefined,
   previousSuccessor: Organisation | undefined,
-): Organisation[] => {
+): Organisation[] {
   const otherPredecessors = (organisation: Organisation) => organisation.predecessors.filter((id) => id !== unit.id);
   return [
     { ...unit, ...(successor && { mergedInto: successor.id }) },
@@ -54,4 +53,4 @@ export const withSuccessorLinks = (
       : []),
     ...(successor ? [{ ...successor, predecessors: [...otherPredecessors(successor), unit.id] }] : []),
   ];
-};
+}

@@ -47,9 +47,8 @@ const dependencies = [
 type CorrectPersonDeps = DepsFrom<typeof dependencies>;
 
 /**
- * Corrects a person's name or email address. Access to the mailbox is enough to sign or vote, so
- * for holders of such roles, and for anyone who votes in an open session, the change needs a
- * second approval, once an approver exists.
+ * Corrects a person's name or email address. Access to the mailbox is enough to sign or vote, so for holders of such
+ * roles, and for anyone who votes in an open session, the change needs a second approval, once an approver exists.
  */
 export function correctPerson(deps: CorrectPersonDeps, request: SignedInRequest<{ person: string }>): Promise<Reply> {
   const { pageContext, viewer, params, form } = request;
@@ -148,14 +147,14 @@ export function correctPerson(deps: CorrectPersonDeps, request: SignedInRequest<
 }
 
 /**
- * Returns the seat that authorises the viewer to correct a person, or throws. An administrator may
- * correct anyone; the desk and reviewers only officers of the units they manage.
+ * Returns the seat that authorises the viewer to correct a person, or throws. An administrator may correct anyone; the
+ * desk and reviewers only officers of the units they manage.
  */
-const requireManagerSeat = async (
+async function requireManagerSeat(
   deps: CorrectPersonDeps,
   viewer: Viewer,
   seats: readonly PersonRole[],
-): Promise<PersonRole> => {
+): Promise<PersonRole> {
   const administrator = findViewerSeat(viewer, ["administrator"]);
   if (administrator) return administrator;
   const managerSeat = findViewerSeat(viewer, ["desk", "reviewer"]);
@@ -163,20 +162,20 @@ const requireManagerSeat = async (
     throw new Forbidden("Only an administrator may correct this person");
   for (const { organisationId } of seats) await loadManagedOrganisation(deps, viewer, organisationId);
   return managerSeat;
-};
+}
 
 /** Stops a correction without approval when the person has gained a guarded seat or a ballot during the request. */
-const assertUnguarded = async (
+async function assertUnguarded(
   deps: CorrectPersonDeps,
   viewer: Viewer,
   person: Person,
   isAddressKept: boolean,
-): Promise<void> => {
+): Promise<void> {
   const seats = await deps.registry.listCurrentAndFutureSeats(person.id, toLocalDate(deps.clock.now()));
   const guarded = await findGuardedSeat(deps, viewer, person, seats);
   if (guarded && !(guarded.isAddressOnly && isAddressKept))
     throw new StaleWrite(`The seats of ${person.id} changed during the correction`);
-};
+}
 
 /** Why a correction needs a second approval, and the names of the possible approvers. */
 type Guard = {
@@ -187,12 +186,12 @@ type Guard = {
   readonly isAddressOnly: boolean;
 };
 
-const findGuardedSeat = async (
+async function findGuardedSeat(
   deps: CorrectPersonDeps,
   { person: { id: personId, name, email } }: Viewer,
   corrects: Person,
   seats: readonly PersonRole[],
-): Promise<Guard | undefined> => {
+): Promise<Guard | undefined> {
   const guarded = findMostGuardedSeat(seats);
   const [isGuarded, voting] = await Promise.all([
     guarded !== undefined && needsSecondApproval(deps, guarded, { id: personId }),
@@ -208,14 +207,14 @@ const findGuardedSeat = async (
     duringVote: voting?.vote,
     isAddressOnly: !isGuarded,
   };
-};
+}
 
 /** Finds a seat in which the person votes in an open session. A deputy has none, so any will do. */
-const findVotingSeat = async (
+async function findVotingSeat(
   deps: CorrectPersonDeps,
   person: Person,
   seats: readonly PersonRole[],
-): Promise<{ readonly seat: PersonRole; readonly vote: OpenVote } | undefined> => {
+): Promise<{ readonly seat: PersonRole; readonly vote: OpenVote } | undefined> {
   const [asDeputy, ...perSeat] = await Promise.all([
     findVoteAsDeputy(deps, person),
     ...seats.map(async (seat) => {
@@ -225,7 +224,7 @@ const findVotingSeat = async (
   ]);
   const [first] = seats;
   return perSeat.flat().at(0) ?? (first && asDeputy && { seat: first, vote: asDeputy });
-};
+}
 
 const holderName = ({ person }: SeatHolder): string => person.name;
 

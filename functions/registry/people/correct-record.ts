@@ -10,10 +10,7 @@ import { forwardPendingWork } from "./forward-pending-work.ts";
 import { type PersonCorrection, recordCorrectedMails } from "./people.mails.ts";
 import { resendMovedLinks } from "./resend-moved-links.ts";
 
-/**
- * Stores a correction of a person's record and queues the notification emails to the old and the
- * new address.
- */
+/** Stores a correction of a person's record and queues the notification emails to the old and the new address. */
 export function saveCorrection(
   { clock, registry }: Pick<Deps, "clock" | "registry">,
   correction: PersonCorrection,
@@ -49,8 +46,8 @@ export function saveCorrection(
 }
 
 /**
- * Sends a correction's queued emails. If the address changed, also resends all pending requests to
- * the new one, because links sent to the old one are void. Idempotent.
+ * Sends a correction's queued emails. If the address changed, also resends all pending requests to the new one, because
+ * links sent to the old one are void. Idempotent.
  */
 export async function followUpOnCorrection(
   deps: DailyDigestDeps & Pick<Deps, "decisions" | "hasher" | "links" | "mode" | "seatChanges">,

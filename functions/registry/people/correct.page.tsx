@@ -17,16 +17,14 @@ type Props = {
   readonly seats: readonly PersonRole[];
   readonly form: FormState;
   readonly losesSecondPerson: boolean;
-  /**
-   * Hidden fields: the email address and the seat log version at the time the form was rendered.
-   */
+  /** Hidden fields: the email address and the seat log version at the time the form was rendered. */
   readonly values: Readonly<Record<string, string>>;
   /** Names of the possible second approvers; empty if no approval is needed. */
   readonly approvers: readonly string[];
 };
 
 /** Renders the form that corrects a person's name or email address. Their roles are unaffected. */
-export const CorrectPersonPage = ({ name, seats, form, values, approvers, losesSecondPerson }: Props) => {
+export function CorrectPersonPage({ name, seats, form, values, approvers, losesSecondPerson }: Props) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = correctPersonMessages[language];
@@ -58,4 +56,4 @@ export const CorrectPersonPage = ({ name, seats, form, values, approvers, losesS
       </ConfirmStep>
     </Layout>
   );
-};
+}

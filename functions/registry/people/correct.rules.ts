@@ -5,7 +5,7 @@ import { reasonField } from "../reason-field.rules.ts";
 import { correctPersonMessages } from "./correct.messages.ts";
 
 /** The form that corrects a person's name, email address or phone number. */
-export const correctionForm = (language: Language) => {
+export function correctionForm(language: Language) {
   const messages = correctPersonMessages[language];
   return defineForm(language, {
     name: field.line({
@@ -23,4 +23,4 @@ export const correctionForm = (language: Language) => {
       error: messages.errors.reason,
     }),
   });
-};
+}

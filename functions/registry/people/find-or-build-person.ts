@@ -2,9 +2,8 @@ import type { Deps } from "#functions/ports/deps.ts";
 import type { Person } from "#schemas/registry/registry.ts";
 
 /**
- * Returns the person with an email address, or a new unsaved person whose id is derived from it, so
- * that retries create no duplicate. If the address's previous owner has that id, another is
- * derived.
+ * Returns the person with an email address, or a new unsaved person whose id is derived from it, so that retries create
+ * no duplicate. If the address's previous owner has that id, another is derived.
  */
 export async function findOrBuildPerson(
   { registry, hasher }: Pick<Deps, "hasher" | "registry">,

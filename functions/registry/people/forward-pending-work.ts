@@ -10,8 +10,8 @@ import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Person, Seat } from "#schemas/registry/registry.ts";
 
 /**
- * Number of pending nominations and decisions sent to a seat's new holder (`asked`), and the number
- * beyond the per-request limit (`left`).
+ * Number of pending nominations and decisions sent to a seat's new holder (`asked`), and the number beyond the
+ * per-request limit (`left`).
  */
 export type ForwardedWork = { readonly asked: number; readonly left: number };
 
@@ -19,9 +19,9 @@ export type ForwardedWork = { readonly asked: number; readonly left: number };
 const maxMailsPerRequest = 100;
 
 /**
- * Notifies a seat's new holder, and only them, of all its pending work. The previous holder's links
- * are already void, because they name a person who no longer holds the seat. Pass `occasion` to
- * resend the list and the signing requests, when the recipient cannot open the earlier emails.
+ * Notifies a seat's new holder, and only them, of all its pending work. The previous holder's links are already void,
+ * because they name a person who no longer holds the seat. Pass `occasion` to resend the list and the signing requests,
+ * when the recipient cannot open the earlier emails.
  */
 export async function forwardPendingWork(
   deps: DailyDigestDeps & Pick<Deps, "decisions" | "hasher" | "mode">,
@@ -51,22 +51,19 @@ export async function requestSignatures(
 }
 
 /**
- * Other holders of the seat were already notified. Recusal emails are kept, because they tell the
- * desk when no one may answer.
+ * Other holders of the seat were already notified. Recusal emails are kept, because they tell the desk when no one may
+ * answer.
  */
 const filterMailsFor = ({ id }: Person, mails: readonly Mail[]): Mail[] =>
   mails.filter(({ to, kind }) => to.personId === id || kind.endsWith("-recused"));
 
-export const loadUnsignedDecisions = async (
-  { decisions }: Pick<Deps, "decisions">,
-  seat: Seat,
-): Promise<Decision[]> => {
+export async function loadUnsignedDecisions({ decisions }: Pick<Deps, "decisions">, seat: Seat): Promise<Decision[]> {
   const isSigningSeat = seat.role === signingSeat.role && seat.organisationId === signingSeat.organisationId;
   if (!isSigningSeat) return [];
   return (await decisions.listUnfinished()).filter(({ state }) => state === "waiting");
-};
+}
 
-const loadHeldNominations = async ({ nominations }: Pick<Deps, "nominations">, seat: Seat): Promise<Nomination[]> => {
+async function loadHeldNominations({ nominations }: Pick<Deps, "nominations">, seat: Seat): Promise<Nomination[]> {
   const listHeld = (isVote: boolean) => listAllPages((cursor) => nominations.listByHolder(seat, cursor, isVote));
   return [...(await listHeld(false)), ...(await listHeld(true))];
-};
+}

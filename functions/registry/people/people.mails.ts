@@ -47,14 +47,14 @@ type RolesAssignedInput = {
 };
 
 /** Builds the email that tells a person about newly assigned roles and what to do first. */
-export const rolesAssignedMail = ({
+export function rolesAssignedMail({
   roles,
   organisation,
   next,
   day,
   until,
   publicUrl,
-}: RolesAssignedInput & { readonly until?: string | undefined }): Mail => {
+}: RolesAssignedInput & { readonly until?: string | undefined }): Mail {
   const roleNames = roles.map((role) => registryMessages.vi.roleNames[role]).join("; ");
   const mainRole = (["reviewer", "officer"] as const).find((role) => roles.includes(role));
   const days = until === undefined ? day : `${day}-${until}`;
@@ -74,12 +74,9 @@ export const rolesAssignedMail = ({
     { kind: "button", label: messages.button, url: publicUrl },
     { kind: "paragraph", text: messages.ifUnexpected },
   ]);
-};
+}
 
-/**
- * A change to a person's name or email address, from `was` to `now`. `occasion` is its idempotency
- * key.
- */
+/** A change to a person's name or email address, from `was` to `now`. `occasion` is its idempotency key. */
 export type PersonCorrection = {
   readonly was: Pick<Person, "email" | "name">;
   readonly now: Person;
@@ -89,10 +86,10 @@ export type PersonCorrection = {
 };
 
 /**
- * Builds the emails that report a corrected record: one to the current address, and one to the former
- * address if it changed.
+ * Builds the emails that report a corrected record: one to the current address, and one to the former address if it
+ * changed.
  */
-export const recordCorrectedMails = ({ was, now, by, reason, occasion }: PersonCorrection): Mail[] => {
+export function recordCorrectedMails({ was, now, by, reason, occasion }: PersonCorrection): Mail[] {
   const emailChanged = was.email !== now.email;
   const { corrected } = messages;
   const blocks: MailBlock[] = [
@@ -120,4 +117,4 @@ export const recordCorrectedMails = ({ was, now, by, reason, occasion }: PersonC
   // Like a digest, this one shows whether the person can be reached at all.
   const current = { ...buildMail("new", now.email), about: [now.id] };
   return emailChanged ? [buildMail("old", was.email), current] : [current];
-};
+}

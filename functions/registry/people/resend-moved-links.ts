@@ -13,8 +13,8 @@ import { toLocalDate } from "#schemas/values/dates.ts";
 export type ReissueDeps = WorkDeps & Pick<Deps, "hasher" | "links" | "mailer" | "publicUrl">;
 
 /**
- * Emails a person new links for the open tasks whose links went to their former address. A member's
- * own ballot is left to `inviteAtNewAddress`. `occasion` is the idempotency key.
+ * Emails a person new links for the open tasks whose links went to their former address. A member's own ballot is left
+ * to `inviteAtNewAddress`. `occasion` is the idempotency key.
  */
 export async function resendMovedLinks(
   deps: ReissueDeps,
@@ -59,8 +59,7 @@ export async function resendLinksOfSeat(
 const askedRoles: readonly RoleName[] = ["officer", "reviewer", "cluster-voter"];
 
 /**
- * Emails a seat's new holder links for the open requests that went to its other holders, present or
- * former. Idempotent.
+ * Emails a seat's new holder links for the open requests that went to its other holders, present or former. Idempotent.
  */
 export async function forwardOpenRequests(
   deps: ReissueDeps,

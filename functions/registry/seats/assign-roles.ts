@@ -23,10 +23,7 @@ type RoleAssignment = {
   readonly precondition?: Precondition;
 };
 
-/**
- * Assigns roles to a person from today, without replacing any holder, and notifies them in a single
- * email.
- */
+/** Assigns roles to a person from today, without replacing any holder, and notifies them in a single email. */
 export async function assignRoles(
   deps: Pick<Deps, "clock" | "mailer" | "publicUrl" | "registry">,
   assignment: RoleAssignment,
@@ -70,8 +67,8 @@ export async function assignRoles(
 }
 
 /**
- * A seat given for good replaces the person's limited terms in it, so that ending it later ends it
- * altogether. A term that begins today has the new one's key, and is overwritten.
+ * A seat given for good replaces the person's limited terms in it, so that ending it later ends it altogether. A term
+ * that begins today has the new one's key, and is overwritten.
  */
 const endLimitedTerms = (
   held: readonly PersonRole[],

@@ -3,10 +3,9 @@ import { normalisePersonForSearch } from "#schemas/values/normalise-text.ts";
 import { isEditableOrganisation } from "../organisations/organisation.rules.ts";
 
 /**
- * Reason that a person cannot be given a role. `named`: the address is registered under another
- * name, so one of the two is a mistake. `judges`: no one judges their own unit, so becoming its
- * officer would silently disqualify a reviewer or voter. `votes`: a person has one ballot, so a
- * second alliance would lose its vote.
+ * Reason that a person cannot be given a role. `named`: the address is registered under another name, so one of the two
+ * is a mistake. `judges`: no one judges their own unit, so becoming its officer would silently disqualify a reviewer or
+ * voter. `votes`: a person has one ballot, so a second alliance would lose its vote.
  */
 export type RoleIneligibility = {
   readonly reason: "judges" | "named" | "votes";
@@ -14,15 +13,15 @@ export type RoleIneligibility = {
 };
 
 /**
- * Returns why a person, looked up by the entered email address, cannot be given roles at an
- * organisation; undefined if they can.
+ * Returns why a person, looked up by the entered email address, cannot be given roles at an organisation; undefined if
+ * they can.
  */
-export const findRoleIneligibility = (
+export function findRoleIneligibility(
   { name, email }: Person,
   enteredName: string,
   currentSeats: readonly PersonRole[],
   target: { readonly organisation: Organisation; readonly roles: readonly RoleName[] },
-): RoleIneligibility | undefined => {
+): RoleIneligibility | undefined {
   // The first administrator's name is their email address until they enter one.
   if (name !== email && normalisePersonForSearch(name) !== normalisePersonForSearch(enteredName))
     return { reason: "named", name };
@@ -32,4 +31,4 @@ export const findRoleIneligibility = (
     ({ role, organisationId }) => role === "cluster-voter" && organisationId !== target.organisation.id,
   );
   return votesElsewhere && target.roles.includes("cluster-voter") ? { reason: "votes", name } : undefined;
-};
+}

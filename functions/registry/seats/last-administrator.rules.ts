@@ -6,15 +6,15 @@ import { addDays, isInForce } from "#schemas/values/dates.ts";
 export type AdministratorEnding = { readonly personId: string; readonly until: LocalDate };
 
 /**
- * Returns whether an ending removes the only administrator of any day from today on. `seats`
- * includes past and future terms; `pending` endings count as if they were approved.
+ * Returns whether an ending removes the only administrator of any day from today on. `seats` includes past and future
+ * terms; `pending` endings count as if they were approved.
  */
-export const leavesNoAdministrator = (
+export function leavesNoAdministrator(
   seats: readonly PersonRole[],
   ending: AdministratorEnding,
   pending: readonly AdministratorEnding[],
   today: LocalDate,
-): boolean => {
+): boolean {
   const terms = seats.filter(({ role }) => role === "administrator");
   const isAdministered = (day: LocalDate, endings: readonly AdministratorEnding[]) =>
     terms.some(
@@ -29,4 +29,4 @@ export const leavesNoAdministrator = (
   return [today, ...lastDays.map((day) => addDays(day, 1))].some(
     (day) => day >= today && isAdministered(day, others) && !isAdministered(day, [...others, ending]),
   );
-};
+}

@@ -14,8 +14,8 @@ import { forwardOpenRequests } from "../people/resend-moved-links.ts";
 export type NotifyNewHolderDeps = DailyDigestDeps & Pick<Deps, "decisions" | "hasher" | "links" | "mode">;
 
 /**
- * Notifies a newly appointed holder of the work pending for their roles, which may have arrived
- * while the seat was vacant. Idempotent.
+ * Notifies a newly appointed holder of the work pending for their roles, which may have arrived while the seat was
+ * vacant. Idempotent.
  */
 export async function notifyNewHolder(
   deps: NotifyNewHolderDeps,

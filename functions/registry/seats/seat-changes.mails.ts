@@ -21,7 +21,7 @@ export type ProposalMailContext = {
   readonly fromName?: string | undefined;
 };
 
-const proposalRows = ({ proposal, organisation, fromName }: ProposalMailContext): MailBlock => {
+function proposalRows({ proposal, organisation, fromName }: ProposalMailContext): MailBlock {
   const { corrects, to } = proposal;
   const before = corrects ? `${corrects.name}, ${corrects.email}` : fromName;
   const labels = corrects ? messages.record : messages;
@@ -37,13 +37,12 @@ const proposalRows = ({ proposal, organisation, fromName }: ProposalMailContext)
       { label: messages.until, value: formatDateTime(proposal.expires, "vi") },
     ],
   };
-};
+}
 
 /**
- * Builds the email that asks a second approver to approve a new seat holder, a corrected record or
- * a passkey removal.
+ * Builds the email that asks a second approver to approve a new seat holder, a corrected record or a passkey removal.
  */
-export const seatProposedMail = (facts: ProposalMailContext, to: Person, link: string): Mail => {
+export function seatProposedMail(facts: ProposalMailContext, to: Person, link: string): Mail {
   const { proposal } = facts;
   const { button, ifUnanswered } = messages.proposed;
   const { subject, proposedIntro } = proposal.from === undefined ? messages.added : messages.proposed;
@@ -60,10 +59,10 @@ export const seatProposedMail = (facts: ProposalMailContext, to: Person, link: s
     { kind: "button", label: button, url: link },
     paragraph(ifUnanswered(proposal.renewal === "allowed")),
   ]);
-};
+}
 
 /** Builds the email that tells the proposer that their proposal was refused. */
-export const seatRefusedMail = (facts: ProposalMailContext, to: Person, by: string): Mail => {
+export function seatRefusedMail(facts: ProposalMailContext, to: Person, by: string): Mail {
   const { proposal } = facts;
   const id = `seat-refused-${proposal.id}`;
   if (proposal.removes === "passkeys") {
@@ -75,7 +74,7 @@ export const seatRefusedMail = (facts: ProposalMailContext, to: Person, by: stri
   ).refused;
   const topic = proposal.corrects?.name ?? roleName(proposal.seat);
   return buildRoleMail("seat-refused", id, to, subject(topic), [paragraph(intro(by)), proposalRows(facts)]);
-};
+}
 
 /** A completed hand-over of a seat. `occasion` is its idempotency key. */
 type HandOverMailInput = {
@@ -88,7 +87,7 @@ type HandOverMailInput = {
 };
 
 /** Builds the two hand-over emails, to the outgoing holder and to the successor. */
-export const handOverMails = ({ seat, organisation, from, next, day, occasion }: HandOverMailInput): Mail[] => {
+export function handOverMails({ seat, organisation, from, next, day, occasion }: HandOverMailInput): Mail[] {
   const facts: MailBlock = {
     kind: "facts",
     rows: [...seatRows(seat, organisation), { label: messages.since, value: formatLongDate(day, "vi") }],
@@ -107,7 +106,7 @@ export const handOverMails = ({ seat, organisation, from, next, day, occasion }:
     buildMail(from, messages.outgoing, messages.outgoing.intro(formatShortDate(day), `${next.name} (${next.email})`)),
     buildMail(next, messages.incoming, messages.incoming.intro(formatShortDate(day), from.name)),
   ];
-};
+}
 
 export const markUrgent = (mail: Mail): Mail => ({
   ...mail,

@@ -1,8 +1,6 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
 
-/**
- * Messages for the page on which a second approver approves or rejects a proposed registry change.
- */
+/** Messages for the page on which a second approver approves or rejects a proposed registry change. */
 export const approvalMessages = defineMessages({
   vi: {
     holder: {

@@ -26,8 +26,8 @@ type LinkRequest = Pick<PageRequest, "method" | "form" | "pageContext" | "query"
 };
 
 /**
- * Handles the emailed link for the second approval of a registry proposal: GET shows the proposal,
- * POST records the first answer.
+ * Handles the emailed link for the second approval of a registry proposal: GET shows the proposal, POST records the
+ * first answer.
  */
 export async function answerProposal(deps: ProposalAnswerDeps, request: LinkRequest): Promise<Reply> {
   const { pageContext, method, form, token, query } = request;

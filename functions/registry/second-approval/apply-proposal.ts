@@ -51,12 +51,12 @@ const proposedHolder = ({ to }: Proposal): Person => ({
 });
 
 /** Applies an approved proposal to the registry and stores its answer in the same write. */
-export const applyProposal = async (
+export async function applyProposal(
   deps: ProposalAnswerDeps,
   proposal: Proposal,
   link: Link,
   holding: SeatHolder | undefined,
-): Promise<void> => {
+): Promise<void> {
   const { answer: _answer, ...unanswered } = proposal;
   const precondition = async () => {
     const state = await loadProposalState(deps, unanswered);
@@ -104,7 +104,7 @@ export const applyProposal = async (
       ...audit,
     });
   await handOverSeat(deps, { holding, next, signsAs, occasion: proposal.id, givenBy, ...audit });
-};
+}
 
 const toCorrection = (proposal: Proposal, was: NonNullable<Proposal["corrects"]>): PersonCorrection => ({
   was,
@@ -114,9 +114,7 @@ const toCorrection = (proposal: Proposal, was: NonNullable<Proposal["corrects"]>
   occasion: proposal.id.slice(2),
 });
 
-/**
- * Stores the answer to a proposal that changes no registry entry.
- */
+/** Stores the answer to a proposal that changes no registry entry. */
 export const recordProposalAnswer = (
   { seatChanges }: Pick<Deps, "seatChanges">,
   kind: "refused" | "passkeys-removed" | "refusal-approved",
@@ -138,14 +136,14 @@ export const recordProposalAnswer = (
   );
 
 /**
- * Runs the follow-up of an approved proposal: notifies the people involved, removes lost passkeys,
- * or sends the seat's pending work to its new holder if they still hold it.
+ * Runs the follow-up of an approved proposal: notifies the people involved, removes lost passkeys, or sends the seat's
+ * pending work to its new holder if they still hold it.
  */
-export const followUpOnProposal = async (
+export async function followUpOnProposal(
   deps: ProposalAnswerDeps,
   proposal: Proposal,
   from: Person | undefined,
-): Promise<void> => {
+): Promise<void> {
   const { answer, id, seat, to, corrects } = proposal;
   if (proposal.refuses) await settleAwardRefusal(deps, proposal.refuses.nominationId);
   if (answer?.given !== "agreed") return;
@@ -169,4 +167,4 @@ export const followUpOnProposal = async (
   const next = holders.find(({ person }) => person.id === to.personId)?.person;
   if (!next) return;
   await followUpOnHandOver(deps, { seat, from, next, by: answer.by.personId, occasion: id });
-};
+}

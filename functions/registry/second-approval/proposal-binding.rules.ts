@@ -21,11 +21,11 @@ export const isProposalLogEntry = ({ id }: Proposal, { kind, facts }: LogEntry):
   kind === "proposed" && facts["proposal"] === id;
 
 /**
- * Returns whether anything that a proposal shows to its approvers has changed since it was made.
- * The log catches a change that was reverted; the records catch one made by a registry file. Only
- * fields that every release stored are used.
+ * Returns whether anything that a proposal shows to its approvers has changed since it was made. The log catches a
+ * change that was reverted; the records catch one made by a registry file. Only fields that every release stored are
+ * used.
  */
-export const haveProposalDetailsChanged = (proposal: Proposal, current: CurrentRecords): boolean => {
+export function haveProposalDetailsChanged(proposal: Proposal, current: CurrentRecords): boolean {
   const { log } = current;
   const position = log.findIndex((entry) => isProposalLogEntry(proposal, entry));
   const since = position < 0 ? log.filter(({ at }) => at >= proposal.at) : log.slice(position + 1);
@@ -34,13 +34,13 @@ export const haveProposalDetailsChanged = (proposal: Proposal, current: CurrentR
     alliancesDiffer(proposal, current.alliances) ||
     since.some((entry) => affects(proposal, entry) || endsSeatOf(log[position]?.actor, entry))
   );
-};
+}
 
-const peopleDiffer = (
+function peopleDiffer(
   { by, corrects, from, to }: Proposal,
   { people, addressOwner }: CurrentRecords,
   leaverName: string | undefined,
-): boolean => {
+): boolean {
   const differs = (id: string | undefined, shown: { name: string; email?: string }) =>
     people.some(
       (person) => person.id === id && (person.name !== shown.name || person.email !== (shown.email ?? person.email)),
@@ -51,7 +51,7 @@ const peopleDiffer = (
     (leaverName !== undefined && differs(from, { name: leaverName })) ||
     (addressOwner !== undefined && addressOwner.id !== to.personId)
   );
-};
+}
 
 const alliancesDiffer = ({ merges }: Proposal, alliances: readonly Organisation[]): boolean =>
   merges !== undefined &&
@@ -69,7 +69,7 @@ const endsSeatOf = (proposer: LogEntry["actor"] | undefined, { kind, facts }: Lo
   facts["organisation"] === proposer.organisationId &&
   facts["role"]?.split(" ").includes(proposer.role) === true;
 
-const affects = (proposal: Proposal, { kind, facts }: LogEntry): boolean => {
+function affects(proposal: Proposal, { kind, facts }: LogEntry): boolean {
   const { by, corrects, ends, from, removes, seat, to } = proposal;
   if (kind === "corrected" && facts["person"] !== undefined)
     return [by.personId, to.personId, from].includes(facts["person"]);
@@ -88,4 +88,4 @@ const affects = (proposal: Proposal, { kind, facts }: LogEntry): boolean => {
   // An alliance has one voter, so a vacancy can be filled only once.
   const vacancyFilled = seat.role === "cluster-voter" && sameOrganisation && from === undefined;
   return toRecipient || vacancyFilled;
-};
+}

@@ -6,7 +6,7 @@ import { approvalMessages } from "./agree.messages.ts";
 import { changeKind } from "./proposal-kinds.rules.ts";
 
 /** The form with which the second approver agrees or refuses. */
-export const proposalForm = (language: Language, proposal: Proposal) => {
+export function proposalForm(language: Language, proposal: Proposal) {
   const messages = approvalMessages[language];
   return defineForm(language, {
     answer: field.choice({
@@ -19,4 +19,4 @@ export const proposalForm = (language: Language, proposal: Proposal) => {
       ],
     }),
   });
-};
+}

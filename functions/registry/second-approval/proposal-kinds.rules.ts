@@ -21,12 +21,12 @@ const traitsByKind = {
 
 export type ProposalKind = keyof typeof traitsByKind;
 
-export const changeKind = ({ corrects, merges, regulates, refuses, removes, from, ends }: Proposal): ProposalKind => {
+export function changeKind({ corrects, merges, regulates, refuses, removes, from, ends }: Proposal): ProposalKind {
   if (refuses) return "refusal";
   if (ends !== undefined) return "ended";
   if (regulates) return "regulation";
   if (merges) return merges.undone ? "unmerger" : "merger";
   return corrects ? "record" : (removes ?? (from === undefined ? "added" : "holder"));
-};
+}
 
 export const traitsOf = (proposal: Proposal): Traits => traitsByKind[changeKind(proposal)];

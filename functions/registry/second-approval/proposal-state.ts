@@ -14,10 +14,9 @@ type ProposalStateDeps = ProposalFactDeps & Pick<Deps, "seatChanges">;
 const recentLogEntryCount = 200;
 
 /**
- * Loads a proposal's state: `waiting` if it can still be approved, otherwise its answer or the
- * reason it no longer can.
+ * Loads a proposal's state: `waiting` if it can still be approved, otherwise its answer or the reason it no longer can.
  */
-export const loadProposalState = async (deps: ProposalStateDeps, proposal: Proposal): Promise<ProposalState> => {
+export async function loadProposalState(deps: ProposalStateDeps, proposal: Proposal): Promise<ProposalState> {
   if (proposal.answer) return proposal.answer.given;
   // Neither time nor a change of names may release a dossier that somebody wants refused.
   if (proposal.refuses) return (await isOvertaken(deps, proposal)) ? "overtaken" : "waiting";
@@ -34,30 +33,30 @@ export const loadProposalState = async (deps: ProposalStateDeps, proposal: Propo
   if (seat.role !== "administrator" || from === undefined || ends === undefined) return "waiting";
   const ending = { personId: from, until: ends };
   return leavesNoAdministrator(seats, ending, [], toLocalDate(now)) ? "lastAdministrator" : "waiting";
-};
+}
 
 /** Returns the proposed changes to the registry that can still be approved. */
-export const filterOpenProposals = async (
+export async function filterOpenProposals(
   deps: ProposalStateDeps,
   proposals: readonly Proposal[],
-): Promise<Proposal[]> => {
+): Promise<Proposal[]> {
   const unexpired = proposals.filter(({ expires, refuses }) => !refuses && deps.clock.now() < expires);
   const states = await Promise.all(unexpired.map((proposal) => loadProposalState(deps, proposal)));
   return unexpired.filter((_proposal, index) => states[index] === "waiting");
-};
+}
 
 /**
- * Returns whether events made a proposal void: the outgoing holder has left, the alliances have
- * merged or a conflicting regulation exists.
+ * Returns whether events made a proposal void: the outgoing holder has left, the alliances have merged or a conflicting
+ * regulation exists.
  */
-const isOvertaken = async (deps: ProposalStateDeps, proposal: Proposal): Promise<boolean> => {
+async function isOvertaken(deps: ProposalStateDeps, proposal: Proposal): Promise<boolean> {
   const { regulates } = proposal;
   return regulates
     ? findRegulationConflict(regulates, await deps.registry.listRegulations()) !== undefined
     : isProposalObsolete(await loadProposalFacts(deps, proposal), toLocalDate(deps.clock.now()));
-};
+}
 
-const isChanged = async ({ registry, seatChanges }: ProposalStateDeps, proposal: Proposal): Promise<boolean> => {
+async function isChanged({ registry, seatChanges }: ProposalStateDeps, proposal: Proposal): Promise<boolean> {
   const { by, from, merges, to } = proposal;
   const [people, addressOwner, alliances, recent] = await Promise.all([
     registry.findPeople([by.personId, to.personId, ...(from === undefined ? [] : [from])]),
@@ -67,4 +66,4 @@ const isChanged = async ({ registry, seatChanges }: ProposalStateDeps, proposal:
   ]);
   const log = recent.some((entry) => isProposalLogEntry(proposal, entry)) ? recent : await seatChanges.listEvents();
   return haveProposalDetailsChanged(proposal, { people, addressOwner, alliances, log });
-};
+}

@@ -37,10 +37,7 @@ type Props = {
   readonly today: LocalDate;
   /** How a proposed voting rule would have changed past results. */
   readonly rehearsal?: RuleSimulation | undefined;
-  /**
-   * The passkey challenge, if the approver has a passkey. `passkeyFailed` is set after a failed
-   * attempt.
-   */
+  /** The passkey challenge, if the approver has a passkey. `passkeyFailed` is set after a failed attempt. */
   readonly proof?: PasskeyRequest;
   readonly passkeyFailed?: boolean;
   /** The form, if it was submitted with neither answer chosen. */
@@ -49,11 +46,8 @@ type Props = {
   readonly isOwn?: boolean;
 };
 
-/**
- * Renders a registry proposal with the form to approve or reject it, or its outcome once it is no
- * longer pending.
- */
-export const ProposalPage = (props: Props) => {
+/** Renders a registry proposal with the form to approve or reject it, or its outcome once it is no longer pending. */
+export function ProposalPage(props: Props) {
   const pageContext = usePageContext();
   const { proposal, state, proof } = props;
   const { language } = pageContext;
@@ -145,20 +139,20 @@ export const ProposalPage = (props: Props) => {
       </form>
     </Layout>
   );
-};
+}
 
 const usesProposersMailbox = ({ by, to }: Proposal): boolean =>
   to.personId !== by.personId && normaliseMailbox(to.email) === normaliseMailbox(by.email);
 
 /** A seat never ends retroactively: the earliest last day is the day before the approval. */
-const effectiveLastDay = (ends: LocalDate, { proposal, state, today }: Props): LocalDate => {
+function effectiveLastDay(ends: LocalDate, { proposal, state, today }: Props): LocalDate {
   if (state !== "waiting" && state !== "agreed") return ends;
   const earliest = dayBefore(proposal.answer ? toLocalDate(proposal.answer.at) : today);
   return ends < earliest ? earliest : ends;
-};
+}
 
 /** A seat never starts retroactively: the earliest first day is that of the approval. */
-const firstDayRows = ({ proposal, state, today }: Props) => {
+function firstDayRows({ proposal, state, today }: Props) {
   const { language } = usePageContext();
   const { standsIn, answer } = proposal;
   if (state !== "waiting" && state !== "agreed") return standsIn ? [standInRow(standsIn, language)] : [];
@@ -175,9 +169,9 @@ const firstDayRows = ({ proposal, state, today }: Props) => {
         },
       ]
     : [];
-};
+}
 
-const ProposalDetails = (props: Props) => {
+function ProposalDetails(props: Props) {
   const { language } = usePageContext();
   const { proposal, organisation, fromName } = props;
   const messages = approvalMessages[language];
@@ -228,4 +222,4 @@ const ProposalDetails = (props: Props) => {
       ]}
     />
   );
-};
+}

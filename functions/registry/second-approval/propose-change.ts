@@ -23,8 +23,8 @@ import { loadProposalState } from "./proposal-state.ts";
 import { proposalSentMail } from "./proposal.mails.ts";
 
 /**
- * The change being proposed. `formVersion` identifies one rendering of the form, so that
- * resubmitting it creates no second proposal. `leaving` is absent when a holder is added.
+ * The change being proposed. `formVersion` identifies one rendering of the form, so that resubmitting it creates no
+ * second proposal. `leaving` is absent when a holder is added.
  */
 type ProposalInput = {
   readonly by: { readonly person: Person; readonly seat: PersonRole };
@@ -50,9 +50,8 @@ type ProposalInput = {
 type ProposeResult = { readonly outcome: "proposed"; readonly proposal: Proposal } | { readonly outcome: "nobody" };
 
 /**
- * Stores a proposal for a registry change that needs a second approval, and emails every possible
- * approver. Nothing changes until one agrees. Idempotent: resubmitting the form creates no second
- * proposal or email.
+ * Stores a proposal for a registry change that needs a second approval, and emails every possible approver. Nothing
+ * changes until one agrees. Idempotent: resubmitting the form creates no second proposal or email.
  */
 export async function proposeChange(
   deps: Pick<Deps, "clock" | "hasher" | "mailer" | "publicUrl" | "registry" | "seatChanges">,
@@ -78,8 +77,8 @@ export async function proposeChange(
   } catch (error) {
     const earlier = error instanceof StaleWrite && (await deps.seatChanges.find(proposal.id));
     if (!earlier) throw error;
-    // The form was resubmitted. If the earlier proposal was refused or withdrawn, or is void because its
-    // details changed, this one needs a new id.
+    // The form was resubmitted. If the earlier proposal was refused or withdrawn, or is void because its details
+    // changed, this one needs a new id.
     const state = await loadProposalState(deps, earlier);
     if (state === "changed" || state === "refused" || state === "withdrawn")
       return proposeChange(deps, { ...input, formVersion: `${input.formVersion}+` });
@@ -88,10 +87,7 @@ export async function proposeChange(
   return { outcome: "proposed", proposal };
 }
 
-/**
- * Returns the seat log fields for a merger or regulation proposal; undefined for any other
- * proposal.
- */
+/** Returns the seat log fields for a merger or regulation proposal; undefined for any other proposal. */
 const nonSeatLogFacts = ({ merges, regulates, reason }: Proposal): SeatEventFacts["merged" | "regulated"] | undefined =>
   merges ? mergerLogFacts(merges, reason) : regulates && regulationLogFacts(regulates);
 
@@ -107,7 +103,7 @@ export function proposalLogFacts(proposal: Proposal, from: Person | undefined): 
   };
 }
 
-const buildProposal = ({ clock, hasher }: Pick<Deps, "clock" | "hasher">, input: ProposalInput): Proposal => {
+function buildProposal({ clock, hasher }: Pick<Deps, "clock" | "hasher">, input: ProposalInput): Proposal {
   const {
     by,
     seat,
@@ -162,24 +158,24 @@ const buildProposal = ({ clock, hasher }: Pick<Deps, "clock" | "hasher">, input:
     ...(input.duringVote && { duringVote: input.duringVote }),
     to: { personId: next.id, name: next.name, email: next.email },
     by: { personId: by.person.id, name: by.person.name, email: by.person.email },
-    // A regulation must be approved by its effective date unless that had already passed, and a
-    // merger's cancellation before the merger takes effect.
+    // A regulation must be approved by its effective date unless that had already passed, and a merger's cancellation
+    // before the merger takes effect.
     expires: deadline !== undefined && at <= deadline && deadline < expires ? deadline : expires,
   };
   return isRenewable(proposal) ? { ...proposal, renewal: "allowed" } : proposal;
-};
+}
 
 /** The only approver of a change to a deciding seat may be its holder, who may be gone for good. */
 const isRenewable = (proposal: Proposal): boolean =>
   isDecidingRole(proposal.seat.role) && !proposal.standsIn && traitsOf(proposal).changesHolders;
 
 /** Builds one email per possible second approver, each with its own link. */
-export const buildApprovalMails = async (
+export async function buildApprovalMails(
   { registry, publicUrl }: Pick<Deps, "publicUrl" | "registry">,
   proposal: Proposal,
   from: Person | undefined,
   approvers: readonly SeatHolder[],
-): Promise<Mail[]> => {
+): Promise<Mail[]> {
   const organisation = await registry.findOrganisation(proposal.seat.organisationId);
   const facts = { proposal, organisation: organisation?.name ?? "", fromName: from?.name };
   const url = `${publicUrl}${routes.seatLink(linkTokenPlaceholder)}`;
@@ -200,4 +196,4 @@ export const buildApprovalMails = async (
       organisationId: role.organisationId,
     },
   }));
-};
+}

@@ -3,14 +3,14 @@ import type { Person } from "#schemas/registry/registry.ts";
 import { passkeysRemovedMail } from "../people/passkeys/passkey.mails.ts";
 
 /**
- * Removes the passkeys that a seat's recipient had before the last address change that no second person approved.
- * A passkey signs in without email, so the reader of an earlier address could otherwise act in the seat. Idempotent.
+ * Removes the passkeys that a seat's recipient had before the last address change that no second person approved. A
+ * passkey signs in without email, so the reader of an earlier address could otherwise act in the seat. Idempotent.
  */
-export const revokeForeignPasskeys = async (
+export async function revokeForeignPasskeys(
   { mailer, passkeys, seatChanges }: Pick<Deps, "mailer" | "passkeys" | "seatChanges">,
   recipient: Person,
   proposalId: string,
-): Promise<void> => {
+): Promise<void> {
   const registered = await passkeys.listByPerson(recipient.id);
   if (registered.length === 0) return;
   const change = (await seatChanges.listEvents()).findLast(
@@ -25,4 +25,4 @@ export const revokeForeignPasskeys = async (
   await passkeys.remove(foreign);
   const names = foreign.map(({ name }) => name).join("; ");
   await mailer.send(passkeysRemovedMail(recipient, names, proposalId));
-};
+}

@@ -8,9 +8,9 @@ import { isDecidingRole, isGuardedSeat } from "#schemas/rules/registry/seat-log.
 import { toLocalDate } from "#schemas/values/dates.ts";
 
 /**
- * Loads whether handing over or ending a seat needs a second approval: always if the seat is
- * guarded, and for any seat while its holder votes in an open session. If `holderId` is null, as on a
- * form that is not yet filled in, any holder counts.
+ * Loads whether handing over or ending a seat needs a second approval: always if the seat is guarded, and for any seat
+ * while its holder votes in an open session. If `holderId` is null, as on a form that is not yet filled in, any holder
+ * counts.
  */
 export async function loadApprovalNeed(
   deps: Pick<Deps, "clock" | "registry" | "sessions">,
@@ -25,8 +25,8 @@ export async function loadApprovalNeed(
 }
 
 /**
- * Returns whether assigning or handing over a seat, or changing its holder's address, needs a
- * second approval: true for decision-making and voting seats, except during initial setup.
+ * Returns whether assigning or handing over a seat, or changing its holder's address, needs a second approval: true for
+ * decision-making and voting seats, except during initial setup.
  */
 export async function needsSecondApproval(
   { registry, clock }: Pick<Deps, "clock" | "registry">,

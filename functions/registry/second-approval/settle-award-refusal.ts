@@ -17,8 +17,8 @@ export type AwardRefusalDeps = Pick<
 >;
 
 /**
- * Brings a nomination in line with the proposal to refuse it: closes it if that was approved, and ends its hold if
- * that was declined or withdrawn. Idempotent, and repeated by the sweep.
+ * Brings a nomination in line with the proposal to refuse it: closes it if that was approved, and ends its hold if that
+ * was declined or withdrawn. Idempotent, and repeated by the sweep.
  */
 export function settleAwardRefusal(deps: AwardRefusalDeps, id: Id): Promise<Nomination> {
   return retryOnConflict(async () => {

@@ -12,7 +12,7 @@ import { chooseProvinceMessages } from "./choose-province.messages.ts";
 
 export const wholeCountry = "all";
 
-export const provinceForm = (language: Language, alliances: readonly Organisation[]) => {
+export function provinceForm(language: Language, alliances: readonly Organisation[]) {
   const messages = chooseProvinceMessages[language];
   const provinces = alliances.map(({ province }) => province).toSorted((a, b) => a.localeCompare(b, "vi"));
   return defineForm(language, {
@@ -26,9 +26,9 @@ export const provinceForm = (language: Language, alliances: readonly Organisatio
     }),
     helpLine: field.optional(field.note({ ...messages.helpLine, maxChars: 80, schema: HelpLine })),
   });
-};
+}
 
-export const ChooseProvincePage = ({ form }: { readonly form: FormState }) => {
+export function ChooseProvincePage({ form }: { readonly form: FormState }) {
   const messages = chooseProvinceMessages[usePageContext().language];
   return (
     <Layout title={messages.title}>
@@ -40,4 +40,4 @@ export const ChooseProvincePage = ({ form }: { readonly form: FormState }) => {
       </Form>
     </Layout>
   );
-};
+}

@@ -17,11 +17,8 @@ type Props = {
   readonly unconfirmedTexts: readonly LegalRowOf<"basis">[];
 };
 
-/**
- * Renders the checklist of tasks to complete before nominations can be accepted. Renders nothing
- * for an empty list.
- */
-export const SetupChecklist = ({ tasks, seats, unconfirmedTexts }: Props) => {
+/** Renders the checklist of tasks to complete before nominations can be accepted. Renders nothing for an empty list. */
+export function SetupChecklist({ tasks, seats, unconfirmedTexts }: Props) {
   const { language, ownAlliance } = usePageContext();
   if (tasks.length === 0) return null;
   const messages = setupMessages[language];
@@ -49,9 +46,9 @@ export const SetupChecklist = ({ tasks, seats, unconfirmedTexts }: Props) => {
       <UnconfirmedTextsNotice texts={unconfirmedTexts} />
     </section>
   );
-};
+}
 
-const toListItem = (task: SetupTask, language: Language): TaskListItem => {
+function toListItem(task: SetupTask, language: Language): TaskListItem {
   const { name, href, coverage, opens, lacking = [], outside = [], missing = 0 } = task;
   const messages = setupMessages[language];
   const { title, hint } = messages.tasks[name];
@@ -73,4 +70,4 @@ const toListItem = (task: SetupTask, language: Language): TaskListItem => {
     hint,
   ];
   return { title, href, hint: hints.filter(Boolean).join(" "), state: "missing" };
-};
+}

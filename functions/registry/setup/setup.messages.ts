@@ -4,10 +4,7 @@ import { agreeWith, withCount } from "#schemas/values/plural.ts";
 const formatNameList = (names: readonly string[], others: (count: number) => string): string =>
   names.length > 3 ? `${names.slice(0, 3).join(", ")} ${others(names.length - 3)}` : names.join(", ");
 
-/**
- * Messages for the checklist that guides an administrator from an empty system to the first
- * nomination.
- */
+/** Messages for the checklist that guides an administrator from an empty system to the first nomination. */
 export const setupMessages = defineMessages({
   vi: {
     title: "Chuẩn bị nhận hồ sơ",

@@ -59,7 +59,7 @@ export type SetupTask = {
 };
 
 /** Returns every setup task in the recommended order, with its status and the URL of its page. */
-export const buildSetupTasks = (state: SetupState): readonly SetupTask[] => {
+export function buildSetupTasks(state: SetupState): readonly SetupTask[] {
   const { seats, clusters } = state;
   const isHeld = (role: "chairman" | "council-chair" | "desk") => isSeatHeld(seats, role, nationalAllianceId);
   const singleHolderTask = (name: "chairman" | "desk"): SetupTask => ({
@@ -97,7 +97,7 @@ export const buildSetupTasks = (state: SetupState): readonly SetupTask[] => {
     ...buildSettingTasks(state, `${routes.registryOperation()}#help-line`),
     buildSeasonTask(state),
   ];
-};
+}
 
 /** The first administrator's name is their email address until they enter one. */
 export const buildOwnNameTask = ({ administrator }: SetupState): SetupTask => ({
@@ -121,10 +121,10 @@ export const buildSettingTasks = (state: SetupState, helpLineHref: string): read
 ];
 
 /**
- * Every installation starts with some clusters, so their existence proves nothing. A cluster can
- * work once its leader has a voter to open the vote, and a province's dossiers need a cluster.
+ * Every installation starts with some clusters, so their existence proves nothing. A cluster can work once its leader
+ * has a voter to open the vote, and a province's dossiers need a cluster.
  */
-export const buildClustersTask = (state: Staffing & Pick<SetupState, "year">): SetupTask => {
+export function buildClustersTask(state: Staffing & Pick<SetupState, "year">): SetupTask {
   const { day, year, seats, clusters } = state;
   const alliances = state.alliances.filter((alliance) => isInForce(alliance, day));
   const others = alliances.filter(({ id }) => !clusters.some(({ members }) => members.includes(id)));
@@ -141,10 +141,10 @@ export const buildClustersTask = (state: Staffing & Pick<SetupState, "year">): S
     lacking: leaders.map(({ name }) => name),
     outside: outside.map(({ name }) => name),
   };
-};
+}
 
 /** An officer can submit once the unit is confirmed and its province has a reviewer. */
-const buildOfficersTask = ({ day, officers, alliances, seats }: SetupState): SetupTask => {
+function buildOfficersTask({ day, officers, alliances, seats }: SetupState): SetupTask {
   if (officers === "many") return { name: "officers", done: true };
   const units = officers.filter((unit) => isListedOrganisation(unit) && isInForce(unit, day));
   const unreviewed = alliances.filter(
@@ -162,14 +162,14 @@ const buildOfficersTask = ({ day, officers, alliances, seats }: SetupState): Set
     href: first ? appointPath(first.id, "reviewer") : unitsUrl,
     lacking: unreviewed.map(({ name }) => name),
   };
-};
+}
 
-export const buildSeasonTask = ({ day, seasons }: Pick<SetupState, "day" | "seasons">): SetupTask => {
+export function buildSeasonTask({ day, seasons }: Pick<SetupState, "day" | "seasons">): SetupTask {
   const [next] = seasons.filter(({ closes }) => day <= closes).toSorted((a, b) => a.opens.localeCompare(b.opens));
   if (!next) return { name: "season", done: false, href: routes.newSeason() };
   if (next.opens <= day) return { name: "season", done: true };
   return { name: "season", done: false, href: routes.registrySeason(next.id), opens: next.opens };
-};
+}
 
 export const isOperatorNamed = (operator: OperatorSettings | undefined): boolean =>
   operator !== undefined && !Object.values(operator).includes("");

@@ -3,9 +3,9 @@ import { filterOpenProposals } from "../second-approval/proposal-state.ts";
 import type { PendingProposal } from "./registry-view.rules.ts";
 
 /** Loads the proposals that can still be approved. */
-export const loadPendingProposals = async (
+export async function loadPendingProposals(
   deps: Pick<Deps, "clock" | "registry" | "seatChanges">,
-): Promise<PendingProposal[]> => {
+): Promise<PendingProposal[]> {
   const { registry, seatChanges } = deps;
   const open = await filterOpenProposals(deps, await seatChanges.listPending());
   const people = await registry.findPeople(open.flatMap(({ from = [] }) => from));
@@ -14,4 +14,4 @@ export const loadPendingProposals = async (
     const fromName = people.find(({ id }) => id === from)?.name ?? from;
     return from === undefined ? { proposal } : { proposal, fromName };
   });
-};
+}

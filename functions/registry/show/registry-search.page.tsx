@@ -13,7 +13,7 @@ import { sectionMessages } from "./sections.messages.ts";
 type FormProps = { readonly search: string };
 
 /** Renders the one search for people, units and roles. */
-export const RegistrySearchForm = ({ search }: FormProps) => {
+export function RegistrySearchForm({ search }: FormProps) {
   const { language } = usePageContext();
   const { label, hint, submit } = sectionMessages[language].search;
   return (
@@ -22,7 +22,7 @@ export const RegistrySearchForm = ({ search }: FormProps) => {
       <Button kind="secondary">{submit}</Button>
     </form>
   );
-};
+}
 
 type UnitSearch = {
   readonly units: readonly Organisation[];
@@ -36,7 +36,7 @@ type UnitSearch = {
 type Props = RolesProps & { readonly unitSearch: UnitSearch | undefined };
 
 /** Renders the role holders and units that match a search. */
-export const RegistrySearchPage = (props: Props) => {
+export function RegistrySearchPage(props: Props) {
   const { language } = usePageContext();
   const { filter, unitSearch } = props;
   const messages = sectionMessages[language];
@@ -50,9 +50,9 @@ export const RegistrySearchPage = (props: Props) => {
       {unitSearch ? <FoundUnits search={filter.search} {...unitSearch} /> : <WiderSearchLink filter={filter} />}
     </SectionLayout>
   );
-};
+}
 
-const FoundUnits = ({ search, units, hasMore, isByEnd, alliances }: FormProps & UnitSearch) => {
+function FoundUnits({ search, units, hasMore, isByEnd, alliances }: FormProps & UnitSearch) {
   const { language } = usePageContext();
   const messages = sectionMessages[language].search;
   const { kinds } = registryMessages[language];
@@ -89,4 +89,4 @@ const FoundUnits = ({ search, units, hasMore, isByEnd, alliances }: FormProps & 
       </p>
     </section>
   );
-};
+}

@@ -53,7 +53,7 @@ type ClusterRecords = Pick<ClustersView, "year" | "clusters" | "alliances"> & {
   readonly seasons: readonly Season[];
 };
 
-export const buildClustersView = (records: ClusterRecords): ClustersView => {
+export function buildClustersView(records: ClusterRecords): ClustersView {
   const { day, year, clusters, previousClusters, seasons, alliances } = records;
   const thisYear = Number(day.slice(0, 4));
   // Include next year: units register before it begins, and invitations go to its clusters.
@@ -65,4 +65,4 @@ export const buildClustersView = (records: ClusterRecords): ClustersView => {
     missingClusters: previousClusters.filter(({ id }) => !clusters.some((one) => one.id === id)),
     alliances,
   };
-};
+}

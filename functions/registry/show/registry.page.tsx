@@ -31,7 +31,7 @@ type Props = {
 };
 
 /** Renders the settings: one search, and each subject of the registry with its state. */
-export const RegistryPage = (props: Props) => {
+export function RegistryPage(props: Props) {
   const { language, viewer } = usePageContext();
   const { facts, selectedYear, proposed } = props;
   const { title } = registryMessages[language];
@@ -76,10 +76,10 @@ export const RegistryPage = (props: Props) => {
       )}
     </Layout>
   );
-};
+}
 
 /** Renders the result of the form that led here. */
-const CompletedAction = ({ handedOver, proposed, notice, selectedYear }: Props) => {
+function CompletedAction({ handedOver, proposed, notice, selectedYear }: Props) {
   const { language } = usePageContext();
   const messages = registryMessages[language];
   const authority = authorityMessages[language];
@@ -111,4 +111,4 @@ const CompletedAction = ({ handedOver, proposed, notice, selectedYear }: Props) 
       )}
     </>
   );
-};
+}

@@ -13,7 +13,7 @@ type Props = {
 };
 
 /** Renders a page below the registry's start page, with the link back to it. */
-export const SectionLayout = ({ title, actions = [], children }: Props) => {
+export function SectionLayout({ title, actions = [], children }: Props) {
   const { language, path } = usePageContext();
   const year = readYear(new URLSearchParams(path.split("?")[1]));
   const back = routes.registry() + (year === undefined ? "" : `?year=${year}`);
@@ -27,4 +27,4 @@ export const SectionLayout = ({ title, actions = [], children }: Props) => {
       {children}
     </Layout>
   );
-};
+}

@@ -37,11 +37,7 @@ type SectionLine = {
 type SectionGroup = { readonly title: string; readonly lines: readonly SectionLine[] };
 
 /** Groups the sections by how often they are needed. Proposals are listed only while some are pending. */
-export const describeSections = (
-  facts: RegistryFacts,
-  language: Language,
-  isAdministrator: boolean,
-): SectionGroup[] => {
+export function describeSections(facts: RegistryFacts, language: Language, isAdministrator: boolean): SectionGroup[] {
   const { day, year, seats, clusters, campaigns, regulations, alliances, proposalCount } = facts;
   const { groups, titles, states, links } = sectionMessages[language];
   const registryText = registryMessages[language];
@@ -109,9 +105,9 @@ export const describeSections = (
     { title: groups.yearly, lines: yearly },
     { title: groups.rarely, lines: rarely },
   ];
-};
+}
 
-const describeSeasons = ({ day, seasons }: RegistryFacts, language: Language): string => {
+function describeSeasons({ day, seasons }: RegistryFacts, language: Language): string {
   const { states } = sectionMessages[language];
   const open = seasons.filter(({ opens, closes }) => opens <= day && day <= closes);
   const [firstClosing] = open.map(({ closes }) => closes).toSorted();
@@ -121,4 +117,4 @@ const describeSeasons = ({ day, seasons }: RegistryFacts, language: Language): s
     .filter((opens) => day < opens)
     .toSorted();
   return next === undefined ? states.noSeasons : states.nextSeason(formatShortDate(next));
-};
+}

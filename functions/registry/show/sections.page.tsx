@@ -34,7 +34,7 @@ const isAdministrator = ({ viewer }: PageContext): boolean =>
   viewer !== undefined && findViewerSeat(viewer, ["administrator"]) !== undefined;
 
 /** Renders the role holders, with the vacant seats folded above them. */
-export const RolesPage = (props: RolesProps & { readonly vacancies: readonly Vacancy[] }) => {
+export function RolesPage(props: RolesProps & { readonly vacancies: readonly Vacancy[] }) {
   const pageContext = usePageContext();
   const { vacancies } = props;
   const messages = sectionMessages[pageContext.language];
@@ -59,9 +59,9 @@ export const RolesPage = (props: RolesProps & { readonly vacancies: readonly Vac
       <WiderSearchLink filter={props.filter} />
     </SectionLayout>
   );
-};
+}
 
-export const SeasonsPage = ({ page, campaigns }: ListProps<Season> & { readonly campaigns: readonly Campaign[] }) => {
+export function SeasonsPage({ page, campaigns }: ListProps<Season> & { readonly campaigns: readonly Campaign[] }) {
   const { language } = usePageContext();
   return (
     <SectionLayout
@@ -72,18 +72,18 @@ export const SeasonsPage = ({ page, campaigns }: ListProps<Season> & { readonly 
       <Pager page={page} />
     </SectionLayout>
   );
-};
+}
 
-export const ClustersPage = ({ view }: { readonly view: ClustersView }) => {
+export function ClustersPage({ view }: { readonly view: ClustersView }) {
   const { language } = usePageContext();
   return (
     <SectionLayout title={sectionMessages[language].titles.clusters} actions={[addClusterAction(view, language)]}>
       <RegistryClusters view={view} />
     </SectionLayout>
   );
-};
+}
 
-export const CampaignsPage = ({ day, page }: ListProps<Campaign>) => {
+export function CampaignsPage({ day, page }: ListProps<Campaign>) {
   const { language } = usePageContext();
   return (
     <SectionLayout
@@ -94,14 +94,14 @@ export const CampaignsPage = ({ day, page }: ListProps<Campaign>) => {
       <Pager page={page} />
     </SectionLayout>
   );
-};
+}
 
 /** Renders the entered vote regulations and the rules in force. The legal register has its own page. */
-export const RegulationsPage = ({
+export function RegulationsPage({
   day,
   page,
   regulations,
-}: ListProps<VoteRegulation> & { readonly regulations: readonly VoteRegulation[] }) => {
+}: ListProps<VoteRegulation> & { readonly regulations: readonly VoteRegulation[] }) {
   const { language } = usePageContext();
   return (
     <SectionLayout
@@ -121,14 +121,14 @@ export const RegulationsPage = ({
       <RulesInForce day={day} regulations={regulations} />
     </SectionLayout>
   );
-};
+}
 
 /** Renders the merged alliances. An administrator can open a pending merger to undo it. */
-export const MergersPage = ({
+export function MergersPage({
   day,
   page,
   alliances,
-}: ListProps<Organisation> & { readonly alliances: readonly Organisation[] }) => {
+}: ListProps<Organisation> & { readonly alliances: readonly Organisation[] }) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const { titles, mergers: messages } = sectionMessages[language];
@@ -164,9 +164,9 @@ export const MergersPage = ({
       <Pager page={page} />
     </SectionLayout>
   );
-};
+}
 
-export const ProposalsPage = ({ page }: ListProps<PendingProposal>) => {
+export function ProposalsPage({ page }: ListProps<PendingProposal>) {
   const { language } = usePageContext();
   return (
     <SectionLayout title={authorityMessages[language].proposals}>
@@ -174,13 +174,13 @@ export const ProposalsPage = ({ page }: ListProps<PendingProposal>) => {
       <Pager page={page} />
     </SectionLayout>
   );
-};
+}
 
-export const AuthorityPage = () => {
+export function AuthorityPage() {
   const { language } = usePageContext();
   return (
     <SectionLayout title={authorityMessages[language].title}>
       <AuthoritySummary />
     </SectionLayout>
   );
-};
+}

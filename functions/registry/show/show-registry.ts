@@ -37,11 +37,11 @@ export async function showRegistry(deps: RegistryDeps, request: SignedInRequest)
   return show(deps, request, toLocalDate(deps.clock.now()));
 }
 
-const showSearchResults = async (
+async function showSearchResults(
   { registry }: RegistryDeps,
   { pageContext, query }: SignedInRequest,
   day: LocalDate,
-): Promise<Reply> => {
+): Promise<Reply> {
   const filter = readRoleFilter(query);
   const { where } = filter;
   const [{ roles, hasMoreRoles, alliances }, found] = await Promise.all([
@@ -59,13 +59,13 @@ const showSearchResults = async (
       alliances: alliances.filter((alliance) => isInForce(alliance, day)),
     },
   });
-};
+}
 
-const showStartPage = async (
+async function showStartPage(
   deps: RegistryDeps,
   { pageContext, query }: SignedInRequest,
   day: LocalDate,
-): Promise<Reply> => {
+): Promise<Reply> {
   const { registry } = deps;
   const requestedYear = readYear(query);
   const showsSetup = canSeeSetupTasks(pageContext);
@@ -107,26 +107,26 @@ const showStartPage = async (
     handedOver: await loadHandOverSummary(deps, query),
     proposed: sent && { ...sent, approvers: approvers.map(({ person }) => person.name) },
   });
-};
+}
 
 /** A registry with this many officers is past its first cooperative, so no more are read. */
 const maxOfficersRead = 25;
 
-const loadOfficerUnits = async (registry: Deps["registry"], day: LocalDate): Promise<SetupState["officers"]> => {
+async function loadOfficerUnits(registry: Deps["registry"], day: LocalDate): Promise<SetupState["officers"]> {
   const seats = await registry.listFirstSeatsByRole("officer", maxOfficersRead);
   if (seats.length >= maxOfficersRead) return "many";
   const ids = seats.filter((seat) => isInForce(seat, day)).map((seat) => seat.organisationId);
   return registry.findOrganisations([...new Set(ids)]);
-};
+}
 
 /**
- * Reads the summary of a completed hand-over from the query string. The name is loaded from the
- * registry, never taken from the URL.
+ * Reads the summary of a completed hand-over from the query string. The name is loaded from the registry, never taken
+ * from the URL.
  */
-const loadHandOverSummary = async (
+async function loadHandOverSummary(
   { registry }: Pick<Deps, "registry">,
   query: URLSearchParams,
-): Promise<HandOverSummary | undefined> => {
+): Promise<HandOverSummary | undefined> {
   const to = query.get("to");
   const person = to === null ? undefined : await registry.findPerson(to);
   const readCount = (name: string) => {
@@ -135,7 +135,7 @@ const loadHandOverSummary = async (
   };
   if (!person) return undefined;
   return { name: person.name, asked: readCount("asked"), left: readCount("left") };
-};
+}
 
 export const handler = page({
   name: "show-registry",

@@ -13,12 +13,12 @@ const currentRules = (award: AwardCode, today: LocalDate, existingRegulations: r
   }));
 
 /** Describes the share of votes that an award currently needs, per voting body if they differ. */
-export const describeCurrentShare = (
+export function describeCurrentShare(
   award: AwardCode,
   today: LocalDate,
   existingRegulations: readonly VoteRegulation[],
   language: Language,
-): string => {
+): string {
   const shares = currentRules(award, today, existingRegulations).map(({ body, rule: { passing } }) => ({
     body: regulationMessages[language].bodyNames[body],
     share: `${describePassingShare(passing, language)}.`,
@@ -27,9 +27,9 @@ export const describeCurrentShare = (
   return others.every(({ share }) => share === first?.share)
     ? (first?.share ?? "")
     : shares.map(({ body, share }) => `${body}: ${share}`).join(" ");
-};
+}
 
-export const describeCurrentQuorum = (today: LocalDate, existingRegulations: readonly VoteRegulation[]): string => {
+export function describeCurrentQuorum(today: LocalDate, existingRegulations: readonly VoteRegulation[]): string {
   const rules = nationalAwardCodes.flatMap((award) => currentRules(award, today, existingRegulations));
   return [...new Set(rules.map(({ rule }) => formatShare(rule.quorum)))].join("; ");
-};
+}

@@ -25,8 +25,8 @@ const dependencies = [
 ];
 
 /**
- * Handles entry of a new voting regulation in three steps: the form, a simulation on past sessions
- * and the proposal. It applies only after a second approval.
+ * Handles entry of a new voting regulation in three steps: the form, a simulation on past sessions and the proposal. It
+ * applies only after a second approval.
  */
 export async function enterRegulation(deps: DepsFrom<typeof dependencies>, request: AuthorisedRequest): Promise<Reply> {
   const { pageContext, viewer, seat, form } = request;

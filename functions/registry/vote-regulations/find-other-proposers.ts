@@ -9,9 +9,8 @@ import { toLocalDate } from "#schemas/values/dates.ts";
 export const regulationSeat = { role: "desk", organisationId: nationalAllianceId } as const;
 
 /**
- * Returns undefined if somebody could approve this person's regulation today. Otherwise it names the
- * colleagues who could enter it instead: the first administrator has appointed everybody, but they
- * are independent of each other.
+ * Returns undefined if somebody could approve this person's regulation today. Otherwise it names the colleagues who
+ * could enter it instead: the first administrator has appointed everybody, but they are independent of each other.
  */
 export async function findOtherProposers(
   deps: Pick<Deps, "clock" | "registry">,

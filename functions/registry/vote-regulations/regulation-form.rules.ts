@@ -26,10 +26,10 @@ type Context = {
 const maxYearsAhead = 5;
 
 /**
- * The form of a voting regulation. Its effective date may have passed, because sessions store their
- * rules when they open.
+ * The form of a voting regulation. Its effective date may have passed, because sessions store their rules when they
+ * open.
  */
-export const regulationForm = (language: Language, context: Context) => {
+export function regulationForm(language: Language, context: Context) {
   const { existingRegulations, today } = context;
   const messages = regulationMessages[language];
   const { errors } = messages;
@@ -95,7 +95,7 @@ export const regulationForm = (language: Language, context: Context) => {
       ...checkPlaces(language, values, hasPlaces ? Math.min(99, ...sizes) : 0),
     };
   });
-};
+}
 
 /** An invalid field is missing from `values`, and may have been meant as the change. */
 const changesNothing = (values: Parameters<typeof toRuleChange>[0]): boolean =>
@@ -103,7 +103,7 @@ const changesNothing = (values: Parameters<typeof toRuleChange>[0]): boolean =>
   (values.alliancePlaces ?? values.cooperativePlaces) === undefined &&
   Object.keys(toRuleChange(values)).length === 0;
 
-export const toRegulation = (values: ValuesOf<typeof regulationForm>, context: Context): VoteRegulation => {
+export function toRegulation(values: ValuesOf<typeof regulationForm>, context: Context): VoteRegulation {
   const { number, issuer, date, subject, from, note } = values;
   const clusters = context.clusters
     .filter(({ id }) => values.clusters.includes(id))
@@ -121,17 +121,14 @@ export const toRegulation = (values: ValuesOf<typeof regulationForm>, context: C
     awards: [...values.awards],
     changes: toRuleChange(values),
   };
-};
+}
 
-/**
- * Returns the error for a conflict with a built-in or previously entered regulation, if there is
- * one.
- */
-export const findConflictError = (
+/** Returns the error for a conflict with a built-in or previously entered regulation, if there is one. */
+export function findConflictError(
   language: Language,
   regulation: VoteRegulation,
   existingRegulations: readonly VoteRegulation[],
-): { readonly number?: string; readonly from?: string } | undefined => {
+): { readonly number?: string; readonly from?: string } | undefined {
   const { errors } = regulationMessages[language];
   const { id, awards, changes, from } = regulation;
   // An unconfirmed text has no rule in the catalogue yet, so its number is free.
@@ -155,9 +152,9 @@ export const findConflictError = (
       JSON.stringify(passing) !== JSON.stringify(rule.passing),
   );
   return decree && { from: errors.contradicts(decree.decree) };
-};
+}
 
-export const withdrawalForm = (language: Language) => {
+export function withdrawalForm(language: Language) {
   const { reason: label, reasonHint: hint, reasonError: error } = regulationMessages[language].withdraw;
   return defineForm(language, { reason: reasonField({ label, hint, error }) });
-};
+}

@@ -47,7 +47,7 @@ const factsBlock = (
 });
 
 /** Builds the email that asks a second approver to approve a new voting regulation. */
-export const regulationProposedMail = ({ proposal }: MailContext, to: Person, url: string): Mail => {
+export function regulationProposedMail({ proposal }: MailContext, to: Person, url: string): Mail {
   const { id, by, expires, regulates } = proposal;
   const subject = messages.subject(formatShortDate(expires.slice(0, 10)), regulates?.number ?? "");
   const extraRows = [[messages.by, by.name] as const, [messages.until, formatDateTime(expires, "vi")] as const];
@@ -57,7 +57,7 @@ export const regulationProposedMail = ({ proposal }: MailContext, to: Person, ur
     { kind: "button", label: messages.button, url },
     { kind: "paragraph", text: messages.ifUnanswered },
   ]);
-};
+}
 
 /** Builds the email that tells the proposer that a voting regulation was refused. */
 export const regulationRefusedMail = ({ proposal: { id, regulates } }: MailContext, to: Person, by: string) =>

@@ -14,7 +14,7 @@ export type NoApproverProps = {
   readonly otherProposers?: readonly string[] | undefined;
 };
 
-export const NoApproverNotice = ({ otherProposers }: NoApproverProps) => {
+export function NoApproverNotice({ otherProposers }: NoApproverProps) {
   const messages = regulationMessages[usePageContext().language];
   if (!otherProposers) return null;
   const canAsk = otherProposers.length > 0;
@@ -23,7 +23,7 @@ export const NoApproverNotice = ({ otherProposers }: NoApproverProps) => {
       <p>{canAsk ? messages.askOtherNext : messages.aloneNext}</p>
     </Notice>
   );
-};
+}
 
 type Props = NoApproverProps & {
   readonly hasClusters: boolean;
@@ -31,7 +31,7 @@ type Props = NoApproverProps & {
 };
 
 /** Renders the form for a voting regulation and what it changes in how votes are counted. */
-export const RegulationPage = ({ hasClusters, otherProposers, form }: Props) => {
+export function RegulationPage({ hasClusters, otherProposers, form }: Props) {
   const pageContext = usePageContext();
   const messages = regulationMessages[pageContext.language];
   return (
@@ -54,4 +54,4 @@ export const RegulationPage = ({ hasClusters, otherProposers, form }: Props) => 
       </ConfirmStep>
     </Layout>
   );
-};
+}

@@ -11,21 +11,15 @@ import { formatLongDate, formatShortDate } from "#schemas/values/dates.ts";
 import type { VoteRegulation } from "#schemas/votes/vote-regulation.ts";
 import { regulationMessages } from "./regulate.messages.ts";
 
-/**
- * Returns the bodies that vote on an award. Only awards with places per cluster go before a
- * cluster.
- */
+/** Returns the bodies that vote on an award. Only awards with places per cluster go before a cluster. */
 export const votingBodiesOf = (award: AwardCode): VoteRegulation["bodies"] =>
   getAward(award).perCluster ? ["cluster", "council"] : ["council"];
 
-/**
- * Returns whether a regulation can still be withdrawn, which is until the day before it takes
- * effect.
- */
+/** Returns whether a regulation can still be withdrawn, which is until the day before it takes effect. */
 export const canWithdrawRegulation = ({ from }: VoteRegulation, today: LocalDate): boolean => today < from;
 
 /** Describes what a regulation changes, one sentence per change. */
-export const describeRuleChanges = ({ changes }: Pick<VoteRegulation, "changes">, language: Language): string[] => {
+export function describeRuleChanges({ changes }: Pick<VoteRegulation, "changes">, language: Language): string[] {
   const preview = openingMessages[language].preview;
   const messages = regulationMessages[language];
   const { quorum, basis, absent, rounds, ties, placesByKind } = changes;
@@ -40,13 +34,13 @@ export const describeRuleChanges = ({ changes }: Pick<VoteRegulation, "changes">
     rounds === undefined ? undefined : preview.rounds(rounds),
     undivided ? messages.undivided : placesByKind && voteMessages[language].placesByKind(placesByKind),
   ].filter((line) => line !== undefined);
-};
+}
 
 /** Formats a share as a fraction or a percentage: `2/3` or `75%`. */
 export const formatShare = ({ parts: numerator, of }: { parts: number; of: number }): string =>
   of === 100 ? `${numerator}%` : `${numerator}/${of}`;
 
-export const describeRegulationFields = (regulation: VoteRegulation, language: Language) => {
+export function describeRegulationFields(regulation: VoteRegulation, language: Language) {
   const messages = regulationMessages[language];
   const { number, issuer, from, note, bodies, clusters, awards } = regulation;
   return [
@@ -63,11 +57,11 @@ export const describeRegulationFields = (regulation: VoteRegulation, language: L
     { label: messages.changes, value: describeRuleChanges(regulation, language).join("\n") },
     { label: messages.note, value: note },
   ];
-};
+}
 
 /**
- * Returns the seat log fields for a regulation. They contain the whole rule, so that the log shows
- * exactly what was approved.
+ * Returns the seat log fields for a regulation. They contain the whole rule, so that the log shows exactly what was
+ * approved.
  */
 export const regulationLogFacts = (regulation: VoteRegulation): SeatEventFacts["regulated"] => ({
   regulates: [

@@ -16,7 +16,7 @@ export const noRuleChange = {
   rounds: "same",
 } as const;
 
-export const ruleChangeFields = (language: Language, currentQuorum: string) => {
+export function ruleChangeFields(language: Language, currentQuorum: string) {
   const messages = regulationMessages[language];
   const { errors } = messages;
   const choice = (texts: FieldTexts, options: readonly (readonly [string, string])[]) =>
@@ -60,17 +60,17 @@ export const ruleChangeFields = (language: Language, currentQuorum: string) => {
     alliancePlaces: places("alliancePlaces"),
     cooperativePlaces: places("cooperativePlaces"),
   };
-};
+}
 
 type RuleChangeFields = ReturnType<typeof ruleChangeFields>;
 type RuleChangeValues = Partial<Values<RuleChangeFields>>;
 
 /** Checks that the places are given for both kinds of nominee or for neither, and that they fit. */
-export const checkPlaces = (
+export function checkPlaces(
   language: Language,
   { alliancePlaces: alliance, cooperativePlaces: cooperative }: RuleChangeValues,
   maxPlaces: number,
-): FieldMessages<RuleChangeFields> => {
+): FieldMessages<RuleChangeFields> {
   if (alliance === undefined && cooperative === undefined) return {};
   const { errors } = regulationMessages[language];
   const isTooMany = alliance !== undefined && cooperative !== undefined && alliance + cooperative > maxPlaces;
@@ -78,10 +78,10 @@ export const checkPlaces = (
     alliancePlaces: (alliance === undefined || isTooMany) && errors.alliancePlaces,
     cooperativePlaces: (cooperative === undefined || isTooMany) && errors.cooperativePlaces,
   };
-};
+}
 
 /** Returns what valid fields change. The result is empty if they change nothing. */
-export const toRuleChange = (values: RuleChangeValues): RuleChange => {
+export function toRuleChange(values: RuleChangeValues): RuleChange {
   const { percent, quorum, alliancePlaces: alliance, cooperativePlaces: cooperative } = values;
   const { shape } = RuleChange;
   const absent = shape.absent.safeParse(values.absent).data;
@@ -98,7 +98,7 @@ export const toRuleChange = (values: RuleChangeValues): RuleChange => {
     ...(rounds !== undefined && { rounds }),
     ...(alliance !== undefined && cooperative !== undefined && { placesByKind: { alliance, cooperative } }),
   };
-};
+}
 
 const toPassing = (share: Share): RuleChange =>
   share.of === 100 ? { passing: { percent: share.parts } } : { passingShare: share };

@@ -20,7 +20,7 @@ type RegulationDetailsProps = {
 };
 
 /** Renders a regulation's details and changes. A value that is a URL becomes a link. */
-export const RegulationDetails = ({ regulation, more = [] }: RegulationDetailsProps) => {
+export function RegulationDetails({ regulation, more = [] }: RegulationDetailsProps) {
   const { language } = usePageContext();
   return (
     <SummaryList
@@ -30,7 +30,7 @@ export const RegulationDetails = ({ regulation, more = [] }: RegulationDetailsPr
       }))}
     />
   );
-};
+}
 
 type Props = {
   readonly simulation: RuleSimulation;
@@ -38,10 +38,8 @@ type Props = {
   readonly more: Child;
 };
 
-/**
- * Renders the past results that a new voting rule would change, and which sessions were checked.
- */
-export const SimulationResults = ({ simulation, more }: Props) => {
+/** Renders the past results that a new voting rule would change, and which sessions were checked. */
+export function SimulationResults({ simulation, more }: Props) {
   const { language } = usePageContext();
   const messages = regulationMessages[language].simulation;
   const { differences, recountedCount, days, alreadyInvited, next } = simulation;
@@ -93,7 +91,7 @@ export const SimulationResults = ({ simulation, more }: Props) => {
       {alreadyInvited.length > 0 && <p>{messages.alreadyInvited(alreadyInvited.join("; "))}</p>}
     </section>
   );
-};
+}
 
 const renderOutcome = (result: CandidateResult, round: ResultDifference["rounds"]["simulated"], language: Language) => (
   <div>

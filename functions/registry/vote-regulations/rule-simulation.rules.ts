@@ -27,8 +27,7 @@ export type RuleSimulation = {
   /** Opening dates of the first and last session read; absent if there were none. */
   readonly days?: { readonly first: LocalDate; readonly last: LocalDate };
   /**
-   * Titles of sessions that open after the rule takes effect but keep the rule under which their
-   * members were invited.
+   * Titles of sessions that open after the rule takes effect but keep the rule under which their members were invited.
    */
   readonly alreadyInvited: readonly string[];
   /** Cursor for older sessions, if there are more. */
@@ -36,10 +35,10 @@ export type RuleSimulation = {
 };
 
 /**
- * Returns the results of an announced session that would differ if it were counted under a
- * regulation. Withheld counts are left out, because trying rules on them would reveal them.
+ * Returns the results of an announced session that would differ if it were counted under a regulation. Withheld counts
+ * are left out, because trying rules on them would reveal them.
  */
-export const findResultDifferences = (session: Session, regulation: VoteRegulation): ResultDifference[] => {
+export function findResultDifferences(session: Session, regulation: VoteRegulation): ResultDifference[] {
   const recounted = recountSession(session, regulation);
   const actualResults = finalResults(session);
   return finalResults(recounted).flatMap((simulated) => {
@@ -48,16 +47,15 @@ export const findResultDifferences = (session: Session, regulation: VoteRegulati
     const rounds = { actual: session.results.length, simulated: recounted.results.length };
     return [{ session, actual, simulated, rounds }];
   });
-};
+}
 
 /** A tie that was never put to the chair is undecided, so it counts as a distinct outcome. */
 const outcomeKey = ({ outcome, why }: CandidateResult) => (why === "tie-at-last-place" ? `${outcome} ${why}` : outcome);
 
 /**
- * Recounts a session's rounds under a regulation, stopping where that would have needed a vote that
- * never took place.
+ * Recounts a session's rounds under a regulation, stopping where that would have needed a vote that never took place.
  */
-const recountSession = (session: Session, regulation: VoteRegulation): Session => {
+function recountSession(session: Session, regulation: VoteRegulation): Session {
   const day = toLocalDate(session.opensAt);
   const rules = Object.fromEntries(
     session.candidates.map(({ award }) => {
@@ -93,13 +91,13 @@ const recountSession = (session: Session, regulation: VoteRegulation): Session =
     ...(sameTie && chairDecision && { chairDecision }),
     ...(sameTie && chairWait && { chairWait }),
   };
-};
+}
 
 /** Returns the session's own places, divided as the regulation specifies. */
-const placesUnder = (
+function placesUnder(
   { candidates, electorate, flagPlaces }: Session,
   { awards, changes }: VoteRegulation,
-): Partial<Session> => {
+): Partial<Session> {
   const flag = candidates.find(hasLimitedPlaces);
   if (flagPlaces === undefined || !changes.placesByKind || !flag || !awards.includes(flag.award)) return {};
   const allianceIds = electorate.map(({ organisationId }) => organisationId);
@@ -113,24 +111,21 @@ const placesUnder = (
     }),
     candidates: withPlaceKinds(candidates, allianceIds),
   };
-};
+}
 
 const candidateKey = (nominees: readonly { readonly nominationId: string }[]): string =>
   nominees.map(({ nominationId }) => nominationId).join(" ");
 
-const tieKey = (session: Session): string => {
+function tieKey(session: Session): string {
   const tie = findFinalTie(session);
   return tie ? `${candidateKey(tie.tied)} ${tie.places}` : "";
-};
+}
 
 const idsExcludedFor = ({ candidates }: SessionResult, why: CandidateResult["why"]): Set<string> =>
   new Set(candidates.filter((candidate) => candidate.why === why).map(({ nominationId }) => nominationId));
 
-/**
- * Reconstructs as many ballots as were counted. All answers go on the first, because who gave which
- * is not known.
- */
-const reconstructBallots = (result: SessionResult) => {
+/** Reconstructs as many ballots as were counted. All answers go on the first, because who gave which is not known. */
+function reconstructBallots(result: SessionResult) {
   const answers = publishedResults(result).flatMap(({ nominationId, agree, disagree, returned, abstain }) =>
     (
       [
@@ -144,4 +139,4 @@ const reconstructBallots = (result: SessionResult) => {
   return Array.from({ length: result.present }, (_, index) => ({
     answers: index === 0 ? answers : [],
   }));
-};
+}

@@ -18,7 +18,7 @@ type Props = NoApproverProps & {
 };
 
 /** Renders how a regulation would have changed past results, with the form that proposes it. */
-export const SimulateRegulationPage = (props: Props) => {
+export function SimulateRegulationPage(props: Props) {
   const pageContext = usePageContext();
   const { regulation, simulation, form, otherProposers } = props;
   const { language } = pageContext;
@@ -50,4 +50,4 @@ export const SimulateRegulationPage = (props: Props) => {
       </ConfirmStep>
     </Layout>
   );
-};
+}

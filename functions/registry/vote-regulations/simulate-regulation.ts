@@ -9,8 +9,8 @@ import { findResultDifferences, type RuleSimulation } from "./rule-simulation.ru
 const maxSessionsPerPage = 60;
 
 /**
- * Recounts one page of announced sessions under a regulation, newest season first, using only
- * stored counts. `after` is the cursor returned for the previous page.
+ * Recounts one page of announced sessions under a regulation, newest season first, using only stored counts. `after` is
+ * the cursor returned for the previous page.
  */
 export async function simulateRegulation(
   { registry, sessions }: Pick<Deps, "registry" | "sessions">,

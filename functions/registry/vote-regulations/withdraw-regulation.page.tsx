@@ -22,10 +22,8 @@ type Props = {
   readonly blockingSessions?: readonly string[];
 };
 
-/**
- * Renders a manually entered regulation, with the form to withdraw it if it is not yet in force.
- */
-export const WithdrawRegulationPage = (props: Props) => {
+/** Renders a manually entered regulation, with the form to withdraw it if it is not yet in force. */
+export function WithdrawRegulationPage(props: Props) {
   const pageContext = usePageContext();
   const { regulation, proposal, inForce, form, blockingSessions = [] } = props;
   const { language } = pageContext;
@@ -69,4 +67,4 @@ export const WithdrawRegulationPage = (props: Props) => {
       )}
     </Layout>
   );
-};
+}

@@ -21,9 +21,8 @@ import { WithdrawRegulationPage } from "./withdraw-regulation.page.tsx";
 const dependencies = [providers.clock, providers.mailer, providers.registry, providers.seatChanges, providers.sessions];
 
 /**
- * Shows a manually entered regulation and withdraws it before it takes effect, whether or not it
- * was approved. Withdrawal keeps the current rules, so it needs no second approval; the proposer
- * and the approver are notified.
+ * Shows a manually entered regulation and withdraws it before it takes effect, whether or not it was approved.
+ * Withdrawal keeps the current rules, so it needs no second approval; the proposer and the approver are notified.
  */
 export async function withdrawRegulation(
   deps: DepsFrom<typeof dependencies>,
@@ -83,28 +82,28 @@ export async function withdrawRegulation(
 }
 
 /** Finds an approved regulation by its own id, or an unapproved one by its proposal's id. */
-const findRegulation = async (
+async function findRegulation(
   { registry, seatChanges }: Pick<Deps, "registry" | "seatChanges">,
   requestedId: string,
-): Promise<{ regulation: VoteRegulation; proposal: Proposal } | undefined> => {
+): Promise<{ regulation: VoteRegulation; proposal: Proposal } | undefined> {
   const regulation = (await registry.listRegulations()).find(({ id }) => id === requestedId);
   const proposal = regulation
     ? await seatChanges.find(regulation.proposal ?? "")
     : (await seatChanges.listPending()).find(({ id }) => id === requestedId);
   return proposal?.regulates && { regulation: regulation ?? proposal.regulates, proposal };
-};
+}
 
 /** Returns the titles of the open sessions whose members were invited under this regulation. */
-const findSessionsUsing = async (
+async function findSessionsUsing(
   { sessions }: Pick<Deps, "sessions">,
   { id, bodies }: VoteRegulation,
-): Promise<string[]> => {
+): Promise<string[]> {
   const heads = (await sessions.listUnfinished("national")).filter(
     ({ state, body }) => state === "open" && bodies.includes(body),
   );
   const open = await mapInBatches(heads, (head) => sessions.find(head.id));
   return open.flatMap((session) => (session?.regulations?.some((applied) => applied.id === id) ? [session.title] : []));
-};
+}
 
 export const handler = page({
   name: "withdraw-regulation",

@@ -13,7 +13,7 @@ type Props = {
 };
 
 /** A packed part cannot change, so a bundle waits for every page of a vote's signed minutes. */
-export const MinutesPendingPage = ({ sessionId, bloc, pending, backUrl }: Props) => {
+export function MinutesPendingPage({ sessionId, bloc, pending, backUrl }: Props) {
   const messages = filesMessages[usePageContext().language];
   return (
     <Layout title={messages.checking}>
@@ -24,4 +24,4 @@ export const MinutesPendingPage = ({ sessionId, bloc, pending, backUrl }: Props)
       <ButtonLink href={backUrl}>{messages.tryAgain}</ButtonLink>
     </Layout>
   );
-};
+}

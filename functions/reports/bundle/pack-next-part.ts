@@ -33,8 +33,8 @@ const maxPartBytes = maxDossierFileBytes;
 const maxPartFiles = 150;
 
 /**
- * Packs the next part of a sent proposal's bundle as a ZIP file in S3. The form names the `part`, so a
- * repeated request packs nothing.
+ * Packs the next part of a sent proposal's bundle as a ZIP file in S3. The form names the `part`, so a repeated request
+ * packs nothing.
  */
 export async function packBundle(
   deps: DepsFrom<typeof bundleProviders>,

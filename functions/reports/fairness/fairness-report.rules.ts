@@ -32,10 +32,7 @@ export type FairnessData = {
   readonly sessionsOmitted: boolean;
 };
 
-/**
- * Award rotation within one cluster. The entry without a name covers the provinces that are in no
- * cluster.
- */
+/** Award rotation within one cluster. The entry without a name covers the provinces that are in no cluster. */
 export type ClusterRotation = RotationStats & {
   readonly name: string | undefined;
   readonly lines: readonly AllianceLineage[];
@@ -49,9 +46,7 @@ export type FairnessReport = {
   readonly asOf: LocalDate;
   readonly nominated: number;
   readonly awards: number;
-  /**
-   * Number of awards to organisations without a province, such as units of the national alliance.
-   */
+  /** Number of awards to organisations without a province, such as units of the national alliance. */
   readonly withoutProvince: number;
   readonly rotations: readonly ClusterRotation[];
   readonly comparisons: readonly RankComparison[];
@@ -62,7 +57,7 @@ export type FairnessReport = {
 };
 
 /** Computes the fairness report. The result does not depend on the order of the input. */
-export const buildFairnessReport = (data: FairnessData): FairnessReport => {
+export function buildFairnessReport(data: FairnessData): FairnessReport {
   const { period, today, alliances, compared, sessionsOmitted } = data;
   const years = yearsInPeriod(period);
   const endOfPeriod = `${period.to}-12-31`;
@@ -90,7 +85,7 @@ export const buildFairnessReport = (data: FairnessData): FairnessReport => {
     provinces: groupProvincesByResult(lines.lines, nominated, periodWins),
     ownScores: compareSelfScores(lines.lines, nominated),
   };
-};
+}
 
 const expandWins = (awards: readonly AwardSum[], lines: AllianceLineages): AwardWin[] =>
   awards.flatMap(({ year, allianceId, province, awarded }) => {
@@ -101,12 +96,12 @@ const expandWins = (awards: readonly AwardSum[], lines: AllianceLineages): Award
     return member ? Array.from({ length: awarded }, () => ({ year, member })) : [];
   });
 
-const buildClusterRotations = (
+function buildClusterRotations(
   clusters: readonly Cluster[],
   { lines, currentIdOf }: AllianceLineages,
   years: readonly number[],
   wins: readonly AwardWin[],
-): ClusterRotation[] => {
+): ClusterRotation[] {
   const listed = clusters
     .toSorted((a, b) => compareNames(a.name, b.name))
     .map(({ name, members }) => ({ name, members: new Set(members.map(currentIdOf)) }));
@@ -126,4 +121,4 @@ const buildClusterRotations = (
       const members = sortedLines.map(({ id }) => id);
       return { ...computeRotation(members, years, wins), name: group.name, lines: sortedLines };
     });
-};
+}

@@ -5,11 +5,8 @@ import type { ClusterRotation } from "./fairness-report.rules.ts";
 import { fairnessMessages } from "./fairness.messages.ts";
 import { exceedsShare, type NomineeShares } from "./shares.rules.ts";
 
-/**
- * Returns the localised findings about one cluster's award rotation, shared by the page and the
- * spreadsheet.
- */
-export const rotationFindings = (cluster: ClusterRotation, language: Language): string[] => {
+/** Returns the localised findings about one cluster's award rotation, shared by the page and the spreadsheet. */
+export function rotationFindings(cluster: ClusterRotation, language: Language): string[] {
   const messages = fairnessMessages[language].rotation;
   const { awards, rested, longestRun, turns, lines, name } = cluster;
   if (awards === 0) return [messages.nothingHere];
@@ -22,22 +19,20 @@ export const rotationFindings = (cluster: ClusterRotation, language: Language): 
     // Turns apply only within a cluster.
     ...(name === undefined ? [] : [messages.turns(turns.strict, turns)]),
   ];
-};
+}
 
 /** Returns the localised findings of one comparison between votes and scores. */
-export const comparisonFindings = ({ pairs, nominees }: RankComparison, language: Language): string[] => {
+export function comparisonFindings({ pairs, nominees }: RankComparison, language: Language): string[] {
   const messages = fairnessMessages[language].votes;
   const ranksAgree = nominees.every(({ byScore, byVotes }) => byScore === byVotes);
   return [
     messages.pairs(pairs.all, pairs.opposite, pairs.level),
     ...(ranksAgree && pairs.all > 0 ? [messages.agree] : []),
   ];
-};
+}
 
-/**
- * Returns the localised findings that compare the cooperatives' share with the published benchmark.
- */
-export const shareFindings = ({ cooperative }: NomineeShares, allAwards: boolean, language: Language): string[] => {
+/** Returns the localised findings that compare the cooperatives' share with the published benchmark. */
+export function shareFindings({ cooperative }: NomineeShares, allAwards: boolean, language: Language): string[] {
   const messages = fairnessMessages[language].shares;
   const { percent, source, quoted } = cooperativeShare;
   return [
@@ -45,4 +40,4 @@ export const shareFindings = ({ cooperative }: NomineeShares, allAwards: boolean
     messages.source(source, quoted),
     ...(allAwards ? [] : [messages.sourceAll]),
   ];
-};
+}

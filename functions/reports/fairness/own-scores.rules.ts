@@ -16,10 +16,7 @@ type ScoreTotals = Pick<NominationSum, "appraisedPoints" | "ownPoints" | "scored
   readonly member: string | undefined;
 };
 
-/**
- * Compares self-assessed with appraised scores for each province that has both, sorted by largest
- * overrating first.
- */
+/** Compares self-assessed with appraised scores for each province that has both, sorted by largest overrating first. */
 export const compareSelfScores = (
   lines: readonly AllianceLineage[],
   sums: readonly ScoreTotals[],

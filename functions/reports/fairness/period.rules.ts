@@ -21,11 +21,10 @@ export const yearsInPeriod = ({ from, to }: Pick<FairnessPeriod, "from" | "to">)
   Array.from({ length: to - from + 1 }, (_, offset) => from + offset);
 
 /**
- * Parses the fairness report's period from a query string. Invalid years get defaults, a reversed
- * range is swapped, and an overlong one keeps its latest years. The default award is the Alliance's
- * flag.
+ * Parses the fairness report's period from a query string. Invalid years get defaults, a reversed range is swapped, and
+ * an overlong one keeps its latest years. The default award is the Alliance's flag.
  */
-export const parseFairnessPeriod = (query: URLSearchParams, thisYear: number): FairnessPeriod => {
+export function parseFairnessPeriod(query: URLSearchParams, thisYear: number): FairnessPeriod {
   const years = selectableYears(thisYear);
   const yearParam = (name: string) => years.find((year) => String(year) === query.get(name));
   const to = yearParam("to") ?? thisYear;
@@ -39,15 +38,15 @@ export const parseFairnessPeriod = (query: URLSearchParams, thisYear: number): F
     shortened: earliest !== first,
     ...(award !== undefined && { award }),
   };
-};
+}
 
 export const fairnessPeriodQuery = ({ from, to, award }: FairnessPeriod): string =>
   new URLSearchParams({ from: String(from), to: String(to), award: award ?? "all" }).toString();
 
-const parseAward = (text: string | null): AwardCode | undefined => {
+function parseAward(text: string | null): AwardCode | undefined {
   if (text === "all") return undefined;
   return text !== null && isAwardCode(text) ? text : defaultAward;
-};
+}
 
 /** The award that, according to the sources, rotates by turns. */
 const defaultAward: AwardCode = "FLAG_VCA";

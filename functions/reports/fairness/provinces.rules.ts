@@ -22,16 +22,15 @@ export type ProvinceGroups = {
 };
 
 /**
- * Groups provinces into never chosen, never nominated and others. A dossier still in progress does
- * not count as a loss.
+ * Groups provinces into never chosen, never nominated and others. A dossier still in progress does not count as a loss.
  */
-export const groupProvincesByResult = (
+export function groupProvincesByResult(
   lines: readonly AllianceLineage[],
   nominated: readonly (Pick<NominationSum, "ended" | "nominated"> & {
     readonly member: string | undefined;
   })[],
   wins: readonly { readonly member: string }[],
-): ProvinceGroups => {
+): ProvinceGroups {
   const results = lines.map((line): ProvinceResult => {
     const provinceSums = nominated.filter(({ member }) => member === line.id);
     return {
@@ -51,7 +50,7 @@ export const groupProvincesByResult = (
       .filter((a) => !isNeverChosen(a) && !isNeverNominated(a))
       .sort((a, b) => b.won - a.won || b.nominated - a.nominated || byName(a, b)),
   };
-};
+}
 
 /** An alliance that exists on the report's day, with the provinces merged into it. */
 export type AllianceLineage = {
@@ -71,7 +70,7 @@ export type AllianceLineages = {
 };
 
 /** Resolves every alliance through its mergers to the one that exists on `day`. */
-export const resolveAllianceLineages = (alliances: readonly Organisation[], day: LocalDate): AllianceLineages => {
+export function resolveAllianceLineages(alliances: readonly Organisation[], day: LocalDate): AllianceLineages {
   const sorted = alliances.toSorted((a, b) => (a.id < b.id ? -1 : 1));
   const successors = successorsOn(sorted, day);
   const activeIds = new Set(sorted.filter((a) => isInForce(a, day)).map(({ id }) => id));
@@ -88,15 +87,14 @@ export const resolveAllianceLineages = (alliances: readonly Organisation[], day:
     currentIdOf,
     ofProvince: (province, year) => {
       const namesakes = byProvince.get(province) ?? [];
-      // The registry may still use the name of a dissolved province; then use the last alliance
-      // with that name.
+      // The registry may still use the name of a dissolved province; then use the last alliance with that name.
       const match =
         namesakes.find((a) => isInForce(a, `${year}-01-01`)) ??
         namesakes.toSorted((a, b) => (a.from < b.from ? 1 : -1)).at(0);
       return match && currentIdOf(match.id);
     },
   };
-};
+}
 
 const mergedProvinceNames = (
   alliances: readonly Organisation[],

@@ -26,11 +26,8 @@ type Props = {
   readonly years: readonly number[];
 };
 
-/**
- * Renders the fairness report: award rotation, votes against scores, shares and results by
- * province.
- */
-export const FairnessReportPage = ({ report, years }: Props) => {
+/** Renders the fairness report: award rotation, votes against scores, shares and results by province. */
+export function FairnessReportPage({ report, years }: Props) {
   const { language } = usePageContext();
   const messages = fairnessMessages[language];
   const { period, nominated, asOf, withoutProvince } = report;
@@ -73,9 +70,9 @@ export const FairnessReportPage = ({ report, years }: Props) => {
       <PublishedFiguresSection years={report.years} />
     </Layout>
   );
-};
+}
 
-const PeriodFilter = ({ report: { period }, years }: Props) => {
+function PeriodFilter({ report: { period }, years }: Props) {
   const { language } = usePageContext();
   const { filter: messages, allAwards } = fairnessMessages[language];
   const yearOptions = years.map((year) => ({ value: String(year), label: String(year) }));
@@ -97,14 +94,12 @@ const PeriodFilter = ({ report: { period }, years }: Props) => {
       />
     </FilterRow>
   );
-};
+}
 
 type PublishedFiguresProps = { readonly years: readonly number[] };
 
-/**
- * Renders the award figures that contemporary reports published for these years, if any are known.
- */
-const PublishedFiguresSection = ({ years }: PublishedFiguresProps) => {
+/** Renders the award figures that contemporary reports published for these years, if any are known. */
+function PublishedFiguresSection({ years }: PublishedFiguresProps) {
   const { language } = usePageContext();
   const { all, granted: messages } = fairnessMessages[language];
   const figures = publishedAwardCounts.filter(({ year }) => years.includes(year));
@@ -140,14 +135,12 @@ const PublishedFiguresSection = ({ years }: PublishedFiguresProps) => {
       })}
     </section>
   );
-};
+}
 
 type SharesSectionProps = { readonly report: FairnessReport };
 
-/**
- * Renders the shares of first-time nominees and cooperatives among submitted and awarded dossiers.
- */
-const SharesSection = ({ report }: SharesSectionProps) => {
+/** Renders the shares of first-time nominees and cooperatives among submitted and awarded dossiers. */
+function SharesSection({ report }: SharesSectionProps) {
   const { language } = usePageContext();
   const { partOf, percent: inPercent, unknown, shares: messages } = fairnessMessages[language];
   const findings = shareFindings(report.shares, report.period.award === undefined, language);
@@ -191,4 +184,4 @@ const SharesSection = ({ report }: SharesSectionProps) => {
       </p>
     </section>
   );
-};
+}

@@ -8,7 +8,7 @@ import { selfScoreMessages } from "./own-scores.messages.ts";
 type Props = { readonly report: Pick<FairnessReport, "ownScores"> };
 
 /** Renders the table of self-assessed and appraised scores by province. */
-export const SelfScoresSection = ({ report }: Props) => {
+export function SelfScoresSection({ report }: Props) {
   const { language } = usePageContext();
   const messages = selfScoreMessages[language];
   return (
@@ -36,7 +36,7 @@ export const SelfScoresSection = ({ report }: Props) => {
       />
     </section>
   );
-};
+}
 
 const formatPoints = (points: number, language: Language): string =>
   language === "vi" ? String(points).replace(".", ",") : String(points);

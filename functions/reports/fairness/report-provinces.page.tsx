@@ -11,7 +11,7 @@ import type { AllianceLineage, ProvinceResult } from "./provinces.rules.ts";
 type Props = { readonly report: FairnessReport };
 
 /** Renders the provinces in three groups: never chosen, never nominated and others. */
-export const ProvincesSection = ({ report }: Props) => {
+export function ProvincesSection({ report }: Props) {
   const { language } = usePageContext();
   const messages = fairnessMessages[language].provinces;
   const { neverChosen, neverNominated, others } = report.provinces;
@@ -46,7 +46,7 @@ export const ProvincesSection = ({ report }: Props) => {
       <p class="hint">{messages.how}</p>
     </section>
   );
-};
+}
 
 type ProvinceTableProps = {
   readonly caption: string;
@@ -56,7 +56,7 @@ type ProvinceTableProps = {
   readonly empty: string;
 };
 
-const ProvinceTable = ({ caption, provinces, maxCount, empty }: ProvinceTableProps) => {
+function ProvinceTable({ caption, provinces, maxCount, empty }: ProvinceTableProps) {
   const { language } = usePageContext();
   const { province, provinces: messages } = fairnessMessages[language];
   const bar = (tone: BarTone, count: number, title: string) => (
@@ -88,13 +88,13 @@ const ProvinceTable = ({ caption, provinces, maxCount, empty }: ProvinceTablePro
       empty={empty}
     />
   );
-};
+}
 
 type ProvinceNameProps = {
   readonly line: AllianceLineage | undefined;
 };
 
-const ProvinceName = ({ line }: ProvinceNameProps) => {
+function ProvinceName({ line }: ProvinceNameProps) {
   const { language } = usePageContext();
   return (
     <>
@@ -104,12 +104,12 @@ const ProvinceName = ({ line }: ProvinceNameProps) => {
       )}
     </>
   );
-};
+}
 
 type RotationSectionProps = { readonly report: FairnessReport };
 
 /** Renders each cluster's award rotation as findings and a grid of provinces by year. */
-export const RotationSection = ({ report }: RotationSectionProps) => {
+export function RotationSection({ report }: RotationSectionProps) {
   const { language } = usePageContext();
   const messages = fairnessMessages[language].rotation;
   return (
@@ -123,14 +123,14 @@ export const RotationSection = ({ report }: RotationSectionProps) => {
       <p class="hint">{messages.how(fairnessRules.restYears, fairnessRules.minRotationYears)}</p>
     </section>
   );
-};
+}
 
 type GridProps = {
   readonly cluster: ClusterRotation;
   readonly years: readonly number[];
 };
 
-const ClusterGrid = ({ cluster, years }: GridProps) => {
+function ClusterGrid({ cluster, years }: GridProps) {
   const { language } = usePageContext();
   const { all, province, rotation: messages } = fairnessMessages[language];
   const name = cluster.name ?? messages.noCluster;
@@ -169,4 +169,4 @@ const ClusterGrid = ({ cluster, years }: GridProps) => {
       )}
     </>
   );
-};
+}

@@ -14,7 +14,7 @@ import { comparisonFindings } from "./findings.rules.ts";
 type Props = { readonly report: FairnessReport };
 
 /** Renders each session's ranks by votes and by score, the sessions that differ most first. */
-export const VotesSection = ({ report }: Props) => {
+export function VotesSection({ report }: Props) {
   const { language } = usePageContext();
   const messages = fairnessMessages[language].votes;
   return (
@@ -29,11 +29,11 @@ export const VotesSection = ({ report }: Props) => {
       <p class="hint">{messages.how(sessionRules.minVotersForSecrecy)}</p>
     </section>
   );
-};
+}
 
 type SessionRanksProps = { readonly comparison: RankComparison };
 
-const SessionRanks = ({ comparison }: SessionRanksProps) => {
+function SessionRanks({ comparison }: SessionRanksProps) {
   const { language } = usePageContext();
   const messages = fairnessMessages[language].votes;
   const { sessionId, title, bodyName, closedAt, award, nominees } = comparison;
@@ -82,7 +82,7 @@ const SessionRanks = ({ comparison }: SessionRanksProps) => {
       {nominees.length > shown.length && <p>{messages.more(nominees.length - shown.length)}</p>}
     </>
   );
-};
+}
 
 type RankChartProps = {
   readonly ring: number;
@@ -97,7 +97,7 @@ const axisStartX = 8;
 const axisEndX = 112;
 
 /** Draws two ranks on one axis, as a ring and a dot joined by a line. */
-const RankChart = ({ ring, dot, of, label }: RankChartProps) => {
+function RankChart({ ring, dot, of, label }: RankChartProps) {
   const rankToX = (rank: number) => axisStartX + ((rank - 1) * (axisEndX - axisStartX)) / Math.max(1, of - 1);
   return (
     <svg class="two-places" viewBox="0 0 120 20" role="img" aria-label={label}>
@@ -107,4 +107,4 @@ const RankChart = ({ ring, dot, of, label }: RankChartProps) => {
       <circle class="dot" cx={rankToX(dot)} cy="10" r="4" />
     </svg>
   );
-};
+}

@@ -10,9 +10,7 @@ import { comparisonFindings, rotationFindings, shareFindings } from "./findings.
 import { selfScoreMessages } from "./own-scores.messages.ts";
 import { shareRows } from "./shares.rules.ts";
 
-/**
- * Builds the fairness report as a workbook with all rows and notes on how each sheet is counted.
- */
+/** Builds the fairness report as a workbook with all rows and notes on how each sheet is counted. */
 export const buildFairnessWorkbook = (report: FairnessReport, today: LocalDate, language: Language): Workbook => ({
   sheets: [
     summarySheet(report, today, language),
@@ -24,7 +22,7 @@ export const buildFairnessWorkbook = (report: FairnessReport, today: LocalDate, 
   ],
 });
 
-const summarySheet = (report: FairnessReport, today: LocalDate, language: Language): Sheet => {
+function summarySheet(report: FairnessReport, today: LocalDate, language: Language): Sheet {
   const messages = fairnessMessages[language];
   const { period, nominated, awards, asOf, withoutProvince, rotations, comparisons } = report;
   const awardLabel = period.award === undefined ? messages.allAwards : getAward(period.award).name[language];
@@ -47,9 +45,9 @@ const summarySheet = (report: FairnessReport, today: LocalDate, language: Langua
       ...findingRows(messages.shares.title, shareFindings(report.shares, period.award === undefined, language)),
     ],
   };
-};
+}
 
-const rotationSheet = ({ rotations, years }: FairnessReport, language: Language): Sheet => {
+function rotationSheet({ rotations, years }: FairnessReport, language: Language): Sheet {
   const messages = fairnessMessages[language];
   return {
     name: messages.sheets.rotation,
@@ -64,9 +62,9 @@ const rotationSheet = ({ rotations, years }: FairnessReport, language: Language)
       ]),
     ),
   };
-};
+}
 
-const votesSheet = ({ comparisons }: FairnessReport, language: Language): Sheet => {
+function votesSheet({ comparisons }: FairnessReport, language: Language): Sheet {
   const { sheets, votes: messages } = fairnessMessages[language];
   return {
     name: sheets.votes,
@@ -98,9 +96,9 @@ const votesSheet = ({ comparisons }: FairnessReport, language: Language): Sheet 
       ]),
     ),
   };
-};
+}
 
-const selfScoresSheet = ({ ownScores }: FairnessReport, language: Language): Sheet => {
+function selfScoresSheet({ ownScores }: FairnessReport, language: Language): Sheet {
   const messages = selfScoreMessages[language];
   return {
     name: messages.title,
@@ -108,9 +106,9 @@ const selfScoresSheet = ({ ownScores }: FairnessReport, language: Language): She
     columns: [fairnessMessages[language].province, messages.scored, messages.own, messages.appraised, messages.over],
     rows: ownScores.map(({ line, scored, own, appraised, over }) => [line.province, scored, own, appraised, over]),
   };
-};
+}
 
-const sharesSheet = ({ shares }: FairnessReport, language: Language): Sheet => {
+function sharesSheet({ shares }: FairnessReport, language: Language): Sheet {
   const { all, sheets, shares: messages } = fairnessMessages[language];
   return {
     name: sheets.shares,
@@ -123,9 +121,9 @@ const sharesSheet = ({ shares }: FairnessReport, language: Language): Sheet => {
       percent ?? null,
     ]),
   };
-};
+}
 
-const provincesSheet = ({ provinces }: FairnessReport, language: Language): Sheet => {
+function provincesSheet({ provinces }: FairnessReport, language: Language): Sheet {
   const { joined, province, sheets, provinces: messages } = fairnessMessages[language];
   const groups = ["neverChosen", "neverNominated", "others"] as const;
   return {
@@ -142,4 +140,4 @@ const provincesSheet = ({ provinces }: FairnessReport, language: Language): Shee
       ]),
     ),
   };
-};
+}

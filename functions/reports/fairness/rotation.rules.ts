@@ -14,27 +14,25 @@ export type RotationStats = {
   /** Total awards in the period. */
   readonly awards: number;
   /**
-   * Awards to a member that had none in the preceding years, out of the comparable awards: those
-   * with any award on record in the preceding years.
+   * Awards to a member that had none in the preceding years, out of the comparable awards: those with any award on
+   * record in the preceding years.
    */
   readonly rested: Fraction;
   /** The longest streak of consecutive years with an award, and the members that achieved it. */
   readonly longestRun: { readonly years: number; readonly members: readonly string[] };
   /**
-   * Award years after the first in which no member won again while another still had none. `strict`
-   * is true if that holds for all of them, and undefined if there are too few years or members.
+   * Award years after the first in which no member won again while another still had none. `strict` is true if that
+   * holds for all of them, and undefined if there are too few years or members.
    */
   readonly turns: Fraction & { readonly strict: boolean | undefined };
 };
 
-/**
- * Computes rotation statistics for a cluster. Wins before the period are used only for comparison.
- */
-export const computeRotation = (
+/** Computes rotation statistics for a cluster. Wins before the period are used only for comparison. */
+export function computeRotation(
   members: readonly string[],
   years: readonly number[],
   wins: readonly AwardWin[],
-): RotationStats => {
+): RotationStats {
   const won = countWins(members, wins);
   const wonIn = (member: string, year: number) => won.get(member)?.get(year) ?? 0;
   const rows = members.map((member) => ({
@@ -51,20 +49,20 @@ export const computeRotation = (
       years.map((year) => new Set(members.filter((member) => wonIn(member, year) > 0))),
     ),
   };
-};
+}
 
 type WonIn = (member: string, year: number) => number;
 
-const countWins = (members: readonly string[], wins: readonly AwardWin[]) => {
+function countWins(members: readonly string[], wins: readonly AwardWin[]) {
   const won = new Map(members.map((member) => [member, new Map<number, number>()]));
   for (const { member, year } of wins) {
     const counts = won.get(member);
     counts?.set(year, (counts.get(year) ?? 0) + 1);
   }
   return won;
-};
+}
 
-const restedFraction = (members: readonly string[], years: readonly number[], wonIn: WonIn): Fraction => {
+function restedFraction(members: readonly string[], years: readonly number[], wonIn: WonIn): Fraction {
   const precedingYears = (year: number) =>
     Array.from({ length: fairnessRules.restYears }, (_, offset) => year - 1 - offset);
   const isRested = (member: string, year: number) =>
@@ -77,13 +75,13 @@ const restedFraction = (members: readonly string[], years: readonly number[], wo
       ),
     );
   return { count: countAwards(isRested), of: countAwards(() => true) };
-};
+}
 
-const findLongestRun = (
+function findLongestRun(
   members: readonly string[],
   years: readonly number[],
   wonIn: WonIn,
-): RotationStats["longestRun"] => {
+): RotationStats["longestRun"] {
   const runs = members.map((member) => {
     let longest = 0;
     let running = 0;
@@ -98,9 +96,9 @@ const findLongestRun = (
     years: maxYears,
     members: runs.filter(({ longest }) => maxYears > 0 && longest === maxYears).map((run) => run.member),
   };
-};
+}
 
-const analyseTurns = (members: readonly string[], byYear: readonly ReadonlySet<string>[]): RotationStats["turns"] => {
+function analyseTurns(members: readonly string[], byYear: readonly ReadonlySet<string>[]): RotationStats["turns"] {
   const awarded = byYear.filter((winners) => winners.size > 0);
   let roundWinners: ReadonlySet<string> = new Set();
   let conformingYears = 0;
@@ -118,4 +116,4 @@ const analyseTurns = (members: readonly string[], byYear: readonly ReadonlySet<s
   const of = Math.max(0, awarded.length - 1);
   const hasEnoughData = awarded.length >= fairnessRules.minRotationYears && members.length > 1;
   return { count: conformingYears, of, strict: hasEnoughData ? conformingYears === of : undefined };
-};
+}

@@ -5,17 +5,14 @@ import type { NominationSum } from "#schemas/report-sums.ts";
 import { fairnessMessages } from "./fairness.messages.ts";
 import type { Fraction } from "./rotation.rules.ts";
 
-/**
- * The shares of first-time nominees and of cooperatives, among all nominated and among those
- * chosen.
- */
+/** The shares of first-time nominees and of cooperatives, among all nominated and among those chosen. */
 export type NomineeShares = {
   readonly firstTime: { readonly nominated: Fraction; readonly chosen: Fraction };
   readonly cooperative: { readonly nominated: Fraction; readonly chosen: Fraction };
 };
 
 /** Computes the shares of first-time nominees and of cooperatives, including their staff. */
-export const computeShares = (sums: readonly NominationSum[]): NomineeShares => {
+export function computeShares(sums: readonly NominationSum[]): NomineeShares {
   const sumOf = (name: Exclude<keyof NominationSum, "allianceId" | "award" | "seasonId">) =>
     sums.reduce((total, sum) => total + (sum[name] ?? 0), 0);
   const [nominated, chosen] = [sumOf("nominated"), sumOf("chosen")];
@@ -29,7 +26,7 @@ export const computeShares = (sums: readonly NominationSum[]): NomineeShares => 
       chosen: { count: sumOf("chosenCooperative"), of: chosen },
     },
   };
-};
+}
 
 export const toRoundedPercent = ({ count, of }: Fraction): number | undefined =>
   of === 0 ? undefined : roundPercent(count, of);
@@ -47,7 +44,7 @@ type ShareRow = {
 };
 
 /** Returns the four localised rows of the shares table. */
-export const shareRows = ({ firstTime, cooperative }: NomineeShares, language: Language): ShareRow[] => {
+export function shareRows({ firstTime, cooperative }: NomineeShares, language: Language): ShareRow[] {
   const messages = fairnessMessages[language].shares;
   const row = (group: string, of: string, part: Fraction, compared: boolean): ShareRow => ({
     measure: `${group} – ${of}`,
@@ -61,4 +58,4 @@ export const shareRows = ({ firstTime, cooperative }: NomineeShares, language: L
     row(messages.cooperative, messages.nominated, cooperative.nominated, true),
     row(messages.cooperative, messages.chosen, cooperative.chosen, true),
   ];
-};
+}

@@ -37,8 +37,8 @@ export async function showFairnessReport(
 }
 
 /**
- * Loads the data for a fairness report. It reads totals aggregated at write time, so its reads
- * grow with the period's seasons, and not with nominations or other years.
+ * Loads the data for a fairness report. It reads totals aggregated at write time, so its reads grow with the period's
+ * seasons, and not with nominations or other years.
  */
 export async function loadFairnessData(
   deps: Pick<Deps, "clock" | "registry" | "reportSums">,
@@ -69,16 +69,13 @@ export async function loadFairnessData(
   };
 }
 
-const loadLatestClusters = async (
-  { registry }: Pick<Deps, "registry">,
-  years: readonly number[],
-): Promise<Cluster[]> => {
+async function loadLatestClusters({ registry }: Pick<Deps, "registry">, years: readonly number[]): Promise<Cluster[]> {
   for (const year of years.toReversed()) {
     const clusters = await registry.listClusters(year);
     if (clusters.length > 0) return clusters;
   }
   return [];
-};
+}
 
 export const handler = page({
   name: "show-report",

@@ -9,7 +9,7 @@ import { lastDayOfPeriod } from "./period.rules.ts";
 import { type ResultsReport, totalGranted } from "./results.rules.ts";
 
 /** Says how a report differs from the one of its period's last day. Empty if it does not. */
-export const summariseLaterChanges = ({ changes, period, all }: ResultsReport, language: Language): string[] => {
+export function summariseLaterChanges({ changes, period, all }: ResultsReport, language: Language): string[] {
   if (changes.length === 0) return [];
   const messages = laterChangeMessages[language];
   const [revoked, total] = [countRevokedLater(changes), totalGranted(all)];
@@ -17,16 +17,16 @@ export const summariseLaterChanges = ({ changes, period, all }: ResultsReport, l
     messages.summary(changes.length, formatShortDate(lastDayOfPeriod(period))),
     revoked === 0 ? messages.sameTotal : messages.revoked(total + revoked, revoked, total),
   ];
-};
+}
 
 /** Builds the table of later changes, if there are any. */
-export const buildLaterChangeTables = ({ changes }: ResultsReport, language: Language): WordTable[] => {
+export function buildLaterChangeTables({ changes }: ResultsReport, language: Language): WordTable[] {
   const { title, columns } = laterChangeMessages[language];
   const rows = changes.map((change) => [formatShortDate(change.date), ...describeChange(change, language)]);
   return rows.length === 0 ? [] : [{ caption: title, columns: [...columns], rows }];
-};
+}
 
-const describeChange = (change: LaterChange, language: Language): string[] => {
+function describeChange(change: LaterChange, language: Language): string[] {
   const messages = laterChangeMessages[language];
   if (change.kind === "merger") return [messages.merger, messages.merged(change.from.join(", "), change.into)];
   const { by, amends } = change;
@@ -38,4 +38,4 @@ const describeChange = (change: LaterChange, language: Language): string[] => {
     messages.acts[amends.act],
     messages.amendment(formatDecisionNumber(by.number), formatShortCitation(amends), details.join("; ")),
   ];
-};
+}

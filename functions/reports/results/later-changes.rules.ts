@@ -31,11 +31,10 @@ type ChangeData = {
 };
 
 /**
- * Lists, oldest first, the amendments of a period's decisions that were issued after it ended, and
- * the mergers of its honoured provinces. A merger within the period is listed too, because it may
- * have been entered afterwards.
+ * Lists, oldest first, the amendments of a period's decisions that were issued after it ended, and the mergers of its
+ * honoured provinces. A merger within the period is listed too, because it may have been entered afterwards.
  */
-export const listLaterChanges = ({ period, today, alliances, granted, decisions }: ChangeData): LaterChange[] => {
+export function listLaterChanges({ period, today, alliances, granted, decisions }: ChangeData): LaterChange[] {
   const [firstDay, lastDay] = [firstDayOfPeriod(period), lastDayOfPeriod(period)];
   if (today <= lastDay) return [];
   const amendments = decisions
@@ -62,7 +61,7 @@ export const listLaterChanges = ({ period, today, alliances, granted, decisions 
       return from.some((province) => honoured.has(province)) ? [{ kind: "merger", date, from, into }] : [];
     });
   return [...amendments, ...mergers].sort((a, b) => a.date.localeCompare(b.date));
-};
+}
 
 /** Counts the awards that were revoked after their period ended. */
 export const countRevokedLater = (changes: readonly LaterChange[]): number =>

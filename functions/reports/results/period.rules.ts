@@ -8,16 +8,16 @@ type YearPart = (typeof yearParts)[number];
 export type ResultsPeriod = { readonly year: number; readonly part: YearPart };
 
 /**
- * Parses the results report's period from a query string, ignoring invalid values. Defaults to the
- * current half-year, or to the full year if only a year is given.
+ * Parses the results report's period from a query string, ignoring invalid values. Defaults to the current half-year,
+ * or to the full year if only a year is given.
  */
-export const parseResultsPeriod = (query: URLSearchParams, today: LocalDate): ResultsPeriod => {
+export function parseResultsPeriod(query: URLSearchParams, today: LocalDate): ResultsPeriod {
   const thisYear = Number(today.slice(0, 4));
   const year = selectableYears(thisYear).find((candidate) => String(candidate) === query.get("year"));
   const part = yearParts.find((candidate) => candidate === query.get("part"));
   const currentHalf = Number(today.slice(5, 7)) <= 6 ? "H1" : "H2";
   return { year: year ?? thisYear, part: part ?? (year === undefined ? currentHalf : "year") };
-};
+}
 
 export const resultsPeriodQuery = ({ year, part }: ResultsPeriod): string =>
   new URLSearchParams({ year: String(year), part }).toString();
@@ -33,7 +33,7 @@ export const lastDayOfPeriod = ({ year, part }: ResultsPeriod): LocalDate =>
   part === "H1" ? `${year}-06-30` : `${year}-12-31`;
 
 /** Returns the following period of the same length, for the report's section on upcoming tasks. */
-export const nextPeriod = ({ year, part }: ResultsPeriod): ResultsPeriod => {
+export function nextPeriod({ year, part }: ResultsPeriod): ResultsPeriod {
   switch (part) {
     case "H1":
       return { year, part: "H2" };
@@ -42,7 +42,7 @@ export const nextPeriod = ({ year, part }: ResultsPeriod): ResultsPeriod => {
     case "year":
       return { year: year + 1, part };
   }
-};
+}
 
 /** Formats a period in Vietnamese as official documents do, such as `6 tháng đầu năm 2021`. */
 export const formatPeriodInVietnamese = ({ year, part }: ResultsPeriod): string =>

@@ -8,10 +8,10 @@ import { formatResultsProse } from "./results-prose.rules.ts";
 import type { ResultsReport } from "./results.rules.ts";
 
 /**
- * Builds the editable Word report, following the outline of the Alliance's report of 18/6/2021. The
- * award results are written out; sections without data get marked placeholders.
+ * Builds the editable Word report, following the outline of the Alliance's report of 18/6/2021. The award results are
+ * written out; sections without data get marked placeholders.
  */
-export const buildResultsDocument = (results: ResultsReport, today: LocalDate): WordDocument => {
+export function buildResultsDocument(results: ResultsReport, today: LocalDate): WordDocument {
   const { period } = results;
   const [current, next] = [formatPeriodInVietnamese(period), formatPeriodInVietnamese(nextPeriod(period))];
   const isFullYear = period.part === "year";
@@ -49,4 +49,4 @@ export const buildResultsDocument = (results: ResultsReport, today: LocalDate): 
     signature: ["CHỦ TỊCH"],
     appendix: buildResultTables(results, "vi").filter(({ rows }) => rows.length > 0),
   };
-};
+}

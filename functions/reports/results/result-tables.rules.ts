@@ -21,10 +21,10 @@ import {
 import { buildStatisticalSheets } from "./statistical-form.rules.ts";
 
 /**
- * Builds all tables of the results report, including empty ones. The page, the spreadsheet and the
- * Word file share them.
+ * Builds all tables of the results report, including empty ones. The page, the spreadsheet and the Word file share
+ * them.
  */
-export const buildResultTables = (results: ResultsReport, language: Language): WordTable[] => {
+export function buildResultTables(results: ResultsReport, language: Language): WordTable[] {
   const messages = resultsMessages[language];
   const { byAward, bySeason, byKind, byStage, lacking } = messages;
   const countColumns = [messages.collectives, messages.individuals, messages.all];
@@ -88,14 +88,14 @@ export const buildResultTables = (results: ResultsReport, language: Language): W
     },
     ...buildLaterChangeTables(results, language),
   ];
-};
+}
 
 /** Builds the results workbook: the report's tables, followed by the sector's statistical forms. */
-export const buildResultsWorkbook = (
+export function buildResultsWorkbook(
   results: ResultsReport,
   campaigns: readonly Campaign[],
   language: Language,
-): Workbook => {
+): Workbook {
   const messages = resultsMessages[language];
   const { asOf, period } = results;
   const runningNote = asOf < lastDayOfPeriod(period) ? [messages.running(formatShortDate(asOf))] : [];
@@ -114,7 +114,7 @@ export const buildResultsWorkbook = (
       ...buildStatisticalSheets(results, campaigns),
     ],
   };
-};
+}
 
 const countCells = (granted: GrantCounts): number[] => [
   granted.collectives,

@@ -18,10 +18,10 @@ import {
 } from "./results.rules.ts";
 
 /**
- * Writes the results as Vietnamese prose, following section II.2 of the Alliance's report of
- * 18/6/2021. The first string is a paragraph; the rest are list items with that report's markers.
+ * Writes the results as Vietnamese prose, following section II.2 of the Alliance's report of 18/6/2021. The first
+ * string is a paragraph; the rest are list items with that report's markers.
  */
-export const formatResultsProse = (results: ResultsReport): string[] => {
+export function formatResultsProse(results: ResultsReport): string[] {
   const { period, asOf, all, seasons, stages } = results;
   const isRunning = asOf < lastDayOfPeriod(period);
   const until = isRunning ? ` (tính đến ${formatOfficialDate(asOf)})` : "";
@@ -43,20 +43,17 @@ export const formatResultsProse = (results: ResultsReport): string[] => {
       : `- Trong đó, khen thưởng đột xuất cho ${formatRecipients(adHoc)}.`,
     ...closing,
   ];
-};
+}
 
-const formatCooperativeShare = ({ all, cooperative }: ResultsReport): string => {
+function formatCooperativeShare({ all, cooperative }: ResultsReport): string {
   if (cooperative === 0) return "chưa có khen thưởng nào cho các hợp tác xã";
   if (cooperative === totalGranted(all)) return "tất cả là khen thưởng cho các hợp tác xã";
   const percent = roundPercent(cooperative, totalGranted(all), 1);
   return `${formatCount(cooperative)} khen thưởng là cho các hợp tác xã (chiếm ${percent.toLocaleString("vi-VN")}%)`;
-};
+}
 
-/**
- * Formats a season's awards as `Tặng … cho 30 tập thể; tặng … cho 62 tập thể và 88 cá nhân (đợt
- * xét: …)`.
- */
-const formatSeasonGrants = ({ name, awards }: GrantedSeason, day: LocalDate): string => {
+/** Formats a season's awards as `Tặng … cho 30 tập thể; tặng … cho 62 tập thể và 88 cá nhân (đợt xét: …)`. */
+function formatSeasonGrants({ name, awards }: GrantedSeason, day: LocalDate): string {
   const titles = awards.filter(isTitle);
   const [first] = titles;
   const clauses = awards.map((granted) => {
@@ -68,27 +65,24 @@ const formatSeasonGrants = ({ name, awards }: GrantedSeason, day: LocalDate): st
   });
   const sentence = clauses.join("; ");
   return `${sentence.charAt(0).toUpperCase()}${sentence.slice(1)} (đợt xét: ${name})`;
-};
+}
 
 const isTitle = ({ award }: GrantedAward): boolean => getAward(award).conferred === "title";
 
-/**
- * Describes several recipients from the Alliance's own units as staff; a single one reads better as
- * an individual.
- */
+/** Describes several recipients from the Alliance's own units as staff; a single one reads better as an individual. */
 const formatTitleHolders = (granted: GrantedAward): string =>
   granted.ofUnits && granted.individuals > 1
     ? `${formatCount(granted.individuals)} cán bộ, viên chức và người lao động`
     : formatRecipients(granted);
 
-const formatStateAwards = (results: ResultsReport): string[] => {
+function formatStateAwards(results: ResultsReport): string[] {
   const clauses = sumStateAwards(results).map(
     (granted) => `${getAward(granted.award).name.vi} cho ${formatRecipients(granted)}`,
   );
   return clauses.length === 0 ? [] : [`- Khen thưởng cấp Nhà nước: ${clauses.join("; ")}.`];
-};
+}
 
-const formatReturns = ({ stages, lacking }: ResultsReport): string[] => {
+function formatReturns({ stages, lacking }: ResultsReport): string[] {
   if (stages.length === 0) return [];
   const returned = stages.reduce((sum, stage) => sum + stage.returned, 0);
   if (returned === 0) return ["- Không có hồ sơ nào bị trả lại để bổ sung."];
@@ -99,14 +93,14 @@ const formatReturns = ({ stages, lacking }: ResultsReport): string[] => {
   return [
     `- Có ${formatCount(returned)} lượt hồ sơ được trả lại để bổ sung; nội dung cần bổ sung: ${reasons.join("; ")}.`,
   ];
-};
+}
 
-const formatProcessingTimes = (stages: readonly StageResult[]): string[] => {
+function formatProcessingTimes(stages: readonly StageResult[]): string[] {
   const perStage = stages.flatMap(({ stage, days }) =>
     stage === "revision" ? [] : [`${getStageRule(stage).title.vi}: ${formatDays(days)}`],
   );
   return perStage.length === 0 ? [] : [`- Thời gian giải quyết bình quân mỗi hồ sơ: ${perStage.join("; ")}.`];
-};
+}
 
 const formatDays = (days: number): string =>
   days === 0 ? "trong ngày" : `${days.toLocaleString("vi-VN")} ngày làm việc`;

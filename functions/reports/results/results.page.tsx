@@ -22,7 +22,7 @@ type Props = {
 };
 
 /** Renders the awards granted in a half-year or year, as report prose and as tables. */
-export const ResultsPage = ({ results, years }: Props) => {
+export function ResultsPage({ results, years }: Props) {
   const { language } = usePageContext();
   const messages = resultsMessages[language];
   const { period, asOf } = results;
@@ -72,14 +72,14 @@ export const ResultsPage = ({ results, years }: Props) => {
       ))}
     </Layout>
   );
-};
+}
 
 type TableProps = {
   readonly table: WordTable;
   readonly id: string;
 };
 
-const ResultTable = ({ table: { caption, columns, rows, total }, id }: TableProps) => {
+function ResultTable({ table: { caption, columns, rows, total }, id }: TableProps) {
   const { language } = usePageContext();
   const formatRow = (row: readonly SheetCell[]) =>
     Object.fromEntries(row.map((cell, index) => [String(index), formatCell(cell, language)]));
@@ -110,7 +110,7 @@ const ResultTable = ({ table: { caption, columns, rows, total }, id }: TableProp
       )}
     </section>
   );
-};
+}
 
 /** Longer tables are collapsed, so that they are easy to scroll past on a phone. */
 const maxExpandedRows = 15;

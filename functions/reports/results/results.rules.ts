@@ -38,10 +38,7 @@ type ResultsData = {
 /** Numbers of awards granted to collectives and to individuals. */
 export type GrantCounts = { readonly collectives: number; readonly individuals: number };
 
-/**
- * The counts of one award in one season. `ofUnits` is true if all went to units of the national
- * alliance.
- */
+/** The counts of one award in one season. `ofUnits` is true if all went to units of the national alliance. */
 export type GrantedAward = GrantCounts & { readonly award: AwardCode; readonly ofUnits: boolean };
 
 /** The awards granted in one season, in the season's own order. */
@@ -49,10 +46,7 @@ export type GrantedSeason = Pick<Season, "kind" | "name"> & {
   readonly awards: readonly GrantedAward[];
 };
 
-/**
- * Statistics of one stage: dossiers processed, returned and late, and the average working days
- * taken.
- */
+/** Statistics of one stage: dossiers processed, returned and late, and the average working days taken. */
 export type StageResult = {
   readonly stage: StageSum["stage"];
   readonly dealtWith: number;
@@ -61,10 +55,7 @@ export type StageResult = {
   readonly days: number;
 };
 
-/**
- * The counts of one province or cluster. The entry without a name covers recipients that belong to
- * none.
- */
+/** The counts of one province or cluster. The entry without a name covers recipients that belong to none. */
 type GrantedPlace = GrantCounts & { readonly name: string | undefined };
 
 /** The figures of the results report, before localisation. */
@@ -87,15 +78,12 @@ export type ResultsReport = {
   /** Proposed by the Alliance and decided by the State. No other figure includes them. */
   readonly stateAwards: readonly GrantedSeason[];
   readonly stages: readonly StageResult[];
-  /**
-   * What reviewers requested when returning dossiers, most frequent first. `text` is a free-text
-   * request.
-   */
+  /** What reviewers requested when returning dossiers, most frequent first. `text` is a free-text request. */
   readonly lacking: readonly { readonly what: Slot | "text"; readonly count: number }[];
 };
 
 /** Computes the results report. The result does not depend on the order of the input. */
-export const buildResultsReport = (data: ResultsData): ResultsReport => {
+export function buildResultsReport(data: ResultsData): ResultsReport {
   const { period, today, seasons, granted, dealtWith } = data;
   const lastDay = lastDayOfPeriod(period);
   const kinds = OrganisationKind.options
@@ -120,19 +108,19 @@ export const buildResultsReport = (data: ResultsData): ResultsReport => {
       .filter(({ count }) => count > 0)
       .sort((a, b) => b.count - a.count),
   };
-};
+}
 
 /** Returns the total number of awards to collectives and individuals. */
 export const totalGranted = ({ collectives, individuals }: GrantCounts): number => collectives + individuals;
 
 /** Adds up the awards granted in the given seasons, or only one of them. */
-export const sumSeasonGrants = (seasons: readonly GrantedSeason[], only?: AwardCode): GrantCounts => {
+export function sumSeasonGrants(seasons: readonly GrantedSeason[], only?: AwardCode): GrantCounts {
   const awards = seasons.flatMap((season) => season.awards).filter(({ award }) => only === undefined || award === only);
   return {
     collectives: sum(awards.map(({ collectives }) => collectives)),
     individuals: sum(awards.map(({ individuals }) => individuals)),
   };
-};
+}
 
 /** Adds up the State awards of all seasons, in catalogue order. */
 export const sumStateAwards = ({ stateAwards }: ResultsReport): ResultsReport["awards"] =>
@@ -182,13 +170,13 @@ const groupBySeason = (seasons: readonly Season[], granted: readonly GrantSum[])
     })
     .filter(({ awards }) => awards.length > 0);
 
-const groupByPlace = ({
+function groupByPlace({
   period,
   today,
   alliances,
   clusters,
   granted,
-}: ResultsData): Pick<ResultsReport, "clusters" | "provinces"> => {
+}: ResultsData): Pick<ResultsReport, "clusters" | "provinces"> {
   const lastDay = lastDayOfPeriod(period);
   const day = lastDay < today ? lastDay : today;
   const { lines, ofProvince } = resolveAllianceLineages(alliances, day);
@@ -202,7 +190,7 @@ const groupByPlace = ({
     provinces: groupByName((total) => lines.find(({ id }) => id === memberOf(total))?.province),
     clusters: groupByName((total) => findAwardCluster(total, alliances, clusters)),
   };
-};
+}
 
 /** Sorts alphabetically, with unnamed entries last. */
 const compareGroups = (a: string | undefined, b: string | undefined): number =>

@@ -34,9 +34,7 @@ const dependencies = [
   providers.submissions,
 ];
 
-/**
- * Serves the half-year or annual results report as a page, a spreadsheet or an editable Word file.
- */
+/** Serves the half-year or annual results report as a page, a spreadsheet or an editable Word file. */
 export async function showResults(
   deps: DepsFrom<typeof dependencies>,
   { pageContext, query, params }: ResultsRequest,

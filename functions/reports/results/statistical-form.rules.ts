@@ -17,14 +17,13 @@ import { formatPeriodInVietnamese } from "./period.rules.ts";
 import { totalGranted, type GrantedAward, type GrantedSeason, type ResultsReport } from "./results.rules.ts";
 
 /**
- * Builds the sector's annual statistical forms on campaigns, State awards and the Alliance's own
- * awards, filled in where data exists. Empty for a half-year, or for a date before the forms were
- * introduced.
+ * Builds the sector's annual statistical forms on campaigns, State awards and the Alliance's own awards, filled in
+ * where data exists. Empty for a half-year, or for a date before the forms were introduced.
  */
-export const buildStatisticalSheets = (
+export function buildStatisticalSheets(
   { asOf, period, seasons, stateAwards }: ResultsReport,
   campaigns: readonly Campaign[],
-): Sheet[] => {
+): Sheet[] {
   const forms = getStatisticalForms(asOf);
   if (!forms || period.part !== "year") return [];
   const sheet = (code: string, title: string): Pick<Sheet, "name" | "notes"> => ({
@@ -59,7 +58,7 @@ export const buildStatisticalSheets = (
       ...fillAwardForm(statisticalLines, statisticalColumns, seasons),
     },
   ];
-};
+}
 
 function fillAwardForm(
   lines: readonly StatisticalLine[],
@@ -85,14 +84,11 @@ function fillAwardForm(
   };
 }
 
-/**
- * Returns a campaign's length in calendar months, counting partial ones; undefined if it has no end
- * date.
- */
-const durationInMonths = ({ from, until }: Pick<Campaign, "from" | "until">): number | undefined => {
+/** Returns a campaign's length in calendar months, counting partial ones; undefined if it has no end date. */
+function durationInMonths({ from, until }: Pick<Campaign, "from" | "until">): number | undefined {
   const monthIndex = (day: LocalDate) => Number(day.slice(0, 4)) * 12 + Number(day.slice(5, 7));
   return until === undefined ? undefined : monthIndex(until) - monthIndex(from) + 1;
-};
+}
 
 const isWithin = (months: number | undefined, [from, before]: readonly [number, number]) =>
   months !== undefined && from <= months && months < before;

@@ -27,7 +27,7 @@ type Props = {
   readonly nameOf: HolderNameResolver;
 };
 
-export const ForecastPage = ({ season, year, late, today, nameOf }: Props) => {
+export function ForecastPage({ season, year, late, today, nameOf }: Props) {
   const { language, viewer } = usePageContext();
   const messages = seasonMessages[language].late;
   const overdue = sum((late ?? []).filter(({ due }) => due < today).map(({ count }) => count));
@@ -103,4 +103,4 @@ export const ForecastPage = ({ season, year, late, today, nameOf }: Props) => {
       </div>
     </Layout>
   );
-};
+}

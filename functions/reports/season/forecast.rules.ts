@@ -32,8 +32,7 @@ const allowedWorkingDays = (awaited: WaitingCount["awaited"]): number =>
 const priorWeight = 4;
 
 /**
- * Correlation between nominations that wait at the same organisation. A late holder tends to be
- * late with all of them.
+ * Correlation between nominations that wait at the same organisation. A late holder tends to be late with all of them.
  */
 const holderCorrelation = 1;
 
@@ -46,11 +45,8 @@ const minAnswers = 20;
 /** Returns whether there are enough past answers to forecast delays. */
 export const hasEnoughHistory = (history: readonly StageHistory[]): boolean => countAnswers(history) >= minAnswers;
 
-/**
- * Returns an organisation's late rate for a stage, smoothed towards the overall rate when it has
- * few answers.
- */
-const lateRate = (history: readonly StageHistory[], awaited: WaitingCount["awaited"], placeId: string): number => {
+/** Returns an organisation's late rate for a stage, smoothed towards the overall rate when it has few answers. */
+function lateRate(history: readonly StageHistory[], awaited: WaitingCount["awaited"], placeId: string): number {
   const stageHistory = history.filter(({ stage }) => stage === awaited);
   // Totals are stored by the nominee's alliance, which identifies the holder only in these stages.
   const isPerAlliance = awaited === "province-review" || awaited === "revision";
@@ -61,21 +57,21 @@ const lateRate = (history: readonly StageHistory[], awaited: WaitingCount["await
   return isPerAlliance
     ? (countLate(allianceHistory) + priorWeight * overallRate) / (countAnswers(allianceHistory) + priorWeight)
     : overallRate;
-};
+}
 
 /**
- * Returns the probability that a waiting nomination will be late. It starts near the late rate and
- * rises as the due day approaches. The due day itself counts as half a day.
+ * Returns the probability that a waiting nomination will be late. It starts near the late rate and rises as the due day
+ * approaches. The due day itself counts as half a day.
  */
 const lateProbability = (share: number, daysLeft: number, allowedDays: number): number =>
   daysLeft < 0 ? 1 : Math.min(1, share ** ((daysLeft + 0.5) / allowedDays));
 
 /** Forecasts how many waiting nominations will be late, for each due day. */
-export const forecastLateNominations = (
+export function forecastLateNominations(
   waiting: readonly WaitingCount[],
   history: readonly StageHistory[],
   today: LocalDate,
-): readonly DueDayForecast[] => {
+): readonly DueDayForecast[] {
   const noon = (day: LocalDate) => `${day}T05:00:00.000Z`;
   const byDay = Map.groupBy(waiting, ({ due }) => due);
   return [...byDay]
@@ -108,20 +104,21 @@ export const forecastLateNominations = (
       ];
     })
     .toSorted((entry, other) => (entry.due < other.due ? -1 : 1));
-};
+}
 
 /** Maximum number of organisations named in a day's forecast. */
 const maxPlaces = 3;
 
 /**
- * Returns the organisations expected to have the most late nominations on a day. Counts are rounded
- * cumulatively, so that they never add up to more than the day's rounded total.
+ * Returns the organisations expected to have the most late nominations on a day. Counts are rounded cumulatively, so
+ * that they never add up to more than the day's rounded total.
  */
-export const topLateHolders = ({
-  places,
-}: Pick<DueDayForecast, "places">): readonly (Pick<WaitingCount, "awaited" | "placeId"> & {
+export function topLateHolders({ places }: Pick<DueDayForecast, "places">): readonly (Pick<
+  WaitingCount,
+  "awaited" | "placeId"
+> & {
   readonly late: number;
-})[] => {
+})[] {
   let allocated = 0;
   let expected = 0;
   return places.slice(0, maxPlaces).flatMap((place) => {
@@ -130,4 +127,4 @@ export const topLateHolders = ({
     allocated += late;
     return late === 0 ? [] : [{ awaited: place.awaited, placeId: place.placeId, late }];
   });
-};
+}

@@ -33,7 +33,7 @@ const Share = ({ awarded, nominated }: Tally) => (
 );
 
 /** How much of the intake has passed. A deadline within it is left out, because it would read as the last day. */
-export const Intake = ({ season, today }: { readonly season: SeasonTally; readonly today: LocalDate }) => {
+export function Intake({ season, today }: { readonly season: SeasonTally; readonly today: LocalDate }) {
   const messages = seasonMessages[usePageContext().language].calendar;
   const { opens, closes, due } = season;
   const countDays = (last: LocalDate) => (Date.parse(last) - Date.parse(opens)) / 86_400_000 + 1;
@@ -45,7 +45,7 @@ export const Intake = ({ season, today }: { readonly season: SeasonTally; readon
       {due !== undefined && due > closes && <p class="facts">{`${messages.due} ${formatShortDate(due)}`}</p>}
     </div>
   );
-};
+}
 
 /** A place with more than four rows of marks takes the whole width. */
 const marksPerRow = { narrow: 17, wide: 70 };
@@ -56,7 +56,7 @@ type ProvincesProps = {
   readonly hrefOf: (province: string) => string | undefined;
 };
 
-export const ProvinceGrid = ({ places, unit, hrefOf }: ProvincesProps) => {
+export function ProvinceGrid({ places, unit, hrefOf }: ProvincesProps) {
   const { language } = usePageContext();
   const { provinces: messages, states } = seasonMessages[language];
   const named = places.filter(({ nominated }) => nominated > 0);
@@ -107,11 +107,11 @@ export const ProvinceGrid = ({ places, unit, hrefOf }: ProvincesProps) => {
       )}
     </>
   );
-};
+}
 
 const tallyKeys = ["nominated", "awarded", "notAwarded", "open", "late"] as const;
 
-export const ProvinceTable = ({ places, total }: SeasonPicture) => {
+export function ProvinceTable({ places, total }: SeasonPicture) {
   const { provinces, states, note } = seasonMessages[usePageContext().language];
   return (
     <>
@@ -127,4 +127,4 @@ export const ProvinceTable = ({ places, total }: SeasonPicture) => {
       <p class="facts">{note}</p>
     </>
   );
-};
+}

@@ -28,7 +28,7 @@ type Props = {
   readonly notice: (typeof seasonNotices)[number] | undefined;
 };
 
-export const SeasonPage = (props: Props) => {
+export function SeasonPage(props: Props) {
   const { language, viewer } = usePageContext();
   const { view, picture, notice } = props;
   const { season } = view;
@@ -71,9 +71,9 @@ export const SeasonPage = (props: Props) => {
       )}
     </SeasonLayout>
   );
-};
+}
 
-const Decisions = ({ decisions, nextDecisions }: Props) => {
+function Decisions({ decisions, nextDecisions }: Props) {
   const { language, viewer } = usePageContext();
   const { title, draftTitle } = decisionDetailMessages[language];
   const items = decisions.map((decision) => {
@@ -90,4 +90,4 @@ const Decisions = ({ decisions, nextDecisions }: Props) => {
   return (
     <RecordsCard {...progressMessages[language].decisions} items={items} next={nextDecisions} parameter="decisions" />
   );
-};
+}

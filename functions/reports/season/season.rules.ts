@@ -43,8 +43,8 @@ type PictureFacts = {
 };
 
 /**
- * Selects the seasons of a year, unfinished ones first. Without `asked`, it takes the latest year
- * that has opened, and adds every unfinished season of another year.
+ * Selects the seasons of a year, unfinished ones first. Without `asked`, it takes the latest year that has opened, and
+ * adds every unfinished season of another year.
  */
 export function selectYearSeasons(
   seasons: readonly Season[],

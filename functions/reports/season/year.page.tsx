@@ -51,7 +51,7 @@ type Props = {
   readonly isSeasonRemoved: boolean;
 };
 
-export const YearPage = (props: Props) => {
+export function YearPage(props: Props) {
   const { language } = usePageContext();
   const { today, year, seasonCount, picture, preparation } = props;
   const { total } = picture;
@@ -92,7 +92,7 @@ export const YearPage = (props: Props) => {
       {total.nominated > 0 && <Overview {...props} />}
     </Layout>
   );
-};
+}
 
 const Seasons = ({ picture: { seasons }, papers, nextSeasons, today }: Props) => (
   <div class="card folds year">
@@ -120,7 +120,7 @@ const Seasons = ({ picture: { seasons }, papers, nextSeasons, today }: Props) =>
 type StateProps = { readonly season: SeasonTally; readonly today: LocalDate; readonly awaited: number };
 
 /** Until a season has finished, its dates, its fullest stage or an awaited answer give its state. */
-const SeasonState = ({ season, today, awaited }: StateProps) => {
+function SeasonState({ season, today, awaited }: StateProps) {
   const { language } = usePageContext();
   const { phases, open, awarded } = seasonMessages[language];
   const { counts, opens, closes } = season;
@@ -146,7 +146,7 @@ const SeasonState = ({ season, today, awaited }: StateProps) => {
       {figures.filter(Boolean).join(" · ")}
     </p>
   );
-};
+}
 
 function listActions({ year, otherYears, picture, campaignYearId, seasonCount, isYearAsked }: Props): ActionLinks {
   const pageContext = usePageContext();
@@ -177,7 +177,7 @@ function listActions({ year, otherYears, picture, campaignYearId, seasonCount, i
   ];
 }
 
-const Overview = ({ picture, year, allOpen }: Props) => {
+function Overview({ picture, year, allOpen }: Props) {
   const { language, viewer } = usePageContext();
   const { total, counts, places } = picture;
   const messages = seasonMessages[language];
@@ -212,4 +212,4 @@ const Overview = ({ picture, year, allOpen }: Props) => {
       </Fold>
     </div>
   );
-};
+}

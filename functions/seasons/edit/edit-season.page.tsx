@@ -23,7 +23,7 @@ type Props = {
   readonly isDatesOnly: boolean;
 };
 
-export const EditSeasonPage = ({ season: { allianceId, name, year }, form, removal, warning, isDatesOnly }: Props) => {
+export function EditSeasonPage({ season: { allianceId, name, year }, form, removal, warning, isDatesOnly }: Props) {
   const pageContext = usePageContext();
   const { edit, remove, ...messages } = seasonMessages[pageContext.language];
   const action = pagePathname(pageContext);
@@ -56,4 +56,4 @@ export const EditSeasonPage = ({ season: { allianceId, name, year }, form, remov
       )}
     </Layout>
   );
-};
+}

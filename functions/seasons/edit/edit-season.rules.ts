@@ -21,13 +21,13 @@ import {
 } from "../season.rules.ts";
 
 /** A day that has passed cannot be changed or set, because dossiers were accepted under it. */
-export const editSeasonForm = (
+export function editSeasonForm(
   language: Language,
   season: Season,
   campaigns: readonly Campaign[],
   today: LocalDate,
   { isDatesOnly, isServedAlone }: Readonly<Record<"isDatesOnly" | "isServedAlone", boolean>>,
-) => {
+) {
   const { errors, edit } = seasonMessages[language];
   const { allianceId, year } = season;
   const isNational = allianceId === undefined;
@@ -62,7 +62,7 @@ export const editSeasonForm = (
       };
     },
   );
-};
+}
 
 export const toEditInput = (season: Season): FieldInput => ({
   ...toSeasonInput(season),

@@ -43,8 +43,8 @@ type EditRequest = AuthorisedRequest<{ season: string }>;
 const resendSeconds = 600;
 
 /**
- * Corrects or removes a season: a national one for the desk, a province's for its reviewer. The desk may
- * also change a province's dates.
+ * Corrects or removes a season: a national one for the desk, a province's for its reviewer. The desk may also change a
+ * province's dates.
  */
 export const serveSeasonEdit = (deps: EditDeps, request: EditRequest): Promise<Reply> =>
   retryOnConflict(() => serveEditForms(deps, request));

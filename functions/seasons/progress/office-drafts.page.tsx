@@ -10,7 +10,7 @@ import { provinceSeasonMessages } from "../province-season.messages.ts";
 export type OfficeDrafts = { readonly drafts: readonly ListedNomination[]; readonly writers: readonly Person[] };
 
 /** Lists the drafts that the office is writing for units, so that a colleague can find one and take it over. */
-export const OfficeDraftList = ({ drafts, writers }: OfficeDrafts) => {
+export function OfficeDraftList({ drafts, writers }: OfficeDrafts) {
   const { language } = usePageContext();
   const messages = provinceSeasonMessages[language].officeDrafts;
   return drafts.length === 0 ? null : (
@@ -29,4 +29,4 @@ export const OfficeDraftList = ({ drafts, writers }: OfficeDrafts) => {
       />
     </>
   );
-};
+}

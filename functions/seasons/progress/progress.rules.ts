@@ -13,8 +13,8 @@ import { isCountBlocked } from "#schemas/rules/open-counts.rules.ts";
 export type Stop = OpenCount["awaited"];
 
 /**
- * `clear` has nothing waiting for now, `behind` waits for an earlier step, and `later` has not begun.
- * `undone` is preparation that somebody else must do.
+ * `clear` has nothing waiting for now, `behind` waits for an earlier step, and `later` has not begun. `undone` is
+ * preparation that somebody else must do.
  */
 export type StepState = "behind" | "clear" | "done" | "late" | "later" | "running" | "undone" | "yours";
 

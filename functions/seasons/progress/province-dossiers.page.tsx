@@ -22,7 +22,7 @@ type Props = {
   readonly nextDossiers: string | undefined;
 };
 
-export const ProvinceSeasonPage = ({ view, allianceId, officeDrafts, dossiers, nextDossiers }: Props) => {
+export function ProvinceSeasonPage({ view, allianceId, officeDrafts, dossiers, nextDossiers }: Props) {
   const { language } = usePageContext();
   const { list } = progressMessages[language];
   const toRow = (dossier: Nomination) => {
@@ -52,4 +52,4 @@ export const ProvinceSeasonPage = ({ view, allianceId, officeDrafts, dossiers, n
       <PageLinks next={nextDossiers} label={list.title} />
     </SeasonLayout>
   );
-};
+}

@@ -52,11 +52,11 @@ export function buildSeasonSteps(facts: SeasonFacts): SeasonSteps {
   };
 }
 
-export const titleStage = (stage: Stop, isProvincial: boolean, language: Language): string => {
+export function titleStage(stage: Stop, isProvincial: boolean, language: Language): string {
   const messages = progressMessages[language];
   if (stage === "revision") return messages.revision;
   return isProvincial && stage === "cluster-vote" ? messages.blocVote.title : getStageRule(stage).title[language];
-};
+}
 
 function buildIntakeStep(facts: SeasonFacts): Step {
   const { season, today, counts, hasDossiers, language } = facts;

@@ -50,7 +50,7 @@ type Props = {
 };
 
 /** Renders the next action and the steps of a season, beside its votes and details. */
-export const SeasonLayout = ({ view, parent, edits, notice, aside, children }: Props) => {
+export function SeasonLayout({ view, parent, edits, notice, aside, children }: Props) {
   const { language } = usePageContext();
   const { season, next, groups, counts, awarded, now } = view;
   const { lead, heads, next: titles } = progressMessages[language];
@@ -95,9 +95,9 @@ export const SeasonLayout = ({ view, parent, edits, notice, aside, children }: P
       {children}
     </Layout>
   );
-};
+}
 
-const Papers = ({ season, papers }: SeasonView) => {
+function Papers({ season, papers }: SeasonView) {
   const { language, viewer } = usePageContext();
   const messages = progressMessages[language];
   const items = papers.map((submission) => {
@@ -112,9 +112,9 @@ const Papers = ({ season, papers }: SeasonView) => {
     };
   });
   return <RecordsCard {...messages.papers} items={items} next={undefined} parameter="papers" />;
-};
+}
 
-const Votes = ({ votes, nextVotes, now }: SeasonView) => {
+function Votes({ votes, nextVotes, now }: SeasonView) {
   const { language } = usePageContext();
   const items = votes.map(({ session, mayOpen }) => ({
     href: mayOpen ? routes.session(session.id) : undefined,
@@ -122,7 +122,7 @@ const Votes = ({ votes, nextVotes, now }: SeasonView) => {
     hint: `${labelSessionState(session, sessionDisplayState(session, now), language)} · ${formatShortDate(toLocalDate(session.closesAt))}`,
   }));
   return <RecordsCard {...progressMessages[language].sessions} items={items} next={nextVotes} parameter="votes" />;
-};
+}
 
 type RecordsProps = Parameters<typeof LinkList>[0] & {
   readonly title: string;
@@ -139,7 +139,7 @@ export const RecordsCard = ({ title, none, items, next, parameter }: RecordsProp
   </section>
 );
 
-const About = ({ season, campaignName }: SeasonView) => {
+function About({ season, campaignName }: SeasonView) {
   const { language } = usePageContext();
   const { about } = progressMessages[language];
   const awards = season.awards.filter(isAwardCode).map((award) => shortAwardName(award)[language]);
@@ -159,4 +159,4 @@ const About = ({ season, campaignName }: SeasonView) => {
       ))}
     </section>
   );
-};
+}

@@ -22,7 +22,7 @@ const marksPerRow = 40;
 
 type Props = { readonly id: string; readonly steps: readonly Step[]; readonly isAcross?: boolean };
 
-export const StepList = ({ id, steps, isAcross = false }: Props) => {
+export function StepList({ id, steps, isAcross = false }: Props) {
   const { states } = progressMessages[usePageContext().language];
   const toTask = ({ title, href, state, figure, hint, runs = [] }: Step): TaskListItem => ({
     title,
@@ -38,4 +38,4 @@ export const StepList = ({ id, steps, isAcross = false }: Props) => {
     ),
   });
   return <TaskList id={id} class={isAcross ? "steps across" : "steps"} items={steps.map(toTask)} />;
-};
+}

@@ -4,8 +4,8 @@ import type { Reply } from "#functions/platform/reply.ts";
 import { parseCookies } from "#functions/platform/request.ts";
 
 /*
- * An act can take away its author's access to the page that confirms it, as when an administrator
- * hands over her seat. A cookie names that page, so that its refusal can become a confirmation.
+ * An act can take away its author's access to the page that confirms it, as when an administrator hands over her seat.
+ * A cookie names that page, so that its refusal can become a confirmation.
  */
 
 const lifetimeSeconds = 120;

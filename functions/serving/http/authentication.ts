@@ -4,10 +4,10 @@ import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 
 /**
- * Loads the signed-in person and their current seats from the session cookie. Runs on every
- * request, so a seat that was handed over stops granting access at once.
+ * Loads the signed-in person and their current seats from the session cookie. Runs on every request, so a seat that was
+ * handed over stops granting access at once.
  */
-export const loadViewer = async (cookie: string | undefined): Promise<Viewer | undefined> => {
+export async function loadViewer(cookie: string | undefined): Promise<Viewer | undefined> {
   if (cookie === undefined) return undefined;
   const sessionLookup = providers.webSessions.get().find(cookie);
   // Older cookies do not contain the person id, so the session has to be read first.
@@ -22,11 +22,11 @@ export const loadViewer = async (cookie: string | undefined): Promise<Viewer | u
     return undefined;
   }
   return { person, seats };
-};
+}
 
 /**
- * Makes a CSRF token from a secret that only the caller has: the session cookie or the link token.
- * Nothing is stored. Each token is salted, so a compressed page's size does not leak it (BREACH).
+ * Makes a CSRF token from a secret that only the caller has: the session cookie or the link token. Nothing is stored.
+ * Each token is salted, so a compressed page's size does not leak it (BREACH).
  */
 export const createCsrfToken = (secret: string): string => deriveToken(randomBytes(9), secret);
 
@@ -39,8 +39,8 @@ export const isValidCsrfToken = (secret: string, token: string | null): boolean 
 const unsaltedToken = (secret: string): string =>
   createHash("sha256").update(`form ${secret}`).digest("base64url").slice(0, 22);
 
-const deriveToken = (salt: Uint8Array, secret: string): string => {
+function deriveToken(salt: Uint8Array, secret: string): string {
   const encodedSalt = Buffer.from(salt).toString("base64url");
   const proof = createHash("sha256").update(`form ${encodedSalt} ${secret}`).digest("base64url");
   return encodedSalt + proof.slice(0, 22);
-};
+}

@@ -7,8 +7,7 @@ export const readBrowserId = (cookies: Readonly<Record<string, string>>): string
   /^[\w-]{43}$/.exec(cookies["browser"] ?? "")?.[0];
 
 /**
- * Builds the one-year cookie that identifies a browser. A one-time code works only in the browser
- * that requested it.
+ * Builds the one-year cookie that identifies a browser. A one-time code works only in the browser that requested it.
  */
 export const buildBrowserCookie = (value: string): SetCookie => ({
   name: "browser",
@@ -17,8 +16,8 @@ export const buildBrowserCookie = (value: string): SetCookie => ({
 });
 
 /**
- * Adds a browser id cookie to a reply if the request had none. The cookie is set with the form that
- * requests a code, so that both codes work if a double click submits it twice.
+ * Adds a browser id cookie to a reply if the request had none. The cookie is set with the form that requests a code, so
+ * that both codes work if a double click submits it twice.
  */
 export const withBrowserCookie = ({ cookies }: Pick<ParsedRequest, "cookies">, random: Random, reply: Reply): Reply =>
   readBrowserId(cookies) === undefined ? { ...reply, cookies: [buildBrowserCookie(random.token())] } : reply;

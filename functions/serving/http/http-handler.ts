@@ -23,8 +23,8 @@ type Route = {
   /** Run in this order before `run`. */
   readonly middlewares?: RouteMiddleware[];
   /**
-   * Names the written rows in a cookie. Never for a public form: its reply must not tell whether
-   * it wrote anything, as that would reveal who has an account.
+   * Names the written rows in a cookie. Never for a public form: its reply must not tell whether it wrote anything, as
+   * that would reveal who has an account.
    */
   readonly remembersWrites?: boolean;
   readonly run: (event: RouteEvent) => Reply | Promise<Reply>;
@@ -41,7 +41,7 @@ const timeoutMarginMs = 400;
  * handler, and an early response skips the chain's `after` hooks. Nested, a hanging session lookup
  * times out too, and the redirect to sign in still gets its headers and its log entry.
  */
-export const httpHandler = (route: Route): HttpHandler => {
+export function httpHandler(route: Route): HttpHandler {
   const { name, errors = "negotiated", middlewares = [], remembersWrites = false, run } = route;
 
   const inner = middy<RouteEvent, Reply>({ timeoutEarlyInMillis: 0 })
@@ -76,7 +76,7 @@ export const httpHandler = (route: Route): HttpHandler => {
       },
       async () => outer(event, context),
     );
-};
+}
 
 /** The first path parameter that is a generated id. Others may be tokens or text a caller chose. */
 const recordIdIn = ({ pathParameters = {} }: APIGatewayProxyEventV2): string | undefined =>

@@ -10,10 +10,10 @@ export type HttpResponse = APIGatewayProxyStructuredResultV2;
 const maxUncompressedLength = 1000;
 
 /**
- * Serialises a reply. Text is gzipped if the client accepts that; files are already compressed.
- * Nothing may be cached unless the reply sets its own `cache-control`.
+ * Serialises a reply. Text is gzipped if the client accepts that; files are already compressed. Nothing may be cached
+ * unless the reply sets its own `cache-control`.
  */
-export const toHttpResponse = (reply: Reply, { headers }: Pick<APIGatewayProxyEventV2, "headers">): HttpResponse => {
+export function toHttpResponse(reply: Reply, { headers }: Pick<APIGatewayProxyEventV2, "headers">): HttpResponse {
   const prefix = cookiePrefix();
   const isText = typeof reply.body === "string";
   const acceptsGzip = (headers["accept-encoding"] ?? "").includes("gzip");
@@ -31,7 +31,7 @@ export const toHttpResponse = (reply: Reply, { headers }: Pick<APIGatewayProxyEv
     body: typeof body === "string" ? body : Buffer.from(body).toString("base64"),
     isBase64Encoded: typeof body !== "string",
   };
-};
+}
 
 const serialiseCookie = ({ name, value, maxAge, readableByScript = false }: SetCookie, prefix: string): string =>
   [

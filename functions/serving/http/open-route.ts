@@ -10,10 +10,7 @@ type RouteSpec<Name extends string> = {
   readonly run: (request: ParsedRequest<RouteParams<NoInfer<Name>>>) => Reply | Promise<Reply>;
 };
 
-/**
- * Creates the handler of a public route. It has no session lookup, so its function needs no table
- * access.
- */
+/** Creates the handler of a public route. It has no session lookup, so its function needs no table access. */
 export const openRoute = <Name extends string>({ name, run }: RouteSpec<Name>): HttpHandler =>
   httpHandler({
     name,

@@ -25,22 +25,16 @@ export const problemDetails = (
   body: JSON.stringify({ type: `about:blank#${kind}`, title: kind, status, ...extra }),
 });
 
-/**
- * Replaces an HTML error page with problem details, for an API client. Other replies are returned
- * unchanged.
- */
-export const toApiReply = (reply: Reply): Reply => {
+/** Replaces an HTML error page with problem details, for an API client. Other replies are returned unchanged. */
+export function toApiReply(reply: Reply): Reply {
   const isPage = reply.headers?.["content-type"]?.startsWith("text/html") === true;
   if (reply.status < 400 || !isPage) return reply;
   const { cookies } = reply;
   const details = problemDetails(reply.status, problemCodeByStatus[reply.status] ?? "unexpected");
   return cookies ? { ...details, cookies } : details;
-};
+}
 
-/**
- * Problem details (RFC 9457). `title` is the error code, and `parameter` names the invalid
- * parameter.
- */
+/** Problem details (RFC 9457). `title` is the error code, and `parameter` names the invalid parameter. */
 export const ApiProblem = z.object({
   type: z.string(),
   title: z.enum([

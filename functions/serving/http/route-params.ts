@@ -11,8 +11,8 @@ type ToRoutes<Table> = Table extends object
 type ToParams<Route> = Route extends { readonly key: infer Key } ? Readonly<Record<ParamNames<Key>, string>> : never;
 
 /**
- * The path parameters of the routes that the manifest gives to the handler with this name. A use
- * case that requires a parameter which one of them lacks does not compile.
+ * The path parameters of the routes that the manifest gives to the handler with this name. A use case that requires a
+ * parameter which one of them lacks does not compile.
  */
 export type RouteParams<Name extends string> = ToParams<
   Extract<ToRoutes<RouteTable>, { readonly file: `${string}/${Name}.ts` }>

@@ -19,9 +19,9 @@ const Entries = z.array(z.tuple([z.int(), z.string(), z.string()])).max(maxRows)
 type Entries = z.infer<typeof Entries>;
 
 /**
- * Lets a visitor read their own writes although the indexes lag. A form's reply names the rows that
- * it wrote in a cookie, and the visitor's next requests read those by key. The cookie needs no
- * signature: a row appears only in the lists to which its stored index keys assign it.
+ * Lets a visitor read their own writes although the indexes lag. A form's reply names the rows that it wrote in a
+ * cookie, and the visitor's next requests read those by key. The cookie needs no signature: a row appears only in the
+ * lists to which its stored index keys assign it.
  */
 export async function withWrittenCookie(
   event: APIGatewayProxyEventV2,

@@ -19,8 +19,8 @@ export const rejectCrossSitePost = (): RouteMiddleware => ({
 });
 
 /**
- * Rejects a POST whose `nonce` field is not a CSRF token derived from the caller's secret. A form
- * from an earlier session is offered for sending again.
+ * Rejects a POST whose `nonce` field is not a CSRF token derived from the caller's secret. A form from an earlier
+ * session is offered for sending again.
  */
 export const verifyCsrfToken = (getSecret: (request: ParsedRequest) => string): RouteMiddleware => ({
   before: async ({ event }) => {
@@ -34,10 +34,10 @@ export const verifyCsrfToken = (getSecret: (request: ParsedRequest) => string): 
   },
 });
 
-const isCrossSite = ({ headers }: ParsedRequest): boolean => {
+function isCrossSite({ headers }: ParsedRequest): boolean {
   if (headers["sec-fetch-site"] === "cross-site") return true;
   const origin = headers["origin"];
   // Our referrer policy makes browsers send `Origin: null` for our own forms.
   if (origin === undefined || origin === "null") return false;
   return origin !== new URL(readSetting("PUBLIC_URL")).origin;
-};
+}

@@ -5,12 +5,12 @@ import { log } from "#functions/platform/logger.ts";
 type Timing = { startedAt?: number };
 
 /**
- * Logs one entry per invocation, with its duration and any error. With `statusOf`, an error that
- * was mapped to a status below 500 is the caller's mistake and is logged at level INFO.
+ * Logs one entry per invocation, with its duration and any error. With `statusOf`, an error that was mapped to a status
+ * below 500 is the caller's mistake and is logged at level INFO.
  */
-export const logInvocation = <Result>(
+export function logInvocation<Result>(
   statusOf?: (response: Result) => number | undefined,
-): middy.MiddlewareObj<unknown, Result, Error, Context, Timing> => {
+): middy.MiddlewareObj<unknown, Result, Error, Context, Timing> {
   const logOutcome: middy.MiddlewareFn<unknown, Result, Error, Context, Timing> = (request) => {
     const { response, error, internal } = request;
     const status = response ? statusOf?.(response) : undefined;
@@ -29,4 +29,4 @@ export const logInvocation = <Result>(
     after: logOutcome,
     onError: logOutcome,
   };
-};
+}

@@ -51,7 +51,7 @@ export const mapErrors = (format: ErrorFormat): middy.MiddlewareObj<APIGatewayPr
 });
 
 /** Reads the raw event, because parsing the request may be what failed. */
-const errorPage = async (event: APIGatewayProxyEventV2, { status, problem }: Mapping): Promise<Reply> => {
+async function errorPage(event: APIGatewayProxyEventV2, { status, problem }: Mapping): Promise<Reply> {
   const { cookies = [] } = event;
   const language = cookies.some((cookie) => cookie.endsWith("language=en")) ? "en" : "vi";
   const input = await readPostedForm(event);
@@ -60,9 +60,9 @@ const errorPage = async (event: APIGatewayProxyEventV2, { status, problem }: Map
   if (isRefused && followsOwnAct(event)) return htmlReply(pageContext, ActDonePage, {});
   // Our own page offered the form, so its address is right.
   return htmlReply(pageContext, ProblemPage, { problem: isRefused && input ? "role-changed" : problem, input }, status);
-};
+}
 
-const readPostedForm = async (event: APIGatewayProxyEventV2): Promise<KeptInput | undefined> => {
+async function readPostedForm(event: APIGatewayProxyEventV2): Promise<KeptInput | undefined> {
   try {
     return await keepInput(parseHttpEvent(event, { files: true }));
   } catch (error) {
@@ -70,4 +70,4 @@ const readPostedForm = async (event: APIGatewayProxyEventV2): Promise<KeptInput 
     if (error instanceof InvalidInput) return undefined;
     throw error;
   }
-};
+}

@@ -28,10 +28,10 @@ type Props = {
 };
 
 /**
- * The error page: what happened, what was saved, what to do next and whom to contact. It shows no
- * stored data. A submission is shown back, and can be sent again after a failure on our side.
+ * The error page: what happened, what was saved, what to do next and whom to contact. It shows no stored data. A
+ * submission is shown back, and can be sent again after a failure on our side.
  */
-export const ProblemPage = ({ problem, input }: Props) => {
+export function ProblemPage({ problem, input }: Props) {
   const { language } = usePageContext();
   const messages = problemMessages[language];
   const { title, kept, next } = messages.problems[problem];
@@ -51,4 +51,4 @@ export const ProblemPage = ({ problem, input }: Props) => {
       </div>
     </Layout>
   );
-};
+}

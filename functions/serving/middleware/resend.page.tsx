@@ -10,7 +10,7 @@ import { routes } from "#schemas/routes/routes.ts";
 type Props = { readonly kept: KeptInput };
 
 /** Asks a person whose session ended to sign in, and carries their submission along. */
-export const SessionEndedPage = ({ kept }: Props) => {
+export function SessionEndedPage({ kept }: Props) {
   const { language } = usePageContext();
   const { title } = problemMessages[language].problems["signed-out"];
   // A form without text is a button, whose path may have no page to return to.
@@ -22,10 +22,10 @@ export const SessionEndedPage = ({ kept }: Props) => {
       <TypedTexts form={kept.fields} />
     </Layout>
   );
-};
+}
 
 /** Shows a signed-in person their unsent submission. Nothing is done until they send it again. */
-export const ResendPage = ({ kept }: Props) => {
+export function ResendPage({ kept }: Props) {
   const { language, csrfToken } = usePageContext();
   const messages = formMessages[language];
   return (
@@ -38,4 +38,4 @@ export const ResendPage = ({ kept }: Props) => {
       </p>
     </Layout>
   );
-};
+}

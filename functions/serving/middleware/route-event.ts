@@ -16,7 +16,7 @@ export type RouteEvent = APIGatewayProxyEventV2 & {
 export type RouteMiddleware = middy.MiddlewareObj<RouteEvent, Reply>;
 
 /** Returns the parsed request. Throws if the chain lacks `parseRequest`. */
-export const requestOf = ({ parsed }: RouteEvent): ParsedRequest => {
+export function requestOf({ parsed }: RouteEvent): ParsedRequest {
   if (!parsed) throw new Error("The parseRequest middleware must come first in the chain");
   return parsed;
-};
+}

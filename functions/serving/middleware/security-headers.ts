@@ -29,8 +29,8 @@ export const securityHeaders = (): middy.MiddlewareObj =>
   });
 
 /**
- * Adds Content-Security-Policy and Permissions-Policy. Middy always merges its own defaults into
- * these two, and those sandbox the page and forbid passkeys.
+ * Adds Content-Security-Policy and Permissions-Policy. Middy always merges its own defaults into these two, and those
+ * sandbox the page and forbid passkeys.
  */
 export const policyHeaders = (): middy.MiddlewareObj<unknown, HttpResponse> => ({
   after: addPolicies,
@@ -60,7 +60,7 @@ export const allowFraming = (reply: Reply, framing: Framing): Reply => ({
 });
 
 /** Pages reach no other site except the file store, run no inline script and cannot be framed. */
-const contentSecurityPolicy = ({ hasFrames = false, isFramed = false }: Framing = {}): string => {
+function contentSecurityPolicy({ hasFrames = false, isFramed = false }: Framing = {}): string {
   const store = process.env["STORE_ORIGIN"] ? new URL(readSetting("STORE_ORIGIN")).origin : "";
   return [
     "default-src 'none'",
@@ -74,4 +74,4 @@ const contentSecurityPolicy = ({ hasFrames = false, isFramed = false }: Framing 
     "base-uri 'none'",
     `frame-ancestors ${isFramed ? "'self'" : "'none'"}`,
   ].join("; ");
-};
+}

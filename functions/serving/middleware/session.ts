@@ -27,8 +27,8 @@ export const loadSession = (): RouteMiddleware => ({
 });
 
 /**
- * Redirects a signed-out GET to the sign-in page. A client that prefers JSON gets 401 instead, and
- * so does a POST, with a sign-in form that carries its input.
+ * Redirects a signed-out GET to the sign-in page. A client that prefers JSON gets 401 instead, and so does a POST, with
+ * a sign-in form that carries its input.
  */
 export const requireSignIn = (): RouteMiddleware => ({
   before: async ({ event }) => {

@@ -13,7 +13,7 @@ const mediaTypes: Readonly<Record<string, string>> = {
 };
 
 /** Serves the bundled stylesheet, scripts, icon and fonts. */
-export const showAsset = (request: ParsedRequest<{ name: string }>): Reply => {
+export function showAsset(request: ParsedRequest<{ name: string }>): Reply {
   const name = request.params.name;
   const path = routes.asset(name);
   const content = Object.hasOwn(assetContents, path) ? assetContents[path] : undefined;
@@ -29,6 +29,6 @@ export const showAsset = (request: ParsedRequest<{ name: string }>): Reply => {
     },
     body: mediaType === "font/woff2" ? bytes : bytes.toString(),
   };
-};
+}
 
 export const handler = openRoute({ name: "show-asset", run: showAsset });

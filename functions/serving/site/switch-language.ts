@@ -5,10 +5,10 @@ import { Language } from "#schemas/primitives.ts";
 import { openRoute } from "../http/open-route.ts";
 
 /** Stores the chosen language in a cookie and redirects back to the page, on this site only. */
-export const switchLanguage = ({ form }: ParsedRequest): Reply => {
+export function switchLanguage({ form }: ParsedRequest): Reply {
   const to = sameSitePath(form.get("to"));
   const { data: language } = Language.safeParse(form.get("language"));
   return seeOther(to, language ? [languageCookie(language)] : []);
-};
+}
 
 export const handler = openRoute({ name: "switch-language", run: switchLanguage });

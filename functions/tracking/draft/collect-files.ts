@@ -32,9 +32,7 @@ const dependencies = [
   providers.uploadInbox,
 ];
 
-/**
- * Shows the draft's page, also for a returned dossier. A POST removes, moves or turns a file.
- */
+/** Shows the draft's page, also for a returned dossier. A POST removes, moves or turns a file. */
 export async function collectFiles(
   deps: DepsFrom<typeof dependencies>,
   request: SignedInRequest<{ id: string }>,
@@ -45,12 +43,12 @@ export async function collectFiles(
   return request.method === "POST" ? applyEdit(deps, request, nomination, seat) : showFiles(deps, request, nomination);
 }
 
-const applyEdit = async (
+async function applyEdit(
   { nominations, clock }: Pick<Deps, "clock" | "nominations">,
   { form, query }: SignedInRequest,
   { id }: Nomination,
   seat: PersonRole,
-): Promise<Reply> => {
+): Promise<Reply> {
   let files: readonly DossierFile[] = [];
   const at = clock.now();
   await changeDraft({ nominations }, id, async (nomination) => {
@@ -69,7 +67,7 @@ const applyEdit = async (
   });
   if (query.get("from") === "draft") return seeOther(routes.nomination(id));
   return seeOther(`${routes.nominationFiles(id)}${fileEditRedirectSuffix(form, files)}`);
-};
+}
 
 async function showFiles(
   deps: DepsFrom<typeof dependencies>,

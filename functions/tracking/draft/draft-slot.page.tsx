@@ -27,7 +27,7 @@ type Props = DraftDocumentsProps & {
   readonly isNext: boolean;
 };
 
-export const DraftSlot = (props: Props) => {
+export function DraftSlot(props: Props) {
   const { nomination, entry, uploadStatus } = props;
   const { slot, byScale } = entry;
   const { language } = usePageContext();
@@ -54,9 +54,9 @@ export const DraftSlot = (props: Props) => {
       {byScale && <Points {...props} />}
     </SlotCard>
   );
-};
+}
 
-const Generation = ({ nomination, files, entry, isNext }: Props) => {
+function Generation({ nomination, files, entry, isNext }: Props) {
   const { language } = usePageContext();
   const messages = reportMessages[language];
   const confirmed = entry.files[0]?.confirmed;
@@ -75,9 +75,9 @@ const Generation = ({ nomination, files, entry, isNext }: Props) => {
       </ButtonLink>
     </>
   ) : null;
-};
+}
 
-const Points = ({ nomination, entry, isNext }: Props) => {
+function Points({ nomination, entry, isNext }: Props) {
   const { language } = usePageContext();
   const messages = scoreMessages[language];
   const points = sumScoreColumn(nomination.scoreSheet?.lines ?? [], "self");
@@ -90,4 +90,4 @@ const Points = ({ nomination, entry, isNext }: Props) => {
       </ButtonLink>
     </>
   );
-};
+}

@@ -55,7 +55,7 @@ type Props = DraftDocumentsProps & {
   readonly seen: string;
 };
 
-export const DraftPage = (props: Props) => {
+export function DraftPage(props: Props) {
   const { language } = usePageContext();
   const { nomination, season, checklist, is, uploadStatus, hasMissedSeason } = props;
   const { refresh } = uploadStatus;
@@ -134,9 +134,9 @@ export const DraftPage = (props: Props) => {
       )}
     </Layout>
   );
-};
+}
 
-const DraftEnding = (props: Props & { readonly isNext: boolean }) => {
+function DraftEnding(props: Props & { readonly isNext: boolean }) {
   const { language } = usePageContext();
   const { nomination, uploadStatus } = props;
   return (
@@ -158,17 +158,13 @@ const DraftEnding = (props: Props & { readonly isNext: boolean }) => {
       </p>
     </>
   );
-};
+}
 
 /** Whether there is a report decides what the letter and the merit line need. */
 const reportFirst = (one: SlotEntry, other: SlotEntry) =>
   Number(other.slot === "achievement-report") - Number(one.slot === "achievement-report");
 
-const FoldedSlots = ({
-  title,
-  entries,
-  ...props
-}: Props & { readonly title: string; readonly entries: SlotEntry[] }) => {
+function FoldedSlots({ title, entries, ...props }: Props & { readonly title: string; readonly entries: SlotEntry[] }) {
   const { language } = usePageContext();
   const isUsed = ({ slot, state }: SlotEntry) =>
     !["optional", "covered"].includes(state) || props.uploadStatus.pending.some((upload) => upload.slot === slot);
@@ -185,7 +181,7 @@ const FoldedSlots = ({
       </Fold>
     </div>
   );
-};
+}
 
 const MeritForm = ({ nomination, files, meritForm, seen, isNext }: Props & { readonly isNext: boolean }) => (
   <Form form={meritForm} action={routes.nominationDetails(nomination.id)}>

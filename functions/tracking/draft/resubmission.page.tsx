@@ -11,7 +11,7 @@ import type { DraftDocumentsProps } from "./draft-slot.page.tsx";
 import { draftMessages } from "./draft.messages.ts";
 
 /** Ends a returned dossier's page. While anything is open, its button leads to the final check. */
-export const Resubmission = (props: DraftDocumentsProps) => {
+export function Resubmission(props: DraftDocumentsProps) {
   const { language } = usePageContext();
   const messages = draftMessages[language];
   const { nomination, checklist, uploadStatus } = props;
@@ -41,4 +41,4 @@ export const Resubmission = (props: DraftDocumentsProps) => {
       )}
     </>
   );
-};
+}

@@ -52,7 +52,7 @@ export type AnswerPageProps = {
 };
 
 /** Renders a unit's open questions, each with an answer field, followed by the answered ones. */
-export const AnswerQuestionsPage = ({
+export function AnswerQuestionsPage({
   nomination,
   questions,
   done,
@@ -60,7 +60,7 @@ export const AnswerQuestionsPage = ({
   tooLate = false,
   closingTimes,
   attachments,
-}: AnswerPageProps) => {
+}: AnswerPageProps) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = questionMessages[language];
@@ -129,9 +129,9 @@ export const AnswerQuestionsPage = ({
       {answered.length > 0 && <QuestionList questions={answered} />}
     </Layout>
   );
-};
+}
 
-const AttachedFiles = ({ question, files, refused, status, capacity, form }: Attachments) => {
+function AttachedFiles({ question, files, refused, status, capacity, form }: Attachments) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = filesMessages[language];
@@ -167,4 +167,4 @@ const AttachedFiles = ({ question, files, refused, status, capacity, form }: Att
       )}
     </>
   );
-};
+}

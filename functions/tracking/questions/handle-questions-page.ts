@@ -23,8 +23,8 @@ const dependencies = [
 ];
 
 /**
- * Handles a nomination's questions page for a signed-in user: its officers or a paper dossier's writer answer, while its
- * province and the desk ask.
+ * Handles a nomination's questions page for a signed-in user: its officers or a paper dossier's writer answer, while
+ * its province and the desk ask.
  */
 export async function handleQuestionsPage(
   deps: DepsFrom<typeof dependencies>,

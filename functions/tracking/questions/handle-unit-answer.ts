@@ -32,8 +32,8 @@ type AnswerDeps = QuestionDeps & Pick<Deps, "files" | "sessions" | "uploadInbox"
 type AnswerRequest = Pick<PageRequest, "form" | "pageContext" | "method" | "query">;
 
 /**
- * Shows an officer the questions about the unit's nomination (GET) and records an answer (POST).
- * Only the first answer to a question counts. An answer to the council takes the files uploaded for it.
+ * Shows an officer the questions about the unit's nomination (GET) and records an answer (POST). Only the first answer
+ * to a question counts. An answer to the council takes the files uploaded for it.
  */
 export async function handleUnitAnswer(
   deps: AnswerDeps,

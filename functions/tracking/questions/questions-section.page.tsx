@@ -13,7 +13,7 @@ import { hasQuestionToAnswer, type NominationView } from "../status.rules.ts";
 import { traceMessages } from "../trace/trace.messages.ts";
 
 /** Renders a notice that links an officer to an unanswered question, if there is one. */
-export const OpenQuestionNotice = (view: NominationView) => {
+export function OpenQuestionNotice(view: NominationView) {
   const { language } = usePageContext();
   const { nomination } = view;
   const messages = questionMessages[language];
@@ -22,10 +22,10 @@ export const OpenQuestionNotice = (view: NominationView) => {
       <ButtonLink href={routes.nominationQuestions(nomination.id)}>{messages.goOn}</ButtonLink>
     </Notice>
   ) : null;
-};
+}
 
 /** Follows the reasons for a return, whose correction keeps the page's primary button. */
-export const OpenQuestions = ({ nomination, questions }: NominationView) => {
+export function OpenQuestions({ nomination, questions }: NominationView) {
   const messages = questionMessages[usePageContext().language];
   return (
     <>
@@ -38,13 +38,10 @@ export const OpenQuestions = ({ nomination, questions }: NominationView) => {
       </p>
     </>
   );
-};
+}
 
-/**
- * Renders a nomination's questions, office consultations and objections, with links for reviewers
- * to ask.
- */
-export const QuestionsSection = ({ nomination, questions, is, ...view }: NominationView) => {
+/** Renders a nomination's questions, office consultations and objections, with links for reviewers to ask. */
+export function QuestionsSection({ nomination, questions, is, ...view }: NominationView) {
   const { language } = usePageContext();
   const { consulted, objections } = view;
   const messages = questionMessages[language];
@@ -74,4 +71,4 @@ export const QuestionsSection = ({ nomination, questions, is, ...view }: Nominat
       <PublicObjections objections={objections} published={nomination.published} />
     </Fold>
   );
-};
+}

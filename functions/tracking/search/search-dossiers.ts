@@ -97,8 +97,8 @@ export async function searchDossiers(
 }
 
 /**
- * Many names end like a province, such as "HTX Hòa Bình", so only a search that found nothing is
- * narrowed. It becomes a new request, because two searches exceed a page's reads.
+ * Many names end like a province, such as "HTX Hòa Bình", so only a search that found nothing is narrowed. It becomes a
+ * new request, because two searches exceed a page's reads.
  */
 async function findNarrowedSearch(
   { registry }: SearchDeps,
@@ -188,8 +188,8 @@ type SearchScope = {
 };
 
 /**
- * A named province narrows the search, and never widens a reviewer's. A former one means its successor.
- * Closed dossiers stay with a merged alliance, so each alliance stands for its predecessors too.
+ * A named province narrows the search, and never widens a reviewer's. A former one means its successor. Closed dossiers
+ * stay with a merged alliance, so each alliance stands for its predecessors too.
  */
 async function loadSearchScope({ registry, clock }: SearchDeps, viewer: Viewer, text: string): Promise<SearchScope> {
   const isDesk = findDeskSeat(viewer) !== undefined;

@@ -57,7 +57,7 @@ type Props = {
   readonly results?: SearchResults;
 };
 
-export const SearchPage = ({ text, now, problem, results }: Props) => {
+export function SearchPage({ text, now, problem, results }: Props) {
   const { language, viewer } = usePageContext();
   const messages = searchMessages[language];
   const offersRegistry = results && !results.decisions?.[0] && findDeskSeat(viewer) !== undefined;
@@ -77,9 +77,9 @@ export const SearchPage = ({ text, now, problem, results }: Props) => {
       {results && <Results {...results} now={now} />}
     </Layout>
   );
-};
+}
 
-const Results = (props: SearchResults & Pick<Props, "now">) => {
+function Results(props: SearchResults & Pick<Props, "now">) {
   const { language } = usePageContext();
   const { decisions = [], units, people, nominees, awards = [], hasMore, now } = props;
   const { withoutDossier, year: formatYear } = registerMessages[language];
@@ -124,9 +124,9 @@ const Results = (props: SearchResults & Pick<Props, "now">) => {
       {hasMore && <p>{messages.more}</p>}
     </>
   );
-};
+}
 
-const DecisionSection = ({ id, number, date, dossiers, dossierCount, now }: DecisionResult & Pick<Props, "now">) => {
+function DecisionSection({ id, number, date, dossiers, dossierCount, now }: DecisionResult & Pick<Props, "now">) {
   const { language, viewer } = usePageContext();
   const messages = searchMessages[language];
   const title = messages.decision(formatDecisionNumber(number), yearOf(date));
@@ -140,16 +140,16 @@ const DecisionSection = ({ id, number, date, dossiers, dossierCount, now }: Deci
       {dossiers.length < dossierCount && <p>{messages.firstAwardees(dossiers.length, dossierCount)}</p>}
     </section>
   );
-};
+}
 
-const UnitSection = ({
+function UnitSection({
   unit,
   successor,
   officers,
   dossiers,
   hasMore = false,
   now,
-}: UnitResult & Pick<Props, "now"> & { readonly successor: Organisation | undefined }) => {
+}: UnitResult & Pick<Props, "now"> & { readonly successor: Organisation | undefined }) {
   const { language } = usePageContext();
   const messages = searchMessages[language];
   const href = routes.registryOrganisation(unit.id);
@@ -182,7 +182,7 @@ const UnitSection = ({
       </p>
     </section>
   );
-};
+}
 
 const ContactLine = ({ name, phone, role }: Contact & { readonly role: RoleName }) => (
   <p>

@@ -11,7 +11,7 @@ import { buildMailEntries, type NominationTimelineEntry } from "./timeline.rules
 const shownDraftEntries = 4;
 
 /** Renders what people did with a nomination and, for the desk, the emails about it. */
-export const HistoryCard = ({ nomination, events, history, mails }: NominationView) => {
+export function HistoryCard({ nomination, events, history, mails }: NominationView) {
   const { language } = usePageContext();
   const { folds } = traceMessages[language];
   const bouncedCount = mails.filter(({ state }) => state === "bounced").length;
@@ -48,7 +48,7 @@ export const HistoryCard = ({ nomination, events, history, mails }: NominationVi
       )}
     </div>
   );
-};
+}
 
 const toTimelineItem = ({ lines, ...entry }: NominationTimelineEntry): TimelineItem => ({
   ...entry,

@@ -44,8 +44,8 @@ export type TimelineNames = {
 };
 
 /**
- * Merges a nomination's events and emails into one timeline, newest first. The grounds of a freeze
- * are included only `forDesk`.
+ * Merges a nomination's events and emails into one timeline, newest first. The grounds of a freeze are included only
+ * `forDesk`.
  */
 export const buildNominationTimeline = (
   events: readonly NominationEvent[],
@@ -98,7 +98,7 @@ const eventEntry = (event: NominationEvent, names: TimelineNames, language: Lang
   lines: eventLines(event, names, language),
 });
 
-const mailEntry = ({ at, kind, subject, name, state }: MailRecord, language: Language): NominationTimelineEntry => {
+function mailEntry({ at, kind, subject, name, state }: MailRecord, language: Language): NominationTimelineEntry {
   const messages = timelineMessages[language];
   return {
     at,
@@ -106,17 +106,17 @@ const mailEntry = ({ at, kind, subject, name, state }: MailRecord, language: Lan
     title: messages.mailTo(name),
     lines: [messages.mail(subject, messages.mailStates[state])],
   };
-};
+}
 
-const actorName = ({ actor }: NominationEvent, names: TimelineNames, language: Language): string => {
+function actorName({ actor }: NominationEvent, names: TimelineNames, language: Language): string {
   if (actor.kind === "system") return timelineMessages[language].system;
   if (actor.kind === "body") return actor.name;
   const person = names.people.find(({ id }) => id === actor.personId)?.name;
   const organisationName = names.organisations.find(({ id }) => id === actor.organisationId)?.name;
   return [person, organisationName].filter((part) => part !== undefined).join(", ");
-};
+}
 
-const eventTitle = ({ kind, facts, actor }: NominationEvent, language: Language): string => {
+function eventTitle({ kind, facts, actor }: NominationEvent, language: Language): string {
   const messages = timelineMessages[language];
   if (kind === "facts-confirmed" && facts["onPaper"] !== undefined)
     return writingMessages[language][facts["onPaper"] === "compared" ? "compared" : "declared"];
@@ -124,13 +124,13 @@ const eventTitle = ({ kind, facts, actor }: NominationEvent, language: Language)
     return messages.forUnit[kind];
   const paper = kind === "submission-issued" && SubmissionKind.safeParse(facts["kind"]).data;
   return paper ? messages.sent[paper] : messages.events[kind];
-};
+}
 
-const eventLines = (
+function eventLines(
   event: NominationEvent,
   { organisations, people, award }: TimelineNames,
   language: Language,
-): string[] => {
+): string[] {
   const messages = timelineMessages[language];
   const { kind, facts } = event;
   const reply = readReply(event);
@@ -175,7 +175,7 @@ const eventLines = (
     formerName === undefined || name === undefined ? undefined : messages.renamed(formerName, name),
   ];
   return lines.filter((line) => line !== undefined).filter((line) => line !== "");
-};
+}
 
 const factNames = (names: string, language: Language): string =>
   FactName.options
@@ -184,7 +184,7 @@ const factNames = (names: string, language: Language): string =>
     .join(", ");
 
 /** Formats the desk-only details of a freeze event: kind, document, outcome and note. */
-const freezeLines = ({ kind, facts }: Pick<NominationEvent, "kind" | "facts">, language: Language): string[] => {
+function freezeLines({ kind, facts }: Pick<NominationEvent, "kind" | "facts">, language: Language): string[] {
   if (!freezeEventKinds.includes(kind)) return [];
   const messages = freezeMessages[language];
   const freezeKind = FreezeKind.safeParse(facts["freeze"]);
@@ -197,4 +197,4 @@ const freezeLines = ({ kind, facts }: Pick<NominationEvent, "kind" | "facts">, l
     ...(outcome.success ? [`${messages.outcome}: ${messages.outcomes[outcome.data]}`] : []),
     ...(note === undefined ? [] : [`${noteLabel}: ${note}`]),
   ];
-};
+}

@@ -20,8 +20,8 @@ import type { NominationStatus } from "../status.rules.ts";
 import type { HolderContact, Trace } from "./trace.rules.ts";
 
 /**
- * Works out where a nomination waits and why, from its records as they are now. Its reads run
- * alongside those of `pendingStatus`. Undefined for a draft or a closed nomination.
+ * Works out where a nomination waits and why, from its records as they are now. Its reads run alongside those of
+ * `pendingStatus`. Undefined for a draft or a closed nomination.
  */
 export async function loadTrace(
   deps: WaitDeps & Pick<Deps, "stalls">,
@@ -104,13 +104,13 @@ export async function loadTrace(
 const findAskedTime = ({ blockedBy, digest = "always", deadline, since }: Work): Instant | undefined =>
   blockedBy || digest !== "always" ? undefined : (deadline?.askedAt ?? since);
 
-const listContacts = (
+function listContacts(
   viewer: Viewer,
   { nomination, owner: { joining } }: NominationStatus,
   holders: NominationStatus["holders"],
-): HolderContact[] => {
+): HolderContact[] {
   const isEntitled = canContactHolder(viewer, nomination);
   return holders.map(({ id, name, email, phone }) =>
     isEntitled ? { name, email, phone: phone ?? (joining?.personId === id ? joining.phone : undefined) } : { name },
   );
-};
+}

@@ -24,7 +24,7 @@ import { describeWait, type HolderContact, isAlarming } from "./trace.rules.ts";
 const shortDay = (at: Instant) => formatShortDate(toLocalDate(at));
 
 /** Renders why a nomination waits, with whom, since and until when, and what the desk can do. */
-export const TraceSection = (view: NominationView) => {
+export function TraceSection(view: NominationView) {
   const { language, viewer } = usePageContext();
   const { nomination, holder, trace, is, now } = view;
   if (!trace) return null;
@@ -102,7 +102,7 @@ export const TraceSection = (view: NominationView) => {
       )}
     </section>
   );
-};
+}
 
 const renderContact = ({ name, email, phone }: HolderContact) => (
   <div class="contact">
@@ -122,7 +122,7 @@ type DueProps = {
 };
 
 /** Renders the deadline in force with the time left, or marks it as missed. */
-export const DueDate = ({ deadline: { due, isOverdue }, now }: DueProps) => {
+export function DueDate({ deadline: { due, isOverdue }, now }: DueProps) {
   const { language } = usePageContext();
   const days = workingDaysBetween(now, due);
   const left = uiMessages[language].daysLeft(days);
@@ -132,9 +132,9 @@ export const DueDate = ({ deadline: { due, isOverdue }, now }: DueProps) => {
       {isOverdue ? <StateTag shape="alert" text={days < 0 ? left : traceMessages[language].missed} /> : left}
     </>
   );
-};
+}
 
-const deadlineRows = (deadline: Deadline, now: Instant, language: Language): SummaryRow[] => {
+function deadlineRows(deadline: Deadline, now: Instant, language: Language): SummaryRow[] {
   const messages = traceMessages[language];
   const { due, originalDue = due, extensions = [] } = deadline;
   const moves = extensions.map(({ to, at, reason }) =>
@@ -145,10 +145,10 @@ const deadlineRows = (deadline: Deadline, now: Instant, language: Language): Sum
     { label: messages.due, value: <DueDate deadline={deadline} now={now} /> },
     ...(moves.length > 0 ? [{ label: messages.originalDue, value: history }] : []),
   ];
-};
+}
 
 /** Says who has taken over from a silent holder, or who will once the deadline is missed. */
-const takeOverRows = ({ passedOn, passesOn, isOverdue }: Deadline, now: Instant, language: Language): SummaryRow[] => {
+function takeOverRows({ passedOn, passesOn, isOverdue }: Deadline, now: Instant, language: Language): SummaryRow[] {
   const messages = traceMessages[language];
   if (passedOn) {
     const value = messages.passedSince(messages.fallbacks[passedOn.to], shortDay(passedOn.at));
@@ -161,4 +161,4 @@ const takeOverRows = ({ passedOn, passesOn, isOverdue }: Deadline, now: Instant,
   return to === "desk" || to === "administrator"
     ? [{ label: messages.ifSilent, value: messages.passesOn(messages.fallbacks[to], shortDay(at)) }]
     : [];
-};
+}

@@ -44,7 +44,7 @@ export type Trace = {
 export const isAlarming = (stall: Stall | undefined): boolean => stall !== undefined && stall.kind !== "asked";
 
 /** Says what a nomination that has not stalled is waiting for. */
-export const describeWait = (nomination: Nomination, { work, session }: Trace, language: Language): string => {
+export function describeWait(nomination: Nomination, { work, session }: Trace, language: Language): string {
   const { waitsFor } = traceMessages[language];
   const { state, route, current, published } = nomination;
   const stage = route[current];
@@ -62,4 +62,4 @@ export const describeWait = (nomination: Nomination, { work, session }: Trace, l
   if (work?.kind === "fileCopy" || work?.kind === "confirmCopy") return waitsFor[work.kind];
   if (work?.kind === "sign" && work.blockedBy) return waitsFor.issue;
   return waitsFor[work?.kind === "decision" ? "draft" : getStageRule(stage.name).kind];
-};
+}

@@ -20,12 +20,12 @@ type Props<Given> = {
 };
 
 /** One voter's answers: for a long ballot, the totals and exceptions first. */
-export const FoldedAnswers = ({
+export function FoldedAnswers({
   candidates,
   answers,
   isException,
   render,
-}: Props<Answer> & { readonly render: (part: readonly Candidate[]) => Child }) => {
+}: Props<Answer> & { readonly render: (part: readonly Candidate[]) => Child }) {
   const { language } = usePageContext();
   const byId = new Map(answers.map((answer) => [answer.nominationId, answer]));
   const usual = findUsualChoices(candidates, byId);
@@ -41,11 +41,11 @@ export const FoldedAnswers = ({
       render={render}
     />
   );
-};
+}
 
-export const AnswerSummary = (
+export function AnswerSummary(
   props: Props<BallotAnswer> & { readonly explainNoVote: (nominationId: string) => string },
-) => {
+) {
   const { choices } = voteMessages[usePageContext().language];
   const describe = (id: string): string => {
     const answer = props.answers.find(({ nominationId }) => nominationId === id);
@@ -65,4 +65,4 @@ export const AnswerSummary = (
       )}
     />
   );
-};
+}

@@ -17,7 +17,7 @@ import { followsGroup, groupChoices, isGrouped } from "./groups/groups.rules.ts"
 type BallotWording = { readonly question: (name: string) => string };
 
 /** A choice for each group, and a choice and a reason to return for each votable nominee. */
-export const ballotForm = (language: Language, paper: BallotPaper, wording?: BallotWording) => {
+export function ballotForm(language: Language, paper: BallotPaper, wording?: BallotWording) {
   const messages = ballotMessages[language];
   const groups = [...(paper.groups ?? [])];
   const fields: Fields = Object.fromEntries([
@@ -45,7 +45,7 @@ export const ballotForm = (language: Language, paper: BallotPaper, wording?: Bal
       ...toErrors("reason", findOverReasonBudget(answers), messages.errors["reasons-long"]),
     };
   });
-};
+}
 
 type NamedField = readonly [string, FieldDefinition];
 
@@ -133,25 +133,25 @@ type ParsedBallot = { readonly form: FormState } & (
 );
 
 /**
- * Parses a ballot. Accepts only the offered choices, for exactly the voter's nominees. An answer on
- * a withdrawn nominee is ignored, because the form may have been opened before the withdrawal.
+ * Parses a ballot. Accepts only the offered choices, for exactly the voter's nominees. An answer on a withdrawn nominee
+ * is ignored, because the form may have been opened before the withdrawal.
  */
-export const parseBallotAnswers = (
+export function parseBallotAnswers(
   language: Language,
   paper: BallotPaper,
   posted: URLSearchParams,
   wording?: BallotWording,
-): ParsedBallot => {
+): ParsedBallot {
   const current = [...posted].filter(([name]) => !paper.withdrawn.has(name.replace(/^(choice|reason)-/, "")));
   const form = ballotForm(language, paper, wording).parse(new URLSearchParams(current));
   if (!hasOnlyOfferedValues(paper, form)) return { outcome: "not-offered", form };
   return form.values
     ? { outcome: "complete", form, answers: sortAnswers(toAnswers(paper, form.values)) }
     : { outcome: "incomplete", form };
-};
+}
 
 /** A nominee may have left its group, or a group lost its last nominee, since the form was shown. */
-const hasOnlyOfferedValues = ({ groups, candidates }: BallotPaper, { fields, input }: FormState): boolean => {
+function hasOnlyOfferedValues({ groups, candidates }: BallotPaper, { fields, input }: FormState): boolean {
   const posted = [...input].filter(([name]) => /^(choice|reason|group)-./.test(name));
   const isOffered = ([name, value]: [string, string]): boolean => {
     if (name.startsWith("group-"))
@@ -164,29 +164,27 @@ const hasOnlyOfferedValues = ({ groups, candidates }: BallotPaper, { fields, inp
     return name in fields && (name.startsWith("reason") || isUndone || toChoice(value) !== undefined);
   };
   return new Set(posted.map(([name]) => name)).size === posted.length && posted.every(isOffered);
-};
+}
 
 /** Returns the flag nominees to whom the voter agreed after the quota was used up. */
-const findOverQuota = ({ candidates, places }: BallotPaper, answers: readonly BallotAnswer[]): string[] => {
+function findOverQuota({ candidates, places }: BallotPaper, answers: readonly BallotAnswer[]): string[] {
   if (places === undefined) return [];
   const flags = new Set(candidates.filter(hasLimitedPlaces).map(({ nominationId }) => nominationId));
   return answers
     .filter(({ nominationId, choice }) => choice === "agree" && flags.has(nominationId))
     .slice(places)
     .map(({ nominationId }) => nominationId);
-};
+}
 
-/**
- * Encrypted ballots are padded to a fixed size, so all reasons on a ballot share one byte budget.
- */
-const findOverReasonBudget = (answers: readonly BallotAnswer[]): string[] => {
+/** Encrypted ballots are padded to a fixed size, so all reasons on a ballot share one byte budget. */
+function findOverReasonBudget(answers: readonly BallotAnswer[]): string[] {
   let bytesLeft: number = sessionRules.maxTotalReasonBytes;
   return answers.flatMap((answer) => {
     if (answer.choice !== "return") return [];
     bytesLeft -= new TextEncoder().encode(JSON.stringify(answer.reason)).length;
     return bytesLeft < 0 ? [answer.nominationId] : [];
   });
-};
+}
 
 /** Sorts by nomination id, so that the order of the answers reveals nothing. */
 const sortAnswers = (answers: readonly BallotAnswer[]) =>

@@ -44,15 +44,15 @@ function listNominees(session: Session): readonly string[] {
 }
 
 /**
- * Builds the email that invites a member to vote in the current round. With `deputy`, it also says
- * that the deputy continues to vote for the member.
+ * Builds the email that invites a member to vote in the current round. With `deputy`, it also says that the deputy
+ * continues to vote for the member.
  */
-export const buildBallotInvitationMail = (
+export function buildBallotInvitationMail(
   session: Session,
   voter: Voter,
   link: string,
   deputy?: { readonly name: string },
-): Mail => {
+): Mail {
   const { title, bodyName, round, note, calledAt, opensAt, closesAt } = session;
   return buildSessionMail(
     session,
@@ -79,4 +79,4 @@ export const buildBallotInvitationMail = (
       ...votingNoteBlocks(session, deputy !== undefined),
     ],
   );
-};
+}

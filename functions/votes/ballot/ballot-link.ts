@@ -20,10 +20,7 @@ import type { BallotStatus } from "./ballot-state.page.tsx";
 /** Returns the ballot URL for an email body, with a placeholder for the recipient's link token. */
 export const ballotUrlTemplate = (publicUrl: string): string => `${publicUrl}${routes.ballot(linkTokenPlaceholder)}`;
 
-/**
- * Builds the emailed link that lets a member, or the deputy named in `mandate`, vote in the current
- * round.
- */
+/** Builds the emailed link that lets a member, or the deputy named in `mandate`, vote in the current round. */
 export const buildBallotLink = (session: Session, voter: Voter, mandate?: Mandate): NewLink => ({
   purpose: "ballot",
   subjectId: session.id,
@@ -36,27 +33,21 @@ export const buildBallotLink = (session: Session, voter: Voter, mandate?: Mandat
   expires: addSeconds(session.closesAt, sessionRules.linkDaysAfterClosing * 86_400),
 });
 
-/**
- * Builds the voting invitation for a deputy, with the deputy's own ballot link. One email is sent
- * per mandate.
- */
-export const buildDeputyInvitation = (
+/** Builds the voting invitation for a deputy, with the deputy's own ballot link. One email is sent per mandate. */
+export function buildDeputyInvitation(
   { publicUrl }: Pick<Deps, "publicUrl">,
   session: Session,
   member: Voter,
   mandate: Mandate,
-): Mail => {
+): Mail {
   const { electorate } = withDeputyRecusals({ electorate: [member] }, [mandate]);
   return {
     ...buildDeputyInvitationMail(session, electorate[0] ?? member, mandate, ballotUrlTemplate(publicUrl)),
     link: buildBallotLink(session, member, mandate),
   };
-};
+}
 
-/**
- * A resolved ballot link: no longer valid, open for voting, or the reason it cannot be used to
- * vote.
- */
+/** A resolved ballot link: no longer valid, open for voting, or the reason it cannot be used to vote. */
 type BallotLinkResult =
   | { readonly outcome: "dead"; readonly why: DeadLinkReason }
   | {
@@ -74,8 +65,8 @@ type BallotLinkResult =
 type BallotLinkDeps = LinkDeps & Pick<Deps, "ballotBoxes" | "seating" | "sessions">;
 
 /**
- * Resolves a ballot link to its session and voter, and determines whether it can still be used to
- * vote. Render with the returned page context, which shares or erases the ballot's draft.
+ * Resolves a ballot link to its session and voter, and determines whether it can still be used to vote. Render with the
+ * returned page context, which shares or erases the ballot's draft.
  */
 export async function resolveBallotLink(
   deps: BallotLinkDeps,

@@ -31,7 +31,7 @@ type Props = {
 type NomineeProps = Props & { readonly candidate: Candidate };
 
 /** The fields of a ballot or a written opinion. */
-export const BallotQuestions = ({ paper, ...rest }: Props) => {
+export function BallotQuestions({ paper, ...rest }: Props) {
   const { language } = usePageContext();
   const own = splitShared(listRoster(paper, paper.candidates)).nominees;
   const props = { ...rest, paper: { ...paper, concerns: new Map(own.map((one) => [one.nominationId, one.concerns])) } };
@@ -50,7 +50,7 @@ export const BallotQuestions = ({ paper, ...rest }: Props) => {
       ))}
     </>
   );
-};
+}
 
 const listRoster = (paper: BallotPaper, candidates: readonly Candidate[]) =>
   candidates.map((one) => ({
@@ -68,7 +68,7 @@ export const hasOverviewConcern = (paper: BallotPaper): boolean =>
   votableCandidates(paper).some((one) => concernsOf(paper, one).some(needsOwnAnswer));
 
 /** For the first screen: who needs a second look, and what is true of all. */
-export const BallotOverview = ({ paper }: Pick<Props, "paper">) => {
+export function BallotOverview({ paper }: Pick<Props, "paper">) {
   const messages = groupMessages[usePageContext().language];
   const grave = listRoster(paper, votableCandidates(paper))
     .map((one) => ({
@@ -87,7 +87,7 @@ export const BallotOverview = ({ paper }: Pick<Props, "paper">) => {
       {shared}
     </nav>
   );
-};
+}
 
 /** A CSS counter supplies the number of answers, so this must follow the questions. */
 export const BallotProgress = ({ paper }: Pick<Props, "paper">) => (
@@ -100,7 +100,7 @@ export const BallotProgress = ({ paper }: Pick<Props, "paper">) => (
 export const SeparateNomineesField = ({ paper: { separateIds } }: Pick<Props, "paper">) =>
   separateIds ? <input type="hidden" name={separateNomineesField} value={[...separateIds].join(" ")} /> : null;
 
-const GroupedQuestions = (props: Props) => {
+function GroupedQuestions(props: Props) {
   const { paper } = props;
   const messages = groupMessages[usePageContext().language];
   const groups = [...(paper.groups ?? [])];
@@ -127,11 +127,11 @@ const GroupedQuestions = (props: Props) => {
       )}
     </>
   );
-};
+}
 
 type GroupProps = Props & { readonly award: AwardCode; readonly nominees: readonly Candidate[] };
 
-const GroupCard = ({ award, nominees, ...props }: GroupProps) => {
+function GroupCard({ award, nominees, ...props }: GroupProps) {
   const { language } = usePageContext();
   const messages = groupMessages[language];
   const scores = nominees.flatMap(({ appraisedScore }) => appraisedScore ?? []);
@@ -168,7 +168,7 @@ const GroupCard = ({ award, nominees, ...props }: GroupProps) => {
       )}
     </section>
   );
-};
+}
 
 const hasError = ({ errors }: FormState, { nominationId }: Candidate): boolean =>
   errors.some(({ field }) => field.endsWith(nominationId));
@@ -180,7 +180,7 @@ const listPost = ({ name, position = "", organisationName }: Candidate): string[
     (fact) => fact !== "" && fact !== name,
   );
 
-const NomineeFold = ({ isTagged = false, ...props }: NomineeProps & { readonly isTagged?: boolean }) => {
+function NomineeFold({ isTagged = false, ...props }: NomineeProps & { readonly isTagged?: boolean }) {
   const { paper, candidate, form } = props;
   const concerns = concernsOf(paper, candidate);
   return (
@@ -206,9 +206,9 @@ const NomineeFold = ({ isTagged = false, ...props }: NomineeProps & { readonly i
       <NomineeAnswer {...props} />
     </details>
   );
-};
+}
 
-const NomineeCard = ({ number, ...props }: NomineeProps & { readonly number?: number }) => {
+function NomineeCard({ number, ...props }: NomineeProps & { readonly number?: number }) {
   const { language } = usePageContext();
   const { paper, candidate } = props;
   const { nominationId: id, name, award } = candidate;
@@ -227,7 +227,7 @@ const NomineeCard = ({ number, ...props }: NomineeProps & { readonly number?: nu
       {!isWithdrawn && props.renderFolds?.(candidate)}
     </section>
   );
-};
+}
 
 const NomineeAnswer = ({ paper, form, candidate: { nominationId: id }, explainNoVote }: NomineeProps) =>
   whyNotVotable(paper, id) ? (

@@ -20,7 +20,7 @@ type Props = {
 };
 
 /** Renders the voter's choices for confirmation, with buttons to cast or edit the ballot. */
-export const BallotReviewPage = ({ session, paper, form, answers }: Props) => {
+export function BallotReviewPage({ session, paper, form, answers }: Props) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = ballotMessages[language];
@@ -55,4 +55,4 @@ export const BallotReviewPage = ({ session, paper, form, answers }: Props) => {
       </form>
     </Layout>
   );
-};
+}

@@ -20,9 +20,9 @@ import { receiptMessages } from "./receipts/receipts.messages.ts";
 import { RequestLinks } from "./requests/requests.page.tsx";
 
 /**
- * Why a ballot link cannot be used to vote now. `written`: one person entered the member's written
- * opinion (data format 1). `compared`: two people entered it identically. `deputed`: a deputy is
- * named but has not voted. `not-transferred`: the seat's new holder did not get its vote in this round.
+ * Why a ballot link cannot be used to vote now. `written`: one person entered the member's written opinion (data format
+ * 1). `compared`: two people entered it identically. `deputed`: a deputy is named but has not voted. `not-transferred`:
+ * the seat's new holder did not get its vote in this round.
  */
 export type BallotStatus =
   | "already-cast"
@@ -35,8 +35,8 @@ export type BallotStatus =
   | "not-yet";
 
 /**
- * Status of the receipt email on the ballot page: `new` right after casting, `sent`, `failed` or `held`
- * after a resend, and `offered` otherwise.
+ * Status of the receipt email on the ballot page: `new` right after casting, `sent`, `failed` or `held` after a resend,
+ * and `offered` otherwise.
  */
 export const receiptMailStatuses = ["new", "sent", "failed", "held", "offered"] as const;
 
@@ -61,10 +61,10 @@ const noticeKinds: Partial<Record<BallotStatus, NoticeKind>> = {
 };
 
 /**
- * Renders the page shown when a link cannot be used to vote: already voted, written opinion
- * entered, deputy named, too early or too late.
+ * Renders the page shown when a link cannot be used to vote: already voted, written opinion entered, deputy named, too
+ * early or too late.
  */
-export const BallotStatePage = (props: Props) => {
+export function BallotStatePage(props: Props) {
   const pageContext = usePageContext();
   const { session, status, mandate, receipt, contact } = props;
   const messages = ballotMessages[pageContext.language];
@@ -149,9 +149,9 @@ export const BallotStatePage = (props: Props) => {
       />
     </Layout>
   );
-};
+}
 
-const OtherVotes = ({ otherVotes = [], isInvitationSent = false }: Props) => {
+function OtherVotes({ otherVotes = [], isInvitationSent = false }: Props) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = ownBallotMessages[language].others;
@@ -179,7 +179,7 @@ const OtherVotes = ({ otherVotes = [], isInvitationSent = false }: Props) => {
       ))}
     </section>
   );
-};
+}
 
 /** A member who did not cast the ballot may need to dispute it. */
 export const namesContact = (status: BallotStatus): boolean => status === "written" || status === "by-deputy";

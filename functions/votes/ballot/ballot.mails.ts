@@ -15,8 +15,7 @@ const messages = {
 };
 
 /**
- * Builds the email that confirms a ballot. It contains the receipt code, or how to request it, and
- * never the choices.
+ * Builds the email that confirms a ballot. It contains the receipt code, or how to request it, and never the choices.
  */
 export const buildBallotReceiptMail = (
   session: Session,

@@ -236,17 +236,14 @@ export const ballotMessages = defineMessages({
   },
 });
 
-/**
- * Formats a nominee's self-assessed, cross-checked and appraised scores on one line. Empty if there
- * are none.
- */
-export const formatCandidateScores = (
+/** Formats a nominee's self-assessed, cross-checked and appraised scores on one line. Empty if there are none. */
+export function formatCandidateScores(
   { ownScore, checkedScore, appraisedScore }: Candidate,
   language: Language,
-): string => {
+): string {
   const messages = ballotMessages[language];
   return [
     ...(ownScore === undefined ? [] : [messages.own(ownScore), messages.checked(checkedScore)]),
     ...(appraisedScore === undefined ? [] : [messages.score(appraisedScore)]),
   ].join(" · ");
-};
+}

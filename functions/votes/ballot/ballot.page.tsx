@@ -46,7 +46,7 @@ type Props = {
 const maxUnfoldedNoteChars = 200;
 
 /** Dossiers load on request, so the page reads none of them. */
-export const BallotPage = (props: Props) => {
+export function BallotPage(props: Props) {
   const pageContext = usePageContext();
   const {
     session,
@@ -151,4 +151,4 @@ export const BallotPage = (props: Props) => {
       )}
     </Layout>
   );
-};
+}

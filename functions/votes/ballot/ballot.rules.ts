@@ -30,7 +30,7 @@ export type BallotPaper = {
   readonly separateIds?: ReadonlySet<string>;
 };
 
-export const buildBallotPaper = (session: Session, voter: Voter, round: number): BallotPaper => {
+export function buildBallotPaper(session: Session, voter: Voter, round: number): BallotPaper {
   const candidates = roundCandidates(session, round);
   return {
     candidates,
@@ -41,16 +41,16 @@ export const buildBallotPaper = (session: Session, voter: Voter, round: number):
     ...(session.allianceId !== undefined && { inBloc: true }),
     ...(session.body === "council" && { inCouncil: true }),
   };
-};
+}
 
 /** Returns why the voter gives no answer on a nominee, or undefined if an answer is needed. */
-export const whyNotVotable = (
+export function whyNotVotable(
   { recused, withdrawn }: BallotPaper,
   nominationId: string,
-): "withdrawn" | "recused" | undefined => {
+): "withdrawn" | "recused" | undefined {
   if (withdrawn.has(nominationId)) return "withdrawn";
   return recused.has(nominationId) ? "recused" : undefined;
-};
+}
 
 export const concernsOf = ({ concerns }: BallotPaper, { nominationId }: Candidate): readonly Concern[] =>
   concerns?.get(nominationId) ?? [];

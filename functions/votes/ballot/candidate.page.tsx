@@ -46,10 +46,8 @@ type Props = {
   readonly scores: Pick<ScoreSheet, "check" | "lines"> | undefined;
 };
 
-/**
- * Renders a nominee's dossier for a voter, in the version that was current when the list was fixed.
- */
-export const CandidatePage = (props: Props) => {
+/** Renders a nominee's dossier for a voter, in the version that was current when the list was fixed. */
+export function CandidatePage(props: Props) {
   const pageContext = usePageContext();
   const { candidate, isFramed } = props;
   const { language } = pageContext;
@@ -98,4 +96,4 @@ export const CandidatePage = (props: Props) => {
       <p class="hint">{ballotMessages[language].back}</p>
     </Layout>
   );
-};
+}

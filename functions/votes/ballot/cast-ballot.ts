@@ -54,8 +54,8 @@ const dependencies = [
 ];
 
 /**
- * Handles a voter's ballot page. GET shows the form; POST validates the answers, shows them for
- * review or casts the ballot.
+ * Handles a voter's ballot page. GET shows the form; POST validates the answers, shows them for review or casts the
+ * ballot.
  */
 export async function castBallot(deps: DepsFrom<typeof dependencies>, request: LinkRequest): Promise<Reply> {
   const { method, token, form, query } = request;
@@ -104,8 +104,8 @@ export async function castBallot(deps: DepsFrom<typeof dependencies>, request: L
 }
 
 /**
- * Resends the receipt at most once in each clock hour, because the link may have been forwarded. The page
- * never shows the receipt, since it reveals the choices.
+ * Resends the receipt at most once in each clock hour, because the link may have been forwarded. The page never shows
+ * the receipt, since it reveals the choices.
  */
 async function resendReceipt(
   { clock, mailer, mailRecords, publicUrl }: Pick<Deps, "clock" | "mailer" | "mailRecords" | "publicUrl">,
@@ -121,12 +121,12 @@ async function resendReceipt(
 
 type FormProps = Partial<Pick<Parameters<typeof BallotPage>[0], "form" | "notOffered">>;
 
-const showBallotForm = async (
+async function showBallotForm(
   deps: Pick<Deps, "ballotBoxes" | "nominations">,
   { session, voter, paper, pageContext, mandate }: VotingContext,
   formProps: FormProps,
   status: number,
-): Promise<Reply> => {
+): Promise<Reply> {
   const requestCounts = session.body === "council" ? await deps.nominations.listRequestCounts(session.id) : [];
   const mayNameDeputy = !mandate && absenceRuleFor(session).deputies !== "none";
   const representedMember = mandate && voter.name;
@@ -146,13 +146,13 @@ const showBallotForm = async (
     },
     status,
   );
-};
+}
 
-const handleBallotPost = async (
+async function handleBallotPost(
   deps: Parameters<typeof castBallot>[0],
   context: VotingContext,
   form: URLSearchParams,
-): Promise<Reply> => {
+): Promise<Reply> {
   const { session, voter, paper, pageContext, mandate, receipt } = context;
   const parsed = parseBallotAnswers(pageContext.language, paper, form);
   const unchecked = { ...parsed.form, errors: [] };
@@ -189,7 +189,7 @@ const handleBallotPost = async (
     return htmlReply(pageContext, BallotStatePage, { session, status: result.outcome, contact }, 409);
   }
   return seeOther(`${pagePathname(pageContext)}?receipt=${result.mailed ? "new" : "failed"}`);
-};
+}
 
 export const handler = page({
   name: "cast-ballot",

@@ -28,7 +28,7 @@ type NomineeProps = {
   readonly hasPane: boolean;
 };
 
-export const NomineeEvidence = (props: NomineeProps & { readonly isFolded: boolean }) => {
+export function NomineeEvidence(props: NomineeProps & { readonly isFolded: boolean }) {
   const { paper, candidate, isFolded, hasPane } = props;
   const pageContext = usePageContext();
   const { language } = pageContext;
@@ -79,9 +79,9 @@ export const NomineeEvidence = (props: NomineeProps & { readonly isFolded: boole
       )}
     </>
   );
-};
+}
 
-export const NomineeFolds = ({ session, candidate, hasPane, requestCounts = [] }: NomineeProps) => {
+export function NomineeFolds({ session, candidate, hasPane, requestCounts = [] }: NomineeProps) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = ballotMessages[language];
@@ -108,4 +108,4 @@ export const NomineeFolds = ({ session, candidate, hasPane, requestCounts = [] }
       )}
     </>
   );
-};
+}

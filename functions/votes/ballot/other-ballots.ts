@@ -28,8 +28,8 @@ export async function loadOtherOpenVotes(
 }
 
 /**
- * Emails a member the invitation to another vote again, and returns whether that vote is still open. The link
- * that asks may have been forwarded, so it opens no further ballot and voids no earlier link.
+ * Emails a member the invitation to another vote again, and returns whether that vote is still open. The link that asks
+ * may have been forwarded, so it opens no further ballot and voids no earlier link.
  */
 export async function resendOtherInvitation(
   deps: DepsFrom<typeof ownBallotDependencies> & Pick<Deps, "mailer" | "publicUrl">,

@@ -23,8 +23,8 @@ export const ownBallotDependencies = [
 ];
 
 /**
- * Loads a session with the viewer as its voter, whether or not they have voted. There is no voter
- * once the round has closed or their seat has ended. Throws `Forbidden` for someone without a ballot.
+ * Loads a session with the viewer as its voter, whether or not they have voted. There is no voter once the round has
+ * closed or their seat has ended. Throws `Forbidden` for someone without a ballot.
  */
 export async function loadOwnBallot(
   deps: DepsFrom<typeof ownBallotDependencies>,
@@ -45,8 +45,8 @@ export async function loadOwnBallot(
 }
 
 /**
- * Emails a member a new link to their ballot, at most once in each clock hour. It is sent whether or not
- * they have voted, and is not listed with the session's emails.
+ * Emails a member a new link to their ballot, at most once in each clock hour. It is sent whether or not they have
+ * voted, and is not listed with the session's emails.
  */
 export async function sendOwnBallotLink(
   { clock, mailer, publicUrl }: Pick<Deps, "clock" | "mailer" | "publicUrl">,

@@ -104,22 +104,16 @@ async function loadConference(
   return meeting && { meeting, minutes: currentFiles(files) };
 }
 
-const loadPledge = async (
-  { registry }: Pick<Deps, "registry">,
-  { seasonId }: Session,
-  { organisationId }: Candidate,
-) => {
+async function loadPledge({ registry }: Pick<Deps, "registry">, { seasonId }: Session, { organisationId }: Candidate) {
   const lookups = [registry.findSeason(seasonId), registry.findOrganisation(organisationId)] as const;
   return findSignedPledge({ registry }, ...(await Promise.all(lookups)));
-};
+}
 
-/**
- * Loads the dossier version that was current when the list was fixed, ignoring later submissions.
- */
-const loadListedDossier = async (
+/** Loads the dossier version that was current when the list was fixed, ignoring later submissions. */
+async function loadListedDossier(
   { nominations }: Pick<Deps, "nominations">,
   { nominationId, dossierVersion, dossierHash }: Candidate,
-) => {
+) {
   const [dossier, allFiles, nomination] = await Promise.all([
     nominations.findDossier(nominationId, dossierVersion),
     nominations.listFiles(nominationId),
@@ -134,7 +128,7 @@ const loadListedDossier = async (
     nomination,
     scores: scores ?? (dossier.scores && { lines: dossier.scores }),
   };
-};
+}
 
 export const handler = page({
   name: "show-candidate-dossier",

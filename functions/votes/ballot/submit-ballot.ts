@@ -19,16 +19,11 @@ type SubmitBallotInput = {
   readonly receipt: string;
   /** Set if the ballot is cast on the member's behalf. */
   readonly how?: ProxyCast | undefined;
-  /**
-   * Called without the receipt for the copy queued for retry, because receipts are never stored.
-   */
+  /** Called without the receipt for the copy queued for retry, because receipts are never stored. */
   readonly mail: (receipt: string | undefined) => Mail;
 };
 
-/**
- * Encrypts and signs a voter's answers, casts the ballot and emails the receipt without the
- * choices.
- */
+/** Encrypts and signs a voter's answers, casts the ballot and emails the receipt without the choices. */
 export async function submitBallot(
   deps: Pick<
     Deps,
@@ -58,11 +53,11 @@ export async function submitBallot(
 }
 
 /** Writes the write-once cast record. Never throws, because the ballot is already in the box. */
-const recordCast = async (
+async function recordCast(
   { participationLog, clock }: Pick<Deps, "participationLog" | "clock">,
   { id, round }: Session,
   personId: string,
-): Promise<void> => {
+): Promise<void> {
   try {
     await participationLog.add(id, round, personId, clock.now());
   } catch (error) {
@@ -73,7 +68,7 @@ const recordCast = async (
       recordId: id,
     });
   }
-};
+}
 
 /** Encrypts a voter's answers with the current round's public key. */
 export function encryptAnswers(
@@ -98,8 +93,8 @@ export function encryptAnswers(
 }
 
 /**
- * Resumes the session's workflow early once everyone has voted. Never throws: on failure, the count
- * happens at the closing time.
+ * Resumes the session's workflow early once everyone has voted. Never throws: on failure, the count happens at the
+ * closing time.
  */
 export async function resumeIfAllVoted(
   { sessions, ballotBoxes, executions }: Pick<Deps, "ballotBoxes" | "executions" | "sessions">,
@@ -109,8 +104,7 @@ export async function resumeIfAllVoted(
   try {
     const box = await ballotBoxes.find(sessionId, round);
     if (!box || box.cast < box.members) return;
-    // Read the session again, because its task token may have been replaced since the request
-    // began.
+    // Read the session again, because its task token may have been replaced since the request began.
     const session = await sessions.find(sessionId);
     if (session?.state !== "open" || session.round !== round) return;
     if (session.taskToken === undefined) return;

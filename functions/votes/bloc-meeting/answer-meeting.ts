@@ -59,8 +59,8 @@ type Context = BlocInSeason & {
 };
 
 /**
- * Shows a meeting's record, opens a page of its minutes (`?file=`), and lets it be sent, sent back
- * or confirmed. A repeated POST finishes an interrupted one.
+ * Shows a meeting's record, opens a page of its minutes (`?file=`), and lets it be sent, sent back or confirmed. A
+ * repeated POST finishes an interrupted one.
  */
 export function answerMeeting(deps: MeetingDeps, request: SignedInRequest<{ id: string }>): Promise<Reply> {
   const { method, query, viewer, form } = request;

@@ -29,9 +29,8 @@ type ApplyDeps = Pick<
 type Entry = BlocMeeting["entries"][number];
 
 /**
- * Brings a meeting's nominations in line with its state, and sends its emails. They wait for a
- * second person while it is sent, for the leader while it is a draft, and get its result once it is
- * confirmed. Idempotent.
+ * Brings a meeting's nominations in line with its state, and sends its emails. They wait for a second person while it
+ * is sent, for the leader while it is a draft, and get its result once it is confirmed. Idempotent.
  */
 export async function applyMeeting(deps: ApplyDeps, meeting: BlocMeeting, { bloc }: BlocInSeason): Promise<void> {
   const { state, entries, returned, authorIds } = meeting;

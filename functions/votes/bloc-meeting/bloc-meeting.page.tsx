@@ -40,7 +40,7 @@ export type MeetingPageProps = {
   readonly returnForm?: FormState;
 };
 
-export const BlocMeetingPage = (props: MeetingPageProps) => {
+export function BlocMeetingPage(props: MeetingPageProps) {
   const pageContext = usePageContext();
   const { season, bloc, meeting, uploadStatus, obstacle } = props;
   const { language } = pageContext;
@@ -115,9 +115,9 @@ export const BlocMeetingPage = (props: MeetingPageProps) => {
       )}
     </Layout>
   );
-};
+}
 
-const Actions = (props: MeetingPageProps) => {
+function Actions(props: MeetingPageProps) {
   const { language } = usePageContext();
   const {
     meeting: { id, state, version },
@@ -149,4 +149,4 @@ const Actions = (props: MeetingPageProps) => {
       </ConfirmStep>
     </>
   );
-};
+}

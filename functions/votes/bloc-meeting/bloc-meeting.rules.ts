@@ -40,14 +40,14 @@ const rankPrefix = "rank-";
 const fieldName = ({ nominationId }: Entry): string => `${rankPrefix}${nominationId}`;
 const notProposed = "none";
 
-export const describeEntry = (entry: Omit<Entry, "name" | "nominationId" | "visit">, language: Language): string => {
+export function describeEntry(entry: Omit<Entry, "name" | "nominationId" | "visit">, language: Language): string {
   const messages = blocMeetingMessages[language];
   const { rank, withdrawn, minutedRank, agree } = entry;
   const unranked = withdrawn ? messages.withdrawn : messages.notProposed;
   const result = rank === undefined ? unranked : messages.rank(rank, shortAwardName(resultAward(entry))[language]);
   const minuted = minutedRank === undefined ? result : messages.minuted(result, minutedRank);
   return agree === undefined ? minuted : messages.withVotes(minuted, agree);
-};
+}
 
 const toPlace = ({ flagsPerCluster }: Season, rank: number): Pick<Entry, "rank" | "runnerUp"> => ({
   rank,
@@ -61,7 +61,7 @@ function listFreeRanks({ season, places }: MeetingChoices): number[] {
   return [...endingAt(flagsPerCluster, places.flags), ...endingAt(flagsPerCluster + meritsPerCluster, places.merits)];
 }
 
-export const blocMeetingForm = (language: Language, choices: MeetingChoices) => {
+export function blocMeetingForm(language: Language, choices: MeetingChoices) {
   const { season, members, nominees, today, conference } = choices;
   const messages = blocMeetingMessages[language];
   const quorum = requiredQuorum(defaultClusterRule, members);
@@ -130,7 +130,7 @@ export const blocMeetingForm = (language: Language, choices: MeetingChoices) => 
       ...(conference && checkConference(result, conference, language)),
     };
   });
-};
+}
 
 export function toMeetingResult(
   values: Values<Fields>,
@@ -204,7 +204,7 @@ export function isMeetingCurrent(
 }
 
 /** Confirming needs the box ticked, and sending back needs a reason. */
-export const meetingAnswerForms = (language: Language) => {
+export function meetingAnswerForms(language: Language) {
   const messages = blocMeetingMessages[language];
   return {
     confirm: defineForm(language, {
@@ -214,4 +214,4 @@ export const meetingAnswerForms = (language: Language) => {
       reason: field.prose({ label: messages.reason, minChars: 5, maxChars: 1000, rows: 3 }),
     }),
   };
-};
+}

@@ -10,7 +10,7 @@ export type MinutedMeeting = {
 };
 
 /** Tells a council member that the cluster met instead of voting by ballot. */
-export const ConferenceMinutes = ({ meeting, minutes, at }: MinutedMeeting & { readonly at: string }) => {
+export function ConferenceMinutes({ meeting, minutes, at }: MinutedMeeting & { readonly at: string }) {
   const messages = blocMeetingMessages[usePageContext().language];
   return (
     <section>
@@ -25,4 +25,4 @@ export const ConferenceMinutes = ({ meeting, minutes, at }: MinutedMeeting & { r
       ))}
     </section>
   );
-};
+}

@@ -43,8 +43,8 @@ export function countEntry({ rule, alliances }: ConferenceTerms, entry: Entry): 
 export type CountedPlaces = NonNullable<BlocMeeting["departure"]>["counted"];
 
 /**
- * Gives the free places as a ballot's count would, and returns its winners, best first, if the record's
- * ranks differ. Nominees with equal support may stand in either order.
+ * Gives the free places as a ballot's count would, and returns its winners, best first, if the record's ranks differ.
+ * Nominees with equal support may stand in either order.
  */
 export function findDeparture(
   { conference, entries }: Pick<BlocMeeting, "conference" | "entries">,

@@ -52,8 +52,8 @@ export async function loadMeetingChoices(
     loadWaitingListWithHistory(deps, season, { kind: "cluster", cluster: bloc }),
     deps.registry.findOrganisations(bloc.members),
   ]);
-  // As on a ballot, a unit that has merged or was dissolved is no longer a member. One that
-  // submitted before its last day counts until it has a result, or no member might be left.
+  // As on a ballot, a unit that has merged or was dissolved is no longer a member. One that submitted before its last
+  // day counts until it has a result, or no member might be left.
   const members = units.filter(
     (unit) => isInForce(unit, today) || waiting.nominations.some((one) => competitorIn(bloc, one) === unit.id),
   );

@@ -22,7 +22,7 @@ type Props = {
   readonly obstacle?: MeetingObstacle;
 };
 
-export const RecordMeetingPage = ({ season, bloc, ineligible, early, nominees = [], form, obstacle }: Props) => {
+export function RecordMeetingPage({ season, bloc, ineligible, early, nominees = [], form, obstacle }: Props) {
   const { language } = usePageContext();
   const messages = blocMeetingMessages[language];
   return (
@@ -54,4 +54,4 @@ export const RecordMeetingPage = ({ season, bloc, ineligible, early, nominees = 
       )}
     </Layout>
   );
-};
+}

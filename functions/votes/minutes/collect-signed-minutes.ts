@@ -22,8 +22,8 @@ const dependencies = [
 ];
 
 /**
- * Shows an announced session's signed minutes to those who run it, with the form that uploads them.
- * Opens a page (`?file=`) or removes one (`remove`).
+ * Shows an announced session's signed minutes to those who run it, with the form that uploads them. Opens a page
+ * (`?file=`) or removes one (`remove`).
  */
 export async function collectSignedMinutes(
   deps: DepsFrom<typeof dependencies>,

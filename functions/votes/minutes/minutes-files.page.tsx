@@ -16,7 +16,7 @@ type FilesProps = {
   readonly uploadForm: PresignedUploadForm | undefined;
 };
 
-export const MinutesFiles = ({ path, files, uploadForm }: FilesProps) => {
+export function MinutesFiles({ path, files, uploadForm }: FilesProps) {
   const { language } = usePageContext();
   const messages = signedMinutesMessages[language];
   const pages = currentFiles(files);
@@ -71,4 +71,4 @@ export const MinutesFiles = ({ path, files, uploadForm }: FilesProps) => {
       )}
     </section>
   );
-};
+}

@@ -7,13 +7,13 @@ import { describeRecusalGround } from "../session/recusal.messages.ts";
 import { minutesMessages as messages } from "./minutes.messages.ts";
 
 /** Builds the minutes' subject. The lead says "Họp" only if a meeting was entered. */
-export const buildMinutesSubject = (session: Session): string => {
+export function buildMinutesSubject(session: Session): string {
   const { meeting } = session;
   const title = officialTitle(session);
   if (!/^(bình xét|suy tôn|xét)[ ,:]/iu.test(title)) return title;
   const hasMet = meeting?.form !== undefined && meeting.form !== "written";
   return messages.subject[hasMet ? "met" : "other"](lowerFirst(title));
-};
+}
 
 /** A typed title may be in any language, so only a session without a stored matter prints it. */
 export const officialTitle = ({ matter, title, body }: Pick<Session, "body" | "matter" | "title">): string =>
@@ -29,7 +29,7 @@ function isVietnamese(title: string): boolean {
 }
 
 /** States the entered place and form, with a blank to fill in for each that is unknown. */
-export const describeVenue = ({ meeting: { form, place } = {} }: Session): string[] => {
+export function describeVenue({ meeting: { form, place } = {} }: Session): string[] {
   const needsPlace = form !== "remote" && form !== "written";
   return [
     ...(place === undefined ? [] : [messages.place(place)]),
@@ -37,7 +37,7 @@ export const describeVenue = ({ meeting: { form, place } = {} }: Session): strin
     form === undefined ? messages.formUnknown : messages.form(lowerFirst(meetingMessages.vi.forms[form])),
     messages.ballot,
   ];
-};
+}
 
 const presences = ["link", "written", "deputy", "silent", "absent", "recused"] as const;
 
@@ -49,10 +49,10 @@ const waysToAttend = {
 } as const;
 
 /**
- * Counts the members, those who attended the meeting, and how their ballots were cast. A meeting
- * whose attendance was not entered gets blanks to fill in.
+ * Counts the members, those who attended the meeting, and how their ballots were cast. A meeting whose attendance was
+ * not entered gets blanks to fill in.
  */
-export const describeAttendance = (session: Session, members: readonly MinutesMember[]): string[] => {
+export function describeAttendance(session: Session, members: readonly MinutesMember[]): string[] {
   const { results, meeting, electorate, unrepresentedCount } = session;
   const entered = (["inPerson", "remote"] as const).flatMap((how) => {
     const count = meeting?.[how]?.length ?? 0;
@@ -76,4 +76,4 @@ export const describeAttendance = (session: Session, members: readonly MinutesMe
     ...(attendees.length === 0 ? [] : [messages.attendees(attendees.join("; "))]),
     messages.turnout(ballots.join("; ")),
   ];
-};
+}

@@ -35,24 +35,24 @@ export async function minutesReply(
 }
 
 /** Loads the cluster's current leader, for older sessions that do not store one. */
-const loadCurrentLeader = async (
+async function loadCurrentLeader(
   { registry }: Pick<Deps, "registry">,
   { clusterId }: Session,
   clusters: readonly Cluster[],
-): Promise<Session["leader"]> => {
+): Promise<Session["leader"]> {
   const cluster = clusters.find(({ id }) => id === clusterId);
   const leader = cluster && (await registry.findOrganisation(cluster.leader));
   return leader && { organisationId: leader.id, province: leader.province };
-};
+}
 
 /** Results of data format 1 do not list who voted, so the ballot box is queried for each member. */
-const loadLegacyVoterIds = async (
+async function loadLegacyVoterIds(
   { ballotBoxes }: Pick<Deps, "ballotBoxes">,
   session: Session,
-): Promise<ReadonlySet<string>> => {
+): Promise<ReadonlySet<string>> {
   if (session.results.at(0)?.tookPart) return new Set();
   const voted = await mapInBatches(session.electorate, async ({ personId }) =>
     (await ballotBoxes.hasVoted(session.id, 1, personId)) ? [personId] : [],
   );
   return new Set(voted.flat());
-};
+}

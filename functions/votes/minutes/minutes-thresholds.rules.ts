@@ -8,11 +8,8 @@ import { describeBasis } from "../session/describe-rule.rules.ts";
 import { voteMessages } from "../session/votes.messages.ts";
 import { minutesMessages as messages } from "./minutes.messages.ts";
 
-/**
- * Describes each award's passing threshold and its source, worked out for every membership base
- * that was used.
- */
-export const describeThresholds = (session: Session): string[] => {
+/** Describes each award's passing threshold and its source, worked out for every membership base that was used. */
+export function describeThresholds(session: Session): string[] {
   const day = toLocalDate(session.opensAt);
   const awards = [...new Set(session.candidates.map(({ award }) => award))];
   const awardsByBasis = Map.groupBy(awards, (award) => describeBasis(sessionRule(session, award, day), session, "vi"));
@@ -28,13 +25,10 @@ export const describeThresholds = (session: Session): string[] => {
     ),
     ...(session.placesByKind ? [voteMessages.vi.placesByKind(session.placesByKind)] : []),
   ];
-};
+}
 
-/**
- * For an unconfirmed rule, the minutes state only the number of votes needed, not the share or a
- * source.
- */
-const describeAwardThreshold = (session: Session, award: AwardCode): string[] => {
+/** For an unconfirmed rule, the minutes state only the number of votes needed, not the share or a source. */
+function describeAwardThreshold(session: Session, award: AwardCode): string[] {
   const { passing, citation, unconfirmed, ranking } = sessionRule(session, award, toLocalDate(session.opensAt));
   const confirmed = citation !== undefined && unconfirmed === undefined;
   const numbers = session.results.flatMap(({ round, candidates }) =>
@@ -44,9 +38,9 @@ const describeAwardThreshold = (session: Session, award: AwardCode): string[] =>
   );
   const parts = [...(confirmed ? [`${formatShare(passing)}${messages.by(citation)}`] : []), ...new Set(numbers)];
   return parts.length === 0 ? [] : [`${awardNameOn(award, toLocalDate(session.opensAt))}: ${parts.join("; ")}.`];
-};
+}
 
-const formatShare = (passing: VoteRule["passing"]): string => {
+function formatShare(passing: VoteRule["passing"]): string {
   if (passing === "majority") return messages.majority;
   return messages.atLeast("percent" in passing ? `${passing.percent}%` : `${passing.parts}/${passing.of}`);
-};
+}

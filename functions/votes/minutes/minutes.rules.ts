@@ -28,20 +28,20 @@ import { describeThresholds } from "./minutes-thresholds.rules.ts";
 import { minutesMessages as messages } from "./minutes.messages.ts";
 
 /**
- * Builds the minutes of an announced session from its stored data, ready to be rendered and signed.
- * That data can no longer be changed, so the minutes tell the signers what did not print.
+ * Builds the minutes of an announced session from its stored data, ready to be rendered and signed. That data can no
+ * longer be changed, so the minutes tell the signers what did not print.
  */
-export const buildMinutes = (stored: MinutesFacts): MinutesDocument => {
+export function buildMinutes(stored: MinutesFacts): MinutesDocument {
   const minutes = composeMinutes(stored);
   const characters = new Set(findUnprintableTexts(minutes).flatMap((found) => found.characters));
   if (characters.size === 0) return minutes;
   const codes = [...characters].slice(0, maxNamedCharacters).map(formatCodePoint);
   return { ...minutes, closing: [...minutes.closing, messages.unprintable(codes.join(", "))] };
-};
+}
 
 const maxNamedCharacters = 10;
 
-const composeMinutes = (stored: MinutesFacts): MinutesDocument => {
+function composeMinutes(stored: MinutesFacts): MinutesDocument {
   const facts = { ...stored, session: withCorrectedMeeting(stored.session) };
   const { session, publicUrl, allianceName } = facts;
   const { body, results } = session;
@@ -90,7 +90,7 @@ const composeMinutes = (stored: MinutesFacts): MinutesDocument => {
     recipients: allianceName === undefined ? [...messages.recipients[body]] : messages.bloc.recipients(allianceName),
     verifyUrl: `${publicUrl}${routes.session(session.id)}`,
   };
-};
+}
 
 /** Merges identical reasons and appends how many ballots gave each. */
 const mergeDuplicateReasons = (reasons: readonly string[]): string[] =>
@@ -100,10 +100,10 @@ const mergeDuplicateReasons = (reasons: readonly string[]): string[] =>
   });
 
 /** Cites the register as it was when the members were invited, whatever was entered since. */
-const buildLegalBases = (
+function buildLegalBases(
   { allianceId, body, regulations: enteredRegulations, opensAt, calledAt = opensAt }: Session,
   legalChanges: readonly LegalChange[],
-): string[] => {
+): string[] {
   const day = toLocalDate(opensAt);
   const register = buildLegalRegister(legalChanges, calledAt);
   const standard = standardLegalBases(day, register, enteredRegulations);
@@ -120,9 +120,9 @@ const buildLegalBases = (
     ...manualLegalBases(enteredRegulations, standard),
     ...(citesClusterRegulation ? [messages.clusterRegulationBasis(formatOfficialDate(clusterRegulation.date))] : []),
   ];
-};
+}
 
-const buildOpening = ({ session, names }: MinutesFacts): string[] => {
+function buildOpening({ session, names }: MinutesFacts): string[] {
   const { opensAt, extensions = [], closedEarly, results, cancelledBefore = [], keptBack, early } = session;
   return [
     messages.times(formatOfficialDateTime(opensAt), formatOfficialDateTime(actualClosingTime(session))),
@@ -155,32 +155,28 @@ const buildOpening = ({ session, names }: MinutesFacts): string[] => {
     ...(early ? describeEarlyVote(early, "vi") : []),
     ...buildMinutesHandovers(session),
   ];
-};
+}
 
 /** A round closes early once everyone has voted. */
-const actualClosingTime = ({ closesAt, closedEarly, round, results }: Session): Instant => {
+function actualClosingTime({ closesAt, closedEarly, round, results }: Session): Instant {
   if (closedEarly?.round === round) return closedEarly.at;
   const countedAt = results.at(-1)?.countedAt ?? closesAt;
   return countedAt < closesAt ? countedAt : closesAt;
-};
+}
 
-/**
- * Summarises the written opinions of all rounds: who entered and checked them, and their outcome.
- */
-const describeOpinions = ({ session, names }: MinutesFacts): string[] => {
+/** Summarises the written opinions of all rounds: who entered and checked them, and their outcome. */
+function describeOpinions({ session, names }: MinutesFacts): string[] {
   const opinions = session.results.flatMap((result) => result.opinions ?? []);
   const summary = summarizeOpinions(opinions, names, "vi");
   return summary.length === 0 ? [] : [messages.opinions(summary.join("; "))];
-};
+}
 
-/**
- * Describes a tie left by the last round, and who broke it, how and why. Empty if there was no tie.
- */
-const describeChairDecision = ({
+/** Describes a tie left by the last round, and who broke it, how and why. Empty if there was no tie. */
+function describeChairDecision({
   session,
   chair,
   allianceName = "",
-}: Pick<MinutesFacts, "session" | "chair" | "allianceName">): string[] => {
+}: Pick<MinutesFacts, "session" | "chair" | "allianceName">): string[] {
   const tie = findFinalTie(session);
   if (!tie) return [];
   if (session.allianceId !== undefined)
@@ -192,7 +188,7 @@ const describeChairDecision = ({
   const decided = by === chair?.personId ? messages.decided : messages.decidedInstead;
   const names = tie.tied.filter(({ nominationId }) => chosen.includes(nominationId)).map((item) => item.name);
   return [tieSentence, decided(name, formatOfficialDateTime(at), names.join("; ")), messages.because(reason)];
-};
+}
 
 /** Spells a cluster's name out in capitals, with "Liên minh Hợp tác xã" on a line of its own. */
 const toIssuerLines = (name: string): string[] =>

@@ -17,7 +17,7 @@ type Props = {
   readonly uploadForm: PresignedUploadForm;
 };
 
-export const SignedMinutesPage = ({ session, files, uploadStatus, uploadForm }: Props) => {
+export function SignedMinutesPage({ session, files, uploadStatus, uploadForm }: Props) {
   const messages = signedMinutesMessages[usePageContext().language];
   const path = routes.sessionMinutes(session.id);
   return (
@@ -35,4 +35,4 @@ export const SignedMinutesPage = ({ session, files, uploadStatus, uploadForm }: 
       </p>
     </Layout>
   );
-};
+}

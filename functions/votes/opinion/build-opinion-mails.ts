@@ -25,9 +25,8 @@ import { getOpinionStatus, isOwnOpinion } from "./opinion.rules.ts";
 export type OpinionMailDeps = Pick<Deps, "ballotBoxes" | "clock" | "mailer" | "publicUrl" | "registry" | "seating">;
 
 /**
- * Builds the emails that follow a reading of a written opinion: to the member, to possible second
- * readers, and to the other reader if the two readings differ. Omits emails that were already
- * queued.
+ * Builds the emails that follow a reading of a written opinion: to the member, to possible second readers, and to the
+ * other reader if the two readings differ. Omits emails that were already queued.
  */
 export async function buildOpinionMails(
   deps: OpinionMailDeps,
@@ -45,12 +44,12 @@ export async function buildOpinionMails(
 }
 
 /** Always sent, whether or not the member has voted. Only its content differs. */
-const buildMemberMail = async (
+async function buildMemberMail(
   deps: OpinionMailDeps,
   storedSession: Session,
   member: Voter,
   opinion: WrittenOpinion,
-): Promise<Mail> => {
+): Promise<Mail> {
   const { id, round } = storedSession;
   const session = await loadRoundElectorate(deps, storedSession, round);
   const isSeated = (await loadSeatedMembers(deps, session, [member])).length > 0;
@@ -73,15 +72,15 @@ const buildMemberMail = async (
     : buildOpinionEnteredMail(session, member, entered, {
         session: isSeated ? `${deps.publicUrl}${routes.session(id)}` : undefined,
       });
-};
+}
 
-const buildReaderMails = async (
+async function buildReaderMails(
   deps: OpinionMailDeps,
   session: Session,
   member: Voter,
   opinion: WrittenOpinion,
   reader: OpinionReaderRole,
-): Promise<Mail[]> => {
+): Promise<Mail[]> {
   const url = `${deps.publicUrl}${routes.sessionOpinion(session.id, member.personId)}`;
   const details = { member: member.name, url };
   const { entered, compared, differing = [] } = opinion;
@@ -107,12 +106,12 @@ const buildReaderMails = async (
       );
     }
   }
-};
+}
 
-const loadRecipient = async ({ registry }: Pick<Deps, "registry">, personId: string): Promise<SessionMailRecipient> => {
+async function loadRecipient({ registry }: Pick<Deps, "registry">, personId: string): Promise<SessionMailRecipient> {
   const person = await registry.findPerson(personId);
   return { personId, name: person?.name ?? personId, email: person?.email ?? "" };
-};
+}
 
 const toRecipient = ({ id, name, email }: Person): SessionMailRecipient => ({
   personId: id,
@@ -142,15 +141,15 @@ async function loadFirstReaders(
 }
 
 /**
- * Returns the second readers to ask, who are independent of the first: those who oversee a cluster;
- * for the council its chair, or else the other members.
+ * Returns the second readers to ask, who are independent of the first: those who oversee a cluster; for the council its
+ * chair, or else the other members.
  */
-const loadSecondReaders = async (
+async function loadSecondReaders(
   deps: Pick<Deps, "clock" | "registry">,
   session: Session,
   member: Voter,
   { by, at }: WrittenOpinion["entered"],
-): Promise<SessionMailRecipient[]> => {
+): Promise<SessionMailRecipient[]> {
   const firstReaders = await deps.registry.findPeople([by]);
   const loadAllowed = async (ids: readonly string[]) =>
     (await loadReaders(deps, session, "compares", ids)).filter((person) => !isOwnOpinion(member, person));
@@ -166,4 +165,4 @@ const loadSecondReaders = async (
   const others = electorate.filter(({ personId }) => independentIds.includes(personId));
   const chairs = others.filter(({ role }) => role === "council-chair");
   return chairs.length > 0 ? chairs : others;
-};
+}

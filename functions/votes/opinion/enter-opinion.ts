@@ -58,8 +58,8 @@ const dependencies = [
 type OpinionDeps = DepsFrom<typeof dependencies>;
 
 /**
- * Handles the page on which two readers independently enter an absent member's written opinion from
- * its scan. The response never depends on whether the member has voted.
+ * Handles the page on which two readers independently enter an absent member's written opinion from its scan. The
+ * response never depends on whether the member has voted.
  */
 export async function enterOpinionRoute(deps: OpinionDeps, request: OpinionRequest): Promise<Reply> {
   const { viewer, params, pageContext, method } = request;
@@ -100,26 +100,24 @@ export async function enterOpinionRoute(deps: OpinionDeps, request: OpinionReque
   return method === "POST" ? handleOpinionPost(deps, context) : showOpinionForm(deps, context, {}, 200);
 }
 
-const latestAcceptedScan = (scans: readonly OpinionScan[]): PinnedScan | undefined => {
+function latestAcceptedScan(scans: readonly OpinionScan[]): PinnedScan | undefined {
   const last = scans.findLast(({ state }) => state === "accepted");
   if (last?.state !== "accepted") return undefined;
   const { sessionId: _session, personId: _person, receivedAt: _at, state: _state, ...pin } = last;
   return pin;
-};
+}
 
-/**
- * Redirects to the scan. Once the session has closed, only the opinion's two readers may see it.
- */
-const redirectToScan = async (
+/** Redirects to the scan. Once the session has closed, only the opinion's two readers may see it. */
+async function redirectToScan(
   deps: Pick<Deps, "files" | "readWordText">,
   { request, opinion, scan }: OpinionContext,
   isOpen: boolean,
-): Promise<Reply> => {
+): Promise<Reply> {
   const mayView = isOpen || readerIds(opinion).includes(request.viewer.person.id);
   if (!scan || !mayView) throw new NotFound("The scan does not exist or is not visible to the viewer");
   const file = getRequestedScanPage(scan, request.query);
   return fileOpenerFor(deps, request)(file, await deps.files.createViewUrl(file));
-};
+}
 
 const readerIds = (opinion: WrittenOpinion | undefined): (string | undefined)[] => [
   opinion?.entered.by,
@@ -132,12 +130,12 @@ type FormProps = Partial<
 
 const wordingFor = ({ language }: PageContext) => ({ question: opinionMessages[language].opinion });
 
-const showOpinionForm = async (
+async function showOpinionForm(
   deps: OpinionDeps,
   context: OpinionContext,
   formProps: FormProps,
   status: number,
-): Promise<Reply> => {
+): Promise<Reply> {
   const { request, session, member, reader, scans, scan } = context;
   const { pageContext, query } = request;
   const pagePath = routes.sessionOpinion(session.id, member.personId);
@@ -169,9 +167,9 @@ const showOpinionForm = async (
     },
     status,
   );
-};
+}
 
-const handleOpinionPost = async (deps: OpinionDeps, context: OpinionContext): Promise<Reply> => {
+async function handleOpinionPost(deps: OpinionDeps, context: OpinionContext): Promise<Reply> {
   const { request, session, member, reader, scan } = context;
   const { form, pageContext, viewer } = request;
   if (reader === "enters" && form.has("remove")) {
@@ -204,7 +202,7 @@ const handleOpinionPost = async (deps: OpinionDeps, context: OpinionContext): Pr
   return differences.length === 0
     ? seeOther(pagePathname(pageContext))
     : showOpinionForm(deps, { ...context, opinion }, { form: parsed.form, differences }, 422);
-};
+}
 
 export const handler = page({
   name: "enter-opinion",

@@ -27,11 +27,8 @@ type Props = {
   readonly members: readonly AbsentMember[];
 };
 
-/**
- * Renders the members whose written opinions the viewer may enter or check, with the status of
- * each.
- */
-export const ListOpinionsPage = ({ session, reader, open, counted, members }: Props) => {
+/** Renders the members whose written opinions the viewer may enter or check, with the status of each. */
+export function ListOpinionsPage({ session, reader, open, counted, members }: Props) {
   const { language } = usePageContext();
   const messages = opinionMessages[language];
   return (
@@ -58,4 +55,4 @@ export const ListOpinionsPage = ({ session, reader, open, counted, members }: Pr
       </p>
     </Layout>
   );
-};
+}

@@ -23,8 +23,7 @@ const dependencies = [
 ];
 
 /**
- * Handles the page that lists the members whose written opinions the viewer may enter or check.
- * Reads no voter markers.
+ * Handles the page that lists the members whose written opinions the viewer may enter or check. Reads no voter markers.
  */
 export async function listOpinions(
   deps: DepsFrom<typeof dependencies>,
@@ -33,8 +32,8 @@ export async function listOpinions(
   const { session, reader } = await loadSessionForOpinions(deps, viewer, params.id);
   const open = session.state === "open" && session.closesAt > deps.clock.now();
   const all = await loadMemberRows(deps, session);
-  // The first reader of an open session sees every member. Otherwise, list only entered opinions,
-  // except the viewer's own.
+  // The first reader of an open session sees every member. Otherwise, list only entered opinions, except the viewer's
+  // own.
   const members = all.filter(
     (member) => (open && reader === "enters") || (member.opinionStatus && !isOwnOpinion(member, viewer.person)),
   );
@@ -43,10 +42,10 @@ export async function listOpinions(
 }
 
 /**
- * Loads the current holder of each seat. The deputy of a handed-over seat is omitted, because it
- * would reveal that the seat had not voted.
+ * Loads the current holder of each seat. The deputy of a handed-over seat is omitted, because it would reveal that the
+ * seat had not voted.
  */
-const loadMemberRows = (deps: Pick<Deps, "ballotBoxes" | "seating">, session: Session): Promise<AbsentMember[]> => {
+function loadMemberRows(deps: Pick<Deps, "ballotBoxes" | "seating">, session: Session): Promise<AbsentMember[]> {
   const { id, round, passed = [] } = session;
   const members = roundVoters(withCurrentHolders(session), round).map(async ({ personId, name }) => {
     const isSuccessor = passed.some((handover) => handover.personId === personId);
@@ -62,7 +61,7 @@ const loadMemberRows = (deps: Pick<Deps, "ballotBoxes" | "seating">, session: Se
     };
   });
   return Promise.all(members);
-};
+}
 
 export const handler = page({
   name: "list-opinions",

@@ -24,23 +24,17 @@ export type OpinionContext = {
   readonly reader: OpinionReaderRole;
   readonly opinion: WrittenOpinion | undefined;
   readonly scans: readonly OpinionScan[];
-  /**
-   * The scan being read: the newest one for the first reader, and the one already entered for the
-   * second.
-   */
+  /** The scan being read: the newest one for the first reader, and the one already entered for the second. */
   readonly scan: PinnedScan | undefined;
 };
 
-/**
- * Returns the status notice to show. The second reader gets none for `entered`, which is the reason
- * they are here.
- */
-export const statusForReader = ({
+/** Returns the status notice to show. The second reader gets none for `entered`, which is the reason they are here. */
+export function statusForReader({
   session,
   reader,
   opinion,
   scan,
-}: OpinionContext): DisplayedOpinionStatus | undefined => {
+}: OpinionContext): DisplayedOpinionStatus | undefined {
   if (!opinion || opinion.scan.id !== scan?.id) return undefined;
   const status = getOpinionStatus(opinion);
   if (status === "entered" && reader === "compares") return undefined;
@@ -48,18 +42,18 @@ export const statusForReader = ({
     .filter(({ nominationId }) => opinion.differing?.includes(nominationId))
     .map(({ name }) => name);
   return { status, names };
-};
+}
 
 /** Loads the viewer's own earlier reading of the same scan. Never returns the other reader's. */
-export const loadOwnReading = async (
+export async function loadOwnReading(
   deps: Pick<Deps, "files" | "opinionEncryptor">,
   { request, reader, opinion, scan }: OpinionContext,
-): Promise<readonly BallotAnswer[]> => {
+): Promise<readonly BallotAnswer[]> {
   const ownReading = reader === "enters" ? opinion?.entered : opinion?.compared;
   if (!opinion || opinion.scan.id !== scan?.id || ownReading?.by !== request.viewer.person.id) return [];
   const { answers } = deps.opinionEncryptor.decrypt(ownReading.sealed, await loadScanBytes(deps, opinion.scan));
   return answers;
-};
+}
 
 export const scanOwnerId = ({ session, member }: OpinionContext): string => `${session.id}/${member.personId}`;
 

@@ -27,7 +27,7 @@ type Props = {
 const scanTypes = ".pdf,.jpg,.jpeg,.png,.webp,application/pdf,image/jpeg,image/png,image/webp";
 
 /** Renders a written opinion's scan with its upload status and upload forms. */
-export const OpinionScanSection = ({ href, scan, upload, addPage, received }: Props) => {
+export function OpinionScanSection({ href, scan, upload, addPage, received }: Props) {
   const { language } = usePageContext();
   const messages = opinionMessages[language];
   const pageMessages = filesMessages[language];
@@ -81,9 +81,9 @@ export const OpinionScanSection = ({ href, scan, upload, addPage, received }: Pr
       {(upload ?? addPage) && <UploadExpiryNote />}
     </section>
   );
-};
+}
 
-const ReceivedNotice = ({ scan }: { readonly scan: OpinionScan }) => {
+function ReceivedNotice({ scan }: { readonly scan: OpinionScan }) {
   const { language } = usePageContext();
   const messages = opinionMessages[language];
   if (scan.state === "accepted") return <Notice kind="done" title={messages.received} />;
@@ -95,4 +95,4 @@ const ReceivedNotice = ({ scan }: { readonly scan: OpinionScan }) => {
       </p>
     </Notice>
   );
-};
+}

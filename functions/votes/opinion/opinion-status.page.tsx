@@ -14,8 +14,8 @@ import type { OpinionStatus } from "./opinion.rules.ts";
 import { ScanLinks } from "./scan-links.page.tsx";
 
 /**
- * The status of a written opinion as shown to a reader, with the nominees on which the two readings
- * differ. `late`: too close to closing. `yourself`: the first reader tried to be the second.
+ * The status of a written opinion as shown to a reader, with the nominees on which the two readings differ. `late`: too
+ * close to closing. `yourself`: the first reader tried to be the second.
  */
 export type DisplayedOpinionStatus = {
   readonly status: OpinionStatus | "closed" | "late" | "yourself";
@@ -38,7 +38,7 @@ const noticeKinds: Readonly<Record<DisplayedOpinionStatus["status"], NoticeKind>
 };
 
 /** Renders a notice with a written opinion's status and the next step. */
-export const OpinionStatusNotice = ({ session, member, opinionStatus }: Props) => {
+export function OpinionStatusNotice({ session, member, opinionStatus }: Props) {
   const { language } = usePageContext();
   const { title, next } = statusText(language, session, member, opinionStatus);
   return (
@@ -46,14 +46,14 @@ export const OpinionStatusNotice = ({ session, member, opinionStatus }: Props) =
       <p>{next}</p>
     </Notice>
   );
-};
+}
 
-const statusText = (
+function statusText(
   language: Language,
   { body, allianceId }: SessionSummary,
   { name }: Voter,
   { status, names = [] }: DisplayedOpinionStatus,
-): { readonly title: string; readonly next: string } => {
+): { readonly title: string; readonly next: string } {
   const messages = opinionMessages[language].statuses;
   switch (status) {
     case "entered":
@@ -75,7 +75,7 @@ const statusText = (
     case "closed":
       return { title: messages.closed, next: messages.closedNext };
   }
-};
+}
 
 type OpinionStatusPageProps = Omit<Props, "language"> & {
   readonly uploadStatus?: UploadStatus | undefined;
@@ -84,10 +84,10 @@ type OpinionStatusPageProps = Omit<Props, "language"> & {
 };
 
 /**
- * Renders the page shown when a written opinion cannot be entered or changed, for example because
- * both readers agree or the session is closed.
+ * Renders the page shown when a written opinion cannot be entered or changed, for example because both readers agree or
+ * the session is closed.
  */
-export const OpinionStatusPage = ({ scan, uploadStatus, ...rest }: OpinionStatusPageProps) => {
+export function OpinionStatusPage({ scan, uploadStatus, ...rest }: OpinionStatusPageProps) {
   const { language } = usePageContext();
   const messages = opinionMessages[language];
   const { session, member } = rest;
@@ -102,4 +102,4 @@ export const OpinionStatusPage = ({ scan, uploadStatus, ...rest }: OpinionStatus
       </p>
     </Layout>
   );
-};
+}

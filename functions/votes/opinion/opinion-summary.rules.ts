@@ -3,10 +3,7 @@ import type { WrittenOpinion } from "#schemas/ballots/written-opinion.ts";
 import type { Language } from "#schemas/primitives.ts";
 import { opinionMessages } from "./opinion.messages.ts";
 
-/**
- * What a session's page may show of a written opinion: its readers and outcome, but not whose it
- * is.
- */
+/** What a session's page may show of a written opinion: its readers and outcome, but not whose it is. */
 export type OpinionSummary = Omit<WrittenOpinionOutcome, "end" | "personId"> &
   Partial<Pick<WrittenOpinionOutcome, "end">>;
 
@@ -17,15 +14,14 @@ export const toOpinionSummary = ({ entered, compared, ready }: WrittenOpinion): 
 });
 
 /**
- * Summarises a session's written opinions, one sentence each for how many were entered and by whom,
- * how many a second reader confirmed, and their outcomes. While a round is open, it does not depend
- * on who has voted.
+ * Summarises a session's written opinions, one sentence each for how many were entered and by whom, how many a second
+ * reader confirmed, and their outcomes. While a round is open, it does not depend on who has voted.
  */
-export const summarizeOpinions = (
+export function summarizeOpinions(
   opinions: readonly OpinionSummary[],
   names: ReadonlyMap<string, string>,
   language: Language,
-): string[] => {
+): string[] {
   if (opinions.length === 0) return [];
   const messages = opinionMessages[language].summary;
   const compared = opinions.flatMap(({ comparedBy }) => comparedBy ?? []);
@@ -41,4 +37,4 @@ export const summarizeOpinions = (
       countWithOutcome(end) > 0 ? [messages[end](countWithOutcome(end))] : [],
     ),
   ];
-};
+}

@@ -45,15 +45,15 @@ const messages = {
 };
 
 /**
- * Builds the email that tells a member that a written opinion was entered for them or, with
- * `other`, confirmed by a second reader. It has a ballot link only if the member can still vote.
+ * Builds the email that tells a member that a written opinion was entered for them or, with `other`, confirmed by a
+ * second reader. It has a ballot link only if the member can still vote.
  */
-export const buildOpinionEnteredMail = (
+export function buildOpinionEnteredMail(
   session: Session,
   voter: Voter,
   { opinion, name, other }: { readonly opinion: WrittenOpinion; readonly name: string; readonly other?: string },
   destination: { readonly ballot: string } | { readonly session: string | undefined },
-): Mail => {
+): Mail {
   const { entered } = messages;
   const { agreed } = entered;
   const idSuffix = `${opinion.sessionId}-${opinion.round}-${opinion.scan.id}`;
@@ -83,13 +83,12 @@ export const buildOpinionEnteredMail = (
           ]),
     ],
   );
-};
+}
 
 /**
- * Builds the email that asks for a second reading of a written opinion, or for another look if the
- * two readings differ.
+ * Builds the email that asks for a second reading of a written opinion, or for another look if the two readings differ.
  */
-export const buildCheckOpinionMail = (
+export function buildCheckOpinionMail(
   session: Session,
   to: SessionMailRecipient,
   { sessionId, scan, round, version }: WrittenOpinion,
@@ -98,7 +97,7 @@ export const buildCheckOpinionMail = (
     readonly url: string;
     readonly because: { readonly enteredBy: string } | { readonly differing: readonly string[] };
   },
-): Mail => {
+): Mail {
   const { compare } = messages;
   const { member, url, because } = details;
   const [id, requestText] =
@@ -118,4 +117,4 @@ export const buildCheckOpinionMail = (
       paragraph(compare.deadlineNote),
     ],
   );
-};
+}

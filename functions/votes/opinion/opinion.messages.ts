@@ -1,10 +1,7 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
 import { withCount } from "#schemas/values/plural.ts";
 
-/**
- * Messages for the pages on which written opinions are entered, checked, and viewed by their
- * member.
- */
+/** Messages for the pages on which written opinions are entered, checked, and viewed by their member. */
 export const opinionMessages = defineMessages({
   vi: {
     title: "Ý kiến bằng văn bản",

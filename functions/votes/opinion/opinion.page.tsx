@@ -46,10 +46,10 @@ type Props = {
 };
 
 /**
- * Renders the page on which the first or second reader enters an absent member's written opinion:
- * the scan beside the answers.
+ * Renders the page on which the first or second reader enters an absent member's written opinion: the scan beside the
+ * answers.
  */
-export const OpinionPage = (props: Props) => {
+export function OpinionPage(props: Props) {
   const pageContext = usePageContext();
   const { session, member, reader, scan, upload, uploadStatus, standing } = props;
   const refresh = uploadStatus?.refresh;
@@ -91,9 +91,9 @@ export const OpinionPage = (props: Props) => {
       </p>
     </Layout>
   );
-};
+}
 
-const toFieldErrors = (props: Props): FieldError[] => {
+function toFieldErrors(props: Props): FieldError[] {
   const { language } = usePageContext();
   const { paper, form, differences = [], scanReplaced = false } = props;
   const messages = opinionMessages[language];
@@ -121,11 +121,11 @@ const toFieldErrors = (props: Props): FieldError[] => {
             : messages.errors.reason(candidateName(difference.nominationId), difference.other),
       })),
   ];
-};
+}
 
 type OpinionAnswersProps = Props & { readonly scan: PinnedScan };
 
-const OpinionAnswers = ({ reader, paper, scan, form }: OpinionAnswersProps) => {
+function OpinionAnswers({ reader, paper, scan, form }: OpinionAnswersProps) {
   const { language } = usePageContext();
   const messages = opinionMessages[language];
   const ballot = ballotMessages[language];
@@ -152,4 +152,4 @@ const OpinionAnswers = ({ reader, paper, scan, form }: OpinionAnswersProps) => {
       </div>
     </Form>
   );
-};
+}

@@ -6,34 +6,34 @@ import type { BallotAnswer } from "#schemas/votes/ballot-answer.ts";
 import type { Voter } from "#schemas/votes/session.ts";
 
 /**
- * The status of a written opinion: read once (`entered`), read twice with differences (`differs`),
- * or read twice identically and waiting to be cast at closing (`agreed`).
+ * The status of a written opinion: read once (`entered`), read twice with differences (`differs`), or read twice
+ * identically and waiting to be cast at closing (`agreed`).
  */
 export type OpinionStatus = "entered" | "differs" | "agreed";
 
 /** Returns a written opinion's status. It does not depend on whether the member has voted. */
-export const getOpinionStatus = ({ ready, compared }: Pick<WrittenOpinion, "ready" | "compared">): OpinionStatus => {
+export function getOpinionStatus({ ready, compared }: Pick<WrittenOpinion, "ready" | "compared">): OpinionStatus {
   if (ready !== undefined) return "agreed";
   return compared ? "differs" : "entered";
-};
+}
 
 /**
- * A nominee on which two readings of an opinion differ. `other` is the other reader's reason, if
- * only the reasons differ.
+ * A nominee on which two readings of an opinion differ. `other` is the other reader's reason, if only the reasons
+ * differ.
  */
 export type ReadingDifference =
   | { readonly nominationId: string; readonly part: "choice" }
   | { readonly nominationId: string; readonly part: "reason"; readonly other: string };
 
 /**
- * Lists the nominees on which two readings of an opinion differ. Case and punctuation in reasons
- * are ignored, and so are withdrawn nominees, which only the earlier reading may have.
+ * Lists the nominees on which two readings of an opinion differ. Case and punctuation in reasons are ignored, and so
+ * are withdrawn nominees, which only the earlier reading may have.
  */
-export const compareReadings = (
+export function compareReadings(
   own: readonly BallotAnswer[],
   other: readonly BallotAnswer[],
   withdrawn: ReadonlySet<string> = new Set(),
-): ReadingDifference[] => {
+): ReadingDifference[] {
   const ids = new Set([...own, ...other].map(({ nominationId }) => nominationId));
   return [...ids.difference(withdrawn)].flatMap((nominationId): ReadingDifference[] => {
     const mine = own.find((answer) => answer.nominationId === nominationId);
@@ -44,7 +44,7 @@ export const compareReadings = (
       ? []
       : [{ nominationId, part: "reason", other: theirs.reason }];
   });
-};
+}
 
 const normalizeReason = (text: string): string =>
   normaliseForMatch(text)

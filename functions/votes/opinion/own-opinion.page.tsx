@@ -31,11 +31,8 @@ type Props = {
   readonly unticked: boolean;
 };
 
-/**
- * Renders the written opinion entered for a member, so that the member can confirm it or vote
- * differently.
- */
-export const OwnOpinionPage = (props: Props) => {
+/** Renders the written opinion entered for a member, so that the member can confirm it or vote differently. */
+export function OwnOpinionPage(props: Props) {
   const { language } = usePageContext();
   const { session, round, ballotPath, reading, open, counted } = props;
   const { own } = opinionMessages[language];
@@ -81,4 +78,4 @@ export const OwnOpinionPage = (props: Props) => {
       </p>
     </Layout>
   );
-};
+}

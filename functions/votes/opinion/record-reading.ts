@@ -23,8 +23,8 @@ type ReadingInput = {
 };
 
 /**
- * The result of recording a reading. `kept`: saved. `yourself`: the first reader cannot be the
- * second. `other-paper`: the stored opinion belongs to a different scan.
+ * The result of recording a reading. `kept`: saved. `yourself`: the first reader cannot be the second. `other-paper`:
+ * the stored opinion belongs to a different scan.
  */
 type RecordReadingResult =
   | {
@@ -36,9 +36,9 @@ type RecordReadingResult =
   | { readonly outcome: "closed" | "yourself" | "other-paper" };
 
 /**
- * Saves one reader's entry of a member's written opinion. Once two readings match, the opinion
- * becomes an encrypted ballot that is cast at closing and can no longer be changed. The result
- * never depends on whether the member has voted. Idempotent.
+ * Saves one reader's entry of a member's written opinion. Once two readings match, the opinion becomes an encrypted
+ * ballot that is cast at closing and can no longer be changed. The result never depends on whether the member has
+ * voted. Idempotent.
  */
 export async function recordReading(
   deps: OpinionMailDeps & Pick<Deps, "ballotEncryptor" | "files" | "random" | "opinionEncryptor" | "signBallot">,
@@ -97,14 +97,14 @@ export async function recordReading(
   );
 }
 
-const isIndependentOf = async (
+async function isIndependentOf(
   { registry }: Pick<Deps, "registry">,
   { by, at }: Reading,
   readerId: string,
-): Promise<boolean> => {
+): Promise<boolean> {
   const [first, second] = await Promise.all([registry.findPerson(by), registry.findPerson(readerId)]);
   return first && second ? areIndependent(first, second, at) : by !== readerId;
-};
+}
 
 type Reading = {
   readonly by: string;
@@ -113,32 +113,32 @@ type Reading = {
 };
 type Readings = { readonly entered: Reading; readonly compared?: Reading };
 
-const withReading = (previous: Readings | undefined, reader: OpinionReaderRole, reading: Reading): Readings => {
+function withReading(previous: Readings | undefined, reader: OpinionReaderRole, reading: Reading): Readings {
   if (reader === "compares" && previous) return { ...previous, compared: reading };
   const compared = previous?.compared;
   return { entered: reading, ...(compared && { compared }) };
-};
+}
 
-const decryptReadings = (
+function decryptReadings(
   { opinionEncryptor }: Pick<Deps, "opinionEncryptor">,
   { entered, compared }: WrittenOpinion,
   scanBytes: Uint8Array,
-): Readings => {
+): Readings {
   const decrypt = ({ by, at, sealed: ciphertext }: WrittenOpinion["entered"]): Reading => ({
     by,
     at,
     answers: opinionEncryptor.decrypt(ciphertext, scanBytes).answers,
   });
   return { entered: decrypt(entered), ...(compared && { compared: decrypt(compared) }) };
-};
+}
 
 /** Encrypts the readings for storage. If they match, also builds the encrypted ballot. */
-const encryptReadings = async (
+async function encryptReadings(
   deps: Pick<Deps, "ballotEncryptor" | "random" | "opinionEncryptor" | "signBallot">,
   session: Session,
   { personId }: Voter,
   { readings, paper: scanBytes }: { readonly readings: Readings; readonly paper: Uint8Array },
-): Promise<Pick<WrittenOpinion, "compared" | "entered" | "ready">> => {
+): Promise<Pick<WrittenOpinion, "compared" | "entered" | "ready">> {
   const { entered, compared } = readings;
   const encrypt = ({ by, at, answers }: Reading, receipt?: string) => {
     const reading = { answers: [...answers], ...(receipt !== undefined && { receipt }) };
@@ -157,7 +157,7 @@ const encryptReadings = async (
     compared: { by: compared.by, at: compared.at, sealed: "" },
     ready: deps.ballotEncryptor.encryptPending(agreed, publicKey),
   };
-};
+}
 
 export async function loadScanBytes(
   { files }: Pick<Deps, "files">,

@@ -9,7 +9,7 @@ type Props = {
   readonly scan: PinnedScan;
 };
 
-export const ScanLinks = ({ href, scan }: Props) => {
+export function ScanLinks({ href, scan }: Props) {
   const { language } = usePageContext();
   return (
     <>
@@ -23,4 +23,4 @@ export const ScanLinks = ({ href, scan }: Props) => {
       ))}
     </>
   );
-};
+}

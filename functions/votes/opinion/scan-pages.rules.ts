@@ -8,11 +8,10 @@ export const scanPages = (scan: PinnedScan): readonly PinnedScan[] => [scan, ...
 export const scanPageUrl = (href: string, index: number): string => (index === 0 ? href : `${href}?page=${index + 1}`);
 
 /**
- * Returns the page of a scan that the `page` query parameter (one-based) selects. Throws `NotFound`
- * if there is none.
+ * Returns the page of a scan that the `page` query parameter (one-based) selects. Throws `NotFound` if there is none.
  */
-export const getRequestedScanPage = (scan: PinnedScan, query: URLSearchParams): PinnedScan => {
+export function getRequestedScanPage(scan: PinnedScan, query: URLSearchParams): PinnedScan {
   const page = scanPages(scan)[Number(query.get("page") ?? 1) - 1];
   if (!page) throw new NotFound("The requested page of the scan does not exist");
   return page;
-};
+}

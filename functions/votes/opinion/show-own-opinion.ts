@@ -24,8 +24,8 @@ const dependencies = [
 ];
 
 /**
- * Shows the written opinion entered for a member, or its scan, through the member's own ballot
- * link. A deputy is redirected to the ballot.
+ * Shows the written opinion entered for a member, or its scan, through the member's own ballot link. A deputy is
+ * redirected to the ballot.
  */
 export async function showOwnOpinion(deps: DepsFrom<typeof dependencies>, request: LinkRequest): Promise<Reply> {
   const { path, query, token } = request;

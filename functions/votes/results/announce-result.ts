@@ -37,10 +37,10 @@ const dependencies = [
 ];
 
 /**
- * Records each nomination's result and resumes its workflow. Undecided and frozen nominations wait
- * for a later session. Emails the session's opener, voters, deputies and the owners of nominations
- * left off the list; for a cancelled session, sends the cancellation notice instead. Idempotent: a
- * stage keeps its first answer, and no email is sent twice.
+ * Records each nomination's result and resumes its workflow. Undecided and frozen nominations wait for a later session.
+ * Emails the session's opener, voters, deputies and the owners of nominations left off the list; for a cancelled
+ * session, sends the cancellation notice instead. Idempotent: a stage keeps its first answer, and no email is sent
+ * twice.
  */
 export async function announceResult(
   deps: DepsFrom<typeof dependencies>,
@@ -64,13 +64,13 @@ export async function announceResult(
 }
 
 /**
- * Before the announcement, records the nominations frozen since the count, which wait for a later
- * session. Recorded only once. A nomination that already has its result keeps it.
+ * Before the announcement, records the nominations frozen since the count, which wait for a later session. Recorded
+ * only once. A nomination that already has its result keeps it.
  */
-const holdBackFrozen = async (
+async function holdBackFrozen(
   deps: Pick<Deps, "clock" | "nominations" | "sessions">,
   session: Session,
-): Promise<Session> => {
+): Promise<Session> {
   if (session.state === "announced" || session.heldBack) return session;
   const at = deps.clock.now();
   const stageSeqById = new Map(session.candidates.map((item) => [item.nominationId, item.visit]));
@@ -84,13 +84,13 @@ const holdBackFrozen = async (
   const answeredIds = new Set(stages.flatMap(({ answer, nominationId }) => (answer ? nominationId : [])));
   const nominationIds = frozen.map(({ id }) => id).filter((id) => !answeredIds.has(id));
   return nominationIds.length === 0 ? session : deps.sessions.save({ ...session, heldBack: { at, nominationIds } });
-};
+}
 
-const applyResult = async (
+async function applyResult(
   deps: Pick<Deps, "clock" | "executions" | "nominations" | "publicUrl" | "registry">,
   session: Session,
   result: PublishedResult,
-): Promise<void> => {
+): Promise<void> {
   const { nominationId } = result;
   const visit = session.candidates.find((item) => item.nominationId === nominationId)?.visit;
   const announcement = buildAnnouncement(session, result);
@@ -115,14 +115,14 @@ const applyResult = async (
       ...(blocResult && { blocResult }),
     }),
   });
-};
+}
 
 /** Records that a session left a nomination undecided, with time to open another. Idempotent. */
-const recordUndecided = async (
+async function recordUndecided(
   deps: Pick<Deps, "clock" | "nominations" | "publicUrl" | "registry">,
   nomination: Nomination,
   event: EventContent<"undecided"> & { actor: Actor },
-): Promise<void> => {
+): Promise<void> {
   const { clock, nominations } = deps;
   const events = await nominations.listEvents(nomination.id);
   const sessionId = event.facts.session;
@@ -140,7 +140,7 @@ const recordUndecided = async (
     mails: await buildMailsForOfficers(deps, extended, (context) => undecidedMail(context, sessionId)),
     ...(stage && due !== undefined && { stage: { ...stage, due } }),
   });
-};
+}
 
 export const handler = step({
   name: "announce-result",

@@ -15,13 +15,13 @@ export const isResultOfSession = ({ kind, facts }: Pick<ReadableEvent, "kind" | 
   facts["session"] === sessionId && kind !== "vote-extended";
 
 /**
- * Maps a nominee's vote result to its announcement. Returns undefined if the
- * nominee is frozen, withdrawn or in a second round.
+ * Maps a nominee's vote result to its announcement. Returns undefined if the nominee is frozen, withdrawn or in a
+ * second round.
  */
-export const buildAnnouncement = (
+export function buildAnnouncement(
   session: Pick<Session, "id" | "allianceId" | "title" | "body" | "results" | "chairDecision">,
   result: PublishedResult,
-): Announcement | undefined => {
+): Announcement | undefined {
   const reason = describeResult(result, session.results.length, "vi");
   const commonFacts = {
     stage: session.body === "cluster" ? "cluster-vote" : "council-vote",
@@ -71,7 +71,7 @@ export const buildAnnouncement = (
     case "second-round":
       return undefined;
   }
-};
+}
 
 /** Returns what a bloc proposes a chosen nominee for. Undefined for any other result. */
 export function toBlocResult(

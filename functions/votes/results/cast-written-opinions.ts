@@ -9,9 +9,8 @@ import { buildBallotPaper, votableCandidates } from "../ballot/ballot.rules.ts";
 import { loadRoundElectorate } from "../seats/seats.ts";
 
 /**
- * Casts each written opinion that two readers entered identically as its member's ballot, once
- * voting has ended. Skips members who voted, named a deputy or handed over their seat. Returns the
- * outcome of every opinion. Idempotent.
+ * Casts each written opinion that two readers entered identically as its member's ballot, once voting has ended. Skips
+ * members who voted, named a deputy or handed over their seat. Returns the outcome of every opinion. Idempotent.
  */
 export async function castWrittenOpinions(
   deps: Pick<Deps, "ballotBoxes" | "ballotKeys" | "clock" | "seating">,
@@ -34,12 +33,12 @@ export async function castWrittenOpinions(
   return outcomes;
 }
 
-const castOpinion = async (
+async function castOpinion(
   deps: Pick<Deps, "ballotBoxes" | "ballotKeys" | "clock">,
   session: Session,
   { personId, scan, ...opinion }: WrittenOpinion,
   key: RoundKey,
-): Promise<WrittenOpinionOutcome["end"]> => {
+): Promise<WrittenOpinionOutcome["end"]> {
   const { ballotBoxes, ballotKeys, clock } = deps;
   const agreed = opinion.ready && (await ballotKeys.decryptPending(opinion.ready, key, session.id));
   // Trust the member id inside the encrypted payload, not the record around it.
@@ -53,13 +52,13 @@ const castOpinion = async (
     }
   }
   return (await ballotBoxes.hasVoted(session.id, key.round, personId)) ? "replaced" : "lapsed";
-};
+}
 
 /**
- * Whether an opinion answers for exactly the nominees that its member may now vote on. It may also
- * answer for one that withdrew after it was entered.
+ * Whether an opinion answers for exactly the nominees that its member may now vote on. It may also answer for one that
+ * withdrew after it was entered.
  */
-const coversVotableNominees = (session: Session, personId: string, { round, answers }: Ballot): boolean => {
+function coversVotableNominees(session: Session, personId: string, { round, answers }: Ballot): boolean {
   const voter = roundVoters(session, round).find((item) => item.personId === personId);
   if (!voter) return false;
   const paper = buildBallotPaper(session, voter, round);
@@ -68,4 +67,4 @@ const coversVotableNominees = (session: Session, personId: string, { round, answ
     votableCandidates(paper).every(({ nominationId }) => answered.has(nominationId)) &&
     answered.isDisjointFrom(paper.recused)
   );
-};
+}

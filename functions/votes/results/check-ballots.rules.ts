@@ -18,15 +18,14 @@ export type OpenedBallotBox = {
 };
 
 /**
- * Returns the first inconsistency between a box, its voter markers, its ballots and the electorate,
- * or undefined if there is none. Detects ballots that were added, removed, duplicated or moved from
- * another box.
+ * Returns the first inconsistency between a box, its voter markers, its ballots and the electorate, or undefined if
+ * there is none. Detects ballots that were added, removed, duplicated or moved from another box.
  */
-export const findBallotBoxProblem = (
+export function findBallotBoxProblem(
   session: Session,
   round: number,
   { box, markers, ballots }: OpenedBallotBox,
-): string | undefined => {
+): string | undefined {
   const voters = roundVoters(session, round);
   const voterIds = new Set(voters.map(({ personId }) => personId));
   if (box.state !== "closed") return "the box is open";
@@ -44,9 +43,9 @@ export const findBallotBoxProblem = (
     isWithinEligibleVoters(session, round, ballots)
     ? undefined
     : "a ballot contains answers that are not allowed";
-};
+}
 
-const hasValidAnswers = (session: Session, round: number, { answers }: Ballot): boolean => {
+function hasValidAnswers(session: Session, round: number, { answers }: Ballot): boolean {
   const candidates = roundCandidates(session, round);
   const places = freePlacesInRound(session, round);
   const ids = answers.map(({ nominationId }) => nominationId);
@@ -60,7 +59,7 @@ const hasValidAnswers = (session: Session, round: number, { answers }: Ballot): 
     ids.every((id) => candidates.some(({ nominationId }) => nominationId === id)) &&
     (places === undefined || flags.length <= places)
   );
-};
+}
 
 /** Whether no nominee has more votes than there are members eligible to vote on it. */
 const isWithinEligibleVoters = (session: Session, round: number, ballots: readonly Ballot[]): boolean =>
@@ -71,30 +70,27 @@ const isWithinEligibleVoters = (session: Session, round: number, ballots: readon
   });
 
 /**
- * Detects tampering with a box of signed ballots: counts those with an invalid signature and those
- * unmatched by voter markers. Returns undefined if every voter has a valid ballot. Other
- * inconsistencies, such as disallowed answers, are left to `findBallotBoxProblem`.
+ * Detects tampering with a box of signed ballots: counts those with an invalid signature and those unmatched by voter
+ * markers. Returns undefined if every voter has a valid ballot. Other inconsistencies, such as disallowed answers, are
+ * left to `findBallotBoxProblem`.
  */
-export const detectBoxTampering = (
+export function detectBoxTampering(
   { box, markers, ballots }: OpenedBallotBox,
   refused: number,
-): SessionResult["damage"] => {
+): SessionResult["damage"] {
   const unmatched = Math.max(Math.abs(markers.length - ballots.length), Math.abs(box.cast - ballots.length));
   return refused > 0 || unmatched > 0 ? { refused, unmatched } : undefined;
-};
+}
 
-/**
- * Hashes a session's electorate and nominees. Stored with each result, so that later changes are
- * detectable.
- */
+/** Hashes a session's electorate and nominees. Stored with each result, so that later changes are detectable. */
 export const sessionListDigest = (
   { electorate, candidates }: Pick<Session, "electorate" | "candidates">,
   sha256: (text: string) => string,
 ): string => sha256(canonicalJson({ electorate, candidates }));
 
 /**
- * Computes the opening digest of older sessions, which covers only the electorate, nominees,
- * opening time and flag quota.
+ * Computes the opening digest of older sessions, which covers only the electorate, nominees, opening time and flag
+ * quota.
  */
 export const legacyOpeningDigest = (
   { electorate, candidates, opensAt, flagPlaces }: Session,
@@ -102,8 +98,8 @@ export const legacyOpeningDigest = (
 ): string => sha256(canonicalJson({ electorate, candidates, opensAt, flagPlaces }));
 
 /**
- * Hashes the ids of those who voted in a round. Stored with the result, so that later changes to
- * the voter markers are detectable.
+ * Hashes the ids of those who voted in a round. Stored with the result, so that later changes to the voter markers are
+ * detectable.
  */
 export const votersDigest = (markers: readonly string[], sha256: (text: string) => string): string =>
   sha256(canonicalJson([...markers].sort()));

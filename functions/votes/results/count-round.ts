@@ -13,9 +13,9 @@ import { detectBoxTampering, sessionListDigest, votersDigest, findBallotBoxProbl
 import { tallyRound } from "./tally.rules.ts";
 
 /**
- * Closes a round's ballot box, decrypts the ballots and counts them. If any ballot has an invalid
- * signature or is missing, the result records the damage and decides nothing. Published votes and
- * reasons are shuffled separately for each nominee.
+ * Closes a round's ballot box, decrypts the ballots and counts them. If any ballot has an invalid signature or is
+ * missing, the result records the damage and decides nothing. Published votes and reasons are shuffled separately for
+ * each nominee.
  */
 export async function countRound(
   deps: Pick<

@@ -14,10 +14,10 @@ type Props = {
 };
 
 /**
- * Renders the published votes of each round and nominee in shuffled order. Omits them where there
- * are too few to keep the vote secret.
+ * Renders the published votes of each round and nominee in shuffled order. Omits them where there are too few to keep
+ * the vote secret.
  */
-export const PublishedVoteLists = ({ session, ownCodes }: Props) => {
+export function PublishedVoteLists({ session, ownCodes }: Props) {
   const { language } = usePageContext();
   const messages = receiptMessages[language];
   const { choices, noQuorum, withheld } = voteMessages[language];
@@ -59,4 +59,4 @@ export const PublishedVoteLists = ({ session, ownCodes }: Props) => {
       ))}
     </Fold>
   );
-};
+}

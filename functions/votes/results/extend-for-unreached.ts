@@ -9,8 +9,8 @@ import { loadUnreachedVoters } from "../turnout/load-unreached.ts";
 import { loadPendingBallots } from "../turnout/pending-ballots.ts";
 
 /**
- * Extends an expired round, a limited number of times, if a voter's invitation was not delivered in
- * time. It ignores whether that voter has voted, so the extension does not reveal it.
+ * Extends an expired round, a limited number of times, if a voter's invitation was not delivered in time. It ignores
+ * whether that voter has voted, so the extension does not reveal it.
  */
 export async function extendForUnreachedVoters(
   deps: Pick<Deps, "ballotBoxes" | "clock" | "mailRecords" | "nominations" | "registry" | "seating" | "sessions">,

@@ -25,13 +25,13 @@ export async function notifyResult(
 }
 
 /**
- * Revokes a cancelled session's ballot links and notifies its voters, its opener and the desk. The
- * task token is removed last, so that the sweep retries until all emails are stored.
+ * Revokes a cancelled session's ballot links and notifies its voters, its opener and the desk. The task token is
+ * removed last, so that the sweep retries until all emails are stored.
  */
-export const notifyCancellation = async (
+export async function notifyCancellation(
   deps: Pick<Deps, "clock" | "links" | "mailer" | "publicUrl" | "registry" | "sessions">,
   session: Session,
-): Promise<void> => {
+): Promise<void> {
   const { mailer, publicUrl } = deps;
   await deps.links.revoke(session.id, "cancelled", { purpose: "ballot" });
   const { round } = session;
@@ -46,33 +46,33 @@ export const notifyCancellation = async (
   );
   const { taskToken, ...withoutToken } = session;
   if (taskToken !== undefined) await deps.sessions.save(withoutToken);
-};
+}
 
 const toRecipient = ({ id, name, email }: Person): SessionMailRecipient => ({ personId: id, name, email });
 
-const loadOverseers = async (
+async function loadOverseers(
   { registry, clock }: Pick<Deps, "clock" | "registry">,
   session: Session,
-): Promise<Person[]> => {
+): Promise<Person[]> {
   const seat = await loadOverseerSeat({ registry }, session);
   return (await registry.listSeatHolders(seat, toLocalDate(clock.now()))).map(({ person }) => person);
-};
+}
 
-const notifyOpener = async (
+async function notifyOpener(
   { clock, registry, mailer, publicUrl }: Pick<Deps, "clock" | "mailer" | "publicUrl" | "registry">,
   session: Session,
-): Promise<string | undefined> => {
+): Promise<string | undefined> {
   const opener = await loadActingOpener({ clock, registry }, session);
   if (!opener) return undefined;
   await mailer.send(buildOpenerResultMail(session, toRecipient(opener), publicUrl));
   return opener.id;
-};
+}
 
 /** Loads the ids of the voters and deputies whose ballot links still work. */
-const loadLinkHolderIds = async (
+async function loadLinkHolderIds(
   deps: Pick<Deps, "clock" | "registry">,
   session: Session,
-): Promise<ReadonlySet<string>> => {
+): Promise<ReadonlySet<string>> {
   // A successor to a seat that had already voted got no link.
   const counted = session.results.flatMap((result) => withCountedElectorate(session, result).electorate);
   const memberIds = (await loadSeatedMembers(deps, session, counted)).map((one) => one.personId);
@@ -80,13 +80,12 @@ const loadLinkHolderIds = async (
     .flatMap(({ mandates = [] }) => mandates)
     .filter(({ memberId }) => memberIds.includes(memberId));
   return new Set([...memberIds, ...deputies.map(({ deputyId }) => deputyId)]);
-};
+}
 
 /**
- * Returns everyone invited to vote in any round, without duplicates. Excludes the opener, who gets
- * a separate email.
+ * Returns everyone invited to vote in any round, without duplicates. Excludes the opener, who gets a separate email.
  */
-const listVotersExcept = (openedBy: string | undefined, session: Session): SessionMailRecipient[] => {
+function listVotersExcept(openedBy: string | undefined, session: Session): SessionMailRecipient[] {
   const deputies = session.results
     .flatMap(({ mandates = [] }) => mandates)
     .map(({ deputyId, name, email }) => ({ personId: deputyId, name, email }));
@@ -98,4 +97,4 @@ const listVotersExcept = (openedBy: string | undefined, session: Session): Sessi
   return [...new Map(recipients.map((item) => [item.personId, item])).values()].filter(
     ({ personId }) => personId !== openedBy,
   );
-};
+}

@@ -20,9 +20,7 @@ export const toContender = (nominee: Standing, rule: VoteRule, votes: Votes): Co
   preferred: isPreferred(nominee, rule),
 });
 
-/**
- * The rank of a nominee who passed the threshold, and whether it wins one of the limited places.
- */
+/** The rank of a nominee who passed the threshold, and whether it wins one of the limited places. */
 export type Placement = {
   readonly rank: number;
   readonly place: "taken" | "runner-up" | "tied" | "beyond";
@@ -37,10 +35,10 @@ const isAhead = (a: Contender, b: Contender): boolean =>
   a.support > b.support || (a.support === b.support && (a.appraisedScore ?? -1) > (b.appraisedScore ?? -1));
 
 /**
- * Allocates places by support, then by appraised score. Nominees equal in both share a rank.
- * If there are too few places for all of them, those with the legal preference go first; any who
- * still cannot be separated remain tied. A frozen nominee gets a placement only if it wins a place
- * outright. It drops out of a tie, which helps nobody who ranks below it.
+ * Allocates places by support, then by appraised score. Nominees equal in both share a rank. If there are too few
+ * places for all of them, those with the legal preference go first; any who still cannot be separated remain tied. A
+ * frozen nominee gets a placement only if it wins a place outright. It drops out of a tie, which helps nobody who ranks
+ * below it.
  */
 export function allocatePlaces(
   contenders: readonly Contender[],
@@ -62,7 +60,7 @@ export function allocatePlaces(
   );
 }
 
-const rankContender = (contender: Contender, contenders: readonly Contender[], quota: Quota): Placement => {
+function rankContender(contender: Contender, contenders: readonly Contender[], quota: Quota): Placement {
   const aheadCount = contenders.filter((other) => isAhead(other, contender)).length;
   const equal = contenders.filter((other) => !isAhead(other, contender) && !isAhead(contender, other));
   const samePreference = equal.filter(({ preferred }) => preferred === contender.preferred);
@@ -70,14 +68,11 @@ const rankContender = (contender: Contender, contenders: readonly Contender[], q
   const first = byLaw && !contender.preferred ? aheadCount + equal.length - samePreference.length : aheadCount;
   const place = placeOutcome(first, byLaw ? samePreference.length : equal.length, quota);
   return { rank: first + 1, place, byLaw };
-};
+}
 
-/**
- * Returns the placement of `tiedCount` equally ranked nominees that have `aheadCount` nominees
- * ahead of them.
- */
-const placeOutcome = (aheadCount: number, tiedCount: number, { places, flags }: Quota): Placement["place"] => {
+/** Returns the placement of `tiedCount` equally ranked nominees that have `aheadCount` nominees ahead of them. */
+function placeOutcome(aheadCount: number, tiedCount: number, { places, flags }: Quota): Placement["place"] {
   if (aheadCount + tiedCount <= flags) return "taken";
   if (aheadCount >= flags && aheadCount + tiedCount <= places) return "runner-up";
   return aheadCount < places ? "tied" : "beyond";
-};
+}

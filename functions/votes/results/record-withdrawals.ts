@@ -12,8 +12,8 @@ import { isResultPending, withMeetingWithdrawals, withWithdrawals } from "./with
 export type WithdrawalDeps = Pick<Deps, "clock" | "mailer" | "nominations" | "registry" | "sessions">;
 
 /**
- * Marks the nominees that have left a session's vote, and notifies the members of an open round.
- * The mark is stored on the session, so that a ballot reads no nomination. Idempotent.
+ * Marks the nominees that have left a session's vote, and notifies the members of an open round. The mark is stored on
+ * the session, so that a ballot reads no nomination. Idempotent.
  */
 export async function recordWithdrawals(deps: WithdrawalDeps, stored: Session): Promise<Session> {
   if (!isResultPending(stored)) return stored;

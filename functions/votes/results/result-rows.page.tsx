@@ -19,7 +19,7 @@ export function provinceLookup({ candidates }: Pick<Session, "candidates">) {
 type Props = { readonly session: Session };
 
 /** An announced result. A long one leads with the totals and those who were not chosen. */
-export const ResultCard = ({ session }: Props) => {
+export function ResultCard({ session }: Props) {
   const { language } = usePageContext();
   const messages = sessionMessages[language].show;
   const { outcomes, noQuorum, damagedTitle, damaged } = voteMessages[language];
@@ -52,7 +52,7 @@ export const ResultCard = ({ session }: Props) => {
       />
     </div>
   );
-};
+}
 
 const outcomeShapes: Readonly<Record<PublishedResult["outcome"], IconName>> = {
   chosen: "tick",
@@ -62,7 +62,7 @@ const outcomeShapes: Readonly<Record<PublishedResult["outcome"], IconName>> = {
   waiting: "half",
 };
 
-const ResultRows = ({ session, results }: Props & { readonly results: readonly PublishedResult[] }) => {
+function ResultRows({ session, results }: Props & { readonly results: readonly PublishedResult[] }) {
   const { language } = usePageContext();
   const awards = results.map(resultAward);
   return (
@@ -89,12 +89,12 @@ const ResultRows = ({ session, results }: Props & { readonly results: readonly P
       })}
     </>
   );
-};
+}
 
 const answers = ["agree", "disagree", "returned", "abstain"] as const;
 
 /** Withheld counts are zero, and so are left out. */
-const Counts = ({ result, score }: { readonly result: PublishedResult; readonly score: number | undefined }) => {
+function Counts({ result, score }: { readonly result: PublishedResult; readonly score: number | undefined }) {
   const { columns } = sessionMessages[usePageContext().language].show;
   const { needed, basis } = result;
   const hasBar = !result.withheld && basis > 0;
@@ -122,4 +122,4 @@ const Counts = ({ result, score }: { readonly result: PublishedResult; readonly 
       </p>
     </div>
   );
-};
+}

@@ -48,8 +48,8 @@ const needsNewSession = (session: Session): boolean =>
   finalResults(session).some(({ outcome, why }) => outcome === "waiting" && why !== "frozen");
 
 /**
- * Whether the recipient is asked to open the next session. In a national cluster that is always the leader, because
- * the desk may open its vote only while the leader is late. Elsewhere it is an opener who may still manage the session.
+ * Whether the recipient is asked to open the next session. In a national cluster that is always the leader, because the
+ * desk may open its vote only while the leader is late. Elsewhere it is an opener who may still manage the session.
  */
 function isOrganiser(session: Session, { personId }: SessionMailRecipient, isActingOpener: boolean): boolean {
   const { leader, allianceId } = session;
@@ -94,15 +94,15 @@ export function buildOpenerResultMail(session: Session, to: SessionMailRecipient
 }
 
 /**
- * Builds the result email for a voter, with instructions for checking their receipt. The ballot link
- * that they already have now shows the result.
+ * Builds the result email for a voter, with instructions for checking their receipt. The ballot link that they already
+ * have now shows the result.
  */
-export const buildVoterResultMail = (
+export function buildVoterResultMail(
   session: Session,
   to: SessionMailRecipient,
   publicUrl: string,
   hasLiveLink: boolean,
-): Mail => {
+): Mail {
   const isAsked = isOrganiser(session, to, false);
   const linksExpireAt = addSeconds(session.closesAt, sessionRules.linkDaysAfterClosing * 86_400);
   const url = `${publicUrl}${routes.receipts()}?session=${session.id}`;
@@ -124,7 +124,7 @@ export const buildVoterResultMail = (
     ],
   );
   return holdUnlessAsked(mail, session, isAsked);
-};
+}
 
 /** The totals per award, and the first of those who were not chosen. Without a quorum, only that. */
 function summariseResults(session: Session): [totals: string[], names: string[]] {
@@ -167,12 +167,12 @@ const buildResultList = (session: Session): MailBlock => ({
 });
 
 /** Builds the email that notifies a voter or the desk of a cancelled session. */
-export const buildSessionCancelledMail = (
+export function buildSessionCancelledMail(
   session: Session,
   to: SessionMailRecipient,
   publicUrl: string,
   isActingOpener: boolean,
-): Mail => {
+): Mail {
   const isAsked = isOrganiser(session, to, isActingOpener);
   const { subject, intro, reason, secrecyNote, see } = messages.cancelled;
   return buildSessionMail(
@@ -190,4 +190,4 @@ export const buildSessionCancelledMail = (
       ]),
     ],
   );
-};
+}

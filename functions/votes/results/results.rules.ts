@@ -8,9 +8,8 @@ import { voteMessages } from "../session/votes.messages.ts";
 import { publishedResults, type PublishedResult } from "./secrecy.rules.ts";
 
 /**
- * Returns each nominee's final result, in list order: that of its last round, with the chair's
- * decision applied to a tie. Nominees frozen at the announcement stay waiting. Counts that would
- * reveal a ballot are withheld.
+ * Returns each nominee's final result, in list order: that of its last round, with the chair's decision applied to a
+ * tie. Nominees frozen at the announcement stay waiting. Counts that would reveal a ballot are withheld.
  */
 export const finalResults = (session: CountedSession): PublishedResult[] =>
   lastResults(session, session.results.flatMap(publishedResults)).map((result) => {
@@ -32,9 +31,7 @@ export function sortChosenFirst(results: readonly PublishedResult[]): PublishedR
   );
 }
 
-/**
- * Returns each nominee's final result with nothing withheld. For audits only, never for display.
- */
+/** Returns each nominee's final result with nothing withheld. For audits only, never for display. */
 export const unredactedResults = (session: CountedSession): CandidateResult[] =>
   lastResults(
     session,
@@ -62,13 +59,13 @@ const applyHoldBack = ({ heldBack: held }: Pick<Session, "heldBack">, result: Ca
     : result;
 
 /**
- * Applies the chair's decision to a tied nominee. If the chair never decided, the nominee stays
- * waiting instead of losing.
+ * Applies the chair's decision to a tied nominee. If the chair never decided, the nominee stays waiting instead of
+ * losing.
  */
-const applyChairDecision = (
+function applyChairDecision(
   { chairDecision, chairWait }: Pick<Session, "chairDecision" | "chairWait">,
   result: CandidateResult,
-): CandidateResult => {
+): CandidateResult {
   if (result.outcome !== "not-chosen" || result.why !== "tie-at-last-place") return result;
   if (chairDecision) {
     const chosen = chairDecision.chosen.includes(result.nominationId);
@@ -81,28 +78,22 @@ const applyChairDecision = (
     };
   }
   return chairWait?.lapsed === undefined ? result : { ...result, outcome: "waiting", why: "chair-silent" };
-};
+}
 
-/**
- * The nominees still tied for the last place after the last round, and the number of places left
- * for them.
- */
+/** The nominees still tied for the last place after the last round, and the number of places left for them. */
 type FinalTie = {
   readonly tied: readonly CandidateResult[];
   readonly places: number;
 };
 
-/**
- * Returns the tie that a session's last round left for the chair to break, or undefined if there is
- * none.
- */
-export const findFinalTie = (session: SessionPlaces): FinalTie | undefined => {
+/** Returns the tie that a session's last round left for the chair to break, or undefined if there is none. */
+export function findFinalTie(session: SessionPlaces): FinalTie | undefined {
   const last = session.results.at(-1);
   if (!last) return undefined;
   const tied = last.candidates.filter(({ outcome, why }) => outcome === "not-chosen" && why === "tie-at-last-place");
   const places = freePlacesInRound(session, last.round + 1) ?? 0;
   return tied.length > 0 && places > 0 ? { tied, places } : undefined;
-};
+}
 
 const sentencesWithoutCounts: ReadonlySet<CandidateResult["why"]> = new Set([
   "no-quorum",

@@ -2,10 +2,7 @@ import { sessionRules } from "#schemas/catalogue/votes/session-rules.ts";
 import type { CandidateResult, SessionResult } from "#schemas/votes/session.ts";
 import type { VoteRule } from "#schemas/votes/vote-rule.ts";
 
-/**
- * A nominee's result in the form that may be published. If `withheld` is set, the counts are zero
- * and meaningless.
- */
+/** A nominee's result in the form that may be published. If `withheld` is set, the counts are zero and meaningless. */
 export type PublishedResult = CandidateResult & {
   readonly withheld?: true;
   /** These two select the wording of a final result. */
@@ -20,15 +17,15 @@ export const hasTooFewBallots = ({ agree, disagree, returned, abstain }: Counts)
   agree + disagree + returned + abstain < sessionRules.minVotersForSecrecy;
 
 /**
- * Returns a round's results for pages, API responses, emails and documents. Removes everything
- * derived from the ballots if the round had no quorum, a nominee has too few ballots, or only the
- * early voters answered on it before it withdrew. The stored result keeps everything, for recounts and receipts.
+ * Returns a round's results for pages, API responses, emails and documents. Removes everything derived from the ballots
+ * if the round had no quorum, a nominee has too few ballots, or only the early voters answered on it before it
+ * withdrew. The stored result keeps everything, for recounts and receipts.
  */
-export const publishedResults = ({
+export function publishedResults({
   quorate,
   candidates,
   withdrawn = [],
-}: Pick<SessionResult, "quorate" | "candidates" | "withdrawn">): PublishedResult[] => {
+}: Pick<SessionResult, "quorate" | "candidates" | "withdrawn">): PublishedResult[] {
   const isSecret = (result: CandidateResult): boolean =>
     !quorate || hasTooFewBallots(result) || withdrawn.includes(result.nominationId);
   // The other nominees' ranks would reveal the range of a withheld nominee's count.
@@ -50,4 +47,4 @@ export const publishedResults = ({
       entries: [],
     };
   });
-};
+}

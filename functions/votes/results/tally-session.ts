@@ -31,8 +31,8 @@ const dependencies = [
 ];
 
 /**
- * Workflow step that counts a round. Idempotent: a retry returns the same outcome from the stored
- * result. An extended round stays open, and a cancelled one is never decrypted.
+ * Workflow step that counts a round. Idempotent: a retry returns the same outcome from the stored result. An extended
+ * round stays open, and a cancelled one is never decrypted.
  */
 export async function tallySession(
   deps: DepsFrom<typeof dependencies>,
@@ -63,11 +63,7 @@ export async function tallySession(
 }
 
 /** Returns the session with a round's result applied: moved to the next round, counted or tied. */
-const withRoundResult = (
-  { taskToken: _taskToken, ...session }: Session,
-  result: SessionResult,
-  now: Instant,
-): Session => {
+function withRoundResult({ taskToken: _taskToken, ...session }: Session, result: SessionResult, now: Instant): Session {
   const results = [...session.results, result];
   if (result.candidates.some(({ outcome }) => outcome === "second-round")) {
     const closesAt = deadlineInWorkingHours(addSeconds(now, session.secondsToAnswer));
@@ -80,15 +76,15 @@ const withRoundResult = (
     closesAt: session.closesAt < now ? session.closesAt : now,
     state: findFinalTie({ ...session, results }) === undefined ? "counted" : "tied",
   };
-};
+}
 
 /** Returns the step output that tells the workflow how to continue after a count. */
-const toStepOutput = ({ state, round, closesAt }: Session, countedRound: number, now: Instant): TallySessionOutput => {
+function toStepOutput({ state, round, closesAt }: Session, countedRound: number, now: Instant): TallySessionOutput {
   if (round > countedRound) {
     return { outcome: "second-round", round, secondsToAnswer: secondsBetween(now, closesAt) };
   }
   return state === "tied" ? { outcome: "tied", secondsToAnswer: sessionRules.secondsForChair } : { outcome: "final" };
-};
+}
 
 export const handler = step({
   name: "tally-session",

@@ -6,10 +6,7 @@ import { sessionRule } from "../session/applicable-rule.rules.ts";
 import { type Placement, allocatePlaces, toContender } from "./ranking.rules.ts";
 import { type VoteCount, countVotes, roundQuorum } from "./thresholds.rules.ts";
 
-/**
- * The decrypted ballots of a round, and what has happened to its nominations since the list was
- * fixed.
- */
+/** The decrypted ballots of a round, and what has happened to its nominations since the list was fixed. */
 type TallyInput = {
   readonly session: Pick<
     Session,
@@ -29,10 +26,7 @@ type TallyInput = {
   readonly ballots: readonly {
     readonly answers: readonly Pick<BallotAnswer, "nominationId" | "choice">[];
   }[];
-  /**
-   * Nominations that have left this body's vote, for example because they were withdrawn or
-   * returned.
-   */
+  /** Nominations that have left this body's vote, for example because they were withdrawn or returned. */
   readonly gone: ReadonlySet<string>;
   /** Frozen nominations. They stay undecided regardless of the ballots. */
   readonly frozen?: ReadonlySet<string>;
@@ -55,12 +49,11 @@ type TallyResult = {
 type Verdict = Pick<CandidateResult, "outcome" | "why">;
 
 /**
- * Counts a round using integer arithmetic. A nomination stays waiting if there is no quorum, no
- * member may vote on it, or it is frozen. A tie for the last place that the legal preference does
- * not break goes to another round; after the last round, none of the tied nominees is chosen by the
- * count.
+ * Counts a round using integer arithmetic. A nomination stays waiting if there is no quorum, no member may vote on it,
+ * or it is frozen. A tie for the last place that the legal preference does not break goes to another round; after the
+ * last round, none of the tied nominees is chosen by the count.
  */
-export const tallyRound = (input: TallyInput): TallyResult => {
+export function tallyRound(input: TallyInput): TallyResult {
   const { session, round, day, ballots, gone, frozen = emptySet, damaged = false } = input;
   const { electorate } = session;
   const exclusions = { gone, frozen, damaged };
@@ -121,34 +114,32 @@ export const tallyRound = (input: TallyInput): TallyResult => {
       };
     }),
   };
-};
+}
 
 type Exclusions = Required<Pick<TallyInput, "gone" | "frozen" | "damaged">>;
 
 const emptySet: ReadonlySet<string> = new Set();
 
-/**
- * Returns the verdict for cases that do not depend on the votes, or undefined if the votes decide.
- */
-const preliminaryVerdict = (
+/** Returns the verdict for cases that do not depend on the votes, or undefined if the votes decide. */
+function preliminaryVerdict(
   { nominationId }: Candidate,
   { members, recused }: VoteCount,
   { gone, frozen, damaged }: Exclusions,
   enoughBallots: boolean,
-): Verdict | undefined => {
+): Verdict | undefined {
   if (gone.has(nominationId)) return { outcome: "not-chosen", why: "withdrawn" };
   if (damaged) return { outcome: "waiting", why: "ballots-damaged" };
   if (frozen.has(nominationId)) return { outcome: "waiting", why: "frozen" };
   if (members === recused) return { outcome: "waiting", why: "nobody-may-vote" };
   if (!enoughBallots) return { outcome: "waiting", why: "no-quorum" };
   return undefined;
-};
+}
 
-const verdictFromVotes = (
+function verdictFromVotes(
   { passed, shouldReturn }: Pick<VoteCount, "passed" | "shouldReturn">,
   placement: Placement | undefined,
   hasAnotherRound: boolean,
-): Verdict => {
+): Verdict {
   if (!passed) {
     return shouldReturn
       ? { outcome: "returned", why: "asked-to-supplement" }
@@ -164,4 +155,4 @@ const verdictFromVotes = (
     case "tied":
       return { outcome: hasAnotherRound ? "second-round" : "not-chosen", why: "tie-at-last-place" };
   }
-};
+}

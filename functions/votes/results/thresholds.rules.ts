@@ -10,8 +10,7 @@ export const ceilShare = (total: number, { parts, of }: { parts: number; of: num
   Math.floor((total * parts + of - 1) / of);
 
 /**
- * Returns the number of agreeing votes a nominee needs out of `basis` members. A majority is
- * strictly more than half.
+ * Returns the number of agreeing votes a nominee needs out of `basis` members. A majority is strictly more than half.
  */
 export const votesNeeded = (passing: VoteRule["passing"], basis: number): number =>
   passing === "majority"
@@ -23,14 +22,14 @@ export const requiredQuorum = (rule: Pick<VoteRule, "quorum">, members: number):
   ceilShare(members, rule.quorum);
 
 /**
- * Returns a round's quorum: the strictest among its nominees. Under `ranking` it rises until each would
- * pass a unanimous vote, even if all who are recused from it are among those who voted.
+ * Returns a round's quorum: the strictest among its nominees. Under `ranking` it rises until each would pass a
+ * unanimous vote, even if all who are recused from it are among those who voted.
  */
-export const roundQuorum = (
+export function roundQuorum(
   session: SessionRules & Pick<Session, "candidates" | "electorate" | "results">,
   round: number,
   day: LocalDate,
-): number => {
+): number {
   const invited = roundVoters(session, round).length;
   const quorums = roundCandidates(session, round).map((candidate) => {
     const rule = sessionRule(session, candidate.award, day);
@@ -44,7 +43,7 @@ export const roundQuorum = (
     return quorum;
   });
   return Math.max(0, ...quorums);
-};
+}
 
 /** One nominee's vote counts, before the quorum and the quota are applied. */
 export type VoteCount = Pick<
@@ -65,13 +64,13 @@ const neededInRound = (rule: VoteRule, basis: number, round: number): number =>
   round > 1 && rule.ranking !== undefined ? 1 : votesNeeded(rule.passing, basis);
 
 /** Counts the votes on one nominee. Only agreeing votes count towards passing. */
-export const countVotes = (
+export function countVotes(
   { nominationId }: Pick<Candidate, "nominationId">,
   electorate: readonly Pick<Voter, "recusedFrom">[],
   answers: readonly Pick<BallotAnswer, "nominationId" | "choice">[],
   rule: VoteRule,
   round = 1,
-): VoteCount => {
+): VoteCount {
   const votes = answers.filter((answer) => answer.nominationId === nominationId);
   const countChoice = (choice: BallotAnswer["choice"]) => votes.filter((answer) => answer.choice === choice).length;
   const members = electorate.length;
@@ -96,13 +95,11 @@ export const countVotes = (
     passed: basis > 0 && agree >= needed,
     shouldReturn: returned > 0 && returned >= ceilShare(basis, rule.returning),
   };
-};
+}
 
 /** A nominee's best possible outcome, before any votes are cast. */
 type PassRequirement = {
-  /**
-   * Number of members who may vote on the nominee, which is the maximum number of agreeing votes.
-   */
+  /** Number of members who may vote on the nominee, which is the maximum number of agreeing votes. */
   readonly mayVote: number;
   readonly recused: number;
   readonly basis: number;
@@ -111,19 +108,16 @@ type PassRequirement = {
   readonly passable: boolean;
 };
 
-/**
- * Computes how many members may vote on a nominee, how many must agree, and whether it can pass at
- * all.
- */
-export const computePassRequirement = (
+/** Computes how many members may vote on a nominee, how many must agree, and whether it can pass at all. */
+export function computePassRequirement(
   candidate: Pick<Candidate, "nominationId">,
   electorate: readonly Pick<Voter, "recusedFrom">[],
   rule: VoteRule,
   round = 1,
-): PassRequirement => {
+): PassRequirement {
   const { members, recused } = countVotes(candidate, electorate, [], rule);
   const basis = thresholdBasis(rule, members, recused, 0);
   const needed = neededInRound(rule, basis, round);
   const mayVote = members - recused;
   return { mayVote, recused, basis, needed, passable: mayVote >= needed };
-};
+}

@@ -21,8 +21,8 @@ const messages = {
 };
 
 /**
- * Builds the notice of the withdrawals in the current round. It is the same whether or not the
- * member has voted, and each further withdrawal gives it a new id.
+ * Builds the notice of the withdrawals in the current round. It is the same whether or not the member has voted, and
+ * each further withdrawal gives it a new id.
  */
 export function buildWithdrawalMail(session: Session, to: SessionMailRecipient): Mail {
   const { id, round, title, candidates, withdrawn = [] } = session;

@@ -9,8 +9,8 @@ export const isResultPending = ({ state, chairDecision, chairWait }: Session): b
   state === "open" || (state === "tied" && !chairDecision && chairWait?.lapsed === undefined);
 
 /**
- * Marks the nominees that are `gone` as withdrawn, except those that an earlier round has already
- * turned down. Returns undefined if there is nothing to mark.
+ * Marks the nominees that are `gone` as withdrawn, except those that an earlier round has already turned down. Returns
+ * undefined if there is nothing to mark.
  */
 export function withWithdrawals(session: Session, gone: ReadonlySet<string>, at: Instant): Session | undefined {
   if (!isResultPending(session)) return undefined;
@@ -25,8 +25,8 @@ export function withWithdrawals(session: Session, gone: ReadonlySet<string>, at:
 }
 
 /**
- * Applies a ballot's rule to a meeting that awaits confirmation: a nominee that is `gone` takes no
- * place, and those ranked behind it move up. Returns undefined if there is nothing to mark.
+ * Applies a ballot's rule to a meeting that awaits confirmation: a nominee that is `gone` takes no place, and those
+ * ranked behind it move up. Returns undefined if there is nothing to mark.
  */
 export function withMeetingWithdrawals(meeting: BlocMeeting, gone: ReadonlySet<string>): BlocMeeting | undefined {
   const isNew = meeting.entries.some((one) => gone.has(one.nominationId) && !one.withdrawn);

@@ -27,8 +27,8 @@ type SeatHandOver = {
 };
 
 /**
- * Whether a seat's new holder took over its vote in the current round (`exchanged`), or why not.
- * `closed`: the round no longer accepts ballots.
+ * Whether a seat's new holder took over its vote in the current round (`exchanged`), or why not. `closed`: the round no
+ * longer accepts ballots.
  */
 type VoteTransfer = {
   readonly handover: SeatHandover;
@@ -41,9 +41,8 @@ type SessionHandoverResult = {
 };
 
 /**
- * Records a seat handover in every open session where the seat votes, and transfers its vote to the
- * new holder where allowed. The session record does not reveal whether the previous holder had
- * voted. Idempotent.
+ * Records a seat handover in every open session where the seat votes, and transfers its vote to the new holder where
+ * allowed. The session record does not reveal whether the previous holder had voted. Idempotent.
  */
 export async function handOverSeatInSessions(
   deps: Pick<Deps, "ballotBoxes" | "clock" | "mailer" | "publicUrl" | "registry" | "seating" | "sessions">,
@@ -77,10 +76,10 @@ export async function handOverSeatInSessions(
 }
 
 /**
- * Finds the seat's entry in the electorate: the one held by the previous holder or, on a retry,
- * already handed to the new one.
+ * Finds the seat's entry in the electorate: the one held by the previous holder or, on a retry, already handed to the
+ * new one.
  */
-const findListedSeat = (session: Session, { seat, from, next }: SeatHandOver): Voter | undefined => {
+function findListedSeat(session: Session, { seat, from, next }: SeatHandOver): Voter | undefined {
   const sameSeat = session.electorate.filter(
     ({ role, organisationId }) => role === seat.role && organisationId === seat.organisationId,
   );
@@ -90,17 +89,17 @@ const findListedSeat = (session: Session, { seat, from, next }: SeatHandOver): V
       (listedVoter) => listedVoter.personId !== next.id && currentHolderId(session, listedVoter) === next.id,
     )
   );
-};
+}
 
 const currentHolderId = (session: Session, listedVoter: Voter): string | undefined =>
   withCurrentHolders({ ...session, electorate: [listedVoter] }).electorate[0]?.personId;
 
-const buildHandover = async (
+async function buildHandover(
   deps: Pick<Deps, "clock" | "registry">,
   session: Session,
   listedVoter: Voter,
   { next, by }: SeatHandOver,
-): Promise<SeatHandover> => {
+): Promise<SeatHandover> {
   const at = deps.clock.now();
   const seats = await deps.registry.listSeatsByPerson(next.id, toLocalDate(at));
   return {
@@ -118,11 +117,11 @@ const buildHandover = async (
       session,
     ),
   };
-};
+}
 
 /**
- * Transfers the vote of each handed-over seat to its current holder for the current round, unless
- * the seat has already voted. Idempotent, and called again whenever a round opens.
+ * Transfers the vote of each handed-over seat to its current holder for the current round, unless the seat has already
+ * voted. Idempotent, and called again whenever a round opens.
  */
 export async function transferSeatVotes(
   deps: Pick<Deps, "ballotBoxes" | "clock" | "mailer" | "seating" | "sessions">,
@@ -153,8 +152,7 @@ const transferSeatVote = (
     if (exceedsHandoverLimit(storedSession, handover)) return "one-hand";
     const obstacle = findSuccessionObstacle({ session, member, next: handover, mandates });
     if (obstacle !== undefined) return obstacle;
-    // A person who handed over another seat in this round would otherwise regain that seat's vote
-    // with this one.
+    // A person who handed over another seat in this round would otherwise regain that seat's vote with this one.
     const others = successions.filter(({ memberId }) => memberId !== personId);
     const next = { ...handover, memberId: member.personId };
     const voterIdsAfter = withSuccessors(storedSession, [...others, next]).electorate.map((item) => item.personId);
@@ -180,19 +178,19 @@ const transferSeatVote = (
 const omitRoundKey = ({ sessionId: _session, round: _round, ...mandate }: Mandate) => mandate;
 
 /** Notifies a deputy that the mandate ended because the member handed over the seat. */
-const notifyDeputy = async (
+async function notifyDeputy(
   { mailer }: Pick<Deps, "mailer">,
   session: Session,
   succession: Succession | undefined,
-): Promise<void> => {
+): Promise<void> {
   const ended = succession?.ended;
   if (!ended || ended.deputyId === succession.personId) return;
   await mailer.send(buildMandateEndedMail(session, ended, { passed: succession.name }));
-};
+}
 
 /**
- * Emails a seat's new holder, and no one else, once per round: a ballot link, a notice that the
- * seat has already voted, or the reason it cannot vote.
+ * Emails a seat's new holder, and no one else, once per round: a ballot link, a notice that the seat has already voted,
+ * or the reason it cannot vote.
  */
 export async function notifySuccessor(
   deps: Pick<Deps, "mailer" | "publicUrl">,

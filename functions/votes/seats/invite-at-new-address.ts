@@ -8,9 +8,8 @@ import { loadSeatedMembers } from "../session/seated-members.ts";
 import { toMailId } from "../session/session.mails.ts";
 
 /**
- * Resends a member's invitations to all open sessions after their email address changes. They are
- * sent even if the member has voted, so that they do not reveal it. `occasion` is the idempotency
- * key.
+ * Resends a member's invitations to all open sessions after their email address changes. They are sent even if the
+ * member has voted, so that they do not reveal it. `occasion` is the idempotency key.
  */
 export async function inviteAtNewAddress(
   {

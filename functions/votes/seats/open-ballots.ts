@@ -7,8 +7,8 @@ import { seatKey } from "#schemas/work/obligation.ts";
 import { listSessionsOfSeat } from "./sessions-of-seat.ts";
 
 /**
- * Finds the open or called session that closes first, of those in which a seat's holder has a ballot.
- * If `holderId` is null, any holder counts. It does not tell whether they have voted.
+ * Finds the open or called session that closes first, of those in which a seat's holder has a ballot. If `holderId` is
+ * null, any holder counts. It does not tell whether they have voted.
  */
 export async function findOpenVote(
   deps: Pick<Deps, "registry" | "sessions">,

@@ -56,16 +56,13 @@ const messages = {
   },
 };
 
-/**
- * Returns the id of the handover email to a seat's new holder, so that callers can check whether it
- * was sent.
- */
+/** Returns the id of the handover email to a seat's new holder, so that callers can check whether it was sent. */
 export const seatHandoverMailId = ({ id, round }: Pick<Session, "id" | "round">, personId: string) =>
   toMailId(`seat-passed-${id}-${round}-${personId}`);
 
 /**
- * Builds the email to a seat's new holder. Its subject and kind are the same in every case, so only
- * the recipient learns whether the seat had voted.
+ * Builds the email to a seat's new holder. Its subject and kind are the same in every case, so only the recipient
+ * learns whether the seat had voted.
  */
 export const buildSeatHandoverMail = (
   session: Session,
@@ -98,9 +95,7 @@ export const buildSeatHandoverMail = (
     ],
   );
 
-/**
- * Builds the email that invites a deputy to vote. `voter` is the member, with the recusals of both.
- */
+/** Builds the email that invites a deputy to vote. `voter` is the member, with the recusals of both. */
 export const buildDeputyInvitationMail = (session: Session, voter: Voter, mandate: Mandate, link: string): Mail =>
   buildSessionMail(
     session,
@@ -140,14 +135,14 @@ export const buildDeputyNamedMail = (session: Session, voter: Voter, mandate: Ma
   );
 
 /**
- * Builds the email that tells a deputy the mandate has ended, because the member withdrew it
- * (`back`) or handed over the seat (`passed`).
+ * Builds the email that tells a deputy the mandate has ended, because the member withdrew it (`back`) or handed over
+ * the seat (`passed`).
  */
-export const buildMandateEndedMail = (
+export function buildMandateEndedMail(
   session: Session,
   { id, ...deputy }: Pick<Mandate, "id" | "deputyId" | "name" | "email">,
   cause: { readonly back: string } | { readonly passed: string },
-): Mail => {
+): Mail {
   const [kind, explanation] =
     "back" in cause
       ? ["mandate-ended", messages.ended.back(cause.back)]
@@ -160,4 +155,4 @@ export const buildMandateEndedMail = (
     messages.ended.subject(session.title),
     [paragraph(explanation), sessionFactsBlock(session)],
   );
-};
+}

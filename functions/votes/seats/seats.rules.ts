@@ -9,28 +9,25 @@ import type { SeatHandover } from "#schemas/votes/session-actions.ts";
 import type { Candidate, Session, SessionSummary, SessionResult, Voter } from "#schemas/votes/session.ts";
 
 /*
- * A session's electorate as fixed at opening. Since then a seat may have been handed over, and its
- * holder may have named a deputy for a round.
+ * A session's electorate as fixed at opening. Since then a seat may have been handed over, and its holder may have
+ * named a deputy for a round.
  */
 
 type Electorate = { readonly electorate: readonly Voter[] };
 type WithElectorate<Base extends Electorate> = Base & { readonly electorate: Voter[] };
 
-/**
- * Returns the session with each handed-over seat's voter replaced by its latest successor, in the
- * same position.
- */
-export const withSuccessors = <Base extends Electorate>(
+/** Returns the session with each handed-over seat's voter replaced by its latest successor, in the same position. */
+export function withSuccessors<Base extends Electorate>(
   session: Base,
   successions: readonly (VoterIdentity & Pick<Succession, "memberId">)[],
-): WithElectorate<Base> => {
+): WithElectorate<Base> {
   // `steps` bounds the recursion, since no chain is longer than the list of successions.
   const latestHolder = (voter: Voter, steps = successions.length): Voter => {
     const next = successions.find(({ memberId }) => memberId === voter.personId);
     return next && steps > 0 ? latestHolder(withSeatHolder(voter, next), steps - 1) : voter;
   };
   return { ...session, electorate: session.electorate.map((voter) => latestHolder(voter)) };
-};
+}
 
 /** Returns the session with each deputy's recusals added to those of the member. */
 export const withDeputyRecusals = <Base extends Electorate>(
@@ -49,8 +46,8 @@ const mergeRecusals = (...people: readonly Pick<Voter, "recusedFrom">[]): string
 ];
 
 /**
- * Returns the session with the electorate that a round was counted with: successors in their seats
- * and deputies' recusals applied.
+ * Returns the session with the electorate that a round was counted with: successors in their seats and deputies'
+ * recusals applied.
  */
 export const withCountedElectorate = <Base extends Electorate>(
   session: Base,
@@ -84,8 +81,8 @@ export const listSeatHandovers = ({
   });
 
 /**
- * A seat's current voter (`member`) and a proposed successor or deputy (`next`), in the electorate
- * of the current round.
+ * A seat's current voter (`member`) and a proposed successor or deputy (`next`), in the electorate of the current
+ * round.
  */
 type Substitution = {
   readonly session: Session;
@@ -105,19 +102,19 @@ const successionObstacles = [
   "one-hand",
 ] as const;
 /**
- * Why a seat's new holder cannot vote in the current round. `not-asked`: the seat was not invited
- * to it. `one-hand`: one person has handed over too many seats.
+ * Why a seat's new holder cannot vote in the current round. `not-asked`: the seat was not invited to it. `one-hand`:
+ * one person has handed over too many seats.
  */
 export type SuccessionObstacle = (typeof successionObstacles)[number];
 
 /**
- * Returns why a seat's new holder cannot vote in the current round, or undefined if they can.
- * Ensures that no one votes twice, that the number of invited members and so the quorum is
- * unchanged, and that every nominee keeps enough voters for a secret vote.
+ * Returns why a seat's new holder cannot vote in the current round, or undefined if they can. Ensures that no one votes
+ * twice, that the number of invited members and so the quorum is unchanged, and that every nominee keeps enough voters
+ * for a secret vote.
  */
-export const findSuccessionObstacle = (
+export function findSuccessionObstacle(
   substitution: Substitution,
-): Exclude<SuccessionObstacle, "one-hand"> | undefined => {
+): Exclude<SuccessionObstacle, "one-hand"> | undefined {
   const { session, member, next, mandates } = substitution;
   const otherVoters = session.electorate.filter(({ personId }) => personId !== member.personId);
   if (otherVoters.some((voter) => isSamePerson(voter, next))) return "is-member";
@@ -136,7 +133,7 @@ export const findSuccessionObstacle = (
   const { electorate } = withDeputyRecusals({ electorate: seated }, others);
   const lost = votableBy(member).filter((candidate) => !votableBy(next).includes(candidate));
   return lost.some((candidate) => hasTooFewVoters(candidate, electorate)) ? "not-secret" : undefined;
-};
+}
 
 const isSamePerson = (a: Pick<Voter, "personId" | "email">, b: Pick<Voter, "personId" | "email">): boolean =>
   a.personId === b.personId || a.email.toLowerCase() === b.email.toLowerCase();
@@ -145,49 +142,44 @@ const hasTooFewVoters = ({ nominationId }: Candidate, electorate: readonly Pick<
   electorate.filter(({ recusedFrom }) => !recusedFrom.includes(nominationId)).length < sessionRules.minVotersForSecrecy;
 
 /**
- * Whether one person has handed over so many of a session's seats, including this one, that the new
- * holders could decide the vote. Uses only the session record, so it does not depend on who has
- * voted.
+ * Whether one person has handed over so many of a session's seats, including this one, that the new holders could
+ * decide the vote. Uses only the session record, so it does not depend on who has voted.
  */
-export const exceedsHandoverLimit = (
+export function exceedsHandoverLimit(
   { electorate, passed = [] }: Pick<Session, "electorate" | "passed">,
   { by, memberId }: Pick<SeatHandover, "by" | "memberId">,
-): boolean => {
+): boolean {
   const seats = new Set(passed.filter((handover) => handover.by === by).map((handover) => handover.memberId));
   return 2 * ([...seats].indexOf(memberId) + 1) >= electorate.length;
-};
+}
 
 /** Why a person cannot be a member's deputy. */
 export type DeputyObstacle = "is-yourself" | "not-registered" | Exclude<SuccessionObstacle, "not-asked" | "one-hand">;
 
 /**
- * Returns why a person cannot be a member's deputy, or undefined if they can. The rules for
- * successors apply, with the recusals of both. `isRegistered` means that the person holds a seat at
- * the member's organisation.
+ * Returns why a person cannot be a member's deputy, or undefined if they can. The rules for successors apply, with the
+ * recusals of both. `isRegistered` means that the person holds a seat at the member's organisation.
  */
-export const findDeputyObstacle = (
+export function findDeputyObstacle(
   { session, member, next, mandates }: Substitution,
   isRegistered: boolean,
-): DeputyObstacle | undefined => {
+): DeputyObstacle | undefined {
   if (isSamePerson(member, next)) return "is-yourself";
   const deputy = { ...next, recusedFrom: mergeRecusals(member, next) };
   const obstacle = findSuccessionObstacle({ session, member, next: deputy, mandates });
   if (obstacle === "is-member") return obstacle;
   if (absenceRuleFor(session).deputies === "registered" && !isRegistered) return "not-registered";
   return obstacle === "not-asked" ? "may-judge-nobody" : obstacle;
-};
+}
 
-/**
- * Returns the rule on deputies and written opinions in force for a session's body on its opening
- * day.
- */
-export const absenceRuleFor = ({
+/** Returns the rule on deputies and written opinions in force for a session's body on its opening day. */
+export function absenceRuleFor({
   allianceId,
   body,
   opensAt,
-}: Pick<SessionSummary, "allianceId" | "body" | "opensAt">): AbsenceRule => {
+}: Pick<SessionSummary, "allianceId" | "body" | "opensAt">): AbsenceRule {
   const bodyRules = absenceRules.filter((rule) => rule.body === body);
   const rule = bodyRules.find((dated) => isInForce(dated, toLocalDate(opensAt))) ?? bodyRules.at(0);
   if (!rule) throw new Error(`No absence rule is defined for body ${body}`);
   return allianceId === undefined ? rule : { ...rule, deputyIs: blocDeputyIs };
-};
+}

@@ -7,10 +7,7 @@ import { findRecusals } from "#schemas/rules/votes/current-voters.rules.ts";
 import type { Candidate, Session, Voter } from "#schemas/votes/session.ts";
 import { withSuccessors } from "./seats.rules.ts";
 
-/**
- * Returns the session with the electorate of a round, loading the successors who took over a seat's
- * vote.
- */
+/** Returns the session with the electorate of a round, loading the successors who took over a seat's vote. */
 export async function loadRoundElectorate(
   deps: Pick<Deps, "seating">,
   session: Session,
@@ -20,11 +17,11 @@ export async function loadRoundElectorate(
 }
 
 /** Queries only the seats that were handed over. */
-const loadSuccessions = async (
+async function loadSuccessions(
   { seating }: Pick<Deps, "seating">,
   { id, passed = [] }: Session,
   round: number,
-): Promise<Succession[]> => {
+): Promise<Succession[]> {
   const found: Succession[] = [];
   for (const seat of new Set(passed.map(({ memberId }) => memberId))) {
     let next = await seating.findSuccession(id, round, seat);
@@ -34,12 +31,9 @@ const loadSuccessions = async (
     }
   }
   return found;
-};
+}
 
-/**
- * Loads a round's deputy mandates member by member, so that the caller needs no permission to list
- * the ballot box.
- */
+/** Loads a round's deputy mandates member by member, so that the caller needs no permission to list the ballot box. */
 export async function loadMandates(
   { seating }: Pick<Deps, "seating">,
   { id, electorate }: Session,
@@ -60,9 +54,9 @@ export type SeatingSnapshot = {
 };
 
 /**
- * Runs a change to the current round's successors or deputies under an optimistic lock, because two
- * changes that are valid alone may not be valid together. If `change` returns `changed`, it is
- * retried with a fresh snapshot. Returns `closed` if the box no longer accepts ballots.
+ * Runs a change to the current round's successors or deputies under an optimistic lock, because two changes that are
+ * valid alone may not be valid together. If `change` returns `changed`, it is retried with a fresh snapshot. Returns
+ * `closed` if the box no longer accepts ballots.
  */
 export function updateSeating<Outcome>(
   deps: Pick<Deps, "ballotBoxes" | "clock" | "seating" | "sessions">,
@@ -95,10 +89,7 @@ export function updateSeating<Outcome>(
   );
 }
 
-/**
- * Loads the organisations of a person's seats and returns the ids of the nominees that the person
- * is recused from.
- */
+/** Loads the organisations of a person's seats and returns the ids of the nominees that the person is recused from. */
 export async function loadRecusals(
   { registry }: Pick<Deps, "registry">,
   person: Pick<Voter, "name" | "personId">,

@@ -12,15 +12,15 @@ import { VoteRule } from "#schemas/votes/vote-rule.ts";
 export type SessionRules = Pick<Session, "rules" | "regulations">;
 
 /**
- * Returns the voting rule for an award in a session opened on `day`. Older sessions store no rules
- * and use the legacy table.
+ * Returns the voting rule for an award in a session opened on `day`. Older sessions store no rules and use the legacy
+ * table.
  */
 export const sessionRule = ({ rules, regulations = [] }: SessionRules, award: AwardCode, day: LocalDate): VoteRule =>
   rules?.[award] ?? applyRegulations(findRule(legacyVoteRules, award, day), award, day, regulations);
 
 /**
- * Returns the voting rule that a new session of `body` would use: the catalogue's rule with the
- * entered regulations applied.
+ * Returns the voting rule that a new session of `body` would use: the catalogue's rule with the entered regulations
+ * applied.
  */
 export const resolveVoteRule = (
   body: VotingBody,
@@ -38,50 +38,46 @@ export const resolveVoteRule = (
   );
 
 /**
- * Returns the rules to store on a new session, one per award on its list. They are parsed so that
- * the opening digest covers exactly the fields that are read back.
+ * Returns the rules to store on a new session, one per award on its list. They are parsed so that the opening digest
+ * covers exactly the fields that are read back.
  */
-export const resolveSessionRules = (
+export function resolveSessionRules(
   body: VotingBody,
   candidates: readonly Pick<Candidate, "award">[],
   day: LocalDate,
   regulations: readonly VoteRegulation[],
-): NonNullable<Session["rules"]> => {
+): NonNullable<Session["rules"]> {
   const awards = new Set(candidates.map(({ award }) => award));
   return Object.fromEntries(
     Array.from(awards, (award) => [award, VoteRule.parse(resolveVoteRule(body, award, day, regulations))]),
   );
-};
+}
 
-/**
- * Returns the council's voting rule under the decree in force on `day`, ignoring entered
- * regulations.
- */
+/** Returns the council's voting rule under the decree in force on `day`, ignoring entered regulations. */
 export const councilRule = (award: AwardCode, day: LocalDate): AwardRule => findRule(voteRules, award, day);
 
 /** A new decree changes only the tie-break preference of a cluster's rule. */
-const clusterRule = (award: AwardCode, day: LocalDate): VoteRule => {
+function clusterRule(award: AwardCode, day: LocalDate): VoteRule {
   const { decree, womenFirst } = councilRule(award, day);
   return {
     ...defaultClusterRule,
     decree,
     ...(womenFirst && { womenFirst }),
   };
-};
+}
 
 /** Days before the oldest period use that period's rule. */
-const findRule = (table: readonly AwardRule[], award: AwardCode, day: LocalDate): AwardRule => {
+function findRule(table: readonly AwardRule[], award: AwardCode, day: LocalDate): AwardRule {
   const period = table.find((rule) => isInForce(rule, day)) ?? table.at(0);
   const rules = table.filter(({ from }) => from === period?.from);
   const rule =
     rules.find((candidate) => candidate.award === award) ?? rules.find((candidate) => candidate.award === "other");
   if (!rule) throw new Error(`No vote rule for ${award} on ${day}`);
   return rule;
-};
+}
 
 /**
- * Applies the regulations in date order. On a conflict with another regulation or the catalogue,
- * the later one wins.
+ * Applies the regulations in date order. On a conflict with another regulation or the catalogue, the later one wins.
  */
 const applyRegulations = (
   rule: VoteRule,
@@ -95,10 +91,10 @@ const applyRegulations = (
     .reduce(applyRegulation, rule);
 
 /**
- * Returns a voting rule with a regulation's changes applied. A regulation that sets the passing
- * share becomes the rule's source and clears `unconfirmed`.
+ * Returns a voting rule with a regulation's changes applied. A regulation that sets the passing share becomes the
+ * rule's source and clears `unconfirmed`.
  */
-export const applyRegulation = (rule: VoteRule, { number, from, changes }: VoteRegulation): VoteRule => {
+export function applyRegulation(rule: VoteRule, { number, from, changes }: VoteRegulation): VoteRule {
   const changed = {
     ...rule,
     from,
@@ -118,4 +114,4 @@ export const applyRegulation = (rule: VoteRule, { number, from, changes }: VoteR
     source: number,
     citation: formatDocumentCitation({ number }),
   };
-};
+}

@@ -2,7 +2,7 @@ import type { Link } from "#schemas/auth/link.ts";
 import type { PersonRole } from "#schemas/registry/registry.ts";
 
 /** Keeps the newest link for each task, and drops those sent to a seat that the person has left. */
-export const selectCurrentLinks = (links: readonly Link[], seats: readonly PersonRole[]): readonly Link[] => {
+export function selectCurrentLinks(links: readonly Link[], seats: readonly PersonRole[]): readonly Link[] {
   const held = links.filter(
     ({ purpose, deputyFor, role, organisationId, personId }) =>
       purpose === "report" ||
@@ -14,4 +14,4 @@ export const selectCurrentLinks = (links: readonly Link[], seats: readonly Perso
     `${purpose} ${subjectId} ${purpose === "office" ? occasion : ""}`;
   const oldestFirst = held.toSorted((a, b) => a.occasion - b.occasion || a.issuedAt.localeCompare(b.issuedAt));
   return [...new Map(oldestFirst.map((link) => [keyOf(link), link])).values()];
-};
+}

@@ -8,21 +8,21 @@ import { openingMessages } from "./open/opening.messages.ts";
 import { voteMessages } from "./votes.messages.ts";
 
 /** Describes the share of votes that a nominee needs, as a sentence without a full stop. */
-export const describePassingShare = (passing: VoteRule["passing"], language: Language): string => {
+export function describePassingShare(passing: VoteRule["passing"], language: Language): string {
   const messages = openingMessages[language].preview.passing;
   if (passing === "majority") return messages.majority;
   return "percent" in passing ? messages.percent(passing.percent) : messages.share(passing.parts, passing.of);
-};
+}
 
 /**
- * Describes the legal source of a rule's passing share and whether it is confirmed. For officials'
- * pages only, never for documents.
+ * Describes the legal source of a rule's passing share and whether it is confirmed. For officials' pages only, never
+ * for documents.
  */
-export const describeRuleSource = ({ citation, source, unconfirmed }: VoteRule, language: Language): string => {
+export function describeRuleSource({ citation, source, unconfirmed }: VoteRule, language: Language): string {
   const messages = openingMessages[language].preview;
   if (citation === undefined) return messages.defaultSource;
   return [messages.source(source), ...(unconfirmed === undefined ? [] : [messages.unconfirmed])].join(" ");
-};
+}
 
 /** Says of whom the passing share is taken. A bloc words its own recusals. */
 export const describeBasis = (
@@ -47,15 +47,15 @@ export function describeRanking(
 }
 
 /**
- * Describes a voting rule, one sentence per item. Tie-breaking and rounds are included only for
- * awards with limited places.
+ * Describes a voting rule, one sentence per item. Tie-breaking and rounds are included only for awards with limited
+ * places.
  */
-export const describeVoteRule = (
+export function describeVoteRule(
   rule: VoteRule,
   award: AwardCode,
   session: Pick<Session, "allianceId" | "candidates">,
   language: Language,
-): string[] => {
+): string[] {
   const messages = openingMessages[language].preview;
   const lastTie = session.allianceId === undefined ? messages.rounds(rule.rounds) : blocVoteMessages[language].tie.rule;
   return [
@@ -64,4 +64,4 @@ export const describeVoteRule = (
     ...(hasLimitedPlaces({ award }) ? [describeRanking(rule, session, language), lastTie] : []),
     describeRuleSource(rule, language),
   ];
-};
+}

@@ -20,10 +20,7 @@ type SessionWithSeason = {
   readonly clusters: readonly Cluster[];
 };
 
-/**
- * Loads a session that the viewer may see. Throws `NotFound` otherwise, so that its existence is
- * not revealed.
- */
+/** Loads a session that the viewer may see. Throws `NotFound` otherwise, so that its existence is not revealed. */
 export async function loadVisibleSession(
   deps: Pick<Deps, "registry" | "sessions">,
   viewer: Viewer,
@@ -36,8 +33,8 @@ export async function loadVisibleSession(
 }
 
 /**
- * Loads a session that the viewer may manage. Throws `Forbidden` if the viewer may only see it, and
- * `NotFound` otherwise.
+ * Loads a session that the viewer may manage. Throws `Forbidden` if the viewer may only see it, and `NotFound`
+ * otherwise.
  */
 export async function loadManagedSession(
   deps: Pick<Deps, "registry" | "sessions">,
@@ -51,8 +48,8 @@ export async function loadManagedSession(
 }
 
 /**
- * Loads a session whose written opinions the viewer may enter or check, with the viewer's role as
- * reader. Throws `NotFound` otherwise.
+ * Loads a session whose written opinions the viewer may enter or check, with the viewer's role as reader. Throws
+ * `NotFound` otherwise.
  */
 export async function loadSessionForOpinions(
   deps: Pick<Deps, "registry" | "sessions">,
@@ -65,10 +62,10 @@ export async function loadSessionForOpinions(
   return { session, reader };
 }
 
-const loadSessionWithSeason = async (
+async function loadSessionWithSeason(
   { sessions, registry }: Pick<Deps, "registry" | "sessions">,
   rawId: string | undefined,
-): Promise<SessionWithSeason> => {
+): Promise<SessionWithSeason> {
   const id = Id.safeParse(rawId);
   const session = id.success ? await sessions.find(id.data) : undefined;
   const season = session && (await registry.findSeason(session.seasonId));
@@ -77,7 +74,7 @@ const loadSessionWithSeason = async (
   // By id, because a merger moves a bloc but not its closed seasons.
   const bloc = await registry.findCluster(session.clusterId ?? "", season.year);
   return { session, season, clusters: bloc ? [bloc] : [] };
-};
+}
 
 /** Loads a session's cluster or bloc as it is today. Undefined for the council. */
 export async function loadSessionCluster(
@@ -122,9 +119,9 @@ const sessionsPerPage = 50;
 const maxUnfinishedRead = 60;
 
 /**
- * Loads a page of opened seasons, each with the sessions that the viewer may see (possibly none).
- * Those with an open vote come first, then those with an unfinished or awaited one, then this year's, then the
- * newest. `after` is the cursor: a season id, optionally followed by a dot and a cursor within that season.
+ * Loads a page of opened seasons, each with the sessions that the viewer may see (possibly none). Those with an open
+ * vote come first, then those with an unfinished or awaited one, then this year's, then the newest. `after` is the
+ * cursor: a season id, optionally followed by a dot and a cursor within that season.
  */
 export async function listVisibleSessions(
   { sessions, registry, clock }: Pick<Deps, "clock" | "registry" | "sessions">,
@@ -192,14 +189,14 @@ export async function listVisibleSessions(
 type OpinionReaders = Pick<WrittenOpinionOutcome, "comparedBy" | "enteredBy">;
 
 /**
- * Loads the names, by person id, of those who opened, extended or cancelled a session or entered or
- * checked its written opinions. After the announcement they are the names as of the count.
+ * Loads the names, by person id, of those who opened, extended or cancelled a session or entered or checked its written
+ * opinions. After the announcement they are the names as of the count.
  */
-export const loadSessionActorNames = async (
+export async function loadSessionActorNames(
   deps: Pick<Deps, "registry">,
   session: Session,
   opinions: readonly OpinionReaders[] = session.results.flatMap((result) => result.opinions ?? []),
-): Promise<ReadonlyMap<string, string>> => {
+): Promise<ReadonlyMap<string, string>> {
   const { openedBy, cancelled, cancelledBefore = [], extensions = [], results } = session;
   const written = (results.at(0)?.tookPart ?? []).flatMap(({ how }) => (how?.by === "written" ? [how] : []));
   const readers = [...written, ...opinions].flatMap(({ enteredBy, comparedBy }) => [
@@ -214,7 +211,7 @@ export const loadSessionActorNames = async (
     ...ids.map((id) => [id, id] as const),
     ...people.map((person) => [person.id, asOf(person, finalCountTime(session)).name] as const),
   ]);
-};
+}
 
 /** The time as of which an announced session's records name people and units. */
 export function finalCountTime({ state, results }: Session): string | undefined {

@@ -11,7 +11,7 @@ export const meetingFieldNames = [
 ] as const;
 
 /** Renders the optional fields for a meeting's form, place, secretary and attendance. */
-export const MeetingFields = ({ form }: { readonly form: FormState }) => {
+export function MeetingFields({ form }: { readonly form: FormState }) {
   const messages = meetingMessages[form.language];
   return (
     <section aria-labelledby="meeting">
@@ -20,4 +20,4 @@ export const MeetingFields = ({ form }: { readonly form: FormState }) => {
       <FormFields form={form} names={meetingFieldNames} />
     </section>
   );
-};
+}

@@ -11,8 +11,8 @@ import { meetingMessages } from "./meeting.messages.ts";
 type Member = Pick<Voter, "personId" | "name">;
 
 /**
- * Checkboxes that accept any posted value, in a list that may change while the form is open. The
- * handler checks the values against the current list, and can then say what changed.
+ * Checkboxes that accept any posted value, in a list that may change while the form is open. The handler checks the
+ * values against the current list, and can then say what changed.
  */
 export const changingList = (
   texts: FieldTexts & { readonly options: readonly Option[] },
@@ -22,7 +22,7 @@ export const changingList = (
 });
 
 /** The fields of a meeting. All may be empty, and clients of earlier releases send none. */
-export const meetingFields = (language: Language, electorate: readonly Member[]) => {
+export function meetingFields(language: Language, electorate: readonly Member[]) {
   const messages = meetingMessages[language];
   const options = electorate
     .toSorted((a, b) => comparePersonNames(a.name, b.name))
@@ -55,7 +55,7 @@ export const meetingFields = (language: Language, electorate: readonly Member[])
     ),
     attendedRemotely: field.optional(changingList({ label: messages.remote, options })),
   };
-};
+}
 
 export type MeetingFormInput = Partial<Values<ReturnType<typeof meetingFields>>>;
 
@@ -94,7 +94,7 @@ export const toMeetingInput = (meeting: Meeting = {}): FieldInput => ({
 });
 
 /** Converts the input to the stored record. Returns undefined if nothing was entered. */
-export const toMeeting = (input: MeetingFormInput): Meeting | undefined => {
+export function toMeeting(input: MeetingFormInput): Meeting | undefined {
   const { meetingForm: form, meetingPlace: place, secretary } = input;
   const inPerson = [...(input.attendedInPerson ?? [])];
   const remote = [...(input.attendedRemotely ?? [])];
@@ -106,10 +106,10 @@ export const toMeeting = (input: MeetingFormInput): Meeting | undefined => {
     ...(remote.length > 0 && { remote }),
   };
   return Object.keys(meeting).length === 0 ? undefined : meeting;
-};
+}
 
 /** Checks that the form, place and attendance of a meeting agree with each other. */
-export const validateMeeting = (input: MeetingFormInput): MeetingError[] => {
+export function validateMeeting(input: MeetingFormInput): MeetingError[] {
   const { form, place, inPerson, remote } = toMeeting(input) ?? {};
   if (form === undefined) return (inPerson ?? remote) ? [{ field: "meetingForm", problem: "form-missing" }] : [];
   const hasRoom = form === "in-person" || form === "mixed";
@@ -119,10 +119,10 @@ export const validateMeeting = (input: MeetingFormInput): MeetingError[] => {
     ...(inPerson && !hasRoom ? [{ field: "attendedInPerson", problem: "not-in-person" } as const] : []),
     ...(remote && !hasCall ? [{ field: "attendedRemotely", problem: "not-remote" } as const] : []),
   ];
-};
+}
 
 /** Checks that each attendee is a member on the day of the session and is listed only once. */
-export const validateAttendees = (input: MeetingFormInput, electorate: readonly Member[]): MeetingError[] => {
+export function validateAttendees(input: MeetingFormInput, electorate: readonly Member[]): MeetingError[] {
   const memberIds = new Set(electorate.map(({ personId }) => personId));
   const fields = ["attendedInPerson", "attendedRemotely"] as const;
   const names = electorate
@@ -134,4 +134,4 @@ export const validateAttendees = (input: MeetingFormInput, electorate: readonly 
       .map((name) => ({ field: name, problem: "not-a-member" }) as const),
     ...(names.length > 0 ? [{ field: "attendedRemotely", problem: "attended-twice", names } as const] : []),
   ];
-};
+}

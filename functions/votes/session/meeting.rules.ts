@@ -3,20 +3,20 @@ import type { Session } from "#schemas/votes/session.ts";
 import { meetingMessages } from "./meeting.messages.ts";
 
 /** Returns the session with its meeting as last corrected. For display only, never for saving. */
-export const withCorrectedMeeting = (session: Session): Session => {
+export function withCorrectedMeeting(session: Session): Session {
   const last = session.meetingCorrections?.at(-1);
   return last ? { ...session, meeting: last.meeting } : session;
-};
+}
 
 /** The announcement hashes the whole session and releases the minutes, so corrections end there. */
 export const canCorrectMeeting = ({ state }: Pick<Session, "state">): boolean =>
   state !== "announced" && state !== "cancelled";
 
 /** Returns a labelled row for each fact that was entered about a session's meeting. */
-export const describeMeeting = (
+export function describeMeeting(
   { meeting = {}, electorate }: Pick<Session, "meeting" | "electorate">,
   language: Language,
-): { readonly label: string; readonly value: string }[] => {
+): { readonly label: string; readonly value: string }[] {
   const messages = meetingMessages[language];
   const names = (ids: readonly string[] = []) =>
     electorate
@@ -30,4 +30,4 @@ export const describeMeeting = (
     { label: messages.inPerson, value: names(meeting.inPerson) },
     { label: messages.remote, value: names(meeting.remote) },
   ].filter(({ value }) => value !== "");
-};
+}

@@ -10,10 +10,10 @@ export type NoticeRecipients = {
 };
 
 /**
- * Lists who gets the current round's reminders and extension notices. A successor may vote only if
- * the seat had not, so the recipient and the link must not depend on who has that vote.
+ * Lists who gets the current round's reminders and extension notices. A successor may vote only if the seat had not, so
+ * the recipient and the link must not depend on who has that vote.
  */
-export const listNoticeRecipients = (session: Session): NoticeRecipients => {
+export function listNoticeRecipients(session: Session): NoticeRecipients {
   const { round, passed = [] } = session;
   const members = roundVoters(session, round).filter(({ personId }) =>
     passed.every(({ memberId }) => memberId !== personId),
@@ -22,4 +22,4 @@ export const listNoticeRecipients = (session: Session): NoticeRecipients => {
     members.every((member) => member.personId !== personId),
   );
   return { members, successors };
-};
+}

@@ -18,13 +18,13 @@ type FlagQuota = {
 };
 
 /**
- * Returns how many flags a cluster may still award, after subtracting those already awarded and
- * those a pending session or meeting may award. The split by kind applies only if it fits within the
- * season's total.
+ * Returns how many flags a cluster may still award, after subtracting those already awarded and those a pending session
+ * or meeting may award. The split by kind applies only if it fits within the season's total.
  */
-export const remainingFlagPlaces = (
-  quota: FlagQuota,
-): { readonly flagPlaces: number; readonly placesByKind?: PlacesByKind } => {
+export function remainingFlagPlaces(quota: FlagQuota): {
+  readonly flagPlaces: number;
+  readonly placesByKind?: PlacesByKind;
+} {
   const { seasonPlaces, byKind, earlier, meetings } = quota;
   const flagPlaces = earlier.reduce(
     (remaining, session) => remaining - countPlacesTaken(session, session.candidates, session.flagPlaces),
@@ -37,7 +37,7 @@ export const remainingFlagPlaces = (
   };
   const total = placesByKind.alliance + placesByKind.cooperative;
   return total > flagPlaces ? { flagPlaces } : { flagPlaces: total, placesByKind };
-};
+}
 
 const remainingPlacesOfKind = (
   { allianceIds, earlier, meetings }: FlagQuota,
@@ -56,12 +56,12 @@ const remainingPlacesOfKind = (
 const listRanked = (meetings: readonly BlocMeeting[] = []): BlocMeeting["entries"] =>
   meetings.flatMap(({ entries }) => entries.filter(({ rank }) => rank !== undefined));
 
-const countPlacesTaken = (session: Session, candidates: readonly Candidate[], offered = 0): number => {
+function countPlacesTaken(session: Session, candidates: readonly Candidate[], offered = 0): number {
   const ids = new Set(candidates.filter(hasLimitedPlaces).map(({ nominationId }) => nominationId));
   if (isSessionUnfinished(session)) return Math.min(offered, ids.size);
   return finalResults(session).filter(({ outcome, nominationId }) => outcome === "chosen" && ids.has(nominationId))
     .length;
-};
+}
 
 export type PlaceHolders = {
   readonly earlier: readonly Session[];

@@ -16,8 +16,8 @@ const grounds = defineMessages({
 });
 
 /**
- * Says why a member may not vote on these candidates. A bloc recuses by unit alone, and the council
- * also recuses some nominees and authors by name.
+ * Says why a member may not vote on these candidates. A bloc recuses by unit alone, and the council also recuses some
+ * nominees and authors by name.
  */
 export function describeRecusalGround(
   { allianceId }: Pick<Session, "allianceId">,

@@ -6,7 +6,7 @@ import type { Language } from "#schemas/primitives.ts";
 const timePattern = /^(\d{1,2}?) ?(?:[:.hg]|giờ)? ?([0-5]\d)? ?(?:phút|p|')? ?(sáng|am|trưa|chiều|tối|pm)?$/u;
 
 /** Reads a time of day as people type it (`17:00`, `17h`, `1700`, `5 giờ chiều`) into `17:00`. */
-export const readTime = (text: string): string | undefined => {
+export function readTime(text: string): string | undefined {
   const [, hours, minutes = "00", period] = timePattern.exec(text.normalize("NFKC").trim().toLowerCase()) ?? [];
   // A bare “5” may be in the morning or the afternoon.
   if (hours === undefined || /^\d\d?$/u.test(text.trim())) return undefined;
@@ -17,7 +17,7 @@ export const readTime = (text: string): string | undefined => {
   const isLater = period === "trưa" ? typed < 3 : period !== undefined && !isMorning && typed < 12;
   const hour = isLater ? typed + 12 : typed;
   return hour < 24 ? `${String(hour).padStart(2, "0")}:${minutes}` : undefined;
-};
+}
 
 /** A time of day, as `17:00`. */
 export const timeField = (language: Language, texts: FieldTexts): FieldDefinition<string> => ({

@@ -7,8 +7,8 @@ import type { Session, Voter } from "#schemas/votes/session.ts";
 import { listNoticeRecipients, type NoticeRecipients } from "./notice-recipients.rules.ts";
 
 /**
- * Keeps the voters whose ballot links work, or will at the opening; by default, of those who hold
- * the current round's seats. A member whose seat ended without a successor stays in the electorate.
+ * Keeps the voters whose ballot links work, or will at the opening; by default, of those who hold the current round's
+ * seats. A member whose seat ended without a successor stays in the electorate.
  */
 export async function loadSeatedMembers(
   deps: Pick<Deps, "clock" | "registry">,

@@ -36,14 +36,14 @@ export const listOpenableBodies = (viewer: Viewer, clusters: readonly Cluster[])
 ];
 
 /**
- * Whether the viewer may see a session: the desk and those who belong to its body may. A national
- * one is also open to the chairman and to its opener.
+ * Whether the viewer may see a session: the desk and those who belong to its body may. A national one is also open to
+ * the chairman and to its opener.
  */
-export const maySeeSession = (
+export function maySeeSession(
   viewer: Viewer,
   session: Pick<SessionSummary, "allianceId" | "body" | "clusterId" | "openedBy">,
   clusters: readonly Cluster[],
-): boolean => {
+): boolean {
   if (findDeskSeat(viewer)) return true;
   const isNational = session.allianceId === undefined;
   if (isNational && (findViewerSeat(viewer, ["chairman"]) || session.openedBy === viewer.person.id)) return true;
@@ -51,11 +51,11 @@ export const maySeeSession = (
     return findViewerSeat(viewer, ["council-member", "council-chair"]) !== undefined;
   }
   return clusters.some((cluster) => cluster.id === session.clusterId && belongsToCluster(viewer, cluster));
-};
+}
 
 /**
- * Whether the viewer may extend, close or cancel a session or send reminders: its cluster's
- * organisers may, and the desk unless it is a bloc's.
+ * Whether the viewer may extend, close or cancel a session or send reminders: its cluster's organisers may, and the
+ * desk unless it is a bloc's.
  */
 export const mayManageSession = (
   viewer: Viewer,
@@ -66,22 +66,22 @@ export const mayManageSession = (
   clusters.some((cluster) => cluster.id === session.clusterId && findOrganiserSeat(viewer, cluster));
 
 /**
- * A reader's role for an absent member's written opinion: the first reader `enters` it, and the
- * second `compares` it with the scan.
+ * A reader's role for an absent member's written opinion: the first reader `enters` it, and the second `compares` it
+ * with the scan.
  */
 export type OpinionReaderRole = "enters" | "compares";
 
 /**
- * Returns the viewer's role for a session's written opinions, if any. In a cluster, the leader
- * enters and the desk checks, because the members compete for its flags and could collude. In the
- * council, the desk enters and a member who is not on the desk checks. In a bloc, a reviewer
- * or the desk checks. If the alliance leads the bloc, the person who opened the session enters.
+ * Returns the viewer's role for a session's written opinions, if any. In a cluster, the leader enters and the desk
+ * checks, because the members compete for its flags and could collude. In the council, the desk enters and a member who
+ * is not on the desk checks. In a bloc, a reviewer or the desk checks. If the alliance leads the bloc, the person who
+ * opened the session enters.
  */
-export const getOpinionReaderRole = (
+export function getOpinionReaderRole(
   viewer: Viewer,
   { body, clusterId, openedBy }: Pick<SessionSummary, "body" | "clusterId" | "openedBy">,
   clusters: readonly Cluster[],
-): OpinionReaderRole | undefined => {
+): OpinionReaderRole | undefined {
   const isDesk = findDeskSeat(viewer) !== undefined;
   if (body === "council") {
     if (isDesk) return "enters";
@@ -95,4 +95,4 @@ export const getOpinionReaderRole = (
   }
   const isClusterMember = viewer.seats.some((seat) => cluster.members.includes(seat.organisationId));
   return isDesk && !isClusterMember ? "compares" : undefined;
-};
+}

@@ -24,9 +24,7 @@ export type WaitingList = {
   }[];
 };
 
-/**
- * The nominations waiting for a body's vote, plus the session history needed to open a new session.
- */
+/** The nominations waiting for a body's vote, plus the session history needed to open a new session. */
 export type WaitingListWithHistory = WaitingList &
   Openings & {
     /** The body's sessions in the season, except announced ones that had no flag places. */
@@ -39,8 +37,8 @@ export type WaitingListWithHistory = WaitingList &
 type ListingDeps = Pick<Deps, "nominations" | "sessions">;
 
 /**
- * Maximum number of nominees in one session. Those who have waited longest go first; the rest wait
- * for the next session.
+ * Maximum number of nominees in one session. Those who have waited longest go first; the rest wait for the next
+ * session.
  */
 export const maxNomineesPerSession = { cluster: 250, council: 500 } as const;
 /** Rows read beyond those missing from a list, since some may be in another session or cluster. */
@@ -50,10 +48,7 @@ export function loadWaitingList(deps: ListingDeps, season: Season, body: Session
   return buildWaitingList(deps, season, body, deps.sessions.listByBody(bodyKey(season, body), isSessionUnfinished));
 }
 
-/**
- * Loads the nominations waiting for a body's vote, with the earlier sessions needed to open a new
- * one.
- */
+/** Loads the nominations waiting for a body's vote, with the earlier sessions needed to open a new one. */
 export async function loadWaitingListWithHistory(
   deps: ListingDeps,
   season: Season,
@@ -106,8 +101,8 @@ export async function loadPassedOnBodies(
 }
 
 /**
- * Whether any nomination of a season is in a body's voting stage, whether or not it is already in a
- * session, and the unconfirmed meeting that the first of them is in.
+ * Whether any nomination of a season is in a body's voting stage, whether or not it is already in a session, and the
+ * unconfirmed meeting that the first of them is in.
  */
 export async function peekAtQueue(
   { nominations }: Pick<Deps, "nominations">,
@@ -138,12 +133,12 @@ const bodyKey = ({ id: seasonId }: Season, body: SessionBody) => ({
   clusterId: body.kind === "cluster" ? body.cluster.id : undefined,
 });
 
-const buildWaitingList = async (
+async function buildWaitingList(
   { nominations }: Pick<Deps, "nominations">,
   { id: seasonId }: Season,
   body: SessionBody,
   bodySessions: ReturnType<Deps["sessions"]["listByBody"]>,
-): Promise<WaitingList> => {
+): Promise<WaitingList> {
   const titlesPromise = bodySessions.then(
     ({ sessions, meetings }) =>
       new Map(
@@ -190,12 +185,9 @@ const buildWaitingList = async (
       return title === undefined ? [] : [{ nomination, title }];
     }),
   };
-};
+}
 
-/**
- * Ids of the nominees that cannot get a result now: `gone` have left this body's vote, and `frozen`
- * must wait.
- */
+/** Ids of the nominees that cannot get a result now: `gone` have left this body's vote, and `frozen` must wait. */
 type ExcludedNominees = {
   readonly gone: ReadonlySet<string>;
   readonly frozen: ReadonlySet<string>;
@@ -208,8 +200,8 @@ export const loadExcludedNominees = (
 ): Promise<ExcludedNominees> => loadExclusions(deps, roundCandidates(session, round));
 
 /**
- * Loads which nominees of a ballot or a meeting have left the voting stage since its list was fixed,
- * and which are frozen.
+ * Loads which nominees of a ballot or a meeting have left the voting stage since its list was fixed, and which are
+ * frozen.
  */
 export async function loadExclusions(
   { nominations }: Pick<Deps, "nominations">,

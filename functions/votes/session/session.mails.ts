@@ -63,8 +63,8 @@ export const buildSessionMail = (
 });
 
 /**
- * Truncates an email id to the 120 characters that mail records allow. Ids are deterministic, so
- * they also serve to check whether an email was sent.
+ * Truncates an email id to the 120 characters that mail records allow. Ids are deterministic, so they also serve to
+ * check whether an email was sent.
  */
 export const toMailId = (id: string): string => id.slice(0, 120);
 
@@ -88,16 +88,16 @@ export const deadlineRow = ({ closesAt }: Pick<Session, "closesAt">) => ({
 });
 
 /**
- * Builds the email paragraph that lists the current round's nominees on which a voter may not vote.
- * Empty if there are none.
+ * Builds the email paragraph that lists the current round's nominees on which a voter may not vote. Empty if there are
+ * none.
  */
-export const recusalBlocks = (
+export function recusalBlocks(
   session: Session,
   voter: Pick<Voter, "name" | "personId" | "recusedFrom">,
   formatSentence: (names: string) => string = session.allianceId === undefined
     ? messages.recused
     : messages.recusedInBloc,
-): MailBlock[] => {
+): MailBlock[] {
   const recused = roundCandidates(session, session.round).filter(({ nominationId }) =>
     voter.recusedFrom.includes(nominationId),
   );
@@ -115,7 +115,7 @@ export const recusalBlocks = (
       ),
     ),
   );
-};
+}
 
 export const voteButton = (url: string): MailBlock => ({
   kind: "button",
@@ -124,8 +124,8 @@ export const voteButton = (url: string): MailBlock => ({
 });
 
 /**
- * The paragraphs sent with every ballot link: the ballot is secret, and how the session's rule
- * counts a member who does not vote.
+ * The paragraphs sent with every ballot link: the ballot is secret, and how the session's rule counts a member who does
+ * not vote.
  */
 export const votingNoteBlocks = (session: Session, hasDeputy = false): MailBlock[] => [
   paragraph(messages.secret),
@@ -146,7 +146,7 @@ export const destinationBlocks = (
     : [paragraph(messages.handedOver), { kind: "button", label: messages.see, url: destination.session }];
 
 /** Awards on one list can have different rules. The awards are then named with each effect. */
-const describeAbsenceEffect = (session: Session): string => {
+function describeAbsenceEffect(session: Session): string {
   const day = toLocalDate(session.opensAt);
   const awards = [...new Set(roundCandidates(session, session.round).map(({ award }) => award))];
   const groups = (["counted", "left-out"] as const).flatMap((absent) => {
@@ -158,17 +158,15 @@ const describeAbsenceEffect = (session: Session): string => {
   return groups
     .map(({ names, effect }) => (groups.length === 1 ? effect : messages.forAwards(names.join(", "), effect)))
     .join("; ");
-};
+}
 
 /**
- * How an email's recipient relates to a ballot: their `own`, one `deputed` to `other`, or one they
- * cast as `deputy` for `other`.
+ * How an email's recipient relates to a ballot: their `own`, one `deputed` to `other`, or one they cast as `deputy` for
+ * `other`.
  */
 export type BallotRelation = { readonly as: "own" } | { readonly as: "deputed" | "deputy"; readonly other: string };
 
-/**
- * Builds an email paragraph from the sentence that matches the recipient's relation to the ballot.
- */
+/** Builds an email paragraph from the sentence that matches the recipient's relation to the ballot. */
 export const paragraphForRelation = (
   sentences: Readonly<Record<BallotRelation["as"], (other: string) => string>>,
   relation: BallotRelation,
@@ -200,9 +198,6 @@ export const deputyRecipient = ({
   email,
 });
 
-/**
- * Returns the id of a member's ballot invitation email, so that callers can check whether it was
- * sent.
- */
+/** Returns the id of a member's ballot invitation email, so that callers can check whether it was sent. */
 export const ballotInvitationMailId = ({ id, round }: Pick<Session, "id" | "round">, personId: string) =>
   toMailId(`ballot-asked-${id}-${round}-${personId}`);

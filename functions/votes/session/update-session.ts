@@ -5,8 +5,8 @@ import type { Instant } from "#schemas/primitives.ts";
 import type { Session } from "#schemas/votes/session.ts";
 
 /**
- * Applies `change` to a session and saves it, reloading and retrying on an optimistic lock
- * conflict. Returns undefined without saving if `change` returns undefined.
+ * Applies `change` to a session and saves it, reloading and retrying on an optimistic lock conflict. Returns undefined
+ * without saving if `change` returns undefined.
  */
 export function updateSession(
   { sessions }: Pick<Deps, "sessions">,
@@ -22,9 +22,9 @@ export function updateSession(
 }
 
 /**
- * Changes the closing time of the open round. The ballot box is updated first, because its
- * conditional write settles a race with the count. Returns undefined if the count won. `isOver`
- * allows changing a closing time that has passed, and is for the count only.
+ * Changes the closing time of the open round. The ballot box is updated first, because its conditional write settles a
+ * race with the count. Returns undefined if the count won. `isOver` allows changing a closing time that has passed, and
+ * is for the count only.
  */
 export async function changeClosingTime(
   { sessions, ballotBoxes, clock }: Pick<Deps, "ballotBoxes" | "clock" | "sessions">,
@@ -42,8 +42,8 @@ export async function changeClosingTime(
 }
 
 /**
- * Marks a session as cancelled after its ballot box was cancelled, and deletes its private keys so
- * that the ballots can never be decrypted. Idempotent.
+ * Marks a session as cancelled after its ballot box was cancelled, and deletes its private keys so that the ballots can
+ * never be decrypted. Idempotent.
  */
 export async function finalizeCancellation(deps: Pick<Deps, "sessions">, session: Session): Promise<Session> {
   let ended = session;

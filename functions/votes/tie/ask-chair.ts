@@ -22,9 +22,8 @@ const dependencies = [
 ];
 
 /**
- * Workflow step that stores the task token and emails the chair a link to break the tie.
- * Idempotent: one email per request or reminder. If no chair is eligible, the tie is left undecided
- * and the workflow resumes immediately.
+ * Workflow step that stores the task token and emails the chair a link to break the tie. Idempotent: one email per
+ * request or reminder. If no chair is eligible, the tie is left undecided and the workflow resumes immediately.
  */
 export async function askChair(
   deps: DepsFrom<typeof dependencies>,
@@ -60,7 +59,7 @@ export async function askChair(
   return { parked: true };
 }
 
-const notifyNominatorsIfPassedOn = async (deps: DepsFrom<typeof dependencies>, session: Session): Promise<void> => {
+async function notifyNominatorsIfPassedOn(deps: DepsFrom<typeof dependencies>, session: Session): Promise<void> {
   const silentCount = session.chairWait?.silentIds?.length ?? 0;
   if (silentCount === 0) return;
   const ids = findFinalTie(session)?.tied.map(({ nominationId }) => nominationId) ?? [];
@@ -71,7 +70,7 @@ const notifyNominatorsIfPassedOn = async (deps: DepsFrom<typeof dependencies>, s
     ),
   );
   await deps.mailer.send(...mails.flat());
-};
+}
 
 export const handler = step({
   name: "ask-chair",

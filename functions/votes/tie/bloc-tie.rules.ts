@@ -34,7 +34,7 @@ const listGiven = (
 ): Id[] => nominees.filter((one) => values[fieldName(one)] === place).map(({ nominationId }) => nominationId);
 
 /** The reviewer's form: what each tied nominee is proposed for, and a reason. */
-export const blocTieForm = (language: Language, groups: readonly TiedGroup[]) => {
+export function blocTieForm(language: Language, groups: readonly TiedGroup[]) {
   const messages = blocVoteMessages[language].tie;
   const describe = ({ flags, merits, nominees }: TiedGroup) =>
     messages.among(flags, merits, nominees.map(({ name }) => name).join("; "));
@@ -67,7 +67,7 @@ export const blocTieForm = (language: Language, groups: readonly TiedGroup[]) =>
       }),
     ),
   );
-};
+}
 
 export function toBlocTieDecision(
   values: Values<Fields>,

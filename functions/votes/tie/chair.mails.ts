@@ -30,15 +30,14 @@ const messages = {
 };
 
 /**
- * Builds the email that asks a session's chair to break a tie. It is worded as a reminder if
- * `asked` is greater than 1.
+ * Builds the email that asks a session's chair to break a tie. It is worded as a reminder if `asked` is greater than 1.
  */
-export const buildTieBreakRequestMail = (
+export function buildTieBreakRequestMail(
   session: Session,
   chair: Person,
   { asked, due }: { readonly asked: number; readonly due: Instant },
   link: string,
-): Mail => {
+): Mail {
   const tie = findFinalTie(session);
   const isBloc = session.allianceId !== undefined;
   const decider = isBloc ? "Liên minh tỉnh" : "chủ tọa";
@@ -64,7 +63,7 @@ export const buildTieBreakRequestMail = (
       paragraph(messages.noDecisionNote),
     ],
   );
-};
+}
 
 /** Builds the email that tells a nominator that a silent chair's tie has passed to someone else. */
 export const buildTiePassedOnMail = (context: NominationMailContext, occasion: string): Mail => ({

@@ -11,20 +11,15 @@ import type { ChairWait } from "#schemas/votes/session-actions.ts";
 import type { Candidate } from "#schemas/votes/session.ts";
 import { chairMessages } from "./chair.messages.ts";
 
-/**
- * The chair's options in a tie: the tied nominees who are still eligible, and the number of places
- * left.
- */
+/** The chair's options in a tie: the tied nominees who are still eligible, and the number of places left. */
 export type TieBreakOptions = {
   readonly offered: readonly Id[];
   readonly places: number;
-  /**
-   * If places are split by kind: the offered nominees of each kind, and how many of them to choose.
-   */
+  /** If places are split by kind: the offered nominees of each kind, and how many of them to choose. */
   readonly pools?: readonly PlacePool[];
 };
 
-export const tieReasonField = (language: Language) => {
+export function tieReasonField(language: Language) {
   const { reason: label, reasonHint: hint, errors } = chairMessages[language];
   return field.prose({
     label,
@@ -34,14 +29,14 @@ export const tieReasonField = (language: Language) => {
     printed: true,
     rows: 4,
   });
-};
+}
 
 /** The chair's form: exactly as many offered nominees as there are places, and a reason. */
-export const tieBreakForm = (
+export function tieBreakForm(
   language: Language,
   candidates: readonly Candidate[],
   { offered, places, pools = [] }: TieBreakOptions,
-) => {
+) {
   const messages = chairMessages[language];
   const among = (ids: readonly Id[]) => candidates.filter(({ nominationId }) => ids.includes(nominationId));
   const poolHints = pools
@@ -77,7 +72,7 @@ export const tieBreakForm = (
           messages.errors.kinds()
         : list.error,
   }));
-};
+}
 
 /** Returns the deadline of a chair who is asked now. */
 export const tieBreakDue = (now: Instant): Instant =>

@@ -22,11 +22,8 @@ type Props = {
   readonly form: FormState;
 };
 
-/**
- * Renders the form on which the chair chooses which tied nominees get the remaining places, and
- * gives a reason.
- */
-export const DecideTiePage = ({ session, options, form }: Props) => {
+/** Renders the form on which the chair chooses which tied nominees get the remaining places, and gives a reason. */
+export function DecideTiePage({ session, options, form }: Props) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = chairMessages[language];
@@ -51,12 +48,12 @@ export const DecideTiePage = ({ session, options, form }: Props) => {
       </ConfirmStep>
     </Layout>
   );
-};
+}
 
 const countFields = ["agree", "disagree", "returned", "abstain", "absent"] as const;
 
 /** Renders one row per tied nominee, with the counts of every round side by side. */
-const RoundCountsTable = ({ session, options }: Pick<Props, "session" | "options">) => {
+function RoundCountsTable({ session, options }: Pick<Props, "session" | "options">) {
   const { language } = usePageContext();
   const { rounds, columns } = chairMessages[language];
   const candidates = session.candidates.filter(({ nominationId }) => options.offered.includes(nominationId));
@@ -100,7 +97,7 @@ const RoundCountsTable = ({ session, options }: Pick<Props, "session" | "options
       }))}
     />
   );
-};
+}
 
 type TieDecidedPageProps = {
   readonly session: Session;
@@ -109,7 +106,7 @@ type TieDecidedPageProps = {
 };
 
 /** Renders the chair's decision on a tie, or a notice that a decision is no longer needed. */
-export const TieDecidedPage = ({ session, isRepeatSubmission }: TieDecidedPageProps) => {
+export function TieDecidedPage({ session, isRepeatSubmission }: TieDecidedPageProps) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = chairMessages[language];
@@ -150,4 +147,4 @@ export const TieDecidedPage = ({ session, isRepeatSubmission }: TieDecidedPagePr
       )}
     </Layout>
   );
-};
+}

@@ -73,11 +73,8 @@ export async function decideTie(deps: DepsFrom<typeof dependencies>, request: Li
   });
 }
 
-/**
- * Loads the chair's options. Nominees who left the vote since the count, or are frozen, are not
- * offered.
- */
-const loadTieBreakOptions = async (deps: Pick<Deps, "nominations">, session: Session): Promise<TieBreakOptions> => {
+/** Loads the chair's options. Nominees who left the vote since the count, or are frozen, are not offered. */
+async function loadTieBreakOptions(deps: Pick<Deps, "nominations">, session: Session): Promise<TieBreakOptions> {
   const tie = findFinalTie(session);
   const { gone, frozen } = await loadExcludedNominees(deps, session, session.round);
   const offered = (tie?.tied ?? [])
@@ -95,7 +92,7 @@ const loadTieBreakOptions = async (deps: Pick<Deps, "nominations">, session: Ses
     places: pools.reduce((sum, { places }) => sum + places, 0),
     pools,
   };
-};
+}
 
 /** `settled`: recorded now. `already`: decided earlier. `over`: the chair can no longer decide. */
 type SettleTieResult = {
@@ -104,9 +101,8 @@ type SettleTieResult = {
 };
 
 /**
- * Records the chair's decision and resumes the workflow. The first decision wins, and one that
- * arrives after the deadline lapsed changes nothing. The sweep recovers from a failure after the
- * write.
+ * Records the chair's decision and resumes the workflow. The first decision wins, and one that arrives after the
+ * deadline lapsed changes nothing. The sweep recovers from a failure after the write.
  */
 async function settleTie(
   deps: Pick<Deps, "clock" | "executions" | "sessions">,

@@ -14,10 +14,9 @@ const minWaitSeconds = 86_400;
 const dependencies = [providers.clock, providers.mailRecords, providers.sessions];
 
 /**
- * Workflow step for a chair who has not answered. A decision that arrived in the meantime wins.
- * Otherwise the chair is reminded, and after the last reminder the tie passes to the next
- * chair. A chair whom no email reached is asked twice as often.
- * Idempotent, and never breaks the tie itself.
+ * Workflow step for a chair who has not answered. A decision that arrived in the meantime wins. Otherwise the chair is
+ * reminded, and after the last reminder the tie passes to the next chair. A chair whom no email reached is asked twice
+ * as often. Idempotent, and never breaks the tie itself.
  */
 export async function escalateChair(
   { sessions, mailRecords, clock }: DepsFrom<typeof dependencies>,

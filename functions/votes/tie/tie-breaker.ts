@@ -36,11 +36,10 @@ export const buildChairMailWithLink = (
 });
 
 /**
- * Finds who breaks a session's tie: the current holder of the chair's seat. If a cluster's leader
- * is silent or recused from a tied nominee, it falls to the deputy leader, then to the council's
- * chair. That is usual in small clusters, where ties come from recusals. After a silent chair, the
- * policy's last resort is asked too. A bloc's tie is only ever its reviewers'.
- * Returns undefined if none is left.
+ * Finds who breaks a session's tie: the current holder of the chair's seat. If a cluster's leader is silent or recused
+ * from a tied nominee, it falls to the deputy leader, then to the council's chair. That is usual in small clusters,
+ * where ties come from recusals. After a silent chair, the policy's last resort is asked too. A bloc's tie is only ever
+ * its reviewers'. Returns undefined if none is left.
  */
 export async function findTieBreaker(
   deps: Pick<Deps, "clock" | "registry">,
@@ -56,10 +55,7 @@ export async function findTieBreaker(
   return undefined;
 }
 
-const loadTieBreakerSeats = async (
-  { registry }: Pick<Deps, "registry">,
-  session: Session,
-): Promise<readonly Seat[]> => {
+async function loadTieBreakerSeats({ registry }: Pick<Deps, "registry">, session: Session): Promise<readonly Seat[]> {
   if (session.allianceId !== undefined) return [await loadOverseerSeat({ registry }, session)];
   const lastResort = session.chairWait?.silentIds ? [chairPolicy.lastResort] : [];
   const nationalSeats = (["council-chair", ...lastResort] as const).map((role): Seat => ({
@@ -71,13 +67,13 @@ const loadTieBreakerSeats = async (
     organisationId === undefined ? [] : [{ role: "cluster-voter", organisationId } as const],
   );
   return [...clusterSeats, ...nationalSeats];
-};
+}
 
-const mayBreakTie = async (
+async function mayBreakTie(
   { registry, clock }: Pick<Deps, "clock" | "registry">,
   session: Session,
   { person }: SeatHolder,
-): Promise<boolean> => {
+): Promise<boolean> {
   const tied = findFinalTie(session)?.tied ?? [];
   const seats = await registry.listSeatsByPerson(person.id, toLocalDate(clock.now()));
   const organisations = await registry.findOrganisations([
@@ -85,11 +81,11 @@ const mayBreakTie = async (
   ]);
   const recused = findRecusals({ personId: person.id, name: person.name }, organisations, session.candidates, session);
   return tied.every(({ nominationId }) => !recused.includes(nominationId));
-};
+}
 
 /**
- * A link stops working when its seat ends, so after a hand-over or a merger the present holder is asked.
- * Another person gets a deadline of their own. Idempotent. Returns the session as saved.
+ * A link stops working when its seat ends, so after a hand-over or a merger the present holder is asked. Another person
+ * gets a deadline of their own. Idempotent. Returns the session as saved.
  */
 export async function followTieBreakerSeat(
   deps: Pick<Deps, "clock" | "links" | "mailer" | "publicUrl" | "registry" | "sessions">,

@@ -34,10 +34,7 @@ export const ballotReminderMailId = (
   personId: string,
 ): string => toMailId(`ballot-reminder-${id}-${occasion}-${personId}`);
 
-/**
- * Builds the reminder email for a member or their deputy. It is the same
- * whether or not they have voted.
- */
+/** Builds the reminder email for a member or their deputy. It is the same whether or not they have voted. */
 export const buildBallotReminderMail = (
   session: Session,
   voter: SessionMailRecipient,

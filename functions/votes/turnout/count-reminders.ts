@@ -8,11 +8,11 @@ import { ballotReminderMailId } from "./ballot-reminder.mails.ts";
 export const automaticReminderOccasion = (round: number, number: number): string => `r${round}-${number}`;
 
 /** Counts the current round's reminders, by hand and automatic, leaving out the occasion `except`. */
-export const countRoundReminders = async (
+export async function countRoundReminders(
   { mailRecords }: Pick<Deps, "mailRecords">,
   session: Session,
   except?: string,
-): Promise<number> => {
+): Promise<number> {
   const { round, reminders = [] } = session;
   const holders = [...session.electorate, ...withCurrentHolders(session).electorate];
   const personIds = [...new Set(holders.map(({ personId }) => personId))];
@@ -23,4 +23,4 @@ export const countRoundReminders = async (
   const stored = await mailRecords.findMany(idsByOccasion.flat());
   const automatic = idsByOccasion.filter((ids) => stored.some(({ id }) => ids.includes(id)));
   return automatic.length + reminders.filter((one) => one.round === round && !one.invitationsOnly).length;
-};
+}

@@ -9,15 +9,12 @@ import { sessionRule } from "../session/applicable-rule.rules.ts";
 import { loadExcludedNominees } from "../session/session-nominations.ts";
 
 /**
- * The voters who have not voted in the current round. `canCloseEarly` is true if their ballots
- * cannot change any result.
+ * The voters who have not voted in the current round. `canCloseEarly` is true if their ballots cannot change any
+ * result.
  */
 type PendingBallots = { readonly voters: readonly Voter[]; readonly canCloseEarly: boolean };
 
-/**
- * Loads the voters who have not voted yet. The list must never be displayed, or decide who gets an
- * email.
- */
+/** Loads the voters who have not voted yet. The list must never be displayed, or decide who gets an email. */
 export async function loadPendingBallots(
   deps: Pick<Deps, "ballotBoxes" | "nominations" | "seating">,
   storedSession: Session,
@@ -58,7 +55,7 @@ type OpenRoundFacts = {
  * unfreeze them before the round ends. It also ignores whose ballot is outstanding, which would
  * reveal who has not voted.
  */
-export const arePendingBallotsIrrelevant = (facts: OpenRoundFacts): boolean => {
+export function arePendingBallotsIrrelevant(facts: OpenRoundFacts): boolean {
   const { session, round, day, voted, gone } = facts;
   const pending = roundVoters(session, round).filter(({ personId }) => !voted.has(personId));
   if (pending.length === 0) return true;
@@ -68,13 +65,13 @@ export const arePendingBallotsIrrelevant = (facts: OpenRoundFacts): boolean => {
   if (remaining.length === 0) return true;
   if (voted.size < roundQuorum(session, round, day)) return false;
   return !remaining.some((candidate) => canPassOrBeReturned(candidate, session, day));
-};
+}
 
 const countEligibleVoters = (electorate: readonly Voter[], { nominationId }: Candidate): number =>
   electorate.filter(({ recusedFrom }) => !recusedFrom.includes(nominationId)).length;
 
-const canPassOrBeReturned = (candidate: Candidate, session: OpenRoundFacts["session"], day: LocalDate): boolean => {
+function canPassOrBeReturned(candidate: Candidate, session: OpenRoundFacts["session"], day: LocalDate): boolean {
   const rule = sessionRule(session, candidate.award, day);
   const { mayVote, basis, passable } = computePassRequirement(candidate, session.electorate, rule);
   return passable || mayVote >= ceilShare(basis, rule.returning);
-};
+}

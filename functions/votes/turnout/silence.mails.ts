@@ -8,15 +8,15 @@ import { silenceMessages } from "./silence.messages.ts";
 import { adviseOnSilence, countWarnedExtensions, type Silence } from "./silence.rules.ts";
 
 /**
- * Builds the warning to those who run a vote. Each gets one per round and kind of silence, and
- * another before the new closing if an extension has not helped.
+ * Builds the warning to those who run a vote. Each gets one per round and kind of silence, and another before the new
+ * closing if an extension has not helped.
  */
-export const buildSilenceMail = (
+export function buildSilenceMail(
   session: Session,
   { id: personId, name, email }: Person,
   { silence, mayManage, now }: { readonly silence: Silence; readonly mayManage: boolean; readonly now: Instant },
   url: string,
-): Mail => {
+): Mail {
   const occasion = silence === "closed" ? silence : `${silence}-${countWarnedExtensions(session, now)}`;
   return buildSessionMail(
     session,
@@ -30,4 +30,4 @@ export const buildSilenceMail = (
       { kind: "button", label: silenceMessages.vi.openSession, url },
     ],
   );
-};
+}

@@ -13,7 +13,7 @@ type NoticeProps = {
   readonly sessionId?: string;
 };
 
-export const SilentVoteNotice = ({ silence, title, reader, sessionId }: NoticeProps) => {
+export function SilentVoteNotice({ silence, title, reader, sessionId }: NoticeProps) {
   const { language } = usePageContext();
   const messages = silenceMessages[language];
   return (
@@ -26,7 +26,7 @@ export const SilentVoteNotice = ({ silence, title, reader, sessionId }: NoticePr
       )}
     </Notice>
   );
-};
+}
 
 export type ListedSilentVote = SilentVote & { readonly mayManage?: boolean };
 

@@ -12,30 +12,29 @@ import { roundOpensAt } from "../session/manage/downtime.rules.ts";
 import { silenceMessages } from "./silence.messages.ts";
 
 /**
- * A problem with a vote's turnout. `open`: almost nobody has voted, as if the invitations never
- * arrived. `at-risk`: too few have voted for a quorum, or for a nominee to pass. `closed`: the vote
- * was counted without a ballot.
+ * A problem with a vote's turnout. `open`: almost nobody has voted, as if the invitations never arrived. `at-risk`: too
+ * few have voted for a quorum, or for a nominee to pass. `closed`: the vote was counted without a ballot.
  */
 export type Silence = "open" | "at-risk" | "closed";
 
 /** Uses only the number of ballots, so a warning reveals neither a voter nor a choice. */
-export const findSilence = (
+export function findSilence(
   session: Session,
   box: Pick<BallotBox, "cast" | "members"> | undefined,
   now: Instant,
-): Silence | undefined => {
+): Silence | undefined {
   if (!box || session.state === "cancelled") return undefined;
   if (session.state !== "open") return box.cast === 0 && box.members > 0 ? "closed" : undefined;
   if (!isTimeToWarn(session, now)) return undefined;
   if (box.cast <= box.members * sessionRules.maxSilentShare) return "open";
   const canStillAct = now < session.closesAt && box.cast < box.members;
   return canStillAct && box.cast < countBallotsNeeded(session) ? "at-risk" : undefined;
-};
+}
 
-export const silenceOf = ({ closed, atRiskUntil }: SilentVote): Silence => {
+export function silenceOf({ closed, atRiskUntil }: SilentVote): Silence {
   if (closed) return "closed";
   return atRiskUntil === undefined ? "open" : "at-risk";
-};
+}
 
 /** From half time, or earlier if the second half holds too few working hours to act in. */
 function isLateInPeriod(from: Instant, seconds: number, closesAt: Instant, now: Instant): boolean {

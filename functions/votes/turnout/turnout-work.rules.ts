@@ -11,8 +11,8 @@ import type { WorkRecords } from "#schemas/work/work-records.ts";
 export const listWarnedSeats = (vote: SilentVote): Seat[] => [...(vote.chair ? [vote.chair] : []), overseerSeat(vote)];
 
 /**
- * A vote's chair and its overseers have the warning as a task until it closes. The council's chair
- * can only call on the members, since the desk manages that session.
+ * A vote's chair and its overseers have the warning as a task until it closes. The council's chair can only call on the
+ * members, since the desk manages that session.
  */
 export function turnoutWork(
   { vote, session }: WorkRecords["turnout"],

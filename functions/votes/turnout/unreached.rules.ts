@@ -10,20 +10,20 @@ import type { Session, SessionSummary } from "#schemas/votes/session.ts";
 import { roundQuorum } from "../results/thresholds.rules.ts";
 
 /**
- * Returns the names of the people whose latest email about a session was not delivered, except
- * those who have handed over their seat.
+ * Returns the names of the people whose latest email about a session was not delivered, except those who have handed
+ * over their seat.
  */
-export const listUnreachedNames = (
+export function listUnreachedNames(
   { passed = [] }: Pick<SessionSummary, "passed">,
   records: Parameters<typeof findUnreachedRecipients>[0],
   now: Instant,
-): string[] => {
+): string[] {
   const holders = new Map(passed.map(({ memberId, personId }) => [memberId, personId]));
   const currentHolderIds = new Set(holders.values());
   return findUnreachedRecipients(records, now)
     .filter(({ personId }) => !holders.has(personId) || currentHolderIds.has(personId))
     .map(({ name }) => name);
-};
+}
 
 /** A person who votes in the current round, as a member or as a deputy. */
 type RoundVoter = { readonly personId: string; readonly name: string };
@@ -32,14 +32,14 @@ type RoundVoter = { readonly personId: string; readonly name: string };
 const invitationKinds = new Set<MailKind>(["ballot-asked", "ballot-extended", "deputy-asked", "seat-passed"]);
 
 /**
- * Returns the current round's voters whose invitation was not delivered, or was delivered too late.
- * It uses only emails that are sent regardless of voting, so it does not reveal who has voted.
+ * Returns the current round's voters whose invitation was not delivered, or was delivered too late. It uses only emails
+ * that are sent regardless of voting, so it does not reveal who has voted.
  */
-export const listUnreachedVoters = (
+export function listUnreachedVoters(
   session: Session,
   records: readonly MailRecord[],
   mandates: readonly Pick<Mandate, "memberId" | "deputyId" | "name">[],
-): RoundVoter[] => {
+): RoundVoter[] {
   const roundStartedAt = invitationTime(session);
   const invitationRecords = records.filter(
     ({ at, kind }) => invitationKinds.has(kind) && at >= addSeconds(roundStartedAt, -60),
@@ -58,29 +58,24 @@ export const listUnreachedVoters = (
       return deputy ? { personId: deputy.deputyId, name: deputy.name } : { personId, name };
     })
     .filter(({ personId }) => !reached.has(personId));
-};
+}
 
 /**
- * Returns the voters whose invitation was not delivered if the others are too few for a quorum, and
- * otherwise an empty list. Does not reveal who has voted.
+ * Returns the voters whose invitation was not delivered if the others are too few for a quorum, and otherwise an empty
+ * list. Does not reveal who has voted.
  */
-export const listUnreachedBlockingQuorum = (
-  session: Session,
-  records: readonly MailRecord[],
-): readonly RoundVoter[] => {
+export function listUnreachedBlockingQuorum(session: Session, records: readonly MailRecord[]): readonly RoundVoter[] {
   const { round, opensAt } = session;
   const { electorate } = withCurrentHolders(session);
   const voters = roundVoters({ ...session, electorate }, round);
   const unreached = listUnreachedVoters(session, records, []);
   const quorum = roundQuorum({ ...session, electorate }, round, toLocalDate(opensAt));
   return voters.length - unreached.length < quorum ? unreached : [];
-};
+}
 
 /** Returns when the current round's invitations should have been sent. */
 const invitationTime = ({ results, calledAt, opensAt }: Session) => results.at(-1)?.countedAt ?? calledAt ?? opensAt;
 
-/**
- * Returns the latest delivery time at which a delayed invitation still leaves enough time to vote.
- */
+/** Returns the latest delivery time at which a delayed invitation still leaves enough time to vote. */
 const latestUsefulDelivery = ({ closesAt, secondsToAnswer }: Session) =>
   addSeconds(closesAt, -Math.min(sessionRules.secondsToVote, secondsToAnswer / 2));

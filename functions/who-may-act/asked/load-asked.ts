@@ -19,8 +19,8 @@ export type AskedPeople = {
 type AskedDeps = Pick<Deps, "clock" | "registry">;
 
 /**
- * Loads who is asked to do some work today. A seat in which nobody may act is skipped, except for a
- * stage: that stalls, and the desk resolves it.
+ * Loads who is asked to do some work today. A seat in which nobody may act is skipped, except for a stage: that stalls,
+ * and the desk resolves it.
  */
 export async function loadAsked(deps: AskedDeps, work: Work): Promise<AskedPeople> {
   const { responsible, takesOver = [], isStage } = work;

@@ -24,10 +24,7 @@ import {
 } from "./daily-digest.rules.ts";
 import { dailyDigestDetails, summariseNotices, formatResultTotals, sortNotices } from "./held-notices.mails.ts";
 
-/**
- * Builds the id of a person's daily digest email. One id per person and day makes sending
- * idempotent.
- */
+/** Builds the id of a person's daily digest email. One id per person and day makes sending idempotent. */
 export const dailyDigestId = (personId: string, day: LocalDate): string =>
   `daily-${personId}-${day.replaceAll("-", "")}`;
 
@@ -39,14 +36,14 @@ type Addressed = {
 };
 
 /**
- * Builds a person's daily digest, followed by the emails that were held back for it. Returns
- * undefined when there is nothing to send.
+ * Builds a person's daily digest, followed by the emails that were held back for it. Returns undefined when there is
+ * nothing to send.
  */
-export const buildDailyDigestMail = (
+export function buildDailyDigestMail(
   facts: Addressed,
   digest: DailyDigest | undefined,
   held: readonly MailRecord[],
-): Mail | undefined => {
+): Mail | undefined {
   const notices = sortNotices(held.flatMap(({ waiting }) => waiting ?? []));
   const totals = formatResultTotals(notices);
   let mail: Mail | undefined;
@@ -57,10 +54,10 @@ export const buildDailyDigestMail = (
     if (!mail || isShortEnough(mail)) break;
   }
   return mail;
-};
+}
 
 /** `totals` counts the results among the emails. They are the subject, unless work with a deadline comes first. */
-const joinMails = ({ id, to }: Addressed, mails: readonly Mail[], totals: string): Mail | undefined => {
+function joinMails({ id, to }: Addressed, mails: readonly Mail[], totals: string): Mail | undefined {
   const [first, ...others] = mails;
   if (!first) return undefined;
   const { mayWait: _mayWait, grant: _grant, result, subject, ...mail } = first;
@@ -83,13 +80,10 @@ const joinMails = ({ id, to }: Addressed, mails: readonly Mail[], totals: string
     to: { personId: to.id, name: to.name, email: to.email },
     subject: lead.slice(0, 200 - ending.length) + ending,
   };
-};
+}
 
-/**
- * Builds the summary of a person's pending work: what is late, due and new, with one link to all of
- * it.
- */
-const buildPendingWorkMail = ({ id, to, publicUrl, now }: Addressed, digest: DailyDigest, maxRows: number): Mail => {
+/** Builds the summary of a person's pending work: what is late, due and new, with one link to all of it. */
+function buildPendingWorkMail({ id, to, publicUrl, now }: Addressed, digest: DailyDigest, maxRows: number): Mail {
   const { rowCount, reviews, returned, dossiers, rows } = digest;
   const link = buildReviewerLink(to, reviews, now);
   const thatAre = (urgency: Urgency) => dossiers.filter((task) => urgencyForDueDate(dueOf(task), now) === urgency);
@@ -129,7 +123,7 @@ const buildPendingWorkMail = ({ id, to, publicUrl, now }: Addressed, digest: Dai
     about: [to.id],
     ...(link && { link }),
   };
-};
+}
 
 /** Names the earliest day if several returned dossiers can lapse. Each one's page has its own. */
 function describeSilence(waiting: readonly Work[]): string {
@@ -151,7 +145,7 @@ export const manualReminderId = (personId: string, day: LocalDate, attempt = 1):
   `reminder-${personId}-${day.replaceAll("-", "")}-${attempt}`;
 
 /** Builds the desk's manual reminder: one email that lists all the given pending nominations. */
-export const manualReminderMail = ({ id, to, publicUrl, now }: Addressed, waiting: readonly Work[]): Mail => {
+export function manualReminderMail({ id, to, publicUrl, now }: Addressed, waiting: readonly Work[]): Mail {
   const reviews = waiting.filter(({ kind }) => kind === "review");
   const link = buildReviewerLink(to, reviews, now);
   const [first] = waiting;
@@ -170,7 +164,7 @@ export const manualReminderMail = ({ id, to, publicUrl, now }: Addressed, waitin
     about: [waiting.length === 1 && first ? first.subject.id : to.id],
     ...(link && { link }),
   };
-};
+}
 
 const listContacts = ({ contacts = [] }: DailyDigest["rows"][number]): string[] =>
   contacts.map(({ name, phone, email }) => `${name}: ${phone ?? email}`);
@@ -218,7 +212,7 @@ export function buildReviewerLink(to: Person, reviews: readonly Work[], now: Ins
   };
 }
 
-const buildListBlocks = (title: string, waiting: readonly ListedWork[], maxRows = 10): MailBlock[] => {
+function buildListBlocks(title: string, waiting: readonly ListedWork[], maxRows = 10): MailBlock[] {
   if (waiting.length === 0) return [];
   const rows = [
     ...Map.groupBy(
@@ -230,7 +224,7 @@ const buildListBlocks = (title: string, waiting: readonly ListedWork[], maxRows 
   const omitted = rows.slice(maxRows).flat();
   const rest = omitted.length > 0 ? [`và ${countOthers(omitted)} hồ sơ khác`] : [];
   return [...(title === "" ? [] : [paragraph(title)]), { kind: "list", items: [...items, ...rest] }];
-};
+}
 
 /** A people list is answered together, so it is one row. */
 const formatRow = ([first, ...others]: readonly ListedWork[]) =>

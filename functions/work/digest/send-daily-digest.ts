@@ -18,10 +18,10 @@ export type DailyDigestDeps = WorkDeps & Pick<Deps, "mailer" | "mailRecords" | "
 const lookBackDays = 14;
 
 /**
- * Sends the daily digest to each holder of a seat who has news, and returns the number sent.
- * Outside working hours it sends nothing, leaving that to the next morning's first sweep.
- * Idempotent: work that arrives later that day is behind the same link. `newsTimes` are those of the
- * party's news, if known; they save loading the tasks of someone who has had a digest since.
+ * Sends the daily digest to each holder of a seat who has news, and returns the number sent. Outside working hours it
+ * sends nothing, leaving that to the next morning's first sweep. Idempotent: work that arrives later that day is behind
+ * the same link. `newsTimes` are those of the party's news, if known; they save loading the tasks of someone who has
+ * had a digest since.
  */
 export async function sendDailyDigestToHolders(
   deps: DailyDigestDeps,
@@ -44,10 +44,7 @@ async function isSeatNotified({ clock, mailRecords, registry }: DailyDigestDeps,
   return (await mailRecords.findMany(ids)).length === ids.length;
 }
 
-/**
- * Sends the daily digest to everyone who has informational emails held back for it, and returns the
- * number sent.
- */
+/** Sends the daily digest to everyone who has informational emails held back for it, and returns the number sent. */
 export async function sendDailyDigestsForHeldMails(deps: DailyDigestDeps, isOutOfTime: () => boolean): Promise<number> {
   const { clock, mailRecords, registry } = deps;
   if (!isWorkingHour(clock.now())) return 0;
@@ -107,20 +104,19 @@ export async function findNextDigestTime(
 }
 
 /**
- * Sends a person all their pending work immediately, at any hour. Without an `occasion` it counts
- * as that day's digest, so a new holder gets no duplicate; with one it is a separate email, as for
- * a new address.
+ * Sends a person all their pending work immediately, at any hour. Without an `occasion` it counts as that day's digest,
+ * so a new holder gets no duplicate; with one it is a separate email, as for a new address.
  */
 export function sendDailyDigestNow(deps: DailyDigestDeps, to: Person, occasion?: string): Promise<boolean> {
   return sendDailyDigest(deps, to, { at: "" }, occasion);
 }
 
-const sendDailyDigest = async (
+async function sendDailyDigest(
   deps: DailyDigestDeps,
   to: Person,
   last: LastDailyDigest,
   occasion?: string,
-): Promise<boolean> => {
+): Promise<boolean> {
   const { clock, mailer, mailRecords, publicUrl, registry } = deps;
   const now = clock.now();
   const seats = await registry.listSeatsByPerson(to.id, toLocalDate(now));
@@ -135,18 +131,16 @@ const sendDailyDigest = async (
   const mail = buildDailyDigestMail({ id, to, publicUrl, now }, selectDailyDigest(rows, last, now), held);
   if (mail) await mailer.send({ ...mail, heldIds: held.map(({ id }) => id), recentNews: listRecentNews(rows, now) });
   return mail !== undefined;
-};
+}
 
-/**
- * Returns a person's last digest before today, or the start of the look-back period.
- */
-const findLastDailyDigest = async (
+/** Returns a person's last digest before today, or the start of the look-back period. */
+async function findLastDailyDigest(
   { mailRecords }: Pick<Deps, "mailRecords">,
   personId: string,
   now: Instant,
-): Promise<LastDailyDigest> => {
+): Promise<LastDailyDigest> {
   const days = Array.from({ length: lookBackDays }, (_, index) => toLocalDate(addSeconds(now, -(index + 1) * 86_400)));
   const records = await mailRecords.findMany(days.map((day) => dailyDigestId(personId, day)));
   const [newest] = records.toSorted((a, b) => (a.at > b.at ? -1 : 1));
   return newest ?? { at: addSeconds(now, -lookBackDays * 86_400) };
-};
+}

@@ -45,7 +45,7 @@ type Props = {
 
 const shortDay = (at: Instant) => formatShortDate(toLocalDate(at));
 
-export const LocatedTable = ({ caption, dossiers, now, isOfOneUnit = false }: Props) => {
+export function LocatedTable({ caption, dossiers, now, isOfOneUnit = false }: Props) {
   const { language } = usePageContext();
   return (
     <table class="open-rows">
@@ -83,11 +83,11 @@ export const LocatedTable = ({ caption, dossiers, now, isOfOneUnit = false }: Pr
       </tbody>
     </table>
   );
-};
+}
 
 type CellProps = LocatedDossier & { readonly now: Instant };
 
-const Place = ({ nomination, year, work, organisation, holders, now }: CellProps) => {
+function Place({ nomination, year, work, organisation, holders, now }: CellProps) {
   const { language } = usePageContext();
   const messages = locatedMessages[language];
   const { state, route, current, amended, decisionNumber } = nomination;
@@ -128,9 +128,9 @@ const Place = ({ nomination, year, work, organisation, holders, now }: CellProps
       ))}
     </>
   );
-};
+}
 
-const Due = ({ nomination, work, voteClosesAt, seasonCloses, now }: CellProps) => {
+function Due({ nomination, work, voteClosesAt, seasonCloses, now }: CellProps) {
   const { language } = usePageContext();
   const messages = locatedMessages[language];
   const label = <span class="on-phone">{messages.columns.due} </span>;
@@ -155,4 +155,4 @@ const Due = ({ nomination, work, voteClosesAt, seasonCloses, now }: CellProps) =
       {due >= now && <span class="facts">{left}</span>}
     </>
   );
-};
+}

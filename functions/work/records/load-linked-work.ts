@@ -107,7 +107,8 @@ export async function loadWorkOfLink(
 
 /**
  * The heads, and the desk in their place, are asked only while nobody else may approve, so they get the page's whole
- * check. For anyone else it would take a home page beyond its 20 requests, and only their independence is checked again.
+ * check. For anyone else it would take a home page beyond its 20 requests, and only their independence is checked
+ * again.
  */
 async function mayApprove(deps: WorkDeps, link: WorkRecords["link"]["link"], proposal: Proposal): Promise<boolean> {
   const { role } = proposal.seat;

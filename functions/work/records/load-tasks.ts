@@ -66,8 +66,8 @@ export type TaskOverview = {
 };
 
 /**
- * Loads what waits for a person. All queries finish before the records that they name are read, so
- * those reads share their batches.
+ * Loads what waits for a person. All queries finish before the records that they name are read, so those reads share
+ * their batches.
  */
 export async function loadTasks(deps: WorkDeps, viewer: Viewer): Promise<TaskOverview> {
   const now = deps.clock.now();

@@ -152,8 +152,8 @@ function queryReturnedToOffice({ taskSources }: WorkDeps, viewer: Viewer): Promi
 const groupKey = ({ seasonId, awaited, clusterId }: OpenCount): string => `${seasonId} ${awaited} ${clusterId}`;
 
 /**
- * One season's hundreds can fill the desk's queues, and an administrator has none. This reads the
- * first dossiers of each vote or decision that the counters have and the queues do not.
+ * One season's hundreds can fill the desk's queues, and an administrator has none. This reads the first dossiers of
+ * each vote or decision that the counters have and the queues do not.
  */
 async function queryHiddenGroups(
   { nominations }: WorkDeps,
@@ -184,8 +184,8 @@ async function queryHiddenGroups(
 }
 
 /**
- * A province's latest answers show which dossiers lack its submission. The exact list costs another
- * request, so it is read only if the answers are cut.
+ * A province's latest answers show which dossiers lack its submission. The exact list costs another request, so it is
+ * read only if the answers are cut.
  */
 async function queryAppraisals(deps: WorkDeps, allianceId: string) {
   const { items, hasMore } = await firstOf(maxRows.appraised, (limit) =>

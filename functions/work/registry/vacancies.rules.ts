@@ -44,13 +44,13 @@ export const findOwnAlliance = (
 const nationalRoles = ["desk", "chairman", "council-chair", "council-member"] as const;
 
 /** Finds the empty seats that a dossier has to pass, the national ones first. */
-export const findVacancies = (staffing: Staffing): Vacancy[] => {
+export function findVacancies(staffing: Staffing): Vacancy[] {
   const { day, seats, alliances, ownProvince } = staffing;
   const own = findOwnAlliance(alliances, ownProvince, day);
   if (own) return isSeatHeld(seats, "reviewer", own.id) ? [] : [{ id: own.id, name: own.name, roles: ["reviewer"] }];
   const roles = nationalRoles.filter((role) => !isSeatHeld(seats, role, nationalAllianceId));
   return [...(roles.length > 0 ? [{ id: nationalAllianceId, roles }] : []), ...findUnstaffedAlliances(staffing)];
-};
+}
 
 export const countVacantSeats = (vacancies: readonly Vacancy[]): number =>
   vacancies.reduce((sum, { roles }) => sum + roles.length, 0);

@@ -5,10 +5,10 @@ import { isInForce, toLocalDate } from "#schemas/values/dates.ts";
 import { administratorSeat, appointPath, type Obligation, type RequiredRole } from "#schemas/work/obligation.ts";
 import type { WorkRecords } from "#schemas/work/work-records.ts";
 
-const requiredRoles = ({ kind }: Organisation): readonly RequiredRole[] => {
+function requiredRoles({ kind }: Organisation): readonly RequiredRole[] {
   if (kind === "national-alliance") return ["desk", "chairman", "council-chair"];
   return kind === "provincial-alliance" ? ["reviewer", "cluster-voter"] : ["cluster-voter"];
-};
+}
 
 /** The administrators fill the vacant seats. Until there is a season, the setup checklist covers them. */
 export function vacancyWork(

@@ -33,8 +33,8 @@ export async function loadStallToRecord({ clock, registry }: StallDeps, wait: Do
 }
 
 /**
- * Records the stalls that an event has just caused, so that the desk's pages need not wait for the
- * sweep. `bounced` is an email that the index of undelivered ones may not list yet. Idempotent.
+ * Records the stalls that an event has just caused, so that the desk's pages need not wait for the sweep. `bounced` is
+ * an email that the index of undelivered ones may not list yet. Idempotent.
  */
 async function recordNewStalls(
   deps: StallDeps,

@@ -2,8 +2,8 @@ import type { Deps } from "#functions/ports/deps.ts";
 import type { MailRecord } from "#schemas/messaging/mail.ts";
 
 /**
- * Loads the reminder emails named in a query string. Other kinds are dropped, because some have
- * confidential recipients.
+ * Loads the reminder emails named in a query string. Other kinds are dropped, because some have confidential
+ * recipients.
  */
 export async function loadRemindersFromQuery(
   { mailRecords }: Pick<Deps, "mailRecords">,

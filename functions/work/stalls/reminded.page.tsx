@@ -7,7 +7,7 @@ import { remindedMessages } from "./reminded.messages.ts";
 type Props = { readonly mails: readonly MailRecord[] };
 
 /** Renders a notice of who was already reminded today, and when. */
-export const AlreadyRemindedNotice = ({ mails }: Props) => {
+export function AlreadyRemindedNotice({ mails }: Props) {
   const { language } = usePageContext();
   const messages = remindedMessages[language];
   return (
@@ -18,4 +18,4 @@ export const AlreadyRemindedNotice = ({ mails }: Props) => {
       <p>{messages.next}</p>
     </Notice>
   );
-};
+}

@@ -27,9 +27,8 @@ type ScannedNomination = {
 export type FoundStall = { readonly stall: Stall; readonly wait: DossierWait };
 
 /**
- * Reads what all batches share, and returns a function that records and returns the stalls of one batch of
- * nominations. A nomination's history is loaded only if it changed after its stage opened, and not
- * on every sweep.
+ * Reads what all batches share, and returns a function that records and returns the stalls of one batch of nominations.
+ * A nomination's history is loaded only if it changed after its stage opened, and not on every sweep.
  */
 export async function createStallRecorder(
   deps: StallDeps & Pick<Deps, "waitingCounts">,

@@ -20,8 +20,8 @@ export function findProvinceSilence(nomination: ListedNomination, now: Instant):
 }
 
 /**
- * Nobody can take over from a province's reviewer in its own season. The alliance's other seats and
- * the administrators are told, so that they can phone.
+ * Nobody can take over from a province's reviewer in its own season. The alliance's other seats and the administrators
+ * are told, so that they can phone.
  */
 export function silentProvinceWork(dossier: DossierRecord, now: Instant): Obligation<"silentReviewer">[] {
   const { nomination, vote } = dossier;

@@ -64,8 +64,8 @@ export function stallWork(
 }
 
 /**
- * One row has the total of what is late with other people than the viewer. Each missed day is a task
- * of it, so that the desk's digest reports that day once.
+ * One row has the total of what is late with other people than the viewer. Each missed day is a task of it, so that the
+ * desk's digest reports that day once.
  */
 export function overdueWork(counts: readonly HeldCount[], viewer: Viewer): ListedWork[] {
   const ownKeys = viewer.seats.map(seatKey);

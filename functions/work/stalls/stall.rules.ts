@@ -36,10 +36,7 @@ import { findProvinceSilence } from "./silent-province.rules.ts";
 /** Working days after recent activity before a nomination counts as stalled. */
 const graceWorkingDays = 2;
 
-/**
- * Returns a fingerprint of a nomination's state. It changes with any action, which invalidates a
- * recorded stall.
- */
+/** Returns a fingerprint of a nomination's state. It changes with any action, which invalidates a recorded stall. */
 const stallFingerprint = (
   kind: Stall["kind"],
   { visit, version, runs = 1 }: Pick<Nomination, "runs" | "version" | "visit">,
@@ -58,27 +55,27 @@ export const isWithinGrace = (at: Instant, now: Instant): boolean => workingDays
 const maxScanSeconds = 600;
 
 /**
- * Interval at which all histories are reloaded, to catch stalls caused by time alone. It does not
- * divide 24, so the hour varies from day to day.
+ * Interval at which all histories are reloaded, to catch stalls caused by time alone. It does not divide 24, so the
+ * hour varies from day to day.
  */
 const fullRefreshHours = 11;
 
 /**
- * Returns whether the sweep must reload a nomination's history: it changed, fell due or left its
- * grace period since the last full scan, or the periodic refresh is due.
+ * Returns whether the sweep must reload a nomination's history: it changed, fell due or left its grace period since the
+ * last full scan, or the periodic refresh is due.
  */
-export const needsHistoryReload = (
+export function needsHistoryReload(
   { updatedAt, due = "" }: Pick<Nomination, "due" | "updatedAt">,
   now: Instant,
   lastScanAt: Instant | undefined,
-): boolean => {
+): boolean {
   const cutoff = lastScanAt === undefined ? "" : addSeconds(lastScanAt, -maxScanSeconds);
   const isNew = (at: Instant) => cutoff < at && at <= now;
   const hour = Math.floor(Date.parse(now) / 3_600_000);
   const hasGraceEnded =
     lastScanAt !== undefined && isWithinGrace(updatedAt, lastScanAt) && !isWithinGrace(updatedAt, now);
   return isNew(updatedAt) || isNew(due) || hasGraceEnded || hour % fullRefreshHours === 0;
-};
+}
 
 /** A nomination with what it waits for, and who holds that work. */
 export type DossierWait<Item extends ListedNomination = ListedNomination> = DossierRecord<Item> & {
@@ -116,9 +113,9 @@ export const areAllRecused = ({ work, holders, eligible }: DossierWait): boolean
   (work?.kind === "review" || work?.kind === "sign") && holders.length > 0 && eligible.length === 0;
 
 /**
- * Returns the most severe reason why a nomination has stalled, or undefined if it is rightly waiting.
- * The recorded stall supplies only what the other facts cannot: a failed workflow, a session's
- * invitations, an officer's other seat, and a history or an undelivered email that was not loaded.
+ * Returns the most severe reason why a nomination has stalled, or undefined if it is rightly waiting. The recorded
+ * stall supplies only what the other facts cannot: a failed workflow, a session's invitations, an officer's other seat,
+ * and a history or an undelivered email that was not loaded.
  */
 export function detectStall(wait: DossierWait, now: Instant): Stall | undefined {
   const { nomination, work, holders, unreached, stall: recorded } = wait;
@@ -188,8 +185,7 @@ function detectInactivity(
 }
 
 /*
- * Events that show that a reviewer has started. Opening a link is not recorded, because email
- * scanners open every link.
+ * Events that show that a reviewer has started. Opening a link is not recorded, because email scanners open every link.
  */
 const reviewerActivityKinds: readonly EventKind[] = ["question-asked", "office-asked"];
 const unitActivityKinds: readonly EventKind[] = [

@@ -176,18 +176,18 @@ export const stallMessages = defineMessages({
 type DelayedNomination = WaitingNomination & Pick<Nomination, "clusterId">;
 
 /** Returns the localised reason why a nomination has stalled. */
-export const formatStallReason = (
+export function formatStallReason(
   { kind, names, why, missing, hasBounced }: Stall,
   nomination: DelayedNomination,
   language: Language,
-): string => {
+): string {
   const messages = stallMessages[language];
   if (kind === "overdue") return describeDelay(nomination, language);
   if (kind === "places" && isProvincial(nomination)) return messages.noPlaceInBloc;
   if (missing !== undefined) return messages.kinds.voters() + messages.missingVoters(missing);
   if (kind === "asked" && hasBounced) return messages.kinds.unreached(names.join(", "));
   return why === undefined ? messages.kinds[kind](names.join(", ")) : messages.undecided[why];
-};
+}
 
 export type Delay = keyof typeof stallMessages.vi.delays;
 

@@ -26,10 +26,7 @@ interface AlarmsProps extends MetricSources {
   readonly bucketName: string;
 }
 
-/**
- * The dashboard, and the alarms that email the operator about failures the system cannot recover
- * from itself.
- */
+/** The dashboard, and the alarms that email the operator about failures the system cannot recover from itself. */
 export class Alarms extends Construct {
   readonly topic: Topic;
 

@@ -114,13 +114,13 @@ function protectWriteOnceObjects(bucket: Bucket): void {
 }
 
 /**
- * Enables the EventBridge notifications that the malware scanner needs. CDK's `eventBridgeEnabled`
- * would add a custom-resource Lambda.
+ * Enables the EventBridge notifications that the malware scanner needs. CDK's `eventBridgeEnabled` would add a
+ * custom-resource Lambda.
  */
-const enableEventBridge = (bucket: Bucket) => {
+function enableEventBridge(bucket: Bucket) {
   const { defaultChild } = bucket.node;
   if (!(defaultChild instanceof CfnBucket)) throw new TypeError("The bucket's default child is not a CfnBucket");
   defaultChild.addPropertyOverride("NotificationConfiguration.EventBridgeConfiguration", {
     EventBridgeEnabled: true,
   });
-};
+}

@@ -5,9 +5,8 @@ import { currentDataFormat, type MigrateDataInput, migrations } from "#schemas/r
 import { DeploymentStep } from "./deployment-step.ts";
 
 /*
- * The table's marker names the new format only when CloudFormation's cleanup deletes the replaced
- * `MigrationRun`. It waits because the old release answers a rollback's request, and fails if it
- * finds a later format.
+ * The table's marker names the new format only when CloudFormation's cleanup deletes the replaced `MigrationRun`. It
+ * waits because the old release answers a rollback's request, and fails if it finds a later format.
  */
 
 /** The stack that a deployment updates, as far as it matters for the migration. */

@@ -13,8 +13,8 @@ type DeploymentStepProps = {
 };
 
 /**
- * Invokes a function during a deployment, and fails the deployment if the function throws. `AwsCustomResource`
- * cannot do that, because Lambda's Invoke API reports a function error with status 200.
+ * Invokes a function during a deployment, and fails the deployment if the function throws. `AwsCustomResource` cannot
+ * do that, because Lambda's Invoke API reports a function error with status 200.
  */
 export class DeploymentStep extends Construct {
   /** The function's output, as JSON. */
@@ -32,8 +32,8 @@ export class DeploymentStep extends Construct {
       },
     });
     this.result = resource.getAttString("Result");
-    // Covers Lambda's three attempts. A function that never responds fails the deployment after this.
-    // The CDK's `serviceTimeout` writes a string, where CloudFormation's schema has an integer.
+    // Covers Lambda's three attempts. A function that never responds fails the deployment after this. The CDK's
+    // `serviceTimeout` writes a string, where CloudFormation's schema has an integer.
     this.#setProperty("ServiceTimeout", Duration.minutes(50).toSeconds());
   }
 

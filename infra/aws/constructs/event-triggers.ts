@@ -65,10 +65,7 @@ export class EventTriggers extends Construct {
     });
   }
 
-  /**
-   * Upload and bounce events are sent only once, so each is retried every five minutes for three
-   * days.
-   */
+  /** Upload and bounce events are sent only once, so each is retried every five minutes for three days. */
   #waiting(name: string): Queue {
     return new Queue(this, `${name}Waiting`, {
       encryption: QueueEncryption.SQS_MANAGED,

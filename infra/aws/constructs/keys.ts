@@ -8,9 +8,8 @@ interface KeysProps extends Pick<KeyProps, "removalPolicy" | "pendingWindow"> {
 }
 
 /**
- * The KMS keys. `records` encrypts data at rest and `ballots` wraps ballot box keys. The others
- * sign: `stamps` ballots, `access` links, sign-ins and imported awards, `checkpoints` audit
- * checkpoints, `decisions` decisions.
+ * The KMS keys. `records` encrypts data at rest and `ballots` wraps ballot box keys. The others sign: `stamps` ballots,
+ * `access` links, sign-ins and imported awards, `checkpoints` audit checkpoints, `decisions` decisions.
  */
 export class Keys extends Construct {
   readonly records: Key;

@@ -57,8 +57,7 @@ export class Machine extends Construct {
       new PolicyStatement({ actions: ["lambda:InvokeFunction"], resources: [...tasks.values()] }),
     );
 
-    // cfn-lint accepts only a number as a timeout; Step Functions also accepts a JSONata
-    // expression.
+    // cfn-lint accepts only a number as a timeout; Step Functions also accepts a JSONata expression.
     const { defaultChild: definition } = this.stateMachine.node;
     if (CfnResource.isCfnResource(definition))
       definition.addMetadata("cfn-lint", { config: { ignore_checks: ["E3601"] } });

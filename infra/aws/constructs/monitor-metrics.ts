@@ -17,16 +17,16 @@ export interface MetricSources {
 }
 
 /** Returns a monitor's figure as one CloudWatch metric, and the metrics that it adds up. */
-export const resolveMonitor = (monitor: Monitor, sources: MetricSources) => {
+export function resolveMonitor(monitor: Monitor, sources: MetricSources) {
   const period = Duration.minutes(monitor.periodMinutes);
   const parts = monitor.metrics
     .flatMap((name) => findMetrics(name, sources))
     .map((metric) => metric.with({ period, statistic: monitor.statistic }));
   const [first, ...others] = parts;
   return { parts, total: first && others.length === 0 ? first : sumMetrics(parts, period) };
-};
+}
 
-const findMetrics = (name: MetricName, sources: MetricSources): readonly Metric[] => {
+function findMetrics(name: MetricName, sources: MetricSources): readonly Metric[] {
   const { website, functions, machines, deadLetterQueue, metricNamespace } = sources;
   const invoked = [...functions].find(([id]) => name === `Invocations of ${id}`);
   if (invoked) return [invoked[1].lambda.metricInvocations()];
@@ -47,13 +47,13 @@ const findMetrics = (name: MetricName, sources: MetricSources): readonly Metric[
   };
   const dimensionsMap = { service: serviceName };
   return platform[name] ?? [new Metric({ namespace: metricNamespace, metricName: name, dimensionsMap })];
-};
+}
 
-const sumMetrics = (metrics: readonly IMetric[], period: Duration): IMetric => {
+function sumMetrics(metrics: readonly IMetric[], period: Duration): IMetric {
   const named = metrics.map((metric, index): [string, IMetric] => [`m${index}`, metric]);
   return new MathExpression({
     expression: named.map(([name]) => `FILL(${name}, 0)`).join(" + "),
     usingMetrics: Object.fromEntries(named),
     period,
   });
-};
+}

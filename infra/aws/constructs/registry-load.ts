@@ -26,8 +26,8 @@ interface FirstAdministratorProps {
 }
 
 /**
- * Appoints the first administrator. It runs in every deployment until that person has signed in, so
- * an email that the SES sandbox refused is sent again.
+ * Appoints the first administrator. It runs in every deployment until that person has signed in, so an email that the
+ * SES sandbox refused is sent again.
  */
 export class FirstAdministrator extends DeploymentStep {
   constructor(scope: Construct, id: string, props: FirstAdministratorProps) {

@@ -15,9 +15,7 @@ interface TablesProps {
   readonly restoredTable: string | undefined;
 }
 
-/**
- * The DynamoDB work table and ballot table, built from the definitions shared with the local host.
- */
+/** The DynamoDB work table and ballot table, built from the definitions shared with the local host. */
 export class Tables extends Construct {
   /** The work table in use. The stack keeps its own beside a restored one, so no data is deleted. */
   readonly work: Pick<Table, "tableArn" | "tableName">;

@@ -24,8 +24,8 @@ import type { ProductFunction } from "./product-functions.ts";
 import { createVendedLogGroup } from "./vended-log-group.ts";
 
 /**
- * CloudFormation would create all integrations and routes at once. API Gateway throttles its management
- * calls, and refuses some with "concurrent modification".
+ * CloudFormation would create all integrations and routes at once. API Gateway throttles its management calls, and
+ * refuses some with "concurrent modification".
  */
 const creationLanes = 4;
 
@@ -68,8 +68,8 @@ export class Website extends Construct {
   }
 
   /**
-   * Serves the API under `hostName` too, and returns the DNS record that leads there. The API's own
-   * endpoint stays enabled, because earlier QR codes and emailed links may name it.
+   * Serves the API under `hostName` too, and returns the DNS record that leads there. The API's own endpoint stays
+   * enabled, because earlier QR codes and emailed links may name it.
    */
   addHostName(hostName: string, certificateArn: string): string {
     const domainName = new DomainName(this, "HostName", {

@@ -3,8 +3,8 @@ import type { StackOutputs } from "./find-stack.ts";
 import type { PreflightIssue } from "./preflight-issue.ts";
 
 /**
- * Advises a host name of the organisation's own, and warns before a deployment changes the name or
- * deletes its custom domain. That warning blocks the deployment until it is confirmed.
+ * Advises a host name of the organisation's own, and warns before a deployment changes the name or deletes its custom
+ * domain. That warning blocks the deployment until it is confirmed.
  */
 export function checkHostName(
   outputs: StackOutputs | undefined,

@@ -24,8 +24,8 @@ export function listProbes(): readonly Probe[] {
 }
 
 /**
- * Requests every probe and describes those that fail. Nobody is signed in and the ids are made up,
- * so a redirect or a 4xx shows that the function loads and runs.
+ * Requests every probe and describes those that fail. Nobody is signed in and the ids are made up, so a redirect or a
+ * 4xx shows that the function loads and runs.
  */
 export async function checkSite(endpoint: string): Promise<readonly string[]> {
   const failures: string[] = [];

@@ -2,13 +2,11 @@ import { GetEmailIdentityCommand, SESv2Client } from "@aws-sdk/client-sesv2";
 import { clientOptions } from "#schemas/runtime/aws-clients.ts";
 import { exitWithError } from "./command-line.ts";
 
-/**
- * Whether SES has verified a domain for sending, and the DKIM records that its DNS must contain.
- */
+/** Whether SES has verified a domain for sending, and the DKIM records that its DNS must contain. */
 type SesIdentity = { readonly isVerified: boolean; readonly records: readonly string[] };
 
 /** Looks up a domain identity in SES. Returns undefined if there is none. */
-export const findSesIdentity = async (domain: string): Promise<SesIdentity | undefined> => {
+export async function findSesIdentity(domain: string): Promise<SesIdentity | undefined> {
   try {
     const { VerifiedForSendingStatus, DkimAttributes } = await new SESv2Client(clientOptions()).send(
       new GetEmailIdentityCommand({ EmailIdentity: domain }),
@@ -23,7 +21,7 @@ export const findSesIdentity = async (domain: string): Promise<SesIdentity | und
     if (error instanceof Error && error.name === "NotFoundException") return undefined;
     throw error;
   }
-};
+}
 
 export async function exitUnlessVerified(domain: string): Promise<void> {
   const { isVerified = false, records = [] } = (await findSesIdentity(domain)) ?? {};

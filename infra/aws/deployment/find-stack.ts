@@ -9,7 +9,7 @@ export type StackOutputs = Readonly<Record<string, string | undefined>>;
 /** A stack, or `refused` if the deployer may not describe it. */
 export type StackLookup = Stack | "absent" | "refused";
 
-export const findStack = async (name: string): Promise<StackLookup> => {
+export async function findStack(name: string): Promise<StackLookup> {
   try {
     const request = new DescribeStacksCommand({ StackName: name });
     return (await new CloudFormationClient(clientOptions()).send(request)).Stacks?.[0] ?? "absent";
@@ -19,7 +19,7 @@ export const findStack = async (name: string): Promise<StackLookup> => {
     if (isAccessDenied(error)) return "refused";
     throw error;
   }
-};
+}
 
 export const exists = (found: StackLookup | undefined): boolean => typeof found === "object";
 
@@ -36,10 +36,10 @@ export const isFailedCreation = (found: StackLookup | undefined): boolean =>
   ["CREATE_FAILED", "REVIEW_IN_PROGRESS", "ROLLBACK_COMPLETE", "ROLLBACK_FAILED"].includes(found.StackStatus ?? "");
 
 /**
- * Reports a stack whose status blocks deployment. The CDK deletes a stack whose creation failed,
- * unless it is protected.
+ * Reports a stack whose status blocks deployment. The CDK deletes a stack whose creation failed, unless it is
+ * protected.
  */
-export const checkStackStatus = (found: StackLookup | undefined): PreflightIssue[] => {
+export function checkStackStatus(found: StackLookup | undefined): PreflightIssue[] {
   if (typeof found !== "object") return [];
   const { StackName: name = "", StackStatus: status = "" } = found;
   const blockingIssue = (what: string, command: string): PreflightIssue[] => [
@@ -67,4 +67,4 @@ export const checkStackStatus = (found: StackLookup | undefined): PreflightIssue
   if (status.endsWith("_FAILED"))
     return blockingIssue("cannot be updated; its events name the cause", "aws cloudformation describe-stack-events");
   return [];
-};
+}

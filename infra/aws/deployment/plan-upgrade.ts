@@ -6,8 +6,8 @@ import type { UpgradeContext } from "../settings.ts";
 import type { Resource, StackResources } from "./stack-resources.ts";
 
 /**
- * The resource types whose loss loses data, an address or running workflows. Each lists the
- * properties that CloudFormation cannot change in place, from its resource reference.
+ * The resource types whose loss loses data, an address or running workflows. Each lists the properties that
+ * CloudFormation cannot change in place, from its resource reference.
  */
 const fixedProperties: Readonly<Record<string, readonly string[]>> = {
   "AWS::DynamoDB::Table": ["TableName", "KeySchema", "LocalSecondaryIndexes", "ImportSourceSpecification"],
@@ -47,8 +47,8 @@ export function planUpgrade(deployed: StackResources, next: StackResources): Upg
   obstacles.push(...findDowngrade(deployed, next));
   const reasons = findRouteClashes(deployed, next);
 
-  // A rollback takes a new key out of the stack, and the next attempt creates another. What a
-  // migration signed with the first could then never be verified.
+  // A rollback takes a new key out of the stack, and the next attempt creates another. What a migration signed with the
+  // first could then never be verified.
   const newKeys = ofType(next, "AWS::KMS::Key")
     .map(([id]) => id)
     .filter((id) => !deployed.has(id));
@@ -64,8 +64,8 @@ export function planUpgrade(deployed: StackResources, next: StackResources): Upg
 }
 
 /**
- * The data format of a stack without a migration step. The migration signs old rows on this
- * evidence, which nobody can forge by writing to the table.
+ * The data format of a stack without a migration step. The migration signs old rows on this evidence, which nobody can
+ * forge by writing to the table.
  */
 export function findPreviousFormat(deployed: StackResources): UpgradeContext["previousFormat"] {
   if (findMigration(deployed)) return undefined;

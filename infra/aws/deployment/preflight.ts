@@ -33,8 +33,8 @@ type PreflightResult = {
 };
 
 /**
- * The regions for which `endpoints.json` of botocore 1.43.11 lists no SES endpoint: Hong Kong, Taipei,
- * Melbourne, New Zealand, Thailand, Spain and Mexico. The JavaScript SDK has no such list.
+ * The regions for which `endpoints.json` of botocore 1.43.11 lists no SES endpoint: Hong Kong, Taipei, Melbourne, New
+ * Zealand, Thailand, Spain and Mexico. The JavaScript SDK has no such list.
  */
 const regionsWithoutSes = [
   "ap-east-1",
@@ -50,11 +50,8 @@ const chooseRegionCommand = "export AWS_REGION=ap-southeast-1";
 
 const isCreated = (stack: StackLookup | undefined): boolean => exists(stack) && !isFailedCreation(stack);
 
-/**
- * Checks everything that a deployment needs in the AWS account and returns all problems at once.
- * Changes nothing.
- */
-export const runPreflightChecks = async (domain: string | undefined): Promise<PreflightResult> => {
+/** Checks everything that a deployment needs in the AWS account and returns all problems at once. Changes nothing. */
+export async function runPreflightChecks(domain: string | undefined): Promise<PreflightResult> {
   const { deployer, issues } = await checkAccount(productStackName);
   if (!deployer) return { issues };
   const [mail, product] = await Promise.all(["suy-ton-mail", productStackName].map(findStack));
@@ -77,7 +74,7 @@ export const runPreflightChecks = async (domain: string | undefined): Promise<Pr
     deployer,
     ...(isCreated(product) && { outputs: outputsOf(product) }),
   };
-};
+}
 
 /** The checks that a trial shares with a real deployment. A wrong region makes the others pointless. */
 export async function checkAccount(stackName: string): Promise<Omit<PreflightResult, "outputs">> {
@@ -112,11 +109,8 @@ async function checkGuardDuty(stackName: string): Promise<PreflightIssue[]> {
   }
 }
 
-/**
- * Returns the caller's identity and region, or the problems: no region, no valid credentials, or
- * both.
- */
-const identifyDeployer = async (): Promise<Deployer | readonly PreflightIssue[]> => {
+/** Returns the caller's identity and region, or the problems: no region, no valid credentials, or both. */
+async function identifyDeployer(): Promise<Deployer | readonly PreflightIssue[]> {
   const region = await new STSClient(clientOptions()).config.region().catch(() => "");
   const noRegion = {
     description: "No region is chosen.",
@@ -137,12 +131,12 @@ const identifyDeployer = async (): Promise<Deployer | readonly PreflightIssue[]>
     };
     return region === "" ? [noRegion, noCredentials] : [noCredentials];
   }
-};
+}
 
 /** The lowest bootstrap stack version that the CDK accepts. */
 const minBootstrapVersion = 6;
 
-const checkBootstrap = async (deployer: Deployer): Promise<PreflightIssue[]> => {
+async function checkBootstrap(deployer: Deployer): Promise<PreflightIssue[]> {
   const found = await findStack("CDKToolkit");
   if (found === "refused") return [missingPermission("cloudformation:DescribeStacks", deployer)];
   const { account, region, arn } = deployer;
@@ -161,12 +155,12 @@ const checkBootstrap = async (deployer: Deployer): Promise<PreflightIssue[]> => 
     if (!isAccessDenied(error)) throw error;
     return [missingPermission("sts:AssumeRole", deployer)];
   }
-};
+}
 
 /** Enough for all users who open a page in the same second. New accounts have a limit of ten. */
 const minConcurrency = 100;
 
-const checkLambdaConcurrency = async (): Promise<PreflightIssue[]> => {
+async function checkLambdaConcurrency(): Promise<PreflightIssue[]> {
   try {
     const { AccountLimit } = await new LambdaClient(clientOptions()).send(new GetAccountSettingsCommand({}));
     const concurrency = AccountLimit?.ConcurrentExecutions ?? minConcurrency;
@@ -182,9 +176,9 @@ const checkLambdaConcurrency = async (): Promise<PreflightIssue[]> => {
   } catch (error) {
     return skipIfDenied(error, "how many functions may run at once");
   }
-};
+}
 
-const checkSesProductionAccess = async (): Promise<PreflightIssue[]> => {
+async function checkSesProductionAccess(): Promise<PreflightIssue[]> {
   try {
     const { ProductionAccessEnabled, SendingEnabled } = await new SESv2Client(clientOptions()).send(
       new GetAccountCommand({}),
@@ -201,9 +195,9 @@ const checkSesProductionAccess = async (): Promise<PreflightIssue[]> => {
   } catch (error) {
     return skipIfDenied(error, "whether SES has production access");
   }
-};
+}
 
-const checkDomainAvailable = async (domain: string, isOurs: boolean): Promise<PreflightIssue[]> => {
+async function checkDomainAvailable(domain: string, isOurs: boolean): Promise<PreflightIssue[]> {
   try {
     if (isOurs || !(await findSesIdentity(domain))) return [];
     return [
@@ -216,4 +210,4 @@ const checkDomainAvailable = async (domain: string, isOurs: boolean): Promise<Pr
   } catch (error) {
     return skipIfDenied(error, `whether SES has ${domain} already`);
   }
-};
+}

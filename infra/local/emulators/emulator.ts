@@ -11,14 +11,10 @@ export type Emulator = {
   readonly close: () => Promise<void>;
 };
 
-/**
- * Starts an HTTP server on the loopback address; port 0 picks a free port. Uncaught errors become a
- * 500.
- */
-export const startLoopbackServer = async (respond: Respond, port = 0): Promise<Emulator> => {
+/** Starts an HTTP server on the loopback address; port 0 picks a free port. Uncaught errors become a 500. */
+export async function startLoopbackServer(respond: Respond, port = 0): Promise<Emulator> {
   const server = createServer((request, response) => {
-    // The SDK corrects its clock skew from this header, and would keep a wrong offset when the
-    // virtual clock moves.
+    // The SDK corrects its clock skew from this header, and would keep a wrong offset when the virtual clock moves.
     response.sendDate = false;
     respond(request, response).catch((error: unknown) => {
       console.error("an embedded service failed", error);
@@ -48,15 +44,15 @@ export const startLoopbackServer = async (respond: Respond, port = 0): Promise<E
         server.closeAllConnections();
       }),
   };
-};
+}
 
 const credentialPattern = /^AWS4-HMAC-SHA256 Credential=([^/,\s]+)\//;
 
 /**
- * Identifies a request's caller by the access key in its Authorization header, without verifying
- * the signature. Throws AWS's error for a missing or unknown key.
+ * Identifies a request's caller by the access key in its Authorization header, without verifying the signature. Throws
+ * AWS's error for a missing or unknown key.
  */
-export const identifyCaller = ({ headers }: Pick<IncomingMessage, "headers">, access: Access): Caller => {
+export function identifyCaller({ headers }: Pick<IncomingMessage, "headers">, access: Access): Caller {
   const [, accessKeyId] = credentialPattern.exec(headers.authorization ?? "") ?? [];
   if (accessKeyId === undefined) {
     throw new ServiceError("MissingAuthenticationTokenException", "The request is not signed.", 403);
@@ -66,13 +62,10 @@ export const identifyCaller = ({ headers }: Pick<IncomingMessage, "headers">, ac
     throw new ServiceError("UnrecognizedClientException", "The access key is not known here.", 403);
   }
   return caller;
-};
+}
 
-/**
- * Reads a request body. Throws a 413 `ServiceError` if it exceeds `limit` bytes, without buffering the
- * excess.
- */
-export const readRequestBody = async (request: IncomingMessage, limit: number): Promise<Buffer> => {
+/** Reads a request body. Throws a 413 `ServiceError` if it exceeds `limit` bytes, without buffering the excess. */
+export async function readRequestBody(request: IncomingMessage, limit: number): Promise<Buffer> {
   const parts: Buffer[] = [];
   let length = 0;
   for await (const part of request) {
@@ -85,7 +78,7 @@ export const readRequestBody = async (request: IncomingMessage, limit: number): 
     throw new ServiceError("RequestEntityTooLargeException", `larger than ${limit} bytes`, 413);
   }
   return Buffer.concat(parts);
-};
+}
 
 /** An AWS error response. `name` is the error type that SDK clients throw. */
 export class ServiceError extends Error {
@@ -100,10 +93,10 @@ export class ServiceError extends Error {
 }
 
 /** `errorName` is the service's error for a body that is not JSON. */
-export const parseJsonBody = (body: Buffer, errorName = "SerializationException"): unknown => {
+export function parseJsonBody(body: Buffer, errorName = "SerializationException"): unknown {
   try {
     return JSON.parse(body.toString());
   } catch {
     throw new ServiceError(errorName, "The body is not JSON.");
   }
-};
+}

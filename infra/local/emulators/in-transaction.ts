@@ -1,7 +1,7 @@
 import type { DatabaseSync } from "node:sqlite";
 
 /** Runs `write` in a SQLite transaction and rolls back if it throws. */
-export const inTransaction = <T>(database: DatabaseSync, write: () => T): T => {
+export function inTransaction<T>(database: DatabaseSync, write: () => T): T {
   database.exec("BEGIN IMMEDIATE");
   try {
     const result = write();
@@ -11,4 +11,4 @@ export const inTransaction = <T>(database: DatabaseSync, write: () => T): T => {
     database.exec("ROLLBACK");
     throw error;
   }
-};
+}

@@ -155,11 +155,11 @@ export const markup = (texts: TemplateStringsArray, ...values: readonly Value[])
   html: texts.map((text, index) => (index === 0 ? text : renderValue(values[index - 1]) + text)).join(""),
 });
 
-const renderValue = (value: Value): string => {
+function renderValue(value: Value): string {
   if (value === undefined || value === false) return "";
   if (typeof value === "string" || typeof value === "number") return escapeHtml(String(value));
   return "html" in value ? value.html : value.map(({ html }) => html).join("");
-};
+}
 
 const entities = new Map([
   ["&", "&amp;"],

@@ -30,7 +30,7 @@ const recentMs = 60_000;
 const pausedPollMs = 1_000;
 
 /** Creates a clock that runs `startOffset` milliseconds ahead of real time. Its timers wait for `mayRunTimers`. */
-export const createVirtualClock = (startOffset = 0, mayRunTimers = (): boolean => true): VirtualClock => {
+export function createVirtualClock(startOffset = 0, mayRunTimers = (): boolean => true): VirtualClock {
   const timers = new Set<Timer>();
   const running = new Set<Promise<void>>();
   let offset = startOffset;
@@ -81,8 +81,7 @@ export const createVirtualClock = (startOffset = 0, mayRunTimers = (): boolean =
   const advanceTo = async (target: number, options?: AdvanceOptions) => {
     currentAdvance = { ...options, from: now(), to: target };
     for (;;) {
-      // Wait for timers that already fired in real time, or an in-flight request would appear to
-      // take days.
+      // Wait for timers that already fired in real time, or an in-flight request would appear to take days.
       await Promise.all(running);
       const next = earliestTimer();
       if (!next || next.due > target) break;
@@ -117,19 +116,19 @@ export const createVirtualClock = (startOffset = 0, mayRunTimers = (): boolean =
       timers.clear();
     },
   };
-};
+}
 
 /**
- * Creates a virtual clock whose offset is stored in the data folder, so it survives restarts. The
- * offset is saved before each due timer runs, so no record is ever dated in the future.
- * `beforeSave` runs whenever a changed offset is about to be saved.
+ * Creates a virtual clock whose offset is stored in the data folder, so it survives restarts. The offset is saved
+ * before each due timer runs, so no record is ever dated in the future. `beforeSave` runs whenever a changed offset is
+ * about to be saved.
  */
-export const createPersistentClock = (
+export function createPersistentClock(
   folder: string,
   startAt?: number,
   beforeSave?: () => void,
   mayRunTimers?: () => boolean,
-): VirtualClock => {
+): VirtualClock {
   const path = join(folder, "clock.txt");
   let savedOffset = readOffset(path);
   const clock = createVirtualClock(savedOffset ?? (startAt === undefined ? 0 : startAt - Date.now()), mayRunTimers);
@@ -155,12 +154,12 @@ export const createPersistentClock = (
       saveOffset();
     },
   };
-};
+}
 
-const readOffset = (path: string): number | undefined => {
+function readOffset(path: string): number | undefined {
   const text = readTextFile(path);
   if (text === undefined) return undefined;
   const offset = Number(text);
   if (text.trim() !== "" && Number.isFinite(offset)) return offset;
   throw new StartFailure(`${path} is corrupt: it should hold the milliseconds added to real time`);
-};
+}

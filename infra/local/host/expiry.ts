@@ -10,8 +10,8 @@ const hourMs = 3_600_000;
 const periodMs = 48 * hourMs;
 
 /**
- * Runs `expire` an hour after the start, because a host may never run for a whole period, and then
- * periodically. Disposing waits for a run in progress.
+ * Runs `expire` an hour after the start, because a host may never run for a whole period, and then periodically.
+ * Disposing waits for a run in progress.
  */
 export function scheduleExpiry(clock: VirtualClock, expire: (signal: AbortSignal) => Promise<void>): AsyncDisposable {
   const stopped = new AbortController();

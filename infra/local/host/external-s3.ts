@@ -1,6 +1,6 @@
 /*
- * Does for an S3 at AWS_ENDPOINT_URL_S3 what the stack does on AWS: it creates the buckets and
- * raises an event for each upload.
+ * Does for an S3 at AWS_ENDPOINT_URL_S3 what the stack does on AWS: it creates the buckets and raises an event for each
+ * upload.
  */
 
 import { setTimeout as sleep } from "node:timers/promises";
@@ -67,8 +67,8 @@ export async function createMissingBuckets(client: S3Client, buckets: Buckets): 
 }
 
 /**
- * Polls, because every S3 has its own way to notify. An upload is deleted once it is handled, so
- * the prefix is a queue that survives a restart, and needs no lifecycle.
+ * Polls, because every S3 has its own way to notify. An upload is deleted once it is handled, so the prefix is a queue
+ * that survives a restart, and needs no lifecycle.
  */
 async function deliverUploads(
   client: S3Client,

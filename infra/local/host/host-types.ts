@@ -54,8 +54,8 @@ export type Host = {
   readonly clock: VirtualClock;
   readonly access: Access;
   /**
-   * Invokes a function as an operator does, and lets lagging indexes catch up. If it fails, throws
-   * an error with the same name.
+   * Invokes a function as an operator does, and lets lagging indexes catch up. If it fails, throws an error with the
+   * same name.
    */
   readonly invoke: (name: string, payload: unknown) => Promise<unknown>;
   /** The sent emails. Undefined in server mode and with an external SES endpoint. */
@@ -63,10 +63,7 @@ export type Host = {
   readonly executions: () => readonly ExecutionInfo[];
   /** The dashboard's figures and the state of their alarms. */
   readonly figures: () => readonly Figure[];
-  /**
-   * The number of in-process DynamoDB requests; 0 if the functions use an external or proxied
-   * database.
-   */
+  /** The number of in-process DynamoDB requests; 0 if the functions use an external or proxied database. */
   readonly tableRequests: () => number;
   /** Resolves when no work is left that does not wait for a user or the clock, and no index lags. */
   readonly settled: () => Promise<void>;

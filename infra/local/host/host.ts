@@ -46,11 +46,8 @@ const root = join(import.meta.dirname, "../../..");
 /** How long running functions may take to finish at shutdown. */
 const shutdownGraceMs = 2_000;
 
-/**
- * Starts the embedded host on one data folder: the service emulators, functions, gateway and
- * schedules.
- */
-export const startHost = async (options: HostOptions): Promise<Host> => {
+/** Starts the embedded host on one data folder: the service emulators, functions, gateway and schedules. */
+export async function startHost(options: HostOptions): Promise<Host> {
   const {
     dataDir,
     port,
@@ -245,4 +242,4 @@ export const startHost = async (options: HostOptions): Promise<Host> => {
     },
     close: () => resources.disposeAsync(),
   };
-};
+}

@@ -7,7 +7,7 @@ import { functionArn, machineArn, machineName, localConfig } from "./local-confi
 export type MachineArns = Readonly<Record<MachineName, string>>;
 
 /** Creates the product's state machines, or updates their definitions if they exist. */
-export const ensureMachines = async (url: string, access: Access): Promise<MachineArns> => {
+export async function ensureMachines(url: string, access: Access): Promise<MachineArns> {
   const call = createAwsCaller({ url, name: "states", target: "AWSStepFunctions" }, access);
   const roleArn = `arn:aws:iam::${localConfig.account}:role/suy-ton`;
 
@@ -34,7 +34,7 @@ export const ensureMachines = async (url: string, access: Access): Promise<Machi
     session: await ensureMachine("session"),
     decision: await ensureMachine("decision"),
   };
-};
+}
 
 const substituteArns = (source: string, tasks: readonly string[]) =>
   tasks.reduce((text, task) => text.replaceAll(`\${${task}Arn}`, functionArn(task)), source);

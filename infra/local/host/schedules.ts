@@ -4,14 +4,14 @@ import type { VirtualClock } from "./clock.ts";
 type Run = (name: string, payload: string) => Promise<unknown>;
 
 /**
- * Runs scheduled functions on the virtual clock, at whole multiples of their period so that a
- * restart neither repeats nor shifts them. Returns a function that stops them.
+ * Runs scheduled functions on the virtual clock, at whole multiples of their period so that a restart neither repeats
+ * nor shifts them. Returns a function that stops them.
  */
-export const startSchedules = (
+export function startSchedules(
   functions: Readonly<Record<string, FunctionSpec>>,
   clock: VirtualClock,
   run: Run,
-): (() => void) => {
+): () => void {
   const cancels = Object.entries(functions).flatMap(([name, { on }]) =>
     typeof on === "object" && "schedule" in on
       ? [repeatEvery(parseRateMinutes(on.schedule) * minuteMs, clock, () => run(name, scheduledEvent(clock.now())))]
@@ -20,9 +20,9 @@ export const startSchedules = (
   return () => {
     for (const cancel of cancels) cancel();
   };
-};
+}
 
-const repeatEvery = (period: number, clock: VirtualClock, run: () => Promise<unknown>) => {
+function repeatEvery(period: number, clock: VirtualClock, run: () => Promise<unknown>) {
   let cancel: () => void = () => undefined;
   const arm = () => {
     cancel = clock.at(findNextRun(period, clock), async () => {
@@ -34,12 +34,12 @@ const repeatEvery = (period: number, clock: VirtualClock, run: () => Promise<unk
   return () => {
     cancel();
   };
-};
+}
 
 /**
- * During a long clock advance, a function runs only daily at 07:00 Vietnam time, and at its last
- * due time. An idle advance leaves out the daily runs too. Any advance leaves out the runs of a
- * function that is due every minute, because there would be hundreds.
+ * During a long clock advance, a function runs only daily at 07:00 Vietnam time, and at its last due time. An idle
+ * advance leaves out the daily runs too. Any advance leaves out the runs of a function that is due every minute,
+ * because there would be hundreds.
  */
 function findNextRun(period: number, clock: VirtualClock): number {
   const now = clock.now();

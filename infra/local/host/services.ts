@@ -68,11 +68,8 @@ const buckets: Buckets = {
   decisions: { name: localConfig.buckets.decisions, objectLock: true, notifyPrefixes: [] },
 };
 
-/**
- * Starts an emulator for every AWS service without an external endpoint, on its previous port if
- * possible.
- */
-export const startServices = async (options: ServiceOptions): Promise<Services> => {
+/** Starts an emulator for every AWS service without an external endpoint, on its previous port if possible. */
+export async function startServices(options: ServiceOptions): Promise<Services> {
   const { folder, access, clock, env, callTask, signingKey, fileReceived, mailBounced } = options;
   const indexLag = readIndexLag(env, clock.now);
   const delayEvent = readScanLag(env, clock);
@@ -163,15 +160,12 @@ export const startServices = async (options: ServiceOptions): Promise<Services> 
     mailbox: ses && "list" in ses ? ses : undefined,
     close: () => running.disposeAsync(),
   };
-};
+}
 
-/**
- * Like `Promise.all`, but waits for all to settle first, so that everything that started can be
- * stopped.
- */
-const allStarted = async <const Started extends readonly Promise<unknown>[]>(
+/** Like `Promise.all`, but waits for all to settle first, so that everything that started can be stopped. */
+async function allStarted<const Started extends readonly Promise<unknown>[]>(
   starting: Started,
-): Promise<{ -readonly [Index in keyof Started]: Awaited<Started[Index]> }> => {
+): Promise<{ -readonly [Index in keyof Started]: Awaited<Started[Index]> }> {
   await Promise.allSettled(starting);
   return Promise.all(starting);
-};
+}

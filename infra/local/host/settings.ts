@@ -28,8 +28,8 @@ type EnvironmentSources = {
 };
 
 /**
- * Returns a function that builds a Lambda function's whole environment: its manifest variables, its
- * credentials and the service endpoints. Nothing is inherited from the host.
+ * Returns a function that builds a Lambda function's whole environment: its manifest variables, its credentials and the
+ * service endpoints. Nothing is inherited from the host.
  */
 export const createEnvBuilder =
   ({ functions, access, ...sources }: EnvironmentSources) =>
@@ -87,12 +87,12 @@ const allVariables = ({
 });
 
 /** Reads and validates `HELP_LINE`, defaulting to a sample number. */
-export const readHelpLine = (env: Readonly<Record<string, string | undefined>>): Env["HELP_LINE"] => {
+export function readHelpLine(env: Readonly<Record<string, string | undefined>>): Env["HELP_LINE"] {
   const text = env["HELP_LINE"] ?? "";
   const parsed = HelpLine.safeParse(text === "" ? localConfig.helpLine : text);
   if (parsed.success) return parsed.data;
   throw new StartFailure(`HELP_LINE is "${text}": it ${parsed.error.issues[0]?.message ?? ""}`);
-};
+}
 
 export function readOperatorSettings(env: Readonly<Record<string, string | undefined>>): OperatorSettings {
   const { success, data, error } = OperatorSettings.safeParse(
@@ -102,40 +102,40 @@ export function readOperatorSettings(env: Readonly<Record<string, string | undef
   throw new StartFailure(error.issues.map(({ path, message }) => `${path.join(".")} ${message}`).join("; "));
 }
 
-export const readTrustedProxies = (env: Readonly<Record<string, string | undefined>>): Env["TRUSTED_PROXIES"] => {
+export function readTrustedProxies(env: Readonly<Record<string, string | undefined>>): Env["TRUSTED_PROXIES"] {
   const text = env["TRUSTED_PROXIES"] ?? "";
   const { error } = TrustedProxies.safeParse(text);
   if (!error) return text;
   throw new StartFailure(`TRUSTED_PROXIES is "${text}": it ${error.issues[0]?.message ?? ""}`);
-};
+}
 
-const readLagMs = (env: Readonly<Record<string, string | undefined>>, name: string): number => {
+function readLagMs(env: Readonly<Record<string, string | undefined>>, name: string): number {
   const text = env[name] ?? "";
   if (/^\d{0,9}$/u.test(text)) return Number(text);
   throw new StartFailure(`${name} is "${text}": it must be a whole number of milliseconds, of at most 9 digits`);
-};
+}
 
-export const readIndexLag = (
+export function readIndexLag(
   env: Readonly<Record<string, string | undefined>>,
   now: IndexLag["now"],
-): IndexLag | undefined => {
+): IndexLag | undefined {
   const lagMs = readLagMs(env, "INDEX_LAG_MS");
   return lagMs === 0 ? undefined : { now, nextDelayMs: spreadDelays(lagMs) };
-};
+}
 
-export const readScanLag = (
+export function readScanLag(
   env: Readonly<Record<string, string | undefined>>,
   clock: Pick<VirtualClock, "at" | "now">,
-): DelayEvent | undefined => {
+): DelayEvent | undefined {
   const lagMs = readLagMs(env, "SCAN_LAG_MS");
   return lagMs === 0 ? undefined : (deliver) => clock.at(clock.now() + lagMs, deliver);
-};
+}
 
 /** Without keys in the environment it uses the operator's, which suit an S3 that checks none. */
-export const readExternalS3 = (
+export function readExternalS3(
   env: Readonly<Record<string, string | undefined>>,
   access: Access,
-): ExternalS3 | undefined => {
+): ExternalS3 | undefined {
   const endpoint = env[endpointVariables.s3];
   if (!endpoint) return undefined;
   const {
@@ -153,7 +153,7 @@ export const readExternalS3 = (
         ? { accessKeyId, secretAccessKey, ...(sessionToken && { sessionToken }) }
         : access.credentialsFor(operator),
   };
-};
+}
 
 const serviceNames = ["dynamodb", "s3", "states", "ses", "kms"] as const;
 

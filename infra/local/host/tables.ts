@@ -43,8 +43,8 @@ function toKeySchema({ partitionKey, sortKey }: Keys) {
 }
 
 /** Creates the product's tables in an external DynamoDB if they are missing. */
-export const ensureTables = async (url: string, access: Access): Promise<void> => {
+export async function ensureTables(url: string, access: Access): Promise<void> {
   const operate = createAwsRequester({ url, name: "dynamodb", target: "DynamoDB_20120810" }, access);
   await ensureTable(operate, tableDefinitions.work);
   await ensureTable(operate, tableDefinitions.ballots);
-};
+}

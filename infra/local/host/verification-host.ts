@@ -53,13 +53,13 @@ const buckets = {
 };
 
 /**
- * Opens a data folder for verification, with only DynamoDB, S3 and KMS. Workflows, email and
- * schedules stay off, because verifying must not send an email or expire a stage.
+ * Opens a data folder for verification, with only DynamoDB, S3 and KMS. Workflows, email and schedules stay off,
+ * because verifying must not send an email or expire a stage.
  */
-export const startVerificationHost = async (
+export async function startVerificationHost(
   dataDir: string,
   env: Readonly<Record<string, string | undefined>>,
-): Promise<VerificationHost> => {
+): Promise<VerificationHost> {
   assertFolderUsable(dataDir);
   if (!existsSync(join(dataDir, "secret.txt"))) {
     throw new StartFailure(`${dataDir} holds no data of this system: set DATA_DIR`);
@@ -137,10 +137,10 @@ export const startVerificationHost = async (
     invoke: invokeOrThrow(runner.invoke),
     close: () => resources.disposeAsync(),
   };
-};
+}
 
 /** Copies the database into a scratch folder, which is removed with `cleanup` or by the next verification. */
-const copyDatabase = (folder: string, cleanup: AsyncDisposableStack): string => {
+function copyDatabase(folder: string, cleanup: AsyncDisposableStack): string {
   const copy = join(folder, "verify-scratch");
   const remove = () => {
     rmSync(copy, { recursive: true, force: true });
@@ -149,7 +149,7 @@ const copyDatabase = (folder: string, cleanup: AsyncDisposableStack): string => 
   cleanup.defer(remove);
   cpSync(join(folder, "dynamodb"), copy, { recursive: true });
   return copy;
-};
+}
 
 /** Starts a temporary host on a folder, or reaches the running one that has locked it. */
 export async function connectToFolder(folder: string): Promise<VerificationHost & { readonly isRunning: boolean }> {
@@ -172,11 +172,11 @@ export async function invokeOnFolder(folder: string, name: AuditFunction, payloa
 }
 
 /** Runs an audit function on a running host through Lambda's Invoke API. */
-export const verifyOnRunningHost = async (
+export async function verifyOnRunningHost(
   url: string,
   payload: unknown,
   name: AuditFunction = "VerifyRecord",
-): Promise<unknown> => {
+): Promise<unknown> {
   const response = await fetch(`${url}/2015-03-31/functions/${name}/invocations`, {
     method: "POST",
     body: JSON.stringify(payload),
@@ -184,6 +184,6 @@ export const verifyOnRunningHost = async (
   const text = await response.text();
   if (response.ok && !response.headers.has("x-amz-function-error")) return parseJson(text);
   throw new StartFailure(`the host at ${url} could not run ${name}: ${readInvocationError(text)}`);
-};
+}
 
 const parseJson = (text: string): unknown => JSON.parse(text);

@@ -31,10 +31,7 @@ type ChosenFile = {
 /** A simulated browser that stores cookies, follows redirects and submits forms. */
 export type SimulatedBrowser = {
   readonly open: (path: string, extraCookie?: string) => Promise<BrowserPage>;
-  /**
-   * Submits the first matching form with `values` overriding its fields. An array repeats the
-   * field.
-   */
+  /** Submits the first matching form with `values` overriding its fields. An array repeats the field. */
   readonly send: (
     page: BrowserPage,
     matches: (form: Form) => boolean,
@@ -45,7 +42,7 @@ export type SimulatedBrowser = {
   readonly download: (path: string) => Promise<Uint8Array>;
 };
 
-const fieldValue = (field: HTMLElement): string | undefined => {
+function fieldValue(field: HTMLElement): string | undefined {
   if (field.hasAttribute("disabled")) return undefined;
   const tag = field.rawTagName.toLowerCase();
   if (tag === "textarea") return field.textContent.replace(/^\n/, "");
@@ -58,9 +55,9 @@ const fieldValue = (field: HTMLElement): string | undefined => {
   if (["submit", "button", "file", "image", "reset"].includes(type)) return undefined;
   if (["radio", "checkbox"].includes(type) && !field.hasAttribute("checked")) return undefined;
   return field.getAttribute("value") ?? (type === "checkbox" ? "on" : "");
-};
+}
 
-const parseForm = (form: HTMLElement, url: string): Form => {
+function parseForm(form: HTMLElement, url: string): Form {
   const fields = new URLSearchParams();
   for (const field of form.querySelectorAll("input, select, textarea")) {
     const name = field.getAttribute("name");
@@ -73,10 +70,10 @@ const parseForm = (form: HTMLElement, url: string): Form => {
     multipart: form.getAttribute("enctype") === "multipart/form-data",
     fields,
   };
-};
+}
 
 /** Parses the HTML lazily, because for many pages only the status matters. */
-const createPage = (url: string, status: number, html: string): BrowserPage => {
+function createPage(url: string, status: number, html: string): BrowserPage {
   let parsed: HTMLElement | undefined;
   let text: string | undefined;
   let forms: readonly Form[] | undefined;
@@ -106,7 +103,7 @@ const createPage = (url: string, status: number, html: string): BrowserPage => {
         }));
     },
   };
-};
+}
 
 export const hasPendingUploads = ({ html }: BrowserPage): boolean => html.includes("data-pending");
 
@@ -120,7 +117,7 @@ let sentForms = 0;
 export const countSentForms = (): number => sentForms;
 
 /** Creates a simulated browser, with its own cookies, for the host at `baseUrl`. */
-export const createBrowser = (baseUrl: string, jar: CookieJar = createCookieJar()): SimulatedBrowser => {
+export function createBrowser(baseUrl: string, jar: CookieJar = createCookieJar()): SimulatedBrowser {
   const follow = async (start: string, init: RequestInit = {}, extraCookie?: string): Promise<BrowserPage> => {
     let url = new URL(start, baseUrl).href;
     let request: RequestInit = init;
@@ -183,29 +180,29 @@ export const createBrowser = (baseUrl: string, jar: CookieJar = createCookieJar(
       return new Uint8Array(await response.arrayBuffer());
     },
   };
-};
+}
 
 const browsers = new Map<string, Promise<SimulatedBrowser>>();
 
 /** Discards all signed-in browsers. Sessions expire after half a day, and scenarios skip days. */
-export const closeBrowsers = (): void => {
+export function closeBrowsers(): void {
   browsers.clear();
-};
+}
 
 /** Returns a browser signed in as a registered user, cached per host and email address. */
-export const signedInBrowser = (baseUrl: string, email: string): Promise<SimulatedBrowser> => {
+export function signedInBrowser(baseUrl: string, email: string): Promise<SimulatedBrowser> {
   const key = `${baseUrl} ${email}`;
   const open = browsers.get(key) ?? signIn(baseUrl, email);
   browsers.set(key, open);
   return open;
-};
+}
 
 /** Makes `signedInBrowser` return a browser that has signed in by itself, on a site without `/_local`. */
 export function rememberBrowser(baseUrl: string, email: string, browser: SimulatedBrowser): void {
   browsers.set(`${baseUrl} ${email}`, Promise.resolve(browser));
 }
 
-const signIn = async (baseUrl: string, email: string): Promise<SimulatedBrowser> => {
+async function signIn(baseUrl: string, email: string): Promise<SimulatedBrowser> {
   const jar = createCookieJar();
   const response = await fetchWithRetry(`${baseUrl}/_local/sign-in`, {
     method: "POST",
@@ -216,20 +213,20 @@ const signIn = async (baseUrl: string, email: string): Promise<SimulatedBrowser>
   await response.body?.cancel();
   jar.store(response);
   return createBrowser(baseUrl, jar);
-};
+}
 
 export type Wait = { readonly intervalMs?: number; readonly timeoutMs?: number };
 
 /**
- * Polls `check` until it returns a value other than undefined. The limit applies to the pauses and to this process's CPU
- * time, not to the elapsed time, so that it does not run out while a busy machine serves other processes.
+ * Polls `check` until it returns a value other than undefined. The limit applies to the pauses and to this process's
+ * CPU time, not to the elapsed time, so that it does not run out while a busy machine serves other processes.
  */
-export const pollUntil = async <T>(
+export async function pollUntil<T>(
   description: string,
   check: () => Promise<T | undefined>,
   intervalMs = 40,
   timeoutMs = 120_000,
-): Promise<T> => {
+): Promise<T> {
   const cpuAtStart = process.cpuUsage();
   for (let pausedMs = 0; ; pausedMs += intervalMs) {
     const found = await check();
@@ -238,13 +235,13 @@ export const pollUntil = async <T>(
     if (Math.max(pausedMs, (user + system) / 1000) > timeoutMs) throw new Error(`Timed out waiting for ${description}`);
     await new Promise((resolve) => setTimeout(resolve, intervalMs));
   }
-};
+}
 
 const idAlphabet = "0123456789abcdefghijklmnopqrstuvwxyz";
 
 /**
- * Derives a record id from a name. It is the same in every run, so a restarted scenario resubmits
- * the same form instead of creating a duplicate.
+ * Derives a record id from a name. It is the same in every run, so a restarted scenario resubmits the same form instead
+ * of creating a duplicate.
  */
 export const stableId = (kind: "d" | "n" | "r" | "s", name: string): string =>
   `${kind}-${[...createHash("sha256").update(name).digest()]

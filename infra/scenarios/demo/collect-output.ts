@@ -11,10 +11,7 @@ type OutputQuery = {
   readonly nominations: readonly string[];
 };
 
-/**
- * The result of a demo run: documents to save, the awardees' names, the decision number and a
- * timeline.
- */
+/** The result of a demo run: documents to save, the awardees' names, the decision number and a timeline. */
 export type DemoOutput = {
   readonly files: readonly { readonly name: string; readonly bytes: Uint8Array }[];
   readonly awardeeNames: readonly string[];
@@ -30,10 +27,8 @@ const PublishedDecision = z.object({
 
 const toBuffer = (bytes: Uint8Array) => Buffer.from(bytes);
 
-/**
- * Waits until a season's decision is published. Returns the path of its public page and its data.
- */
-export const waitForPublishedDecision = async (baseUrl: string, address: string, season: string) => {
+/** Waits until a season's decision is published. Returns the path of its public page and its data. */
+export async function waitForPublishedDecision(baseUrl: string, address: string, season: string) {
   const desk = await signedInBrowser(baseUrl, address);
   const { path, decisionPath } = await pollUntil("an issued decision", async () => {
     const { links } = await desk.open(`/decisions?season=${season}`);
@@ -45,11 +40,11 @@ export const waitForPublishedDecision = async (baseUrl: string, address: string,
     return undefined;
   });
   return { path, decisionPath, published: await waitForPublication(baseUrl, path) };
-};
+}
 
 /**
- * Waits until the first decision that `signer` signed is published. It polls the mailbox, because
- * polling the pages would slow the workflow that it waits for.
+ * Waits until the first decision that `signer` signed is published. It polls the mailbox, because polling the pages
+ * would slow the workflow that it waits for.
  */
 export async function waitForAnnouncedDecision(baseUrl: string, signer: string): Promise<void> {
   const path = await pollUntil(`the announcement to ${signer}`, async () => {
@@ -69,7 +64,7 @@ const waitForPublication = (baseUrl: string, path: string) =>
   });
 
 /** Downloads the issued decision, its certificates, the minutes, a submission and the timelines, signed in as the desk. */
-export const collectDemoOutput = async (baseUrl: string, query: OutputQuery): Promise<DemoOutput> => {
+export async function collectDemoOutput(baseUrl: string, query: OutputQuery): Promise<DemoOutput> {
   const { path, decisionPath, published } = await waitForPublishedDecision(baseUrl, query.desk, query.season);
   const desk = await signedInBrowser(baseUrl, query.desk);
   const files = [
@@ -108,4 +103,4 @@ export const collectDemoOutput = async (baseUrl: string, query: OutputQuery): Pr
       mails: mails.map(({ at, to, subject }) => ({ at, to, subject })).toReversed(),
     },
   };
-};
+}

@@ -31,8 +31,8 @@ export const tourActors = {
   decision: demoUsers.chairman,
 } as const;
 
-export const demoReviewerFor = (province: string): string => {
+export function demoReviewerFor(province: string): string {
   const found = Object.entries(demoUsers.reviewerIn).find(([name]) => name === province);
   if (!found) throw new Error(`The demo has no reviewer for ${province}`);
   return found[1];
-};
+}

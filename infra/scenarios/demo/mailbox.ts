@@ -15,38 +15,32 @@ type ReceivedMail = z.infer<typeof ReceivedMail>;
 
 const Mails = z.array(ReceivedMail);
 
-/**
- * Fetches the emails sent to an address, newest first. For the next page, pass the last email's id
- * as `before`.
- */
-export const fetchEmailsTo = async (
+/** Fetches the emails sent to an address, newest first. For the next page, pass the last email's id as `before`. */
+export async function fetchEmailsTo(
   baseUrl: string,
   address: string,
   { before = "", limit = defaultLimit }: { readonly before?: string; readonly limit?: number } = {},
-): Promise<ReceivedMail[]> => {
+): Promise<ReceivedMail[]> {
   const query = new URLSearchParams({ to: address, before, limit: String(limit) });
   const response = await fetch(`${baseUrl}/_local/mail?${query.toString()}`, {
     headers: { accept: "application/json" },
   });
   const mails = Mails.parse(await response.json());
   return mails.filter(({ to }) => to.includes(address));
-};
+}
 
 const defaultLimit = 500;
 
 /**
- * Returns the path of the first link of a kind in an email. The origin is dropped because a
- * restarted host may have another port.
+ * Returns the path of the first link of a kind in an email. The origin is dropped because a restarted host may have
+ * another port.
  */
 export const findLinkPath = ({ text }: Pick<ReceivedMail, "text">, kind: LinkPurpose): string | undefined =>
   new RegExp(`https?://[^/\\s]+(/${kind}/[\\w-]{43})`).exec(text)?.[1];
 
 const pageSize = 100;
 
-/**
- * Waits until an address has received at least `expected` links of a kind, and returns all their
- * paths.
- */
+/** Waits until an address has received at least `expected` links of a kind, and returns all their paths. */
 export const waitForEmailedLinks = (
   baseUrl: string,
   address: string,

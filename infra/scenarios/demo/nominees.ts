@@ -11,10 +11,7 @@ const DemoNominee = z.object({
   name: z.string(),
   kind: z.enum(["provincial-alliance", "cooperative"]),
   province: z.string(),
-  /**
-   * `sample` nominees were not candidates in the real vote; their documents are marked as samples
-   * throughout.
-   */
+  /** `sample` nominees were not candidates in the real vote; their documents are marked as samples throughout. */
   standing: z.enum(["put-forward", "sample"]),
   /** An invented person with an undeliverable address. */
   contact: z.object({ email: z.email().endsWith(".example") }),
@@ -39,17 +36,17 @@ const DemoNominee = z.object({
 export type DemoNominee = z.infer<typeof DemoNominee>;
 
 /** Reads the demo's nominees: three from the published source, then three samples. */
-export const readDemoNominees = (): readonly DemoNominee[] => {
+export function readDemoNominees(): readonly DemoNominee[] {
   const file = join(import.meta.dirname, "data/nominees.json");
   return z.array(DemoNominee).parse(JSON.parse(readFileSync(file, "utf8")));
-};
+}
 
-export const buildNominationInput = (
+export function buildNominationInput(
   nominee: DemoNominee,
   season: string,
   award: AwardCode,
   dossier: readonly DossierFile[],
-): NominationInput => {
+): NominationInput {
   const { required, optional } = getAward(award);
   const slots: readonly string[] = [...required, ...optional];
   return {
@@ -71,6 +68,6 @@ export const buildNominationInput = (
     report: nominee.report,
     ...(required.includes("score-sheet") && { scoredAs: nominee.id }),
   };
-};
+}
 
 const toBulletList = (lines: readonly string[]) => lines.map((line) => `- ${line}`).join("\n");

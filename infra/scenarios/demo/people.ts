@@ -17,17 +17,17 @@ const demoRegistryPaths = ["data/registry.json", "province/data/registry.json"].
 /** The alliances are defined in the base registry, which every installation loads. */
 const baseRegistryPath = join(import.meta.dirname, "../../../schemas/data/registry.json");
 
-const readRegistry = (path: string) => {
+function readRegistry(path: string) {
   const text = readTextFile(path);
   return text === undefined ? undefined : Registry.parse(JSON.parse(text));
-};
+}
 
 const featuredEmails: readonly string[] = [...Object.values(tourActors), demoUsers.administrator];
 
 /** Lists the demo's users for the sign-in page, each with their organisation and role. */
 export const listDemoUsers = (): readonly SignInUser[] => demoRegistryPaths.flatMap(listUsersOf);
 
-const listUsersOf = (path: string): readonly SignInUser[] => {
+function listUsersOf(path: string): readonly SignInUser[] {
   const registry = readRegistry(path);
   if (registry === undefined) return [];
   const organisations = new Map(
@@ -48,4 +48,4 @@ const listUsersOf = (path: string): readonly SignInUser[] => {
     featuredAt: featuredEmails.includes(email) ? featuredEmails.indexOf(email) : undefined,
     voteFormPath: email === demoUsers.desk ? "/sessions/new?season=bang-khen-2022&body=council" : undefined,
   }));
-};
+}

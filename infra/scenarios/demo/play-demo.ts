@@ -17,10 +17,10 @@ import { markScenarioStarted, markScenarioFinished, openSceneProgress } from "./
 import { loadBaseRegistry, loadDemoProvince, loadDemoRegistry } from "./start-demo.ts";
 
 /**
- * Runs the demo year in its own data folder. Returns exit code 0 if exactly the three nominees from
- * the source are awarded.
+ * Runs the demo year in its own data folder. Returns exit code 0 if exactly the three nominees from the source are
+ * awarded.
  */
-const playDemo = async (): Promise<number> => {
+async function playDemo(): Promise<number> {
   readArguments("demo");
   const out = join(workFolder, "out/demo");
   const dataDir = process.env["DATA_DIR"] ?? join(workFolder, ".local/demo");
@@ -62,9 +62,9 @@ const playDemo = async (): Promise<number> => {
   } finally {
     await host.close();
   }
-};
+}
 
-const reportOutcome = (awardeeNames: readonly string[], out: string, number: string): number => {
+function reportOutcome(awardeeNames: readonly string[], out: string, number: string): number {
   const expected = readDemoNominees()
     .filter(({ standing }) => standing === "put-forward")
     .map(({ name }) => name);
@@ -74,7 +74,7 @@ const reportOutcome = (awardeeNames: readonly string[], out: string, number: str
   const exact = awardeeNames.length === expected.length && expected.every((name) => awardeeNames.includes(name));
   if (!exact) console.error(`expected exactly: ${expected.join("; ")}`);
   return exact ? 0 : 1;
-};
+}
 
 exitOnSignal();
 try {

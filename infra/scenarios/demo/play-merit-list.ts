@@ -25,8 +25,8 @@ Võ Thị Lan;Thành viên;Giúp 12 hộ dựng lại vườn;
 Đỗ Văn An;Lái xe;Chở hàng cứu trợ;`;
 
 /**
- * Plays an ad-hoc award for one cooperative's list of people. Returns its decision, which has an
- * annex, and their certificates.
+ * Plays an ad-hoc award for one cooperative's list of people. Returns its decision, which has an annex, and their
+ * certificates.
  */
 export async function playMeritList({ baseUrl, scene }: ScenarioContext): Promise<DemoOutput["files"]> {
   const cooperative = readDemoNominees().find(({ id }) => id === unit);

@@ -28,11 +28,10 @@ export type TayNguyenResult = {
 };
 
 /**
- * Simulates the flag season of the five Central Highlands provinces through the pages: six
- * dossiers, one returned and resubmitted, the cluster's vote with its last ballot in the final
- * hour, then the desk, the council and the chairman.
+ * Simulates the flag season of the five Central Highlands provinces through the pages: six dossiers, one returned and
+ * resubmitted, the cluster's vote with its last ballot in the final hour, then the desk, the council and the chairman.
  */
-export const playTayNguyen = async ({ baseUrl, scene }: ScenarioContext): Promise<TayNguyenResult> => {
+export async function playTayNguyen({ baseUrl, scene }: ScenarioContext): Promise<TayNguyenResult> {
   const nominees = readDemoNominees();
   const chosen = nominees.filter(({ standing }) => standing === "put-forward");
   const nominations = nominees.map(({ name }) => demoNominationId(season, award, name));
@@ -172,4 +171,4 @@ export const playTayNguyen = async ({ baseUrl, scene }: ScenarioContext): Promis
   });
   await scene("2022-10-31T08:30", "the chairman signs", () => signByMail(baseUrl, demoUsers.chairman, "Cờ thi đua"));
   return { sessions, nominations };
-};
+}

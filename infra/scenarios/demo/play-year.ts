@@ -38,11 +38,8 @@ export function createDemoContext(host: Host, progress?: SceneProgress): Scenari
 /** The target for each criterion of the cluster's scale. */
 const targets = ["10", "20", "6", "100", "3", "2"];
 
-/**
- * Simulates the demo year of the five Central Highlands provinces: registration in January, then
- * the flag season.
- */
-export const playDemoYear = async (scenario: ScenarioContext): Promise<TayNguyenResult> => {
+/** Simulates the demo year of the five Central Highlands provinces: registration in January, then the flag season. */
+export async function playDemoYear(scenario: ScenarioContext): Promise<TayNguyenResult> {
   const { baseUrl, scene } = scenario;
   await scene("2022-01-10T08:30", "the desk opens the registration for the year", () => openRegistration(baseUrl));
   await scene("2022-01-12T09:00", "the cluster says by what it scores", () => uploadScoringScale(baseUrl, 2022));
@@ -52,4 +49,4 @@ export const playDemoYear = async (scenario: ScenarioContext): Promise<TayNguyen
     for (const cooperative of cooperatives) await signPledgeAsOfficer(baseUrl, cooperative, targets);
   });
   return playTayNguyen(scenario);
-};
+}

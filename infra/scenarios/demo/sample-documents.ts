@@ -13,10 +13,7 @@ export type DossierFile = {
   readonly bytes: Uint8Array;
 };
 
-/**
- * Reads a demo nominee's sample documents for an award. Every page states that its figures are not
- * real.
- */
+/** Reads a demo nominee's sample documents for an award. Every page states that its figures are not real. */
 export const readSampleDossier = (nominee: string, award: AwardCode): DossierFile[] =>
   readSampleDocuments(join(import.meta.dirname, "data/dossiers", award, nominee));
 
@@ -36,16 +33,13 @@ const FileList = z.array(
   }),
 );
 
-/**
- * Returns the sample documents that an award requires. All nominations of a simulated season use
- * the same ones.
- */
-export const requiredSampleDocuments = (award: AwardCode): DossierFile[] => {
+/** Returns the sample documents that an award requires. All nominations of a simulated season use the same ones. */
+export function requiredSampleDocuments(award: AwardCode): DossierFile[] {
   const required: readonly string[] = getAward(award).required;
   return readSampleDocuments(join(import.meta.dirname, "../season/data/papers")).filter(({ slot }) =>
     required.includes(slot),
   );
-};
+}
 
 /** Changes the PDF as well as its name, because the same file sent again is no change. */
 export async function markAsCorrected(file: DossierFile): Promise<DossierFile> {

@@ -12,9 +12,7 @@ export type CompletedScene = {
 /** The context in which a demo scenario drives the product through its pages and emails. */
 export type ScenarioContext = {
   readonly baseUrl: string;
-  /**
-   * Advances the clock to `at` (Vietnam time) and runs one step, unless it has already completed.
-   */
+  /** Advances the clock to `at` (Vietnam time) and runs one step, unless it has already completed. */
   readonly scene: (at: string, what: string, act: () => Promise<void>) => Promise<void>;
 };
 
@@ -30,8 +28,8 @@ const untrackedProgress: SceneProgress = {
 };
 
 /**
- * Creates the scenario context for a host. Completed scenes are skipped and an interrupted one
- * restarts, so every action in a scene must be idempotent.
+ * Creates the scenario context for a host. Completed scenes are skipped and an interrupted one restarts, so every
+ * action in a scene must be idempotent.
  */
 export const createScenarioContext = (
   baseUrl: string,
@@ -51,13 +49,13 @@ export const createScenarioContext = (
 const ClockResponse = z.object({ now: z.string() });
 
 /** Advances the virtual clock to a Vietnam time such as `2022-10-16T16:20`. Never moves it back. */
-export const advanceClockTo = async (baseUrl: string, vietnamTime: string): Promise<void> => {
+export async function advanceClockTo(baseUrl: string, vietnamTime: string): Promise<void> {
   const to = new Date(`${vietnamTime}:00+07:00`).toISOString();
   const { now } = ClockResponse.parse(await (await fetch(`${baseUrl}/_local/clock`)).json());
   if (now >= to) return;
   const response = await moveClock(baseUrl, { to });
   if (!response.ok) throw new Error(`Advancing the clock to ${to} failed: ${await response.text()}`);
-};
+}
 
 /** `fetch` gives up after five minutes while the host goes on. A second move, of zero length, then waits for the first. */
 async function moveClock(baseUrl: string, move: { to: string } | { advance: string }): Promise<Response> {
@@ -71,14 +69,14 @@ async function moveClock(baseUrl: string, move: { to: string } | { advance: stri
 }
 
 /** Runs `action` on each item in order, with at most `concurrency` in progress. */
-export const forEachConcurrently = async <T>(
+export async function forEachConcurrently<T>(
   concurrency: number,
   items: readonly T[],
   action: (item: T) => Promise<unknown>,
-): Promise<void> => {
+): Promise<void> {
   const remaining = items.values();
   const worker = async () => {
     for (const item of remaining) await action(item);
   };
   await Promise.all(Array.from({ length: concurrency }, worker));
-};
+}

@@ -7,10 +7,7 @@ import { seedBlocInProgress } from "./province/seed-bloc.ts";
 import type { ScenarioContext, CompletedScene, SceneProgress } from "./scenario.ts";
 import { seedSeasonInProgress } from "./seed.ts";
 
-/**
- * The scenarios that can populate a data folder: a season in progress, or a whole year up to the
- * decision.
- */
+/** The scenarios that can populate a data folder: a season in progress, or a whole year up to the decision. */
 const scenarios = {
   "season-in-flight": async (scenario) => {
     await seedSeasonInProgress(scenario);
@@ -25,14 +22,11 @@ const isScenarioName = (name: string): name is ScenarioName => Object.hasOwn(sce
 const inProgressPath = (folder: string) => join(folder, "play-under-way.txt");
 const finishedPath = (folder: string) => join(folder, "played.txt");
 
-/**
- * Opens the scene progress stored in a data folder, one line per scene. Calls `onCompleted` after
- * each scene.
- */
-export const openSceneProgress = (
+/** Opens the scene progress stored in a data folder, one line per scene. Calls `onCompleted` after each scene. */
+export function openSceneProgress(
   folder: string,
   onCompleted: (scene: CompletedScene) => void = () => undefined,
-): SceneProgress => {
+): SceneProgress {
   const file = join(folder, "scenes-played.txt");
   const done = new Set((readTextFile(file) ?? "").split("\n"));
   return {
@@ -43,17 +37,17 @@ export const openSceneProgress = (
       onCompleted(scene);
     },
   };
-};
+}
 
 /** Records that a scenario has started, so that a host restarted after a kill resumes it. */
-export const markScenarioStarted = (folder: string, name: ScenarioName): void => {
+export function markScenarioStarted(folder: string, name: ScenarioName): void {
   writeFileAtomically(inProgressPath(folder), name);
-};
+}
 
-export const markScenarioFinished = (folder: string, name: ScenarioName): void => {
+export function markScenarioFinished(folder: string, name: ScenarioName): void {
   writeFileAtomically(finishedPath(folder), name);
   rmSync(inProgressPath(folder), { force: true });
-};
+}
 
 /** A demonstration that a data folder still needs. */
 export type UnfinishedDemo = {

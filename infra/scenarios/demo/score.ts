@@ -9,8 +9,8 @@ const folder = join(import.meta.dirname, "data/scores");
 const Points = z.array(z.int());
 
 /**
- * The nominees' sample points per criterion. `explained` is a criterion, by index, on which the
- * checker and the appraiser disagree.
+ * The nominees' sample points per criterion. `explained` is a criterion, by index, on which the checker and the
+ * appraiser disagree.
  */
 const Scores = z.object({
   evidence: z.array(z.string()),
@@ -25,13 +25,13 @@ const Scores = z.object({
   ),
 });
 
-const readSampleScores = (nominee: string) => {
+function readSampleScores(nominee: string) {
   const text = readFileSync(join(folder, "points.json"), "utf8");
   const { evidence, nominees } = Scores.parse(JSON.parse(text));
   const scores = nominees[nominee];
   if (!scores) throw new Error(`points.json has no entry for ${nominee}`);
   return { ...scores, evidence };
-};
+}
 
 /** Returns the criteria that a form has points fields for, in order. */
 const criteriaOf = ({ fields }: Pick<Form, "fields">): string[] =>
@@ -40,7 +40,7 @@ const criteriaOf = ({ fields }: Pick<Form, "fields">): string[] =>
 const hasPointsFields = (form: Form) => criteriaOf(form).length > 0;
 
 /** Uploads the cluster's scoring scale as its leader. Does nothing once points have been given. */
-export const uploadScoringScale = async (baseUrl: string, year: number): Promise<void> => {
+export async function uploadScoringScale(baseUrl: string, year: number): Promise<void> {
   const leader = await signedInBrowser(baseUrl, demoUsers.voters["Gia Lai"]);
   const page = await leader.open(`/registry/clusters/${year}/tay-nguyen/scale`);
   const form = page.forms.findLast(({ multipart }) => multipart);
@@ -51,14 +51,14 @@ export const uploadScoringScale = async (baseUrl: string, year: number): Promise
     bytes: readFileSync(join(folder, "scale.csv")),
   });
   if (uploaded.status >= 400) throw new Error(`Uploading the scoring scale failed: ${uploaded.text}`);
-};
+}
 
 /** Submits a unit's self-scores. Does nothing if its cluster has no scale. */
-export const submitSelfScores = async (
+export async function submitSelfScores(
   baseUrl: string,
   id: string,
   { officer, nominee }: { readonly officer: string; readonly nominee: string },
-): Promise<void> => {
+): Promise<void> {
   const unit = await signedInBrowser(baseUrl, officer);
   const page = await unit.open(`/nominations/${id}/scores`);
   const form = page.forms.find(hasPointsFields);
@@ -71,11 +71,9 @@ export const submitSelfScores = async (
   ]);
   const scored = await unit.send(page, hasPointsFields, Object.fromEntries(entries));
   if (scored.status >= 400) throw new Error(`Saving the self-scores of ${id} failed: ${scored.text}`);
-};
+}
 
-/**
- * The reviewer who cross-checks each province's scores: that of the next province in the cluster.
- */
+/** The reviewer who cross-checks each province's scores: that of the next province in the cluster. */
 const checkers: Readonly<Record<string, string>> = {
   "Kon Tum": demoUsers.reviewerIn["Gia Lai"],
   "Gia Lai": demoUsers.reviewerIn["Đắk Lắk"],
@@ -87,10 +85,10 @@ const checkers: Readonly<Record<string, string>> = {
 type NomineeRef = { readonly id: string; readonly name: string; readonly province: string };
 
 /**
- * Cross-checks a nominee's scores as another alliance, through the emailed link. Does nothing if
- * they are already checked.
+ * Cross-checks a nominee's scores as another alliance, through the emailed link. Does nothing if they are already
+ * checked.
  */
-export const crossCheckByMail = async (baseUrl: string, { id, name, province }: NomineeRef): Promise<void> => {
+export async function crossCheckByMail(baseUrl: string, { id, name, province }: NomineeRef): Promise<void> {
   const checker = createBrowser(baseUrl);
   const link = await waitForEmailedLink(baseUrl, checkers[province] ?? "", "scores", name);
   const page = await checker.open(link);
@@ -103,11 +101,11 @@ export const crossCheckByMail = async (baseUrl: string, { id, name, province }: 
   ]);
   const sent = await checker.send(page, hasPointsFields, Object.fromEntries(entries));
   if (sent.status >= 400) throw new Error(`Cross-checking the scores of ${id} failed: ${sent.text}`);
-};
+}
 
 /**
- * Returns the fields that the appraiser changes for a nominee. The cross-checked points are
- * prefilled; only the disputed criterion is overridden.
+ * Returns the fields that the appraiser changes for a nominee. The cross-checked points are prefilled; only the
+ * disputed criterion is overridden.
  */
 export const appraisalFieldsFor =
   (nominee: string) =>

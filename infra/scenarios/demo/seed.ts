@@ -106,10 +106,10 @@ async function draftOnce(baseUrl: string, award: AwardCode): Promise<string> {
 }
 
 /**
- * Seeds a season in progress: nominations at every stage, one decision awaiting signature and one
- * issued. The remaining steps are left for the user to try.
+ * Seeds a season in progress: nominations at every stage, one decision awaiting signature and one issued. The remaining
+ * steps are left for the user to try.
  */
-export const seedSeasonInProgress = async ({ baseUrl, scene }: ScenarioContext): Promise<void> => {
+export async function seedSeasonInProgress({ baseUrl, scene }: ScenarioContext): Promise<void> {
   const nominees = readDemoNominees();
   const findNominee = (id: string): DemoNominee => {
     const nominee = nominees.find((candidate) => candidate.id === id);
@@ -196,4 +196,4 @@ export const seedSeasonInProgress = async ({ baseUrl, scene }: ScenarioContext):
     await pledgeByMail(baseUrl, demoUsers.voters["Gia Lai"], 2023, ["12"]);
     await signPledgeAsOfficer(baseUrl, findNominee("htx-nam-yang"), ["2500"]);
   });
-};
+}

@@ -17,10 +17,7 @@ const baseRegistryPath = join(import.meta.dirname, "../../../schemas/data/regist
 const demoRegistryPath = join(import.meta.dirname, "data/registry.json");
 const provinceRegistryPath = join(import.meta.dirname, "province/data/registry.json");
 
-/**
- * Loads the registry data that every installation has: provincial alliances, clusters and
- * campaigns.
- */
+/** Loads the registry data that every installation has: provincial alliances, clusters and campaigns. */
 export const loadBaseRegistry = (host: Host) => loadRegistryFile(host, baseRegistryPath);
 
 /** Loads the demo's invented people and seasons into the registry. */
@@ -30,7 +27,7 @@ export const loadDemoRegistry = (host: Host) => loadRegistryFile(host, demoRegis
 export const loadDemoProvince = (host: Host) => loadRegistryFile(host, provinceRegistryPath);
 
 /** Appoints the first administrator. If there has ever been another, it only says so. */
-export const appointAdministrator = async (host: Host, email = ""): Promise<void> => {
+export async function appointAdministrator(host: Host, email = ""): Promise<void> {
   if (email === "") return;
   try {
     const result = await host.invoke("LoadRegistry", { firstAdministrator: email });
@@ -42,13 +39,13 @@ export const appointAdministrator = async (host: Host, email = ""): Promise<void
     const isInvalidInput = error instanceof Error && error.name === "InvalidInput";
     throw isInvalidInput ? new StartFailure(`ADMIN_EMAIL is "${email}": it must be a mail address`) : error;
   }
-};
+}
 
 const maxAttempts = 5;
 
 /**
- * Plays a demonstration to its end, or throws `StartFailure` with the way out. A busy machine may ask
- * for a file or a form a second time, so it gives up only when a failure repeats.
+ * Plays a demonstration to its end, or throws `StartFailure` with the way out. A busy machine may ask for a file or a
+ * form a second time, so it gives up only when a failure repeats.
  */
 export async function finishDemo(
   { folder }: Pick<Host, "folder">,
@@ -78,10 +75,9 @@ export async function finishDemo(
 }
 
 /**
- * Loads a registry file unless the same content was loaded before, so that later edits to the
- * registry are preserved.
+ * Loads a registry file unless the same content was loaded before, so that later edits to the registry are preserved.
  */
-const loadRegistryFile = async (host: Host, path: string) => {
+async function loadRegistryFile(host: Host, path: string) {
   const file = readTextFile(path);
   if (file === undefined) return;
   const digest = createHash("sha256").update(`${registryLayoutVersion} ${file}`).digest("hex");
@@ -96,4 +92,4 @@ const loadRegistryFile = async (host: Host, path: string) => {
     throw isInvalidInput ? new StartFailure(`${path} does not fit: ${error.message}`) : error;
   }
   writeFileAtomically(markerPath, digest);
-};
+}

@@ -26,10 +26,10 @@ const Item = z.object({
 type Item = z.infer<typeof Item>;
 
 /**
- * Checks the finished Tây Nguyên flag season. Returns one sentence per violation: anything lost,
- * duplicated or stuck, and any record that fails verification.
+ * Checks the finished Tây Nguyên flag season. Returns one sentence per violation: anything lost, duplicated or stuck,
+ * and any record that fails verification.
  */
-export const findSeasonViolations = async (host: Host): Promise<string[]> => {
+export async function findSeasonViolations(host: Host): Promise<string[]> {
   const items = await scanWorkTable(host);
   const itemsOfKind = (kind: string) => items.filter(({ PK, SK }) => PK.S.startsWith(kind) && SK.S === kind);
   const nominations = itemsOfKind("NOMINATION");
@@ -65,7 +65,7 @@ export const findSeasonViolations = async (host: Host): Promise<string[]> => {
     ...running.map(({ name }) => `the workflow ${name} still runs`),
     ...verificationFailures.flat(),
   ];
-};
+}
 
 /** Events that must occur at most once per nomination in this season, despite retries. */
 const singleEvents = ["drafted", "submitted", "resubmitted", "decided", "not-chosen", "closed"];
@@ -80,7 +80,7 @@ const nomineeName = ({ nominee }: Item): string => nominee?.M.name.S ?? "";
 const compare = (label: string, found: string | number, expected: string | number): string[] =>
   found === expected ? [] : [`${label}: found ${found}, expected ${expected}`];
 
-const scanWorkTable = async ({ endpoints, access }: Host): Promise<Item[]> => {
+async function scanWorkTable({ endpoints, access }: Host): Promise<Item[]> {
   const service = { url: endpoints.dynamodb, name: "dynamodb", target: "DynamoDB_20120810" };
   const call = createAwsCaller(service, access);
   const items: Item[] = [];
@@ -96,4 +96,4 @@ const scanWorkTable = async ({ endpoints, access }: Host): Promise<Item[]> => {
     next = page["LastEvaluatedKey"];
   } while (next !== undefined);
   return items;
-};
+}

@@ -34,7 +34,7 @@ export type DisruptedHost = Pick<FaultProxies, "beginFault" | "requestCount"> & 
   readonly close: () => Promise<void>;
 };
 
-export const startDisruptedHost = async (dataDir: string): Promise<DisruptedHost> => {
+export async function startDisruptedHost(dataDir: string): Promise<DisruptedHost> {
   const proxies = createFaultProxies();
   let hasShortTimeouts = false;
   let taskError: string | undefined;
@@ -94,4 +94,4 @@ export const startDisruptedHost = async (dataDir: string): Promise<DisruptedHost
     },
     close,
   };
-};
+}

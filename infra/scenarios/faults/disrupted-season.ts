@@ -12,8 +12,8 @@ import { hostKilled } from "./disruptions/host-disruptions.ts";
 import { getKind } from "./plan-disruptions.ts";
 
 /*
- * Runs the Tây Nguyên flag season with the planned disruptions, one at a time. Simulated users retry
- * failed pages. It is a separate process so that it can be killed; KILLED then names that disruption.
+ * Runs the Tây Nguyên flag season with the planned disruptions, one at a time. Simulated users retry failed pages. It
+ * is a separate process so that it can be killed; KILLED then names that disruption.
  */
 
 const { DATA_DIR: dataDir = "", PLAN: planJson = "[]", KILLED: killedId = "" } = process.env;
@@ -31,31 +31,31 @@ const listDisruptions = (timing: DisruptionKind["timing"], at?: string) =>
       (at === undefined || disruption.scene === at),
   );
 
-const play = async ({ id, kind, seconds }: PlannedDisruption, playScene = () => Promise.resolve()) => {
+async function play({ id, kind, seconds }: PlannedDisruption, playScene = () => Promise.resolve()) {
   try {
     const namedBy = await getKind(kind).play({ disrupted, seconds, playScene });
     notifyParent({ event: "played", id, namedBy: [...namedBy] });
   } catch (error) {
     notifyParent({ event: "played", id, namedBy: [], problem: describeError(error) });
   }
-};
+}
 
 /** Asks the parent for the SIGKILL, and so never returns. */
-const awaitKill = async ({ id }: PlannedDisruption) => {
+async function awaitKill({ id }: PlannedDisruption) {
   notifyParent({ event: "kill", id });
   await Promise.withResolvers().promise;
-};
+}
 
-const playBeforeScene = async (disruption: PlannedDisruption) => {
+async function playBeforeScene(disruption: PlannedDisruption) {
   const { untilKill } = getKind(disruption.kind);
   if (!untilKill) return play(disruption);
   await untilKill(disrupted);
   return awaitKill(disruption);
-};
+}
 
 const sceneTimeoutMs = 600_000;
 
-const actUntilDone = async (act: () => Promise<void>): Promise<void> => {
+async function actUntilDone(act: () => Promise<void>): Promise<void> {
   const deadline = Date.now() + sceneTimeoutMs;
   for (;;) {
     closeBrowsers();
@@ -68,13 +68,13 @@ const actUntilDone = async (act: () => Promise<void>): Promise<void> => {
       await sleep(200);
     }
   }
-};
+}
 
 /** How long users wait for an email or a workflow before the next sweep is brought forward. */
 const patienceMs = 10_000;
 
 /** Plays a scene while its faults hit it. A fault that the scene outruns is played after it. */
-const actDuringFaults = async (act: () => Promise<void>, faults: readonly PlannedDisruption[]) => {
+async function actDuringFaults(act: () => Promise<void>, faults: readonly PlannedDisruption[]) {
   const acting = actUntilDone(act).then(() => true);
   const endsWithin = (ms: number) => Promise.race([acting, sleep(ms, false, { ref: false })]);
   for (const fault of faults) {
@@ -88,7 +88,7 @@ const actDuringFaults = async (act: () => Promise<void>, faults: readonly Planne
     await play(fault);
   }
   while (!(await endsWithin(patienceMs))) await disrupted.recover();
-};
+}
 
 if (killed) await play(killed);
 await loadBaseRegistry(disrupted.host);

@@ -54,6 +54,6 @@ export const SeasonMessage = z.discriminatedUnion("event", [
 export type SeasonMessage = z.infer<typeof SeasonMessage>;
 
 /** Throws `problem` unless the product behaved as expected. */
-export const ensure = (isAsExpected: boolean, problem: string): void => {
+export function ensure(isAsExpected: boolean, problem: string): void {
   if (!isAsExpected) throw new Error(problem);
-};
+}

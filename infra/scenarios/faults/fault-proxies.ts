@@ -32,11 +32,8 @@ export type FaultProxies = {
   readonly close: () => Promise<void>;
 };
 
-/**
- * Creates proxies between the functions and the emulators. They forward every request unless a
- * fault is active.
- */
-export const createFaultProxies = (): FaultProxies => {
+/** Creates proxies between the functions and the emulators. They forward every request unless a fault is active. */
+export function createFaultProxies(): FaultProxies {
   const activeFaults = new Map<FaultableService, (body: Buffer) => ReturnType<Fault>>();
   const proxies: { readonly close: () => Promise<void> }[] = [];
   let requestCount = 0;
@@ -77,9 +74,9 @@ export const createFaultProxies = (): FaultProxies => {
       await Promise.all(proxies.splice(0).map((proxy) => proxy.close()));
     },
   };
-};
+}
 
-const sendError = (name: FaultableService, { status, error, details }: ErrorReply, response: ServerResponse): void => {
+function sendError(name: FaultableService, { status, error, details }: ErrorReply, response: ServerResponse): void {
   const message = "Injected fault";
   if (name === "s3") {
     response.writeHead(status, { "content-type": "application/xml" });
@@ -88,15 +85,15 @@ const sendError = (name: FaultableService, { status, error, details }: ErrorRepl
   }
   response.writeHead(status, { "content-type": "application/json", "x-amzn-errortype": error });
   response.end(JSON.stringify({ __type: error, message, ...details }));
-};
+}
 
 /** Forwards the headers of an unchanged body as they are, so the signature stays valid. */
-export const forwardRequest = async (
+export async function forwardRequest(
   target: string,
   { method, url, headers }: IncomingMessage,
   body: Buffer,
   response: ServerResponse,
-): Promise<void> => {
+): Promise<void> {
   const finished = Promise.withResolvers<unknown>();
   const upstreamRequest = httpRequest(
     new URL(url ?? "/", target),
@@ -119,4 +116,4 @@ export const forwardRequest = async (
   });
   upstreamRequest.end(body);
   await finished.promise;
-};
+}

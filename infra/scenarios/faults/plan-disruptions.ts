@@ -17,11 +17,11 @@ const disruptionKinds = [
 
 export const kindNames: readonly string[] = disruptionKinds.map(kindName);
 
-export const getKind = (name: string): DisruptionKind => {
+export function getKind(name: string): DisruptionKind {
   const kind = disruptionKinds.find((one) => kindName(one) === name);
   if (!kind) throw new Error(`"${name}" is no kind of disruption; use ${kindNames.join(", ")}`);
   return kind;
-};
+}
 
 /** A kill can hit any write, so a round has several. */
 const killsPerRound = 3;
@@ -38,10 +38,10 @@ type PlanOptions = {
 };
 
 /**
- * Plans `times` disruptions, as one list per season. Each round plays every kind in a random order.
- * No season spans two rounds, because a bad day can happen to a season only once.
+ * Plans `times` disruptions, as one list per season. Each round plays every kind in a random order. No season spans two
+ * rounds, because a bad day can happen to a season only once.
  */
-export const planDisruptions = async (options: PlanOptions): Promise<PlannedDisruption[][]> => {
+export async function planDisruptions(options: PlanOptions): Promise<PlannedDisruption[][]> {
   const { times, seed, kinds } = options;
   const random = createSeededRandom(Math.abs(seed));
   const { times: sceneTimes } = await readScript();
@@ -59,13 +59,13 @@ export const planDisruptions = async (options: PlanOptions): Promise<PlannedDisr
     while (shuffled.length > 0) seasons.push(placeInScenes(shuffled.splice(0, seasonSize), sceneTimes, random));
   }
   return seasons;
-};
+}
 
-const placeInScenes = (
+function placeInScenes(
   kinds: readonly DisruptionKind[],
   sceneTimes: readonly string[],
   random: () => number,
-): PlannedDisruption[] => {
+): PlannedDisruption[] {
   const fitting = ({ fitsScene = () => true }: DisruptionKind) => sceneTimes.filter(fitsScene);
   const enclosed = kinds.filter(({ timing }) => timing === "around").flatMap(fitting);
   const faultScenes: string[] = [];
@@ -80,4 +80,4 @@ const placeInScenes = (
     const seconds = kind.duration?.(random()) ?? 0;
     return { id, kind: kindName(kind), scene, seconds, afterRequests: Math.floor(400 ** random()) };
   });
-};
+}

@@ -19,7 +19,7 @@ was lost, 1 if not, and 2 if the run could not be completed.
   --kinds A,B  play only these kinds; an unknown name prints the list
   --json       print the result as one JSON object`;
 
-const parseOptions = () => {
+function parseOptions() {
   const { values } = parseArgs({
     options: {
       times: { type: "string", default: "200" },
@@ -33,10 +33,10 @@ const parseOptions = () => {
   if (!Number.isInteger(times) || times < 1 || !Number.isInteger(seed)) throw new Error(usage);
   const kinds = values.kinds?.split(",").map((name) => kindName(getKind(name)));
   return { times, seed, kinds, json: values.json, help: values.help };
-};
+}
 
 /** Runs disrupted seasons. Returns exit code 0 if every disruption was named and nothing was lost. */
-const playFaults = async (): Promise<number> => {
+async function playFaults(): Promise<number> {
   const { times, seed, kinds, json, help } = parseOptions();
   if (help) {
     console.log(usage);
@@ -64,7 +64,7 @@ const playFaults = async (): Promise<number> => {
     `\n${withCount(seasons, "season")} finished; every disruption was named, every record was verified, and nothing was lost or duplicated.`,
   );
   return 0;
-};
+}
 
 try {
   process.exitCode = await playFaults();

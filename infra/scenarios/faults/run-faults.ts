@@ -33,16 +33,16 @@ type FaultRunResult = { readonly seasons: number; readonly faults: readonly stri
 type Played = Extract<SeasonMessage, { event: "played" }>;
 
 /** Returns a violation if the product mishandled a disruption, or if nothing named it. */
-export const judgeDisruption = ({ kind, scene }: PlannedDisruption, played: Played): string[] => {
+export function judgeDisruption({ kind, scene }: PlannedDisruption, played: Played): string[] {
   if (played.problem !== undefined) return [`${kind} at ${scene}: ${played.problem}`];
   return played.namedBy.length > 0 ? [] : [`${kind} at ${scene}: neither an alarm nor the desk's page named it`];
-};
+}
 
 /**
- * Runs the flag season repeatedly until `times` disruptions have been played. Checks that each was
- * named, and each season's outcome.
+ * Runs the flag season repeatedly until `times` disruptions have been played. Checks that each was named, and each
+ * season's outcome.
  */
-export const runFaults = async (options: FaultRunOptions): Promise<FaultRunResult> => {
+export async function runFaults(options: FaultRunOptions): Promise<FaultRunResult> {
   const plans = await planDisruptions(options);
   const faults: string[] = [];
   for (const [index, plan] of plans.entries()) {
@@ -52,13 +52,13 @@ export const runFaults = async (options: FaultRunOptions): Promise<FaultRunResul
     faults.push(...found.map((fault) => `season ${index + 1}: ${fault}`));
   }
   return { seasons: plans.length, faults };
-};
+}
 
-const runSeason = async (
+async function runSeason(
   dataDir: string,
   plan: readonly PlannedDisruption[],
   onFault: FaultRunOptions["onFault"],
-): Promise<string[]> => {
+): Promise<string[]> {
   const pending = new Map(plan.map((disruption) => [disruption.id, disruption]));
   const faults: string[] = [];
   const onPlayed = (played: Played) => {
@@ -81,18 +81,18 @@ const runSeason = async (
   } finally {
     await host.close();
   }
-};
+}
 
 /** Empty if the season finished. `killedBy` is the id of a disruption. */
 type Ending = { readonly killedBy?: number; readonly failure?: string };
 
 /** Runs one host process until the season ends, or kills it when the plan says so. */
-const runHostProcess = async (
+async function runHostProcess(
   dataDir: string,
   plan: readonly PlannedDisruption[],
   killedBy: number | undefined,
   onPlayed: (played: Played) => void,
-): Promise<Ending> => {
+): Promise<Ending> {
   const env = { DATA_DIR: dataDir, PLAN: JSON.stringify(plan), KILLED: String(killedBy ?? "") };
   const child = spawn(process.execPath, [join(import.meta.dirname, "disrupted-season.ts")], {
     env: { ...process.env, ...env },
@@ -116,4 +116,4 @@ const runHostProcess = async (
   await exited;
   const status = child.exitCode ?? child.signalCode;
   return ending ?? { failure: `its process ended with ${status}: ${await stderrText}` };
-};
+}

@@ -21,7 +21,7 @@ export const only =
     names.some((name) => scenes[name] === at);
 
 /** Reads the season's scenes and session ids from its script, without playing it. */
-export const readScript = async () => {
+export async function readScript() {
   const times: string[] = [];
   const { sessions } = await playTayNguyen({
     baseUrl: "",
@@ -31,4 +31,4 @@ export const readScript = async () => {
     },
   });
   return { times, sessions };
-};
+}

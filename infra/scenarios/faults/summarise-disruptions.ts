@@ -5,7 +5,7 @@ export const describeNaming = (namedBy: readonly string[]): string =>
   namedBy.length > 0 ? namedBy.join(" + ") : "NOTHING";
 
 /** Formats a table with each kind of disruption, how often it was played and what named it. */
-export const summariseDisruptions = (disruptions: readonly InjectedFault[]): string => {
+export function summariseDisruptions(disruptions: readonly InjectedFault[]): string {
   const rows = [...Map.groupBy(disruptions, kindName)]
     .toSorted(([a], [b]) => a.localeCompare(b, "en"))
     .map(([kind, played]) => {
@@ -17,4 +17,4 @@ export const summariseDisruptions = (disruptions: readonly InjectedFault[]): str
   return [{ kind: "Kind", count: "Count", namedBy: "Named by" }, ...rows]
     .map(({ kind, count, namedBy }) => `${kind.padEnd(width)}  ${count.padStart(5)}  ${namedBy}`)
     .join("\n");
-};
+}

@@ -10,18 +10,15 @@ export type AwardComparison = {
   readonly difference: Totals;
 };
 
-/**
- * Compares the granted counts with the source, per award. An award missing on one side counts as
- * zero.
- */
-export const compareAwards = (source: readonly AwardFigure[], granted: readonly AwardFigure[]): AwardComparison[] => {
+/** Compares the granted counts with the source, per award. An award missing on one side counts as zero. */
+export function compareAwards(source: readonly AwardFigure[], granted: readonly AwardFigure[]): AwardComparison[] {
   const awards = [...new Set([...source, ...granted].map(({ award }) => award))];
   return awards.map((award) => {
     const totalsIn = (rows: readonly AwardFigure[]) => sumTotals(rows.filter((row) => row.award === award));
     const [expected, actual] = [totalsIn(source), totalsIn(granted)];
     return { award, source: expected, granted: actual, difference: subtract(actual, expected) };
   });
-};
+}
 
 /** Whether every award was granted exactly as often as in the source. */
 export const matchesSource = (rows: readonly AwardComparison[]): boolean =>
@@ -32,7 +29,7 @@ const subtract = (a: Totals, b: Totals): Totals => ({
   individuals: a.individuals - b.individuals,
 });
 
-export const formatAwardTable = (rows: readonly AwardComparison[]): string => {
+export function formatAwardTable(rows: readonly AwardComparison[]): string {
   const sum = (side: "source" | "granted" | "difference") => sumTotals(rows.map((row) => row[side]));
   const all = { source: sum("source"), granted: sum("granted"), difference: sum("difference") };
   const lines = [
@@ -47,7 +44,7 @@ export const formatAwardTable = (rows: readonly AwardComparison[]): string => {
   return [...formatted.slice(0, 2), rule, ...formatted.slice(2, -1), rule, ...formatted.slice(-1)]
     .map((line) => line.trimEnd())
     .join("\n");
-};
+}
 
 type Sides = Pick<AwardComparison, "source" | "granted" | "difference">;
 
@@ -67,10 +64,10 @@ const formatDifference = ({ collectives, individuals }: Totals): string =>
 
 const withSign = (value: number): string => (value > 0 ? `+${value}` : String(value));
 
-const padCell = (cell: string, column: number, widths: readonly number[]): string => {
+function padCell(cell: string, column: number, widths: readonly number[]): string {
   const width = widths[column] ?? 0;
   return column < 2 || column === widths.length - 1 ? cell.padEnd(width) : cell.padStart(width);
-};
+}
 
 /** The number of collectives and individuals that received one award. */
 export type AwardFigure = {
@@ -94,24 +91,22 @@ export const sumTotals = (rows: readonly Totals[]): Totals =>
 /** Returns the number of collectives plus individuals. */
 export const countAwardees = ({ collectives, individuals }: Totals): number => collectives + individuals;
 
-/**
- * Returns a message for each of the source's stated totals that differs from the sum of its rows.
- */
-export const findTotalMismatches = ({ granted, totals }: Pick<PublishedAwardCounts, "granted" | "totals">) => {
+/** Returns a message for each of the source's stated totals that differs from the sum of its rows. */
+export function findTotalMismatches({ granted, totals }: Pick<PublishedAwardCounts, "granted" | "totals">) {
   const sum = sumTotals(granted);
   return (["collectives", "individuals"] as const).flatMap((kind) =>
     sum[kind] === totals[kind]
       ? []
       : [`the rows of the source add up to ${sum[kind]} ${kind}, and it says ${totals[kind]}`],
   );
-};
+}
 
 /** Multiplies the counts by `scale`, rounding. A non-zero count stays at least one. */
-export const scaleFigures = (rows: readonly AwardFigure[], scale: number): AwardFigure[] => {
+export function scaleFigures(rows: readonly AwardFigure[], scale: number): AwardFigure[] {
   const scaleCount = (count: number) => (count === 0 ? 0 : Math.max(1, Math.round(count * scale)));
   return rows.map(({ award, collectives, individuals }) => ({
     award,
     collectives: scaleCount(collectives),
     individuals: scaleCount(individuals),
   }));
-};
+}

@@ -13,9 +13,7 @@ type SeasonCluster = {
   readonly members: readonly Alliance[];
 };
 
-/**
- * A year's emulation groups: the clusters of provinces and the number of blocks of national units.
- */
+/** A year's emulation groups: the clusters of provinces and the number of blocks of national units. */
 export type EmulationGroups = {
   readonly clusters: readonly SeasonCluster[];
   readonly blocks: number;
@@ -47,11 +45,8 @@ const alliancesOn = (day: string): Alliance[] =>
     ({ kind, from, until }) => kind === "provincial-alliance" && from <= day && (until === undefined || day <= until),
   );
 
-/**
- * Loads the clusters of 2021 with the alliances that exist on `day`. Every province is in one
- * cluster.
- */
-export const loadGroupsOf2021 = (day: string): EmulationGroups => {
+/** Loads the clusters of 2021 with the alliances that exist on `day`. Every province is in one cluster. */
+export function loadGroupsOf2021(day: string): EmulationGroups {
   const alliances = alliancesOn(day);
   const { clusters, blocks } = ClustersFile.parse(readJson("data/clusters-2021.json"));
   return {
@@ -66,12 +61,9 @@ export const loadGroupsOf2021 = (day: string): EmulationGroups => {
       }),
     })),
   };
-};
+}
 
-/**
- * An organisation that nominates itself or its people in a simulated season. Cooperatives and units
- * are invented.
- */
+/** An organisation that nominates itself or its people in a simulated season. Cooperatives and units are invented. */
 export type Nominator = {
   readonly id: string;
   readonly kind: "cooperative" | "unit" | "provincial-alliance";
@@ -84,18 +76,18 @@ export type Nominator = {
 const padNumber = (number: number) => String(number).padStart(3, "0");
 
 /** Builds an invented cooperative in a real province. */
-export const sampleCooperative = (number: number, province: string): Nominator => {
+export function sampleCooperative(number: number, province: string): Nominator {
   const id = `htx-mau-${padNumber(number)}-${slugify(province)}`;
   const name = `HTX dịch vụ nông nghiệp Mẫu ${padNumber(number)} ${province}`;
   return { id, kind: "cooperative", name, province, officer: `ho-so@${id}.example` };
-};
+}
 
 /** Builds an invented unit of the national alliance, based in Hanoi. */
-export const sampleUnit = (number: number): Nominator => {
+export function sampleUnit(number: number): Nominator {
   const id = `don-vi-mau-${padNumber(number)}`;
   const name = `Đơn vị trực thuộc Mẫu ${padNumber(number)}`;
   return { id, kind: "unit", name, province: "Hà Nội", officer: `ho-so@${id}.example` };
-};
+}
 
 /** Represents a provincial alliance as a nominating organisation. */
 export const allianceAsNominator = (alliance: Alliance): Nominator => ({
@@ -126,20 +118,17 @@ const middleNames = "Thị Văn Hữu Thanh Ngọc Minh Quang Xuân Đức Kim T
 const givenNames =
   "An Bình Cúc Dung Giang Hạnh Hòa Khánh Lan Liên Mơ Nga Oanh Phúc Quế Sen Tâm Uyên Vân Xoan Yến Thảo Trúc".split(" ");
 
-/**
- * Every invented name ends in this word ("sample"), as in the demo, so that it is no real person's
- * name.
- */
+/** Every invented name ends in this word ("sample"), as in the demo, so that it is no real person's name. */
 const sampleSuffix = "Mẫu";
 
 /** Returns an invented person's name, unique for each number. */
-export const inventedName = (number: number): string => {
+export function inventedName(number: number): string {
   const pick = (names: readonly string[]) => names[number % names.length] ?? "";
   // The list lengths are coprime, so every combination occurs before any repeats.
   const round = Math.floor(number / (surnames.length * middleNames.length * givenNames.length));
   const parts = [pick(surnames), pick(middleNames), pick(givenNames), sampleSuffix];
   return round === 0 ? parts.join(" ") : [...parts, String(round + 1)].join(" ");
-};
+}
 
 /** Converts a Vietnamese name to a slug of lower-case ASCII letters, digits and hyphens. */
 export const slugify = (name: string): string =>

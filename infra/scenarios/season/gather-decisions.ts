@@ -28,7 +28,7 @@ const PublishedDecision = z.object({
 });
 
 /** Waits until `expected` decisions are published, then downloads and verifies each. */
-export const gatherDecisions = async (baseUrl: string, expected: number): Promise<FoundDecision[]> => {
+export async function gatherDecisions(baseUrl: string, expected: number): Promise<FoundDecision[]> {
   const desk = await signedInBrowser(baseUrl, nationalUsers.desk);
   const listDecisionPaths = async () => {
     const pages: string[] = [];
@@ -65,27 +65,27 @@ export const gatherDecisions = async (baseUrl: string, expected: number): Promis
     });
   }
   return found;
-};
+}
 
 const isDecisionPath = (path: string) => /^\/decisions\/d-\w+$/.test(path);
 // The language switch links to the same page of the list, and must not be followed.
 const isEarlierPageLink = (href: string) => /[?&]earlier=.*#signed$/.test(href);
 const isVerifyPath = (path: string) => /^\/verify\/\d+\/\d{4}$/.test(path);
 
-const fetchPublishedDecision = async (baseUrl: string, path: string) => {
+async function fetchPublishedDecision(baseUrl: string, path: string) {
   const response = await fetchWithRetry(baseUrl + path, {
     headers: { accept: "application/json" },
   });
   return { path, ...PublishedDecision.parse(await response.json()) };
-};
+}
 
 type Issued = Awaited<ReturnType<typeof fetchPublishedDecision>>;
 
 /**
- * Finds the award that a decision's subject names, by a current or former name. The longest name
- * wins, because some contain others.
+ * Finds the award that a decision's subject names, by a current or former name. The longest name wins, because some
+ * contain others.
  */
-export const findAwardInSubject = (subject: string): AwardCode => {
+export function findAwardInSubject(subject: string): AwardCode {
   const lowerCased = subject.toLowerCase();
   const [match] = Object.keys(awards)
     .filter((code) => isAwardCode(code))
@@ -94,19 +94,19 @@ export const findAwardInSubject = (subject: string): AwardCode => {
     .toSorted((first, second) => second.name.length - first.name.length);
   if (!match) throw new Error(`The decision's subject names no known award: ${subject}`);
   return match.code;
-};
+}
 
-const verifyDecision = async (baseUrl: string, decisionNumber: string): Promise<string[]> => {
+async function verifyDecision(baseUrl: string, decisionNumber: string): Promise<string[]> {
   const output = VerifyRecordOutput.parse(await verifyOnRunningHost(baseUrl, { asked: decisionNumber }));
   if (output.outcome !== "fits" && output.outcome !== "differs") return [output.outcome];
   return output.checks.flatMap(({ differences }) => differences);
-};
+}
 
 /** Counts the awardees that match a planned nomination, per award, and lists those that do not. */
-export const compareAwardeesWithPlan = (
+export function compareAwardeesWithPlan(
   decisions: readonly Pick<FoundDecision, "award" | "names">[],
   nominations: readonly PlannedNomination[],
-): { readonly figures: AwardFigure[]; readonly unexpected: string[] } => {
+): { readonly figures: AwardFigure[]; readonly unexpected: string[] } {
   const keyOf = (award: string, name: string) => `${award} ${name}`;
   const unmatched = new Map(nominations.map((nomination) => [keyOf(nomination.award, nomination.name), nomination]));
   const unexpected: string[] = [];
@@ -126,4 +126,4 @@ export const compareAwardeesWithPlan = (
     return { award, collectives: ofAward.length - individuals, individuals };
   });
   return { figures, unexpected };
-};
+}

@@ -68,7 +68,7 @@ export type SeasonPlan = {
 const unitAwards: readonly AwardCode[] = seasonRounds[0]?.awards ?? [];
 
 /** Plans one nomination for each award in the figures. Deterministic. */
-export const planSeason = (figures: readonly AwardFigure[], groups: EmulationGroups): SeasonPlan => {
+export function planSeason(figures: readonly AwardFigure[], groups: EmulationGroups): SeasonPlan {
   const alliances = groups.clusters.flatMap(({ members }) => members);
   const units: Nominator[] = [];
   const cooperatives: Nominator[] = [];
@@ -105,28 +105,25 @@ export const planSeason = (figures: readonly AwardFigure[], groups: EmulationGro
   const nominations = [...collectives, ...individuals].map(toPlannedNomination);
   const nominators = [...new Set(nominations.map(({ nominator }) => nominator))];
   return { nominators, nominations, flagsPerCluster: flags.maxPerCluster };
-};
+}
 
 const positions = ["Giám đốc", "Phó Giám đốc", "Kế toán trưởng", "Chuyên viên", "Thành viên"];
 
 type NomineeChoice = Pick<PlannedNomination, "award" | "nominator" | "person">;
 
-const toPlannedNomination = (choice: NomineeChoice): PlannedNomination => {
+function toPlannedNomination(choice: NomineeChoice): PlannedNomination {
   const roundId = seasonRounds.find(({ awards }) => awards.includes(choice.award))?.id ?? "";
   const name = choice.person?.name ?? choice.nominator.name;
   return { ...choice, roundId, name, id: demoNominationId(roundId, choice.award, name) };
-};
+}
 
 type NominatorFactory = {
   readonly newUnit: () => Nominator;
   readonly newCooperative: (province: string) => Nominator;
 };
 
-/**
- * Spreads the flags evenly over blocks and clusters. A cluster's first flag goes to its leading
- * alliance.
- */
-const chooseFlagNominees = (count: number, { clusters, blocks }: EmulationGroups, factory: NominatorFactory) => {
+/** Spreads the flags evenly over blocks and clusters. A cluster's first flag goes to its leading alliance. */
+function chooseFlagNominees(count: number, { clusters, blocks }: EmulationGroups, factory: NominatorFactory) {
   const bodies = blocks + clusters.length;
   const shareOf = (body: number) => Math.floor((count * (body + 1)) / bodies) - Math.floor((count * body) / bodies);
   const ofBlocks = Array.from({ length: blocks }, (_, body) => repeat(shareOf(body), () => factory.newUnit()));
@@ -141,7 +138,7 @@ const chooseFlagNominees = (count: number, { clusters, blocks }: EmulationGroups
     nominators: [...ofBlocks, ...ofClusters].flat(),
     maxPerCluster: Math.max(1, ...ofClusters.map((nominators) => nominators.length)),
   };
-};
+}
 
 const countOf = (figures: readonly AwardFigure[], award: AwardCode) =>
   figures.find((figure) => figure.award === award) ?? { collectives: 0, individuals: 0 };
@@ -149,7 +146,7 @@ const countOf = (figures: readonly AwardFigure[], award: AwardCode) =>
 const repeat = <T>(count: number, make: (index: number) => T): T[] =>
   Array.from({ length: count }, (_, index) => make(index));
 
-const append = (nominators: Nominator[], nominator: Nominator): Nominator => {
+function append(nominators: Nominator[], nominator: Nominator): Nominator {
   nominators.push(nominator);
   return nominator;
-};
+}

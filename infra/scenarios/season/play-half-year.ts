@@ -34,16 +34,16 @@ const clusterRound = "cum-khoi-2020";
 const clusterTitle = (name: string) => `Hội nghị bình xét, suy tôn năm 2020 – ${name}`;
 
 /**
- * Simulates all four rounds of the half-year together through the pages: submission, provincial
- * review, cluster votes on flags, desk appraisal, council votes and signing. It spans three virtual
- * days, so sweeps and deadlines also run. With `until`, it returns before anyone acts at that stage.
+ * Simulates all four rounds of the half-year together through the pages: submission, provincial review, cluster votes
+ * on flags, desk appraisal, council votes and signing. It spans three virtual days, so sweeps and deadlines also run.
+ * With `until`, it returns before anyone acts at that stage.
  */
-export const playHalfYear = async (
+export async function playHalfYear(
   { baseUrl, scene: playScene }: ScenarioContext,
   plan: SeasonPlan,
   { clusters }: EmulationGroups,
   until?: StopStage,
-): Promise<HalfYearCounts> => {
+): Promise<HalfYearCounts> {
   const { nominations } = plan;
   let ballots = 0;
   let decisions = 0;
@@ -180,7 +180,7 @@ export const playHalfYear = async (
   // A workflow that was throttled while closing a nomination retries after some virtual minutes.
   await playScene("2021-04-07T10:00", "the last workflows end", () => Promise.resolve());
   return { ballots, decisions, forms };
-};
+}
 
 const toNominationInput = ({ roundId, award, nominator, person, name }: PlannedNomination): NominationInput => ({
   name,
@@ -196,7 +196,7 @@ const toNominationInput = ({ roundId, award, nominator, person, name }: PlannedN
 /** The nominees of one council session. Each award on the list leads to a decision. */
 type CouncilList = { readonly round: SeasonRound; readonly title: string; readonly size: number };
 
-const splitIntoCouncilLists = (round: SeasonRound, nominations: readonly PlannedNomination[]): CouncilList[] => {
+function splitIntoCouncilLists(round: SeasonRound, nominations: readonly PlannedNomination[]): CouncilList[] {
   const nominees = nominations.filter(({ roundId }) => roundId === round.id).length;
   const parts = Math.ceil(nominees / maxNomineesPerSession);
   return Array.from({ length: parts }, (_, index) => ({
@@ -204,7 +204,7 @@ const splitIntoCouncilLists = (round: SeasonRound, nominations: readonly Planned
     size: Math.ceil(nominees / parts),
     title: `Phiên họp Hội đồng: ${round.name}${parts > 1 ? ` (danh sách ${index + 1})` : ""}`,
   }));
-};
+}
 
 const byAward =
   ({ awards }: SeasonRound) =>

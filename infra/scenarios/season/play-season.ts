@@ -30,10 +30,10 @@ type Outcome = {
 const out = join(workFolder, "out/season");
 
 /**
- * Runs the season named on the command line. Returns exit code 0 if it matches the published
- * figures or stops where asked, 1 if not, and 2 for bad arguments.
+ * Runs the season named on the command line. Returns exit code 0 if it matches the published figures or stops where
+ * asked, 1 if not, and 2 for bad arguments.
  */
-const playSeason = async (): Promise<number> => {
+async function playSeason(): Promise<number> {
   const options = parseSeasonOptions(readArguments("season"));
   if (options.outcome === "refused") {
     console.error(`suy-ton: ${options.reason}`);
@@ -68,9 +68,9 @@ const playSeason = async (): Promise<number> => {
   console.log(json ? JSON.stringify({ season, scale, ...result }) : lines.join("\n"));
   for (const fault of result.faults) console.error(`suy-ton: ${fault}`);
   return result.exact === false ? 1 : 0;
-};
+}
 
-const playNational = async (run: Run, scale: number, until?: StopStage): Promise<Outcome> => {
+async function playNational(run: Run, scale: number, until?: StopStage): Promise<Outcome> {
   const source = publishedAwardCounts.find(({ year }) => year === publishedYear);
   if (!source) throw new Error(`the catalogue has no figures for ${publishedYear}`);
   const figures = scaleFigures(source.granted, scale);
@@ -79,9 +79,9 @@ const playNational = async (run: Run, scale: number, until?: StopStage): Promise
   const faults = [...findTotalMismatches(source), ...played.faults];
   const result = { ...played, exact: played.exact && faults.length === 0, faults };
   return { result, lines: formatResult(result) };
-};
+}
 
-const describeStop = (run: Run, until: StopStage, users: Readonly<Record<string, string>>): Outcome => {
+function describeStop(run: Run, until: StopStage, users: Readonly<Record<string, string>>): Outcome {
   const result = { until, users, command: inDataFolder(run.dataDir, startCommandLine), faults: [] };
   const lines = [
     "",
@@ -92,12 +92,12 @@ const describeStop = (run: Run, until: StopStage, users: Readonly<Record<string,
     ...Object.entries(users).map(([role, email]) => `  ${role.padEnd(15)}${email}`),
   ];
   return { result, lines };
-};
+}
 
-const playProvinces = async (run: Run): Promise<Outcome> => {
+async function playProvinces(run: Run): Promise<Outcome> {
   const result = await runProvinces({ ...run, cases: provinceCases });
   return { result, lines: formatComparisons(result) };
-};
+}
 
 const countLabels: Readonly<Record<CountName, string>> = {
   nominations: "nominations",

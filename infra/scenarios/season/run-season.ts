@@ -54,7 +54,7 @@ const year = 2021;
 const startDate = `${year}-04-05`;
 
 /** Starts a host process for the season. `guard` ends a wait if the host fails or the run is aborted. */
-const startSeason = async (run: Omit<SeasonRunOptions, "out">) => {
+async function startSeason(run: Omit<SeasonRunOptions, "out">) {
   const groups = loadGroupsOf2021(startDate);
   const plan = planSeason(run.figures, groups);
   const host = await startSeasonHost({
@@ -78,13 +78,13 @@ const startSeason = async (run: Omit<SeasonRunOptions, "out">) => {
     return { played, count: await guard(host.count()) };
   };
   return { ...host, plan, scenes, guard, play };
-};
+}
 
 /** Plays a season up to a stage, and returns an address to sign in with for each role. */
-export const runSeasonUntil = async (
+export async function runSeasonUntil(
   run: Omit<SeasonRunOptions, "out">,
   until: StopStage,
-): Promise<Readonly<Record<string, string>>> => {
+): Promise<Readonly<Record<string, string>>> {
   await using season = await startSeason(run);
   await season.play(until);
   const unit = season.plan.nominators.find(({ kind }) => kind === "cooperative");
@@ -94,10 +94,10 @@ export const runSeasonUntil = async (
     ...national,
     council: council.at(-1) ?? "",
   };
-};
+}
 
 /** Plays a whole season, then collects the decisions and compares them with the expected figures. */
-export const runSeason = async (run: SeasonRunOptions): Promise<SeasonResult> => {
+export async function runSeason(run: SeasonRunOptions): Promise<SeasonResult> {
   const startedAt = performance.now();
   await using season = await startSeason(run);
   const { url, plan, scenes, guard } = season;
@@ -136,7 +136,7 @@ export const runSeason = async (run: SeasonRunOptions): Promise<SeasonResult> =>
       peakMegabytes: count.peakMegabytes,
     },
   };
-};
+}
 
 const decisionFileName = (number: string) => `quyet-dinh-${number.replaceAll("/", "-")}.pdf`;
 

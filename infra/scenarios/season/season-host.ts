@@ -9,25 +9,25 @@ import { loadBaseRegistry } from "../demo/start-demo.ts";
 import { HostRequest, type HostCount, type HostMessage } from "./start-season-host.ts";
 
 /**
- * Runs a season's host in its own process, so that its CPU and memory are separate from the
- * simulated users'. It exits when its parent does, for any reason.
+ * Runs a season's host in its own process, so that its CPU and memory are separate from the simulated users'. It exits
+ * when its parent does, for any reason.
  */
 const [dataDir = "", clockStart = ""] = process.argv.slice(2);
 
 const sendToParent = (message: HostMessage) => process.send?.(message);
 
 let starting: Promise<Host> | undefined;
-const shutDown = () => {
+function shutDown() {
   const stop = () => process.exit();
   void Promise.resolve(starting)
     .then((host) => host?.close())
     .then(stop, stop);
-};
-const onFatalError = (error: unknown) => {
+}
+function onFatalError(error: unknown) {
   sendToParent({ tell: "fell", why: describeError(error) });
   process.exitCode = 1;
   shutDown();
-};
+}
 process.on("disconnect", shutDown);
 process.on("SIGTERM", shutDown);
 routeUncaughtErrors(onFatalError);
@@ -46,7 +46,7 @@ async function findLongestMail({ mailbox }: Host): Promise<HostCount["longestMai
   return longest;
 }
 
-const count = async (host: Host): Promise<HostCount> => {
+async function count(host: Host): Promise<HostCount> {
   await host.settled();
   const executions = host.executions();
   return {
@@ -62,7 +62,7 @@ const count = async (host: Host): Promise<HostCount> => {
         ({ machine, name, status, currentState }) => `${name} of ${machine} is ${status} in state "${currentState}"`,
       ),
   };
-};
+}
 
 try {
   starting = startHost({
@@ -94,7 +94,7 @@ const History = z.object({
 });
 
 /** Counts the state transitions of all executions, from their histories. */
-const countTransitions = async (host: Host): Promise<number> => {
+async function countTransitions(host: Host): Promise<number> {
   const service = { url: host.endpoints.states, name: "states", target: "AWSStepFunctions" };
   const call = createAwsCaller(service, host.access);
   let entered = 0;
@@ -113,6 +113,6 @@ const countTransitions = async (host: Host): Promise<number> => {
     } while (nextToken !== undefined);
   }
   return entered;
-};
+}
 
 const executionArnPrefix = (machine: string) => machineArn("any").replace(/:stateMachine:.*$/, `:execution:${machine}`);

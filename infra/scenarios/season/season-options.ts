@@ -33,7 +33,7 @@ const invalid = (why: string): SeasonOptions => ({
 });
 
 /** Parses the arguments of the `season` command. A fractional scale runs part of a season. */
-export const parseSeasonOptions = (args: readonly string[]): SeasonOptions => {
+export function parseSeasonOptions(args: readonly string[]): SeasonOptions {
   const names: string[] = [];
   let json = false;
   let scale = "1";
@@ -63,15 +63,14 @@ export const parseSeasonOptions = (args: readonly string[]): SeasonOptions => {
     return invalid(`--until is "${stage}": it must be one of ${stopStages.join(", ")}`);
   }
   return { outcome: "asked", season, scale: factor, json, until };
-};
+}
 
 const markerFile = "season.txt";
 
 /**
- * Empties the data folder for a new season. Throws instead if the folder was not created by a
- * season run, or is in use.
+ * Empties the data folder for a new season. Throws instead if the folder was not created by a season run, or is in use.
  */
-export const emptySeasonFolder = (folder: string, season: string): void => {
+export function emptySeasonFolder(folder: string, season: string): void {
   const found = existsSync(folder) ? readdirSync(folder) : [];
   if (found.length > 0) {
     if (!found.includes(markerFile)) {
@@ -82,4 +81,4 @@ export const emptySeasonFolder = (folder: string, season: string): void => {
   }
   mkdirSync(folder, { recursive: true });
   writeFileSync(join(folder, markerFile), `${season}\n`);
-};
+}

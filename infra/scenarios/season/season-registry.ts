@@ -50,10 +50,10 @@ export const inventHolders = (seats: readonly Seat[], from: string) => ({
 });
 
 /**
- * Builds the `LoadRegistry` input of a simulated season: organisations, people, roles, clusters,
- * rounds and past awards.
+ * Builds the `LoadRegistry` input of a simulated season: organisations, people, roles, clusters, rounds and past
+ * awards.
  */
-export const buildSeasonRegistry = (plan: SeasonPlan, { clusters }: EmulationGroups) => {
+export function buildSeasonRegistry(plan: SeasonPlan, { clusters }: EmulationGroups) {
   const alliances = clusters.flatMap(({ members }) => members);
   const invented = plan.nominators.filter(({ kind }) => kind !== "provincial-alliance");
   const seats: Seat[] = [
@@ -95,7 +95,7 @@ export const buildSeasonRegistry = (plan: SeasonPlan, { clusters }: EmulationGro
     })),
     pastAwards: plan.nominations.flatMap(requiredPastAwards),
   };
-};
+}
 
 const officerOf = ({ id, officer }: Nominator): Seat => ({
   email: officer,
@@ -114,10 +114,8 @@ const requiredPastAwards = ({ award, nominator, name }: SeasonPlan["nominations"
       }))
     : [];
 
-/**
- * Loads a simulated season's people and rounds by invoking `LoadRegistry`, as an operator would.
- */
-export const loadRegistry = async (baseUrl: string, registry: object): Promise<void> => {
+/** Loads a simulated season's people and rounds by invoking `LoadRegistry`, as an operator would. */
+export async function loadRegistry(baseUrl: string, registry: object): Promise<void> {
   const response = await fetch(`${baseUrl}/2015-03-31/functions/LoadRegistry/invocations`, {
     method: "POST",
     body: JSON.stringify(registry),
@@ -126,4 +124,4 @@ export const loadRegistry = async (baseUrl: string, registry: object): Promise<v
   if (!response.ok || response.headers.has("x-amz-function-error")) {
     throw new StartFailure(`the people of the season could not be loaded: ${text}`);
   }
-};
+}

@@ -18,11 +18,8 @@ type SeasonHostOptions = { readonly dataDir: string; readonly clockStart: string
 /** The heap limits of `npm start`. */
 const heapOptions = ["--max-old-space-size=640", "--max-semi-space-size=32", "--heap-growing-percent=200"];
 
-/**
- * Starts a season's host in a child process and waits until it is ready. Disposing the result stops
- * it.
- */
-export const startSeasonHost = async ({ dataDir, clockStart }: SeasonHostOptions): Promise<SeasonHost> => {
+/** Starts a season's host in a child process and waits until it is ready. Disposing the result stops it. */
+export async function startSeasonHost({ dataDir, clockStart }: SeasonHostOptions): Promise<SeasonHost> {
   const child = fork(
     scriptPath("infra/scenarios/season/season-host"),
     [dataDir, clockStart],
@@ -64,7 +61,7 @@ export const startSeasonHost = async ({ dataDir, clockStart }: SeasonHostOptions
     await stop();
     throw error;
   }
-};
+}
 
 const waitForMessage = <Kind extends HostMessage["tell"]>(child: ChildProcess, kind: Kind) =>
   new Promise<Extract<HostMessage, { tell: Kind }>>((resolve) => {

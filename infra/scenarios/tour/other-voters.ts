@@ -13,8 +13,8 @@ import { tourMessages } from "./tour.messages.ts";
 const openRoundPattern = /<p [^>]*data-open-round="([^"]+)"(?: data-member="([^"]+)")?>.*?<\/p>/su;
 
 /**
- * Lets the other members of an open vote answer as the visitor did. Stored ballots are secret, so her
- * answers come from her post. They stay in memory, and after a restart the offer is to agree.
+ * Lets the other members of an open vote answer as the visitor did. Stored ballots are secret, so her answers come from
+ * her post. They stay in memory, and after a restart the offer is to agree.
  */
 export function createOtherVoters(host: Host) {
   const postByLink = new Map<string, URLSearchParams>();

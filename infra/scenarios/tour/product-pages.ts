@@ -13,8 +13,8 @@ const isOwnReview = (path: string, { nominationId }: TourRun): boolean =>
   new RegExp(`^/review/[^/]+/${nominationId}/[^/]+$`).test(path);
 
 /**
- * Whether the product has just accepted the visitor's answer to the current step. Signing is left
- * out: its own page moves on to the sealed decision.
+ * Whether the product has just accepted the visitor's answer to the current step. Signing is left out: its own page
+ * moves on to the sealed decision.
  */
 export function finishesStep(
   request: IncomingMessage,

@@ -10,14 +10,14 @@ export const tourAward = "FLAG_VCA";
 export const tourSeasonPrefix = "tham-quan-";
 
 /**
- * One pass through the tour. Each has a season of its own, so its sessions list nothing else.
- * All ids derive from the browser's cookie, and the host stores nothing about it.
+ * One pass through the tour. Each has a season of its own, so its sessions list nothing else. All ids derive from the
+ * browser's cookie, and the host stores nothing about it.
  */
 export type TourRun = {
   readonly secret: string;
   /**
-   * What product pages get. `on`: the bar and prefilled answers. `aside`: a way back, from an
-   * example outside the run. `off`, after "Leave the tour": only the demonstration's links.
+   * What product pages get. `on`: the bar and prefilled answers. `aside`: a way back, from an example outside the run.
+   * `off`, after "Leave the tour": only the demonstration's links.
    */
   readonly mode: "on" | "aside" | "off";
   readonly seasonId: string;

@@ -33,8 +33,8 @@ const browserLifetimeMs = 3_600_000;
 type PlayingDemo = Pick<UnfinishedDemo, "listScenes"> & { readonly played: Promise<void> };
 
 /**
- * Creates the guided tour of a demonstration host: its pages, and its bar on the product's. While
- * `demo` plays, the front page shows its progress, and the visitor's actions wait for its end.
+ * Creates the guided tour of a demonstration host: its pages, and its bar on the product's. While `demo` plays, the
+ * front page shows its progress, and the visitor's actions wait for its end.
  */
 export function createTour(host: Host, demo?: PlayingDemo): HostExtension {
   const otherVoters = createOtherVoters(host);

@@ -4,8 +4,8 @@ import type { DossierFile } from "../demo/sample-documents.ts";
 import { uploadFiles } from "../demo/steps/nominate.ts";
 
 /**
- * Waits for a dossier's scans, then removes the uploads that still have no result and sends them
- * again. A trial uploads just after its EventBridge rules were created, and a new rule may miss events.
+ * Waits for a dossier's scans, then removes the uploads that still have no result and sends them again. A trial uploads
+ * just after its EventBridge rules were created, and a new rule may miss events.
  */
 export async function resendUnscannedFiles(
   baseUrl: string,

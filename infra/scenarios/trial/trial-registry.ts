@@ -28,8 +28,8 @@ export const trialCouncil = ["Phạm Văn Nhất", "Lê Thị Nhị", "Trần V�
 export type TrialPlan = ReturnType<typeof planTrial>;
 
 /**
- * Invents one run's season, cluster, provinces and cooperative. They are its own, so no earlier run
- * has used its flags or left it work, and no real merger or campaign limits the date.
+ * Invents one run's season, cluster, provinces and cooperative. They are its own, so no earlier run has used its flags
+ * or left it work, and no real merger or campaign limits the date.
  */
 export function planTrial(code: string, now: Instant) {
   const id = `trial-${code}`;

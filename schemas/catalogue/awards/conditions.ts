@@ -36,13 +36,13 @@ const meritCertificate: Conditions = [
 ];
 
 /** Where awards share their conditions, the line first says who grants this one, or how it ranks. */
-const withDifference = (difference: Bilingual, [first, ...later]: Conditions): Conditions => {
+function withDifference(difference: Bilingual, [first, ...later]: Conditions): Conditions {
   const join = ({ vi, en }: Bilingual) => ({
     vi: `${difference.vi} ${vi}`,
     en: `${difference.en} ${en}`,
   });
   return [join(first), ...later.map((line) => ({ ...line, ...join(line) }))];
-};
+}
 
 /** Each award's main conditions. They inform the officer who chooses; no check reads them. */
 const conditions: Readonly<Record<GrantedAwardCode, Conditions>> = {

@@ -7,8 +7,8 @@ import type { StageName } from "../stages.ts";
 export type NomineeKind = "collective" | "individual";
 
 /**
- * How documents word the award. A `title` is its name in quotation marks. Any other award is an
- * object (`as`), which the certificate prints in large letters above the inscription.
+ * How documents word the award. A `title` is its name in quotation marks. Any other award is an object (`as`), which
+ * the certificate prints in large letters above the inscription.
  */
 type Conferral = "title" | { readonly as: string; readonly inscription?: string };
 

@@ -2,8 +2,8 @@ import type { OrganisationKind } from "../../registry/registry.ts";
 import type { StageName } from "../stages.ts";
 
 /**
- * The document code and signatory's title of a submission letter, by kind of organisation. These
- * are assumed conventions.
+ * The document code and signatory's title of a submission letter, by kind of organisation. These are assumed
+ * conventions.
  */
 export const submissionLetterTemplates: Readonly<
   Record<OrganisationKind, { readonly code: string; readonly title: string }>
@@ -17,8 +17,7 @@ export const submissionLetterTemplates: Readonly<
 };
 
 /**
- * The issuer and signatory of a return notice, by assumed convention. A missing issuer is derived
- * from the nomination.
+ * The issuer and signatory of a return notice, by assumed convention. A missing issuer is derived from the nomination.
  */
 type NoticeTemplate = {
   readonly parent?: string;
@@ -30,9 +29,9 @@ type NoticeTemplate = {
 };
 
 /**
- * The letterhead and signature block of a return notice, by the stage that returned the dossier.
- * Votes are secret, so their notices name an office and no voter. The signature stage never returns
- * a dossier; its entry repeats the desk's. A return at `dispatch` uses its holder's review stage.
+ * The letterhead and signature block of a return notice, by the stage that returned the dossier. Votes are secret, so
+ * their notices name an office and no voter. The signature stage never returns a dossier; its entry repeats the desk's.
+ * A return at `dispatch` uses its holder's review stage.
  */
 export const returnNoticeTemplates: Readonly<Record<Exclude<StageName, "dispatch">, NoticeTemplate>> = {
   "province-review": { code: "TB-LMHTX", instead: "TL. CHỦ TỊCH", title: "NGƯỜI THẨM ĐỊNH" },

@@ -21,8 +21,8 @@ export type OutlineFigure = {
   readonly maxValue: number;
   readonly required: boolean;
   /**
-   * Set for a tie-break figure, and explains how it breaks ties. Requested only for the award year,
-   * and only while the tie-break applies.
+   * Set for a tie-break figure, and explains how it breaks ties. Requested only for the award year, and only while the
+   * tie-break applies.
    */
   readonly tieBreakHint?: Bilingual;
 };

@@ -143,12 +143,9 @@ const officeOutline: ReportOutline = {
 
 const officeKinds: readonly OrganisationKind[] = ["unit", "provincial-alliance", "national-alliance"];
 
-/**
- * Returns the achievement report outline for an award, kind of nominee and kind of nominating
- * organisation.
- */
-export const getReportOutline = (award: AwardCode, nominee: NomineeKind, owner: OrganisationKind): ReportOutline => {
+/** Returns the achievement report outline for an award, kind of nominee and kind of nominating organisation. */
+export function getReportOutline(award: AwardCode, nominee: NomineeKind, owner: OrganisationKind): ReportOutline {
   if (needsOnlyMerit(award)) return { questions: [], figures: [] };
   if (nominee === "individual") return individualOutlines[grantedAs(award)] ?? workerOutline;
   return officeKinds.includes(owner) ? officeOutline : businessOutline;
-};
+}

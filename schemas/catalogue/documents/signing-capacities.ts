@@ -1,7 +1,7 @@
 /**
- * The capacities in which a decision can be signed, printed as Nghị định 30/2020/NĐ-CP (phụ lục I,
- * phần II, mục I.7.a) requires. `line` appears above the title when signing on another's behalf.
- * `label` follows the signer's name on pages.
+ * The capacities in which a decision can be signed, printed as Nghị định 30/2020/NĐ-CP (phụ lục I, phần II, mục I.7.a)
+ * requires. `line` appears above the title when signing on another's behalf. `label` follows the signer's name on
+ * pages.
  */
 export const signingCapacities = {
   /** The chairman in person. */
@@ -31,15 +31,11 @@ export const signingCapacities = {
 /** The capacity in which a person signs, such as chairman or vice chairman. */
 export type SigningCapacity = keyof typeof signingCapacities;
 
-/**
- * The capacities that may sign award decisions. The others are assumed to be for lesser documents
- * only.
- */
+/** The capacities that may sign award decisions. The others are assumed to be for lesser documents only. */
 export const decisionSigningCapacities = ["own", "deputy", "acting"] as const satisfies readonly SigningCapacity[];
 
 /**
- * The bodies in whose name awards are decided, with the wording above the text, after `của` and
- * above the signature.
+ * The bodies in whose name awards are decided, with the wording above the text, after `của` and above the signature.
  */
 export const signingBodies = {
   "executive-committee": {

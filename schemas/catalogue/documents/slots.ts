@@ -32,10 +32,7 @@ export const singleSlots: readonly Exclude<Slot, "whole-dossier">[] = [
 /** The slots in the dossier's reading order. */
 export const slotNames: readonly Slot[] = ["whole-dossier", ...singleSlots];
 
-/**
- * The slots whose documents the system generates from form input. A unit may upload its own
- * instead.
- */
+/** The slots whose documents the system generates from form input. A unit may upload its own instead. */
 export const generatedSlots = ["achievement-report", "submission-letter"] as const;
 /** A dossier slot whose document the system can generate. */
 export type GeneratedSlot = (typeof generatedSlots)[number];

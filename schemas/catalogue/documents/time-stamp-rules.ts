@@ -1,7 +1,7 @@
 /**
- * Retry policy for RFC 3161 timestamps, when an authority is configured. No regulation requires
- * them, so if the authority does not respond, the decision is issued without one and its signature
- * says so. With `wait`, the step fails instead and the state machine retries.
+ * Retry policy for RFC 3161 timestamps, when an authority is configured. No regulation requires them, so if the
+ * authority does not respond, the decision is issued without one and its signature says so. With `wait`, the step fails
+ * instead and the state machine retries.
  */
 export const timeStampRules: TimeStampRules = {
   maxAttempts: 3,

@@ -9,10 +9,7 @@ export type BenchmarkShare = {
   readonly quoted: string;
 };
 
-/**
- * Parameters of the fairness report. They are product defaults that an administrator may change
- * here.
- */
+/** Parameters of the fairness report. They are product defaults that an administrator may change here. */
 export const fairnessRules = {
   /** The maximum and default number of years in one report. */
   maxPeriodYears: 10,
@@ -32,9 +29,8 @@ export const fairnessRules = {
 } as const;
 
 /**
- * The benchmark share of awards that go to cooperatives, from the Alliance's report of 18/6/2021 on
- * the first half of 2021, section II.2. It is a reported result, not a legal
- * requirement.
+ * The benchmark share of awards that go to cooperatives, from the Alliance's report of 18/6/2021 on the first half of
+ * 2021, section II.2. It is a reported result, not a legal requirement.
  */
 export const cooperativeShare: BenchmarkShare = {
   percent: 70,

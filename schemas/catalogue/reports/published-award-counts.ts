@@ -1,9 +1,6 @@
 import type { AwardCode } from "../awards.ts";
 
-/**
- * The number of each award granted in a period, as published in an official report. Contains no
- * names.
- */
+/** The number of each award granted in a period, as published in an official report. Contains no names. */
 export type PublishedAwardCounts = {
   readonly year: number;
   readonly source: string;
@@ -16,9 +13,7 @@ export type PublishedAwardCounts = {
   readonly totals: { readonly collectives: number; readonly individuals: number };
 };
 
-/**
- * Published award counts for the first half of 2021, from the report of 18/6/2021, section II.2.
- */
+/** Published award counts for the first half of 2021, from the report of 18/6/2021, section II.2. */
 export const publishedAwardCounts: readonly PublishedAwardCounts[] = [
   {
     year: 2021,

@@ -14,8 +14,8 @@ type StatisticalForms = {
 };
 
 /**
- * A line of the campaign form. It counts all campaigns, those whose duration in months is in a
- * half-open range, or something that the records do not show.
+ * A line of the campaign form. It counts all campaigns, those whose duration in months is in a half-open range, or
+ * something that the records do not show.
  */
 type CampaignLine = {
   readonly code: string;
@@ -35,8 +35,8 @@ const byMethod = "3. Theo phương thức: Chuyên đề";
 const everyYear = "Thường xuyên hằng năm";
 
 /**
- * Newest first. Taken from copies, not the official gazette. The forms under circular
- * 18/2025/TT-BNV of 08/10/2025 were not found.
+ * Newest first. Taken from copies, not the official gazette. The forms under circular 18/2025/TT-BNV of 08/10/2025 were
+ * not found.
  */
 const forms: readonly StatisticalForms[] = [
   {
@@ -75,17 +75,11 @@ const forms: readonly StatisticalForms[] = [
   },
 ];
 
-/**
- * Returns the edition of the Ministry of Home Affairs' statistical forms in force on a date, if
- * any.
- */
+/** Returns the edition of the Ministry of Home Affairs' statistical forms in force on a date, if any. */
 export const getStatisticalForms = (day: LocalDate): StatisticalForms | undefined =>
   forms.find(({ from }) => from <= day);
 
-/**
- * The campaign form's columns, by the level that launched the campaign. The Alliance's campaigns go
- * in the second.
- */
+/** The campaign form's columns, by the level that launched the campaign. The Alliance's campaigns go in the second. */
 export const campaignColumns = [
   "Cấp Trung ương (Hội đồng Thi đua - Khen thưởng Trung ương)",
   "Cấp bộ, ban, ngành, đoàn thể Trung ương, tỉnh, thành phố trực thuộc Trung ương",
@@ -114,8 +108,8 @@ export const statisticalTitle =
   "Số lượng khen thưởng cấp bộ, ban, ngành, đoàn thể Trung ương và tỉnh, thành phố trực thuộc Trung ương";
 
 /**
- * The award form's columns after the total, with the awards counted in each. Lower-level titles are
- * assumed to count in none.
+ * The award form's columns after the total, with the awards counted in each. Lower-level titles are assumed to count in
+ * none.
  */
 export const statisticalColumns: readonly StatisticalColumn[] = [
   { title: "Bằng khen", awards: ["MERIT_BCH", "MERIT_CHAIR"] },
@@ -130,10 +124,7 @@ export const statisticalColumns: readonly StatisticalColumn[] = [
   },
 ];
 
-/**
- * What a line of the award form counts. `unknown` lines are not in the records, so the desk fills
- * them in.
- */
+/** What a line of the award form counts. `unknown` lines are not in the records, so the desk fills them in. */
 export type StatisticalCount = "all" | NomineeKind | SeasonKind | "unknown";
 
 export type StatisticalLine = {
@@ -184,10 +175,7 @@ export const statisticalLines: readonly StatisticalLine[] = [
   { title: "Kháng chiến", code: "17", unit: "", counts: "unknown" },
 ];
 
-/**
- * The lines of the form on State awards: by proposer, then the award form's lines with shifted
- * codes.
- */
+/** The lines of the form on State awards: by proposer, then the award form's lines with shifted codes. */
 export const stateAwardLines: readonly StatisticalLine[] = [
   ...statisticalLines.slice(0, 1),
   {

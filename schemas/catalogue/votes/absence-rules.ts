@@ -5,8 +5,7 @@ export type AbsenceRule = {
   /** `counted`: a written opinion is a ballot, and its member is present for the quorum. */
   readonly written: "counted" | "not-counted";
   /**
-   * `registered`: the deputy must hold a seat at the member's organisation. `named`: any person
-   * from that organisation.
+   * `registered`: the deputy must hold a seat at the member's organisation. `named`: any person from that organisation.
    */
   readonly deputies: "none" | "registered" | "named";
   /** Describes to the member who is eligible as a deputy. */
@@ -21,9 +20,8 @@ type DatedAbsenceRule = AbsenceRule & {
 };
 
 /**
- * Absence rules by date and voting body. Written opinions recorded in the minutes follow NĐ 98/2023
- * Art. 30. Whether they count and who may deputise are defaults that an administrator may change
- * here.
+ * Absence rules by date and voting body. Written opinions recorded in the minutes follow NĐ 98/2023 Art. 30. Whether
+ * they count and who may deputise are defaults that an administrator may change here.
  */
 export const absenceRules: readonly DatedAbsenceRule[] = [
   {

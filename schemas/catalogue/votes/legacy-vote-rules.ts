@@ -35,9 +35,8 @@ const shares = [
 ] as const;
 
 /**
- * The vote rules of sessions in data formats 1 and 2, which store no rule of their own. Clusters
- * and the council share them. Those sessions are completed and recounted with these numbers, so
- * they must never change.
+ * The vote rules of sessions in data formats 1 and 2, which store no rule of their own. Clusters and the council share
+ * them. Those sessions are completed and recounted with these numbers, so they must never change.
  */
 export const legacyVoteRules: readonly AwardRule[] = periods.flatMap((period) =>
   shares.map((share) => ({

@@ -1,6 +1,6 @@
 /**
- * How documents cite a text, in the order of citation. Any number of `amending-law` and `guidance`
- * texts may be in force together; of the others, one.
+ * How documents cite a text, in the order of citation. Any number of `amending-law` and `guidance` texts may be in
+ * force together; of the others, one.
  */
 export const citationRoles = ["charter", "law", "amending-law", "decree", "guidance", "statute"] as const;
 
@@ -24,8 +24,8 @@ export type Regulation = {
 const gazetteNote = "Tên gọi và nội dung mới biết qua bản tóm tắt; cần đối chiếu với Công báo.";
 
 /**
- * The register of regulations that nominations and decisions cite. 429/QĐ-LMHTXVN is dated both
- * 18/11/2019 and 18/5/2019 in one report of 2019; that it replaces 466 is inferred.
+ * The register of regulations that nominations and decisions cite. 429/QĐ-LMHTXVN is dated both 18/11/2019 and
+ * 18/5/2019 in one report of 2019; that it replaces 466 is inferred.
  */
 export const regulations: readonly Regulation[] = [
   {

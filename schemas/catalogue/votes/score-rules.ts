@@ -4,8 +4,8 @@ export const scoreRules = {
   totalPoints: 100,
   maxCriteria: 40,
   /**
-   * A scorer must give a reason for differing from the previous score by more than this percentage
-   * of the maximum points.
+   * A scorer must give a reason for differing from the previous score by more than this percentage of the maximum
+   * points.
    */
   explanationThresholdPercent: 20,
   /** The time that another alliance of the cluster has to check a unit's self-assessment. */

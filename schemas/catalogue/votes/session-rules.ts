@@ -1,9 +1,6 @@
 /** Limits and timings that apply to every ballot session. An administrator may change them here. */
 export const sessionRules = {
-  /**
-   * The minimum number of eligible voters per nominee, so that the result reveals no individual
-   * vote.
-   */
+  /** The minimum number of eligible voters per nominee, so that the result reveals no individual vote. */
   minVotersForSecrecy: 3,
   /** A council ballot with more nominees asks once per award. */
   maxUngroupedNominees: 12,
@@ -15,21 +12,14 @@ export const sessionRules = {
   maxTotalReasonBytes: 30_000,
   /** Days after closing during which a ballot link still shows the session's outcome. */
   linkDaysAfterClosing: 30,
-  /**
-   * No written opinion may be entered this close to closing, so that the member has time to respond
-   * to it.
-   */
+  /** No written opinion may be entered this close to closing, so that the member has time to respond to it. */
   secondsToAnswerOpinion: 2 * 3600,
   /**
-   * How many times, and by how many working days, a round is extended automatically while an
-   * invitation is undelivered.
+   * How many times, and by how many working days, a round is extended automatically while an invitation is undelivered.
    */
   maxAutoExtensions: 2,
   autoExtensionWorkingDays: 2,
-  /**
-   * A delayed invitation must arrive this many seconds before closing, or in the first half of the
-   * round.
-   */
+  /** A delayed invitation must arrive this many seconds before closing, or in the first half of the round. */
   secondsToVote: 86_400,
   /** Shorter downtime extends a round only if it falls this close to the closing. */
   minOutageSeconds: 300,

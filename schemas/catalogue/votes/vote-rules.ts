@@ -9,19 +9,15 @@ export type AwardRule = VoteRule & {
 };
 
 /**
- * The legal tie-break in favour of women: “… lựa chọn cá nhân nữ hoặc tập thể có tỷ lệ nữ từ 70%
- * trở lên để xét khen thưởng”. The decree does not say who counts in a collective; this product
- * counts its workers.
+ * The legal tie-break in favour of women: “… lựa chọn cá nhân nữ hoặc tập thể có tỷ lệ nữ từ 70% trở lên để xét khen
+ * thưởng”. The decree does not say who counts in a collective; this product counts its workers.
  */
 export const womenFirst = {
   percent: 70,
   citation: "Điều 4 Nghị định số 152/2025/NĐ-CP",
 } as const;
 
-/**
- * Defaults for what the decrees leave to each body. A regulation entered by an administrator
- * overrides them.
- */
+/** Defaults for what the decrees leave to each body. A regulation entered by an administrator overrides them. */
 const defaults = {
   quorum: { parts: 2, of: 3 },
   returning: { parts: 1, of: 3 },
@@ -33,8 +29,8 @@ const defaults = {
 } as const;
 
 /**
- * A cluster's rule until its own regulation is entered. No decree sets a share for clusters; two thirds
- * is the only written model found (TT 04/2016/TT-TANDTC, Art. 17).
+ * A cluster's rule until its own regulation is entered. No decree sets a share for clusters; two thirds is the only
+ * written model found (TT 04/2016/TT-TANDTC, Art. 17).
  */
 export const defaultClusterRule = {
   ...defaults,
@@ -46,8 +42,8 @@ export const defaultClusterRule = {
 } as const;
 
 /**
- * Replaces a cluster's or bloc's defaults if there are more nominees than places. A ballot must then refuse
- * a worthy nominee, so two thirds would often reject them all.
+ * Replaces a cluster's or bloc's defaults if there are more nominees than places. A ballot must then refuse a worthy
+ * nominee, so two thirds would often reject them all.
  */
 export const contestedListRule = { passing: { parts: 1, of: 2 }, absent: "left-out" } as const;
 

@@ -5,9 +5,6 @@ import { formatDecisionNumber } from "./decision-number.rules.ts";
 /** The number and issue date by which a decision is cited. */
 export type NumberAndDate = { readonly number: DecisionNumber; readonly date: LocalDate };
 
-/**
- * Formats the short citation used in pages, emails and the registry: `05/QĐ-LMHTXVN, ngày
- * 08/05/2019`.
- */
+/** Formats the short citation used in pages, emails and the registry: `05/QĐ-LMHTXVN, ngày 08/05/2019`. */
 export const formatShortCitation = ({ number, date }: NumberAndDate): string =>
   `${formatDecisionNumber(number)}, ngày ${formatShortDate(date)}`;

@@ -2,8 +2,8 @@ import { Decision } from "../../decision.ts";
 import { digestWithout } from "../../values/audit-chain.ts";
 
 /**
- * Excluded from the digest: later amendments, which their own digests cover, what is copied from
- * the signed file, and workflow bookkeeping.
+ * Excluded from the digest: later amendments, which their own digests cover, what is copied from the signed file, and
+ * workflow bookkeeping.
  */
 const fieldsExcludedFromDigest = [
   "amendedBy",
@@ -16,10 +16,7 @@ const fieldsExcludedFromDigest = [
   "runs",
 ] as const;
 
-/**
- * Returns a digest of the content of a published or cancelled decision; undefined in any other
- * state.
- */
+/** Returns a digest of the content of a published or cancelled decision; undefined in any other state. */
 export const endedDecisionDigest = (decision: Decision, sha256: (text: string) => string): string | undefined =>
   decision.state === "published" || decision.state === "cancelled"
     ? digestWithout(Decision.parse(decision), fieldsExcludedFromDigest, sha256)

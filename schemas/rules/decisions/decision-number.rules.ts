@@ -33,8 +33,7 @@ export const formatDecisionNumber = (number: DecisionNumber): string => `${padDe
 export const yearOf = (day: LocalDate): number => Number(day.slice(0, 4));
 
 /**
- * Returns the public verification path for a decision given its cited number, such as
- * `178/QĐ-LMHTXVN`, and its date.
+ * Returns the public verification path for a decision given its cited number, such as `178/QĐ-LMHTXVN`, and its date.
  */
 export const verifyPathForCitation = (cited: string, day: LocalDate): string =>
   routes.verifyDecision(readDecisionNumber(cited.split("/")[0]) ?? cited, yearOf(day));
@@ -54,11 +53,11 @@ const numberPattern = new RegExp(
 );
 
 /**
- * Parses a decision number as people write it, with or without accents: `178`, `203a`, `01/2022`,
- * `Số: 1/QĐ-LMHTXVN`, `01/2022/QĐ-LMHTXVN` or `178/QĐ – LMHTXVN, ngày 08/5/2019`. Input with any
- * other text, such as another body's code, yields no number.
+ * Parses a decision number as people write it, with or without accents: `178`, `203a`, `01/2022`, `Số: 1/QĐ-LMHTXVN`,
+ * `01/2022/QĐ-LMHTXVN` or `178/QĐ – LMHTXVN, ngày 08/5/2019`. Input with any other text, such as another body's code,
+ * yields no number.
  */
-export const parseDecisionNumber = (input: string): ParsedDecisionNumber => {
+export function parseDecisionNumber(input: string): ParsedDecisionNumber {
   const text = input
     .normalize("NFD")
     .toLowerCase()
@@ -75,7 +74,7 @@ export const parseDecisionNumber = (input: string): ParsedDecisionNumber => {
   if (number === undefined || isAccented) return {};
   const year = dated ?? after ?? before;
   return { number, ...(year !== undefined && { year: Number(year) }) };
-};
+}
 
 export const numberClaimKey = (number: DecisionNumber, year: number): string =>
   `numbers/${year}/${toNumberKey(number)}.json`;

@@ -22,10 +22,9 @@ export const printedNominee = (dossier: StandingFields): Nominee => ({
 });
 
 /**
- * Builds the registry's record of an award: the name at the time of the award, plus any later
- * correction or revocation.
+ * Builds the registry's record of an award: the name at the time of the award, plus any later correction or revocation.
  */
-export const buildPastAward = (
+export function buildPastAward(
   {
     number,
     date,
@@ -34,7 +33,7 @@ export const buildPastAward = (
     amendedBy = [],
   }: Pick<NumberedDecision, "number" | "date" | "award" | "year" | "amendedBy">,
   { nominationId, nominee, renamed, respelled }: Pick<Awardee, "nominationId" | "nominee" | "renamed" | "respelled">,
-): PastAward => {
+): PastAward {
   const amendments = amendedBy.filter(({ nominationIds }) => nominationIds.includes(nominationId));
   const revoked = amendments.find(({ act }) => act === "revoke");
   const corrected = amendments
@@ -50,7 +49,7 @@ export const buildPastAward = (
     ...(corrected && { correctedTo: corrected.to }),
     ...(revoked && { revokedBy: formatShortCitation(revoked) }),
   };
-};
+}
 
 /** Builds the row that is stored, which also leads to its dossier. */
 export function buildDecidedRow(decision: NumberedDecision, awardee: Awardee): PastAward {

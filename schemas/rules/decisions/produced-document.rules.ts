@@ -23,10 +23,10 @@ const letterKinds = [
 ] as const;
 
 /**
- * Describes a PDF from the data that it is rendered from, which it also embeds. Returns undefined
- * for data of another origin.
+ * Describes a PDF from the data that it is rendered from, which it also embeds. Returns undefined for data of another
+ * origin.
  */
-export const describeDocumentData = (content: unknown): ProducedDocument | undefined => {
+export function describeDocumentData(content: unknown): ProducedDocument | undefined {
   const { data } = DocumentData.safeParse(content);
   if (!data) return undefined;
   const { number, date, kind, award, articles, holders, rounds } = data;
@@ -38,4 +38,4 @@ export const describeDocumentData = (content: unknown): ProducedDocument | undef
   if (articles && number === null) return { kind: "draft" };
   const numbered = { number, year: Number(date?.slice(0, 4)), award, holders };
   return ProducedDocument.safeParse({ ...numbered, kind: holders ? "certificates" : "decision" }).data;
-};
+}

@@ -3,8 +3,8 @@ import { normaliseForSearch } from "../../values/normalise-text.ts";
 const maxChangedLetters = 2;
 
 /**
- * Whether a name differs from the submitted one only in accents, case and two letters, so that a
- * correction cannot put another nominee in its place. A digit tells teams and villages apart.
+ * Whether a name differs from the submitted one only in accents, case and two letters, so that a correction cannot put
+ * another nominee in its place. A digit tells teams and villages apart.
  */
 export function isTypoCorrection(submitted: string, corrected: string): boolean {
   const [before, after] = [normaliseForSearch(submitted), normaliseForSearch(corrected)];

@@ -14,8 +14,8 @@ export const mayAffiliate = ({ givenBy = [], isStandIn, role }: PersonRole): boo
   givenBy.length > 0 && (isStandIn === true || role !== "officer");
 
 /**
- * Returns the affiliations that an appointment gives its holder. `terms` are those at its organisation and
- * at the national alliance.
+ * Returns the affiliations that an appointment gives its holder. `terms` are those at its organisation and at the
+ * national alliance.
  */
 export function affiliationsOfAppointment(term: PersonRole, terms: readonly PersonRole[]): Affiliation[] {
   const { role, organisationId, from, givenBy = [], isStandIn } = term;
@@ -53,8 +53,8 @@ type Correction = {
 };
 
 /**
- * The author of an address change may read the new mailbox. A person who approved the change under an
- * unchanged name has vouched for it.
+ * The author of an address change may read the new mailbox. A person who approved the change under an unchanged name
+ * has vouched for it.
  */
 export function affiliationsOfCorrection({ personId, was, now, by, approvedBy, day }: Correction): Affiliation[] {
   const isVouchedFor = approvedBy === personId && was.name === now.name;

@@ -30,31 +30,25 @@ export const leaderSeat = (cluster: Cluster): Seat =>
   cluster.leader === cluster.allianceId ? overseerSeat(cluster) : memberSeat(cluster, cluster.leader);
 
 /**
- * Returns the seat that opens a nomination's cluster vote. If it competes in none of its season's
- * clusters, that is the seat that sets them up.
+ * Returns the seat that opens a nomination's cluster vote. If it competes in none of its season's clusters, that is the
+ * seat that sets them up.
  */
-export const clusterSeat = (
+export function clusterSeat(
   clusters: readonly Cluster[],
   nomination: Placed,
   season: Pick<Season, "allianceId"> = {},
-): { readonly holder: Seat; readonly clusterId?: string } => {
+): { readonly holder: Seat; readonly clusterId?: string } {
   const cluster = clusters.find((one) => competesIn(one, nomination));
   return cluster ? { holder: leaderSeat(cluster), clusterId: cluster.id } : { holder: overseerSeat(season) };
-};
+}
 
-/**
- * Returns whether a nomination is at a voting stage, either waiting for a session or being voted
- * on.
- */
-export const awaitsVote = ({ state, route, current }: Pick<Nomination, "current" | "route" | "state">): boolean => {
+/** Returns whether a nomination is at a voting stage, either waiting for a session or being voted on. */
+export function awaitsVote({ state, route, current }: Pick<Nomination, "current" | "route" | "state">): boolean {
   const stage = route[current]?.name;
   return state === "in-stage" && stage !== undefined && getStageRule(stage).kind === "vote";
-};
+}
 
-/**
- * Returns whether a nomination is blocked at the cluster vote because its alliance is in no
- * cluster.
- */
+/** Returns whether a nomination is blocked at the cluster vote because its alliance is in no cluster. */
 export const lacksCluster = ({
   state,
   route,

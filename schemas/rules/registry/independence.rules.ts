@@ -13,16 +13,16 @@ export const identitiesOf = ({ id, ties: affiliations = [] }: Affiliated): strin
 ];
 
 /**
- * Whether two accounts count as one person for good: they share a name or a mailbox, or are a
- * holder and that holder's stand-ins.
+ * Whether two accounts count as one person for good: they share a name or a mailbox, or are a holder and that holder's
+ * stand-ins.
  */
 export const areOnePerson = (a: Account, b: Account): boolean =>
   mayBeSamePerson(a, b) || identitiesOf(a).some((id) => identitiesOf(b).includes(id));
 
 /**
- * The rule for every second approval, confirmation and reading: the two accounts are not one
- * person, and neither has recently appointed the other or changed the other's address. `at` is the
- * time of the first of their two acts, so waiting does not end an affiliation.
+ * The rule for every second approval, confirmation and reading: the two accounts are not one person, and neither has
+ * recently appointed the other or changed the other's address. `at` is the time of the first of their two acts, so
+ * waiting does not end an affiliation.
  */
 export const areIndependent = (a: Account, b: Account, at: Instant): boolean =>
   !mayBeSamePerson(a, b) && !areAffiliated(a, b, toLocalDate(at));
@@ -34,8 +34,8 @@ function areAffiliated(a: Affiliated, b: Affiliated, day: LocalDate): boolean {
 }
 
 /**
- * Whether a person's seats keep a further one from affiliating them. Otherwise an administrator could
- * disqualify any approver by making them a reviewer.
+ * Whether a person's seats keep a further one from affiliating them. Otherwise an administrator could disqualify any
+ * approver by making them a reviewer.
  */
 export const holdsDecidingSeat = (heldTerms: readonly PersonRole[]): boolean =>
   heldTerms.some(({ role, isStandIn }) => isDecidingRole(role) && !isStandIn);
@@ -49,8 +49,8 @@ type Naming = {
 };
 
 /**
- * Whether a stand-in is known to be somebody other than the namer, so that no affiliation arises.
- * An officer's seat proves nothing, because one reviewer can create it.
+ * Whether a stand-in is known to be somebody other than the namer, so that no affiliation arises. An officer's seat
+ * proves nothing, because one reviewer can create it.
  */
 export const isIndependentStandIn = ({ standIn, namer, heldTerms, day }: Naming): boolean =>
   heldTerms.some(({ role, isStandIn }) => role !== "officer" && !isStandIn) && !areAffiliated(standIn, namer, day);

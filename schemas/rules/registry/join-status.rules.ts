@@ -2,8 +2,8 @@ import type { JoinRecord } from "../../registry/joining.ts";
 import type { Organisation } from "../../registry/registry.ts";
 
 /**
- * Whether an organisation is in the registry: it needed no join request, or its request was
- * confirmed and is not a duplicate.
+ * Whether an organisation is in the registry: it needed no join request, or its request was confirmed and is not a
+ * duplicate.
  */
 export const isListedOrganisation = ({ joining }: Pick<Organisation, "joining">): boolean =>
   joining === undefined || (joining.answer?.given === "confirmed" && joining.answer.knownAs === undefined);

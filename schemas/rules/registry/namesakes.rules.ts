@@ -15,9 +15,9 @@ export function isSamePosition(position = "", other = ""): boolean {
 }
 
 /**
- * Infers a person's `namesake` mark from the unit's known people. The same name and position is the
- * same person. Nobody is nominated twice for one award in a season, so a name that is already among
- * `rivals`, with another position, is another person's.
+ * Infers a person's `namesake` mark from the unit's known people. The same name and position is the same person. Nobody
+ * is nominated twice for one award in a season, so a name that is already among `rivals`, with another position, is
+ * another person's.
  */
 export function inferNamesake(
   { name, position }: Positioned,
@@ -33,8 +33,8 @@ export function inferNamesake(
 }
 
 /**
- * Names a nominee in a list. A person has their position too, since names repeat, unless
- * `distinguishNamesakes` has added it already.
+ * Names a nominee in a list. A person has their position too, since names repeat, unless `distinguishNamesakes` has
+ * added it already.
  */
 export function labelNominee({ name, position }: Pick<Nominee, "name" | "position">): string {
   return position === undefined || position === "" || name.includes(`(${position}`) ? name : `${name} (${position})`;

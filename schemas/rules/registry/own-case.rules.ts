@@ -20,8 +20,8 @@ export type Judge = {
 };
 
 /**
- * Whether a person has a seat at the nominee's or the nominating unit, is the nominee, or stands in for
- * such a person. The national Alliance judges its own people, so there only an officer's seat counts.
+ * Whether a person has a seat at the nominee's or the nominating unit, is the nominee, or stands in for such a person.
+ * The national Alliance judges its own people, so there only an officer's seat counts.
  */
 export function isOwnCase(subject: Case, judge: Judge, { admitsReviewers = false } = {}): boolean {
   const isBarring = ({ role, organisationId }: PersonRole) =>

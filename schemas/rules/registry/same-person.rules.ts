@@ -4,8 +4,8 @@ import { normalisePersonForSearch } from "../../values/normalise-text.ts";
 type Named = Pick<Account, "email" | "name">;
 
 /**
- * Whether two accounts may belong to one person, because they share a name or a mailbox. A check
- * by a second person needs the stricter `areIndependent`.
+ * Whether two accounts may belong to one person, because they share a name or a mailbox. A check by a second person
+ * needs the stricter `areIndependent`.
  */
 export const mayBeSamePerson = (account: Named, other: Named): boolean =>
   normalisePersonForSearch(account.name) === normalisePersonForSearch(other.name) ||

@@ -3,15 +3,12 @@ import type { Person, PersonRole } from "../../registry/registry.ts";
 import type { SeatEvent } from "../../registry/seat-change.ts";
 import { isVotingRole } from "../votes/voting-seats.rules.ts";
 
-/**
- * Returns whether a role's holder makes decisions alone. Assigning such a role needs a second
- * approval.
- */
+/** Returns whether a role's holder makes decisions alone. Assigning such a role needs a second approval. */
 export const isDecidingRole = (role: string): boolean => seatRules.deciding.some((deciding) => deciding === role);
 
 /**
- * Returns whether a seat is decision-making or voting. Once the system is set up, assigning or
- * ending it needs a second approval.
+ * Returns whether a seat is decision-making or voting. Once the system is set up, assigning or ending it needs a second
+ * approval.
  */
 export const isGuardedSeat = ({ role }: { readonly role: string }): boolean =>
   isDecidingRole(role) || isVotingRole(role);
@@ -23,15 +20,13 @@ export const isHeadSeat = ({ role }: { readonly role: string }): boolean =>
 export const findMostGuardedSeat = (seats: readonly PersonRole[]): PersonRole | undefined =>
   seats.find(isHeadSeat) ?? seats.find(({ role }) => isDecidingRole(role)) ?? seats.find(isGuardedSeat);
 
-/**
- * A decision-making seat as recorded in the seat log: its holder, their email address and the term.
- */
+/** A decision-making seat as recorded in the seat log: its holder, their email address and the term. */
 export type LoggedSeat = Pick<PersonRole, "organisationId" | "personId" | "from" | "until"> &
   Pick<Person, "email"> & { readonly role: string };
 
 /**
- * Serialises decision-making seats into one field of a log event, one per line. Each event lists
- * the seats that it changes, so that the log alone shows who decides.
+ * Serialises decision-making seats into one field of a log event, one per line. Each event lists the seats that it
+ * changes, so that the log alone shows who decides.
  */
 export const serialiseSeats = (seats: readonly LoggedSeat[]): string =>
   seats
@@ -48,15 +43,12 @@ const parseSeats = (text: string): LoggedSeat[] =>
     return [{ role, organisationId, personId, email, from, ...(until !== undefined && { until }) }];
   });
 
-/**
- * Returns every decision-making seat recorded in the log events, past ones included, each in its
- * latest state.
- */
-export const seatsInLog = (events: readonly Pick<SeatEvent, "facts">[]): LoggedSeat[] => {
+/** Returns every decision-making seat recorded in the log events, past ones included, each in its latest state. */
+export function seatsInLog(events: readonly Pick<SeatEvent, "facts">[]): LoggedSeat[] {
   const latestByKey = new Map<string, LoggedSeat>();
   for (const seat of events.flatMap(({ facts }) => parseSeats(facts["seats"] ?? ""))) {
     const { role, organisationId, personId, from } = seat;
     latestByKey.set([role, organisationId, personId, from].join(" "), seat);
   }
   return [...latestByKey.values()];
-};
+}

@@ -3,10 +3,10 @@ import type { Organisation } from "../../registry/registry.ts";
 import { isInForce } from "../../values/dates.ts";
 
 /**
- * Maps the id of each alliance that was merged away by `day` to its successor in force on that day,
- * following chains of mergers.
+ * Maps the id of each alliance that was merged away by `day` to its successor in force on that day, following chains of
+ * mergers.
  */
-export const successorsOn = (alliances: readonly Organisation[], day: LocalDate): ReadonlyMap<string, Organisation> => {
+export function successorsOn(alliances: readonly Organisation[], day: LocalDate): ReadonlyMap<string, Organisation> {
   const directSuccessors = new Map(
     alliances.flatMap((successor) => successor.predecessors.map((predecessor) => [predecessor, successor] as const)),
   );
@@ -21,4 +21,4 @@ export const successorsOn = (alliances: readonly Organisation[], day: LocalDate)
       return current && current !== predecessor && isInForce(current, day) ? [[predecessor.id, current]] : [];
     }),
   );
-};
+}

@@ -6,9 +6,7 @@ import type { Candidate, Session, Voter } from "../../votes/session.ts";
 /** The fields of a voter that belong to the person rather than the seat. */
 export type VoterIdentity = Pick<Voter, "personId" | "name" | "email" | "recusedFrom">;
 
-/**
- * Returns a seat's voter entry with a new holder, whose own recusals replace the previous holder's.
- */
+/** Returns a seat's voter entry with a new holder, whose own recusals replace the previous holder's. */
 export const withSeatHolder = (voter: Voter, { personId, name, email, recusedFrom }: VoterIdentity): Voter => ({
   ...voter,
   personId,
@@ -18,8 +16,8 @@ export const withSeatHolder = (voter: Voter, { personId, name, email, recusedFro
 });
 
 /**
- * Returns the session with each seat's current holder in the electorate, even if that holder cannot
- * vote in the current round.
+ * Returns the session with each seat's current holder in the electorate, even if that holder cannot vote in the current
+ * round.
  */
 export const withCurrentHolders = (session: Session): Session => ({
   ...session,
@@ -41,17 +39,16 @@ export const isRecusedByName = (
   );
 
 /**
- * Returns the ids of the nominees on which a person may not vote: those that recuse the person by
- * name, and those from one of the person's organisations or their provinces. The national alliance
- * counts as neither, since the whole council belongs to it. Nor does any province in a bloc, whose
- * members all share one.
+ * Returns the ids of the nominees on which a person may not vote: those that recuse the person by name, and those from
+ * one of the person's organisations or their provinces. The national alliance counts as neither, since the whole
+ * council belongs to it. Nor does any province in a bloc, whose members all share one.
  */
-export const findRecusals = (
+export function findRecusals(
   person: Named,
   ownOrganisations: readonly Pick<Organisation, "id" | "province">[],
   nominees: readonly Candidate[],
   { allianceId }: Pick<Session, "allianceId"> = {},
-): string[] => {
+): string[] {
   const own = ownOrganisations.filter(({ id }) => id !== nationalAllianceId);
   const belongsTo = ({ organisationId, province }: Candidate) =>
     organisationId !== nationalAllianceId &&
@@ -59,4 +56,4 @@ export const findRecusals = (
   return nominees
     .filter((nominee) => belongsTo(nominee) || isRecusedByName(person, nominee))
     .map(({ nominationId }) => nominationId);
-};
+}

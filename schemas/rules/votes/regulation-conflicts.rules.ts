@@ -3,20 +3,20 @@ import type { VoteRegulation } from "../../votes/vote-regulation.ts";
 import { regulationAppliesTo } from "./regulation-scope.rules.ts";
 
 /**
- * Finds a regulation that conflicts with the given one: `taken` if it has the same number,
- * `contradicts` if it sets a different rule from the same day.
+ * Finds a regulation that conflicts with the given one: `taken` if it has the same number, `contradicts` if it sets a
+ * different rule from the same day.
  */
-export const findRegulationConflict = (
+export function findRegulationConflict(
   regulation: VoteRegulation,
   others: readonly VoteRegulation[],
-): { readonly problem: "taken" | "contradicts"; readonly other: VoteRegulation } | undefined => {
+): { readonly problem: "taken" | "contradicts"; readonly other: VoteRegulation } | undefined {
   const same = others.find(({ id }) => id === regulation.id);
   if (same) return { problem: "taken", other: same };
   const other = others.find((candidate) => contradicts(regulation, candidate));
   return other && { problem: "contradicts", other };
-};
+}
 
-const contradicts = (regulation: VoteRegulation, other: VoteRegulation): boolean => {
+function contradicts(regulation: VoteRegulation, other: VoteRegulation): boolean {
   const theirs = settingsOf(other);
   return (
     regulation.from === other.from &&
@@ -27,7 +27,7 @@ const contradicts = (regulation: VoteRegulation, other: VoteRegulation): boolean
         ours !== undefined && theirs[index] !== undefined && canonicalJson(ours) !== canonicalJson(theirs[index]),
     )
   );
-};
+}
 
 const settingsOf = ({ changes }: VoteRegulation): unknown[] => [
   changes.passingShare ?? changes.passing,

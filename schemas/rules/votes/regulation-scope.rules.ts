@@ -5,8 +5,8 @@ import type { VoteRegulation } from "../../votes/vote-regulation.ts";
 export type VotingBody = Pick<Session, "allianceId" | "body" | "clusterId">;
 
 /**
- * Whether a voting regulation applies to a body. A cluster regulation that names no clusters
- * applies to all of them, but never to a province's blocs.
+ * Whether a voting regulation applies to a body. A cluster regulation that names no clusters applies to all of them,
+ * but never to a province's blocs.
  */
 export const regulationAppliesTo = (
   { bodies, clusters }: Pick<VoteRegulation, "bodies" | "clusters">,

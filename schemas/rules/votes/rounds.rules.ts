@@ -5,33 +5,30 @@ import type { Candidate, Session, SessionSummary, Voter } from "../../votes/sess
 /** Whether an award has a limited number of places per cluster, as emulation flags do. */
 export const hasLimitedPlaces = ({ award }: Pick<Candidate, "award">): boolean => getAward(award).perCluster;
 
-/**
- * Returns the nominees of a round: the whole list in round 1, and afterwards only those tied for
- * the last place.
- */
-export const roundCandidates = (
+/** Returns the nominees of a round: the whole list in round 1, and afterwards only those tied for the last place. */
+export function roundCandidates(
   { candidates, results }: Pick<Session, "candidates" | "results">,
   round: number,
-): Candidate[] => {
+): Candidate[] {
   if (round === 1) return candidates;
   const tied = results
     .find((result) => result.round === round - 1)
     ?.candidates.filter(({ outcome }) => outcome === "second-round");
   return candidates.filter((candidate) => tied?.some(({ nominationId }) => nominationId === candidate.nominationId));
-};
+}
 
 /** Returns the ids of the nominees that had withdrawn by a round or, without one, at all. */
 export const withdrawnIds = ({ withdrawn = [] }: Pick<Session, "withdrawn">, round = Infinity): ReadonlySet<string> =>
   new Set(withdrawn.filter((item) => item.round <= round).map(({ nominationId }) => nominationId));
 
 /** Returns the nominees of a round that have not withdrawn. */
-export const remainingCandidates = (
+export function remainingCandidates(
   session: Pick<Session, "candidates" | "results" | "withdrawn">,
   round: number,
-): Candidate[] => {
+): Candidate[] {
   const withdrawn = withdrawnIds(session, round);
   return roundCandidates(session, round).filter(({ nominationId }) => !withdrawn.has(nominationId));
-};
+}
 
 export type SessionPlaces = Pick<
   Session,
@@ -45,13 +42,13 @@ export type PlacePool = {
 };
 
 /**
- * Returns the pools of a round: none without a quota, one per kind if places are split by kind, and
- * otherwise one. A frozen nominee with a rank holds its place too. One that withdraws frees it.
+ * Returns the pools of a round: none without a quota, one per kind if places are split by kind, and otherwise one. A
+ * frozen nominee with a rank holds its place too. One that withdraws frees it.
  */
-export const roundPlacePools = (
+export function roundPlacePools(
   { candidates, flagPlaces, meritPlaces = 0, placesByKind, results, withdrawn = [] }: SessionPlaces,
   round: number,
-): PlacePool[] => {
+): PlacePool[] {
   if (flagPlaces === undefined) return [];
   const left = withdrawnIds({ withdrawn }, round);
   const chosen = results
@@ -74,12 +71,10 @@ export const roundPlacePools = (
       places,
     ),
   );
-};
+}
 
-/**
- * Returns how many flag places are still free in a round, or undefined if the session has no quota.
- */
-export const freePlacesInRound = (session: SessionPlaces, round: number): number | undefined => {
+/** Returns how many flag places are still free in a round, or undefined if the session has no quota. */
+export function freePlacesInRound(session: SessionPlaces, round: number): number | undefined {
   if (session.flagPlaces === undefined) return undefined;
   const previous = session.results.find((result) => result.round === round - 1);
   const tied = previous?.candidates.filter(({ why }) => why === "tie-at-last-place");
@@ -89,12 +84,9 @@ export const freePlacesInRound = (session: SessionPlaces, round: number): number
   return roundPlacePools(session, round)
     .filter((pool) => !session.placesByKind || isContested(pool))
     .reduce((sum, { places }) => sum + places, 0);
-};
+}
 
-/**
- * Sets `placeKind` on each flag nominee: `alliance` if it is one of the given alliances, otherwise
- * `cooperative`.
- */
+/** Sets `placeKind` on each flag nominee: `alliance` if it is one of the given alliances, otherwise `cooperative`. */
 export const withPlaceKinds = <Item extends Pick<Candidate, "award" | "organisationId" | "placeKind">>(
   candidates: readonly Item[],
   allianceIds: readonly string[],
@@ -108,34 +100,22 @@ export const withPlaceKinds = <Item extends Pick<Candidate, "award" | "organisat
       : candidate,
   );
 
-/**
- * Returns the members who may vote on at least one nominee of a round. Other members are not
- * invited.
- */
-export const roundVoters = (
-  session: Pick<Session, "candidates" | "results" | "electorate">,
-  round: number,
-): Voter[] => {
+/** Returns the members who may vote on at least one nominee of a round. Other members are not invited. */
+export function roundVoters(session: Pick<Session, "candidates" | "results" | "electorate">, round: number): Voter[] {
   const candidates = roundCandidates(session, round);
   return session.electorate.filter((voter) =>
     candidates.some(({ nominationId }) => !voter.recusedFrom.includes(nominationId)),
   );
-};
+}
 
 /** Whether a session is unfinished, that is, neither announced nor cancelled. */
 export const isSessionUnfinished = ({ state }: Pick<SessionSummary, "state">): boolean =>
   state === "open" || state === "tied" || state === "counted";
 
-/**
- * A session's state as displayed. `called`: invitations have been sent but voting has not opened
- * yet.
- */
+/** A session's state as displayed. `called`: invitations have been sent but voting has not opened yet. */
 export type SessionDisplayState = SessionSummary["state"] | "called";
 
-/**
- * Returns a session's displayed state at a given time: its stored state, or `called` before voting
- * opens.
- */
+/** Returns a session's displayed state at a given time: its stored state, or `called` before voting opens. */
 export const sessionDisplayState = (
   { state, opensAt, round }: Pick<SessionSummary, "state" | "opensAt" | "round">,
   now: Instant,

@@ -2,10 +2,10 @@ import { canonicalJson, digestWithout } from "../../values/audit-chain.ts";
 import { Session } from "../../votes/session.ts";
 
 /**
- * Hashes the settings that a session was opened with. Checkpointed immediately, so that changes
- * before the count are detectable.
+ * Hashes the settings that a session was opened with. Checkpointed immediately, so that changes before the count are
+ * detectable.
  */
-export const sessionOpeningDigest = (session: Session, sha256: (text: string) => string): string => {
+export function sessionOpeningDigest(session: Session, sha256: (text: string) => string): string {
   const {
     electorate,
     candidates,
@@ -51,11 +51,11 @@ export const sessionOpeningDigest = (session: Session, sha256: (text: string) =>
       early: session.early,
     }),
   );
-};
+}
 
 /**
- * Hashes the whole record of an announced or cancelled session, except its workflow bookkeeping.
- * Returns undefined in any other state.
+ * Hashes the whole record of an announced or cancelled session, except its workflow bookkeeping. Returns undefined in
+ * any other state.
  */
 export const endedSessionDigest = (session: Session, sha256: (text: string) => string): string | undefined =>
   session.state === "announced" || session.state === "cancelled"

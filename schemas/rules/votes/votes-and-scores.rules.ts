@@ -8,12 +8,12 @@ import { measureSupport } from "./support.rules.ts";
 type Entry = Pick<RankedNominee, "nominationId" | "name" | "score" | "chosen"> & { readonly support: number };
 
 /**
- * Compares an announced session's ranking by votes with its ranking by appraised score, once for
- * each award with at least two scored nominees. It uses the first round, which included every
- * candidate. To keep ballots secret, it reports ranks rather than vote counts and omits nominees
- * with too few votes. A bloc's vote is not compared, because the comparison is a national report.
+ * Compares an announced session's ranking by votes with its ranking by appraised score, once for each award with at
+ * least two scored nominees. It uses the first round, which included every candidate. To keep ballots secret, it
+ * reports ranks rather than vote counts and omits nominees with too few votes. A bloc's vote is not compared, because
+ * the comparison is a national report.
  */
-export const compareVotesWithScores = (session: Session): RankComparison[] => {
+export function compareVotesWithScores(session: Session): RankComparison[] {
   if (session.state !== "announced" || session.allianceId !== undefined) return [];
   const firstRound = session.results.find(({ round }) => round === 1);
   if (firstRound?.quorate !== true) return [];
@@ -47,11 +47,11 @@ export const compareVotesWithScores = (session: Session): RankComparison[] => {
       },
     ];
   });
-};
+}
 
 /**
- * Sorts comparisons by their share of pairs that votes and scores rank in opposite order, highest
- * first; ties go to the later session.
+ * Sorts comparisons by their share of pairs that votes and scores rank in opposite order, highest first; ties go to the
+ * later session.
  */
 export const sortByDisagreement = (comparisons: readonly RankComparison[]): RankComparison[] =>
   comparisons.toSorted(
@@ -60,11 +60,11 @@ export const sortByDisagreement = (comparisons: readonly RankComparison[]): Rank
       (a.closedAt < b.closedAt ? 1 : a.closedAt > b.closedAt ? -1 : 0),
   );
 
-const toEntry = (
+function toEntry(
   { nominationId, name, appraisedScore }: Candidate,
   { agree, disagree, returned, abstain, basis, why }: CandidateResult,
   rule: VoteRule | undefined,
-): Omit<Entry, "chosen"> | undefined => {
+): Omit<Entry, "chosen"> | undefined {
   const answered = agree + disagree + returned + abstain;
   if (appraisedScore === undefined || basis === 0) return undefined;
   if (why === "withdrawn" || why === "frozen") return undefined;
@@ -72,7 +72,7 @@ const toEntry = (
   // A vote without `ranking` compares shares, because recused members make the bases differ.
   const support = rule?.ranking ? measureSupport(rule, { agree, cast: answered }) : agree / basis;
   return { nominationId, name, score: appraisedScore, support };
-};
+}
 
 const rankEntries = (entries: readonly Entry[]): RankedNominee[] =>
   entries
@@ -88,7 +88,7 @@ const rankGap = ({ byScore, byVotes }: Pick<RankedNominee, "byScore" | "byVotes"
 const compareIds = (a: { readonly nominationId: Id }, b: { readonly nominationId: Id }) =>
   a.nominationId < b.nominationId ? -1 : 1;
 
-const countPairs = (entries: readonly Entry[]): RankComparison["pairs"] => {
+function countPairs(entries: readonly Entry[]): RankComparison["pairs"] {
   const pairs = entries.flatMap((a, index) =>
     entries.slice(index + 1).flatMap((b) => {
       const scoreDifference = a.score - b.score;
@@ -100,4 +100,4 @@ const countPairs = (entries: readonly Entry[]): RankComparison["pairs"] => {
     opposite: pairs.filter((sign) => sign < 0).length,
     level: pairs.filter((sign) => sign === 0).length,
   };
-};
+}

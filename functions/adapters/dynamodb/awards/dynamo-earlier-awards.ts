@@ -82,7 +82,7 @@ export const dynamoEarlierAwards = (table: WorkTable, clock: Clock): EarlierAwar
   },
 });
 
-const buildWrites = async (table: WorkTable, entry: EarlierAward): Promise<TableWrite[]> => {
+async function buildWrites(table: WorkTable, entry: EarlierAward): Promise<TableWrite[]> {
   const { id, organisationId, state, version, source, entered, sent = entered } = entry;
   // All provinces share the waiting queue, so a long list must not fill it.
   const isQueued = state === "confirmed" || (state === "waiting" && source?.isFirst !== false);
@@ -103,4 +103,4 @@ const buildWrites = async (table: WorkTable, entry: EarlierAward): Promise<Table
         { put: { ...entryKeys.earlierAwardOwner(id), organisationId }, when: "absent" },
       ]
     : [{ put, when: { version } }];
-};
+}

@@ -14,7 +14,7 @@ import { writeWithSeatLog } from "../seats/dynamo-seat-log.ts";
 import type { WorkTable } from "../work-table.ts";
 
 /** Creates the registry's methods that end a seat holder's term, with or without a successor. */
-export const createSeatTermMethods = (table: WorkTable, clock: Clock): Pick<Registry, "endSeat" | "handOverSeat"> => {
+export function createSeatTermMethods(table: WorkTable, clock: Clock): Pick<Registry, "endSeat" | "handOverSeat"> {
   const findPerson = (id: string) => table.get(Person, keys.person(id));
 
   return {
@@ -85,7 +85,7 @@ export const createSeatTermMethods = (table: WorkTable, clock: Clock): Pick<Regi
         precondition,
       ),
   };
-};
+}
 
 type HandOverContext = SeatChangeContext<SeatEventFacts["passed"]>;
 const systemContext: HandOverContext = { actor: { kind: "system" }, facts: {} };

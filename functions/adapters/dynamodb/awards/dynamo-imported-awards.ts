@@ -41,14 +41,14 @@ export const dynamoImportedAwards = (table: WorkTable, loadVerifier: RecordSigni
 });
 
 /**
- * Merges a file's awards with the stored ones and signs those that are new or changed. A stored row
- * without a valid signature is replaced, because merging it would sign its forged fields.
+ * Merges a file's awards with the stored ones and signs those that are new or changed. A stored row without a valid
+ * signature is replaced, because merging it would sign its forged fields.
  */
-export const signLoadedAwards = async (
+export async function signLoadedAwards(
   table: WorkTable,
   { sign, check }: RecordSigning,
   awards: readonly PastAward[],
-): Promise<(PastAward & Pick<AwardRow, "signature">)[]> => {
+): Promise<(PastAward & Pick<AwardRow, "signature">)[]> {
   const rows = await table.getMany(AwardRow, awards.map(buildAwardKey));
   const { authentic } = await checkImportedRows(rows, check);
   const trusted = [...authentic, ...rows.filter(({ decidedHere }) => decidedHere)];
@@ -62,10 +62,10 @@ export const signLoadedAwards = async (
     const signature = isUnchanged ? row.signature : await sign(signedAwardFields(award));
     return { ...award, signature };
   });
-};
+}
 
 /** Sorts the rows that claim no decision of this system by whether they are authentic. */
-const checkImportedRows = async (rows: readonly AwardRow[], loadVerifier: RecordSigning["check"]) => {
+async function checkImportedRows(rows: readonly AwardRow[], loadVerifier: RecordSigning["check"]) {
   const imported = rows.filter(({ decidedHere }) => decidedHere !== true);
   if (imported.length === 0) return { authentic: [], unauthentic: [] };
   const verify = await loadVerifier();
@@ -76,6 +76,6 @@ const checkImportedRows = async (rows: readonly AwardRow[], loadVerifier: Record
     isAuthentic(row) ? "authentic" : "unauthentic",
   );
   return { authentic, unauthentic };
-};
+}
 
 const formatKey = ({ PK, SK }: ItemKey): string => `${PK} ${SK}`;

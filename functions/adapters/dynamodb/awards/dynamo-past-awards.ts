@@ -24,7 +24,7 @@ export function listAwardHistory(table: WorkTable, organisationId: string): Prom
 /** Awards per transaction. Each may also update one total. */
 const batchSize = 50;
 
-export const createPastAwardMethods = (table: WorkTable): Pick<Registry, "listPastAwards" | "recordAwards"> => {
+export function createPastAwardMethods(table: WorkTable): Pick<Registry, "listPastAwards" | "recordAwards"> {
   const recordBatch = async (granted: readonly PastAward[]): Promise<void> => {
     const firstRows = await Promise.all(granted.map((award) => table.get(PastAward, buildAwardKey(award))));
     const awards = granted.map((award, index): PastAward =>
@@ -60,7 +60,7 @@ export const createPastAwardMethods = (table: WorkTable): Pick<Registry, "listPa
       for (const batch of splitIntoBatches(uniqueAwards, batchSize)) await retryOnConflict(() => recordBatch(batch));
     },
   };
-};
+}
 
 /** A registry file may describe this system's own award, with a citation in its own words or none. */
 function isFromOtherDecision(stored: PastAward | undefined, { citation }: PastAward): boolean {

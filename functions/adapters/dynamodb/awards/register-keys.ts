@@ -8,8 +8,8 @@ import { indexPartitions } from "../index-partitions.ts";
 export const toProvincePrefix = (province: string): string => `${toUnitSortKey(province)}#`;
 
 /**
- * Builds the attributes that list a row in the register and, unless a decision of this system made
- * it, under its name. Every writer replaces the whole row, so each must add them.
+ * Builds the attributes that list a row in the register and, unless a decision of this system made it, under its name.
+ * Every writer replaces the whole row, so each must add them.
  */
 export function buildRegisterKeys(
   row: EarlierAward | PastAward,

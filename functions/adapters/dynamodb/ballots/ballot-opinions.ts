@@ -10,8 +10,8 @@ import { type BallotTable, boxKeys, getBoxItem, queryBoxItems, boxKeyPrefixes } 
 type Tables = BallotTable & { readonly workTable: string };
 
 /**
- * Creates the written opinion methods of the ballot box store. Each save checks the box in the same
- * transaction, so an opinion confirmed at the moment of closing is either counted or rejected.
+ * Creates the written opinion methods of the ballot box store. Each save checks the box in the same transaction, so an
+ * opinion confirmed at the moment of closing is either counted or rejected.
  */
 export const createOpinionMethods = (
   tables: Tables,

@@ -17,7 +17,7 @@ export const boxKeyPrefixes = {
 export const lastCheckKey: ItemKey = { PK: "OPERATION", SK: "LAST-CHECK" };
 
 /** Builds the keys of one ballot box's items. All ballot table keys are defined here. */
-export const boxKeys = (sessionId: Id, round: number) => {
+export function boxKeys(sessionId: Id, round: number) {
   const PK = `BOX#${sessionId}#${round}`;
   return {
     partition: PK,
@@ -35,7 +35,7 @@ export const boxKeys = (sessionId: Id, round: number) => {
     opinion: (personId: string): ItemKey => ({ PK, SK: `${boxKeyPrefixes.opinion}${personId}` }),
     ballot: (id: string): ItemKey => ({ PK, SK: `${boxKeyPrefixes.ballot}${id}` }),
   };
-};
+}
 
 /** The client, table name and batching item reader for the ballot table. */
 export type BallotTable = {
@@ -51,22 +51,22 @@ export function openBallotTable(TableName: string): BallotTable {
 }
 
 /** Reads and parses one item of the ballot table, with strong consistency. */
-export const getBoxItem = async <Schema extends z.ZodType>(
+export async function getBoxItem<Schema extends z.ZodType>(
   { read }: Pick<BallotTable, "read">,
   schema: Schema,
   key: ItemKey,
-): Promise<z.output<Schema> | undefined> => {
+): Promise<z.output<Schema> | undefined> {
   const item = await read(key);
   return item && schema.parse(item);
-};
+}
 
 /** Reads and parses all items of a ballot box that have the given sort key prefix, in key order. */
-export const queryBoxItems = async <Schema extends z.ZodType>(
+export async function queryBoxItems<Schema extends z.ZodType>(
   { client, TableName }: BallotTable,
   schema: Schema,
   partition: string,
   prefix: string,
-): Promise<z.output<Schema>[]> => {
+): Promise<z.output<Schema>[]> {
   const items: z.output<Schema>[] = [];
   let ExclusiveStartKey: Record<string, unknown> | undefined;
   do {
@@ -81,4 +81,4 @@ export const queryBoxItems = async <Schema extends z.ZodType>(
     ExclusiveStartKey = LastEvaluatedKey;
   } while (ExclusiveStartKey);
   return items;
-};
+}

@@ -1,10 +1,7 @@
 import type { ProxyCast } from "#schemas/ballots/ballot-box.ts";
 
-/**
- * Builds the condition on the box: written opinions are cast after closing, all other ballots
- * before.
- */
-export const buildBoxCondition = (castFor: ProxyCast | undefined, now: string) => {
+/** Builds the condition on the box: written opinions are cast after closing, all other ballots before. */
+export function buildBoxCondition(castFor: ProxyCast | undefined, now: string) {
   const ExpressionAttributeNames = { "#cast": "cast", "#state": "state" };
   return castFor?.by === "written"
     ? {
@@ -17,12 +14,9 @@ export const buildBoxCondition = (castFor: ProxyCast | undefined, now: string) =
         ExpressionAttributeNames,
         ExpressionAttributeValues: { ":one": 1, ":open": "open", ":now": now },
       };
-};
+}
 
-/**
- * Builds the condition on the mandate: if there is one, only its deputy may cast; otherwise no
- * deputy may.
- */
+/** Builds the condition on the mandate: if there is one, only its deputy may cast; otherwise no deputy may. */
 export const buildMandateCondition = (castFor: ProxyCast | undefined) =>
   castFor?.by === "deputy"
     ? {

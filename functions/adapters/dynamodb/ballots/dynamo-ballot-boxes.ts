@@ -23,11 +23,10 @@ type BoxUpdate = {
 };
 
 /**
- * Creates the DynamoDB ballot box store. To keep the vote secret, markers and ballots carry no
- * timestamp or sequence number. Ballots are keyed by an id derived from the receipt, markers by
- * person, and nothing links the two.
+ * Creates the DynamoDB ballot box store. To keep the vote secret, markers and ballots carry no timestamp or sequence
+ * number. Ballots are keyed by an id derived from the receipt, markers by person, and nothing links the two.
  */
-export const dynamoBallotBoxes = (ballotTable: BallotTable, workTable: string): BallotBoxStore => {
+export function dynamoBallotBoxes(ballotTable: BallotTable, workTable: string): BallotBoxStore {
   const { client, TableName } = ballotTable;
 
   const find: BallotBoxStore["find"] = (sessionId, round) =>
@@ -44,10 +43,7 @@ export const dynamoBallotBoxes = (ballotTable: BallotTable, workTable: string): 
   const hasBallot: BallotBoxStore["hasBallot"] = async (sessionId, round, id) =>
     exists(boxKeys(sessionId, round).ballot(id));
 
-  /**
-   * Compares the ciphertext too: a different one under the same receipt is a second ballot, not a
-   * retry.
-   */
+  /** Compares the ciphertext too: a different one under the same receipt is a second ballot, not a retry. */
   const isAlreadyStored = async ({ sessionId, round, id, envelope }: EncryptedBallot) =>
     (await getBoxItem(ballotTable, EncryptedBallot, boxKeys(sessionId, round).ballot(id)))?.envelope === envelope;
 
@@ -182,4 +178,4 @@ export const dynamoBallotBoxes = (ballotTable: BallotTable, workTable: string): 
     listMarkers: (sessionId, round) =>
       queryBoxItems(ballotTable, VoterMarker, boxKeys(sessionId, round).partition, boxKeyPrefixes.marker),
   };
-};
+}

@@ -19,8 +19,8 @@ const buildFileWrites = (id: string, files: readonly DossierFile[]): TableWrite[
 const seasonPartition = (seasonId: string): string => `BLOC-MEETINGS#${seasonId}`;
 
 /**
- * Creates the session store's methods for blocs' meetings and for sessions' signed minutes. Each
- * shares a partition with its files.
+ * Creates the session store's methods for blocs' meetings and for sessions' signed minutes. Each shares a partition
+ * with its files.
  */
 export const createMeetingMethods = (
   table: WorkTable,

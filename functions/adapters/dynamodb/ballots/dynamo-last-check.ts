@@ -7,7 +7,7 @@ import { getBoxItem, lastCheckKey, type BallotTable } from "./ballot-table.ts";
 const Row = z.object({ checkedAt: Instant });
 
 /** Stores the time of the last check in the ballot table, which has no point-in-time recovery. */
-export const dynamoLastCheck = (table: BallotTable): LastCheckStore => {
+export function dynamoLastCheck(table: BallotTable): LastCheckStore {
   const { client, TableName } = table;
   return {
     load: async () => (await getBoxItem(table, Row, lastCheckKey))?.checkedAt,
@@ -21,4 +21,4 @@ export const dynamoLastCheck = (table: BallotTable): LastCheckStore => {
       await callAws(client.update(update));
     },
   };
-};
+}

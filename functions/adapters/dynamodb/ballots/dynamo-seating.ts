@@ -17,17 +17,13 @@ type BoxRef = Pick<BallotBox, "sessionId" | "round">;
 type TransactionStep = { readonly write: Write; readonly failureOutcome?: SeatingOutcome };
 
 /**
- * Creates the DynamoDB store for deputies and successors. It uses the ballot table so that each
- * transaction can check the seat's voter marker: of a concurrent ballot and change of voter, only
- * one succeeds.
+ * Creates the DynamoDB store for deputies and successors. It uses the ballot table so that each transaction can check
+ * the seat's voter marker: of a concurrent ballot and change of voter, only one succeeds.
  */
-export const dynamoSeating = (ballotTable: BallotTable, workTable: string): SeatingStore => {
+export function dynamoSeating(ballotTable: BallotTable, workTable: string): SeatingStore {
   const { client, TableName } = ballotTable;
 
-  /**
-   * Runs the steps as one transaction. Returns the outcome of the first step whose condition
-   * failed.
-   */
+  /** Runs the steps as one transaction. Returns the outcome of the first step whose condition failed. */
   const runSteps = async (steps: readonly TransactionStep[]): Promise<SeatingOutcome> => {
     const TransactItems = steps.map(({ write }) => write);
     try {
@@ -54,8 +50,8 @@ export const dynamoSeating = (ballotTable: BallotTable, workTable: string): Seat
   });
 
   /**
-   * Optimistic lock on the seating: two changes may each be valid alone but not together, so the
-   * second must be validated again.
+   * Optimistic lock on the seating: two changes may each be valid alone but not together, so the second must be
+   * validated again.
    */
   const bumpSeatingVersion = ({ sessionId, round }: BoxRef, now: Instant, seatingVersion: number): TransactionStep => ({
     write: {
@@ -166,6 +162,6 @@ export const dynamoSeating = (ballotTable: BallotTable, workTable: string): Seat
       ]);
     },
   };
-};
+}
 
 const acceptsBallotsCondition = "#state = :open AND closesAt > :now";

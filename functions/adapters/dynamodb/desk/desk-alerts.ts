@@ -5,8 +5,8 @@ import { indexPartitions } from "../index-partitions.ts";
 import { parseRow, type WorkTable } from "../work-table.ts";
 
 /*
- * The desk's alerts share one index partition. It holds, in this order, undelivered emails by their
- * time, a few notices, and unanswered objections by their time.
+ * The desk's alerts share one index partition. It holds, in this order, undelivered emails by their time, a few
+ * notices, and unanswered objections by their time.
  */
 const alerts = { index: "byHolder", partition: indexPartitions.holderOfDeskAlerts() } as const;
 const notices = { ...alerts, prefix: "MISSED#", throughPrefix: "NOTED" };

@@ -27,11 +27,8 @@ const buildStallItem = (nominationId: string, stall: Stall | undefined) => ({
   }),
 });
 
-/**
- * Creates the DynamoDB stall store. Each stall is stored in its nomination's partition and indexed
- * by severity.
- */
-export const dynamoStalls = (table: WorkTable): StallStore => {
+/** Creates the DynamoDB stall store. Each stall is stored in its nomination's partition and indexed by severity. */
+export function dynamoStalls(table: WorkTable): StallStore {
   const stallsQuery = { index: "byDue", partition: indexPartitions.dueOf("STALLS") } as const;
   const toStalls = (rows: readonly z.infer<typeof StallRow>[]) => rows.flatMap(({ stall }) => stall ?? []);
 
@@ -76,4 +73,4 @@ export const dynamoStalls = (table: WorkTable): StallStore => {
       );
     },
   };
-};
+}

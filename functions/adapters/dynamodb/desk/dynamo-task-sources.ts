@@ -34,7 +34,7 @@ const unexpiredLinks = (email: string, now: string): IndexQuery => ({
 
 const isUnrevoked = (link: Link): boolean => link.void === undefined;
 
-export const dynamoTaskSources = (table: WorkTable, clock: Clock, ownAlliance: OwnAllianceStore): TaskSources => {
+export function dynamoTaskSources(table: WorkTable, clock: Clock, ownAlliance: OwnAllianceStore): TaskSources {
   const { chairDecision, chairWait } = Session.shape;
   const SessionHead = SessionSummary.extend({ chairDecision, chairWait });
   const IdRow = Nomination.pick({ id: true });
@@ -113,4 +113,4 @@ export const dynamoTaskSources = (table: WorkTable, clock: Clock, ownAlliance: O
     listMissedDrafts: dynamoStalls(table).listMissedDrafts,
     listEscalations: dynamoStalls(table).listEscalations,
   };
-};
+}

@@ -27,8 +27,8 @@ export const buildQueueSortKey = ({ id, due = "9999", wait }: Nomination, holder
   `${holder.role === "cluster-voter" && wait?.passedOn ? passedOnPrefix(holder) : ""}${due}#${id}`;
 
 /**
- * Marks a nomination whose stage record need not be read to offer it as the next review. Any later
- * save drops the mark, unless it also writes the stage.
+ * Marks a nomination whose stage record need not be read to offer it as the next review. Any later save drops the mark,
+ * unless it also writes the stage.
  */
 export const buildOpenReviewMark = ({ visit }: Nomination, stage: StageRecord | undefined) =>
   stage?.visit === visit && stage.kind === "review" && !stage.answer && !stage.recused?.length && { isOpenToAll: true };

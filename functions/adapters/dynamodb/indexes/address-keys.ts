@@ -3,8 +3,8 @@ import { isErasedAddress } from "#schemas/values/erased.ts";
 import { indexPartitions } from "../index-partitions.ts";
 
 /**
- * Lists a row under the email address that it holds, so that an erasure finds it without a scan.
- * Links, web sessions, objections and some email records have these keys.
+ * Lists a row under the email address that it holds, so that an erasure finds it without a scan. Links, web sessions,
+ * objections and some email records have these keys.
  */
 export const buildAddressKeys = (email: string) =>
   !isErasedAddress(email) && { queuePK: indexPartitions.queueOfAddress(email), queueSK: "COPY" };

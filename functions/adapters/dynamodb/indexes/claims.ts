@@ -6,15 +6,14 @@ import { type ItemKey, sha256Hex } from "../keys.ts";
 import { type Claim, getWriteKey, type TableWrite } from "../table-writes.ts";
 
 /*
- * A person's draft also claims their name in its unit and season. That claim fails only if the
- * previous holder was not in the list from which namesakes were inferred. The draft is then made
- * again from the tracked list. A people list reads the tracked list when it is confirmed, and its
- * drafts overwrite the claim.
+ * A person's draft also claims their name in its unit and season. That claim fails only if the previous holder was not
+ * in the list from which namesakes were inferred. The draft is then made again from the tracked list. A people list
+ * reads the tracked list when it is confirmed, and its drafts overwrite the claim.
  */
 
 /**
- * `state` is the condition of a write. It spells the holder and counts the `takeovers`, so that it
- * also changes when a holder whose claim had lapsed takes the value back.
+ * `state` is the condition of a write. It spells the holder and counts the `takeovers`, so that it also changes when a
+ * holder whose claim had lapsed takes the value back.
  */
 export const ClaimRow = z.object({
   holder: z.object({ PK: z.string(), SK: z.string() }),
@@ -28,20 +27,20 @@ export const claimKey = (kind: Claim["kind"], value: string): ItemKey => ({
 });
 
 /**
- * Builds the write of a claim row, for the transaction that gives the holder its value. The
- * transaction throws `StaleWrite` if another row has that value.
+ * Builds the write of a claim row, for the transaction that gives the holder its value. The transaction throws
+ * `StaleWrite` if another row has that value.
  */
-export const buildClaimWrite = (claim: Claim) => {
+export function buildClaimWrite(claim: Claim) {
   const { PK, SK } = claim.holder;
   const row = { holder: { PK, SK }, state: `${PK} ${SK}` };
   return { put: { ...claimKey(claim.kind, claim.value), ...row }, claim } satisfies TableWrite;
-};
+}
 
 export const isClaimWrite = (write: TableWrite): boolean => "put" in write && write.put.PK.startsWith("CLAIM#");
 
 /**
- * Makes the claims among the writes unconditional, for a bulk change that was validated as a whole
- * and must not stop halfway. Of two claims of one value, the later stays.
+ * Makes the claims among the writes unconditional, for a bulk change that was validated as a whole and must not stop
+ * halfway. Of two claims of one value, the later stays.
  */
 export function forceClaims(writes: readonly TableWrite[]): TableWrite[] {
   const claims = writes.filter((write) => "put" in write && write.claim !== undefined);
@@ -53,8 +52,8 @@ export function forceClaims(writes: readonly TableWrite[]): TableWrite[] {
 }
 
 /**
- * Makes each claim conditional on what its row says now. Throws `StaleWrite` if one is taken. `read`
- * must not cache: the request may have read the holder before that took the value.
+ * Makes each claim conditional on what its row says now. Throws `StaleWrite` if one is taken. `read` must not cache:
+ * the request may have read the holder before that took the value.
  */
 export async function addClaimConditions(read: ReadItem, writes: readonly TableWrite[]): Promise<TableWrite[]> {
   const resolved = writes.map(async (write): Promise<TableWrite[]> => {

@@ -5,17 +5,16 @@ import type { ItemKey } from "../keys.ts";
 import type { TableWrite } from "../table-writes.ts";
 
 /*
- * `queryTracked` joins the member rows with the index, and reads every item by key. The index
- * supplies only the items that an earlier release wrote. A province's units have no member rows,
- * because their name rows already list them.
+ * `queryTracked` joins the member rows with the index, and reads every item by key. The index supplies only the items
+ * that an earlier release wrote. A province's units have no member rows, because their name rows already list them.
  */
 
 /** One partition of an index. */
 export type IndexList = { readonly index: IndexName; readonly partition: string };
 
 /**
- * The index partitions on which a rule rests, by the beginning of `partition key/sort key`. Each
- * row that is written into one also gets a member row in the table, where a read is consistent.
+ * The index partitions on which a rule rests, by the beginning of `partition key/sort key`. Each row that is written
+ * into one also gets a member row in the table, where a read is consistent.
  */
 const trackedLists: Readonly<Record<IndexName, RegExp>> = {
   byPlace:
@@ -64,8 +63,8 @@ export const buildMemberWrites = (writes: readonly TableWrite[]): TableWrite[] =
   });
 
 /**
- * Builds the write for a row that leaves a list of open work, which would otherwise read it for
- * ever. Few functions may delete, so the member row is emptied and expires at `expires`.
+ * Builds the write for a row that leaves a list of open work, which would otherwise read it for ever. Few functions may
+ * delete, so the member row is emptied and expires at `expires`.
  */
 export const buildLeaveWrite = (list: IndexList, row: ItemKey, expires: Instant): TableWrite => ({
   put: { ...memberKey(list, row), ttl: Math.ceil(Date.parse(expires) / 1000) },

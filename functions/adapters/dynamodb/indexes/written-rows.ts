@@ -19,8 +19,8 @@ const secretMailKinds: readonly unknown[] = [
 ] satisfies MailKind[];
 
 /**
- * A hand-over or a written opinion writes some of these only if the member has not voted, so the
- * visitor's cookie must not name them. A revocation does not say which kind of link it ends.
+ * A hand-over or a written opinion writes some of these only if the member has not voted, so the visitor's cookie must
+ * not name them. A revocation does not say which kind of link it ends.
  */
 function mayRevealVote(write: TableWrite): boolean {
   const isLink = getWriteKey(write).PK.startsWith("LINK#");

@@ -37,31 +37,27 @@ export const insertMailSecret = (mail: Mail, secret: string): Mail => ({
   html: mail.html.replaceAll(linkTokenPlaceholder, secret),
 });
 
-/**
- * An email with its link inserted, and the writes that revoke older links once it has been sent.
- */
+/** An email with its link inserted, and the writes that revoke older links once it has been sent. */
 type PreparedMail = { readonly mail: Mail; readonly revocations: TableWrite[] };
 
 export type LinkIssuerDeps = Pick<Deps, "clock" | "random"> & { readonly sign: RecordSigner };
 
 /**
- * Creates the link for an email that is about to be sent. The returned writes revoke the person's
- * older links for the same subject and purpose; apply them only after sending, so that a failed
- * email does not cost the recipient a working link. Returns undefined if it would revoke a newer link,
- * which was issued while this email was queued.
+ * Creates the link for an email that is about to be sent. The returned writes revoke the person's older links for the
+ * same subject and purpose; apply them only after sending, so that a failed email does not cost the recipient a working
+ * link. Returns undefined if it would revoke a newer link, which was issued while this email was queued.
  */
-export const issueMailLink = async (
+export async function issueMailLink(
   table: WorkTable,
   deps: LinkIssuerDeps,
   mail: Mail,
   writtenAt = deps.clock.now(),
-): Promise<PreparedMail | undefined> => {
+): Promise<PreparedMail | undefined> {
   const { link } = mail;
   if (!link) return { mail, revocations: [] };
   const { subjectId, purpose, personId } = link;
   const rows = await listSubjectLinks(table, subjectId, { purpose, personId });
-  // If an earlier attempt to send this email was interrupted, either copy may arrive, so both links
-  // stay valid.
+  // If an earlier attempt to send this email was interrupted, either copy may arrive, so both links stay valid.
   const earlier = rows.filter(({ mailId }) => mailId !== mail.id);
   const links = await Promise.all(earlier.map(({ hash }) => table.get(Link, keys.link(hash))));
   const unrevoked = links.flatMap((candidate) => (candidate && !candidate.void ? [candidate] : []));
@@ -80,7 +76,7 @@ export const issueMailLink = async (
       .slice(purpose === "review" ? 1 : 0)
       .map((candidate) => buildRevokeWrite(candidate.hash, "resent")),
   };
-};
+}
 
 /** Stores a signed link and returns its token, which is stored nowhere. */
 export async function storeLink(
@@ -118,16 +114,16 @@ export async function storeLink(
 }
 
 /** Lists a subject's link rows, optionally filtered by person and purpose. */
-const listSubjectLinks = async (
+async function listSubjectLinks(
   table: WorkTable,
   subjectId: string,
   filter: NonNullable<Parameters<LinkStore["revoke"]>[2]>,
-) => {
+) {
   const { purpose: wantedPurpose, personId: wantedPerson } = filter;
   const rows = await table.queryAll(SubjectLinkRow, {
     partition: `LINKS#${subjectId}`,
-    // Inviting a vote's members would otherwise read every member's links for each of them.
-    // A key of data format 1 ends with the person's id, so the prefix does too.
+    // Inviting a vote's members would otherwise read every member's links for each of them. A key of data format 1 ends
+    // with the person's id, so the prefix does too.
     ...(wantedPurpose !== undefined && wantedPerson !== undefined && { prefix: `${wantedPurpose}#${wantedPerson}` }),
   });
   return rows.filter(
@@ -135,13 +131,13 @@ const listSubjectLinks = async (
       (filter.personId === undefined || filter.personId === personId) &&
       (filter.purpose === undefined || filter.purpose === purpose),
   );
-};
+}
 
 /**
- * Creates the DynamoDB link store. Links are keyed by token hash, and also listed under their
- * subject so that they can be revoked together.
+ * Creates the DynamoDB link store. Links are keyed by token hash, and also listed under their subject so that they can
+ * be revoked together.
  */
-export const dynamoLinks = (table: WorkTable, loadVerifier: () => Promise<RecordVerifier>): LinkStore => {
+export function dynamoLinks(table: WorkTable, loadVerifier: () => Promise<RecordVerifier>): LinkStore {
   const isAuthentic = async (link: Link, hash: string): Promise<boolean> =>
     link.hash === hash && (await loadVerifier())(signedFields(link), link.stamp ?? "");
   const listUnrevoked = async (
@@ -174,4 +170,4 @@ export const dynamoLinks = (table: WorkTable, loadVerifier: () => Promise<Record
         await table.write(batch.map(({ hash }) => buildRevokeWrite(hash, reason)));
     },
   };
-};
+}

@@ -13,8 +13,8 @@ import type { WorkTable } from "../work-table.ts";
 const mailsPerTransaction = 25;
 
 /**
- * Builds the outbox record of an unsent email. It holds the whole email except the link token,
- * which is created when sending.
+ * Builds the outbox record of an unsent email. It holds the whole email except the link token, which is created when
+ * sending.
  */
 export const buildPendingMailRecord = (mail: Mail, at: Instant): MailRecord => ({
   id: mail.id,
@@ -29,11 +29,8 @@ export const buildPendingMailRecord = (mail: Mail, at: Instant): MailRecord => (
   ...(mail.recentNews && { recentNews: mail.recentNews }),
 });
 
-/**
- * Builds the DynamoDB item for an email record, indexed by subject and, where applicable, as queued
- * or undelivered.
- */
-export const buildMailItem = (record: MailRecord) => {
+/** Builds the DynamoDB item for an email record, indexed by subject and, where applicable, as queued or undelivered. */
+export function buildMailItem(record: MailRecord) {
   const about = record.about.length === 1 ? record.about[0] : undefined;
   const mayWait = record.waiting?.mayWait ?? false;
   return {
@@ -55,7 +52,7 @@ export const buildMailItem = (record: MailRecord) => {
       }),
     ...record,
   };
-};
+}
 
 /**
  * Keeps the first email of each id. A person with two seats is addressed once for each, and DynamoDB refuses a
@@ -65,8 +62,8 @@ export const uniqueMails = (mails: readonly Mail[]): Mail[] =>
   [...Map.groupBy(mails, ({ id }) => id).values()].flatMap((same) => same.slice(0, 1));
 
 /**
- * Builds the writes that queue emails, to include in the same transaction as the change that they
- * announce. They overwrite a sent email of the same id, so a change that is saved twice is announced twice.
+ * Builds the writes that queue emails, to include in the same transaction as the change that they announce. They
+ * overwrite a sent email of the same id, so a change that is saved twice is announced twice.
  */
 export const buildOutboxWrites = (mails: readonly Mail[], at: Instant): TableWrite[] =>
   uniqueMails(mails).map((mail) => ({ put: buildMailItem(buildPendingMailRecord(mail, at)) }));

@@ -12,8 +12,8 @@ import type { MigrationContext } from "./to-format-2.ts";
 type Context = Pick<MigrationContext, "table" | "warn">;
 
 /**
- * Gives each standing dossier the claim of its award's scope. Of two dossiers for one nominee, the awarded
- * one gets the claim, or else the earlier. The other stays open, and is noted by the next sweep.
+ * Gives each standing dossier the claim of its award's scope. Of two dossiers for one nominee, the awarded one gets the
+ * claim, or else the earlier. The other stays open, and is noted by the next sweep.
  */
 export async function claimAwards({ table, warn }: Context, page: readonly Nomination[]): Promise<void> {
   const standing = page.filter((one) => one.state !== "draft" && holdsAward(one));

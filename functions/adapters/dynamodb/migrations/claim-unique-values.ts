@@ -18,8 +18,8 @@ const NameRow = z.object({
 });
 
 /**
- * Gives every email address and registration number its claim row. Of two rows with one value, one
- * gets the claim, and both keep working.
+ * Gives every email address and registration number its claim row. Of two rows with one value, one gets the claim, and
+ * both keep working.
  */
 export async function claimUniqueValues({
   table,

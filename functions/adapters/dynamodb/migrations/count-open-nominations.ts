@@ -14,9 +14,8 @@ import { buildReviewQueueKeys, indexReview } from "../nominations/review-queue.t
 import type { MigrationContext } from "./to-format-2.ts";
 
 /**
- * Counts the open nominations, and queues their reviews by alliance. It replaces the counters, so a
- * repeat counts nothing twice. The sweep corrects what moves during a deployment. `migratePage` lets other
- * work share the scan.
+ * Counts the open nominations, and queues their reviews by alliance. It replaces the counters, so a repeat counts
+ * nothing twice. The sweep corrects what moves during a deployment. `migratePage` lets other work share the scan.
  */
 export function countOpenNominations(
   { table, scanner }: Pick<MigrationContext, "scanner" | "table">,

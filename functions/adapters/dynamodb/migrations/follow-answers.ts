@@ -8,8 +8,8 @@ import { dynamoSubmissions } from "../nominations/dynamo-submissions.ts";
 import type { MigrationContext } from "./to-format-2.ts";
 
 /**
- * In format 5, answering one of an answer's awards changed nothing else. This puts the next waiting
- * one in the queue, and marks the nominations whose award was refused or withdrawn.
+ * In format 5, answering one of an answer's awards changed nothing else. This puts the next waiting one in the queue,
+ * and marks the nominations whose award was refused or withdrawn.
  */
 export async function followAnswers({
   clock,

@@ -25,8 +25,8 @@ export const AnyRow = z.looseObject({ PK: z.string(), SK: z.string() });
 const identify = (row: PastAward): string => canonicalJson(buildAwardKey({ ...row, isRepeat: true }));
 
 /**
- * Lists the stored awards in the register, and follows the amendments that came before it. It only
- * adds attributes, because rewriting a row could undo a simultaneous revocation.
+ * Lists the stored awards in the register, and follows the amendments that came before it. It only adds attributes,
+ * because rewriting a row could undo a simultaneous revocation.
  */
 export async function listAwards({
   table,

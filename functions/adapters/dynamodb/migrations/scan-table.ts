@@ -21,8 +21,8 @@ type Fold<Row, State> = {
 };
 
 /**
- * The scans of one migration. A resumed migration must ask for the same scans in the same order,
- * and gets only the pages (at most 1 MB each) that it has not finished.
+ * The scans of one migration. A resumed migration must ask for the same scans in the same order, and gets only the
+ * pages (at most 1 MB each) that it has not finished.
  */
 export type MigrationScanner = {
   /** A page is finished when the loop asks for the next, so collect nothing across pages. */

@@ -1,6 +1,6 @@
 /*
- * The table migrations from format 1 to format 2. They add signatures, index keys and derived rows, and never
- * change hashed or signed content. On AWS the product keeps running meanwhile.
+ * The table migrations from format 1 to format 2. They add signatures, index keys and derived rows, and never change
+ * hashed or signed content. On AWS the product keeps running meanwhile.
  */
 
 import * as z from "zod";
@@ -42,10 +42,10 @@ export type MigrationContext = MigrationOptions & {
 };
 
 /**
- * Signs the emailed links of format 1, because an unsigned link no longer grants access. That
- * includes links signed by an earlier attempt, whose key left the stack when it rolled back.
+ * Signs the emailed links of format 1, because an unsigned link no longer grants access. That includes links signed by
+ * an earlier attempt, whose key left the stack when it rolled back.
  */
-export const signLegacyLinks = async (context: MigrationContext): Promise<void> => {
+export async function signLegacyLinks(context: MigrationContext): Promise<void> {
   const { table, scanner, access, firstUpgrade } = context;
   if (!firstUpgrade) return;
   const isValid = await access.check();
@@ -56,14 +56,14 @@ export const signLegacyLinks = async (context: MigrationContext): Promise<void> 
       await table.write([{ at: keys.link(link.hash), set: { stamp }, when: "present" }]);
     });
   }
-};
+}
 
 /** Loading any file, even an empty one, rebuilds the registry's indexes and sums when their layout is outdated. */
 export const indexRegistry = ({ table, clock, access }: MigrationContext): Promise<void> =>
   createRegistryImporter(table, clock, access)(RegistryFile.parse({}));
 
 /** Format 1 had no log of seats. Without a first entry, verification would report every seat as unlogged. */
-export const beginSeatLog = async ({ table, clock }: MigrationContext): Promise<void> => {
+export async function beginSeatLog({ table, clock }: MigrationContext): Promise<void> {
   const end = await loadSeatLogHead(table);
   if (end.version > 0) return;
   const events = chainEntries(
@@ -81,33 +81,30 @@ export const beginSeatLog = async ({ table, clock }: MigrationContext): Promise<
       buildChainHeadWrite({ kind: "seats", id: "seats", count: event.number, head: event.hash }),
     ]),
   );
-};
+}
 
 /** Format 2 lists nominations that wait for a vote separately, per seat and per cluster. */
-export const indexNominations = async ({
-  table,
-  scanner,
-}: Pick<MigrationContext, "scanner" | "table">): Promise<void> => {
+export async function indexNominations({ table, scanner }: Pick<MigrationContext, "scanner" | "table">): Promise<void> {
   for await (const page of scanner.pages(Nomination, { PK: "NOMINATION#", SK: "NOMINATION" }))
     await indexOpenNominations(table, page);
-};
+}
 
-export const indexOpenNominations = async (
+export async function indexOpenNominations(
   table: MigrationContext["table"],
   page: readonly Nomination[],
-): Promise<void> => {
+): Promise<void> {
   const open = page.filter(({ state }) => state !== "closed");
   await mapInBatches(open, async (nomination) => {
     const { id, version } = nomination;
     // A nomination that was saved since the scan already has the new index keys.
     await tryWrite(table.write([{ at: keys.nomination(id), set: buildIndexKeys(nomination), when: { version } }]));
   });
-};
+}
 
 const IndexedEvent = NominationEvent.extend({ placePK: z.string().optional() });
 
 /** Adds old events to the change feed. */
-export const indexEvents = async ({ table, scanner }: MigrationContext): Promise<void> => {
+export async function indexEvents({ table, scanner }: MigrationContext): Promise<void> {
   for await (const events of scanner.pages(IndexedEvent, { PK: "NOMINATION#", SK: "EVENT#" })) {
     await mapInBatches(events, async (event) => {
       const set = buildChangeFeedKeys(event);
@@ -115,7 +112,7 @@ export const indexEvents = async ({ table, scanner }: MigrationContext): Promise
       await table.write([{ at: keys.event(event.nominationId, event.number), set, when: "present" }]);
     });
   }
-};
+}
 
 const SessionRow = z.looseObject({ SK: z.string() });
 
@@ -144,7 +141,7 @@ export const indexSessions = ({ table, scanner }: MigrationContext): Promise<voi
     },
   );
 
-const listSessionsByBody = async (table: WorkTable, sessions: ListedSession[]): Promise<void> => {
+async function listSessionsByBody(table: WorkTable, sessions: ListedSession[]): Promise<void> {
   // Newest first, because each is put in front of those that are listed already.
   sessions.sort((one, other) => other.opensAt.localeCompare(one.opensAt));
   for (const { id, seasonId, body, clusterId } of sessions) {
@@ -162,7 +159,7 @@ const listSessionsByBody = async (table: WorkTable, sessions: ListedSession[]): 
       },
     ]);
   }
-};
+}
 
 /** The rows of the totals, by key. */
 const StageTotals = z.record(
@@ -200,7 +197,7 @@ export const sumStages = ({ table, scanner }: MigrationContext): Promise<void> =
   );
 
 /** An award that this system issued links to its decision, and a registry file cannot overwrite it. */
-export const markIssuedAwards = async ({ table, scanner }: MigrationContext): Promise<void> => {
+export async function markIssuedAwards({ table, scanner }: MigrationContext): Promise<void> {
   for await (const decisions of scanner.pages(Decision, { PK: "DECISION#", SK: "DECISION" })) {
     const issued = decisions.flatMap((decision) => {
       const { number, date, awardees } = decision;
@@ -214,4 +211,4 @@ export const markIssuedAwards = async ({ table, scanner }: MigrationContext): Pr
       await table.write([{ at, set: { decidedHere: true }, when: "present" }]);
     });
   }
-};
+}

@@ -7,10 +7,10 @@ import { indexLinks } from "./index-links.ts";
 import { indexNominations, type MigrationContext } from "./to-format-2.ts";
 
 /**
- * Adds the index keys by which a home page finds emailed links, answered appraisals, drafts and
- * the votes that have passed to the desk.
+ * Adds the index keys by which a home page finds emailed links, answered appraisals, drafts and the votes that have
+ * passed to the desk.
  */
-export const indexTasks = async (context: MigrationContext): Promise<void> => {
+export async function indexTasks(context: MigrationContext): Promise<void> {
   const { table, scanner } = context;
   await indexLinks(context);
   for await (const stages of scanner.pages(StageRecord, { PK: "NOMINATION#", SK: "STAGE#" })) {
@@ -21,10 +21,10 @@ export const indexTasks = async (context: MigrationContext): Promise<void> => {
     });
   }
   await indexNominations(context);
-};
+}
 
 /** Signs the awards that earlier formats loaded from a file, because unsigned ones are not public. */
-export const signImportedAwards = async (context: MigrationContext): Promise<void> => {
+export async function signImportedAwards(context: MigrationContext): Promise<void> {
   const { table, scanner, access, trustImportedAwards } = context;
   if (!trustImportedAwards) return;
   const isValid = await access.check();
@@ -37,4 +37,4 @@ export const signImportedAwards = async (context: MigrationContext): Promise<voi
       await table.write([{ at: { PK, SK }, set: { signature }, when: "present" }]);
     });
   }
-};
+}

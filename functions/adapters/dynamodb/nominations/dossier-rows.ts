@@ -21,10 +21,7 @@ function parseFiles(rows: readonly ItemKey[]): DossierFile[] {
   return parseKind(rows, "FILE#", DossierFile).sort((a, b) => (a.receivedAt < b.receivedAt ? -1 : 1));
 }
 
-/**
- * Reads rows that are adjacent in a nomination's partition with one query: its events, its files
- * and its own item.
- */
+/** Reads rows that are adjacent in a nomination's partition with one query: its events, its files and its own item. */
 export function createDossierRowMethods(
   table: WorkTable,
 ): Pick<NominationStore, "findWithFiles" | "listEvents" | "listFiles"> {

@@ -29,8 +29,8 @@ const pageSize = 50;
 const submittedPageSize = 20;
 
 /**
- * Creates the DynamoDB nomination store. Each nomination shares one item collection with its
- * events, files, stages and dossier versions.
+ * Creates the DynamoDB nomination store. Each nomination shares one item collection with its events, files, stages and
+ * dossier versions.
  */
 export const dynamoNominations = (table: WorkTable): NominationStore => ({
   find: (id) => table.get(Nomination, keys.nomination(id)),

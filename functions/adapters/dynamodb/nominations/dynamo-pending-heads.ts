@@ -11,10 +11,7 @@ import { getCancellationReasons } from "../write-conflicts.ts";
 /** Heads removed from the pending list per transaction. */
 const batchSize = 50;
 
-/**
- * Builds the write that records a hash chain's new head. The head stays pending until a checkpoint
- * includes it.
- */
+/** Builds the write that records a hash chain's new head. The head stays pending until a checkpoint includes it. */
 export const buildChainHeadWrite = (head: ChainHead): TableWrite => ({
   put: {
     ...buildHeadItem(head),
@@ -23,15 +20,12 @@ export const buildChainHeadWrite = (head: ChainHead): TableWrite => ({
   },
 });
 
-/**
- * Builds the write that queues a finished record's hash for the next checkpoint. Empty if there is
- * no hash yet.
- */
+/** Builds the write that queues a finished record's hash for the next checkpoint. Empty if there is no hash yet. */
 export const buildFinalHashWrites = (id: string, head: string | undefined): TableWrite[] =>
   head === undefined ? [] : [buildChainHeadWrite({ kind: "record", id, count: 1, head })];
 
 /** Creates the DynamoDB store of chain heads that changed since the last checkpoint. */
-export const dynamoPendingHeads = (table: WorkTable): PendingHeadStore => {
+export function dynamoPendingHeads(table: WorkTable): PendingHeadStore {
   const clearPending = async (heads: readonly ChainHead[]): Promise<void> => {
     try {
       await table.write(heads.map((head) => ({ put: buildHeadItem(head), when: { version: head.count } })));
@@ -55,7 +49,7 @@ export const dynamoPendingHeads = (table: WorkTable): PendingHeadStore => {
       await mapInBatches(splitIntoBatches(heads, batchSize), clearPending);
     },
   };
-};
+}
 
 const buildHeadItem = (head: ChainHead) => ({
   ...keys.chainHead(head.kind, head.id),

@@ -40,7 +40,7 @@ export async function retainListRows(table: WorkTable, id: string): Promise<void
 }
 
 /** Creates the DynamoDB store for lists of people, with one partition per list. */
-export const dynamoPeopleLists = (table: WorkTable, clock: Clock): PeopleListStore => {
+export function dynamoPeopleLists(table: WorkTable, clock: Clock): PeopleListStore {
   const timeToLive = ({ at, state }: Pick<PeopleList, "at" | "state">): { readonly ttl?: number } =>
     state === "checked" ? { ttl: Math.floor(Date.parse(at) / 1000) + ttlSeconds } : {};
   const writePeople = async (list: Omit<PeopleList, "version">, people: readonly ListedPerson[]) => {
@@ -89,4 +89,4 @@ export const dynamoPeopleLists = (table: WorkTable, clock: Clock): PeopleListSto
       return saved;
     },
   };
-};
+}

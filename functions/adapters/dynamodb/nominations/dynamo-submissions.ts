@@ -34,7 +34,7 @@ const answersPartition = (allianceId: string): string => `ANSWERS#${allianceId}`
 const awaitedPartition = (allianceId: string): string => `AWAITED-ANSWERS#${allianceId}`;
 
 /** Creates the DynamoDB store of submissions. Each shares a partition with its files and answers. */
-export const dynamoSubmissions = (table: WorkTable): SubmissionStore => {
+export function dynamoSubmissions(table: WorkTable): SubmissionStore {
   const listByAlliance: SubmissionStore["listByAlliance"] = (allianceId) =>
     table.queryTracked(ProvinceSubmission, {
       index: "byPlace",
@@ -143,7 +143,7 @@ export const dynamoSubmissions = (table: WorkTable): SubmissionStore => {
         cursor,
       }),
   };
-};
+}
 
 export const buildAnswerWrite = (answer: SubmissionAnswer): TableWrite => ({
   put: {

@@ -7,8 +7,8 @@ import { indexPartitions } from "../index-partitions.ts";
 import { buildDueSortKey } from "./open-nominations.ts";
 
 /**
- * Builds a nomination's index keys: always by owner, and by holder, stage queue and due date while
- * it is open. One that awaits its submission is queued with its holder's votes, not the reviews.
+ * Builds a nomination's index keys: always by owner, and by holder, stage queue and due date while it is open. One that
+ * awaits its submission is queued with its holder's votes, not the reviews.
  */
 export const buildIndexKeys = (nomination: Nomination) => ({
   placePK: indexPartitions.placeOfOwner(nomination.ownerId),
@@ -45,7 +45,7 @@ export const buildIndexKeys = (nomination: Nomination) => ({
     }),
 });
 
-const getQueuePartition = ({ seasonId, state, route, current, clusterId }: Nomination): string => {
+function getQueuePartition({ seasonId, state, route, current, clusterId }: Nomination): string {
   const stage = state === "draft" ? state : (route[current]?.name ?? "draft");
   return indexPartitions.queueOfStage(seasonId, stage, stage === "cluster-vote" ? clusterId : undefined);
-};
+}

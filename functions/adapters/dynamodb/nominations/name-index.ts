@@ -5,14 +5,14 @@ type NameIndexKind = "PEOPLE" | "UNITS";
 type NamedRecord = { readonly id: string; readonly name: string };
 
 /**
- * Reverses a name so that a suffix search becomes a prefix query: "Nam Yang" becomes "gnaiman". The
- * space after a whole name in the sort key puts exact matches first.
+ * Reverses a name so that a suffix search becomes a prefix query: "Nam Yang" becomes "gnaiman". The space after a whole
+ * name in the sort key puts exact matches first.
  */
 const reverseName = (name: string): string => Array.from(toSearchKey(name)).toReversed().join("").slice(0, 200);
 
 /**
- * A person is called by the last word of the name. A unit's name often ends in a place that people
- * divide differently, so only its last letters count.
+ * A person is called by the last word of the name. A unit's name often ends in a place that people divide differently,
+ * so only its last letters count.
  */
 const getNamePartition = (kind: NameIndexKind, name: string): string =>
   `${kind}#${kind === "UNITS" ? toSearchKey(name).slice(-2) : toSearchWords(name).at(-1)}`;
@@ -26,8 +26,8 @@ export const buildNameIndexKeys = (kind: NameIndexKind, { id, name }: NamedRecor
 });
 
 /**
- * Builds the query for names that end with `suffix`, exact matches first. Returns undefined if the
- * suffix is empty after normalisation.
+ * Builds the query for names that end with `suffix`, exact matches first. Returns undefined if the suffix is empty
+ * after normalisation.
  */
 export const buildNameQuery = (kind: NameIndexKind, suffix: string) =>
   reverseName(suffix) === ""
@@ -38,14 +38,14 @@ export const buildNameQuery = (kind: NameIndexKind, suffix: string) =>
         prefix: reverseName(stripTitles(suffix)),
       } as const);
 
-const splitNameStart = (name: string) => {
+function splitNameStart(name: string) {
   const text = toNameWords(name).join(" ").slice(0, 200);
   return { partition: `PEOPLE-FROM#${text.split(" ")[0]}`, text };
-};
+}
 
 /**
- * Builds a person's index keys. The start of the name is indexed too, because the given name comes
- * first in many names of the Central Highlands: "H'Nhung Niê".
+ * Builds a person's index keys. The start of the name is indexed too, because the given name comes first in many names
+ * of the Central Highlands: "H'Nhung Niê".
  */
 export function buildPersonNameKeys(person: NamedRecord) {
   const { partition, text } = splitNameStart(person.name);
@@ -67,8 +67,8 @@ const isTellingWord = (word: string): boolean => !["thi", "van"].includes(word);
 const getMiddleNamePartition = (word: string) => `PEOPLE-WITH#${word.slice(0, 200)}`;
 
 /**
- * Builds a lookup row for each word between the first and the last of a person's name. The rows of
- * an earlier name stay, so a search compares the person's present name.
+ * Builds a lookup row for each word between the first and the last of a person's name. The rows of an earlier name
+ * stay, so a search compares the person's present name.
  */
 export function buildMiddleNameWrites({ id, name }: NamedRecord) {
   const words = new Set(toNameWords(name).slice(1, -1));

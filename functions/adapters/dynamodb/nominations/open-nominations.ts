@@ -23,10 +23,7 @@ export const buildDueSortKey = ({ due = "9999", id }: Pick<Nomination, "due" | "
 const compareByDue = (nomination: ListedNomination, other: ListedNomination) =>
   buildDueSortKey(nomination) < buildDueSortKey(other) ? -1 : 1;
 
-/**
- * Creates the nomination store's methods that list open nominations by due date, for pages and for
- * the sweep.
- */
+/** Creates the nomination store's methods that list open nominations by due date, for pages and for the sweep. */
 export const createOpenNominationMethods = (table: WorkTable): Pick<NominationStore, "listOpen" | "sweep"> => ({
   listOpen: (cursor = "", limit = pageSize) =>
     listOpenAfter(table, { schema: ListedNomination, projection: listedNominationAttributes() }, cursor, limit),
@@ -51,7 +48,7 @@ export const createOpenNominationMethods = (table: WorkTable): Pick<NominationSt
 });
 
 /** Lists the open nominations after a position in due date order, merging the shards. */
-const listOpenAfter = async <Schema extends z.ZodType<ListedNomination>>(
+async function listOpenAfter<Schema extends z.ZodType<ListedNomination>>(
   table: WorkTable,
   {
     schema,
@@ -63,7 +60,7 @@ const listOpenAfter = async <Schema extends z.ZodType<ListedNomination>>(
   },
   position: string,
   limit: number,
-): Promise<Page<z.output<Schema>>> => {
+): Promise<Page<z.output<Schema>>> {
   const id = Id.safeParse(position.split("#")[1]);
   const shardPages = await Promise.all(
     partitions.map((partition) =>
@@ -90,4 +87,4 @@ const listOpenAfter = async <Schema extends z.ZodType<ListedNomination>>(
   const last = merged.length > limit ? items.at(-1) : undefined;
   const next = last ? buildDueSortKey(last) : end;
   return { items, ...(next !== undefined && { next }) };
-};
+}

@@ -19,8 +19,8 @@ export const createdSince = (ownerId: string, from: string): IndexQuery => ({
 });
 
 /**
- * Creates `listCreatedSince`, which lists an organisation's nominations without their long texts,
- * so that hundreds fit in one query.
+ * Creates `listCreatedSince`, which lists an organisation's nominations without their long texts, so that hundreds fit
+ * in one query.
  */
 export const createListCreatedSince =
   (table: WorkTable): NominationStore["listCreatedSince"] =>
@@ -36,8 +36,7 @@ export const createListCreatedSince =
     );
 
 /**
- * Creates `listByOwner`, which pages through an organisation's nominations, newest first, from a
- * cursor or timestamp.
+ * Creates `listByOwner`, which pages through an organisation's nominations, newest first, from a cursor or timestamp.
  */
 export const createListByOwner =
   (table: WorkTable): NominationStore["listByOwner"] =>

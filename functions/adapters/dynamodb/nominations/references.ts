@@ -15,8 +15,8 @@ type Numbered = Pick<Nomination, "createdAt" | "id">;
 type ClaimedReference = { readonly reference: string; readonly writes: readonly TableWrite[] };
 
 /**
- * Draws the year's next number. The counter stays out of the transaction, where all new nominations
- * would conflict on it, so a failed transaction leaves a gap.
+ * Draws the year's next number. The counter stays out of the transaction, where all new nominations would conflict on
+ * it, so a failed transaction leaves a gap.
  */
 export async function allocateReference(table: WorkTable, { id, createdAt }: Numbered): Promise<ClaimedReference> {
   const year = toLocalDate(createdAt).slice(2, 4);

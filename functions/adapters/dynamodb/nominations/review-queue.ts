@@ -13,8 +13,8 @@ const reviewPartition = ({ role, organisationId }: Seat, allianceId: string): st
   `REVIEWS#${role}@${organisationId}#${allianceId}`;
 
 /**
- * Returns the index keys that a report row has while its nomination waits for a review. Single
- * dossiers sort before the lists, so that a long list cannot push them off the first page.
+ * Returns the index keys that a report row has while its nomination waits for a review. Single dossiers sort before the
+ * lists, so that a long list cannot push them off the first page.
  */
 export function buildReviewQueueKeys(nomination: Nomination) {
   const { id, holder, allianceId, award, listId, dossierVersion, nominee } = nomination;

@@ -1,6 +1,6 @@
 /*
- * A unit with a dossier in progress cannot be ended, and an ended unit cannot submit. The two
- * requests write different rows, so each transaction also checks what the other one writes.
+ * A unit with a dossier in progress cannot be ended, and an ended unit cannot submit. The two requests write different
+ * rows, so each transaction also checks what the other one writes.
  */
 
 import * as z from "zod";

@@ -24,8 +24,8 @@ export const listCopies = (table: WorkTable, email: string): Promise<CopyRow[]> 
 export const isObjectionRow = ({ SK }: CopyRow): boolean => SK.startsWith("OBJECTION#");
 
 /**
- * Blanks the links, web sessions and email records of an address, and for a person with an account
- * also those of former addresses, and their answered proposals.
+ * Blanks the links, web sessions and email records of an address, and for a person with an account also those of former
+ * addresses, and their answered proposals.
  */
 export async function blankCopies(table: WorkTable, email: string, person: Person | undefined): Promise<void> {
   const events = person ? await loadSeatEvents(table) : [];

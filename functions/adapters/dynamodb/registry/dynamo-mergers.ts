@@ -15,13 +15,10 @@ import { buildEditedRowWrites } from "./edited-rows.ts";
 import { SeatListRow } from "./registry-writes.ts";
 
 /**
- * Creates the registry's methods that merge alliances. A cancelled merger leaves an alliance record
- * that is never in force.
+ * Creates the registry's methods that merge alliances. A cancelled merger leaves an alliance record that is never in
+ * force.
  */
-export const createMergerMethods = (
-  table: WorkTable,
-  clock: Clock,
-): Pick<Registry, "mergeAlliances" | "cancelMerger"> => {
+export function createMergerMethods(table: WorkTable, clock: Clock): Pick<Registry, "mergeAlliances" | "cancelMerger"> {
   const write = (
     kind: "merged" | "unmerged",
     { actor, facts, proposal, mails = [], precondition }: SeatChangeContext<SeatEventFacts["merged"]>,
@@ -79,4 +76,4 @@ export const createMergerMethods = (
         };
       }),
   };
-};
+}

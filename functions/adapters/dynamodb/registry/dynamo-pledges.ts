@@ -15,8 +15,7 @@ const listPledgeSums = (table: WorkTable, campaignYear: CampaignYearKey): Promis
   table.queryAll(PledgeSum, { partition: keys.pledgeSum(campaignYear, "").PK });
 
 /**
- * Creates the registry's methods for campaign years and pledges. An alliance's total is incremented
- * when a unit signs.
+ * Creates the registry's methods for campaign years and pledges. An alliance's total is incremented when a unit signs.
  */
 export const createPledgeMethods = (
   table: WorkTable,

@@ -26,16 +26,14 @@ const ttlSeconds = validSeconds + 7 * 86_400;
 /** Parts per transaction, which is limited to 4 MB. */
 const batchSize = 50;
 
-/**
- * If more events were logged since validation, the import counts as outdated without checking them.
- */
+/** If more events were logged since validation, the import counts as outdated without checking them. */
 const maxEventsToCheck = 100;
 
 /**
- * Creates the DynamoDB store for spreadsheet exports and imports of cooperatives. An import is
- * stored for review, then committed and written.
+ * Creates the DynamoDB store for spreadsheet exports and imports of cooperatives. An import is stored for review, then
+ * committed and written.
  */
-export const dynamoRegistrySheets = (table: WorkTable, clock: Clock): RegistrySheetStore => {
+export function dynamoRegistrySheets(table: WorkTable, clock: Clock): RegistrySheetStore {
   const hasChangedSince = async (
     { seen, provinces }: RegistryImport,
     officerIds: ReadonlySet<string>,
@@ -164,4 +162,4 @@ export const dynamoRegistrySheets = (table: WorkTable, clock: Clock): RegistrySh
       return progress;
     },
   };
-};
+}

@@ -35,7 +35,7 @@ import { createUnitNameMethods, listProvinceUnits } from "./unit-names.ts";
 const pageSize = 100;
 
 /** Creates the DynamoDB registry of organisations, people, seats, clusters and seasons. */
-export const dynamoRegistry = (table: WorkTable, clock: Clock): Registry => {
+export function dynamoRegistry(table: WorkTable, clock: Clock): Registry {
   const findPerson = (id: string) => table.get(Person, keys.person(id));
 
   const findPeople = (ids: readonly string[]) => table.getMany(Person, [...new Set(ids)].map(keys.person));
@@ -194,7 +194,7 @@ export const dynamoRegistry = (table: WorkTable, clock: Clock): Registry => {
     ...createSeatTermMethods(table, clock),
     ...createMergerMethods(table, clock),
   };
-};
+}
 
 const withSeats = <Event extends { facts: object }>(event: Event, seats: readonly LoggedSeat[]): Event =>
   seats.length === 0 ? event : { ...event, facts: { ...event.facts, seats: serialiseSeats(seats) } };

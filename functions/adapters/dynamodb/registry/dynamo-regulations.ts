@@ -11,13 +11,13 @@ import { writeWithSeatLog } from "../seats/dynamo-seat-log.ts";
 import type { WorkTable } from "../work-table.ts";
 
 /**
- * Creates the registry's methods for manually entered voting regulations. A withdrawn regulation
- * stays in the table, flagged, until its number is entered again.
+ * Creates the registry's methods for manually entered voting regulations. A withdrawn regulation stays in the table,
+ * flagged, until its number is entered again.
  */
-export const createRegulationMethods = (
+export function createRegulationMethods(
   table: WorkTable,
   clock: Clock,
-): Pick<Registry, "saveRegulation" | "listRegulations"> => {
+): Pick<Registry, "saveRegulation" | "listRegulations"> {
   const listRegulations = async () => {
     const rows = await table.queryAll(VoteRegulation, { partition: keys.regulation("").PK });
     return rows.filter(({ withdrawn }) => !withdrawn);
@@ -48,4 +48,4 @@ export const createRegulationMethods = (
         precondition,
       ),
   };
-};
+}

@@ -8,10 +8,10 @@ import { writeWithSeatLog } from "../seats/dynamo-seat-log.ts";
 import type { WorkTable } from "../work-table.ts";
 
 /** Creates the registry's methods for scoring scales. Each cluster has one scale per year. */
-export const createScaleMethods = (
+export function createScaleMethods(
   table: WorkTable,
   clock: Clock,
-): Pick<Registry, "saveScale" | "findScale" | "listScales" | "markScaleUsed"> => {
+): Pick<Registry, "saveScale" | "findScale" | "listScales" | "markScaleUsed"> {
   const findScale = (clusterId: string, year: number, allianceId?: string) =>
     table.get(ScoringScale, keys.scale(clusterId, year, allianceId));
   return {
@@ -62,4 +62,4 @@ export const createScaleMethods = (
       }
     },
   };
-};
+}

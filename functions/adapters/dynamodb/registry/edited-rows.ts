@@ -24,10 +24,7 @@ export const emptyRegistryFile: Required<RegistryRows> = {
   seasons: [],
 };
 
-/**
- * Builds the writes for registry rows edited in the web UI, flagged so that a data file does not
- * overwrite them.
- */
+/** Builds the writes for registry rows edited in the web UI, flagged so that a data file does not overwrite them. */
 export const buildEditedRowWrites = (rows: RegistryRows): TableWrite[] =>
   buildRegistryWrites({ ...emptyRegistryFile, ...rows }).map((write) =>
     "put" in write ? { ...write, put: { ...write.put, keptHere: true } } : write,
@@ -43,8 +40,8 @@ export function keepPhonesAndAffiliations(people: readonly Person[], stored: rea
 }
 
 /**
- * Adds to rows that are about to be written the names and addresses that they replace, and to
- * people the affiliations of their new terms.
+ * Adds to rows that are about to be written the names and addresses that they replace, and to people the affiliations
+ * of their new terms.
  */
 export async function keepFormerFacts<Rows extends Partial<RegistryFile>>(
   table: WorkTable,

@@ -45,10 +45,10 @@ import { findTakenAddresses } from "./taken-addresses.ts";
 const EditFlagRow = z.object({ PK: z.string(), SK: z.string(), keptHere: z.boolean().optional() });
 
 /**
- * Creates the function that imports a registry data file, preserving edits made since the file was
- * written. `access` signs its awards.
+ * Creates the function that imports a registry data file, preserving edits made since the file was written. `access`
+ * signs its awards.
  */
-export const createRegistryImporter = (table: WorkTable, clock: Clock, access: RecordSigning): RegistryImporter => {
+export function createRegistryImporter(table: WorkTable, clock: Clock, access: RecordSigning): RegistryImporter {
   const load = async (loaded: RegistryFile): Promise<void> => {
     const before = await loadSeatLogHead(table);
     const file = {
@@ -80,7 +80,7 @@ export const createRegistryImporter = (table: WorkTable, clock: Clock, access: R
   };
   // After a concurrent change to the registry, starting again preserves that change.
   return (file) => retryOnConflict(() => load(file));
-};
+}
 
 /** Checks only new and changed addresses, because earlier releases may have stored duplicates. */
 async function assertAddressesFree(table: WorkTable, people: readonly Person[]): Promise<void> {
@@ -100,11 +100,8 @@ async function assertAddressesFree(table: WorkTable, people: readonly Person[]):
 
 const toBatches = (writes: readonly TableWrite[]): TableWrite[][] => splitIntoBatches(writes, registryBatchSize);
 
-/**
- * Builds the writes for a data file, skipping organisations, clusters and seasons that were edited
- * in the web UI.
- */
-const buildUneditedWrites = async (table: WorkTable, file: RegistryFile): Promise<TableWrite[]> => {
+/** Builds the writes for a data file, skipping organisations, clusters and seasons that were edited in the web UI. */
+async function buildUneditedWrites(table: WorkTable, file: RegistryFile): Promise<TableWrite[]> {
   const { people, roles, pastAwards, ...others } = file;
   const writes = buildRegistryWrites({ ...emptyRegistryFile, ...others }).filter((write) => "put" in write);
   const keyOf = ({ PK, SK }: ItemKey) => ({ PK, SK });
@@ -125,22 +122,22 @@ const buildUneditedWrites = async (table: WorkTable, file: RegistryFile): Promis
     ...buildRegistryWrites({ ...emptyRegistryFile, people, roles }),
     ...pastAwards.map((award) => buildPastAwardWrite(award, units.get(award.organisationId))),
   ];
-};
+}
 
 /** Returns the years that reports can cover, including the earlier years used for comparison. */
-const reportedYears = (clock: Clock): number[] => {
+function reportedYears(clock: Clock): number[] {
   const first = fairnessRules.firstYear - fairnessRules.restYears;
   const last = Number(clock.now().slice(0, 4));
   return Array.from({ length: last - first + 1 }, (_, index) => first + index);
-};
+}
 
 const RegistryLayoutRow = z.object({ layout: z.int() });
 
 /**
- * Builds the writes that migrate stored rows to the current registry layout. Empty if they are up
- * to date. A row that an index still misses has just been written in the current layout.
+ * Builds the writes that migrate stored rows to the current registry layout. Empty if they are up to date. A row that
+ * an index still misses has just been written in the current layout.
  */
-const buildMigrationWrites = async (table: WorkTable): Promise<TableWrite[]> => {
+async function buildMigrationWrites(table: WorkTable): Promise<TableWrite[]> {
   const alliances = await table.queryTracked(Organisation, {
     index: "byQueue",
     partition: indexPartitions.queueOfAlliances(),
@@ -192,10 +189,10 @@ const buildMigrationWrites = async (table: WorkTable): Promise<TableWrite[]> => 
     ...(await rebuildNominationSums(table)),
     ...(await rebuildGrantSums(table)),
   ];
-};
+}
 
 /** Merges later changes to people and roles into a data file. */
-const applyLaterChanges = async (table: WorkTable, file: RegistryFile, today: LocalDate): Promise<RegistryFile> => {
+async function applyLaterChanges(table: WorkTable, file: RegistryFile, today: LocalDate): Promise<RegistryFile> {
   const { people, roles } = file;
   if (people.length + roles.length === 0) return file;
   const [log, knownRoles, knownPeople] = await Promise.all([
@@ -218,4 +215,4 @@ const applyLaterChanges = async (table: WorkTable, file: RegistryFile, today: Lo
     ),
     roles: roles.map((row) => mergeLoadedRole(row, findStoredRole(row), log)),
   };
-};
+}

@@ -9,8 +9,8 @@ import { buildNameIndexKeys } from "../nominations/name-index.ts";
 import type { Claim, Put, TableWrite } from "../table-writes.ts";
 
 /**
- * Of a province's units without an end, one has each registration number. `numbered` is the index
- * partition that names the two, and the holder is the unit's name row.
+ * Of a province's units without an end, one has each registration number. `numbered` is the index partition that names
+ * the two, and the holder is the unit's name row.
  */
 export const toNumberClaim = (holder: ItemKey, numbered: string): Claim => ({
   kind: "registration-number",
@@ -20,10 +20,10 @@ export const toNumberClaim = (holder: ItemKey, numbered: string): Claim => ({
 });
 
 /**
- * Builds the write for an organisation's lookup row by name and registration number. Empty until
- * the organisation is admitted.
+ * Builds the write for an organisation's lookup row by name and registration number. Empty until the organisation is
+ * admitted.
  */
-export const buildUnitNameWrites = (organisation: Organisation): Put[] => {
+export function buildUnitNameWrites(organisation: Organisation): Put[] {
   const { id, name, calledBefore, province, registrationNumber, from, until } = organisation;
   if (!isListedOrganisation(organisation)) return [];
   const fields = { id, name: normaliseUnitName(name), registrationNumber, from, until };
@@ -42,13 +42,12 @@ export const buildUnitNameWrites = (organisation: Organisation): Put[] => {
     { put: { ...key, ...nameKeys, ...numberKeys, ...fields, calledBefore, searchKey } },
     ...(numberKeys && until === undefined ? [buildClaimWrite(toNumberClaim(key, numberKeys.queuePK))] : []),
   ];
-};
+}
 
 /**
- * Builds an organisation's index keys: by province and name once admitted, and as a join request
- * while that is open.
+ * Builds an organisation's index keys: by province and name once admitted, and as a join request while that is open.
  */
-export const buildOrganisationIndexKeys = (organisation: Organisation) => {
+export function buildOrganisationIndexKeys(organisation: Organisation) {
   const { id, kind, name, province, joining } = organisation;
   return {
     ...(isListedOrganisation(organisation) && {
@@ -69,13 +68,13 @@ export const buildOrganisationIndexKeys = (organisation: Organisation) => {
         dueSK: `${joining.at}#${id}`,
       }),
   };
-};
+}
 
 /**
- * Builds the write for an organisation with its index keys. `expectedVersion` is an optimistic lock
- * on its join request (0 if it must not exist).
+ * Builds the write for an organisation with its index keys. `expectedVersion` is an optimistic lock on its join request
+ * (0 if it must not exist).
  */
-export const buildOrganisationWrite = (organisation: Organisation, expectedVersion?: number): Put => {
+export function buildOrganisationWrite(organisation: Organisation, expectedVersion?: number): Put {
   const { id, joining } = organisation;
   return {
     put: {
@@ -88,12 +87,9 @@ export const buildOrganisationWrite = (organisation: Organisation, expectedVersi
       when: expectedVersion === 0 ? "absent" : { version: expectedVersion },
     }),
   };
-};
+}
 
-/**
- * Builds the update that refreshes an existing organisation's index keys. Fails if its join request
- * has changed.
- */
+/** Builds the update that refreshes an existing organisation's index keys. Fails if its join request has changed. */
 export const buildReindexWrite = (
   organisation: Organisation,
   set: Partial<Organisation & { keptHere: true }> = {},
@@ -103,10 +99,10 @@ export const buildReindexWrite = (
   when: organisation.joining ? { version: organisation.joining.version } : "present",
 });
 
-export const buildMergerEffectWrites = (organisation: Organisation): TableWrite[] => {
+export function buildMergerEffectWrites(organisation: Organisation): TableWrite[] {
   const { province, followed = false } = organisation;
   return [
     buildReindexWrite(organisation, { province, followed, keptHere: true }),
     ...buildUnitNameWrites(organisation),
   ];
-};
+}

@@ -9,8 +9,8 @@ import type { WorkTable } from "../work-table.ts";
 const IndexedPerson = Person.pick({ id: true, email: true });
 
 /**
- * Finds the people who have these addresses now, ordered by id. The claim rows know every new
- * address. The index adds those that the migration has yet to claim, or that two people share.
+ * Finds the people who have these addresses now, ordered by id. The claim rows know every new address. The index adds
+ * those that the migration has yet to claim, or that two people share.
  */
 export async function findPeopleByEmail(table: WorkTable, emails: readonly string[]): Promise<Person[]> {
   const wanted = new Set(emails.map((email) => email.toLowerCase()));

@@ -27,10 +27,9 @@ import type { WorkTable } from "../work-table.ts";
 import { buildAwardKey } from "./registry-writes.ts";
 
 /**
- * Builds the writes that backfill the nominee name index, the nomination totals and the sessions'
- * score comparisons.
+ * Builds the writes that backfill the nominee name index, the nomination totals and the sessions' score comparisons.
  */
-export const rebuildNominationSums = async (table: WorkTable): Promise<TableWrite[]> => {
+export async function rebuildNominationSums(table: WorkTable): Promise<TableWrite[]> {
   const seasons = await table.queryTracked(Season, {
     index: "byPlace",
     partition: indexPartitions.placeOfSeasons(),
@@ -66,10 +65,10 @@ export const rebuildNominationSums = async (table: WorkTable): Promise<TableWrit
     ),
     ...(await loadAnnouncedSessions(table, seasons)).flatMap(buildComparisonWrites),
   ];
-};
+}
 
 /** Builds the writes that recompute the totals of awards granted by numbered decisions. */
-export const rebuildGrantSums = async (table: WorkTable): Promise<TableWrite[]> => {
+export async function rebuildGrantSums(table: WorkTable): Promise<TableWrite[]> {
   const seasons = await table.queryTracked(Season, {
     index: "byPlace",
     partition: indexPartitions.placeOfSeasons(),
@@ -89,17 +88,14 @@ export const rebuildGrantSums = async (table: WorkTable): Promise<TableWrite[]> 
     mergeGrantSums(numbered.flatMap((decision) => grantSumDeltas(decision, organisations))),
     (sum) => keys.grantSum(grantSumKey(sum)),
   );
-};
+}
 
-/**
- * Builds the writes that recompute the award totals for the years in a data file, and for
- * `extraYears`.
- */
-export const rebuildAwardSums = async (
+/** Builds the writes that recompute the award totals for the years in a data file, and for `extraYears`. */
+export async function rebuildAwardSums(
   table: WorkTable,
   { pastAwards, organisations }: RegistryFile,
   extraYears: readonly number[],
-): Promise<TableWrite[]> => {
+): Promise<TableWrite[]> {
   const years = [...new Set([...extraYears, ...pastAwards.map(({ year }) => year)])];
   if (years.length === 0) return [];
   const awardsByKey = new Map(
@@ -114,19 +110,19 @@ export const rebuildAwardSums = async (
     sums,
     (sum) => keys.awardSum(awardSumKey(sum)),
   );
-};
+}
 
 /** The import has no permission to delete, so obsolete totals are overwritten with zeros. */
-const buildReplacementWrites = <Sum extends object>(
+function buildReplacementWrites<Sum extends object>(
   earlier: readonly Sum[],
   current: readonly Sum[],
   keyOf: (sum: Sum) => ItemKey,
-): TableWrite[] => {
+): TableWrite[] {
   const rows = new Map([...earlier, ...current].map((sum) => [keyOf(sum).SK, sum]));
   return [...rows.values()].map((sum) => ({ put: { ...keyOf(sum), ...sum } }));
-};
+}
 
-const loadAwards = async (table: WorkTable, years: readonly number[]): Promise<PastAward[]> => {
+async function loadAwards(table: WorkTable, years: readonly number[]): Promise<PastAward[]> {
   const batches = await mapInBatches(years, (year) =>
     table.queryTracked(PastAward, {
       index: "byPlace",
@@ -134,20 +130,20 @@ const loadAwards = async (table: WorkTable, years: readonly number[]): Promise<P
     }),
   );
   return batches.flat();
-};
+}
 
-const loadAnnouncedSessions = async (table: WorkTable, seasons: readonly Season[]) => {
+async function loadAnnouncedSessions(table: WorkTable, seasons: readonly Season[]) {
   const sessions = dynamoSessions(table);
   const heads = (await mapInBatches(seasons, ({ id }) => sessions.listBySeason(id))).flat();
   const ended = heads.filter(({ state }) => state === "announced");
   const batches = await mapInBatches(ended, ({ id }) => sessions.find(id));
   return batches.filter((session) => session !== undefined);
-};
+}
 
-const loadWithPredecessors = async (
+async function loadWithPredecessors(
   table: WorkTable,
   ids: readonly string[],
-): Promise<ReadonlyMap<string, Organisation>> => {
+): Promise<ReadonlyMap<string, Organisation>> {
   const organisationsById = new Map<string, Organisation>();
   let pendingIds = [...new Set(ids)];
   while (pendingIds.length > 0) {
@@ -156,4 +152,4 @@ const loadWithPredecessors = async (
     pendingIds = batches.flatMap(({ predecessors }) => predecessors).filter((id) => !organisationsById.has(id));
   }
   return organisationsById;
-};
+}

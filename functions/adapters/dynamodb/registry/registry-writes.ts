@@ -64,8 +64,8 @@ export const buildRoleQuery = (role: RoleName) => ({
 });
 
 /**
- * Builds the writes for a seat: its own row, indexed by role, and its copies in the person's and
- * organisation's seat lists.
+ * Builds the writes for a seat: its own row, indexed by role, and its copies in the person's and organisation's seat
+ * lists.
  */
 export const buildSeatWrites = (role: PersonRole): TableWrite[] => [
   { put: { ...buildSeatKey(role), ...buildSeatIndexKeys(role), ...role } },
@@ -73,17 +73,17 @@ export const buildSeatWrites = (role: PersonRole): TableWrite[] => [
 ];
 
 /**
- * Builds the writes that copy a seat into the person's and the organisation's seat lists. Each seat
- * is a separate attribute, so concurrent writes do not overwrite each other.
+ * Builds the writes that copy a seat into the person's and the organisation's seat lists. Each seat is a separate
+ * attribute, so concurrent writes do not overwrite each other.
  */
-export const buildSeatListWrites = (seat: PersonRole): TableWrite[] => {
+export function buildSeatListWrites(seat: PersonRole): TableWrite[] {
   const { role, organisationId, from, personId } = seat;
   const set = { [[role, organisationId, from, personId].join("#")]: seat };
   return [
     { at: keys.personSeats(personId), set },
     { at: keys.organisationSeats(organisationId), set },
   ];
-};
+}
 
 /** Parses a person's or organisation's seat list row into seats, ordered by attribute name. */
 export const SeatListRow = z

@@ -14,9 +14,7 @@ import { buildEditedRowWrites, keepFormerFacts } from "./edited-rows.ts";
 import { buildUnitNameWrites } from "./organisation-writes.ts";
 import { buildPersonWrites, buildRegistryWrites } from "./registry-writes.ts";
 
-/**
- * One transaction of a spreadsheet import: its pending changes, or a flag that they were written.
- */
+/** One transaction of a spreadsheet import: its pending changes, or a flag that they were written. */
 const SheetPart = z.object({
   PK: z.string(),
   SK: z.string(),
@@ -35,20 +33,20 @@ const maxWritesPerPart = 99;
 const workerCount = 4;
 
 /**
- * Splits a spreadsheet import into parts that each fit in one transaction, and builds the writes
- * that store them. A cooperative's changes stay in one part.
+ * Splits a spreadsheet import into parts that each fit in one transaction, and builds the writes that store them. A
+ * cooperative's changes stay in one part.
  */
-export const buildSheetPartWrites = (
+export function buildSheetPartWrites(
   id: string,
   changes: readonly RegistryImportChange[],
   { at, ttl }: { readonly at: string; readonly ttl: number },
-): TableWrite[] => {
+): TableWrite[] {
   const parts: RegistryImportChange[][] = [];
   let capacity = 0;
   for (const change of changes) {
     const { organisations, people, roles, mails, clusters = [] } = change;
-    // An organisation also writes its name row, a person the rows of middle names, a seat the
-    // person's and the organisation's seat lists, and a number or an address its claim.
+    // An organisation also writes its name row, a person the rows of middle names, a seat the person's and the
+    // organisation's seat lists, and a number or an address its claim.
     const size =
       organisations.length +
       organisations.flatMap(buildUnitNameWrites).length +
@@ -72,27 +70,27 @@ export const buildSheetPartWrites = (
       changes: deflateRawSync(JSON.stringify(part)).toString("base64"),
     },
   }));
-};
+}
 
-const readChanges = ({ changes }: SheetPart): RegistryImportChange[] => {
+function readChanges({ changes }: SheetPart): RegistryImportChange[] {
   const text = inflateRawSync(Buffer.from(changes, "base64")).toString();
   return z.array(RegistryImportChange).parse(JSON.parse(text));
-};
+}
 
-export const listUnwrittenChanges = async (table: WorkTable, id: string): Promise<RegistryImportChange[]> => {
+export async function listUnwrittenChanges(table: WorkTable, id: string): Promise<RegistryImportChange[]> {
   const parts = await table.queryAll(SheetPart, { partition: keys.sheet(id).PK, prefix: "PART#" });
   return parts.filter(({ state }) => state === "waiting").flatMap(readChanges);
-};
+}
 
 /**
- * Applies an import's pending parts while `hasTimeLeft` is true, and returns the fraction written
- * (0 to 1). Each part is applied exactly once, even with concurrent callers.
+ * Applies an import's pending parts while `hasTimeLeft` is true, and returns the fraction written (0 to 1). Each part
+ * is applied exactly once, even with concurrent callers.
  */
-export const applyPendingSheetParts = async (
+export async function applyPendingSheetParts(
   table: WorkTable,
   id: string,
   hasTimeLeft: () => boolean = () => true,
-): Promise<number> => {
+): Promise<number> {
   const { PK: partition } = keys.sheet(id);
   const sheet = await table.get(CommitTime, keys.sheet(id));
   let cursor: string | undefined;
@@ -114,9 +112,9 @@ export const applyPendingSheetParts = async (
     cursor = page.next;
   } while (cursor !== undefined);
   return remaining === 0 ? 1 : written / (written + remaining);
-};
+}
 
-const applyPart = async (table: WorkTable, part: SheetPart, committedAt = part.at): Promise<void> => {
+async function applyPart(table: WorkTable, part: SheetPart, committedAt = part.at): Promise<void> {
   const { PK, SK, at, ttl } = part;
   const key: ItemKey = { PK, SK };
   const partChanges = readChanges(part);
@@ -153,4 +151,4 @@ const applyPart = async (table: WorkTable, part: SheetPart, committedAt = part.a
       ...all.filter((write) => !early.includes(write)),
     ]),
   );
-};
+}

@@ -8,8 +8,8 @@ import { listUnwrittenChanges } from "./sheet-parts.ts";
 type TakenAddress = { readonly person: Person; readonly holder: Person };
 
 /**
- * Finds who else has these people's addresses, stored or in a sheet that is still being written.
- * An import overwrites claims, so it must ask before its first write.
+ * Finds who else has these people's addresses, stored or in a sheet that is still being written. An import overwrites
+ * claims, so it must ask before its first write.
  */
 export async function findTakenAddresses(table: WorkTable, people: readonly Person[]): Promise<TakenAddress[]> {
   if (people.length === 0) return [];

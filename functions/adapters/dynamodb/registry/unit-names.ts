@@ -19,8 +19,8 @@ const maxDuplicates = 50;
 const maxNames = 200;
 
 /**
- * Creates the registry's methods that count and search a province's units. They read name rows,
- * which are much smaller than the units.
+ * Creates the registry's methods that count and search a province's units. They read name rows, which are much smaller
+ * than the units.
  */
 export const createUnitNameMethods = (
   table: WorkTable,

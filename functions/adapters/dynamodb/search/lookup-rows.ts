@@ -1,6 +1,6 @@
 /*
- * A name has a lookup row for each of its last words. The key joins all letters from that word on,
- * so consecutive words are one prefix query, wherever they stand and however they are spaced.
+ * A name has a lookup row for each of its last words. The key joins all letters from that word on, so consecutive words
+ * are one prefix query, wherever they stand and however they are spaced.
  */
 
 import * as z from "zod";
@@ -113,8 +113,8 @@ const toClosestIds = (rows: readonly Lookup[], search: string): string[] => [
 ];
 
 /**
- * Looks up the first word, since a caller may leave later ones out. If it is too common, also the
- * phrase and the last word. Units and nominees share these queries through the request cache.
+ * Looks up the first word, since a caller may leave later ones out. If it is too common, also the phrase and the last
+ * word. Units and nominees share these queries through the request cache.
  */
 export async function findLookups(
   table: WorkTable,
@@ -138,8 +138,8 @@ export async function findLookups(
 }
 
 /**
- * Looks up the phrase, because after some years every family name fills a query. If that finds nothing,
- * the caller may have left a word out, so it tries the last one.
+ * Looks up the phrase, because after some years every family name fills a query. If that finds nothing, the caller may
+ * have left a word out, so it tries the last one.
  */
 export async function findClosedLookups(
   table: WorkTable,

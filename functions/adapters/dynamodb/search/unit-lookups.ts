@@ -1,6 +1,6 @@
 /*
- * A unit gets lookup rows with its first dossier, renaming or merger. Most of the units of a list
- * have none of these, and their rows would slow every import.
+ * A unit gets lookup rows with its first dossier, renaming or merger. Most of the units of a list have none of these,
+ * and their rows would slow every import.
  */
 
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";

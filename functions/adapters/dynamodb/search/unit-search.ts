@@ -84,8 +84,8 @@ async function findAnywhere(table: WorkTable, search: string): Promise<Candidate
 }
 
 /**
- * A caller leaves out a name's middle, so its last two words are looked up. If too many names end in
- * them, so are all the words.
+ * A caller leaves out a name's middle, so its last two words are looked up. If too many names end in them, so are all
+ * the words.
  */
 async function findByEnd(table: WorkTable, search: string): Promise<Candidates> {
   const readEnding = async (words: readonly string[]) => {

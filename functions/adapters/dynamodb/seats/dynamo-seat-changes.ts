@@ -31,10 +31,7 @@ function listEventPage(table: WorkTable, limit: number, cursor?: string) {
   return table.query(SeatEvent, { partition, prefix: "EVENT#", newestFirst: true, limit, cursor });
 }
 
-/**
- * Builds the writes for a seat proposal, with an optimistic lock. It is indexed as pending until it
- * is answered.
- */
+/** Builds the writes for a seat proposal, with an optimistic lock. It is indexed as pending until it is answered. */
 export function buildProposalWrites(proposal: Proposal | undefined): TableWrite[] {
   if (!proposal) return [];
   const { id, answer, expires, version } = proposal;

@@ -31,11 +31,11 @@ export const listImportIds = ({ sheet, sheets = [] }: SeatLogHead): string[] => 
 ];
 
 /**
- * Writes a registry change and its seat log event in one transaction. Changes are serialised: if
- * another is logged first, `change` runs again on fresh data and may throw. With `provinces` the
- * change concerns only these, and does not wait for the import of another.
+ * Writes a registry change and its seat log event in one transaction. Changes are serialised: if another is logged
+ * first, `change` runs again on fresh data and may throw. With `provinces` the change concerns only these, and does not
+ * wait for the import of another.
  */
-export const writeWithSeatLog = async (
+export async function writeWithSeatLog(
   table: WorkTable,
   change: () => Promise<{
     readonly event: NewSeatEvent;
@@ -45,9 +45,9 @@ export const writeWithSeatLog = async (
   }>,
   precondition?: Precondition,
   provinces?: readonly string[],
-): Promise<void> => {
-  // Set just before the write. If the log has not advanced since, the conflict is in the change
-  // itself and a retry would not help.
+): Promise<void> {
+  // Set just before the write. If the log has not advanced since, the conflict is in the change itself and a retry
+  // would not help.
   let logVersion: number | undefined;
   const hasLogMoved = async (): Promise<boolean> =>
     logVersion !== undefined && (await loadSeatLogHead(table)).version !== logVersion;
@@ -104,26 +104,23 @@ export const writeWithSeatLog = async (
     },
     { maxAttempts: 20, shouldRetry: hasLogMoved },
   );
-};
+}
 
 /** Builds the log's first event, which records the deciding seats that existed before the log. */
-export const buildInitialEvent = async (table: WorkTable, at: Instant): Promise<NewSeatEvent> => {
+export async function buildInitialEvent(table: WorkTable, at: Instant): Promise<NewSeatEvent> {
   const roles = await Promise.all(
     seatRules.deciding.map((role) => table.queryTracked(PersonRole, buildRoleQuery(role))),
   );
   const seats = serialiseSeats(await attachEmails(table, roles.flat(), []));
   return { kind: "begun", at, actor: { kind: "system" }, facts: { seats } };
-};
+}
 
-/**
- * Adds each holder's email address to the seats. `people` are about to be written and override the
- * stored rows.
- */
-const attachEmails = async (
+/** Adds each holder's email address to the seats. `people` are about to be written and override the stored rows. */
+async function attachEmails(
   table: WorkTable,
   roles: readonly PersonRole[],
   people: readonly Person[],
-): Promise<LoggedSeat[]> => {
+): Promise<LoggedSeat[]> {
   const missingIds = roles.map(({ personId }) => personId).filter((id) => !people.some((person) => person.id === id));
   const stored = await table.getMany(Person, [...new Set(missingIds)].map(keys.person));
   const candidates = [...people, ...stored];
@@ -131,13 +128,13 @@ const attachEmails = async (
     const email = candidates.find(({ id }) => id === role.personId)?.email;
     return email === undefined ? [] : [{ ...role, email }];
   });
-};
+}
 
 /**
- * Finds the deciding seats in the log whose holders' email addresses differ in `people`, and
- * returns them with the new address.
+ * Finds the deciding seats in the log whose holders' email addresses differ in `people`, and returns them with the new
+ * address.
  */
-export const findSeatsWithNewEmail = async (table: WorkTable, people: readonly Person[]): Promise<LoggedSeat[]> => {
+export async function findSeatsWithNewEmail(table: WorkTable, people: readonly Person[]): Promise<LoggedSeat[]> {
   const ids = [...new Set(people.map(({ id }) => id))];
   const seats = (await table.getMany(SeatListRow, ids.map(keys.personSeats))).flat();
   // Avoid reading the log if possible: it also covers tens of thousands of officers.
@@ -146,21 +143,20 @@ export const findSeatsWithNewEmail = async (table: WorkTable, people: readonly P
     const email = people.find(({ id }) => id === seat.personId)?.email;
     return email === undefined || email === seat.email ? [] : [{ ...seat, email }];
   });
-};
+}
 
 /** So many ids of up to 80 characters fit in an item of 400 KB. Voters are not shown further changes. */
 const maxReaddressed = 3_000;
 
 /**
- * Builds the log event for importing a registry file: the deciding seats that it fills or whose
- * holders' addresses change. Returns undefined if it has no people or roles, or they match the last
- * import.
+ * Builds the log event for importing a registry file: the deciding seats that it fills or whose holders' addresses
+ * change. Returns undefined if it has no people or roles, or they match the last import.
  */
-export const buildImportEvent = async (
+export async function buildImportEvent(
   table: WorkTable,
   { roles, people }: Pick<RegistryFile, "roles" | "people">,
   at: Instant,
-): Promise<NewSeatEvent | undefined> => {
+): Promise<NewSeatEvent | undefined> {
   if (roles.length + people.length === 0) return undefined;
   const file = sha256Hex(canonicalJson({ roles, people }));
   const events = await loadSeatEvents(table);
@@ -187,4 +183,4 @@ export const buildImportEvent = async (
       ...(readdressed !== "" && { readdressed }),
     },
   };
-};
+}

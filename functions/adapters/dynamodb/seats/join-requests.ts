@@ -16,9 +16,7 @@ const pageSize = 25;
 
 const openRequests = { index: "byDue", partition: indexPartitions.dueOf("UNITS") } as const;
 
-/**
- * Creates the registry's methods that list cooperatives' join requests, nationwide or by province.
- */
+/** Creates the registry's methods that list cooperatives' join requests, nationwide or by province. */
 export const createJoinRequestMethods = (
   table: WorkTable,
 ): Pick<Registry, "listUnansweredJoinRequests" | "listOpenJoinRequests"> => ({

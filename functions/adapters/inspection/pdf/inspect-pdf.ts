@@ -17,10 +17,10 @@ import { readTrailers } from "./pdf-references.ts";
 import { getStreamFilters, decompressStream, chargeStream } from "./pdf-streams.ts";
 
 /**
- * Inspects every object of a PDF, including those in object streams, and returns the page count.
- * Throws `InvalidFile` for an unsafe or damaged file.
+ * Inspects every object of a PDF, including those in object streams, and returns the page count. Throws `InvalidFile`
+ * for an unsafe or damaged file.
  */
-export const inspectPdf = async (file: Buffer, budget: InspectionBudget): Promise<number> => {
+export async function inspectPdf(file: Buffer, budget: InspectionBudget): Promise<number> {
   assertNoHiddenZip(file);
   const header = file.indexOf("%PDF-");
   assertSafeTrailingData(file.subarray(0, header));
@@ -33,17 +33,17 @@ export const inspectPdf = async (file: Buffer, budget: InspectionBudget): Promis
   if (active.length > 0) throw new InvalidFile("active-content", ...active);
   const trailers = readTrailers({ bytes, objects, openedStreams, budget });
   return countPages(trailers, objects, budget);
-};
+}
 
-const checkHeaderAndEof = (bytes: Buffer) => {
+function checkHeaderAndEof(bytes: Buffer) {
   if (!/^%PDF-[12]\.\d/.test(bytes.toString("latin1", 0, 8))) throw new InvalidFile("damaged", "header");
   const end = bytes.lastIndexOf("%%EOF");
   if (end < 0) throw new InvalidFile("damaged", "truncated");
   assertSafeTrailingData(bytes.subarray(end + 5));
-};
+}
 
 /** A PDF that only restricts editing or printing is encrypted with the empty password. */
-const decryptIfNeeded = (objects: PdfObjects, bytes: Buffer, budget: InspectionBudget): PdfObjects => {
+function decryptIfNeeded(objects: PdfObjects, bytes: Buffer, budget: InspectionBudget): PdfObjects {
   const references = objects.streams.map(({ dictionary }) => dictionary).filter(isXrefStream);
   const encryptedTrailers = [...objects.trailers, ...references].filter((trailer) => getDictValue(trailer, "Encrypt"));
   const [trailer] = encryptedTrailers;
@@ -57,32 +57,26 @@ const decryptIfNeeded = (objects: PdfObjects, bytes: Buffer, budget: InspectionB
   const decrypt = allEqual && encryption && createEmptyPasswordDecryptor(encryption, trailer);
   if (!decrypt) throw new InvalidFile("encrypted");
   return findPdfObjects(bytes, budget, decrypt);
-};
+}
 
 const isXrefStream = (dictionary: PdfDictionary) => hasDictName(dictionary, "Type", "XRef");
 
-/**
- * Charges the decompressed size of each stream to the budget. Object streams are charged when they
- * are opened.
- */
-const chargeStreams = async (objects: PdfObjects, budget: InspectionBudget) => {
+/** Charges the decompressed size of each stream to the budget. Object streams are charged when they are opened. */
+async function chargeStreams(objects: PdfObjects, budget: InspectionBudget) {
   const resolve = createResolver(objects);
   for (const stream of objects.streams) {
     const filters = getStreamFilters(stream, resolve);
     if (hasDictName(stream.dictionary, "Type", "ObjStm")) continue;
     await chargeStream(stream, filters, budget);
   }
-};
+}
 
-/**
- * Creates a function that resolves a reference to the object's newest version, and returns other
- * values unchanged.
- */
+/** Creates a function that resolves a reference to the object's newest version, and returns other values unchanged. */
 const createResolver = (objects: PdfObjects) => (value: PdfValue | undefined) =>
   value?.kind === "reference" ? objects.values(value.number).at(-1) : value;
 
 /** Counts pages by walking the page tree, because its `VoteCount` entry cannot be trusted. */
-const countPages = (trailers: readonly PdfDictionary[], objects: PdfObjects, budget: InspectionBudget): number => {
+function countPages(trailers: readonly PdfDictionary[], objects: PdfObjects, budget: InspectionBudget): number {
   const resolve = createResolver(objects);
   const root = trailers.map((trailer) => getDictValue(trailer, "Root")).find((value) => value);
   const catalog = resolve(root);
@@ -107,10 +101,10 @@ const countPages = (trailers: readonly PdfDictionary[], objects: PdfObjects, bud
   }
   if (pages === 0) throw new InvalidFile("damaged", "no-pages");
   return pages;
-};
+}
 
 /** Registers the objects inside object streams, and returns the object numbers of those streams. */
-const openObjectStreams = (objects: PdfObjects, budget: InspectionBudget): ReadonlySet<number> => {
+function openObjectStreams(objects: PdfObjects, budget: InspectionBudget): ReadonlySet<number> {
   const opened = new Set<number>();
   for (const stream of objects.streams) {
     if (!hasDictName(stream.dictionary, "Type", "ObjStm")) continue;
@@ -123,9 +117,9 @@ const openObjectStreams = (objects: PdfObjects, budget: InspectionBudget): Reado
     opened.add(stream.number);
   }
   return opened;
-};
+}
 
-const readObjectIndex = (bytes: Buffer, count: number, budget: InspectionBudget): [number, number][] => {
+function readObjectIndex(bytes: Buffer, count: number, budget: InspectionBudget): [number, number][] {
   const entries: [number, number][] = [];
   let position = 0;
   const next = () => {
@@ -141,4 +135,4 @@ const readObjectIndex = (bytes: Buffer, count: number, budget: InspectionBudget)
     entries.push([next(), next()]);
   }
   return entries;
-};
+}

@@ -12,8 +12,8 @@ export const hasUniqueKeys = ({ entries }: PdfDictionary): boolean =>
   new Set(entries.map(([key]) => key)).size === entries.length;
 
 /**
- * One call of Acrobat's built-in field formats, with plain literals as arguments. Every form with a
- * date, number or total has these, and they can reach nothing but its fields.
+ * One call of Acrobat's built-in field formats, with plain literals as arguments. Every form with a date, number or
+ * total has these, and they can reach nothing but its fields.
  */
 const fieldFormatCall =
   /^\s*AF(?:Date|Time|Number|Percent|Special|Range|Simple)_(?:Format|Keystroke|Validate|Calculate)(?:Ex)?\((?:"(?:[^"\\\r\n]|\\u[\da-fA-F]{4})*"|true|false|new Array ?\((?:"[^"\\\r\n]*"|[, ])*\)|[\d.,\s-])*\);?\s*$/u;
@@ -21,7 +21,7 @@ const fieldFormatCall =
 const maxFormatCallLength = 2000;
 
 /** Creates the tests that tell harmless actions and entries of one PDF from active ones. */
-export const createActionChecks = (objects: PdfObjects) => {
+export function createActionChecks(objects: PdfObjects) {
   /** Tests a value, or every revision of the object that it refers to. */
   const holds = (value: PdfValue, depth: number, test: (direct: PdfValue) => boolean): boolean =>
     depth <= maxDepth &&
@@ -92,6 +92,6 @@ export const createActionChecks = (objects: PdfObjects) => {
           : direct.kind === "word" && direct.text === "null",
       ),
   };
-};
+}
 
 export type ActionChecks = ReturnType<typeof createActionChecks>;

@@ -44,11 +44,8 @@ const isRiskyLink = (link: string): boolean =>
   /^\s*(javascript|vbscript|data):/i.test(link) ||
   (/^\s*(file:|\\\\)/i.test(link) && (!isLocalPath(link) || isProgram(link)));
 
-/**
- * Returns the labels of all active content in a PDF, including unreferenced objects and old
- * revisions.
- */
-export const findActiveContent = (objects: PdfObjects, budget: InspectionBudget): readonly string[] => {
+/** Returns the labels of all active content in a PDF, including unreferenced objects and old revisions. */
+export function findActiveContent(objects: PdfObjects, budget: InspectionBudget): readonly string[] {
   const found = new Set<string>();
   const checks = createActionChecks(objects);
   for (const number of objects.numbers())
@@ -58,9 +55,9 @@ export const findActiveContent = (objects: PdfObjects, budget: InspectionBudget)
     if (dictionary.entries.some(([key]) => key === "F" || key === "FFilter")) found.add("ExternalStream");
   if (found.has("EmbeddedFile") && onlyAttachesData(objects, budget)) found.delete("EmbeddedFile");
   return [...found].sort();
-};
+}
 
-const collectActiveContent = (value: PdfValue, checks: ActionChecks, found: Set<string>) => {
+function collectActiveContent(value: PdfValue, checks: ActionChecks, found: Set<string>) {
   if (value.kind === "name" && activeNames.has(value.text)) found.add(value.text);
   if (value.kind === "array") for (const item of value.items) collectActiveContent(item, checks, found);
   if (value.kind !== "dictionary" || checks.isFieldFormat(value)) return;
@@ -77,16 +74,16 @@ const collectActiveContent = (value: PdfValue, checks: ActionChecks, found: Set<
       for (const [, named] of inner.entries) collectActiveContent(named, checks, found);
     else if (inner.kind !== "name" || kindKeys.has(key)) collectActiveContent(inner, checks, found);
   }
-};
+}
 
 /** The data of a decision with 419 awardees is a tenth of this. */
 const maxAttachmentBytes = 2 ** 20;
 
 /**
- * Returns whether the only embedded file is a single JSON data attachment, as in PDF/A-3. Our own
- * decisions have one and are uploaded again as evidence. Any addition or duplicate fails the check.
+ * Returns whether the only embedded file is a single JSON data attachment, as in PDF/A-3. Our own decisions have one
+ * and are uploaded again as evidence. Any addition or duplicate fails the check.
  */
-const onlyAttachesData = (objects: PdfObjects, budget: InspectionBudget): boolean => {
+function onlyAttachesData(objects: PdfObjects, budget: InspectionBudget): boolean {
   const found = findEmbeddedParts(objects);
   const [file, ...others] = found.files;
   if (!file || others.length > 0) return false;
@@ -101,7 +98,7 @@ const onlyAttachesData = (objects: PdfObjects, budget: InspectionBudget): boolea
     found.lists.every((list) => listsOnlyFile(list, file.number, objects)) &&
     isJson(decompressStream(stream, budget))
   );
-};
+}
 
 type EmbeddedParts = {
   /** File specifications with an `EF` entry, each with the number of its containing object. */
@@ -112,16 +109,16 @@ type EmbeddedParts = {
   readonly lists: PdfValue[];
 };
 
-const findEmbeddedParts = (objects: PdfObjects): EmbeddedParts => {
+function findEmbeddedParts(objects: PdfObjects): EmbeddedParts {
   const parts: EmbeddedParts = { files: [], typeNames: [], lists: [] };
   for (const number of objects.numbers())
     for (const value of objects.values(number)) collectEmbeddedParts(value, number, parts);
   // No object has the number -1, so a file inside a trailer can never be the allowed one.
   for (const trailer of objects.trailers) collectEmbeddedParts(trailer, -1, parts);
   return parts;
-};
+}
 
-const collectEmbeddedParts = (value: PdfValue, number: number, parts: EmbeddedParts): void => {
+function collectEmbeddedParts(value: PdfValue, number: number, parts: EmbeddedParts): void {
   if (value.kind === "name" && value.text === "EmbeddedFile") parts.typeNames.push(value);
   if (value.kind === "array") for (const item of value.items) collectEmbeddedParts(item, number, parts);
   if (value.kind !== "dictionary") return;
@@ -130,14 +127,12 @@ const collectEmbeddedParts = (value: PdfValue, number: number, parts: EmbeddedPa
     if (key === "EmbeddedFiles") parts.lists.push(inner);
     collectEmbeddedParts(inner, number, parts);
   }
-};
+}
 
 const fileKeys = new Set(["Type", "F", "UF", "Desc", "AFRelationship", "EF"]);
 
-/**
- * Returns the stream's object number if the file specification describes a `.json` data attachment.
- */
-const findDataStreamNumber = (file: PdfDictionary): number | undefined => {
+/** Returns the stream's object number if the file specification describes a `.json` data attachment. */
+function findDataStreamNumber(file: PdfDictionary): number | undefined {
   const names = [getDictValue(file, "F"), getDictValue(file, "UF")].map(decodeTextString);
   const allowed =
     file.entries.every(([key]) => fileKeys.has(key)) &&
@@ -150,20 +145,20 @@ const findDataStreamNumber = (file: PdfDictionary): number | undefined => {
   const [only, ...others] = embedded.entries;
   if (only?.[0] !== "F" || only[1].kind !== "reference" || others.length > 0) return undefined;
   return only[1].number;
-};
+}
 
 /** A JSON file name without a path, invisible characters or bidirectional controls. */
 const jsonFileNamePattern = /^[^\p{C}\\/:]+\.json$/u;
 
 /** Decodes a PDF text string: Latin-1, or UTF-16 after a byte order mark. */
-const decodeTextString = (value: PdfValue | undefined): string | undefined => {
+function decodeTextString(value: PdfValue | undefined): string | undefined {
   if (value?.kind !== "string") return undefined;
   if (!value.text.startsWith("\u00fe\u00ff")) return value.text;
   return new TextDecoder("utf-16be").decode(Buffer.from(value.text.slice(2), "latin1"));
-};
+}
 
 /** Returns whether a name tree of embedded files lists exactly the given file. */
-const listsOnlyFile = (list: PdfValue, file: number, objects: PdfObjects): boolean => {
+function listsOnlyFile(list: PdfValue, file: number, objects: PdfObjects): boolean {
   const value = list.kind === "reference" ? getSoleValue(list.number, objects) : list;
   if (value?.kind !== "dictionary" || value.entries.length !== 1) return false;
   const names = getDictValue(value, "Names");
@@ -172,17 +167,15 @@ const listsOnlyFile = (list: PdfValue, file: number, objects: PdfObjects): boole
   return (
     jsonFileNamePattern.test(decodeTextString(name) ?? "") && listed?.kind === "reference" && listed.number === file
   );
-};
+}
 
-const getSoleValue = (number: number, objects: PdfObjects) => {
+function getSoleValue(number: number, objects: PdfObjects) {
   const values = objects.values(number);
   return values.length === 1 ? values[0] : undefined;
-};
+}
 
-/**
- * Returns whether the bytes are one JSON object and nothing else, which rules out polyglot files.
- */
-const isJson = (bytes: Buffer): boolean => {
+/** Returns whether the bytes are one JSON object and nothing else, which rules out polyglot files. */
+function isJson(bytes: Buffer): boolean {
   if (bytes.length > maxAttachmentBytes) return false;
   try {
     const data: unknown = JSON.parse(new TextDecoder("utf-8", { fatal: true }).decode(bytes));
@@ -190,4 +183,4 @@ const isJson = (bytes: Buffer): boolean => {
   } catch {
     return false;
   }
-};
+}

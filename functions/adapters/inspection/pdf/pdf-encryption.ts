@@ -2,20 +2,16 @@ import { createCipheriv, createDecipheriv, createHash } from "node:crypto";
 import type { PdfDecryptor } from "./pdf-objects.ts";
 import { hasDictName, getDictInteger, type PdfDictionary, type PdfValue, getDictValue } from "./pdf-reader.ts";
 
-// This file implements the standard security handler of ISO 32000-2, section 7.6.4, for the empty
-// user password only. pdf-lib does not export its handler, and its parser cannot enforce our
-// limits.
+// This file implements the standard security handler of ISO 32000-2, section 7.6.4, for the empty user password only.
+// pdf-lib does not export its handler, and its parser cannot enforce our limits.
 
 const emptyPassword = Buffer.from("28bf4e5e4e758a4164004e56fffa01082e2e00b6d0683e802f0ca9fe6453697a", "hex");
 
 /**
- * Creates the decryptor for a PDF that is encrypted with the empty password. Returns undefined if a
- * password is required.
+ * Creates the decryptor for a PDF that is encrypted with the empty password. Returns undefined if a password is
+ * required.
  */
-export const createEmptyPasswordDecryptor = (
-  encryption: PdfValue,
-  trailer: PdfDictionary,
-): PdfDecryptor | undefined => {
+export function createEmptyPasswordDecryptor(encryption: PdfValue, trailer: PdfDictionary): PdfDecryptor | undefined {
   if (encryption.kind !== "dictionary" || !hasDictName(encryption, "Filter", "Standard")) return undefined;
   const revision = getDictInteger(encryption, "R") ?? 0;
   const ids = getDictValue(trailer, "ID");
@@ -35,7 +31,7 @@ export const createEmptyPasswordDecryptor = (
     const objectKey = hash("md5", key, salt, suffix).subarray(0, key.length + 5);
     return method === "AESV2" ? decryptAes(objectKey, data) : rc4(objectKey, data);
   };
-};
+}
 
 const toBytes = (value: PdfValue | undefined): Buffer =>
   Buffer.from(value?.kind === "string" ? value.text : "", "latin1");
@@ -44,17 +40,17 @@ const hash = (algorithm: string, ...parts: readonly Buffer[]): Buffer =>
   createHash(algorithm).update(Buffer.concat(parts)).digest();
 
 /** Returns the cipher for streams or strings: `V2` (RC4), `AESV2`, `AESV3` or `None`. */
-const getCipherMethod = (encryption: PdfDictionary, entry: "StmF" | "StrF"): string => {
+function getCipherMethod(encryption: PdfDictionary, entry: "StmF" | "StrF"): string {
   if ((getDictInteger(encryption, "V") ?? 0) < 4) return "V2";
   const name = getDictValue(encryption, entry);
   const filters = getDictValue(encryption, "CF");
   const filter = filters?.kind === "dictionary" && name?.kind === "name" ? getDictValue(filters, name.text) : undefined;
   const method = filter?.kind === "dictionary" ? getDictValue(filter, "CFM") : undefined;
   return method?.kind === "name" ? method.text : "None";
-};
+}
 
 /** Revisions 2 to 4: algorithm 2 derives the key, algorithms 4 and 5 verify it. */
-const deriveMd5Key = (encryption: PdfDictionary, revision: number, fileId: Buffer): Buffer | undefined => {
+function deriveMd5Key(encryption: PdfDictionary, revision: number, fileId: Buffer): Buffer | undefined {
   const bits = revision === 4 ? 128 : revision === 3 ? (getDictInteger(encryption, "Length") ?? 40) : 40;
   if (bits < 40 || bits > 128) return undefined;
   const permissions = Buffer.alloc(4);
@@ -74,10 +70,10 @@ const deriveMd5Key = (encryption: PdfDictionary, revision: number, fileId: Buffe
       expected,
     );
   return expected.equals(user.subarray(0, 16)) ? key : undefined;
-};
+}
 
 /** Revisions 5 and 6: algorithm 2.A. */
-const deriveAes256Key = (encryption: PdfDictionary, revision: number): Buffer | undefined => {
+function deriveAes256Key(encryption: PdfDictionary, revision: number): Buffer | undefined {
   const user = toBytes(getDictValue(encryption, "U"));
   const wrapped = toBytes(getDictValue(encryption, "UE")).subarray(0, 32);
   const derive = (salt: Buffer) => (revision === 5 ? hash("sha256", salt) : hardenedHash(salt));
@@ -85,10 +81,10 @@ const deriveAes256Key = (encryption: PdfDictionary, revision: number): Buffer | 
   return createDecipheriv("aes-256-cbc", derive(user.subarray(40, 48)), Buffer.alloc(16))
     .setAutoPadding(false)
     .update(wrapped);
-};
+}
 
 /** Algorithm 2.B. */
-const hardenedHash = (salt: Buffer): Buffer => {
+function hardenedHash(salt: Buffer): Buffer {
   let key = hash("sha256", salt);
   for (let round = 1; ; round += 1) {
     const encrypted = createCipheriv("aes-128-cbc", key.subarray(0, 16), key.subarray(16, 32))
@@ -98,20 +94,20 @@ const hardenedHash = (salt: Buffer): Buffer => {
     key = hash(`sha${256 + 128 * remainder}`, encrypted);
     if (round >= 64 && (encrypted.at(-1) ?? 0) <= round - 32) return key.subarray(0, 32);
   }
-};
+}
 
 /** Tolerates a partial last block and invalid padding, as PDF viewers do. */
-const decryptAes = (key: Buffer, data: Buffer): Buffer => {
+function decryptAes(key: Buffer, data: Buffer): Buffer {
   if (data.length < 32) return Buffer.alloc(0);
   const plain = createDecipheriv(`aes-${key.length * 8}-cbc`, key, data.subarray(0, 16))
     .setAutoPadding(false)
     .update(data.subarray(16));
   const padding = plain.at(-1) ?? 0;
   return padding <= 16 ? plain.subarray(0, plain.length - padding) : plain;
-};
+}
 
 /** OpenSSL 3 offers RC4 only in its legacy provider, which Node does not load. */
-const rc4 = (key: Uint8Array, data: Buffer): Buffer => {
+function rc4(key: Uint8Array, data: Buffer): Buffer {
   const state = Buffer.from(Array.from({ length: 256 }, (_, index) => index));
   const swap = (i: number, j: number): number => {
     const [a, b] = [state[i] ?? 0, state[j] ?? 0];
@@ -130,4 +126,4 @@ const rc4 = (key: Uint8Array, data: Buffer): Buffer => {
     result[offset] = (data[offset] ?? 0) ^ (state[swap(i, j)] ?? 0);
   }
   return result;
-};
+}

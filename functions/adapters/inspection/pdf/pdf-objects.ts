@@ -36,17 +36,13 @@ export type PdfObjects = {
   readonly streams: readonly PdfStream[];
   readonly trailers: readonly PdfDictionary[];
   readonly addLocation: (number: number, location: ObjectLocation) => void;
-  /**
-   * Returns every value defined for an object number, oldest first. Parses them again on each call.
-   */
+  /** Returns every value defined for an object number, oldest first. Parses them again on each call. */
   readonly values: (number: number) => readonly PdfValue[];
   readonly numbers: () => Iterable<number>;
 };
 
-/**
- * Finds all objects by scanning a PDF from start to end, as a viewer does when repairing a file.
- */
-export const findPdfObjects = (bytes: Buffer, budget: InspectionBudget, decrypt?: PdfDecryptor): PdfObjects => {
+/** Finds all objects by scanning a PDF from start to end, as a viewer does when repairing a file. */
+export function findPdfObjects(bytes: Buffer, budget: InspectionBudget, decrypt?: PdfDecryptor): PdfObjects {
   const starts = new Set<number>();
   const streams: PdfStream[] = [];
   const trailers: PdfDictionary[] = [];
@@ -95,20 +91,20 @@ export const findPdfObjects = (bytes: Buffer, budget: InspectionBudget, decrypt?
       );
     });
   return { starts, streams, trailers, addLocation, values, numbers: () => locations.keys() };
-};
+}
 
 /**
- * Skips whitespace and comments. Signing tools may append an object directly after `%%EOF` with no
- * line break; that object must not be skipped as part of the comment.
+ * Skips whitespace and comments. Signing tools may append an object directly after `%%EOF` with no line break; that
+ * object must not be skipped as part of the comment.
  */
-const nextToken = (bytes: Buffer, start: number): number => {
+function nextToken(bytes: Buffer, start: number): number {
   const next = skipWhitespace(bytes, start);
   const skipped = bytes.subarray(start, next);
   for (let offset = skipped.indexOf("%%EOF"); offset >= 0; offset = skipped.indexOf("%%EOF", offset + 5)) {
     if (parseObjectHeader(bytes, start + offset + 5)) return start + offset + 5;
   }
   return next;
-};
+}
 
 /** Top-level objects end with a keyword; objects in an object stream have no terminator. */
 const readStatementOrValue = (location: ObjectLocation, file: Buffer, budget: InspectionBudget) =>
@@ -116,15 +112,15 @@ const readStatementOrValue = (location: ObjectLocation, file: Buffer, budget: In
     ? readPdfStatement(location.bytes, location.at, budget).values[0]
     : readPdfValue(location.bytes, location.at, budget);
 
-const mapStrings = (value: PdfValue, map: (text: string) => string): PdfValue => {
+function mapStrings(value: PdfValue, map: (text: string) => string): PdfValue {
   if (value.kind === "string") return { ...value, text: map(value.text) };
   if (value.kind === "array") return { ...value, items: value.items.map((item) => mapStrings(item, map)) };
   if (value.kind !== "dictionary") return value;
   return { ...value, entries: value.entries.map(([key, inner]) => [key, mapStrings(inner, map)]) };
-};
+}
 
 /** Parses a PDF object header such as `12 0 obj` at an offset. Returns null if there is none. */
-export const parseObjectHeader = (bytes: Buffer, offset: number) => {
+export function parseObjectHeader(bytes: Buffer, offset: number) {
   const head = bytes.toString("latin1", offset, offset + 40);
   const match = /^(\d{1,10})[\0\t\n\f\r ]+(\d{1,5})[\0\t\n\f\r ]+obj(?![^\0\t\n\f\r ()<>[\]{}/%])/.exec(head);
   return (
@@ -134,12 +130,12 @@ export const parseObjectHeader = (bytes: Buffer, offset: number) => {
       end: offset + match[0].length,
     }
   );
-};
+}
 
 const endKeyword = Buffer.from("endstream");
 
 /** Uses a direct `Length` if it ends at `endstream`; otherwise searches for that keyword. */
-const streamData = (bytes: Buffer, keywordEnd: number, dictionary: PdfDictionary): Buffer => {
+function streamData(bytes: Buffer, keywordEnd: number, dictionary: PdfDictionary): Buffer {
   const isCrLf = bytes[keywordEnd] === 0x0d && bytes[keywordEnd + 1] === 0x0a;
   const start = keywordEnd + (isCrLf ? 2 : isPdfWhitespace(bytes[keywordEnd]) ? 1 : 0);
   const length = getDictValue(dictionary, "Length")?.kind === "number" && getDictInteger(dictionary, "Length");
@@ -151,4 +147,4 @@ const streamData = (bytes: Buffer, keywordEnd: number, dictionary: PdfDictionary
   const end = bytes.indexOf(endKeyword, start);
   if (end < 0) throw new InvalidFile("damaged", "stream");
   return bytes.subarray(start, end);
-};
+}

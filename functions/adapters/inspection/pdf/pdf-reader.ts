@@ -1,9 +1,7 @@
 import type { InspectionBudget } from "../inspection-budget.ts";
 import { InvalidFile } from "../invalid-file.ts";
 
-/**
- * A parsed PDF value. Dictionaries keep duplicate keys, because viewers disagree on which one wins.
- */
+/** A parsed PDF value. Dictionaries keep duplicate keys, because viewers disagree on which one wins. */
 export type PdfValue =
   | { readonly kind: "name"; readonly text: string }
   | { readonly kind: "number"; readonly value: number }
@@ -20,9 +18,7 @@ export type PdfDictionary = {
   readonly entries: readonly (readonly [string, PdfValue])[];
 };
 
-/**
- * The values before a keyword such as `endobj` or `stream`, the keyword, and the offset after it.
- */
+/** The values before a keyword such as `endobj` or `stream`, the keyword, and the offset after it. */
 type PdfStatement = {
   readonly values: readonly PdfValue[];
   readonly keyword: string;
@@ -36,21 +32,19 @@ const maxValues = 500_000;
 const syntaxError = () => new InvalidFile("damaged", "syntax");
 
 /** Parses PDF values up to the next keyword or the end of the input. */
-export const readPdfStatement = (bytes: Buffer, start: number, budget: InspectionBudget): PdfStatement => {
+export function readPdfStatement(bytes: Buffer, start: number, budget: InspectionBudget): PdfStatement {
   const reader = { bytes, offset: start, budget, valuesLeft: maxValues };
   const values: PdfValue[] = [];
   const keyword = readValues(reader, values, "keyword", 0);
   return { values, keyword, end: reader.offset };
-};
+}
 
-/**
- * Parses one PDF value. A reference is returned as its object number, since no caller needs more.
- */
-export const readPdfValue = (bytes: Buffer, start: number, budget: InspectionBudget): PdfValue | undefined => {
+/** Parses one PDF value. A reference is returned as its object number, since no caller needs more. */
+export function readPdfValue(bytes: Buffer, start: number, budget: InspectionBudget): PdfValue | undefined {
   const values: PdfValue[] = [];
   readValues({ bytes, offset: start, budget, valuesLeft: maxValues }, values, "one", 0);
   return values[0];
-};
+}
 
 type Reader = {
   readonly bytes: Buffer;
@@ -60,7 +54,7 @@ type Reader = {
 };
 type Terminator = "keyword" | "one" | "]" | ">>";
 
-const readValues = (reader: Reader, values: PdfValue[], until: Terminator, depth: number): string => {
+function readValues(reader: Reader, values: PdfValue[], until: Terminator, depth: number): string {
   if (depth > maxDepth) throw new InvalidFile("damaged", "nesting");
   const { bytes, budget } = reader;
   for (;;) {
@@ -94,13 +88,13 @@ const readValues = (reader: Reader, values: PdfValue[], until: Terminator, depth
       }
     }
   }
-};
+}
 
 /**
- * Appends a number, boolean or null, or combines the last two numbers into a reference. Returns
- * false for any other keyword.
+ * Appends a number, boolean or null, or combines the last two numbers into a reference. Returns false for any other
+ * keyword.
  */
-const pushToken = (values: PdfValue[], token: string): boolean => {
+function pushToken(values: PdfValue[], token: string): boolean {
   if (/^[+-]*[0-9.][0-9.-]*$/.test(token)) values.push({ kind: "number", value: Number(token) });
   else if (token === "true" || token === "false" || token === "null") values.push({ kind: "word", text: token });
   else if (token === "R") {
@@ -109,26 +103,26 @@ const pushToken = (values: PdfValue[], token: string): boolean => {
     values.push({ kind: "reference", number: number.value });
   } else return false;
   return true;
-};
+}
 
-const readToken = (reader: Reader): string => {
+function readToken(reader: Reader): string {
   const end = findTokenEnd(reader.bytes, reader.offset);
   if (end - reader.offset > maxTokenBytes) throw syntaxError();
   const token = reader.bytes.toString("latin1", reader.offset, end);
   reader.offset = end;
   return token;
-};
+}
 
 /** Decodes #xx escapes, which are a common way to obfuscate active content. */
-const readName = (reader: Reader): PdfValue => {
+function readName(reader: Reader): PdfValue {
   reader.offset += 1;
   const text = readToken(reader).replaceAll(/#([0-9a-f]{2})/gi, (_, code: string) =>
     String.fromCharCode(Number.parseInt(code, 16)),
   );
   return { kind: "name", text };
-};
+}
 
-const readString = (reader: Reader): PdfValue => {
+function readString(reader: Reader): PdfValue {
   const { bytes } = reader;
   const start = reader.offset + 1;
   let depth = 0;
@@ -144,7 +138,7 @@ const readString = (reader: Reader): PdfValue => {
     }
   }
   throw syntaxError();
-};
+}
 
 const controlEscapes = new Map([
   ["n", "\n"],
@@ -161,22 +155,22 @@ const unescapeString = (text: string) =>
       : (controlEscapes.get(escaped) ?? escaped.replace(/^[\r\n]+$/, "")),
   );
 
-const readHexadecimal = (reader: Reader): PdfValue => {
+function readHexadecimal(reader: Reader): PdfValue {
   const end = reader.bytes.indexOf(0x3e, reader.offset);
   if (end < 0) throw syntaxError();
   const digits = reader.bytes.toString("latin1", reader.offset + 1, end).replaceAll(/\s/g, "");
   reader.offset = end + 1;
   return { kind: "string", text: Buffer.from(digits, "hex").toString("latin1") };
-};
+}
 
-const readArray = (reader: Reader, depth: number): PdfValue => {
+function readArray(reader: Reader, depth: number): PdfValue {
   reader.offset += 1;
   const items: PdfValue[] = [];
   readValues(reader, items, "]", depth + 1);
   return { kind: "array", items };
-};
+}
 
-const readDictionary = (reader: Reader, depth: number): PdfDictionary => {
+function readDictionary(reader: Reader, depth: number): PdfDictionary {
   reader.offset += 2;
   const flat: PdfValue[] = [];
   readValues(reader, flat, ">>", depth + 1);
@@ -188,44 +182,42 @@ const readDictionary = (reader: Reader, depth: number): PdfDictionary => {
     entries.push([key.text, value]);
   }
   return { kind: "dictionary", entries };
-};
+}
 
 const whitespace = new Set([0x00, 0x09, 0x0a, 0x0c, 0x0d, 0x20]);
 const delimiters = new Set([...Buffer.from("()<>[]{}/%")]);
 
 export const isPdfWhitespace = (byte: number | undefined) => byte !== undefined && whitespace.has(byte);
 
-/**
- * Returns whether a byte is part of a token: not whitespace, a delimiter or the end of the file.
- */
+/** Returns whether a byte is part of a token: not whitespace, a delimiter or the end of the file. */
 const isRegular = (byte: number | undefined) => byte !== undefined && !whitespace.has(byte) && !delimiters.has(byte);
 
 /** Returns the offset of the next PDF token, skipping whitespace and comments. */
-export const skipWhitespace = (bytes: Buffer, start: number): number => {
+export function skipWhitespace(bytes: Buffer, start: number): number {
   let offset = start;
   for (;;) {
     while (isPdfWhitespace(bytes[offset])) offset += 1;
     if (bytes[offset] !== 0x25) return offset;
     while (offset < bytes.length && bytes[offset] !== 0x0a && bytes[offset] !== 0x0d) offset += 1;
   }
-};
+}
 
 /** Returns the offset just after the PDF token that begins at `start`. */
-export const findTokenEnd = (bytes: Buffer, start: number): number => {
+export function findTokenEnd(bytes: Buffer, start: number): number {
   let offset = start;
   while (isRegular(bytes[offset])) offset += 1;
   return offset;
-};
+}
 
 /** Returns a dictionary's value for a key; the last one if the key is duplicated. */
 export const getDictValue = (dictionary: PdfDictionary, key: string): PdfValue | undefined =>
   dictionary.entries.findLast(([name]) => name === key)?.[1];
 
 /** Returns a dictionary's value for a key if it is an integer. */
-export const getDictInteger = (dictionary: PdfDictionary, key: string): number | undefined => {
+export function getDictInteger(dictionary: PdfDictionary, key: string): number | undefined {
   const value = getDictValue(dictionary, key);
   return value?.kind === "number" && Number.isInteger(value.value) ? value.value : undefined;
-};
+}
 
 /** Returns whether any dictionary entry with this key has the given PDF name as its value. */
 export const hasDictName = (dictionary: PdfDictionary, key: string, name: string): boolean =>

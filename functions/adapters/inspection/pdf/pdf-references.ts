@@ -24,10 +24,10 @@ type XrefContext = {
 };
 
 /**
- * Returns the trailers, newest first. Scanners and signing tools often write wrong offsets, which
- * viewers repair by searching for objects. That is safe if the search can find only inspected ones.
+ * Returns the trailers, newest first. Scanners and signing tools often write wrong offsets, which viewers repair by
+ * searching for objects. That is safe if the search can find only inspected ones.
  */
-export const readTrailers = (context: XrefContext): readonly PdfDictionary[] => {
+export function readTrailers(context: XrefContext): readonly PdfDictionary[] {
   try {
     return validateXrefSections(context);
   } catch (error) {
@@ -36,9 +36,9 @@ export const readTrailers = (context: XrefContext): readonly PdfDictionary[] => 
     const { trailers, streams } = context.objects;
     return [...trailers, ...streams.map(({ dictionary }) => dictionary)].toReversed();
   }
-};
+}
 
-const hasUninspectedObjects = ({ bytes, objects, openedStreams, budget }: XrefContext): boolean => {
+function hasUninspectedObjects({ bytes, objects, openedStreams, budget }: XrefContext): boolean {
   let keywords = 0;
   for (let at = bytes.indexOf("obj"); at >= 0; at = bytes.indexOf("obj", at + 3)) {
     budget.spend();
@@ -49,13 +49,13 @@ const hasUninspectedObjects = ({ bytes, objects, openedStreams, budget }: XrefCo
     keywords > objects.starts.size ||
     objects.streams.some(({ number, dictionary }) => getDictValue(dictionary, "First") && !openedStreams.has(number))
   );
-};
+}
 
 /**
- * Validates the cross-reference sections, newest first, and returns their trailers. Every entry
- * must point to an inspected object, so that a viewer cannot reach one that was not checked.
+ * Validates the cross-reference sections, newest first, and returns their trailers. Every entry must point to an
+ * inspected object, so that a viewer cannot reach one that was not checked.
  */
-const validateXrefSections = (context: XrefContext): readonly PdfDictionary[] => {
+function validateXrefSections(context: XrefContext): readonly PdfDictionary[] {
   const { bytes, budget } = context;
   const trailers: PdfDictionary[] = [];
   const seen = new Set<number>();
@@ -76,22 +76,21 @@ const validateXrefSections = (context: XrefContext): readonly PdfDictionary[] =>
     }
   }
   return trailers;
-};
+}
 
-const findStartXref = (bytes: Buffer, budget: InspectionBudget): number => {
+function findStartXref(bytes: Buffer, budget: InspectionBudget): number {
   const keywordOffset = bytes.lastIndexOf("startxref");
   const value = keywordOffset < 0 ? undefined : readPdfValue(bytes, keywordOffset + "startxref".length, budget);
   if (value?.kind !== "number") throw xrefError();
   return value.value;
-};
+}
 
-const checkTable = (start: number, { bytes, objects, budget }: XrefContext): PdfDictionary => {
+function checkTable(start: number, { bytes, objects, budget }: XrefContext): PdfDictionary {
   let position = start;
   const nextToken = () => {
     budget.spend();
     let from = position;
-    // Do not skip comments here: a viewer that reads fixed-width entries would treat one as an
-    // entry.
+    // Do not skip comments here: a viewer that reads fixed-width entries would treat one as an entry.
     while (isPdfWhitespace(bytes[from])) from += 1;
     position = findTokenEnd(bytes, from);
     if (position - from > 10 || position === from) throw xrefError();
@@ -109,14 +108,14 @@ const checkTable = (start: number, { bytes, objects, budget }: XrefContext): Pdf
   const trailer = readPdfValue(bytes, position, budget);
   if (trailer?.kind !== "dictionary") throw xrefError();
   return trailer;
-};
+}
 
 /** Some programs write offset zero for an object that does not exist. */
-const checkOffset = (offset: number, bytes: Buffer, objects: PdfObjects) => {
+function checkOffset(offset: number, bytes: Buffer, objects: PdfObjects) {
   if (offset !== 0 && !objects.starts.has(skipWhitespace(bytes, offset))) throw xrefError();
-};
+}
 
-const checkStream = (start: number, context: XrefContext): PdfDictionary => {
+function checkStream(start: number, context: XrefContext): PdfDictionary {
   const { bytes, objects, openedStreams, budget } = context;
   const header = parseObjectHeader(bytes, start);
   if (!header || !objects.starts.has(start)) throw xrefError();
@@ -137,10 +136,10 @@ const checkStream = (start: number, context: XrefContext): PdfDictionary => {
     if (type === 2 && !openedStreams.has(target)) throw xrefError();
   }
   return dictionary;
-};
+}
 
-const getFieldWidths = (dictionary: PdfDictionary): readonly number[] => {
+function getFieldWidths(dictionary: PdfDictionary): readonly number[] {
   const widths = getDictValue(dictionary, "W");
   if (widths?.kind !== "array") return [];
   return widths.items.map((item) => (item.kind === "number" ? item.value : -1));
-};
+}

@@ -15,24 +15,22 @@ const maxFilters = 3;
 const deflateFilters = new Set(["FlateDecode", "Fl"]);
 
 /** Returns the names of a stream's filters, in order. Throws `InvalidFile` if there are too many. */
-export const getStreamFilters = (
+export function getStreamFilters(
   { dictionary }: PdfStream,
   resolve: (value: PdfValue | undefined) => PdfValue | undefined,
-): readonly string[] => {
+): readonly string[] {
   const value = resolve(getDictValue(dictionary, "Filter"));
   const items = value?.kind === "array" ? value.items.map(resolve) : value ? [value] : [];
   if (items.length > maxFilters) throw new InvalidFile("decompression-bomb", "filters");
   return items.flatMap((item) => (item?.kind === "name" ? [item.text] : []));
-};
+}
 
-/**
- * Charges a stream's decompressed size to the budget. Images are checked by pixel count instead.
- */
-export const chargeStream = async (
+/** Charges a stream's decompressed size to the budget. Images are checked by pixel count instead. */
+export async function chargeStream(
   stream: PdfStream,
   filters: readonly string[],
   budget: InspectionBudget,
-): Promise<void> => {
+): Promise<void> {
   const compressionFilters = filters.filter((filter) => deflateFilters.has(filter) || filter.startsWith("LZW"));
   if (compressionFilters.length > 1) throw new InvalidFile("decompression-bomb", "filters");
   if (hasDictName(stream.dictionary, "Subtype", "Image")) {
@@ -48,13 +46,10 @@ export const chargeStream = async (
     // Viewers tolerate a bad checksum in page content, and only the size matters here.
     if (!(error instanceof InvalidFile) || error.reason !== "damaged") throw error;
   }
-};
+}
 
-/**
- * Decompresses an object stream or cross-reference stream. Only Deflate and PNG predictors are
- * supported.
- */
-export const decompressStream = (stream: PdfStream, budget: InspectionBudget): Buffer => {
+/** Decompresses an object stream or cross-reference stream. Only Deflate and PNG predictors are supported. */
+export function decompressStream(stream: PdfStream, budget: InspectionBudget): Buffer {
   const { dictionary, data } = stream;
   const keys = dictionary.entries.map(([key]) => key);
   if (new Set(keys).size < keys.length) throw new InvalidFile("damaged", "stream");
@@ -65,17 +60,17 @@ export const decompressStream = (stream: PdfStream, budget: InspectionBudget): B
     throw new InvalidFile("damaged", ...filters);
   const unpacked = budget.inflate(data, "zlib");
   return undoPredictor(unpacked, getDecodeParameters(dictionary));
-};
+}
 
-const getDecodeParameters = (dictionary: PdfDictionary): PdfDictionary | undefined => {
+function getDecodeParameters(dictionary: PdfDictionary): PdfDictionary | undefined {
   const value = getDictValue(dictionary, "DecodeParms");
   const first = value?.kind === "array" ? value.items[0] : value;
   if (first === undefined || first.kind === "word") return undefined;
   if (first.kind !== "dictionary") throw new InvalidFile("damaged", "DecodeParms");
   return first;
-};
+}
 
-const undoPredictor = (bytes: Buffer, parameters: PdfDictionary | undefined): Buffer => {
+function undoPredictor(bytes: Buffer, parameters: PdfDictionary | undefined): Buffer {
   const predictor = (parameters && getDictInteger(parameters, "Predictor")) ?? 1;
   if (predictor === 1 || parameters === undefined) return bytes;
   if (predictor < 10) throw new InvalidFile("damaged", "Predictor");
@@ -97,9 +92,9 @@ const undoPredictor = (bytes: Buffer, parameters: PdfDictionary | undefined): Bu
     }
   }
   return result;
-};
+}
 
-const predictByte = (kind: number, left: number, above: number, corner: number): number => {
+function predictByte(kind: number, left: number, above: number, corner: number): number {
   if (kind === 1) return left;
   if (kind === 2) return above;
   if (kind === 3) return (left + above) >> 1;
@@ -108,4 +103,4 @@ const predictByte = (kind: number, left: number, above: number, corner: number):
   const distances = [left, above, corner].map((value) => Math.abs(guess - value));
   const nearest = Math.min(...distances);
   return [left, above, corner][distances.indexOf(nearest)] ?? 0;
-};
+}

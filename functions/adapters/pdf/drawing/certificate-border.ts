@@ -10,11 +10,8 @@ const bandWidth = 7 * mm;
 /** The distance from the page edge to the text area inside the certificate border, in points. */
 export const certificateTextInset = outerMargin + bandWidth + 5 * mm;
 
-/**
- * Draws the certificate border: two red lines with a gold braid between them, and a square at each
- * corner.
- */
-export const drawCertificateBorder = (pen: Pen): void => {
+/** Draws the certificate border: two red lines with a gold braid between them, and a square at each corner. */
+export function drawCertificateBorder(pen: Pen): void {
   const { width, height } = pen.pageSize;
   const insetRectangle = (inset: number): Rectangle => ({
     x: inset,
@@ -36,7 +33,7 @@ export const drawCertificateBorder = (pen: Pen): void => {
       ...getCorners(middle).map(buildCorner),
     ].join(" "),
   );
-};
+}
 
 const rectanglePath = ({ x, y, width, height }: Rectangle) =>
   `${formatPdfNumber(x)} ${formatPdfNumber(y)} ${formatPdfNumber(width)} ${formatPdfNumber(height)} re`;
@@ -51,7 +48,7 @@ type Side = {
 
 const cornerSide = bandWidth + 2.4 * mm;
 
-const getSides = ({ x, y, width, height }: Rectangle): Side[] => {
+function getSides({ x, y, width, height }: Rectangle): Side[] {
   const gap = cornerSide / 2;
   const across = { x: x + gap, length: width - 2 * gap, vertical: false };
   const up = { y: y + gap, length: height - 2 * gap, vertical: true };
@@ -61,12 +58,12 @@ const getSides = ({ x, y, width, height }: Rectangle): Side[] => {
     { ...up, x },
     { ...up, x: x + width },
   ];
-};
+}
 
 const waveAmplitude = 1.75 * mm;
 
 /** Builds the paths of two interlaced waves that fill a side. */
-const buildBraid = ({ x, y, length, vertical }: Side): string[] => {
+function buildBraid({ x, y, length, vertical }: Side): string[] {
   const waves = Math.round(length / (7 * mm)) * 2;
   const step = length / waves;
   const point = (along: number, offset: number) =>
@@ -81,13 +78,13 @@ const buildBraid = ({ x, y, length, vertical }: Side): string[] => {
     });
     return `${point(0, 0)} m ${curves.join(" ")} S`;
   });
-};
+}
 
 const getCorners = ({ x, y, width, height }: Rectangle) =>
   [x, x + width].flatMap((cx) => [y, y + height].map((cy) => ({ x: cx, y: cy })));
 
 /** Builds a white square with a red outline and a gold five-pointed star. */
-const buildCorner = ({ x, y }: { readonly x: number; readonly y: number }): string => {
+function buildCorner({ x, y }: { readonly x: number; readonly y: number }): string {
   const half = cornerSide / 2;
   const square = (inset: number) =>
     rectanglePath({
@@ -101,13 +98,13 @@ const buildCorner = ({ x, y }: { readonly x: number; readonly y: number }): stri
     `${certificateColours.gold} RG 0.6 w ${square(1.1 * mm)} S`,
     `${certificateColours.gold} rg ${starPath(x, y, half - 2 * mm)} f Q`,
   ].join(" ");
-};
+}
 
-const starPath = (x: number, y: number, radius: number): string => {
+function starPath(x: number, y: number, radius: number): string {
   const points = Array.from({ length: 10 }, (_, index) => {
     const reach = index % 2 === 0 ? radius : radius * 0.382;
     const angle = Math.PI / 2 + (index * Math.PI) / 5;
     return `${formatPdfNumber(x + reach * Math.cos(angle))} ${formatPdfNumber(y + reach * Math.sin(angle))}`;
   });
   return `${points.map((point, index) => `${point} ${index === 0 ? "m" : "l"}`).join(" ")} h`;
-};
+}

@@ -2,14 +2,11 @@ import { zlibSync } from "fflate";
 import { type PDFContext, PDFName, type PDFRawStream, type PDFRef, PDFString } from "pdf-lib";
 import type { Glyph, Typeface } from "./type-face.ts";
 
-/**
- * One font within one PDF. Encodes text as glyph codes and tracks which glyphs must be
- * embedded.
- */
+/** One font within one PDF. Encodes text as glyph codes and tracks which glyphs must be embedded. */
 export type EmbeddedFont = ReturnType<typeof createEmbeddedFont>;
 
 /** Creates an embedded font with no glyphs used yet. */
-export const createEmbeddedFont = (face: Typeface) => {
+export function createEmbeddedFont(face: Typeface) {
   const subset = face.font.createSubset();
   /** By their ids in the subset, which are consecutive. */
   const used = new Map<number, Glyph>();
@@ -84,7 +81,7 @@ export const createEmbeddedFont = (face: Typeface) => {
       );
     },
   };
-};
+}
 
 const [serif, symbolic, italic] = [2, 4, 64] as const;
 
@@ -94,7 +91,7 @@ const toGlyphCode = (id: number): string => id.toString(16).padStart(4, "0");
 export const toUtf16Hex = (text: string): string => Buffer.from(text, "utf16le").swap16().toString("hex");
 
 /** Builds the ToUnicode CMap, so that text can be copied and read aloud. */
-const buildToUnicodeMap = (glyphs: readonly Glyph[]): string => {
+function buildToUnicodeMap(glyphs: readonly Glyph[]): string {
   const lines = glyphs.map(({ id, text }) => `<${toGlyphCode(id)}> <${toUtf16Hex(text)}>`);
   // A CMap block holds at most 100 entries.
   const blocks = Array.from({ length: Math.ceil(lines.length / 100) }, (_, index) => {
@@ -109,17 +106,17 @@ const buildToUnicodeMap = (glyphs: readonly Glyph[]): string => {
     ...blocks,
     "endcmap\nCMapName currentdict /CMap defineresource pop\nend\nend",
   ].join("\n");
-};
+}
 
 /**
- * Creates a PDF stream at maximum compression. Does not use Node's zlib, which does not guarantee
- * the same bytes on every machine.
+ * Creates a PDF stream at maximum compression. Does not use Node's zlib, which does not guarantee the same bytes on
+ * every machine.
  */
-export const createCompressedStream = (
+export function createCompressedStream(
   context: PDFContext,
   content: string | Uint8Array,
   entries: Parameters<PDFContext["flateStream"]>[1] = {},
-): PDFRawStream => {
+): PDFRawStream {
   const bytes = typeof content === "string" ? Buffer.from(content, "latin1") : content;
   return context.stream(zlibSync(bytes, { level: 9 }), { ...entries, Filter: "FlateDecode" });
-};
+}

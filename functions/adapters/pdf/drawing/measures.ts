@@ -8,8 +8,8 @@ export type PageSize = { readonly width: number; readonly height: number };
 export const a4Portrait: PageSize = { width: 210 * mm, height: 297 * mm };
 
 /**
- * The text area within the margins. The decree allows 20–25 mm at the top and bottom, 30–35 mm on
- * the left and 15–20 mm on the right.
+ * The text area within the margins. The decree allows 20–25 mm at the top and bottom, 30–35 mm on the left and 15–20 mm
+ * on the right.
  */
 export const textArea = {
   left: 30 * mm,

@@ -4,10 +4,10 @@ import type { PageSize } from "./measures.ts";
 import { formatPdfNumber, type SignatureField, type Pen, type SharedPdfResources } from "./pen.ts";
 
 /**
- * Creates a pen that collects drawing operators into one tagged content stream. With `isPage`
- * false, it draws an untagged form XObject that several pages share.
+ * Creates a pen that collects drawing operators into one tagged content stream. With `isPage` false, it draws an
+ * untagged form XObject that several pages share.
  */
-export const createPagePen = (pageSize: PageSize, shared: SharedPdfResources, isPage = true): Pen => {
+export function createPagePen(pageSize: PageSize, shared: SharedPdfResources, isPage = true): Pen {
   const { font, drawing } = shared;
   const operators: string[] = [];
   const marks: StructureTag[] = [];
@@ -142,7 +142,7 @@ export const createPagePen = (pageSize: PageSize, shared: SharedPdfResources, is
       fields.push({ area, tag: { role: "Form", alt } });
     },
   };
-};
+}
 
 const beginTagged = ({ role }: StructureTag, id: number) => `/${role} <</MCID ${id}>> BDC`;
 

@@ -18,19 +18,14 @@ export type SignatureField = { readonly area: Rectangle; readonly tag: Structure
 /** The resources that all pages share: embedded fonts and reusable drawings. */
 export type SharedPdfResources = {
   readonly font: (face: Typeface) => EmbeddedFont;
-  /**
-   * Returns the name of the form XObject for a key, creating it on first use. Its top edge is at y
-   * = 0.
-   */
+  /** Returns the name of the form XObject for a key, creating it on first use. Its top edge is at y = 0. */
   readonly drawing: (key: string | object, make: () => Pen) => string;
 };
 
 /** Draws on one PDF page. Lengths are in points, measured from the top left corner. */
 export type Pen = {
   readonly pageSize: PageSize;
-  /**
-   * Converts a distance from the top edge to a PDF y coordinate, which is measured from the bottom.
-   */
+  /** Converts a distance from the top edge to a PDF y coordinate, which is measured from the bottom. */
   readonly toPdfY: (y: number) => number;
   /** The structure tag of each marked-content sequence, indexed by MCID. */
   readonly marks: readonly StructureTag[];
@@ -40,10 +35,7 @@ export type Pen = {
 
   /** Tags everything that `draw` draws. Untagged content is marked as an artifact. */
   readonly withTag: (tag: StructureTag | ArtifactTag, draw: () => void) => void;
-  /**
-   * Runs `draw` with the origin moved to `top`, so that similar rows produce identical operators
-   * and compress well.
-   */
+  /** Runs `draw` with the origin moved to `top`, so that similar rows produce identical operators and compress well. */
   readonly withOrigin: (top: number, draw: () => void) => void;
   /** Draws reusable content with its top edge at `top`. The content is stored once per key. */
   readonly drawShared: (key: string | object, top: number, draw: (pen: Pen) => void) => void;
@@ -60,8 +52,8 @@ export type Pen = {
   /** Writes raw operators in PDF coordinates, saving and restoring the graphics state. */
   readonly raw: (content: string) => void;
   /**
-   * Returns the operators, for use with `raw`, that show one line of text rotated anticlockwise
-   * about a point in PDF coordinates.
+   * Returns the operators, for use with `raw`, that show one line of text rotated anticlockwise about a point in PDF
+   * coordinates.
    */
   readonly rotatedText: (text: string, style: FontStyle, size: number, rotation: Rotation) => string;
   /** Adds a signature field with the given alternative text. */
@@ -79,14 +71,14 @@ type LineOptions = {
 };
 
 /** Returns the extra width per space that justifies a line; 0 for the last line of a paragraph. */
-export const computeJustifySpacing = (line: TextLine, width: number): number => {
+export function computeJustifySpacing(line: TextLine, width: number): number {
   const gaps = line.words.filter(({ spaced }, index) => index > 0 && spaced).length;
   return line.last || gaps === 0 ? 0 : Math.max(0, width - line.width) / gaps;
-};
+}
 
 /**
- * Formats a number for a PDF content stream, rounded to two decimals (4 µm in points). Use four
- * decimals for scale factors.
+ * Formats a number for a PDF content stream, rounded to two decimals (4 µm in points). Use four decimals for scale
+ * factors.
  */
 export const formatPdfNumber = (value: number, digits: 2 | 4 = 2): string =>
   String(Math.round(value * 10 ** digits) / 10 ** digits);

@@ -4,7 +4,7 @@ import { create } from "qrcode/lib/core/qrcode.js";
 import type { QrCodeShape } from "#schemas/documents/document.ts";
 
 /** Encodes a URL as a QR code. Adjacent dark modules in a row are merged into bars. */
-export const buildQrCode = (url: string): QrCodeShape => {
+export function buildQrCode(url: string): QrCodeShape {
   const { modules } = create(url, { errorCorrectionLevel: "M" });
   const bars = Array.from({ length: modules.size }, (_, row) => row).flatMap((row) => {
     const rowBars: { column: number; row: number; length: number }[] = [];
@@ -17,4 +17,4 @@ export const buildQrCode = (url: string): QrCodeShape => {
     return rowBars;
   });
   return { size: modules.size, bars };
-};
+}

@@ -81,8 +81,8 @@ function readTypeface(name: string): Typeface {
 }
 
 /**
- * fontkit remembers the characters for which it first returned a glyph, and shapes by them. So that
- * no PDF depends on those before it, this takes an unused font and first looks up every character.
+ * fontkit remembers the characters for which it first returned a glyph, and shapes by them. So that no PDF depends on
+ * those before it, this takes an unused font and first looks up every character.
  */
 function createShaper(font: Font, toThousandths: Typeface["toThousandths"]): Typeface["shape"] {
   const characters = new Map(
@@ -113,8 +113,8 @@ function createShaper(font: Font, toThousandths: Typeface["toThousandths"]): Typ
 }
 
 /**
- * Lists the stretches of a text that became ligatures or variants, which have no character. They
- * serve readers that ignore a run's exact `ActualText`.
+ * Lists the stretches of a text that became ligatures or variants, which have no character. They serve readers that
+ * ignore a run's exact `ActualText`.
  */
 function findReplacedText(text: string, shown: readonly (string | undefined)[]): string[] {
   let rest = text;

@@ -21,13 +21,12 @@ import { createStructureTree } from "./structure.ts";
 export type SealImages = { readonly seal?: Uint8Array; readonly signature?: Uint8Array };
 
 /**
- * A PDF under construction. `finish` returns the file, which is deterministic for the same metadata
- * and drawing calls.
+ * A PDF under construction. `finish` returns the file, which is deterministic for the same metadata and drawing calls.
  */
 export type PdfBuilder = Awaited<ReturnType<typeof createPdfBuilder>>;
 
 /** Creates a builder for an empty, tagged PDF/A document. */
-export const createPdfBuilder = async (metadata: PdfMetadata, sealImages: SealImages = {}) => {
+export async function createPdfBuilder(metadata: PdfMetadata, sealImages: SealImages = {}) {
   const document = await PDFDocument.create({ updateMetadata: false });
   const { context, catalog } = document;
   const images = {
@@ -74,7 +73,7 @@ export const createPdfBuilder = async (metadata: PdfMetadata, sealImages: SealIm
       return writer.serializeToBuffer();
     },
   };
-};
+}
 
 /** Objects per compressed stream. More gives a smaller file but slower lookups. */
 const objectsPerStream = 400;
@@ -82,14 +81,14 @@ const objectsPerStream = 400;
 type SignatureFieldOptions = { readonly area: Rectangle; readonly name: string };
 
 /**
- * Adds an empty signature field over the seal. Signing only fills it in, so the unsigned file
- * remains a prefix of the signed one.
+ * Adds an empty signature field over the seal. Signing only fills it in, so the unsigned file remains a prefix of the
+ * signed one.
  */
-const addSignatureField = (
+function addSignatureField(
   document: PDFDocument,
   page: PDFPage,
   { area: { x, y, width, height }, name }: SignatureFieldOptions,
-) => {
+) {
   const { context } = document;
   // PDF/A requires an appearance stream. It is empty because the page itself draws the seal.
   const appearance = context.stream("", {
@@ -112,13 +111,10 @@ const addSignatureField = (
   page.node.addAnnot(reference);
   document.catalog.set(PDFName.of("AcroForm"), context.obj({ Fields: [reference], SigFlags: 3 }));
   return { reference, dictionary };
-};
+}
 
-/**
- * Creates the fonts and form XObjects that all pages share. `resources` writes them to the document
- * once.
- */
-const createSharedResources = (context: PDFContext) => {
+/** Creates the fonts and form XObjects that all pages share. `resources` writes them to the document once. */
+function createSharedResources(context: PDFContext) {
   const fonts = new Map<Typeface, EmbeddedFont>();
   const drawings = new Map<string | object, { readonly name: string; readonly drawn: Pen }>();
   const shared: SharedPdfResources = {
@@ -155,7 +151,7 @@ const createSharedResources = (context: PDFContext) => {
       return context.register(context.obj({ Font, ExtGState, XObject }));
     },
   };
-};
+}
 
 const registerFormXObject = (context: PDFContext, { content }: Pen, Resources: PDFRef): PDFRef =>
   context.register(

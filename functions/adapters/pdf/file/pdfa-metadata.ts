@@ -11,19 +11,17 @@ export type PdfMetadata = {
   readonly keywords: readonly string[];
   /** The document's date; null for a draft. */
   readonly date: string | null;
-  /**
-   * All data shown in the document. It is embedded as JSON, and its hash is the file identifier.
-   */
+  /** All data shown in the document. It is embedded as JSON, and its hash is the file identifier. */
   readonly data: unknown;
 };
 
 const profile = buildSrgbProfile();
 
 /**
- * Adds the entries required by PDF/A-3a: matching Info and XMP metadata, a file identifier, an
- * output intent and the language. Also attaches the data as JSON, which is why part 3 is used.
+ * Adds the entries required by PDF/A-3a: matching Info and XMP metadata, a file identifier, an output intent and the
+ * language. Also attaches the data as JSON, which is why part 3 is used.
  */
-export const addPdfAEntries = (document: PDFDocument, info: PdfMetadata): void => {
+export function addPdfAEntries(document: PDFDocument, info: PdfMetadata): void {
   const { context, catalog } = document;
   const data = canonicalJson(info.data);
   const id = PDFHexString.of(createHash("sha256").update(data).digest("hex").slice(0, 32));
@@ -52,11 +50,11 @@ export const addPdfAEntries = (document: PDFDocument, info: PdfMetadata): void =
     AF: [attached],
   });
   for (const [name, value] of entries.entries()) catalog.set(name, value);
-};
+}
 
 const fileName = "du-lieu-van-ban.json";
 
-const addDataAttachment = (document: PDFDocument, { date }: PdfMetadata, data: string) => {
+function addDataAttachment(document: PDFDocument, { date }: PdfMetadata, data: string) {
   const { context } = document;
   const bytes = Buffer.from(data);
   const file = createCompressedStream(context, bytes, {
@@ -77,9 +75,9 @@ const addDataAttachment = (document: PDFDocument, { date }: PdfMetadata, data: s
       EF: { F: context.register(file) },
     }),
   );
-};
+}
 
-const buildInfoDictionary = ({ title, subject, author, keywords, date }: PdfMetadata) => {
+function buildInfoDictionary({ title, subject, author, keywords, date }: PdfMetadata) {
   const day = date === null ? undefined : PDFString.of(formatPdfDay(date));
   return {
     Title: PDFHexString.fromText(title),
@@ -90,18 +88,13 @@ const buildInfoDictionary = ({ title, subject, author, keywords, date }: PdfMeta
     Producer: PDFHexString.fromText("Suy Tôn"),
     ...(day && { CreationDate: day, ModDate: day }),
   };
-};
+}
 
-/**
- * Formats midnight in Vietnam as a PDF date. Vietnam has one time zone and no daylight saving time.
- */
+/** Formats midnight in Vietnam as a PDF date. Vietnam has one time zone and no daylight saving time. */
 const formatPdfDay = (date: string) => `D:${date.replaceAll("-", "")}000000+07'00'`;
 
-/**
- * Renders the XMP metadata: the same values as the Info dictionary, plus the PDF/A conformance
- * level.
- */
-const renderXmpPacket = (info: PdfMetadata): string => {
+/** Renders the XMP metadata: the same values as the Info dictionary, plus the PDF/A conformance level. */
+function renderXmpPacket(info: PdfMetadata): string {
   const day = info.date === null ? undefined : `${info.date}T00:00:00+07:00`;
   const dates = day === undefined ? [] : [`<xmp:CreateDate>${day}</xmp:CreateDate>`];
   return [
@@ -127,7 +120,7 @@ const renderXmpPacket = (info: PdfMetadata): string => {
     "</rdf:Description></rdf:RDF></x:xmpmeta>",
     '<?xpacket end="r"?>',
   ].join("\n");
-};
+}
 
 const renderLangAlt = (text: string) => `<rdf:Alt><rdf:li xml:lang="x-default">${escapeXml(text)}</rdf:li></rdf:Alt>`;
 

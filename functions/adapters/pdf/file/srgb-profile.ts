@@ -1,8 +1,8 @@
 /**
- * Builds an ICC v4 profile for sRGB. It is a tenth of the size of the usual file and has no licence
- * restrictions. The tone curve is the standard's formula rather than a lookup table.
+ * Builds an ICC v4 profile for sRGB. It is a tenth of the size of the usual file and has no licence restrictions. The
+ * tone curve is the standard's formula rather than a lookup table.
  */
-export const buildSrgbProfile = (): Uint8Array => {
+export function buildSrgbProfile(): Uint8Array {
   const tags: readonly (readonly [string, Uint8Array])[] = [
     ["desc", encodeText("sRGB IEC61966-2.1")],
     ["cprt", encodeText("CC0")],
@@ -37,9 +37,9 @@ export const buildSrgbProfile = (): Uint8Array => {
     profile.set(data, offset);
   });
   return profile;
-};
+}
 
-const buildHeader = (length: number): Uint8Array => {
+function buildHeader(length: number): Uint8Array {
   const bytes = new Uint8Array(128);
   const view = new DataView(bytes.buffer);
   view.setUint32(0, length);
@@ -53,11 +53,11 @@ const buildHeader = (length: number): Uint8Array => {
     view.setInt32(68 + 4 * index, toFixedPoint(part));
   });
   return bytes;
-};
+}
 
 const toFixedPoint = (value: number) => Math.round(value * 65_536);
 
-const encodeNumbers = (type: string, values: readonly number[], headerBytes = 8): Uint8Array => {
+function encodeNumbers(type: string, values: readonly number[], headerBytes = 8): Uint8Array {
   const bytes = new Uint8Array(headerBytes + 4 * values.length);
   const view = new DataView(bytes.buffer);
   bytes.set(Buffer.from(type));
@@ -65,7 +65,7 @@ const encodeNumbers = (type: string, values: readonly number[], headerBytes = 8)
     view.setInt32(headerBytes + 4 * index, toFixedPoint(value));
   });
   return bytes;
-};
+}
 
 const xyz = (values: readonly number[]) => encodeNumbers("XYZ ", values);
 
@@ -81,7 +81,7 @@ const toneCurve = ((): Uint8Array => {
   return bytes;
 })();
 
-const encodeText = (text: string): Uint8Array => {
+function encodeText(text: string): Uint8Array {
   const bytes = new Uint8Array(28 + 2 * text.length + ((2 * text.length) % 4));
   const view = new DataView(bytes.buffer);
   bytes.set(Buffer.from("mluc"));
@@ -92,4 +92,4 @@ const encodeText = (text: string): Uint8Array => {
   view.setUint32(24, 28);
   bytes.set(Buffer.from(text, "utf16le").swap16(), 28);
   return bytes;
-};
+}

@@ -12,10 +12,9 @@ type Element = {
 };
 
 /**
- * Creates a builder for a tagged PDF's structure tree. Elements are ordered by first use, which is
- * the reading order.
+ * Creates a builder for a tagged PDF's structure tree. Elements are ordered by first use, which is the reading order.
  */
-export const createStructureTree = (context: PDFContext) => {
+export function createStructureTree(context: PDFContext) {
   const root = context.nextRef();
   const documentElement: Element = {
     tag: { role: "Document" },
@@ -70,9 +69,9 @@ export const createStructureTree = (context: PDFContext) => {
       return root;
     },
   };
-};
+}
 
-const buildElementDictionary = (context: PDFContext, { tag, parent, kids }: Element): PDFObject => {
+function buildElementDictionary(context: PDFContext, { tag, parent, kids }: Element): PDFObject {
   const page = kids.find(isContentRef)?.page;
   const written = kids.map((kid) => (isContentRef(kid) ? encodeContentRef(kid, page) : kid));
   const attributes = buildAttributes(tag);
@@ -84,19 +83,19 @@ const buildElementDictionary = (context: PDFContext, { tag, parent, kids }: Elem
     ...(attributes && { A: attributes }),
     K: written.length === 1 && written[0] !== undefined ? written[0] : written,
   });
-};
+}
 
 const isContentRef = (kid: PDFRef | ContentRef): kid is ContentRef => !(kid instanceof PDFRef);
 
 /** Marked content on the element's own page is referenced by its MCID alone. */
-const encodeContentRef = (part: ContentRef, page: PDFRef | undefined) => {
+function encodeContentRef(part: ContentRef, page: PDFRef | undefined) {
   if ("annotation" in part) return { Type: "OBJR", Obj: part.annotation, Pg: part.page };
   if (part.page === page) return part.mark;
   return { Type: "MCR", Pg: part.page, MCID: part.mark };
-};
+}
 
-const buildAttributes = ({ role, box }: StructureTag) => {
+function buildAttributes({ role, box }: StructureTag) {
   if (role === "TH") return { O: "Table", Scope: "Column" };
   if (box) return { O: "Layout", BBox: [...box] };
   return undefined;
-};
+}

@@ -1,6 +1,6 @@
 /**
- * A tagged-PDF structure element, for screen readers. Each object is one element, even if it spans
- * several lines or pages.
+ * A tagged-PDF structure element, for screen readers. Each object is one element, even if it spans several lines or
+ * pages.
  */
 export type StructureTag = {
   readonly role:

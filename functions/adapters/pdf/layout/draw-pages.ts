@@ -11,14 +11,9 @@ import { layoutText } from "./text-block.ts";
 export const signedByHand = { mode: "configured" } as const;
 
 /**
- * Draws paginated blocks, adding the draft watermark or sample notice for the mode. Page numbers
- * appear from page 2.
+ * Draws paginated blocks, adding the draft watermark or sample notice for the mode. Page numbers appear from page 2.
  */
-export const drawPages = (
-  document: PdfBuilder,
-  mode: DocumentMode,
-  pages: readonly (readonly PlacedBlock[])[],
-): void => {
+export function drawPages(document: PdfBuilder, mode: DocumentMode, pages: readonly (readonly PlacedBlock[])[]): void {
   pages.forEach((placed, index) => {
     const pen = document.addPage();
     if (mode === "draft") drawWatermark(pen);
@@ -34,29 +29,26 @@ export const drawPages = (
     if (index > 0) drawPageNumber(pen, index + 1);
     for (const { block, top } of placed) block.draw(pen, top);
   });
-};
+}
 
-const drawCentredText = (pen: Pen, text: string, size: number, top: number, tag: ArtifactTag | StructureTag) => {
+function drawCentredText(pen: Pen, text: string, size: number, top: number, tag: ArtifactTag | StructureTag) {
   const lines = layoutText([{ text, style: "regular", size }], fullWidth, { align: "centre", tag });
   stackBlocks(lines).draw(pen, top);
-};
+}
 
-const drawPageNumber = (pen: Pen, page: number) => {
+function drawPageNumber(pen: Pen, page: number) {
   drawCentredText(pen, String(page), fontSizes.pageNumber, textArea.top - 9 * mm, paginationArtifact);
-};
+}
 
 const noticeTop = (pen: Pen) => pen.pageSize.height - 12 * mm;
 
-const drawNotice = (pen: Pen, top: number, tag: ArtifactTag | StructureTag) => {
+function drawNotice(pen: Pen, top: number, tag: ArtifactTag | StructureTag) {
   const notice = "BẢN MẪU: con dấu, chữ ký và chứng thư số trên văn bản này là mẫu, không có giá trị pháp lý.";
   drawCentredText(pen, notice, 9, top, tag);
-};
+}
 
-/**
- * Draws a light DỰ THẢO (draft) watermark across the page. Call it first, so that the text is drawn
- * over it.
- */
-const drawWatermark = (pen: Pen): void => {
+/** Draws a light DỰ THẢO (draft) watermark across the page. Call it first, so that the text is drawn over it. */
+function drawWatermark(pen: Pen): void {
   const [text, size, angle] = ["DỰ THẢO", 118, Math.PI / 3.6] as const;
   const { pageSize } = pen;
   const half = loadTypeface("bold").width(text, size) / 2;
@@ -67,12 +59,12 @@ const drawWatermark = (pen: Pen): void => {
     angle,
   });
   pen.raw(`0.91 g ${operators}`);
-};
+}
 
 type PlacedBlock = { readonly block: LayoutBlock; readonly top: number };
 
 /** Distributes blocks over pages in order, honouring their keep-with-next flags. */
-export const paginate = (blocks: readonly LayoutBlock[]): PlacedBlock[][] => {
+export function paginate(blocks: readonly LayoutBlock[]): PlacedBlock[][] {
   const pages: PlacedBlock[][] = [];
   let page: PlacedBlock[] = [];
   let y: number = textArea.top;
@@ -103,9 +95,9 @@ export const paginate = (blocks: readonly LayoutBlock[]): PlacedBlock[][] => {
     }
   }
   return page.length > 0 ? [...pages, page] : pages;
-};
+}
 
-const groupKeptBlocks = (blocks: readonly LayoutBlock[]): LayoutBlock[][] => {
+function groupKeptBlocks(blocks: readonly LayoutBlock[]): LayoutBlock[][] {
   const groups: LayoutBlock[][] = [];
   let continuesGroup = false;
   for (const block of blocks) {
@@ -114,7 +106,7 @@ const groupKeptBlocks = (blocks: readonly LayoutBlock[]): LayoutBlock[][] => {
     continuesGroup = block.keep ?? false;
   }
   return groups;
-};
+}
 
 const totalHeight = (group: readonly LayoutBlock[]) =>
   group.reduce((total, { gap = 0, height }) => total + gap + height, 0);

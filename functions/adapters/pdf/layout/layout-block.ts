@@ -27,7 +27,7 @@ export const stackBlocks = (blocks: readonly LayoutBlock[]): LayoutBlock => ({
 });
 
 /** Places two columns of blocks side by side, aligned at the top. */
-export const sideBySide = (left: readonly LayoutBlock[], right: readonly LayoutBlock[]): LayoutBlock => {
+export function sideBySide(left: readonly LayoutBlock[], right: readonly LayoutBlock[]): LayoutBlock {
   const columns = [stackBlocks(left), stackBlocks(right)];
   return {
     height: Math.max(...columns.map(({ height }) => height)),
@@ -35,7 +35,7 @@ export const sideBySide = (left: readonly LayoutBlock[], right: readonly LayoutB
       for (const column of columns) column.draw(pen, top);
     },
   };
-};
+}
 
 /** Marks each block to stay on the same page as the next one. */
 export const keepWithNext = (blocks: readonly LayoutBlock[]): LayoutBlock[] =>

@@ -16,12 +16,12 @@ const padding = { side: 4, above: 2.5, below: 3.5 } as const;
 const maxCellLines = 36;
 
 /** Lays out a bordered table as one block per row. The header row repeats on each new page. */
-export const layoutTable = (
+export function layoutTable(
   columns: readonly PdfTableColumn[],
   rows: readonly (readonly string[])[],
   { x, width }: HorizontalSpan,
   size: number,
-): LayoutBlock[] => {
+): LayoutBlock[] {
   const total = columns.reduce((sum, { share }) => sum + share, 0);
   let left = x;
   const boxes = columns.map(({ share }): HorizontalSpan => {
@@ -75,7 +75,7 @@ export const layoutTable = (
     { ...head, keep: true },
     ...rows.map((cells) => ({ ...withOwnOrigin(layoutRow(cells, false)), head: repeatedHeader })),
   ];
-};
+}
 
 const withOwnOrigin = ({ height, draw }: LayoutBlock): LayoutBlock => ({
   height,

@@ -19,11 +19,11 @@ export type TextBlockOptions = {
 };
 
 /** Lays out text as one block per line, with widow and orphan control. */
-export const layoutText = (
+export function layoutText(
   runs: readonly TextRun[],
   box: HorizontalSpan,
   options: TextBlockOptions = {},
-): LayoutBlock[] => {
+): LayoutBlock[] {
   const { align = "left", indent = 0, leading = 1.2, gap = 0, tagContinues = false } = options;
   const tag = options.tag ?? { role: "P" };
   const lines = align === "centre" ? breakBalancedLines(runs, box.width) : breakLines(runs, box.width, indent);
@@ -48,19 +48,16 @@ export const layoutText = (
       },
     };
   });
-};
+}
 
-/**
- * Returns the distance from the top of a line to its baseline. 0.891 and 0.216 are the font's
- * ascent and descent.
- */
+/** Returns the distance from the top of a line to its baseline. 0.891 and 0.216 are the font's ascent and descent. */
 const baselineOffset = (size: number, leading: number) => size * (0.891 + (leading - (0.891 + 0.216)) / 2);
 
 /**
- * Lays out a justified body paragraph with a 1.27 cm first-line indent. A paragraph that ends with
- * a colon stays with the next block.
+ * Lays out a justified body paragraph with a 1.27 cm first-line indent. A paragraph that ends with a colon stays with
+ * the next block.
  */
-export const layoutParagraph = (runs: readonly TextRun[], overrides: TextBlockOptions = {}): LayoutBlock[] => {
+export function layoutParagraph(runs: readonly TextRun[], overrides: TextBlockOptions = {}): LayoutBlock[] {
   const options = {
     align: "justify",
     indent: 12.7 * mm,
@@ -71,13 +68,10 @@ export const layoutParagraph = (runs: readonly TextRun[], overrides: TextBlockOp
   const lines = layoutText(runs, fullWidth, options);
   const endsWithColon = runs.at(-1)?.text.trimEnd().endsWith(":") === true;
   return endsWithColon ? [...lines.slice(0, -1), ...keepWithNext(lines.slice(-1))] : lines;
-};
+}
 
-/**
- * Lays out a centred rule below centred text. Its length is `share` times the width of the last
- * line.
- */
-export const layoutUnderline = (runs: readonly TextRun[], share: number, box: HorizontalSpan): LayoutBlock => {
+/** Lays out a centred rule below centred text. Its length is `share` times the width of the last line. */
+export function layoutUnderline(runs: readonly TextRun[], share: number, box: HorizontalSpan): LayoutBlock {
   const length = (breakBalancedLines(runs, box.width).at(-1)?.width ?? 0) * share;
   const from = box.x + (box.width - length) / 2;
   return {
@@ -86,4 +80,4 @@ export const layoutUnderline = (runs: readonly TextRun[], share: number, box: Ho
       pen.drawLine(from, top + 3, from + length, top + 3, 0.75);
     },
   };
-};
+}

@@ -17,8 +17,8 @@ export type TextLine = {
 };
 
 /**
- * Breaks text into lines at its line breaks and at spaces, without hyphenation. A word wider than the
- * line is split between characters.
+ * Breaks text into lines at its line breaks and at spaces, without hyphenation. A word wider than the line is split
+ * between characters.
  */
 export const breakLines = (runs: readonly TextRun[], width: number, indent = 0): TextLine[] =>
   splitAtLineBreaks(runs)
@@ -39,7 +39,7 @@ function splitAtLineBreaks(runs: readonly TextRun[]): TextRun[][] {
 /** Words that must stay on one line. */
 type WordGroup = readonly MeasuredWord[];
 
-const breakGroups = (groups: readonly WordGroup[], width: number, indent = 0): TextLine[] => {
+function breakGroups(groups: readonly WordGroup[], width: number, indent = 0): TextLine[] {
   const lines: MeasuredWord[][] = [];
   let line: MeasuredWord[] = [];
   let used = indent;
@@ -69,7 +69,7 @@ const breakGroups = (groups: readonly WordGroup[], width: number, indent = 0): T
     size: Math.max(...words.map(({ text, size }) => lineSizeFor(text, size))),
     last: index === lines.length - 1,
   }));
-};
+}
 
 const spaceWidth = ({ style, size }: TextRun): number => loadTypeface(style).width(" ", size);
 
@@ -77,10 +77,10 @@ const lineWidth = (words: readonly MeasuredWord[]) =>
   words.reduce((total, word, index) => total + word.width + (index > 0 && word.spaced ? spaceWidth(word) : 0), 0);
 
 /**
- * Splits runs into groups that must stay on one line. A group has several words where the style
- * changes without a space.
+ * Splits runs into groups that must stay on one line. A group has several words where the style changes without a
+ * space.
  */
-const splitIntoGroups = (runs: readonly TextRun[]): MeasuredWord[][] => {
+function splitIntoGroups(runs: readonly TextRun[]): MeasuredWord[][] {
   const groups: MeasuredWord[][] = [];
   let afterSpace = true;
   for (const { text, style, size } of runs) {
@@ -97,7 +97,7 @@ const splitIntoGroups = (runs: readonly TextRun[]): MeasuredWord[][] => {
     }
   }
   return groups;
-};
+}
 
 const measureWord = (run: TextRun, spaced: boolean): MeasuredWord => ({
   ...run,
@@ -134,10 +134,10 @@ const splitLongWord = (group: readonly MeasuredWord[], width: number): MeasuredW
       });
 
 /**
- * Breaks centred text into lines of similar length, so that no single word is left under a long
- * line. Dates and compound terms are not split.
+ * Breaks centred text into lines of similar length, so that no single word is left under a long line. Dates and
+ * compound terms are not split.
  */
-export const breakBalancedLines = (texts: readonly TextRun[], width: number): TextLine[] => {
+export function breakBalancedLines(texts: readonly TextRun[], width: number): TextLine[] {
   const runs = texts.map((run) => withWholeDates(run, width));
   const words = splitIntoGroups(runs);
   const unjoined = breakGroups(words, width);
@@ -152,7 +152,7 @@ export const breakBalancedLines = (texts: readonly TextRun[], width: number): Te
     else tooNarrow = middle;
   }
   return breakGroups(groups, enough);
-};
+}
 
 /** Joins the syllables of each compound term that fits on a line. */
 function joinTerms(groups: readonly WordGroup[], width: number): WordGroup[] {
@@ -168,8 +168,8 @@ function joinTerms(groups: readonly WordGroup[], width: number): WordGroup[] {
 }
 
 /**
- * Inserts non-breaking spaces: a date split across lines is easily misread, and a line starting
- * with a dash looks like a list item.
+ * Inserts non-breaking spaces: a date split across lines is easily misread, and a line starting with a dash looks like
+ * a list item.
  */
 const withWholeDates = (run: TextRun, width: number): TextRun => ({
   ...run,

@@ -6,10 +6,10 @@ const gap = 45;
 const xHeight = 450;
 
 /**
- * Centres marks on their letter and stacks them by their outlines. For a font without anchors, which
- * the regular style of Tinos is.
+ * Centres marks on their letter and stacks them by their outlines. For a font without anchors, which the regular style
+ * of Tinos is.
  */
-export const placeMarks = (glyphs: readonly PlacedGlyph[], face: Typeface): PlacedGlyph[] => {
+export function placeMarks(glyphs: readonly PlacedGlyph[], face: Typeface): PlacedGlyph[] {
   let letter = { width: 0, top: 0, bottom: 0 };
   return glyphs.map((placed) => {
     const box = face.font.getGlyph(placed.glyph.id)?.path.cbox;
@@ -30,4 +30,4 @@ export const placeMarks = (glyphs: readonly PlacedGlyph[], face: Typeface): Plac
     };
     return { ...placed, dx: -(letter.width + left + right) / 2, dy };
   });
-};
+}

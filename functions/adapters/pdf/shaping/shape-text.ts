@@ -30,7 +30,7 @@ const runPattern = new RegExp(
 );
 
 /** Splits NFC text into runs of one font, and shapes those that need it. */
-export const shapeText = (text: string, style: FontStyle): FontRun[] => {
+export function shapeText(text: string, style: FontStyle): FontRun[] {
   const tinos = loadTypeface(style);
   if (tinos.printsPlainly(text)) return [{ text, face: tinos }];
   return Array.from(text.matchAll(runPattern), ([part, ...groups]): FontRun => {
@@ -53,7 +53,7 @@ export const shapeText = (text: string, style: FontStyle): FontRun[] => {
       ...(!unshapedScripts.has(family.script) && { glyphs: face.shape(part) }),
     };
   });
-};
+}
 
 /** Returns the width of NFC text in points. */
 export const measureText = (text: string, style: FontStyle, size: number): number =>

@@ -4,7 +4,7 @@ import type { FontStyle, PlacedGlyph } from "../drawing/type-face.ts";
 import { shapeText } from "./shape-text.ts";
 
 /** Collects the operators of one text object, switching fonts as the characters require. */
-export const createTextWriter = (font: SharedPdfResources["font"]) => {
+export function createTextWriter(font: SharedPdfResources["font"]) {
   const operators: string[] = [];
   let fontOperator = "";
   let codes = "";
@@ -61,4 +61,4 @@ export const createTextWriter = (font: SharedPdfResources["font"]) => {
       return operators.join(" ");
     },
   };
-};
+}

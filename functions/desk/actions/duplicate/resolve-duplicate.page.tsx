@@ -17,7 +17,7 @@ import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import { formatDateTime } from "#schemas/values/dates.ts";
 import { duplicateMessages } from "./duplicate.messages.ts";
 
-export const duplicateForm = (language: Language, { kind }: Nominee, rival: Rival | undefined) => {
+export function duplicateForm(language: Language, { kind }: Nominee, rival: Rival | undefined) {
   const messages = duplicateMessages[language];
   // A registry file's row cannot be withdrawn, so even a collective can be told apart from an award on record.
   const isDossier = rival !== undefined && "dossier" in rival;
@@ -32,7 +32,7 @@ export const duplicateForm = (language: Language, { kind }: Nominee, rival: Riva
     }),
     reason: field.prose({ label: messages.reason, hint: messages.reasonHint, minChars: 5, maxChars: 500, rows: 3 }),
   });
-};
+}
 
 type Props = {
   readonly nomination: Nomination;
@@ -41,7 +41,7 @@ type Props = {
   readonly form: StateOf<typeof duplicateForm>;
 };
 
-export const ResolveDuplicatePage = ({ nomination, rival, needsSecondPerson, form }: Props) => {
+export function ResolveDuplicatePage({ nomination, rival, needsSecondPerson, form }: Props) {
   const { language } = usePageContext();
   const messages = duplicateMessages[language];
   const caption = `${labelNominee(nomination.nominee)} · ${shortAwardName(nomination.award)[language]}`;
@@ -79,7 +79,7 @@ export const ResolveDuplicatePage = ({ nomination, rival, needsSecondPerson, for
       </ConfirmStep>
     </Layout>
   );
-};
+}
 
 type StandingProps = Pick<Props, "form"> & {
   readonly id: string;
@@ -88,7 +88,7 @@ type StandingProps = Pick<Props, "form"> & {
   readonly author: string | undefined;
 };
 
-export const StandingFindingPage = ({ id, standing: { kind, at, facts }, author, form }: StandingProps) => {
+export function StandingFindingPage({ id, standing: { kind, at, facts }, author, form }: StandingProps) {
   const { language } = usePageContext();
   const { standing } = duplicateMessages[language];
   const sentences = [
@@ -98,4 +98,4 @@ export const StandingFindingPage = ({ id, standing: { kind, at, facts }, author,
   ];
   const back = { href: routes.nomination(id), label: dossierMessages[language].back };
   return <UnsavedInputPage form={form} lead={sentences.filter(Boolean).join(" ")} back={back} />;
-};
+}

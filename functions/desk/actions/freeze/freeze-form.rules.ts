@@ -8,10 +8,10 @@ import { freezeFormMessages } from "./freeze.messages.ts";
 import type { FreezeAction, FreezeActionName } from "./freeze.rules.ts";
 
 /**
- * The freeze form. Freezing needs a kind and a document that is not dated in the future; lifting
- * needs an outcome. Both need a note.
+ * The freeze form. Freezing needs a kind and a document that is not dated in the future; lifting needs an outcome. Both
+ * need a note.
  */
-export const freezeForm = (language: Language, act: FreezeActionName, today: LocalDate) => {
+export function freezeForm(language: Language, act: FreezeActionName, today: LocalDate) {
   const { errors, paperHint, noteHint } = freezeFormMessages[language];
   const labels = freezeMessages[language];
   return defineForm(
@@ -49,7 +49,7 @@ export const freezeForm = (language: Language, act: FreezeActionName, today: Loc
       paper: (parseDocumentRef(paper).date ?? today) > today && errors.future,
     }),
   );
-};
+}
 
 /** Converts the values of a valid freeze form to the action that they ask for. */
 export const toFreezeAction = ({ kind, paper = "", outcome, note }: ValuesOf<typeof freezeForm>): FreezeAction =>
@@ -61,22 +61,22 @@ export const toFreezeAction = ({ kind, paper = "", outcome, note }: ValuesOf<typ
     : { act: "lift", outcome, note };
 
 /** Extracts the number and date of the cited document. Empty unless the line cites exactly one. */
-const parseDocumentRef = (line: string): Pick<Freeze, "number" | "date"> => {
+function parseDocumentRef(line: string): Pick<Freeze, "number" | "date"> {
   const [cited, ...others] = extractCitations(line);
   if (cited === undefined || others.length > 0) return {};
   const number = formatCitationNumber(cited);
   if (isTruncatedNumber(line, number)) return {};
   return { number, ...(cited.date !== undefined && { date: cited.date }) };
-};
+}
 
 /**
- * Detects a truncated document number. Inspectorates use codes such as `TTr`, which the citation
- * parser reads only in part.
+ * Detects a truncated document number. Inspectorates use codes such as `TTr`, which the citation parser reads only in
+ * part.
  */
-const isTruncatedNumber = (line: string, number: string): boolean => {
+function isTruncatedNumber(line: string, number: string): boolean {
   const compact = line
     .normalize("NFC")
     .replace(/\s*[-–—]\s*/gu, "-")
     .replace(/\s*\/\s*/gu, "/");
   return /^\p{L}/u.test(compact.slice(compact.indexOf(number) + number.length));
-};
+}

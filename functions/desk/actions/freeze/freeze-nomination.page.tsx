@@ -25,10 +25,10 @@ type Props = {
 };
 
 /**
- * Renders the form that freezes a nomination or lifts its freeze. After a stale submission it also
- * shows the current state.
+ * Renders the form that freezes a nomination or lifts its freeze. After a stale submission it also shows the current
+ * state.
  */
-export const FreezeNominationPage = (props: Props) => {
+export function FreezeNominationPage(props: Props) {
   const pageContext = usePageContext();
   const { nomination, form, stale } = props;
   const { language } = pageContext;
@@ -72,4 +72,4 @@ export const FreezeNominationPage = (props: Props) => {
       </ConfirmStep>
     </Layout>
   );
-};
+}

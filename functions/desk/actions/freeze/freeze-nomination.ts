@@ -46,8 +46,8 @@ const dependencies = [
 ];
 
 /**
- * Shows the freeze form on GET; freezes the nomination or lifts its freeze on POST. A duplicate
- * submission has no further effect.
+ * Shows the freeze form on GET; freezes the nomination or lifts its freeze on POST. A duplicate submission has no
+ * further effect.
  */
 export async function freezeNomination(
   deps: DepsFrom<typeof dependencies>,
@@ -94,12 +94,12 @@ export async function freezeNomination(
 const noticeUrl = ({ id }: Nomination, act: FreezeActionName): string =>
   `${routes.nomination(id)}?said=${act === "freeze" ? "frozen" : "unfrozen"}`;
 
-const showFreezePage = async (
+async function showFreezePage(
   deps: Pick<Deps, "registry">,
   pageContext: PageContext,
   facts: FreezePageProps,
   status: number,
-): Promise<Reply> => {
+): Promise<Reply> {
   const { frozen } = facts.nomination;
   const frozenBy = frozen && (await deps.registry.findPerson(frozen.by));
   return htmlReply(
@@ -108,27 +108,26 @@ const showFreezePage = async (
     { ...facts, markedBy: frozenBy?.name ?? frozen?.by ?? "" },
     status,
   );
-};
+}
 
-const parseAction = (form: URLSearchParams): FreezeActionName => {
+function parseAction(form: URLSearchParams): FreezeActionName {
   const [act, ...extra] = form.getAll("act");
   if ((act !== "freeze" && act !== "lift") || extra.length > 0)
     throw new InvalidInput('Form field "act" must be a single value, "freeze" or "lift"');
   return act;
-};
+}
 
 /** Parses the number of events that the nomination had when the form was shown. */
-const parseShownEventCount = (form: URLSearchParams): number => {
+function parseShownEventCount(form: URLSearchParams): number {
   const [value = "", ...extra] = form.getAll("shown");
   if (!/^\d{1,6}$/.test(value) || extra.length > 0)
     throw new InvalidInput('Form field "shown" must be a single event count');
   return Number(value);
-};
+}
 
 /**
- * Builds the emails about a freeze or its lifting. Officers and the holder are never told the
- * reason. The desk is notified if the freeze blocks a draft decision. `occasion` makes the email
- * ids unique per action.
+ * Builds the emails about a freeze or its lifting. Officers and the holder are never told the reason. The desk is
+ * notified if the freeze blocks a draft decision. `occasion` makes the email ids unique per action.
  */
 async function buildFreezeMails(
   deps: Pick<Deps, "clock" | "decisions" | "nominations" | "publicUrl" | "registry">,
@@ -162,10 +161,10 @@ async function buildFreezeMails(
 }
 
 /** Returns the route's current stage, for when the workflow has not created its record yet. */
-const plannedStage = ({ route, current }: Nomination) => {
+function plannedStage({ route, current }: Nomination) {
   const stage = route[current]?.name;
   return stage && { stage, kind: getStageRule(stage).kind };
-};
+}
 
 export const handler = page({
   name: "freeze-nomination",

@@ -32,10 +32,7 @@ export const frozenOwnerMail = (facts: NominationMailContext, { stage }: StageIn
     nominationButton(facts, messages.frozen.button),
   ]);
 
-/**
- * Builds the email that notifies the holder that a nomination is frozen, and what they can still
- * do.
- */
+/** Builds the email that notifies the holder that a nomination is frozen, and what they can still do. */
 export const frozenHolderMail = (facts: NominationMailContext, { stage, kind }: StageInfo, occasion: string): Mail =>
   buildNominationMail(facts, "frozen", occasion, messages.frozen.subject(facts.nomination.nominee.name), [
     paragraph(messages.frozen.holder),
@@ -51,11 +48,8 @@ export const unfrozenHolderMail = (facts: NominationMailContext, { stage, kind }
     nominationFactsBlock(facts, stage),
   ]);
 
-/**
- * Builds the email that notifies the desk that an unsigned draft decision lists a frozen
- * nomination.
- */
-export const frozenInDraftMail = (facts: NominationMailContext, { id, state }: Decision, occasion: string): Mail => {
+/** Builds the email that notifies the desk that an unsigned draft decision lists a frozen nomination. */
+export function frozenInDraftMail(facts: NominationMailContext, { id, state }: Decision, occasion: string): Mail {
   const { subject, body, next, button } = state === "signing" ? messages.approved : messages.drafted;
   return buildNominationMail(facts, "frozen", `draft-${occasion}`, subject(facts.nomination.nominee.name), [
     paragraph(body),
@@ -63,12 +57,9 @@ export const frozenInDraftMail = (facts: NominationMailContext, { id, state }: D
     paragraph(next),
     { kind: "button", label: button, url: `${facts.publicUrl}${routes.decision(id)}` },
   ]);
-};
+}
 
-/**
- * Returns the paragraph for this kind of stage. A revision has none, because the officers get their
- * own email.
- */
+/** Returns the paragraph for this kind of stage. A revision has none, because the officers get their own email. */
 const stageParagraph = (
   textByKind: Readonly<Record<"review" | "vote" | "signature", string>>,
   kind: StageInfo["kind"],

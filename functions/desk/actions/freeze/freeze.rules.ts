@@ -17,29 +17,26 @@ export type FreezeAction =
 
 export const keepsFreeze = (action: FreezeAction): boolean => action.act === "lift" && action.outcome === "violation";
 
-/**
- * How a nomination's freeze changed since the form was shown: not at all, by this same action, or
- * by another.
- */
+/** How a nomination's freeze changed since the form was shown: not at all, by this same action, or by another. */
 type FreezeChange = "nothing" | "the same" | "something else";
 
 /**
- * Distinguishes a duplicate submission from a conflicting change to a nomination's freeze. `shown`
- * is the nomination's event count when the form was shown.
+ * Distinguishes a duplicate submission from a conflicting change to a nomination's freeze. `shown` is the nomination's
+ * event count when the form was shown.
  */
-export const detectFreezeChange = (
+export function detectFreezeChange(
   events: readonly NominationEvent[],
   shown: number,
   action: FreezeAction,
   personId: string,
-): FreezeChange => {
+): FreezeChange {
   const laterEvents = events.filter(({ number, kind }) => number > shown && freezeEventKinds.includes(kind));
   const [first, ...others] = laterEvents;
   if (!first) return "nothing";
   return others.length === 0 && isSameAction(first, action, personId) ? "the same" : "something else";
-};
+}
 
-const isSameAction = ({ kind, facts, actor }: NominationEvent, action: FreezeAction, personId: string): boolean => {
+function isSameAction({ kind, facts, actor }: NominationEvent, action: FreezeAction, personId: string): boolean {
   if (actor.kind !== "person" || actor.personId !== personId) return false;
   if (action.act === "lift") {
     const { outcome, note } = action;
@@ -49,7 +46,7 @@ const isSameAction = ({ kind, facts, actor }: NominationEvent, action: FreezeAct
   return (
     kind === "frozen" && facts["freeze"] === mark.kind && facts["paper"] === mark.paper && facts["note"] === mark.note
   );
-};
+}
 
 /** A nomination after a freeze action, with the event to record. */
 type FreezeUpdate = {
@@ -60,15 +57,15 @@ type FreezeUpdate = {
 };
 
 /**
- * Computes the result of freezing a nomination or lifting its freeze. Lifting ensures that the
- * holder has enough time left.
+ * Computes the result of freezing a nomination or lifting its freeze. Lifting ensures that the holder has enough time
+ * left.
  */
-export const applyFreezeAction = (
+export function applyFreezeAction(
   nomination: Nomination,
   stage: StageRecord | undefined,
   action: FreezeAction,
   { seat, at }: { readonly seat: PersonRole; readonly at: Instant },
-): FreezeUpdate => {
+): FreezeUpdate {
   const event = { ...buildFreezeEvent(nomination, stage, action), at, actor: actorFromSeat(seat) };
   if (action.act === "freeze") {
     const frozen = { ...action.mark, at, by: seat.personId };
@@ -78,14 +75,14 @@ export const applyFreezeAction = (
   if (frozen && keepsFreeze(action))
     return { after: { ...nomination, frozen: { ...frozen, violationFoundAt: at }, updatedAt: at }, event };
   return { ...resumeAfterHold(nomination, unfrozen, stage, at), event };
-};
+}
 
 /** Builds the audit event's kind and facts for a freeze action. */
-const buildFreezeEvent = (
+function buildFreezeEvent(
   { frozen }: Pick<Nomination, "frozen">,
   stage: Pick<StageRecord, "stage"> | undefined,
   action: FreezeAction,
-): EventContent => {
+): EventContent {
   const stageFact = stage ? { stage: stage.stage } : {};
   if (action.act === "lift") {
     const { outcome, note } = action;
@@ -107,4 +104,4 @@ const buildFreezeEvent = (
       ...(date !== undefined && { paperDate: date }),
     },
   };
-};
+}

@@ -10,9 +10,7 @@ import type { Id } from "#schemas/primitives.ts";
 import type { PersonRole } from "#schemas/registry/registry.ts";
 import { detectFreezeChange, type FreezeAction, applyFreezeAction } from "./freeze.rules.ts";
 
-/**
- * A freeze action and its actor. `shown` is the nomination's event count when the form was shown.
- */
+/** A freeze action and its actor. `shown` is the nomination's event count when the form was shown. */
 type FreezeCommand = {
   readonly nominationId: Id;
   readonly seat: PersonRole;
@@ -22,10 +20,7 @@ type FreezeCommand = {
   readonly buildMails: (nomination: Nomination, stage: StageRecord | undefined) => Promise<Mail[]>;
 };
 
-/**
- * `repeated`: the same submission was already applied. `stale`: the freeze changed after the form
- * was shown.
- */
+/** `repeated`: the same submission was already applied. `stale`: the freeze changed after the form was shown. */
 type FreezeResult = {
   readonly outcome: "done" | "repeated" | "stale" | "not-under-way";
   readonly nomination: Nomination;
@@ -34,8 +29,8 @@ type FreezeResult = {
 };
 
 /**
- * Freezes a nomination or lifts its freeze, leaving stage and holder unchanged. Idempotent per form
- * submission, and retried on a write conflict.
+ * Freezes a nomination or lifts its freeze, leaving stage and holder unchanged. Idempotent per form submission, and
+ * retried on a write conflict.
  */
 export function saveFreezeAction(
   deps: Pick<Deps, "clock" | "decisions" | "mailer" | "nominations">,
@@ -44,10 +39,10 @@ export function saveFreezeAction(
   return retryOnConflict(() => attemptFreezeAction(deps, command));
 }
 
-const attemptFreezeAction = async (
+async function attemptFreezeAction(
   deps: Pick<Deps, "clock" | "decisions" | "mailer" | "nominations">,
   { nominationId, seat, shown, action, buildMails }: FreezeCommand,
-): Promise<FreezeResult> => {
+): Promise<FreezeResult> {
   const { nominations, clock, mailer } = deps;
   const nomination = await nominations.find(nominationId);
   if (!nomination) throw new NotFound(`Nomination ${nominationId} was not found`);
@@ -78,4 +73,4 @@ const attemptFreezeAction = async (
   await mailer.sendQueued(...mails);
   const stage = next.stage ? { ...next.stage, version: next.stage.version + 1 } : currentStage;
   return { outcome: "done", nomination: saved, stage };
-};
+}

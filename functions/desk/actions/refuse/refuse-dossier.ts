@@ -63,8 +63,8 @@ export async function findAwardRefusalObstacle(
 }
 
 /**
- * Refuses a dossier or, if one person may not, proposes that to a second person. Throws `StaleWrite` if the
- * dossier has changed since it was read.
+ * Refuses a dossier or, if one person may not, proposes that to a second person. Throws `StaleWrite` if the dossier has
+ * changed since it was read.
  */
 export async function refuseDossier(
   deps: AwardRefusalDeps,

@@ -17,10 +17,10 @@ import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import { formatDateTime } from "#schemas/values/dates.ts";
 import { type AwardRefusalObstacle, refuseMessages } from "./refuse.messages.ts";
 
-export const awardRefusalForm = (language: Language) => {
+export function awardRefusalForm(language: Language) {
   const { reason: label, reasonHint: hint } = refuseMessages[language];
   return defineForm(language, { reason: field.prose({ label, hint, minChars: 5, maxChars: 500, rows: 4 }) });
-};
+}
 
 type PendingAwardRefusal = {
   readonly proposal: Proposal;
@@ -36,7 +36,7 @@ type Props = {
   readonly form: StateOf<typeof awardRefusalForm>;
 };
 
-export const RefuseNominationPage = ({ nomination, isAlone, pending, obstacle, form }: Props) => {
+export function RefuseNominationPage({ nomination, isAlone, pending, obstacle, form }: Props) {
   const { language } = usePageContext();
   const messages = refuseMessages[language];
   const { id, nominee, decisionId } = nomination;
@@ -74,4 +74,4 @@ export const RefuseNominationPage = ({ nomination, isAlone, pending, obstacle, f
       </div>
     </Layout>
   );
-};
+}

@@ -15,7 +15,7 @@ type Props = { readonly holders: readonly LateHolder[]; readonly isDone: boolean
 
 const joinNames = (holders: readonly LateHolder[]): string => holders.map(({ name }) => name).join(", ");
 
-export const RemindLatePage = ({ holders, isDone }: Props) => {
+export function RemindLatePage({ holders, isDone }: Props) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = remindLateMessages[language];
@@ -57,4 +57,4 @@ export const RemindLatePage = ({ holders, isDone }: Props) => {
       </div>
     </Layout>
   );
-};
+}

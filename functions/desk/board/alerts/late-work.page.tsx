@@ -13,7 +13,7 @@ function pathOf(work: Work): string | undefined {
 }
 
 /** Renders the late work that holds up no stage, such as a newcomer's confirmation. */
-export const LateWork = ({ rows }: { readonly rows: readonly TaskRow[] }) => {
+export function LateWork({ rows }: { readonly rows: readonly TaskRow[] }) {
   const { language } = usePageContext();
   if (rows.length === 0) return null;
   return (
@@ -37,4 +37,4 @@ export const LateWork = ({ rows }: { readonly rows: readonly TaskRow[] }) => {
       </ol>
     </section>
   );
-};
+}

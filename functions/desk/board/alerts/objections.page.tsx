@@ -11,7 +11,7 @@ import { deskMessages } from "../desk.messages.ts";
 const maxUnfolded = 2;
 
 /** Renders the unanswered objections by nomination, oldest first. */
-export const OpenObjections = ({ items, next }: { readonly items: readonly Objection[]; readonly next?: string }) => {
+export function OpenObjections({ items, next }: { readonly items: readonly Objection[]; readonly next?: string }) {
   const { language } = usePageContext();
   const messages = deskMessages[language];
   const lists = [...Map.groupBy(items, ({ nominationId }) => nominationId).values()];
@@ -46,4 +46,4 @@ export const OpenObjections = ({ items, next }: { readonly items: readonly Objec
       <PageLinks next={next} parameter="objections" label={messages.objections} note={messages.moreObjections} />
     </>
   );
-};
+}

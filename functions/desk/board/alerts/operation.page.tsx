@@ -26,7 +26,7 @@ export type OperationWarnings = {
 const failuresPerPage = 20;
 
 /** Renders the warnings about a restored copy, silent votes and emails that failed or wait. */
-export const OperationNotices = (props: OperationWarnings) => {
+export function OperationNotices(props: OperationWarnings) {
   const { language } = usePageContext();
   const { isHeld, silentVotes, undelivered, failed, delayed } = props;
   const messages = operationMessages[language];
@@ -70,10 +70,10 @@ export const OperationNotices = (props: OperationWarnings) => {
       )}
     </>
   );
-};
+}
 
 /** Folded, because a hundred names would push the board two screens down on a phone. */
-const Recipients = ({ names }: { readonly names: readonly string[] }) => {
+function Recipients({ names }: { readonly names: readonly string[] }) {
   const { language } = usePageContext();
   const distinct = [...new Set(names)];
   return (
@@ -81,4 +81,4 @@ const Recipients = ({ names }: { readonly names: readonly string[] }) => {
       <p>{distinct.join(", ")}</p>
     </Fold>
   );
-};
+}

@@ -48,7 +48,7 @@ export async function loadRowsWithStalls(
 }
 
 /** Loads the histories of the nominations that have just changed or just left their grace period. */
-const loadRecentHistories = async (deps: RowDeps, nominations: readonly ListedNomination[]) => {
+async function loadRecentHistories(deps: RowDeps, nominations: readonly ListedNomination[]) {
   const now = deps.clock.now();
   const cutoff = addSeconds(now, -recentSeconds);
   const isNewToSweep = (at: Instant) => at > cutoff || (isWithinGrace(at, cutoff) && !isWithinGrace(at, now));
@@ -59,12 +59,9 @@ const loadRecentHistories = async (deps: RowDeps, nominations: readonly ListedNo
     .toSorted((a, b) => b.updatedAt.localeCompare(a.updatedAt))
     .slice(0, maxHistories);
   return new Map(await mapInBatches(changed, async ({ id }) => [id, await deps.nominations.listEvents(id)] as const));
-};
+}
 
-/**
- * Builds the rows of the nominations that have a recorded stall, checking each again, and of
- * `otherIds`.
- */
+/** Builds the rows of the nominations that have a recorded stall, checking each again, and of `otherIds`. */
 export async function loadRecordedRows(
   deps: RowDeps,
   stalls: readonly Stall[],

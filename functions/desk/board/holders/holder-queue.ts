@@ -14,8 +14,8 @@ type QueueDeps = Pick<Deps, "clock" | "nominations">;
 const pageSize = 50;
 
 /**
- * Loads one page of the queue that has the most urgent of a holder's counters. The queue may also have
- * nominations of other holders, which the caller leaves out.
+ * Loads one page of the queue that has the most urgent of a holder's counters. The queue may also have nominations of
+ * other holders, which the caller leaves out.
  */
 export async function loadQueuePage(
   { nominations }: QueueDeps,

@@ -33,7 +33,7 @@ const maxUnfoldedRows = 8;
 const maxExamples = 3;
 
 /** Renders the holders that are late or obstructed, worst first, and folds those on time. */
-export const HolderRows = (props: HolderListProps) => {
+export function HolderRows(props: HolderListProps) {
   const { language } = usePageContext();
   const messages = deskMessages[language].holders;
   const needingAttention = props.rows.filter(needsAttention);
@@ -62,7 +62,7 @@ export const HolderRows = (props: HolderListProps) => {
       )}
     </section>
   );
-};
+}
 
 export const HolderList = (props: HolderListProps & { readonly isFirst?: boolean }) =>
   props.rows.length === 0 ? null : (
@@ -75,7 +75,7 @@ export const HolderList = (props: HolderListProps & { readonly isFirst?: boolean
 
 type ItemProps = HolderListProps & { readonly row: HolderRow; readonly isPrimary: boolean };
 
-const HolderItem = ({ row, filter, sessions, now, isPrimary }: ItemProps) => {
+function HolderItem({ row, filter, sessions, now, isPrimary }: ItemProps) {
   const { language } = usePageContext();
   const { holders: messages, pipeline, waiting } = deskMessages[language];
   const { key, name, shown, late, earliestDue, people, causes } = row;
@@ -114,7 +114,7 @@ const HolderItem = ({ row, filter, sessions, now, isPrimary }: ItemProps) => {
       </div>
     </li>
   );
-};
+}
 
 export const Contact = ({ name, phone }: { readonly name: string; readonly phone?: string | undefined }) => (
   <p>
@@ -130,7 +130,7 @@ export const Contact = ({ name, phone }: { readonly name: string; readonly phone
 
 type CauseProps = Pick<ItemProps, "isPrimary" | "row"> & { readonly cause: Cause };
 
-const CauseLine = ({ cause: { text, notes = [], examples, actions }, row, isPrimary }: CauseProps) => {
+function CauseLine({ cause: { text, notes = [], examples, actions }, row, isPrimary }: CauseProps) {
   const { language } = usePageContext();
   const [first] = examples;
   const advice = labelHelpActions(actions, language).flatMap((one) => (one.href === undefined ? [one.text] : []));
@@ -163,11 +163,11 @@ const CauseLine = ({ cause: { text, notes = [], examples, actions }, row, isPrim
       </div>
     </div>
   );
-};
+}
 
 /**
- * A cause has one button, its first remedy; the other actions are on the dossier's page. Calling the holder comes before
- * handing over the work after today's reminder, and before appointing anybody once no reminder is left.
+ * A cause has one button, its first remedy; the other actions are on the dossier's page. Calling the holder comes
+ * before handing over the work after today's reminder, and before appointing anybody once no reminder is left.
  */
 function chooseButton(actions: readonly HelpAction[], people: HolderRow["people"]): HelpAction[] {
   const has = (name: HelpAction["name"]) => actions.some((action) => action.name === name);

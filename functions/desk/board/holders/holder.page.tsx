@@ -11,7 +11,7 @@ import { HolderList, type HolderListProps } from "./holder-rows.page.tsx";
 export type OpenedQueue = { readonly items: readonly DeskRow[]; readonly next: string | undefined };
 
 /** Renders one holder's row, and below it a page of that holder's nominations. */
-export const OpenedHolder = (props: HolderListProps & { readonly queue: OpenedQueue }) => {
+export function OpenedHolder(props: HolderListProps & { readonly queue: OpenedQueue }) {
   const { language } = usePageContext();
   const { rows, filter, queue } = props;
   const messages = deskMessages[language];
@@ -34,4 +34,4 @@ export const OpenedHolder = (props: HolderListProps & { readonly queue: OpenedQu
       <PageLinks next={queue.next} />
     </>
   );
-};
+}

@@ -31,9 +31,9 @@ const dependencies = [
 type ConfirmationDeps = DepsFrom<typeof dependencies>;
 
 /**
- * Handles confirmation of a dossier written on a cooperative's behalf. The writer's POST emails
- * each officer a confirmation link, and a signed-in officer gets the confirmation page itself. The
- * province's office also posts here to declare it a copy of signed papers, or to take it over.
+ * Handles confirmation of a dossier written on a cooperative's behalf. The writer's POST emails each officer a
+ * confirmation link, and a signed-in officer gets the confirmation page itself. The province's office also posts here
+ * to declare it a copy of signed papers, or to take it over.
  */
 export async function askToConfirm(deps: ConfirmationDeps, request: SignedInRequest<{ id: string }>): Promise<Reply> {
   const { viewer, params, method, form } = request;
@@ -66,14 +66,12 @@ export async function askToConfirm(deps: ConfirmationDeps, request: SignedInRequ
 
 const linkLifetimeSeconds = 60 * 86_400;
 
-/**
- * Builds an email with a personal link for each officer who is independent of the writer.
- */
-const buildConfirmationMails = async (
+/** Builds an email with a personal link for each officer who is independent of the writer. */
+async function buildConfirmationMails(
   deps: ConfirmationDeps,
   nomination: Nomination,
   writer: Person,
-): Promise<readonly Mail[]> => {
+): Promise<readonly Mail[]> {
   const seat = { role: "officer", organisationId: nomination.ownerId } as const;
   const link = `${deps.publicUrl}${routes.factsLink(linkTokenPlaceholder)}`;
   const expires = addSeconds(deps.clock.now(), linkLifetimeSeconds);
@@ -92,7 +90,7 @@ const buildConfirmationMails = async (
   const officers = await deps.registry.findPeople(mails.map(({ to }) => to.personId));
   const independent = officers.filter((one) => mayConfirmFacts(nomination, writer, one));
   return mails.filter(({ to }) => independent.some(({ id }) => id === to.personId));
-};
+}
 
 export const handler = page({
   name: "ask-to-confirm",

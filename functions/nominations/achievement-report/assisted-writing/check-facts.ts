@@ -31,8 +31,8 @@ type ConfirmingOfficer = {
 };
 
 /**
- * Shows a dossier written on a cooperative's behalf, fact by fact (GET), and records whether its
- * officer confirms or disputes each fact (POST).
+ * Shows a dossier written on a cooperative's behalf, fact by fact (GET), and records whether its officer confirms or
+ * disputes each fact (POST).
  */
 export async function handleFactConfirmation(
   deps: ConfirmationDeps,
@@ -108,14 +108,14 @@ export async function handleFactConfirmation(
 const formatDisputes = (facts: readonly Pick<ConfirmableFact, "name" | "wrong">[]): string[] =>
   facts.flatMap(({ name, wrong }) => (wrong === undefined ? [] : [`${writingMessages.vi.facts[name]}: ${wrong}`]));
 
-const chooseNotice = (facts: ReturnType<typeof listConfirmableFacts>, answered: boolean) => {
+function chooseNotice(facts: ReturnType<typeof listConfirmableFacts>, answered: boolean) {
   if (facts.every(({ state }) => state === "confirmed")) return facts.some(isDeclared) ? "declared" : "all";
   if (!answered) return undefined;
   return facts.some(({ state }) => state === "open") ? "part" : "told";
-};
+}
 
 /** Emails the outcome to the writer once every fact has been answered. */
-const notifyWriter = async (deps: ConfirmationDeps, nomination: Nomination, officer: Person): Promise<void> => {
+async function notifyWriter(deps: ConfirmationDeps, nomination: Nomination, officer: Person): Promise<void> {
   const files = await deps.nominations.listFiles(nomination.id);
   const facts = listConfirmableFacts(nomination, files, deps.hasher);
   if (facts.some(({ state }) => state === "open")) return;
@@ -127,4 +127,4 @@ const notifyWriter = async (deps: ConfirmationDeps, nomination: Nomination, offi
       factsAnsweredMail(mailContext, { by: officer.name, wrong }),
     )),
   );
-};
+}

@@ -19,8 +19,8 @@ const dependencies = [
 ];
 
 /**
- * Lets an officer read (GET) and confirm (POST), through an emailed link, a dossier written on the
- * cooperative's behalf.
+ * Lets an officer read (GET) and confirm (POST), through an emailed link, a dossier written on the cooperative's
+ * behalf.
  */
 export async function confirmByLink(
   deps: DepsFrom<typeof dependencies>,

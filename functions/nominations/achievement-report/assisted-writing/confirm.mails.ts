@@ -9,9 +9,7 @@ import {
   nominationPageButton,
 } from "../../dossier/nomination.mails.ts";
 
-/**
- * Builds the email that asks an officer to confirm a dossier written on the cooperative's behalf.
- */
+/** Builds the email that asks an officer to confirm a dossier written on the cooperative's behalf. */
 export const factsAskedMail = (
   facts: NominationMailContext,
   { writer, link }: { readonly writer: string; readonly link: string },
@@ -33,14 +31,11 @@ export const factsAskedMail = (
     ],
   );
 
-/**
- * Builds the email that reports to a dossier's writer whether the cooperative confirmed or disputed
- * it.
- */
-export const factsAnsweredMail = (
+/** Builds the email that reports to a dossier's writer whether the cooperative confirmed or disputed it. */
+export function factsAnsweredMail(
   facts: NominationMailContext,
   { by, wrong }: { readonly by: string; readonly wrong: readonly string[] },
-): Mail => {
+): Mail {
   const { nomination } = facts;
   const allConfirmed = wrong.length === 0;
   return buildNominationMail(
@@ -60,4 +55,4 @@ export const factsAnsweredMail = (
       ...(allConfirmed ? [] : [paragraph("Sửa xong, xin gửi lại để đơn vị xác nhận mục đã sửa.")]),
     ],
   );
-};
+}

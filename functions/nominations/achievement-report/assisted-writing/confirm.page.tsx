@@ -33,11 +33,8 @@ type Props = {
 /** The unit has not seen what the office declared from paper, so it may still dispute that. */
 const mayAnswer = (fact: ConfirmableFact): boolean => fact.state !== "confirmed" || isDeclared(fact);
 
-/**
- * Renders each fact of a dossier written on a cooperative's behalf, for its officer to confirm or
- * dispute.
- */
-export const ConfirmFactsPage = (props: Props) => {
+/** Renders each fact of a dossier written on a cooperative's behalf, for its officer to confirm or dispute. */
+export function ConfirmFactsPage(props: Props) {
   const { language } = usePageContext();
   const { nomination, unit, writer, facts, form, notice } = props;
   const messages = confirmMessages[language];
@@ -63,9 +60,9 @@ export const ConfirmFactsPage = (props: Props) => {
       </Form>
     </Layout>
   );
-};
+}
 
-const StatusNotice = ({ notice, writer }: Props) => {
+function StatusNotice({ notice, writer }: Props) {
   const { language, postedForm } = usePageContext();
   const messages = confirmMessages[language];
   switch (notice) {
@@ -89,9 +86,9 @@ const StatusNotice = ({ notice, writer }: Props) => {
         </Notice>
       );
   }
-};
+}
 
-const FactValue = ({ nomination, files, filesUrl, name }: Props & { readonly name: FactName }) => {
+function FactValue({ nomination, files, filesUrl, name }: Props & { readonly name: FactName }) {
   const { language } = usePageContext();
   const { nominee, award } = nomination;
   const messages = confirmMessages[language];
@@ -108,13 +105,13 @@ const FactValue = ({ nomination, files, filesUrl, name }: Props & { readonly nam
   }
   const text = nomination[name];
   return <p class="as-typed">{text === "" ? messages.none : text}</p>;
-};
+}
 
 type FactChoiceProps = Props & {
   readonly fact: ConfirmableFact;
 };
 
-const FactChoice = ({ fact, form }: FactChoiceProps) => {
+function FactChoice({ fact, form }: FactChoiceProps) {
   const { language } = usePageContext();
   const messages = confirmMessages[language];
   const { name, state, digest, wrong } = fact;
@@ -127,4 +124,4 @@ const FactChoice = ({ fact, form }: FactChoiceProps) => {
       <FormField form={form} name={name} more={{ wrong: <FormField form={form} name={`${name}-wrong`} /> }} />
     </>
   );
-};
+}

@@ -16,7 +16,7 @@ export type FactAnswer = {
 };
 
 /** The form on which an officer confirms or disputes facts. Each may be left for later. */
-export const factsForm = (language: Language) => {
+export function factsForm(language: Language) {
   const messages = confirmMessages[language];
   const options = [
     { value: "right", label: messages.right },
@@ -38,7 +38,7 @@ export const factsForm = (language: Language) => {
     ];
   });
   return defineForm(language, Object.fromEntries(fields));
-};
+}
 
 export const toFactAnswers = (
   values: Readonly<Record<string, string | undefined>>,
@@ -50,10 +50,7 @@ export const toFactAnswers = (
     return [{ name, choice, wrong: values[`${name}-wrong`] ?? "", seen: form.get(`${name}-seen`) ?? "" }];
   });
 
-/**
- * Returns the answers to store: those that refer to a fact's current content and differ from the
- * stored answer.
- */
+/** Returns the answers to store: those that refer to a fact's current content and differ from the stored answer. */
 export const selectNewFactAnswers = (
   answers: readonly FactAnswer[],
   facts: readonly ConfirmableFact[],

@@ -10,7 +10,7 @@ import { findLastDay } from "./paper-copy.rules.ts";
 type Props = { readonly season: Season; readonly award: AwardCode; readonly today: LocalDate };
 
 /** Says until when the office may type a paper dossier, once its season has closed. */
-export const LateTypingNotice = ({ season, award, today }: Props) => {
+export function LateTypingNotice({ season, award, today }: Props) {
   const { late } = writingMessages[usePageContext().language];
   const lastDay = findLastDay(season, award, true);
   return today <= season.closes || today > lastDay ? null : (
@@ -18,4 +18,4 @@ export const LateTypingNotice = ({ season, award, today }: Props) => {
       <p>{late.next(formatShortDate(lastDay))}</p>
     </Notice>
   );
-};
+}

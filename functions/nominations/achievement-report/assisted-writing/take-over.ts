@@ -10,8 +10,8 @@ import { takenOverMail } from "../../dossier/notices.mails.ts";
 import { buildMailsForWriter } from "../../dossier/recipients.ts";
 
 /**
- * Makes the viewer the writer of a draft or a returned dossier, in place of the writer whom her page showed. A submitted
- * one must be returned first, so that no appraiser answers her own question.
+ * Makes the viewer the writer of a draft or a returned dossier, in place of the writer whom her page showed. A
+ * submitted one must be returned first, so that no appraiser answers her own question.
  */
 export async function takeOverDossier(
   deps: Pick<Deps, "clock" | "mailer" | "nominations" | "publicUrl" | "registry">,

@@ -37,10 +37,8 @@ type Props = {
   readonly form: StateOf<typeof unitHeadForm>;
 };
 
-/**
- * Renders the generated report and letter, and asks who is the head of the unit that confirms them.
- */
-export const AskHeadPage = (props: Props) => {
+/** Renders the generated report and letter, and asks who is the head of the unit that confirms them. */
+export function AskHeadPage(props: Props) {
   const { language } = usePageContext();
   const { nomination, missing, unscored, open, form } = props;
   const messages = reportMessages[language];
@@ -115,9 +113,9 @@ export const AskHeadPage = (props: Props) => {
       )}
     </Layout>
   );
-};
+}
 
-const ConfirmationStatus = (props: Props) => {
+function ConfirmationStatus(props: Props) {
   const { language } = usePageContext();
   const { nomination, missing, open, confirmed, reopened, changed } = props;
   const messages = reportMessages[language];
@@ -180,9 +178,9 @@ const ConfirmationStatus = (props: Props) => {
         ))}
     </>
   );
-};
+}
 
-const HeadForm = ({ nomination, canConfirm, form, seen }: Props) => {
+function HeadForm({ nomination, canConfirm, form, seen }: Props) {
   const { language } = usePageContext();
   const otherHead = (
     <>
@@ -205,4 +203,4 @@ const HeadForm = ({ nomination, canConfirm, form, seen }: Props) => {
       <Button>{reportMessages[language].act}</Button>
     </Form>
   );
-};
+}

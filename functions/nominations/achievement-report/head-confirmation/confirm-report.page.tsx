@@ -41,7 +41,7 @@ const toFigureRow = ([label = "", before = "", now = ""]: readonly string[]) => 
 });
 
 /** Shows the head of a unit the figures, with the full text one tap away. */
-export const ConfirmReportPage = (props: Props) => {
+export function ConfirmReportPage(props: Props) {
   const { language } = usePageContext();
   const { unit, preparedBy, documents, seen, status, changed, form, returnForm } = props;
   const messages = reportMessages[language].link;
@@ -116,4 +116,4 @@ export const ConfirmReportPage = (props: Props) => {
       )}
     </Layout>
   );
-};
+}

@@ -8,9 +8,9 @@ export const confirmReportForm = (language: Language) =>
   defineForm(language, { consent: field.consent({ label: reportMessages[language].link.choice }) });
 
 /** A form of its own, because programs confirm by posting no choice at all. */
-export const returnReportForm = (language: Language) => {
+export function returnReportForm(language: Language) {
   const { reason, error } = reportMessages[language].link.sendBack;
   return defineForm(language, {
     reason: field.prose({ label: reason, error, minChars: 5, maxChars: 1000, rows: 3 }),
   });
-};
+}

@@ -25,10 +25,7 @@ import { loadDocumentInput } from "./load-document-input.ts";
 import { reportConfirmedMail, reportReturnedMail } from "./report.mails.ts";
 import { storeConfirmedDocuments } from "./store-confirmed-documents.ts";
 
-/**
- * Lets the head of a unit read (GET) and confirm or send back (POST) the report and letter through an emailed
- * link.
- */
+/** Lets the head of a unit read (GET) and confirm or send back (POST) the report and letter through an emailed link. */
 export async function confirmReport(
   deps: ConfirmationDeps,
   {
@@ -98,19 +95,19 @@ async function returnReport(deps: ConfirmationDeps, { id }: Nomination, reason: 
 }
 
 /** The email's id includes the text's hash, so confirming the same text twice sends one email. */
-const notifyOfficers = async (deps: ConfirmationDeps, nomination: Nomination, by: string): Promise<void> => {
+async function notifyOfficers(deps: ConfirmationDeps, nomination: Nomination, by: string): Promise<void> {
   const occasion = hashReportContent(nomination, deps.hasher).slice(0, 16);
   const mails = await buildMailsForOfficers(deps, nomination, (facts) => reportConfirmedMail(facts, { by, occasion }));
   await deps.mailer.send(...mails);
-};
+}
 
-const showReport = async (
+async function showReport(
   deps: ConfirmationDeps,
   pageContext: PageRequest["pageContext"],
   nomination: Nomination,
   refusal?: "changed" | StateOf<typeof confirmReportForm>,
   returnForm = returnReportForm(pageContext.language).blank(),
-): Promise<Reply> => {
+): Promise<Reply> {
   const [facts, dossierFiles] = await Promise.all([
     loadDocumentInput(deps, nomination),
     deps.nominations.listFiles(nomination.id),
@@ -143,7 +140,7 @@ const showReport = async (
     },
     changed ? 409 : unticked || returnForm.errors.length > 0 ? 422 : 200,
   );
-};
+}
 
 export const handler = page({
   name: "confirm-report",

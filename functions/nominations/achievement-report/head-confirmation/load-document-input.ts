@@ -7,8 +7,8 @@ import { toLocalDate } from "#schemas/values/dates.ts";
 import type { SubmissionDocumentInput } from "../../letters/submission-letter.rules.ts";
 
 /**
- * Loads the data for a nomination's report and letter. A submitted dossier has the date and the
- * facts of its submission.
+ * Loads the data for a nomination's report and letter. A submitted dossier has the date and the facts of its
+ * submission.
  */
 export async function loadDocumentInput(
   { clock, nominations, registry }: Pick<Deps, "clock" | "nominations" | "registry">,

@@ -37,8 +37,8 @@ import { storeConfirmedDocuments } from "./store-confirmed-documents.ts";
 import { unitHeadForm } from "./unit-head.rules.ts";
 
 /**
- * Shows the generated report and letter (GET). On POST, either the officer confirms them as head of
- * the unit, or the head is emailed a link to confirm.
+ * Shows the generated report and letter (GET). On POST, either the officer confirms them as head of the unit, or the
+ * head is emailed a link to confirm.
  */
 export async function manageReportConfirmation(
   deps: ConfirmationDeps,
@@ -98,15 +98,15 @@ const linkLifetimeSeconds = 60 * 86_400;
 type Head = NonNullable<Nomination["head"]>;
 
 /**
- * Stores the head to ask, voids the link of any previous head, and emails a new link. Submitting
- * the same form twice sends one request.
+ * Stores the head to ask, voids the link of any previous head, and emails a new link. Submitting the same form twice
+ * sends one request.
  */
-const requestHeadConfirmation = async (
+async function requestHeadConfirmation(
   deps: ConfirmationDeps,
   { id, head: previousHead }: Nomination,
   seat: PersonRole,
   { head, shownVersion }: { readonly head: Head; readonly shownVersion: number },
-): Promise<void> => {
+): Promise<void> {
   const at = deps.clock.now();
   const { name, email } = head;
   const changed = await changeDraft(deps, id, (current) =>
@@ -124,14 +124,14 @@ const requestHeadConfirmation = async (
     await deps.links.revoke(id, "superseded", { purpose: "report" });
   }
   await deps.mailer.send(await buildHeadMail(deps, changed.nomination, head, shownVersion));
-};
+}
 
-const buildHeadMail = async (
+async function buildHeadMail(
   deps: ConfirmationDeps,
   nomination: Nomination,
   head: Head,
   shownVersion: number,
-): Promise<Mail> => {
+): Promise<Mail> {
   const { season, owner } = await loadDocumentInput(deps, nomination);
   const { name, email, askedBy: by } = head;
   const files = await deps.nominations.listFiles(nomination.id);
@@ -168,7 +168,7 @@ const buildHeadMail = async (
       expires: addSeconds(deps.clock.now(), linkLifetimeSeconds),
     },
   };
-};
+}
 
 type FormState = {
   /** False for a person writing on another unit's behalf, who must ask its head. */
@@ -177,12 +177,12 @@ type FormState = {
   readonly changed?: boolean;
 };
 
-const showDocuments = async (
+async function showDocuments(
   deps: ConfirmationDeps,
   { pageContext, viewer }: SignedInRequest,
   nomination: Nomination,
   { canConfirm, posted, changed = false }: FormState,
-): Promise<Reply> => {
+): Promise<Reply> {
   const [facts, unscored, dossierFiles, events, { items }] = await Promise.all([
     loadDocumentInput(deps, nomination),
     isUnscored(deps, nomination),
@@ -217,7 +217,7 @@ const showDocuments = async (
     },
     changed ? 409 : posted && posted.errors.length > 0 ? 422 : 200,
   );
-};
+}
 
 export const handler = page({
   name: "manage-report-confirmation",

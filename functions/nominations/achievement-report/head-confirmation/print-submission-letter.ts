@@ -14,9 +14,8 @@ import { loadDocumentInput } from "./load-document-input.ts";
 const dependencies = [providers.clock, providers.drawLetter, providers.nominations, providers.registry];
 
 /**
- * Serves the first release's URLs for the submission letter. The page redirects to the report page,
- * which now shows the letter. The PDF needs only the fields that the first release asked for, and
- * stays available after submission.
+ * Serves the first release's URLs for the submission letter. The page redirects to the report page, which now shows the
+ * letter. The PDF needs only the fields that the first release asked for, and stays available after submission.
  */
 export async function printSubmissionLetter(
   deps: DepsFrom<typeof dependencies>,

@@ -7,9 +7,7 @@ import { routes } from "#schemas/routes/routes.ts";
 import { findMissingReportFields, buildSubmissionDocuments } from "../../letters/report-documents.rules.ts";
 import { loadDocumentInput } from "./load-document-input.ts";
 
-/**
- * Returns the report or the letter as a PDF to sign by hand, with blanks for the number and date.
- */
+/** Returns the report or the letter as a PDF to sign by hand, with blanks for the number and date. */
 export async function printUnsignedDocument(
   deps: Pick<Deps, "clock" | "drawLetter" | "nominations" | "registry">,
   nomination: Nomination,

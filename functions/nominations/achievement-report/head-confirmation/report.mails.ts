@@ -22,13 +22,13 @@ type HeadRequest = {
 };
 
 /**
- * Builds the email that asks a unit's head to confirm its report and letter. `occasion`
- * distinguishes repeated requests. After an edit, it says that the earlier confirmation has lapsed.
+ * Builds the email that asks a unit's head to confirm its report and letter. `occasion` distinguishes repeated
+ * requests. After an edit, it says that the earlier confirmation has lapsed.
  */
-export const reportAskedMail = (
+export function reportAskedMail(
   facts: NominationMailContext,
   { by, unit, occasion, confirmedAt, isLetterOnly = false }: HeadRequest,
-): Mail => {
+): Mail {
   const documents = isLetterOnly ? "tờ trình" : "báo cáo thành tích và tờ trình";
   return buildNominationMail(
     facts,
@@ -52,12 +52,9 @@ export const reportAskedMail = (
       ),
     ],
   );
-};
+}
 
-/**
- * Builds the email that notifies the officers that the confirmed report and letter are in the
- * dossier.
- */
+/** Builds the email that notifies the officers that the confirmed report and letter are in the dossier. */
 export const reportConfirmedMail = (
   facts: NominationMailContext,
   { by, occasion }: { readonly by: string; readonly occasion: string },

@@ -21,14 +21,14 @@ export type StoreDocumentsDeps = Pick<
 >;
 
 /**
- * `kept`: the documents are stored. `changed`: the text differs from what the head read. `not-editable`:
- * the dossier is no longer editable.
+ * `kept`: the documents are stored. `changed`: the text differs from what the head read. `not-editable`: the dossier is
+ * no longer editable.
  */
 type StoreOutcome = "changed" | "kept" | "not-editable";
 
 /**
- * Generates the confirmed report and letter as PDFs and stores them in whichever of their slots are
- * empty. Idempotent: confirming twice creates no further files.
+ * Generates the confirmed report and letter as PDFs and stores them in whichever of their slots are empty. Idempotent:
+ * confirming twice creates no further files.
  */
 export async function storeConfirmedDocuments(
   deps: StoreDocumentsDeps,
@@ -77,7 +77,7 @@ type Confirmation = {
   readonly actor: Actor;
 };
 
-const generateDocuments = async (
+async function generateDocuments(
   deps: StoreDocumentsDeps,
   nomination: Nomination,
   {
@@ -85,7 +85,7 @@ const generateDocuments = async (
     through,
     open,
   }: Pick<Confirmation, "confirmed" | "through"> & { readonly open: readonly GeneratedSlot[] },
-): Promise<readonly AcceptedFile[]> => {
+): Promise<readonly AcceptedFile[]> {
   const facts = await loadDocumentInput(deps, nomination);
   const documents = buildSubmissionDocuments({ ...facts, confirmed: { ...confirmed, through } });
   const generate = async (slot: GeneratedSlot): Promise<AcceptedFile> => {
@@ -113,4 +113,4 @@ const generateDocuments = async (
     };
   };
   return Promise.all(open.map(generate));
-};
+}

@@ -7,14 +7,14 @@ import { mayBeSamePerson } from "#schemas/rules/registry/same-person.rules.ts";
 import { reportMessages } from "../../letters/report.messages.ts";
 
 /**
- * The form that names the head of a unit. An officer may not name themselves as another person, and
- * a unit that is not yet confirmed may not email others.
+ * The form that names the head of a unit. An officer may not name themselves as another person, and a unit that is not
+ * yet confirmed may not email others.
  */
-export const unitHeadForm = (
+export function unitHeadForm(
   language: Language,
   officer: Pick<Person, "email" | "name">,
   unit: Pick<Organisation, "joining" | "name">,
-) => {
+) {
   const { errors, ...messages } = reportMessages[language];
   return defineForm(
     language,
@@ -43,4 +43,4 @@ export const unitHeadForm = (
       headEmail: name !== undefined && email !== undefined && mayBeSamePerson({ name, email }, officer) && errors.own,
     }),
   );
-};
+}

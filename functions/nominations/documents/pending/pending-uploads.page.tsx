@@ -13,7 +13,7 @@ type Props = {
 };
 
 /** Names the uploads that are being checked, and those that came too late. */
-export const PendingUploads = ({ status, action }: Props) => {
+export function PendingUploads({ status, action }: Props) {
   const pageContext = usePageContext();
   if (!status) return null;
   const { pending, late, refresh } = status;
@@ -54,4 +54,4 @@ export const PendingUploads = ({ status, action }: Props) => {
       )}
     </>
   );
-};
+}

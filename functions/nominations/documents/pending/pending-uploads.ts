@@ -60,8 +60,8 @@ export async function loadUploadStatus(
 }
 
 /**
- * Keeps the upload in the form's field `remove` out of its record. Its check may have just ended, so
- * the caller then removes the file of that id as usual.
+ * Keeps the upload in the form's field `remove` out of its record. Its check may have just ended, so the caller then
+ * removes the file of that id as usual.
  */
 export async function discardUpload(
   { uploadInbox }: InboxDeps,

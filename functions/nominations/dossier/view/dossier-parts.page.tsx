@@ -17,7 +17,7 @@ import { dossierMessages } from "../dossier.messages.ts";
 import { formatSubmissionName, submissionFactMessages } from "../submission-facts.messages.ts";
 
 /** Renders the reasons for which a dossier or a part was returned; nothing if there are none. */
-export const ReturnReasonsNotice = ({ reasons }: { readonly reasons: readonly string[] }) => {
+export function ReturnReasonsNotice({ reasons }: { readonly reasons: readonly string[] }) {
   const { language } = usePageContext();
   return reasons.length === 0 ? null : (
     <Notice kind="warning" title={dossierMessages[language].returnReasons}>
@@ -26,20 +26,20 @@ export const ReturnReasonsNotice = ({ reasons }: { readonly reasons: readonly st
       ))}
     </Notice>
   );
-};
+}
 
 /** Warns on a form that an edit cancels the head's confirmation; nothing without a confirmation. */
-export const ConfirmedTextNotice = ({ confirmedBy }: { readonly confirmedBy: string | undefined }) => {
+export function ConfirmedTextNotice({ confirmedBy }: { readonly confirmedBy: string | undefined }) {
   const { language } = usePageContext();
   return confirmedBy === undefined ? null : (
     <Notice kind="warning" title={reportMessages[language].editWarningTitle(confirmedBy)}>
       <p>{reportMessages[language].editWarning}</p>
     </Notice>
   );
-};
+}
 
 /** Renders warnings about doubtful citations and figures; nothing if there are none. */
-export const DoubtNotice = ({ doubts }: { readonly doubts: readonly Doubt[] }) => {
+export function DoubtNotice({ doubts }: { readonly doubts: readonly Doubt[] }) {
   const { language } = usePageContext();
   return doubts.length === 0 ? null : (
     <Notice kind="warning" title={describeMessages[language].doubtsTitle}>
@@ -47,17 +47,17 @@ export const DoubtNotice = ({ doubts }: { readonly doubts: readonly Doubt[] }) =
       <p>{describeMessages[language].doubtsNext}</p>
     </Notice>
   );
-};
+}
 
 /** Returns the name of a file's slot, with "2/3" when the slot holds several files. */
-const slotLabel = (file: AcceptedFile, files: readonly AcceptedFile[], language: Language): string => {
+function slotLabel(file: AcceptedFile, files: readonly AcceptedFile[], language: Language): string {
   const siblings = files.filter(({ slot }) => slot === file.slot);
   const name = slots[file.slot][language];
   return siblings.length > 1 ? `${name} (${siblings.indexOf(file) + 1}/${siblings.length})` : name;
-};
+}
 
 /** Renders a dossier's files, each linked below the base URL `at`. */
-export const DossierFileList = ({ files, at }: { readonly files: readonly AcceptedFile[]; readonly at: string }) => {
+export function DossierFileList({ files, at }: { readonly files: readonly AcceptedFile[]; readonly at: string }) {
   const { language } = usePageContext();
   return (
     <FileList>
@@ -74,10 +74,10 @@ export const DossierFileList = ({ files, at }: { readonly files: readonly Accept
       ))}
     </FileList>
   );
-};
+}
 
 /** Renders what was and was not checked about a submission's signatures; none means a scan. */
-export const SignatureFacts = ({ certificates }: { readonly certificates: readonly CertificateClaims[] }) => {
+export function SignatureFacts({ certificates }: { readonly certificates: readonly CertificateClaims[] }) {
   const { language } = usePageContext();
   const messages = submissionFactMessages[language];
   if (certificates.length === 0) return <p class="hint">{messages.scan}</p>;
@@ -93,19 +93,13 @@ export const SignatureFacts = ({ certificates }: { readonly certificates: readon
       <p class="hint">{messages.unknownTrust}</p>
     </>
   );
-};
+}
 
 /**
- * Renders the first document of a dossier: the province's submission with its minutes, linked below
- * the base URL `at`, if there is one.
+ * Renders the first document of a dossier: the province's submission with its minutes, linked below the base URL `at`,
+ * if there is one.
  */
-export const ProvinceSubmissionFiles = ({
-  nomination,
-  at,
-}: {
-  readonly nomination: Nomination;
-  readonly at: string;
-}) => {
+export function ProvinceSubmissionFiles({ nomination, at }: { readonly nomination: Nomination; readonly at: string }) {
   const { language } = usePageContext();
   const messages = submissionFactMessages[language];
   const submission = nomination.provinceSubmission;
@@ -131,17 +125,17 @@ export const ProvinceSubmissionFiles = ({
       </li>
     </FileList>
   );
-};
+}
 
 /** Renders a notice that the reviewer's previous answer was recorded, linking to it at `done`. */
-export const AnswerRecordedNotice = ({
+export function AnswerRecordedNotice({
   done,
   left,
 }: {
   readonly done: string | undefined;
   /** How many reviews are still pending. */
   readonly left?: string | undefined;
-}) => {
+}) {
   const { language } = usePageContext();
   return done === undefined ? null : (
     <Notice kind="done" title={pendingReviewMessages[language].recorded}>
@@ -151,4 +145,4 @@ export const AnswerRecordedNotice = ({
       </p>
     </Notice>
   );
-};
+}

@@ -52,7 +52,7 @@ type Props = {
 };
 
 /** Renders a dossier for a reviewer or voter: concerns, summary, the typed report, then everything else folded. */
-export const DossierReading = (props: Props) => {
+export function DossierReading(props: Props) {
   const { language } = usePageContext();
   const { nomination, dossier, files, at, scores, pledge, history } = props;
   const messages = reviewMessages[language];
@@ -103,7 +103,7 @@ export const DossierReading = (props: Props) => {
       </div>
     </>
   );
-};
+}
 
 const formatTotals = ({ lines }: Pick<ScoreSheet, "lines">, language: Language): string =>
   (["self", "checked", "appraised"] as const)
@@ -114,7 +114,7 @@ const formatTotals = ({ lines }: Pick<ScoreSheet, "lines">, language: Language):
     .join(" · ");
 
 /** Renders the typed report. `composeAchievements` starts each of its parts with "Heading:". */
-export const AchievementsFold = ({ text }: { readonly text: string }) => {
+export function AchievementsFold({ text }: { readonly text: string }) {
   const { language } = usePageContext();
   return (
     <Fold title={reviewMessages[language].achievements} open>
@@ -126,12 +126,12 @@ export const AchievementsFold = ({ text }: { readonly text: string }) => {
       </div>
     </Fold>
   );
-};
+}
 
 /** A run of lines that start with a dash or a bullet. */
 const listPattern = /((?:^[-•] .*\n?)+)/mu;
 
-const ReportPart = ({ text }: { readonly text: string }) => {
+function ReportPart({ text }: { readonly text: string }) {
   const [, heading, body = text] = /^([^\n]{1,120}:)\n(.*)$/su.exec(text) ?? [];
   return (
     <>
@@ -147,10 +147,10 @@ const ReportPart = ({ text }: { readonly text: string }) => {
       })}
     </>
   );
-};
+}
 
 /** Renders one fold per document, in which its files can be read. */
-export const DocumentFolds = ({ files, at }: Pick<Props, "at" | "files">) => {
+export function DocumentFolds({ files, at }: Pick<Props, "at" | "files">) {
   const { language } = usePageContext();
   return (
     <>
@@ -185,20 +185,20 @@ export const DocumentFolds = ({ files, at }: Pick<Props, "at" | "files">) => {
       })}
     </>
   );
-};
+}
 
-const describeFiles = (files: readonly AcceptedFile[], language: Language): string => {
+function describeFiles(files: readonly AcceptedFile[], language: Language): string {
   const [file] = files;
   if (!file || files.length > 1) return viewerMessages[language].files(files.length);
   if (file.type === "docx") return "Word";
   if (file.type !== "pdf") return viewerMessages[language].photo;
   return file.pages === null ? "PDF" : `PDF, ${uiMessages[language].pages(file.pages)}`;
-};
+}
 
 type SubmissionProps = Pick<Props, "at"> & { readonly nomination: Nomination };
 
 /** Renders the province's submission and its minutes as a fold, if there is one. */
-export const SubmissionFold = ({ nomination, at }: SubmissionProps) => {
+export function SubmissionFold({ nomination, at }: SubmissionProps) {
   const { language } = usePageContext();
   const messages = submissionFactMessages[language];
   const submission = nomination.provinceSubmission;
@@ -227,4 +227,4 @@ export const SubmissionFold = ({ nomination, at }: SubmissionProps) => {
       {viewers("minutes", submission.minutesFiles, messages.minutes)}
     </Fold>
   );
-};
+}

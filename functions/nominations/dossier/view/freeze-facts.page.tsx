@@ -6,10 +6,8 @@ import { freezeMessages } from "../../eligibility/freeze.messages.ts";
 
 type Props = { readonly frozen: Freeze; readonly by: string };
 
-/**
- * Renders the grounds of a freeze for the desk: kind, supporting document, note, author and time.
- */
-export const FreezeFacts = ({ frozen, by }: Props) => {
+/** Renders the grounds of a freeze for the desk: kind, supporting document, note, author and time. */
+export function FreezeFacts({ frozen, by }: Props) {
   const { language } = usePageContext();
   const messages = freezeMessages[language];
   const { kind, paper, number, date, note, at } = frozen;
@@ -37,4 +35,4 @@ export const FreezeFacts = ({ frozen, by }: Props) => {
       />
     </>
   );
-};
+}

@@ -24,7 +24,7 @@ export const QuestionList = ({ questions, fileUrl }: Props) => (
   </>
 );
 
-const ReviewerQuestions = ({ questions }: Props) => {
+function ReviewerQuestions({ questions }: Props) {
   const { language } = usePageContext();
   const messages = questionMessages[language];
   if (questions.length === 0) return null;
@@ -42,14 +42,14 @@ const ReviewerQuestions = ({ questions }: Props) => {
       ))}
     </dl>
   );
-};
+}
 
 type ConsultationProps = {
   readonly consulted: readonly OfficeConsultation[];
 };
 
 /** Renders the questions to outside offices, each with its answer or status. */
-export const ConsultationList = ({ consulted }: ConsultationProps) => {
+export function ConsultationList({ consulted }: ConsultationProps) {
   const { language } = usePageContext();
   const messages = officeMessages[language];
   return (
@@ -79,16 +79,13 @@ export const ConsultationList = ({ consulted }: ConsultationProps) => {
       ))}
     </dl>
   );
-};
+}
 
-/**
- * Renders the section on outside offices, with a link to ask one if `askAt` is set; nothing if both
- * are absent.
- */
-export const ConsultationsSection = ({
+/** Renders the section on outside offices, with a link to ask one if `askAt` is set; nothing if both are absent. */
+export function ConsultationsSection({
   askAt,
   ...listProps
-}: ConsultationProps & { readonly askAt?: string | undefined }) => {
+}: ConsultationProps & { readonly askAt?: string | undefined }) {
   const { language } = usePageContext();
   const messages = officeMessages[language];
   if (listProps.consulted.length === 0 && askAt === undefined) return null;
@@ -103,7 +100,7 @@ export const ConsultationsSection = ({
       )}
     </section>
   );
-};
+}
 
 type ObjectionsProps = {
   readonly objections: readonly AnsweredObjection[];
@@ -111,7 +108,7 @@ type ObjectionsProps = {
 };
 
 /** Renders the objection period and the answered objections; nothing if there is neither. */
-export const PublicObjections = ({ objections, published }: ObjectionsProps) => {
+export function PublicObjections({ objections, published }: ObjectionsProps) {
   const { language } = usePageContext();
   const messages = objectionMessages[language];
   if (objections.length === 0 && !published) return null;
@@ -127,9 +124,9 @@ export const PublicObjections = ({ objections, published }: ObjectionsProps) => 
       {objections.length > 0 && <ObjectionList objections={objections} />}
     </section>
   );
-};
+}
 
-export const ObjectionList = ({ objections }: ObjectionsProps) => {
+export function ObjectionList({ objections }: ObjectionsProps) {
   const { language } = usePageContext();
   const messages = objectionMessages[language];
   return (
@@ -149,16 +146,16 @@ export const ObjectionList = ({ objections }: ObjectionsProps) => {
       ))}
     </dl>
   );
-};
+}
 
 type AnswerObjectionLinkProps = { readonly nomination: Nomination };
 
 /** Renders the desk's link to an unanswered objection, if there is one. */
-export const AnswerObjectionLink = ({ nomination: { id, objected } }: AnswerObjectionLinkProps) => {
+export function AnswerObjectionLink({ nomination: { id, objected } }: AnswerObjectionLinkProps) {
   const { language } = usePageContext();
   return objected === undefined ? null : (
     <p class="action">
       <a href={routes.deskNominationObjections(id)}>{objectionMessages[language].toAnswer}</a>
     </p>
   );
-};
+}

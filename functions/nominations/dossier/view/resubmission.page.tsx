@@ -16,7 +16,7 @@ type Props = {
 };
 
 /** Shows each request beside its change. It only reports: the reader judges whether they match. */
-export const ResubmissionCard = ({ resubmission, award, at }: Props) => {
+export function ResubmissionCard({ resubmission, award, at }: Props) {
   const { language } = usePageContext();
   if (!resubmission) return null;
   const messages = resubmissionMessages[language];
@@ -56,7 +56,7 @@ export const ResubmissionCard = ({ resubmission, award, at }: Props) => {
       {changed > 0 && <p class="facts">{messages.nothingElse}</p>}
     </section>
   );
-};
+}
 
 const renderQuote = (text: string) => (
   <p class="as-typed" lang="vi">
@@ -73,7 +73,7 @@ const Quotes = ({ title, texts }: { readonly title: string; readonly texts: read
   </li>
 );
 
-const Change = ({ change, at }: Pick<Props, "at"> & { readonly change: DossierChange }) => {
+function Change({ change, at }: Pick<Props, "at"> & { readonly change: DossierChange }) {
   const { language } = usePageContext();
   const messages = resubmissionMessages[language];
   if (change.kind === "text")
@@ -106,11 +106,11 @@ const Change = ({ change, at }: Pick<Props, "at"> & { readonly change: DossierCh
       ))}
     </>
   );
-};
+}
 
 const contextWords = 8;
 
-const Edit = ({ edit }: { readonly edit: LineEdit }) => {
+function Edit({ edit }: { readonly edit: LineEdit }) {
   const { language } = usePageContext();
   const messages = resubmissionMessages[language];
   const [before, after] = [edit.before.split(" "), edit.after.split(" ")];
@@ -134,4 +134,4 @@ const Edit = ({ edit }: { readonly edit: LineEdit }) => {
       {after.length > contextWords && " …"}
     </p>
   );
-};
+}

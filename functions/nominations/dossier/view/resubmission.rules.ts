@@ -61,8 +61,8 @@ export type Resubmission = {
 };
 
 /**
- * Finds the sequence number of the stage whose return led to a dossier version.
- * Every opened stage and every earlier revision has taken one number.
+ * Finds the sequence number of the stage whose return led to a dossier version. Every opened stage and every earlier
+ * revision has taken one number.
  */
 export function findReturnStageSeq(events: readonly NominationEvent[], version: number): number | undefined {
   const event = events.filter(({ kind }) => kind === "returned")[version - 2];

@@ -18,7 +18,7 @@ type CriterionProps = {
 };
 
 /** Renders a scoring criterion and how it is measured, around the fields for its points. */
-export const CriterionFields = ({ criterion, number, children }: CriterionProps) => {
+export function CriterionFields({ criterion, number, children }: CriterionProps) {
   const { language } = usePageContext();
   const messages = scoreMessages[language];
   const { name, most, unit, target, source } = criterion;
@@ -35,7 +35,7 @@ export const CriterionFields = ({ criterion, number, children }: CriterionProps)
       {children}
     </fieldset>
   );
-};
+}
 
 type PointsFieldsProps = {
   readonly form: FormState;
@@ -43,7 +43,7 @@ type PointsFieldsProps = {
 };
 
 /** Renders the cross-checker's fields, each criterion next to the unit's own score. */
-export const PointsFields = ({ form, lines }: PointsFieldsProps) => {
+export function PointsFields({ form, lines }: PointsFieldsProps) {
   const { language, errors, input } = form;
   const messages = scoreMessages[language];
   return (
@@ -64,16 +64,16 @@ export const PointsFields = ({ form, lines }: PointsFieldsProps) => {
       })}
     </>
   );
-};
+}
 
-const formatSelfScore = ({ self }: ScoreLine, language: Language): string => {
+function formatSelfScore({ self }: ScoreLine, language: Language): string {
   const messages = scoreMessages[language];
   return [
     `${messages.columns.self}: ${self.points ?? "–"}`,
     ...formatReached(self, language),
     ...(self.evidence === "" ? [] : [`${messages.evidence}: ${self.evidence}`]),
   ].join("\n");
-};
+}
 
 const formatReached = ({ reached }: ScoreLine["self"], language: Language): readonly string[] =>
   reached === "" ? [] : [`${scoreMessages[language].reachedShort}: ${reached}`];
@@ -85,11 +85,8 @@ type TableProps = {
   readonly draft?: boolean;
 };
 
-/**
- * Renders the unit's, the cross-checker's and the appraiser's points side by side, with their
- * reasons.
- */
-export const ScoreTable = ({ award, sheet: { lines, check }, draft = false }: TableProps) => {
+/** Renders the unit's, the cross-checker's and the appraiser's points side by side, with their reasons. */
+export function ScoreTable({ award, sheet: { lines, check }, draft = false }: TableProps) {
   const { language } = usePageContext();
   const messages = scoreMessages[language];
   // On a phone each row becomes a card, so empty columns are left out.
@@ -130,7 +127,7 @@ export const ScoreTable = ({ award, sheet: { lines, check }, draft = false }: Ta
       )}
     </>
   );
-};
+}
 
 const formatTotal = (lines: readonly ScoreLine[], column: ScoreColumn) => sumScoreColumn(lines, column) ?? "–";
 

@@ -13,8 +13,8 @@ export type StageResult = {
 };
 
 /**
- * Checks whether a vote had too few ballots for its reason to be shown. Results in data formats 1
- * and 2 quote their counts in the reason regardless.
+ * Checks whether a vote had too few ballots for its reason to be shown. Results in data formats 1 and 2 quote their
+ * counts in the reason regardless.
  */
 export const revealsBallots = ({ agree, disagree, returned, abstain }: NominationEvent["facts"]): boolean =>
   [agree, disagree, returned, abstain].map((count) => Number(count ?? Infinity)).reduce((sum, count) => sum + count) <

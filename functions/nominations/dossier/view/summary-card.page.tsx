@@ -25,7 +25,7 @@ type Props = {
 };
 
 /** The evidence at a glance, the same for everyone who decides. */
-export const SummaryCard = (props: Props) => {
+export function SummaryCard(props: Props) {
   const { language } = usePageContext();
   const { merit, results = [], history, declaredAwards = "" } = props;
   const messages = summaryCardMessages[language];
@@ -85,4 +85,4 @@ export const SummaryCard = (props: Props) => {
       {rows.length > 0 && <SummaryList rows={rows} />}
     </div>
   );
-};
+}

@@ -1,8 +1,6 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
 
-/**
- * Messages for the officer of a cooperative whose request to be listed is pending or was refused.
- */
+/** Messages for the officer of a cooperative whose request to be listed is pending or was refused. */
 export const unlistedMessages = defineMessages({
   vi: {
     waiting: (unit: string) => `${unit} đang chờ xác nhận`,

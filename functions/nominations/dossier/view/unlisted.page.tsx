@@ -9,11 +9,8 @@ import { unlistedMessages } from "./unlisted.messages.ts";
 
 type Props = { readonly unit: Organisation };
 
-/**
- * Renders why a cooperative that is not yet listed cannot submit, and who must act; nothing for a
- * listed one.
- */
-export const UnlistedNotice = ({ unit }: Props) => {
+/** Renders why a cooperative that is not yet listed cannot submit, and who must act; nothing for a listed one. */
+export function UnlistedNotice({ unit }: Props) {
   const pageContext = usePageContext();
   const { name, province, joining } = unit;
   if (!joining || isListedOrganisation(unit)) return null;
@@ -37,4 +34,4 @@ export const UnlistedNotice = ({ unit }: Props) => {
       </p>
     </Notice>
   );
-};
+}

@@ -15,7 +15,7 @@ type Props = {
 };
 
 /** Renders a warning that a unit has not pledged for the year, with a link to register. */
-export const UnpledgedNotice = ({ obstacles: [obstacle], canRegister, hasDraft, unitName }: Props) => {
+export function UnpledgedNotice({ obstacles: [obstacle], canRegister, hasDraft, unitName }: Props) {
   const { language } = usePageContext();
   if (obstacle?.kind !== "not-pledged") return null;
   const messages = startMessages[language];
@@ -29,4 +29,4 @@ export const UnpledgedNotice = ({ obstacles: [obstacle], canRegister, hasDraft, 
       )}
     </Notice>
   );
-};
+}

@@ -67,8 +67,8 @@ function getEntry({ id, entries, year }: ProvinceSubmission, index: number) {
 }
 
 /**
- * Enters a saved answer in the units' histories and on the nominations, with emails. It stays
- * `recording` if the deadline passes first. Idempotent.
+ * Enters a saved answer in the units' histories and on the nominations, with emails. It stays `recording` if the
+ * deadline passes first. Idempotent.
  */
 export async function applyAnswer(
   deps: AnswerDeps,

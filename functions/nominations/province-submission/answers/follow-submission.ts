@@ -32,8 +32,8 @@ type Settled = {
 };
 
 /**
- * Shows a submission that can no longer be changed, and records an answer (`number`) to a proposal.
- * Any POST also finishes an interrupted recording.
+ * Shows a submission that can no longer be changed, and records an answer (`number`) to a proposal. Any POST also
+ * finishes an interrupted recording.
  */
 export async function followSubmission(
   deps: AnswerDeps & Pick<Deps, "files" | "sessions" | "uploadInbox">,

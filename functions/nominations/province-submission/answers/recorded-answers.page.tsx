@@ -22,7 +22,7 @@ type Props = {
 };
 
 /** Renders what a paper granted and refused, as it stands after corrections. */
-export const RecordedAnswers = ({ submission, answers, units, voided }: Props) => {
+export function RecordedAnswers({ submission, answers, units, voided }: Props) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = answerMessages[language];
@@ -95,4 +95,4 @@ export const RecordedAnswers = ({ submission, answers, units, voided }: Props) =
         })}
     </section>
   );
-};
+}

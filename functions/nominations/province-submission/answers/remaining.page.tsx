@@ -9,7 +9,7 @@ export type RemainingProps = {
   readonly remaining?: { readonly count: number; readonly isCut: boolean } | undefined;
 };
 
-export const RemainingNotice = ({ remaining }: RemainingProps) => {
+export function RemainingNotice({ remaining }: RemainingProps) {
   const pageContext = usePageContext();
   if (!remaining) return null;
   const messages = getSubmissionMessages(pageContext.language);
@@ -23,4 +23,4 @@ export const RemainingNotice = ({ remaining }: RemainingProps) => {
       </p>
     </Notice>
   );
-};
+}

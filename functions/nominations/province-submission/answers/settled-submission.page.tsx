@@ -53,7 +53,7 @@ type Props = SummaryProps &
   };
 
 /** Renders a submission that can no longer be changed: sent, being sent, or replaced. */
-export const SettledSubmissionPage = (props: Props) => {
+export function SettledSubmissionPage(props: Props) {
   const { language } = usePageContext();
   const { submission, answers, answering } = props;
   const { issue, state, kind } = submission;
@@ -101,9 +101,9 @@ export const SettledSubmissionPage = (props: Props) => {
       {answering && <AnswerForm {...props} {...answering} scanErrors={scanErrors} />}
     </SubmissionLayout>
   );
-};
+}
 
-const StateNotice = ({ submission, answers, remaining }: Props) => {
+function StateNotice({ submission, answers, remaining }: Props) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const { issue, state, kind, addressee } = submission;
@@ -136,9 +136,9 @@ const StateNotice = ({ submission, answers, remaining }: Props) => {
       {issue.through === "mailed-link" && <p>{submissionFactMessages[language].throughLink}</p>}
     </Notice>
   );
-};
+}
 
-const Bundle = ({ submission: { id }, parts, unsignedBallots }: Props) => {
+function Bundle({ submission: { id }, parts, unsignedBallots }: Props) {
   const pageContext = usePageContext();
   const messages = answerMessages[pageContext.language];
   const path = pagePathname(pageContext);
@@ -170,9 +170,9 @@ const Bundle = ({ submission: { id }, parts, unsignedBallots }: Props) => {
       )}
     </section>
   );
-};
+}
 
-const AnswerForm = (props: Props & AnswerFormProps & { readonly scanErrors: ReturnType<typeof refusalErrors> }) => {
+function AnswerForm(props: Props & AnswerFormProps & { readonly scanErrors: ReturnType<typeof refusalErrors> }) {
   const { language } = usePageContext();
   const { submission, answers, form } = props;
   const messages = answerMessages[language];
@@ -209,4 +209,4 @@ const AnswerForm = (props: Props & AnswerFormProps & { readonly scanErrors: Retu
       </Form>
     </>
   );
-};
+}

@@ -21,8 +21,8 @@ const maxInlineAwardees = 6;
 const blankRollNumber = "……………";
 
 /**
- * Builds a province's decision that grants its letters of commendation (`giấy khen`), and their
- * certificates. Both leave room to sign and seal by hand.
+ * Builds a province's decision that grants its letters of commendation (`giấy khen`), and their certificates. Both
+ * leave room to sign and seal by hand.
  */
 export function buildCommendationDocuments(facts: SubmissionFacts): {
   readonly decision: DecisionDocument;

@@ -47,8 +47,8 @@ type DrawResult =
   | ({ readonly outcome: "unprintable" } & UnprintableText);
 
 /**
- * Draws a submission, which replaces the season's unsent one for the same addressee or the same
- * dossiers. The id follows from the content and what it replaces, so a repeat draws nothing new.
+ * Draws a submission, which replaces the season's unsent one for the same addressee or the same dossiers. The id
+ * follows from the content and what it replaces, so a repeat draws nothing new.
  */
 export async function drawAndStore(deps: DrawDeps, input: DrawInput): Promise<DrawResult> {
   const { submissions, hasher, registry } = deps;

@@ -6,8 +6,8 @@ import { refreshConcerns, type RefreshDeps } from "../../concerns/refresh-concer
 import { listRepeatedProposals, proposalKey } from "../../eligibility/duplicates.rules.ts";
 
 /**
- * Finds a nominee whom a paper would propose for one award a second time, by itself or after a sent
- * one. A flag's runner-up may have a dossier for the certificate too, which no claim shows.
+ * Finds a nominee whom a paper would propose for one award a second time, by itself or after a sent one. A flag's
+ * runner-up may have a dossier for the certificate too, which no claim shows.
  */
 export async function findRepeatedProposal(
   deps: RefreshDeps,

@@ -86,13 +86,13 @@ const isForSeveralYears = (award: AwardCode): boolean => isStateAward(award) && 
 export const nameProvince = (text: string, alliance: Alliance): string =>
   text.replace(/(?<=Ủy ban nhân dân |Liên minh Hợp tác xã )tỉnh/u, () => formatLocality(alliance));
 
-const formatGrant = (award: AwardCode, { alliance, season, date }: SubmissionFacts): string => {
+function formatGrant(award: AwardCode, { alliance, season, date }: SubmissionFacts): string {
   const kind = isForSeveralYears(award) ? "ad-hoc" : season.kind;
   return nameProvince(formatGrantPhrase({ award, year: season.year, day: date }, kind), alliance);
-};
+}
 
 /** Builds a submission in form 1.4 of Nghị định 30/2020/NĐ-CP, with its list annexed. */
-export const buildSubmissionDocument = (facts: SubmissionFacts): SubmissionDocument => {
+export function buildSubmissionDocument(facts: SubmissionFacts): SubmissionDocument {
   const { alliance, season, nominations, number, date, earlier, register } = facts;
   const { addressee = letterMessages.submission.national } = facts;
   const issuer = formatIssuerName(alliance.name);
@@ -149,7 +149,7 @@ export const buildSubmissionDocument = (facts: SubmissionFacts): SubmissionDocum
       })),
     },
   };
-};
+}
 
 const rankOf = ({ ranking }: Listed): number => ranking?.rank ?? Number.MAX_SAFE_INTEGER;
 
@@ -179,7 +179,7 @@ function withRanking(merit: string, { ranking }: Listed): string {
 }
 
 /** A nominee without a merit line gets the award's standard citation, as in the decision. */
-export const buildRow = ({ nominee, award, merit }: Listed, { organisations, alliance, season }: SubmissionFacts) => {
+export function buildRow({ nominee, award, merit }: Listed, { organisations, alliance, season }: SubmissionFacts) {
   const unit = organisations.find(({ id }) => id === nominee.organisationId);
   const { name, position } = nameNominee(nominee, unit);
   const parts = [position, nameWorkplace({ name, position }, unit), formatAddress(unit, alliance)];
@@ -194,7 +194,7 @@ export const buildRow = ({ nominee, award, merit }: Listed, { organisations, all
         isForSeveralYears(award) ? getAward(award).merits : formatMerits({ award, year: season.year }, season.kind),
       ),
   };
-};
+}
 
 function formatAddress(unit: SubmissionFacts["organisations"][number] | undefined, alliance: Alliance) {
   // The national Alliance proposes units of every province.

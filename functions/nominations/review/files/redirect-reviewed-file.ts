@@ -18,10 +18,7 @@ type LinkRequest = Pick<PageRequest<{ file: string }>, "pageContext" | "params">
 
 const dependencies = [providers.clock, providers.links, providers.nominations, providers.registry];
 
-/**
- * Redirects the first release's URL of a reviewed file, which names no nomination, to the current
- * URL.
- */
+/** Redirects the first release's URL of a reviewed file, which names no nomination, to the current URL. */
 export async function redirectReviewedFile(
   deps: DepsFrom<typeof dependencies>,
   { token, params, pageContext }: LinkRequest,
@@ -40,11 +37,11 @@ export async function redirectReviewedFile(
   return seeOther(routes.reviewFile(token, nominationId, seen, encodeURIComponent(fileId)));
 }
 
-const findReviewWithFile = async (
+async function findReviewWithFile(
   deps: Pick<Deps, "clock" | "nominations" | "registry">,
   reviewerId: string,
   fileId: string,
-): Promise<string> => {
+): Promise<string> {
   const { reviews } = await loadPendingWork(deps, await loadReviewingSeats(deps, reviewerId));
   const matches = await mapInBatches(reviews, async ({ nomination }) => {
     const files = await deps.nominations.listFiles(nomination.id);
@@ -54,7 +51,7 @@ const findReviewWithFile = async (
   if (reviewPath === undefined)
     throw new NotFound(`The requested file is in no pending review of person ${reviewerId}`);
   return reviewPath;
-};
+}
 
 export const handler = page({
   name: "redirect-reviewed-file",

@@ -7,9 +7,7 @@ import type { PageRequest } from "#functions/serving/page.ts";
 import { loadListForReviewer } from "../list/load-list-for-reviewer.ts";
 import { resolveReviewerLink } from "../resolve-review-link.ts";
 
-/**
- * The path segment that replaces a dossier version in the URL of a people list's shared document.
- */
+/** The path segment that replaces a dossier version in the URL of a people list's shared document. */
 export const sharedDocumentsSegment = "all";
 
 type LinkRequest = Pick<PageRequest<{ nomination: string; file: string }>, "params" | "pageContext"> & {

@@ -16,8 +16,8 @@ type ListForReviewer = {
 };
 
 /**
- * Loads a people list for the desk, or for a reviewer who holds one of its nominations or reviews
- * for its province; otherwise throws `NotFound`.
+ * Loads a people list for the desk, or for a reviewer who holds one of its nominations or reviews for its province;
+ * otherwise throws `NotFound`.
  */
 export async function loadListForReviewer(
   deps: Pick<Deps, "clock" | "hasher" | "nominations" | "peopleLists" | "registry">,

@@ -36,7 +36,7 @@ type Props = {
   readonly result?: GroupResult | undefined;
 };
 
-export const ReviewListPage = (props: Props) => {
+export function ReviewListPage(props: Props) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const { name, total, reviews, recusedCount, next, nextTable, now } = props.content;
@@ -71,9 +71,9 @@ export const ReviewListPage = (props: Props) => {
       </div>
     </Layout>
   );
-};
+}
 
-const PartialResult = ({ content, result }: Props) => {
+function PartialResult({ content, result }: Props) {
   const messages = reviewListMessages[usePageContext().language];
   if (!result) return null;
   const { approved, left, refused, standing } = result;
@@ -103,9 +103,9 @@ const PartialResult = ({ content, result }: Props) => {
       )}
     </>
   );
-};
+}
 
-const Submissions = ({ content }: Props) => {
+function Submissions({ content }: Props) {
   const pageContext = usePageContext();
   const nominations = content.reviews.map(({ nomination }) => nomination);
   const bySubmission = new Map(
@@ -121,9 +121,9 @@ const Submissions = ({ content }: Props) => {
       ))}
     </>
   );
-};
+}
 
-const SeparateReviews = ({ content }: Props) => {
+function SeparateReviews({ content }: Props) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = reviewListMessages[language];
@@ -160,9 +160,9 @@ const SeparateReviews = ({ content }: Props) => {
       <TaskList items={items} />
     </>
   );
-};
+}
 
-const ApprovalForm = ({ content, cursor, form }: Props) => {
+function ApprovalForm({ content, cursor, form }: Props) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = reviewListMessages[language];
@@ -191,4 +191,4 @@ const ApprovalForm = ({ content, cursor, form }: Props) => {
       </Form>
     </>
   );
-};
+}

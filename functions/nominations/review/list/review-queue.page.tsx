@@ -22,7 +22,7 @@ export type QueueProps = {
 /** The most frequent awards get a column, and the rest share one. */
 const maxAwardColumns = 3;
 
-export const ReviewQueue = ({ rows, alliances, now }: QueueProps) => {
+export function ReviewQueue({ rows, alliances, now }: QueueProps) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = reviewListMessages[language].queue;
@@ -64,9 +64,9 @@ export const ReviewQueue = ({ rows, alliances, now }: QueueProps) => {
       />
     </section>
   );
-};
+}
 
-export const EarliestDue = ({ counts, now }: Pick<QueueRow, "counts"> & Pick<QueueProps, "now">) => {
+export function EarliestDue({ counts, now }: Pick<QueueRow, "counts"> & Pick<QueueProps, "now">) {
   const messages = reviewListMessages[usePageContext().language].queue;
   const [due] = counts.flatMap((count) => count.due ?? []).toSorted();
   const overdue = sumCounts(counts.filter((count) => isCountOverdue(count, now)));
@@ -78,13 +78,13 @@ export const EarliestDue = ({ counts, now }: Pick<QueueRow, "counts"> & Pick<Que
       {held > 0 && <StateTag shape="pause" text={messages.held(held)} />}
     </span>
   );
-};
+}
 
 /**
- * Confirms the answer that led here: `after` names one review, `approved` counts a table's, and
- * `kept` names that table if some were held back.
+ * Confirms the answer that led here: `after` names one review, `approved` counts a table's, and `kept` names that table
+ * if some were held back.
  */
-export const LastAnswerNotice = ({ query }: { readonly query: URLSearchParams }) => {
+export function LastAnswerNotice({ query }: { readonly query: URLSearchParams }) {
   const pageContext = usePageContext();
   const messages = reviewListMessages[pageContext.language];
   const approved = query.get("approved") ?? "";
@@ -103,4 +103,4 @@ export const LastAnswerNotice = ({ query }: { readonly query: URLSearchParams })
   return (
     <AnswerRecordedNotice done={parseReviewPath(...after.split("/")) && `${pendingReviewsUrl(pageContext)}/${after}`} />
   );
-};
+}

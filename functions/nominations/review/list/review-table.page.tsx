@@ -17,7 +17,7 @@ type Props = {
 };
 
 /** The dossiers that one answer covers, grouped by award and list. */
-export const ReviewTable = (props: Props) => {
+export function ReviewTable(props: Props) {
   const { columns } = reviewListMessages[usePageContext().language];
   const groups = [...Map.groupBy(props.nominations, (one) => `${one.award} ${submittedListId(one) ?? ""}`)].toSorted(
     ([a], [b]) => a.localeCompare(b),
@@ -41,9 +41,9 @@ export const ReviewTable = (props: Props) => {
       ))}
     </table>
   );
-};
+}
 
-const GroupHead = ({ content, nominations }: Props) => {
+function GroupHead({ content, nominations }: Props) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = reviewListMessages[language];
@@ -76,9 +76,9 @@ const GroupHead = ({ content, nominations }: Props) => {
       </th>
     </tr>
   );
-};
+}
 
-const Row = ({ content, nomination, heldIds }: Props & { readonly nomination: Nomination }) => {
+function Row({ content, nomination, heldIds }: Props & { readonly nomination: Nomination }) {
   const pageContext = usePageContext();
   const messages = reviewListMessages[pageContext.language];
   const { id, nominee, merit, achievements, earlierAwards, ownerId } = nomination;
@@ -113,7 +113,7 @@ const Row = ({ content, nomination, heldIds }: Props & { readonly nomination: No
       </td>
     </tr>
   );
-};
+}
 
 const excerpt = (text: string): string =>
   text.length > 160 ? `${text.slice(0, 150).toWellFormed().trimEnd()}…` : text;

@@ -10,7 +10,7 @@ import { SampleStamp } from "./sample-stamp.tsx";
 type Props = { readonly certificate: CertificatesDocument; readonly code: QrCodeShape };
 
 /** The first holder's certificate, in the words and order of its PDF. */
-export const CertificateMiniature = ({ certificate, code }: Props) => {
+export function CertificateMiniature({ certificate, code }: Props) {
   const { words, signature, mode, date, holders } = certificate;
   const [holder] = holders;
   const capacity = [signature.above, signature.instead, signature.title].filter(Boolean);
@@ -52,4 +52,4 @@ export const CertificateMiniature = ({ certificate, code }: Props) => {
       {mode === "mock" && <small>{words.sample}</small>}
     </div>
   );
-};
+}

@@ -34,10 +34,10 @@ type DocumentViewerProps = {
 };
 
 /**
- * A frame for one document. It starts empty, because without script browsers ignore
- * `loading="lazy"`. The link loads it, and so does viewer.js once it is visible.
+ * A frame for one document. It starts empty, because without script browsers ignore `loading="lazy"`. The link loads
+ * it, and so does viewer.js once it is visible.
  */
-export const DocumentViewer = ({ href, title, isPdf }: DocumentViewerProps) => {
+export function DocumentViewer({ href, title, isPdf }: DocumentViewerProps) {
   const { language } = usePageContext();
   const src = `${href}${href.includes("?") ? "&" : "?"}framed${isPdf ? "#navpanes=0&view=FitH" : ""}`;
   const name = href.split("/").slice(-3).join("-");
@@ -51,7 +51,7 @@ export const DocumentViewer = ({ href, title, isPdf }: DocumentViewerProps) => {
       <iframe name={name} title={title}></iframe>
     </div>
   );
-};
+}
 
 type FramedLayoutProps = {
   readonly title: string;
@@ -61,10 +61,10 @@ type FramedLayoutProps = {
 };
 
 /**
- * The HTML document around a framed page: no header or footer, and links open a new tab. The label
- * tells its `main` from that of the page around it.
+ * The HTML document around a framed page: no header or footer, and links open a new tab. The label tells its `main`
+ * from that of the page around it.
  */
-export const FramedLayout = ({ title, hasForm = false, children }: FramedLayoutProps) => {
+export function FramedLayout({ title, hasForm = false, children }: FramedLayoutProps) {
   const { language } = usePageContext();
   return (
     <html lang={language}>
@@ -80,4 +80,4 @@ export const FramedLayout = ({ title, hasForm = false, children }: FramedLayoutP
       </body>
     </html>
   );
-};
+}

@@ -25,7 +25,7 @@ type Props = {
   readonly children?: Child;
 };
 
-export const FileRow = ({
+export function FileRow({
   id,
   name,
   href,
@@ -38,7 +38,7 @@ export const FileRow = ({
   turned,
   newTab = false,
   children,
-}: Props) => {
+}: Props) {
   const { language } = usePageContext();
   const messages = uiMessages[language];
   const target = newTab ? "_blank" : undefined;
@@ -73,13 +73,13 @@ export const FileRow = ({
       {children !== undefined && <div class="file-more">{children}</div>}
     </li>
   );
-};
+}
 
 /** Formats a size as `12 KB` or, with the language's decimal separator, `1,4 MB`. */
-const formatFileSize = (bytes: number, language: Language): string => {
+function formatFileSize(bytes: number, language: Language): string {
   if (bytes < 1024 * 1024) return `${Math.max(1, Math.round(bytes / 1024))} KB`;
   const megabytes = (Math.round((bytes / 1024 / 1024) * 10) / 10).toString();
   return `${language === "vi" ? megabytes.replace(".", ",") : megabytes} MB`;
-};
+}
 
 export const FileList = ({ children }: { readonly children?: Child }) => <ul class="files">{children}</ul>;

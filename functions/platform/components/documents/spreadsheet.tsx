@@ -14,7 +14,7 @@ type SpreadsheetFieldProps = {
 };
 
 /** A file input for a spreadsheet. Its form must be `multipart/form-data`. */
-export const SpreadsheetField = ({ errors, required }: SpreadsheetFieldProps) => {
+export function SpreadsheetField({ errors, required }: SpreadsheetFieldProps) {
   const { language } = usePageContext();
   const file = { errors, name: "file", label: spreadsheetMessages[language].file };
   return (
@@ -29,13 +29,13 @@ export const SpreadsheetField = ({ errors, required }: SpreadsheetFieldProps) =>
       />
     </Field>
   );
-};
+}
 
 /** Most mistakes repeat from row to row, so a longer list does not help. */
 const maxErrorsShown = 200;
 
 /** Lists the cells that must be fixed before a spreadsheet is accepted, if there are any. */
-export const CellErrorTable = (props: { readonly invalidCells: readonly CellError[] }) => {
+export function CellErrorTable(props: { readonly invalidCells: readonly CellError[] }) {
   const { language } = usePageContext();
   const { invalidCells } = props;
   const messages = spreadsheetMessages[language];
@@ -61,17 +61,17 @@ export const CellErrorTable = (props: { readonly invalidCells: readonly CellErro
       />
     </>
   );
-};
+}
 
 /** The messages that depend on the kind of table. */
 type LimitMessages = Readonly<Record<"empty" | "too-large" | "too-many", string>>;
 
 /** Turns a refusal into the error of the file field, or into the cells to correct. */
-export const describeTableRefusal = (
+export function describeTableRefusal(
   refusal: TableRefusal | undefined,
   language: Language,
   limits: LimitMessages,
-): { readonly errors: readonly FieldError[]; readonly cells: readonly CellError[] } => {
+): { readonly errors: readonly FieldError[]; readonly cells: readonly CellError[] } {
   if (!refusal) return { errors: [], cells: [] };
   if (refusal.outcome !== "cells")
     return {
@@ -83,13 +83,13 @@ export const describeTableRefusal = (
     errors: [],
     cells: refusal.cells.map((cell) => ({ ...cell, right: problems[cell.problem] })),
   };
-};
+}
 
-const formatTableRefusal = (
+function formatTableRefusal(
   refusal: Exclude<TableRefusal, { readonly outcome: "cells" }>,
   language: Language,
   limits: LimitMessages,
-): string => {
+): string {
   const messages = spreadsheetMessages[language];
   if (refusal.outcome === "no-heads") {
     const titles = refusal.missing.map((title) => `“${title}”`).join(", ");
@@ -101,10 +101,10 @@ const formatTableRefusal = (
   }
   if ("row" in refusal) return messages[refusal.outcome](refusal.row);
   return { ...messages.unread, ...limits }[refusal.outcome];
-};
+}
 
 /** Says what the reader skipped or converted, if anything. */
-export const TableNotes = (props: { readonly notes: readonly TableNote[] | undefined }) => {
+export function TableNotes(props: { readonly notes: readonly TableNote[] | undefined }) {
   const { language } = usePageContext();
   const { notes = [] } = props;
   const messages = spreadsheetMessages[language];
@@ -119,9 +119,9 @@ export const TableNotes = (props: { readonly notes: readonly TableNote[] | undef
       ))}
     </Notice>
   );
-};
+}
 
-const formatExamples = ({ count, examples }: TableNote): string => {
+function formatExamples({ count, examples }: TableNote): string {
   const shown = examples.map(({ at, text }) => `${at} ${text === "" ? "" : `“${text}”`}`.trim());
   return shown.length === 0 ? "" : `: ${shown.join("; ")}${count > shown.length ? "; …" : ""}`;
-};
+}

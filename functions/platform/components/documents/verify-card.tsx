@@ -5,7 +5,7 @@ import { QrCode } from "./qr-code.tsx";
 
 type Props = { readonly url: string; readonly code: QrCodeShape };
 
-export const VerifyCard = ({ url, code }: Props) => {
+export function VerifyCard({ url, code }: Props) {
   const { language } = usePageContext();
   const messages = issuedMessages[language];
   return (
@@ -22,4 +22,4 @@ export const VerifyCard = ({ url, code }: Props) => {
       </div>
     </div>
   );
-};
+}

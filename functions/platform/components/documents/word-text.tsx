@@ -10,7 +10,7 @@ type Props = {
 };
 
 /** Shows the text of a Word file in a frame, or says that the file must be downloaded. */
-export const WordTextPage = ({ name, text }: Props) => {
+export function WordTextPage({ name, text }: Props) {
   const { language } = usePageContext();
   const messages = viewerMessages[language];
   const blocks = text?.blocks ?? [];
@@ -26,9 +26,9 @@ export const WordTextPage = ({ name, text }: Props) => {
       {text?.isTruncated === true && <p class="facts">{messages.truncated}</p>}
     </FramedLayout>
   );
-};
+}
 
-const Block = ({ block }: { readonly block: WordBlock }) => {
+function Block({ block }: { readonly block: WordBlock }) {
   if (block.kind === "paragraph") return <p>{block.isBold ? <strong>{block.text}</strong> : block.text}</p>;
   return (
     <div class="scroll" tabindex={0}>
@@ -43,4 +43,4 @@ const Block = ({ block }: { readonly block: WordBlock }) => {
       </table>
     </div>
   );
-};
+}

@@ -1,10 +1,7 @@
 import { type Child, createContext, useContext } from "hono/jsx";
 import { usePageContext } from "../use-page-context.ts";
 
-/**
- * A button's style. Use `primary` once per page, `agree` to approve or vote, and `danger` for
- * irreversible actions.
- */
+/** A button's style. Use `primary` once per page, `agree` to approve or vote, and `danger` for irreversible actions. */
 export type ButtonKind = "primary" | "secondary" | "danger" | "agree";
 
 type Props = {
@@ -23,17 +20,17 @@ type SubmitScopeProps = {
 };
 
 /**
- * Wraps the content of a form. If a POST to the page's own URL fails, Chromium replaces the history
- * entry, and Back skips the filled-in form. So its buttons post to another spelling of that URL.
+ * Wraps the content of a form. If a POST to the page's own URL fails, Chromium replaces the history entry, and Back
+ * skips the filled-in form. So its buttons post to another spelling of that URL.
  */
-export const SubmitScope = ({ action, children }: SubmitScopeProps) => {
+export function SubmitScope({ action, children }: SubmitScopeProps) {
   const { path, postedForm } = usePageContext();
   return (
     <SubmitUrl.Provider value={action === path && !postedForm ? path + (path.includes("?") ? "&" : "?") : undefined}>
       {children}
     </SubmitUrl.Provider>
   );
-};
+}
 
 /** A submit button. Its label names the action ("Trả lại hồ sơ"), never "OK". */
 export const Button = ({ kind = "primary", name, value, children }: Props) => (

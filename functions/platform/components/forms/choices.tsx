@@ -25,9 +25,7 @@ type Props = FieldProps & {
   readonly required?: boolean;
 };
 
-/**
- * A group of radio buttons. The first one carries the group's id, which the error summary links to.
- */
+/** A group of radio buttons. The first one carries the group's id, which the error summary links to. */
 export const RadioGroup = ({ options, value, inline = false, required, ...field }: Props) => (
   <fieldset
     class={fieldErrorMessage(field) === undefined ? "field" : "field wrong"}
@@ -80,10 +78,8 @@ type CheckboxGroupProps = FieldProps & {
   readonly inline?: boolean;
 };
 
-/**
- * A group of checkboxes. The first one carries the group's id, which the error summary links to.
- */
-export const CheckboxGroup = ({ options, values, inline = false, ...field }: CheckboxGroupProps) => {
+/** A group of checkboxes. The first one carries the group's id, which the error summary links to. */
+export function CheckboxGroup({ options, values, inline = false, ...field }: CheckboxGroupProps) {
   const render = (part: typeof options) => (
     <div class={inline ? "choices inline" : "choices"}>
       {part.map(({ value, label, hint }) => {
@@ -134,4 +130,4 @@ export const CheckboxGroup = ({ options, values, inline = false, ...field }: Che
       )}
     </fieldset>
   );
-};
+}

@@ -16,8 +16,8 @@ type Props = {
   readonly submitLabel: string;
   readonly kind?: ButtonKind;
   /**
-   * For a preview page: the `step` value that the submit button posts, and the label of the button
-   * that returns to editing.
+   * For a preview page: the `step` value that the submit button posts, and the label of the button that returns to
+   * editing.
    */
   readonly preview?: { readonly step: string; readonly edit: string };
   /** Earlier form input, posted again as hidden fields. */
@@ -28,7 +28,7 @@ type Props = {
 };
 
 /** A confirmation form: the consequences of an action, then a button that names it. */
-export const ConfirmStep = ({
+export function ConfirmStep({
   form,
   draftChoices = false,
   action: givenAction,
@@ -38,7 +38,7 @@ export const ConfirmStep = ({
   values = {},
   back,
   children,
-}: Props) => {
+}: Props) {
   const pageContext = usePageContext();
   const action = keepListFilter(givenAction, pageContext);
   return (
@@ -64,4 +64,4 @@ export const ConfirmStep = ({
       </div>
     </form>
   );
-};
+}

@@ -4,12 +4,10 @@ import type { Consent } from "../../pure/consent.ts";
 import { usePageContext } from "../use-page-context.ts";
 import { CheckboxField, type FieldError } from "./field.tsx";
 
-// Some mail scanners open a link and submit its forms as served. A form that decides something
-// therefore carries the decision in an unticked box, never in a button or a hidden field.
+// Some mail scanners open a link and submit its forms as served. A form that decides something therefore carries the
+// decision in an unticked box, never in a button or a hidden field.
 
-/**
- * Builds the error for a required checkbox that was left unticked. `field` is the checkbox's id.
- */
+/** Builds the error for a required checkbox that was left unticked. `field` is the checkbox's id. */
 export const untickedError = (field: string, language: Language): FieldError => ({
   field,
   message: uiMessages[language].unticked,
@@ -25,10 +23,10 @@ type Props = {
 };
 
 /**
- * A consent checkbox for a form that has no field naming its action; `readConsent` parses it. If
- * there is such a field (`action=sign`), make that field a `CheckboxField` instead.
+ * A consent checkbox for a form that has no field naming its action; `readConsent` parses it. If there is such a field
+ * (`action=sign`), make that field a `CheckboxField` instead.
  */
-export const ConsentField = ({ label, consent }: Props) => {
+export function ConsentField({ label, consent }: Props) {
   const { language } = usePageContext();
   return consent === "not-asked" ? null : (
     <>
@@ -41,4 +39,4 @@ export const ConsentField = ({ label, consent }: Props) => {
       />
     </>
   );
-};
+}

@@ -6,8 +6,7 @@ import { usePageContext } from "../use-page-context.ts";
 export type FieldError = { readonly field: string; readonly message: string };
 
 /**
- * Props shared by all form fields. `name` is also the element id. Pass the form's full `errors`
- * list to every field.
+ * Props shared by all form fields. `name` is also the element id. Pass the form's full `errors` list to every field.
  */
 export type FieldProps = {
   readonly name: string;
@@ -22,7 +21,7 @@ export const fieldErrorMessage = ({ errors, name }: Pick<FieldProps, "errors" | 
   errors?.find(({ field }) => field === name)?.message;
 
 /** Returns the ARIA attributes that link a control to its hint, error message and parsed value. */
-export const fieldAriaAttributes = (field: FieldProps, hasParsedValue = false) => {
+export function fieldAriaAttributes(field: FieldProps, hasParsedValue = false) {
   const error = fieldErrorMessage(field);
   const describedBy = [
     field.hint && `${field.name}-hint`,
@@ -33,7 +32,7 @@ export const fieldAriaAttributes = (field: FieldProps, hasParsedValue = false) =
     ...(describedBy.length > 0 && { "aria-describedby": describedBy.join(" ") }),
     ...(error !== undefined && { "aria-invalid": "true" as const }),
   };
-};
+}
 
 export const FieldHint = ({ name, hint }: FieldProps) =>
   hint === undefined ? null : (
@@ -43,7 +42,7 @@ export const FieldHint = ({ name, hint }: FieldProps) =>
   );
 
 /** The validation message above an invalid control. */
-export const FieldMessage = (field: FieldProps) => {
+export function FieldMessage(field: FieldProps) {
   const error = fieldErrorMessage(field);
   return error === undefined ? null : (
     <p class="field-error" id={`${field.name}-error`}>
@@ -51,10 +50,10 @@ export const FieldMessage = (field: FieldProps) => {
       {error}
     </p>
   );
-};
+}
 
 /** A label's text, followed by "(optional)" for an optional field. */
-export const LabelText = ({ label, optional }: FieldProps) => {
+export function LabelText({ label, optional }: FieldProps) {
   const { language } = usePageContext();
   return (
     <>
@@ -62,7 +61,7 @@ export const LabelText = ({ label, optional }: FieldProps) => {
       {optional === true && <span class="optional"> {uiMessages[language].optional}</span>}
     </>
   );
-};
+}
 
 /** Wraps a control, passed as the child, with its label, hint and validation message. */
 export const Field = ({ children, ...field }: FieldProps & { readonly children?: Child }) => (
@@ -88,10 +87,7 @@ type Props = FieldProps & {
   readonly understood?: string | undefined;
 };
 
-/**
- * A single-line text input. Pass `value` to preserve the input when the form is shown again with
- * errors.
- */
+/** A single-line text input. Pass `value` to preserve the input when the form is shown again with errors. */
 export const TextField = ({
   value,
   type = "text",
@@ -188,10 +184,10 @@ type ErrorSummaryProps = {
 };
 
 /**
- * Lists a form's validation errors, each linked to its field. Renders nothing without errors. Place
- * it first on the page.
+ * Lists a form's validation errors, each linked to its field. Renders nothing without errors. Place it first on the
+ * page.
  */
-export const ErrorSummary = ({ errors = [] }: ErrorSummaryProps) => {
+export function ErrorSummary({ errors = [] }: ErrorSummaryProps) {
   const { language } = usePageContext();
   return errors.length === 0 ? null : (
     <section class="notice problem" role="alert" tabindex={-1} id="errors" autofocus>
@@ -205,10 +201,10 @@ export const ErrorSummary = ({ errors = [] }: ErrorSummaryProps) => {
       </ul>
     </section>
   );
-};
+}
 
 /** The hidden CSRF token field. Every form that posts must include it. */
-export const CsrfField = () => {
+export function CsrfField() {
   const { csrfToken } = usePageContext();
   return <input type="hidden" name="nonce" value={csrfToken} />;
-};
+}

@@ -14,7 +14,7 @@ type Props = {
 };
 
 /** A filter form for a list. It uses GET, so the result's URL can be bookmarked and shared. */
-export const FilterRow = ({ action, label, filtered = false, children }: Props) => {
+export function FilterRow({ action, label, filtered = false, children }: Props) {
   const { language } = usePageContext();
   return (
     <form class="filter" method="get" action={action} role="search" aria-label={label}>
@@ -26,4 +26,4 @@ export const FilterRow = ({ action, label, filtered = false, children }: Props) 
       {filtered && <p class="hint">{uiMessages[language].keepFilter}</p>}
     </form>
   );
-};
+}

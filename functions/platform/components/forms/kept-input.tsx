@@ -21,7 +21,7 @@ type TypedTextsProps = {
 };
 
 /** Shows the text of a submission that was not recorded, so that it can be read and copied. */
-export const TypedTexts = ({ form }: TypedTextsProps) => {
+export function TypedTexts({ form }: TypedTextsProps) {
   const { language } = usePageContext();
   const texts = form ? listTypedTexts(form) : [];
   return texts.length === 0 ? null : (
@@ -32,10 +32,10 @@ export const TypedTexts = ({ form }: TypedTextsProps) => {
       ))}
     </section>
   );
-};
+}
 
 /** Says that a different answer was recorded first, and shows the posted one for comparison. */
-export const TooLateNotice = () => {
+export function TooLateNotice() {
   const { language, postedForm } = usePageContext();
   return (
     <Notice kind="warning" title={formMessages[language].tooLateTitle}>
@@ -43,7 +43,7 @@ export const TooLateNotice = () => {
       <TypedTexts form={postedForm} />
     </Notice>
   );
-};
+}
 
 type ResendProps = {
   readonly kept: KeptInput;
@@ -52,7 +52,7 @@ type ResendProps = {
 };
 
 /** A button that posts an unsent submission again, unchanged. */
-export const ResendForm = ({ kept, csrfToken }: ResendProps) => {
+export function ResendForm({ kept, csrfToken }: ResendProps) {
   const { language } = usePageContext();
   const fields = new URLSearchParams(kept.fields);
   if (csrfToken !== undefined) fields.set("nonce", csrfToken);
@@ -64,4 +64,4 @@ export const ResendForm = ({ kept, csrfToken }: ResendProps) => {
       </p>
     </form>
   );
-};
+}

@@ -8,8 +8,8 @@ import { usePageContext } from "../use-page-context.ts";
 export type PasskeyRequest = { readonly challenge: string; readonly allow: readonly string[] };
 
 /**
- * Returns the attributes that make a form request a passkey before it submits. `on` is the value of
- * the one button or option that needs it, or empty for every submission.
+ * Returns the attributes that make a form request a passkey before it submits. `on` is the value of the one button or
+ * option that needs it, or empty for every submission.
  */
 export const passkeyFormAttributes = (language: Language, on = "") => ({
   "data-passkey": on,
@@ -22,11 +22,8 @@ export const passkeyFormAttributes = (language: Language, on = "") => ({
 
 type Props = { readonly proof: PasskeyRequest };
 
-/**
- * The hidden field that receives the passkey assertion, with the explanation shown above the submit
- * button.
- */
-export const PasskeyFields = ({ proof }: Props) => {
+/** The hidden field that receives the passkey assertion, with the explanation shown above the submit button. */
+export function PasskeyFields({ proof }: Props) {
   const { language } = usePageContext();
   const messages = passkeyMessages[language];
   return (
@@ -41,14 +38,14 @@ export const PasskeyFields = ({ proof }: Props) => {
       <p role="alert" data-failed></p>
     </>
   );
-};
+}
 
 /** A notice that an action was not recorded because the passkey was missing or wrong. */
-export const PasskeyRejectedNotice = () => {
+export function PasskeyRejectedNotice() {
   const { language } = usePageContext();
   return (
     <Notice kind="problem" title={passkeyMessages[language].refusedTitle}>
       <p>{passkeyMessages[language].refused}</p>
     </Notice>
   );
-};
+}

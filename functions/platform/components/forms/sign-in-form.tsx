@@ -18,10 +18,8 @@ type Props = {
   readonly kept?: KeptInput | undefined;
 };
 
-/**
- * The form that requests a sign-in code by email, followed by links to the other ways to sign in.
- */
-export const SignInForm = ({ returnTo, form, kept }: Props) => {
+/** The form that requests a sign-in code by email, followed by links to the other ways to sign in. */
+export function SignInForm({ returnTo, form, kept }: Props) {
   const { language, demoPeople = "" } = usePageContext();
   const messages = homeMessages[language];
   const query = `?${new URLSearchParams({ to: returnTo }).toString()}`;
@@ -55,4 +53,4 @@ export const SignInForm = ({ returnTo, form, kept }: Props) => {
       )}
     </>
   );
-};
+}

@@ -15,7 +15,7 @@ const maxTexts = 10;
 const contextChars = 60;
 
 /** Lists the texts that keep a document from being signed. Renders nothing if there are none. */
-export const UnprintableNotice = ({ texts, children }: Props) => {
+export function UnprintableNotice({ texts, children }: Props) {
   const { language } = usePageContext();
   const messages = unprintableMessages[language];
   return texts.length === 0 ? null : (
@@ -28,11 +28,11 @@ export const UnprintableNotice = ({ texts, children }: Props) => {
       <p>{children}</p>
     </Notice>
   );
-};
+}
 
-const excerpt = ({ text, characters: [first = ""] }: UnprintableText): string => {
+function excerpt({ text, characters: [first = ""] }: UnprintableText): string {
   const letters = Array.from(text);
   const start = Math.max(0, letters.indexOf(first) - contextChars);
   const end = start + 2 * contextChars;
   return `${start > 0 ? "…" : ""}${letters.slice(start, end).join("")}${end < letters.length ? "…" : ""}`;
-};
+}

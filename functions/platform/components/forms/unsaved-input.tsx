@@ -8,7 +8,7 @@ import { ButtonLink } from "./button.tsx";
 type Props = { readonly form: Pick<FormState, "fields" | "input"> };
 
 /** Lists what was typed into a form that can no longer be saved, by label, so that it can be copied. */
-export const UnsavedInput = ({ form: { fields, input } }: Props) => {
+export function UnsavedInput({ form: { fields, input } }: Props) {
   const { language } = usePageContext();
   const rows = [...input].flatMap(([name, text]) => {
     const control = fields[name]?.control;
@@ -25,7 +25,7 @@ export const UnsavedInput = ({ form: { fields, input } }: Props) => {
       <SummaryList rows={rows} />
     </section>
   );
-};
+}
 
 type PageProps = Props & {
   /** What happened in the meantime. */
@@ -34,7 +34,7 @@ type PageProps = Props & {
 };
 
 /** Answers a submission that came too late. A redirect would lose its text and delete its draft. */
-export const UnsavedInputPage = ({ form, lead, back }: PageProps) => {
+export function UnsavedInputPage({ form, lead, back }: PageProps) {
   const { language } = usePageContext();
   const title = formMessages[language].tooLateTitle;
   return (
@@ -44,4 +44,4 @@ export const UnsavedInputPage = ({ form, lead, back }: PageProps) => {
       <ButtonLink href={back.href}>{back.label}</ButtonLink>
     </Layout>
   );
-};
+}

@@ -22,9 +22,7 @@ type Props = {
   readonly accept?: string;
   readonly form: PresignedUploadForm;
   readonly submitLabel: string;
-  /**
-   * Lets the script upload up to `max` files. S3 takes one per request, so plain HTML offers one.
-   */
+  /** Lets the script upload up to `max` files. S3 takes one per request, so plain HTML offers one. */
   readonly several?: { readonly max: number; readonly tooMany: string };
 };
 
@@ -32,10 +30,10 @@ const defaultAccept =
   ".pdf,.docx,.jpg,.jpeg,.png,.webp,.heic,application/pdf,application/vnd.openxmlformats-officedocument.wordprocessingml.document,image/jpeg,image/png,image/webp";
 
 /**
- * A form that uploads files directly to S3. The script sends a file as soon as it is chosen. Without
- * it, the stylesheet shows the warning while the required input has a file.
+ * A form that uploads files directly to S3. The script sends a file as soon as it is chosen. Without it, the stylesheet
+ * shows the warning while the required input has a file.
  */
-export const UploadForm = ({
+export function UploadForm({
   name,
   label,
   chooseLabel,
@@ -44,7 +42,7 @@ export const UploadForm = ({
   form,
   submitLabel,
   several,
-}: Props) => {
+}: Props) {
   const { language } = usePageContext();
   const messages = uiMessages[language];
   return (
@@ -85,14 +83,14 @@ export const UploadForm = ({
       </div>
     </form>
   );
-};
+}
 
 /** Without script an expired form ends on S3's own error page, so its meaning is given beforehand. */
-export const UploadExpiryNote = () => {
+export function UploadExpiryNote() {
   const { language } = usePageContext();
   return (
     <noscript>
       <p class="hint">{uiMessages[language].uploadMayExpire}</p>
     </noscript>
   );
-};
+}

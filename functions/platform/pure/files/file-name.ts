@@ -6,11 +6,10 @@ const maxExtensionLength = 10;
 const fallbackName = "tep";
 
 /**
- * Makes a file name safe to store, display and send in a header: keeps the last path segment,
- * normalises to NFC, removes control and bidirectional characters, and limits it to 120 characters
- * including the extension.
+ * Makes a file name safe to store, display and send in a header: keeps the last path segment, normalises to NFC,
+ * removes control and bidirectional characters, and limits it to 120 characters including the extension.
  */
-export const sanitiseFileName = (name: string): string => {
+export function sanitiseFileName(name: string): string {
   const lastSegment =
     name
       .normalize("NFC")
@@ -28,7 +27,7 @@ export const sanitiseFileName = (name: string): string => {
   const maxBaseLength = maxNameLength - Array.from(extension).length;
   const shortBase = trimDotsAndSpaces(Array.from(base).slice(0, maxBaseLength).join(""));
   return (shortBase === "" ? fallbackName : shortBase) + extension;
-};
+}
 
 const extensionsByType: Readonly<Record<FileType | "zip", readonly string[]>> = {
   pdf: [".pdf"],
@@ -41,19 +40,16 @@ const extensionsByType: Readonly<Record<FileType | "zip", readonly string[]>> = 
 };
 
 /**
- * Sanitises a file name and appends an extension that matches the content if it lacks one.
- * Operating systems open files by extension, so `bao-cao.hta` would run as a program.
+ * Sanitises a file name and appends an extension that matches the content if it lacks one. Operating systems open files
+ * by extension, so `bao-cao.hta` would run as a program.
  */
-export const fileNameForType = (name: string, type: FileType | "zip"): string => {
+export function fileNameForType(name: string, type: FileType | "zip"): string {
   const clean = sanitiseFileName(name);
   const hasMatchingExtension = extensionsByType[type].some((extension) => clean.toLowerCase().endsWith(extension));
   return hasMatchingExtension ? clean : sanitiseFileName(`${clean}${extensionsByType[type][0] ?? ""}`);
-};
+}
 
-/**
- * Removes characters that are unsafe in a file system, header or page, or replaces them with
- * spaces.
- */
+/** Removes characters that are unsafe in a file system, header or page, or replaces them with spaces. */
 const stripUnsafeCharacters = (part: string): string =>
   trimDotsAndSpaces(part.replaceAll(/[\p{Cf}\p{Cs}\p{Co}\p{Cn}]/gu, "").replaceAll(/[\p{Cc}\p{Z}<>:"|?*]+/gu, " "));
 

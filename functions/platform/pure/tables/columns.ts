@@ -23,14 +23,14 @@ const holdsNameParts = (texts: readonly string[], records: number): boolean =>
   (texts.length === 1 || !texts.every((text) => /^nam$/iu.test(text)));
 
 /**
- * Returns the sheet columns of a record's name. A CSV file loses the merge of "Họ và tên" over
- * several columns, which leaves the given names without a heading. A column that mostly repeats a
- * word of the name is there for sorting, and a row where it does not is a problem.
+ * Returns the sheet columns of a record's name. A CSV file loses the merge of "Họ và tên" over several columns, which
+ * leaves the given names without a heading. A column that mostly repeats a word of the name is there for sorting, and a
+ * row where it does not is a problem.
  */
-export const findNameParts = <Column extends string>(
+export function findNameParts<Column extends string>(
   records: readonly ResolvedRow[],
   { spec, header, isHidden }: TableLayout<Column>,
-): { readonly parts: readonly number[]; readonly problems: readonly ProblemCell[] } => {
+): { readonly parts: readonly number[]; readonly problems: readonly ProblemCell[] } {
   const parts = [...(header.indexes.get(spec.key) ?? [])];
   if (!spec.headings[spec.key].last) return { parts, problems: [] };
   const [first = 0] = parts;
@@ -60,7 +60,7 @@ export const findNameParts = <Column extends string>(
     problem: "other-name",
   }));
   return { parts: [first], problems };
-};
+}
 
 /** Looks after the first word only: in "Hà Thị" and "Hà", the family name is not the given name. */
 const containsWords = (name: TableCell | undefined, words: TableCell | undefined): boolean =>
@@ -134,15 +134,15 @@ export const findSecondAddresses = <Column extends string>(
   });
 
 /** Returns the sheet columns that hold values but are not read, except row numbering. */
-export const findUnreadColumns = <Column extends string>(
+export function findUnreadColumns<Column extends string>(
   records: readonly ResolvedRow[],
   { labels }: Header<Column>,
   indexes: Header<Column>["indexes"],
-): number[] => {
+): number[] {
   const filled = new Set<number>();
   for (const { cells } of records) for (const [index, cell] of cells.entries()) if (isFilled(cell)) filled.add(index);
   const read = new Set([...indexes.values()].flat());
   return [...filled]
     .filter((index) => !read.has(index) && !isSerialLabel(labels[index] ?? ""))
     .toSorted((one, other) => one - other);
-};
+}

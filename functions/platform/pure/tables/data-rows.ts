@@ -37,11 +37,11 @@ const isGuide = ({ texts }: RowShape): boolean =>
   (texts.length > 1 && texts.every((text) => columnNumber.test(text))) ||
   texts.every((text) => /^(?:\([^()]*\)|\[[^\]]*\]|[-–.…_`\s]+)$/u.test(text));
 
-const isGroupHeading = ({ texts, details, isBanner }: RowShape): boolean => {
+function isGroupHeading({ texts, details, isBanner }: RowShape): boolean {
   const first = convertLegacyFont(texts[0] ?? "").normalize("NFC");
   if (details !== "none") return false;
   return isBanner || groupNumber.test(first) || (texts.length === 1 && groupName.test(first));
-};
+}
 
 const startsSmall = (row: RowShape | undefined): boolean => /^\p{Ll}/u.test(row?.texts[0] ?? "");
 
@@ -52,17 +52,17 @@ const continuesRow = (row: RowShape, above: RowShape | undefined, first: RowShap
 /** Without accents, the names "Tống Công" and "Tòng Vi" would read as totals. */
 const totalStart = /^(?:t[ổo]ng(?! công)|c[ộo]ng|total|[ấa]n |danh)/iu;
 
-const isTotal = ({ texts, details }: RowShape): boolean => {
+function isTotal({ texts, details }: RowShape): boolean {
   // A criterion such as "Tổng số" has a unit and a source; a total has only figures.
   if (details === "all" && !texts.slice(1).every((text) => /^\d/u.test(text))) return false;
   const first = convertLegacyFont(texts[0] ?? "").normalize("NFC");
   if (totalStart.test(first)) return total.test(fold(first));
   return details === "none" && texts.every((text) => /^\d+$/u.test(text));
-};
+}
 
 /**
- * A signature block can fill every column. No record has a cell such as "Người lập biểu", or
- * consists of job titles alone.
+ * A signature block can fill every column. No record has a cell such as "Người lập biểu", or consists of job titles
+ * alone.
  */
 const isSignature = ({ texts }: RowShape): boolean =>
   texts.some((text) => /^\s*[(nkt]/iu.test(text) && text.length < 60 && signature.test(fold(text))) ||
@@ -78,10 +78,10 @@ export const mayHeadGroup = (row: RowShape): boolean =>
   !row.repeatsHeader && !isGuide(row) && !isTotal(row) && !isSignature(row) && !isClosing(row);
 
 /**
- * Tells records from column numbers, repeated headers, group headings, totals, notes and signatures.
- * A row that is none of these is a record even if it is incomplete, so that its problems are reported.
+ * Tells records from column numbers, repeated headers, group headings, totals, notes and signatures. A row that is none
+ * of these is a record even if it is incomplete, so that its problems are reported.
  */
-export const findRecords = (rows: readonly RowShape[]): boolean[] => {
+export function findRecords(rows: readonly RowShape[]): boolean[] {
   let inSignatures = false;
   const candidates = rows.map((row) => {
     if (row.repeatsHeader || isNumberedRecord(row)) inSignatures = false;
@@ -99,4 +99,4 @@ export const findRecords = (rows: readonly RowShape[]): boolean[] => {
       !isTotal(row) &&
       !isClosing(row),
   );
-};
+}

@@ -4,8 +4,8 @@ import type { Header } from "./find-header.ts";
 import type { ResolvedRow } from "./merged-rows.ts";
 
 /**
- * Finds CSV rows in which an unquoted separator may have split a cell, although the row is not
- * longer than the header. That happens where a row leaves out its empty last cells.
+ * Finds CSV rows in which an unquoted separator may have split a cell, although the row is not longer than the header.
+ * That happens where a row leaves out its empty last cells.
  */
 export function findSplitRows<Column extends string>(
   records: readonly ResolvedRow[],

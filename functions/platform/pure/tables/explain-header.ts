@@ -9,11 +9,11 @@ type HeaderRefusal =
   | { readonly outcome: "encoding"; readonly row: number };
 
 /** Names the reason why a table has no usable header. */
-export const explainHeader = <Column extends string>(
+export function explainHeader<Column extends string>(
   table: Table,
   { headings, needed }: HeaderSpec<Column>,
   header: Header<Column> | undefined,
-): HeaderRefusal => {
+): HeaderRefusal {
   const missing = header?.missing ?? needed;
   const row = header?.rows[0]?.number;
   const [ambiguous] = header?.ambiguous ?? [];
@@ -37,4 +37,4 @@ export const explainHeader = <Column extends string>(
     missing: missing.map((column) => headings[column].title),
     ...(row !== undefined && { row }),
   };
-};
+}

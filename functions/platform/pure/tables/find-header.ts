@@ -69,26 +69,23 @@ export const isSerialLabel = (label: string): boolean =>
 /** How far a header is from having the needed columns. A fallback counts half, so that a plain heading wins. */
 export const countLacking = ({ missing, guessed }: Header<string>): number => missing.length + guessed.length / 2;
 
-export const createMatcher = <Column extends string>(spec: HeaderSpec<Column>): Matcher<Column> => {
+export function createMatcher<Column extends string>(spec: HeaderSpec<Column>): Matcher<Column> {
   const known = new Map<string, Match<Column>>();
   for (const role of roles.toReversed())
     for (const column of spec.columns)
       for (const text of [spec.headings[column][role] ?? []].flat()) known.set(headingKey(text), { column, role });
   return (text) => (text === "" || text.length > maxHeadingChars ? undefined : known.get(headingKey(text)));
-};
+}
 
 /** Checks whether a zero-based column is hidden. */
 export const isHiddenColumn = ({ hiddenColumns }: Table, index: number): boolean =>
   hiddenColumns.some(({ left, right }) => left <= index && index <= right);
 
 /**
- * Finds the header below any titles: the first with all needed columns, or else the nearest to it.
- * Columns may be in any order.
+ * Finds the header below any titles: the first with all needed columns, or else the nearest to it. Columns may be in
+ * any order.
  */
-export const findHeader = <Column extends string>(
-  table: Table,
-  spec: HeaderSpec<Column>,
-): Header<Column> | undefined => {
+export function findHeader<Column extends string>(table: Table, spec: HeaderSpec<Column>): Header<Column> | undefined {
   const match = createMatcher(spec);
   const rows = table.rows.filter(({ hidden }) => !hidden).slice(0, maxTitleRows + maxHeaderRows);
   const namesFallback = (texts: readonly string[]): boolean =>
@@ -117,27 +114,27 @@ export const findHeader = <Column extends string>(
     if (countLacking(best) === 0 && best.indexes.size > 1) break;
   }
   return best;
-};
+}
 
 /** Returns a row's texts, with a merged cell's text repeated in each of its columns. */
-const spreadMerges = ({ merges }: Table, { number, cells }: TableRow): string[] => {
+function spreadMerges({ merges }: Table, { number, cells }: TableRow): string[] {
   const texts = Array.from(cells.slice(0, maxHeaderColumns), (cell) => cellText(cell));
   for (const { top, left, right } of merges)
     if (top === number)
       for (let index = left + 1; index <= Math.min(right, maxHeaderColumns); index += 1)
         texts[index] = texts[left] ?? "";
   return Array.from(texts, (text: string | undefined) => text ?? "");
-};
+}
 
 const stackAt = (lines: readonly (readonly string[])[], index: number): string[] =>
   lines.map((line) => line[index] ?? "").filter((text) => text !== "");
 
 /** A second header row has a known heading, and no data under a heading found so far. */
-const continuesHeader = <Column>(
+function continuesHeader<Column>(
   lines: readonly (readonly string[])[],
   below: readonly string[],
   match: Matcher<Column>,
-): boolean => {
+): boolean {
   const cells = below.flatMap((text, index) => {
     if (text === "") return [];
     const above = stackAt(lines, index);
@@ -148,13 +145,13 @@ const continuesHeader = <Column>(
     return [{ isHeading, isData }];
   });
   return cells.some(({ isHeading }) => isHeading) && !cells.some(({ isData }) => isData);
-};
+}
 
-const assignColumns = <Column extends string>(
+function assignColumns<Column extends string>(
   table: Table,
   lines: readonly (readonly string[])[],
   { spec, match }: { readonly spec: HeaderSpec<Column>; readonly match: Matcher<Column> },
-): Omit<Header<Column>, "rows"> => {
+): Omit<Header<Column>, "rows"> {
   const width = Math.max(...lines.map(({ length }) => length));
   const stacks = Array.from({ length: width }, (_, index) => stackAt(lines, index));
   const labels = stacks.map((stack) => stack.join(" "));
@@ -204,7 +201,7 @@ const assignColumns = <Column extends string>(
     missing: spec.needed.filter((column) => !indexes.has(column)),
     hidden: matches.filter(({ hidden }) => hidden).map(({ column, index }) => [column, index]),
   };
-};
+}
 
 function findLabels(labels: readonly string[], headings: readonly string[] | undefined): number[] {
   if (!headings) return [];

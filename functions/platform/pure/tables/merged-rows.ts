@@ -22,13 +22,13 @@ type MergeLayout = {
 };
 
 /**
- * Returns the visible rows below the header. A cell merged downwards applies to each of its rows. If
- * it is the record's name, those rows are one record, and their other cells become lines of it.
+ * Returns the visible rows below the header. A cell merged downwards applies to each of its rows. If it is the record's
+ * name, those rows are one record, and their other cells become lines of it.
  */
-export const resolveMergedRows = (
+export function resolveMergedRows(
   { rows, merges }: Table,
   { headerEnd, columns, keyIndex, serialIndex }: MergeLayout,
-): ResolvedRow[] => {
+): ResolvedRow[] {
   const mergesByTop = Map.groupBy(merges, ({ top }) => top);
   const known = new Set(columns.flat());
   const open = new Map<number, { readonly source: TableRow; readonly bottom: number }>();
@@ -60,7 +60,7 @@ export const resolveMergedRows = (
     resolved.push({ ...row, cells, isBanner, ownCellCount, sharesSerial: row.number <= serialBottom });
   }
   return resolved;
-};
+}
 
 const appendLines = (record: ResolvedRow, row: TableRow): ResolvedRow => ({
   ...record,

@@ -7,9 +7,9 @@ type NumberedRecord = { readonly row: ResolvedRow; readonly name: string; readon
 const maxContinuedRows = 2;
 
 /**
- * Returns the rows of one group that lack a number below a row that has one. Each may continue the row above.
- * A complete row is exempt where the numbers count something larger, such as its unit: its number is merged,
- * or most rows have none.
+ * Returns the rows of one group that lack a number below a row that has one. Each may continue the row above. A
+ * complete row is exempt where the numbers count something larger, such as its unit: its number is merged, or most rows
+ * have none.
  */
 export function findUnnumbered(records: readonly NumberedRecord[], serialIndex: number): number[] {
   const isNumbered = records.map(({ row }) => isFilled(row.cells[serialIndex]));

@@ -10,11 +10,11 @@ export type ProblemCell = {
 };
 
 /** Finds the cells without a usable value in the columns that are read. */
-export const findProblemCells = <Column extends string>(
+export function findProblemCells<Column extends string>(
   records: readonly ResolvedRow[],
   indexes: Header<Column>["indexes"],
   key: Column,
-): ProblemCell[] => {
+): ProblemCell[] {
   const read = [...indexes.values()].flat().toSorted((one, other) => one - other);
   return records.flatMap(({ number, cells }) =>
     read.flatMap((index): ProblemCell[] => {
@@ -24,13 +24,13 @@ export const findProblemCells = <Column extends string>(
       return problem ? [{ cell: `${columnName(index)}${number}`, found, problem }] : [];
     }),
   );
-};
+}
 
 /** Finds CSV rows that an unquoted separator made longer than the header and the other rows. */
-export const findShiftedRows = <Column extends string>(
+export function findShiftedRows<Column extends string>(
   records: readonly ResolvedRow[],
   header: Header<Column>,
-): ProblemCell[] => {
+): ProblemCell[] {
   const width = Math.max(...header.rows.map(({ cells }) => cells.length));
   const allLonger = records.every(({ cells }) => cells.length > width);
   return records
@@ -40,4 +40,4 @@ export const findShiftedRows = <Column extends string>(
       found: cells.map(cellText).join(" | "),
       problem: "shifted",
     }));
-};
+}

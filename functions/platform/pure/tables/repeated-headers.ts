@@ -5,14 +5,14 @@ import { createMatcher, findHeader } from "./find-header.ts";
 import type { ProblemCell } from "./problem-cells.ts";
 
 /**
- * Finds the rows below the header that are a header again, in any spelling. One whose columns are in
- * another order is a problem, because the rows under it would be misread.
+ * Finds the rows below the header that are a header again, in any spelling. One whose columns are in another order is a
+ * problem, because the rows under it would be misread.
  */
-export const findRepeatedHeaders = <Column extends string>(
+export function findRepeatedHeaders<Column extends string>(
   table: Table,
   body: readonly TableRow[],
   { spec, header }: TableLayout<Column>,
-): { readonly numbers: ReadonlySet<number>; readonly problems: ProblemCell[] } => {
+): { readonly numbers: ReadonlySet<number>; readonly problems: ProblemCell[] } {
   const match = createMatcher(spec);
   // Matching is slow, and the detail columns of a long list hold few distinct texts.
   const known = new Map<string, boolean>();
@@ -37,4 +37,4 @@ export const findRepeatedHeaders = <Column extends string>(
         });
   }
   return { numbers, problems };
-};
+}

@@ -62,10 +62,7 @@ export type TableReading<Column extends string> = { readonly notes: readonly Tab
 type Indexes<Column> = ReadonlyMap<Column, readonly number[]>;
 
 /** Finds a table's header and returns the records that a reader sees below it. */
-export const readRowsByHeader = <Column extends string>(
-  table: Table,
-  spec: TableSpec<Column>,
-): TableReading<Column> => {
+export function readRowsByHeader<Column extends string>(table: Table, spec: TableSpec<Column>): TableReading<Column> {
   const header = findHeader(table, spec);
   if (!header || header.missing.length + header.ambiguous.length > 0)
     return { ...explainHeader(table, spec, header), notes: [] };
@@ -152,7 +149,7 @@ export const readRowsByHeader = <Column extends string>(
   ];
   if (cells.length > 0) return { outcome: "cells", cells, notes };
   return rows.length === 0 ? { outcome: "empty", notes } : { outcome: "read", rows, notes };
-};
+}
 
 /** A table's first group may be named above its header, where only numbering tells it from a title. */
 function findFirstGroups({ rows }: Table, headerStart: number): Group[] {
@@ -161,16 +158,16 @@ function findFirstGroups({ rows }: Table, headerStart: number): Group[] {
   return group?.level === "roman" || group?.level === "letter" ? [group] : [];
 }
 
-const memoiseByIndex = (compute: (index: number) => boolean) => {
+function memoiseByIndex(compute: (index: number) => boolean) {
   const results: boolean[] = [];
   return (index: number): boolean => (results[index] ??= compute(index));
-};
+}
 
-const describeRow = <Column extends string>(
+function describeRow<Column extends string>(
   { cells, isBanner }: ResolvedRow,
   { spec, header, isHidden }: TableLayout<Column>,
   isHeader: boolean,
-): RowShape => {
+): RowShape {
   const hasValue = (column: Column): boolean =>
     header.indexes.get(column)?.some((index) => isFilled(cells[index])) ?? false;
   const hasOtherDetails = (spec.otherDetails ?? []).filter(hasValue).length > 1;
@@ -188,9 +185,9 @@ const describeRow = <Column extends string>(
     isBanner,
     repeatsHeader: isHeader || header.rows.some(repeats),
   };
-};
+}
 
-const toDataRow = <Column extends string>(
+function toDataRow<Column extends string>(
   { number, cells }: ResolvedRow,
   context: {
     readonly spec: TableSpec<Column>;
@@ -198,7 +195,7 @@ const toDataRow = <Column extends string>(
     /** Receives the cells that were converted from a legacy font. */
     readonly converted: TableNote["examples"];
   },
-): Omit<SheetDataRow<Column>, "groups" | "isUnnumbered" | "listUnread" | "serial"> => {
+): Omit<SheetDataRow<Column>, "groups" | "isUnnumbered" | "listUnread" | "serial"> {
   const { spec, indexes, converted } = context;
   const at = (column: Column): string => {
     const [index] = indexes.get(column) ?? [];
@@ -223,4 +220,4 @@ const toDataRow = <Column extends string>(
     text: (column) => texts[spec.columns.indexOf(column)] ?? "",
     cell: (column) => cells[indexes.get(column)?.[0] ?? -1],
   };
-};
+}

@@ -4,13 +4,13 @@ const maxExamples = 20;
 const maxExampleChars = 80;
 
 /** Builds the note for a list of cases; none if the list is empty. */
-export const buildNote = (kind: TableNote["kind"], cases: TableNote["examples"]): TableNote[] => {
+export function buildNote(kind: TableNote["kind"], cases: TableNote["examples"]): TableNote[] {
   const examples = cases.slice(0, maxExamples).map(({ at, text }) => ({
     at,
     text: text.length > maxExampleChars ? `${text.slice(0, maxExampleChars).toWellFormed()}…` : text,
   }));
   return cases.length === 0 ? [] : [{ kind, count: cases.length, examples }];
-};
+}
 
 /** Writes notes as query parameters, for the page after a redirect. Cell texts stay out of URLs. */
 export const formatNotesQuery = (notes: readonly TableNote[]): string =>

@@ -21,8 +21,7 @@ import { ScalePage } from "./scale.page.tsx";
 const dependencies = [providers.makeWorkbook, providers.readTable, providers.registry];
 
 /**
- * Lets a cluster's leader or those who oversee it set its scoring scale for a year, until the first points are
- * given.
+ * Lets a cluster's leader or those who oversee it set its scoring scale for a year, until the first points are given.
  */
 export async function editScale(
   deps: DepsFrom<typeof dependencies>,

@@ -41,8 +41,7 @@ type InvalidCell = {
 };
 
 /**
- * Result of parsing a scoring scale from a spreadsheet. `sum`: the maximum points do not add up to
- * the required total.
+ * Result of parsing a scoring scale from a spreadsheet. `sum`: the maximum points do not add up to the required total.
  */
 export type ScaleParseResult =
   | { readonly outcome: "read"; readonly criteria: Criterion[] }
@@ -52,10 +51,10 @@ export type ScaleParseResult =
 const maxCellLength = 300;
 
 /**
- * Parses the criteria below a spreadsheet's header row. A criterion without a unit or a source is
- * rejected, because it could not be measured.
+ * Parses the criteria below a spreadsheet's header row. A criterion without a unit or a source is rejected, because it
+ * could not be measured.
  */
-export const parseScaleSheet = (rows: readonly SheetDataRow<ScaleColumn>[]): ScaleParseResult => {
+export function parseScaleSheet(rows: readonly SheetDataRow<ScaleColumn>[]): ScaleParseResult {
   const dataRows = rows.map(({ text, at }) => ({
     name: Line.parse(text("name")),
     unit: Line.parse(text("unit")),
@@ -100,7 +99,7 @@ export const parseScaleSheet = (rows: readonly SheetDataRow<ScaleColumn>[]): Sca
       ...(target !== "" && { target }),
     })),
   };
-};
+}
 
 /** Reads whole points: "20", "20,0" or "20 điểm". NaN for "1.000", which may mean a thousand. */
 const parsePoints = (text: string): number => Number(/^\+?(\d{1,3})(?:[.,]00?)?(?: ?(?:điểm|đ))?$/iu.exec(text)?.[1]);
@@ -109,7 +108,7 @@ const isValidMaxPoints = (text: string): boolean =>
   parsePoints(text) >= 1 && parsePoints(text) <= scoreRules.totalPoints;
 
 /** Builds the editable workbook of a scoring scale; with no criteria, an empty template. */
-export const buildScaleWorkbook = (criteria: readonly Criterion[]): Workbook => {
+export function buildScaleWorkbook(criteria: readonly Criterion[]): Workbook {
   const { list, guide, notes, example } = scaleSheetText;
   const columns = scaleColumns.map((column) => heads[column]);
   const toRow = (values: Partial<Record<ScaleColumn, string | number | undefined>>) =>
@@ -120,4 +119,4 @@ export const buildScaleWorkbook = (criteria: readonly Criterion[]): Workbook => 
       { name: guide, notes, columns, rows: [toRow(example)] },
     ],
   };
-};
+}

@@ -36,11 +36,8 @@ type Props = {
   readonly unsaved?: readonly Criterion[];
 };
 
-/**
- * Renders a cluster's scoring scale for a year, with forms to reuse last year's or upload a new
- * one.
- */
-export const ScalePage = (props: Props) => {
+/** Renders a cluster's scoring scale for a year, with forms to reuse last year's or upload a new one. */
+export function ScalePage(props: Props) {
   const { language } = usePageContext();
   const { cluster, year, scale, previousScale, problem, justSaved = false } = props;
   const messages = {
@@ -88,9 +85,9 @@ export const ScalePage = (props: Props) => {
       )}
     </Layout>
   );
-};
+}
 
-const CriteriaTable = (props: { readonly title: string; readonly criteria: readonly Criterion[] }) => {
+function CriteriaTable(props: { readonly title: string; readonly criteria: readonly Criterion[] }) {
   const messages = scaleMessages[usePageContext().language];
   return (
     <DataTable
@@ -119,9 +116,9 @@ const CriteriaTable = (props: { readonly title: string; readonly criteria: reado
       }}
     />
   );
-};
+}
 
-const PreviousScaleSection = ({ previousScale }: { readonly previousScale: ScoringScale }) => {
+function PreviousScaleSection({ previousScale }: { readonly previousScale: ScoringScale }) {
   const pageContext = usePageContext();
   const messages = scaleMessages[pageContext.language];
   return (
@@ -138,12 +135,12 @@ const PreviousScaleSection = ({ previousScale }: { readonly previousScale: Scori
       </form>
     </section>
   );
-};
+}
 
-const UploadSection = (props: {
+function UploadSection(props: {
   readonly errors: readonly { readonly field: string; readonly message: string }[];
   readonly version: number;
-}) => {
+}) {
   const pageContext = usePageContext();
   const { errors } = props;
   const messages = scaleMessages[pageContext.language];
@@ -166,4 +163,4 @@ const UploadSection = (props: {
       </form>
     </section>
   );
-};
+}

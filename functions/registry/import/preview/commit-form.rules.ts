@@ -5,7 +5,7 @@ import type { StaffImport } from "#schemas/registry/registry-sheet.ts";
 import { sheetMessages } from "../sheet.messages.ts";
 import { staffMessages } from "../staff/staff.messages.ts";
 
-export const commitSheetForm = (language: Language, surnames: StaffImport["staff"]["surnames"] = []) => {
+export function commitSheetForm(language: Language, surnames: StaffImport["staff"]["surnames"] = []) {
   const { reason: label, reasonHint: hint, reasonError: error } = sheetMessages[language];
   const options = surnames.map(({ email, name }) => ({ value: email, label: `${name} (${email})` }));
   return defineForm(language, {
@@ -15,4 +15,4 @@ export const commitSheetForm = (language: Language, surnames: StaffImport["staff
     ),
     reason: field.note({ label, hint, error, minChars: 5, maxChars: 500 }),
   });
-};
+}

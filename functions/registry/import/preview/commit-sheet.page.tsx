@@ -29,7 +29,7 @@ type Props = {
 const countKeys = ["added", "corrected", "ended", "unchanged", "officers"] as const;
 
 /** Renders the summary of a spreadsheet import, before or after it is committed. */
-export const CommitSheetPage = ({ sheet, lines, form: posted, stale = false }: Props) => {
+export function CommitSheetPage({ sheet, lines, form: posted, stale = false }: Props) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const form = posted ?? commitSheetForm(language).blank();
@@ -111,10 +111,10 @@ export const CommitSheetPage = ({ sheet, lines, form: posted, stale = false }: P
       )}
     </Layout>
   );
-};
+}
 
 /** Renders the progress of a long spreadsheet import. */
-export const SheetProgressPage = ({ progress }: { readonly progress: number }) => {
+export function SheetProgressPage({ progress }: { readonly progress: number }) {
   const pageContext = usePageContext();
   const messages = sheetMessages[pageContext.language];
   return (
@@ -125,4 +125,4 @@ export const SheetProgressPage = ({ progress }: { readonly progress: number }) =
       </p>
     </Layout>
   );
-};
+}

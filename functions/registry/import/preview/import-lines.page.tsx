@@ -14,7 +14,7 @@ export type ImportLinePage = {
 
 const expectedKinds = new Set<ImportLine["kind"]>(["appointed", "officer", "corrected", "added"]);
 
-export const ImportLines = ({ items, next }: ImportLinePage) => {
+export function ImportLines({ items, next }: ImportLinePage) {
   const { language } = usePageContext();
   const messages = importLineMessages[language];
   return (
@@ -54,7 +54,7 @@ export const ImportLines = ({ items, next }: ImportLinePage) => {
       <PageLinks next={next} />
     </>
   );
-};
+}
 
 const endSeatPath = ({ organisationId, role, personId }: NonNullable<ImportLine["seat"]>): string =>
   `${routes.registryRoleEnd(organisationId, role)}${personId === undefined ? "" : `?from=${personId}`}`;

@@ -24,7 +24,7 @@ type Props = {
   readonly remaining?: number;
 };
 
-export const CommitStaffPage = ({ sheet, lines, form, isStale = false, remaining }: Props) => {
+export function CommitStaffPage({ sheet, lines, form, isStale = false, remaining }: Props) {
   const pageContext = usePageContext();
   const shared = sheetMessages[pageContext.language];
   const messages = staffMessages[pageContext.language];
@@ -84,4 +84,4 @@ export const CommitStaffPage = ({ sheet, lines, form, isStale = false, remaining
       {!isDone && hasChanges && confirmation(shared.write)}
     </Layout>
   );
-};
+}

@@ -22,8 +22,8 @@ type Plan = Awaited<ReturnType<typeof planStaff>>;
 type Authorship = Pick<Appointment, "by" | "formVersion" | "reason">;
 
 /**
- * Previews a staff list, and saves it through the use cases of the forms. Each POST compares the
- * list with the registry again, so it continues an interrupted one and repeats nothing.
+ * Previews a staff list, and saves it through the use cases of the forms. Each POST compares the list with the registry
+ * again, so it continues an interrupted one and repeats nothing.
  */
 export async function commitStaff(deps: CommitStaffDeps, request: SignedInRequest, sheet: StaffImport): Promise<Reply> {
   const { pageContext, viewer, method, path, query } = request;

@@ -31,15 +31,14 @@ type PasskeyDeps = DepsFrom<typeof dependencies>;
 type PasskeyRefusal = NonNullable<Parameters<typeof PasskeysPage>[0]["refused"]>;
 
 /**
- * Lets users manage their own passkeys. Once a user has one, adding another requires an existing
- * passkey and removing one requires a different one, so taking over the mailbox is not enough for
- * either. If all are lost, removal needs a second approval.
+ * Lets users manage their own passkeys. Once a user has one, adding another requires an existing passkey and removing
+ * one requires a different one, so taking over the mailbox is not enough for either. If all are lost, removal needs a
+ * second approval.
  */
 export async function managePasskeys(deps: PasskeyDeps, request: SignedInRequest): Promise<Reply> {
   const { pageContext, viewer, method, form, query, cookies } = request;
   const ownPasskeys = await deps.passkeys.listByPerson(viewer.person.id);
-  // The challenge depends on the passkey list, so a response cannot be replayed after an addition
-  // or removal.
+  // The challenge depends on the passkey list, so a response cannot be replayed after an addition or removal.
   const passkeyIds = ownPasskeys.map(({ id }) => id);
   const challenge = derivePasskeyChallenge(deps.hasher, cookies["session"] ?? "", passkeyIds);
   const [add, lost] = [addPasskeyForm(pageContext.language), lostPasskeysForm(pageContext.language)];
@@ -72,35 +71,34 @@ type PasskeyActionContext = {
   readonly refuse: (reason: PasskeyRefusal) => Promise<Reply>;
 };
 
-const addPasskey = async (
+async function addPasskey(
   { passkeys, mailer, registry, clock, publicUrl }: PasskeyDeps,
   { viewer: { person }, form }: SignedInRequest,
   { ownPasskeys, challenge, refuse }: PasskeyActionContext,
   name: string,
-): Promise<Reply> => {
+): Promise<Reply> {
   const proof = form.get("proof") ?? "";
   if (ownPasskeys.length > 0 && !(await passkeys.verify(person.id, proof, challenge))) return refuse("proof");
   const owner = { personId: person.id, name };
   if (!(await passkeys.register(owner, form.get("made") ?? "", challenge))) return refuse("proof");
   const occasion = challenge.slice(0, 16);
-  // The first passkey needs only an emailed code, so an attacker with access to the mailbox could
-  // have added it.
+  // The first passkey needs only an emailed code, so an attacker with access to the mailbox could have added it.
   const watchers = ownPasskeys.length > 0 ? [] : await findPasskeyWatchers({ registry, clock }, person);
   await mailer.send(
     passkeyAddedMail(person, name, occasion, publicUrl),
     ...watchers.map((other) => firstPasskeyMail(person, other, occasion)),
   );
   return seeOther(`${routes.passkeys()}?said=added`);
-};
+}
 
 /**
- * Returns the people to notify of a first passkey: the other administrators or, if there are none,
- * the chairman and the council chair.
+ * Returns the people to notify of a first passkey: the other administrators or, if there are none, the chairman and the
+ * council chair.
  */
-const findPasskeyWatchers = async (
+async function findPasskeyWatchers(
   { registry, clock }: Pick<PasskeyDeps, "clock" | "registry">,
   owner: Person,
-): Promise<readonly Person[]> => {
+): Promise<readonly Person[]> {
   const day = toLocalDate(clock.now());
   const otherHolders = async (...roles: readonly Exclude<RoleName, "officer">[]) => {
     const holders = await mapInBatches(roles, (role) => registry.listHoldersByRole(role, day));
@@ -110,13 +108,13 @@ const findPasskeyWatchers = async (
   };
   const administrators = await otherHolders("administrator");
   return administrators.length > 0 ? administrators : otherHolders("chairman", "council-chair");
-};
+}
 
-const removePasskey = async (
+async function removePasskey(
   { passkeys, mailer }: PasskeyDeps,
   { viewer: { person }, form }: SignedInRequest,
   { ownPasskeys, challenge, refuse }: PasskeyActionContext,
-): Promise<Reply> => {
+): Promise<Reply> {
   const target = ownPasskeys.find(({ id }) => id === form.get("id"));
   if (!target) return seeOther(`${routes.passkeys()}?said=removed`);
   const provenPasskey = await passkeys.verify(person.id, form.get("proof") ?? "", challenge);
@@ -124,14 +122,14 @@ const removePasskey = async (
   await passkeys.remove([target]);
   await mailer.send(passkeysRemovedMail(person, target.name, challenge.slice(0, 16)));
   return seeOther(`${routes.passkeys()}?said=removed`);
-};
+}
 
-const requestPasskeyRemoval = async (
+async function requestPasskeyRemoval(
   deps: PasskeyDeps,
   { viewer: { person, seats } }: SignedInRequest,
   { challenge, refuse }: PasskeyActionContext,
   reason: string,
-): Promise<Reply> => {
+): Promise<Reply> {
   const role = findMostGuardedSeat(seats) ?? seats[0];
   if (!role) return refuse("nobody");
   const result = await proposeChange(deps, {
@@ -145,7 +143,7 @@ const requestPasskeyRemoval = async (
     removes: "passkeys",
   });
   return result.outcome === "nobody" ? refuse("nobody") : seeOther(`${routes.passkeys()}?said=asked`);
-};
+}
 
 export const handler = page({
   name: "manage-passkeys",

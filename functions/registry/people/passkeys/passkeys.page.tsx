@@ -23,11 +23,8 @@ type Props = {
   readonly lostForm: FormState;
 };
 
-/**
- * Renders the user's passkeys, with forms to add one, remove one, or request removal when all are
- * lost.
- */
-export const PasskeysPage = (props: Props) => {
+/** Renders the user's passkeys, with forms to add one, remove one, or request removal when all are lost. */
+export function PasskeysPage(props: Props) {
   const { language, viewer } = usePageContext();
   const { passkeys, notice, refused } = props;
   const messages = ownPasskeysMessages[language];
@@ -56,11 +53,11 @@ export const PasskeysPage = (props: Props) => {
       )}
     </Layout>
   );
-};
+}
 
 type PasskeyItemProps = Props & { readonly passkey: Passkey };
 
-const PasskeyItem = ({ passkeys, challenge, passkey }: PasskeyItemProps) => {
+function PasskeyItem({ passkeys, challenge, passkey }: PasskeyItemProps) {
   const { language } = usePageContext();
   const messages = ownPasskeysMessages[language];
   const others = passkeys.filter(({ id }) => id !== passkey.id);
@@ -83,7 +80,7 @@ const PasskeyItem = ({ passkeys, challenge, passkey }: PasskeyItemProps) => {
       )}
     </form>
   );
-};
+}
 
 type PasskeyProofInputProps = Pick<Props, "challenge" | "passkeys">;
 
@@ -91,7 +88,7 @@ const PasskeyProofInput = ({ challenge, passkeys }: PasskeyProofInputProps) => (
   <input type="hidden" name="proof" data-challenge={challenge} data-allow={passkeys.map(({ id }) => id).join(" ")} />
 );
 
-const AddForm = ({ passkeys, challenge, addForm }: Props) => {
+function AddForm({ passkeys, challenge, addForm }: Props) {
   const { language, viewer } = usePageContext();
   const messages = ownPasskeysMessages[language];
   return (
@@ -121,9 +118,9 @@ const AddForm = ({ passkeys, challenge, addForm }: Props) => {
       </div>
     </form>
   );
-};
+}
 
-const LostForm = ({ lostForm }: Props) => {
+function LostForm({ lostForm }: Props) {
   const { language } = usePageContext();
   const messages = ownPasskeysMessages[language];
   return (
@@ -139,4 +136,4 @@ const LostForm = ({ lostForm }: Props) => {
       </div>
     </form>
   );
-};
+}

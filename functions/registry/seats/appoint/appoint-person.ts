@@ -36,8 +36,8 @@ const dependencies = [
 type AppointDeps = DepsFrom<typeof dependencies>;
 
 /**
- * Assigns roles to a person without replacing a current holder. A decision-making or voting role
- * needs a second approval, except during the initial setup of the system.
+ * Assigns roles to a person without replacing a current holder. A decision-making or voting role needs a second
+ * approval, except during the initial setup of the system.
  */
 export async function appointPerson(
   deps: AppointDeps,

@@ -21,7 +21,7 @@ type Props = {
 };
 
 /** Renders the form that assigns a person roles at an organisation, effective today. */
-export const AppointPage = ({ organisation, form, fromList, needsApproval, isHead }: Props) => {
+export function AppointPage({ organisation, form, fromList, needsApproval, isHead }: Props) {
   const pageContext = usePageContext();
   const messages = appointMessages[pageContext.language];
   return (
@@ -43,4 +43,4 @@ export const AppointPage = ({ organisation, form, fromList, needsApproval, isHea
       </ConfirmStep>
     </Layout>
   );
-};
+}

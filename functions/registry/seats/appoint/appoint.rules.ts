@@ -10,26 +10,26 @@ import { findRoleIneligibility, type RoleIneligibility } from "../ineligibility.
 import { appointMessages } from "./appoint.messages.ts";
 
 /**
- * Returns the roles that can be assigned at an organisation. Non-administrators can only appoint a
- * cooperative's officer.
+ * Returns the roles that can be assigned at an organisation. Non-administrators can only appoint a cooperative's
+ * officer.
  */
-export const assignableRoles = (
+export function assignableRoles(
   { id, kind }: Pick<Organisation, "id" | "kind">,
   isAdministrator: boolean,
-): readonly RoleName[] => {
+): readonly RoleName[] {
   if (!isAdministrator) return isEditableOrganisation({ kind }) ? ["officer"] : [];
   if (id === nationalAllianceId)
     return ["desk", "council-member", "council-chair", "chairman", "administrator", "officer"];
   return kind === "provincial-alliance" ? ["reviewer", "cluster-voter", "officer"] : ["officer"];
-};
+}
 
 type Request = { readonly name: string; readonly organisation: Organisation; readonly roles: readonly RoleName[] };
 
 export type AppointmentRefusal = RoleIneligibility | { readonly reason: "voter-exists" };
 
 /**
- * Returns the roles that an appointment would add, or why it is refused. `terms` are today's terms of
- * the person and at the organisation. A term with a last day, such as a stand-in's, is not the seat for good.
+ * Returns the roles that an appointment would add, or why it is refused. `terms` are today's terms of the person and at
+ * the organisation. A term with a last day, such as a stand-in's, is not the seat for good.
  */
 export function checkAppointment(
   person: Person,
@@ -58,7 +58,7 @@ export function describeAppointmentRefusal(
 }
 
 /** The form that gives one person one or more of the assignable roles. */
-export const appointForm = (language: Language, roles: readonly RoleName[]) => {
+export function appointForm(language: Language, roles: readonly RoleName[]) {
   const messages = appointMessages[language];
   return defineForm(language, {
     role: field.checkboxes({
@@ -80,4 +80,4 @@ export const appointForm = (language: Language, roles: readonly RoleName[]) => {
     email: field.email({ label: messages.email, hint: messages.emailHint, autocomplete: "off" }),
     reason: field.optional(field.note({ label: messages.reason, hint: messages.reasonHint, maxChars: 500 })),
   });
-};
+}

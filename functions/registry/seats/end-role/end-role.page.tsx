@@ -35,7 +35,7 @@ type Props = {
 };
 
 /** Renders the form that ends a role without a successor, warning about any vacancy it leaves. */
-export const EndRolePage = (props: Props) => {
+export function EndRolePage(props: Props) {
   const { language } = usePageContext();
   const { seat, organisation, holders, form, vacancy, approvers } = props;
   const messages = endRoleMessages[language];
@@ -77,14 +77,14 @@ export const EndRolePage = (props: Props) => {
       )}
     </Layout>
   );
-};
+}
 
 const maxNamesShown = 5;
 
 const listFirst = (names: readonly string[]): string =>
   [...names.slice(0, maxNamesShown), ...(names.length > maxNamesShown ? ["…"] : [])].join("; ");
 
-const OpenDrafts = ({ vacancy, drafts: { names, hasMore } }: Props) => {
+function OpenDrafts({ vacancy, drafts: { names, hasMore } }: Props) {
   const { language } = usePageContext();
   const messages = endRoleMessages[language];
   return names.length === 0 ? null : (
@@ -92,9 +92,9 @@ const OpenDrafts = ({ vacancy, drafts: { names, hasMore } }: Props) => {
       {messages.drafts(names.length, hasMore, listFirst(names))} {vacancy ? messages.draftsLeft : messages.draftsPassOn}
     </p>
   );
-};
+}
 
-const HeldWork = ({ seat: { role }, held: { names, hasMore } }: Props) => {
+function HeldWork({ seat: { role }, held: { names, hasMore } }: Props) {
   const { language } = usePageContext();
   const messages = endRoleMessages[language];
   if (!holdsStages(role) || names.length === 0) return null;
@@ -103,9 +103,9 @@ const HeldWork = ({ seat: { role }, held: { names, hasMore } }: Props) => {
       {messages.held(names.length, hasMore, listFirst(names))} {messages.heldNext[role]}
     </p>
   );
-};
+}
 
-const EndRoleForm = ({ seat, form, approvers, formVersion, back }: Props) => {
+function EndRoleForm({ seat, form, approvers, formVersion, back }: Props) {
   const pageContext = usePageContext();
   const messages = endRoleMessages[pageContext.language];
   return (
@@ -121,4 +121,4 @@ const EndRoleForm = ({ seat, form, approvers, formVersion, back }: Props) => {
       {isVotingRole(seat.role) && <p>{messages.voting}</p>}
     </ConfirmStep>
   );
-};
+}

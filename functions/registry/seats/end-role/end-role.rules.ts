@@ -11,7 +11,7 @@ import { endRoleMessages } from "./end-role.messages.ts";
 const maxNoticeMs = 366 * 86_400_000;
 
 /** The form that ends a role. For an immediate departure, the last day is yesterday. */
-export const endRoleForm = (language: Language, holders: readonly SeatHolder[], today: LocalDate) => {
+export function endRoleForm(language: Language, holders: readonly SeatHolder[], today: LocalDate) {
   const messages = endRoleMessages[language];
   return defineForm(
     language,
@@ -28,23 +28,23 @@ export const endRoleForm = (language: Language, holders: readonly SeatHolder[], 
       until: (until < dayBefore(today) || Date.parse(until) - Date.parse(today) > maxNoticeMs) && messages.errors.until,
     }),
   );
-};
+}
 
 /**
- * Returns the vacancy left when one holder of `role` leaves without a successor: the role itself if
- * they were its only holder, or `council` if the council becomes too small for a secret ballot.
+ * Returns the vacancy left when one holder of `role` leaves without a successor: the role itself if they were its only
+ * holder, or `council` if the council becomes too small for a secret ballot.
  */
-export const vacancyAfterLeaving = (
+export function vacancyAfterLeaving(
   role: RoleName,
   organisationHolders: readonly { readonly role: Pick<PersonRole, "role"> }[],
-): RoleName | "council" | undefined => {
+): RoleName | "council" | undefined {
   const countHolders = (...roles: readonly RoleName[]) =>
     organisationHolders.filter((entry) => roles.includes(entry.role.role)).length;
   if (countHolders(role) <= 1) return role;
   const council = ["council-chair", "council-member"] as const;
   const isCouncilTooSmall = countHolders(...council) <= sessionRules.minVotersForSecrecy;
   return isCouncilTooSmall && council.some((entry) => entry === role) ? "council" : undefined;
-};
+}
 
 const stageRoles = ["officer", "reviewer", "cluster-voter", "desk", "chairman"] as const;
 

@@ -35,8 +35,8 @@ const dependencies = [
 const maxDrafts = 20;
 
 /**
- * Ends a role without a successor. An administrator may end any role, a cooperative's manager only
- * its officers'. A decision-making or voting role needs a second approval, as does a voter in an open session.
+ * Ends a role without a successor. An administrator may end any role, a cooperative's manager only its officers'. A
+ * decision-making or voting role needs a second approval, as does a voter in an open session.
  */
 export async function endRole(
   deps: DepsFrom<typeof dependencies>,

@@ -23,8 +23,8 @@ type EndSeatInput = {
 };
 
 /**
- * Ends a seat without a successor and notifies the holder. Their earlier actions remain valid.
- * Throws `IllegalMove` if the seat has already ended or been handed over.
+ * Ends a seat without a successor and notifies the holder. Their earlier actions remain valid. Throws `IllegalMove` if
+ * the seat has already ended or been handed over.
  */
 export async function endSeat(
   deps: RefreshRecusalsDeps & StallDeps & VoterChangeDeps,

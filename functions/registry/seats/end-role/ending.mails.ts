@@ -36,10 +36,9 @@ const messages = {
 };
 
 /**
- * Builds the email that asks a second approver to approve ending a decision-making or voting seat
- * without a successor.
+ * Builds the email that asks a second approver to approve ending a decision-making or voting seat without a successor.
  */
-export const seatEndingProposedMail = (facts: ProposalMailContext, to: Person, url: string): Mail => {
+export function seatEndingProposedMail(facts: ProposalMailContext, to: Person, url: string): Mail {
   const { id, by, expires, renewal } = facts.proposal;
   const { subject, intro, button } = messages.proposed;
   const subjectLine = subject(formatShortDate(expires.slice(0, 10)), facts.proposal.to.name);
@@ -49,20 +48,20 @@ export const seatEndingProposedMail = (facts: ProposalMailContext, to: Person, u
     { kind: "button", label: button, url },
     paragraph(roleMessages.proposed.ifUnanswered(renewal === "allowed")),
   ]);
-};
+}
 
 /** Builds the email that tells the proposer that ending a seat was refused. */
-export const seatEndingRefusedMail = (facts: ProposalMailContext, to: Person, by: string): Mail => {
+export function seatEndingRefusedMail(facts: ProposalMailContext, to: Person, by: string): Mail {
   const { id, to: leaving } = facts.proposal;
   const { subject, intro } = messages.refused;
   return buildRoleMail("seat-refused", `seat-refused-${id}`, to, subject(leaving.name), [
     paragraph(intro(by)),
     factsBlock(facts),
   ]);
-};
+}
 
 /** Builds the email that tells a holder their last day in a role. */
-export const seatEndedMail = (seat: Seat, organisation: string, to: Person, until: LocalDate): Mail => {
+export function seatEndedMail(seat: Seat, organisation: string, to: Person, until: LocalDate): Mail {
   const { subject, intro, ifUnexpected } = messages.ended;
   const role = registryMessages.vi.roleNames[seat.role];
   const id = `seat-ended-${until}-${seat.role}-${seat.organisationId}`;
@@ -78,7 +77,7 @@ export const seatEndedMail = (seat: Seat, organisation: string, to: Person, unti
     },
     paragraph(ifUnexpected),
   ]);
-};
+}
 
 const factsBlock = ({ proposal, organisation }: ProposalMailContext): MailBlock => ({
   kind: "facts",

@@ -5,13 +5,13 @@ import { filterOpenProposals } from "../../second-approval/proposal-state.ts";
 import { type AdministratorEnding, leavesNoAdministrator } from "../last-administrator.rules.ts";
 
 /**
- * Returns whether ending an administrator's seat would leave any day without an administrator,
- * counting endings that await approval.
+ * Returns whether ending an administrator's seat would leave any day without an administrator, counting endings that
+ * await approval.
  */
-export const endsLastAdministrator = async (
+export async function endsLastAdministrator(
   deps: Pick<Deps, "clock" | "registry" | "seatChanges">,
   ending: AdministratorEnding,
-): Promise<boolean> => {
+): Promise<boolean> {
   const [seats, unanswered] = await Promise.all([
     deps.registry.listSeatsByOrganisation(nationalAllianceId),
     deps.seatChanges.listPending(),
@@ -24,4 +24,4 @@ export const endsLastAdministrator = async (
     from === undefined || ends === undefined ? [] : [{ personId: from, until: ends }],
   );
   return leavesNoAdministrator(seats, ending, pending, toLocalDate(deps.clock.now()));
-};
+}

@@ -42,8 +42,8 @@ const dependencies = [
 type HandOverDeps = DepsFrom<typeof dependencies>;
 
 /**
- * Hands a role and its pending work over to a successor, effective today. For a decision-making or
- * voting role, or during the holder's vote, this only creates a proposal, which needs a second approval.
+ * Hands a role and its pending work over to a successor, effective today. For a decision-making or voting role, or
+ * during the holder's vote, this only creates a proposal, which needs a second approval.
  */
 export async function handOverRole(
   deps: HandOverDeps,
@@ -120,51 +120,51 @@ export async function handOverRole(
 }
 
 /**
- * Loads the names of a seat's possible second approvers and the seat log version that identifies
- * this rendering of the form.
+ * Loads the names of a seat's possible second approvers and the seat log version that identifies this rendering of the
+ * form.
  */
-const loadApprovalProps = async (
+async function loadApprovalProps(
   deps: Pick<Deps, "clock" | "registry" | "seatChanges">,
   seat: Seat,
   { id: personId, name, email }: Person,
-) => {
+) {
   const [approvers, { version }] = await Promise.all([
     findSecondApprovers(deps, { seat, by: { personId, name, email } }),
     deps.seatChanges.getLogHead(),
   ]);
   return { approvers: approvers.map(({ person }) => person.name), formVersion: String(version) };
-};
+}
 
-const finishHandOver = async (
+async function finishHandOver(
   deps: HandOverDeps,
   handOver: Omit<Parameters<typeof followUpOnHandOver>[1], "occasion">,
-): Promise<Reply> => {
+): Promise<Reply> {
   const { seat, from, next } = handOver;
   const occasion = idempotencyKeyFor(deps, seat, from, next);
   const { asked, left } = await followUpOnHandOver(deps, { ...handOver, occasion });
   return seeOther(`${routes.registry()}?to=${next.id}&asked=${asked}&left=${left}`);
-};
+}
 
-const idempotencyKeyFor = (
+function idempotencyKeyFor(
   { clock, hasher }: Pick<Deps, "clock" | "hasher">,
   { role, organisationId }: Seat,
   from: Person,
   next: Person,
-): string => {
+): string {
   const parts = [role, organisationId, from.id, next.id, toLocalDate(clock.now())];
   return hasher(JSON.stringify(parts)).slice(0, 16);
-};
+}
 
 /**
- * Detects a resubmitted form: returns the successor if they already hold the role, not as a
- * stand-in, and the outgoing holder no longer does.
+ * Detects a resubmitted form: returns the successor if they already hold the role, not as a stand-in, and the outgoing
+ * holder no longer does.
  */
-const findCompletedHandOver = (form: URLSearchParams, holders: readonly SeatHolder[]): Person | undefined => {
+function findCompletedHandOver(form: URLSearchParams, holders: readonly SeatHolder[]): Person | undefined {
   const typed = readEmail(form.get("email") ?? "");
   return typed.kind !== "value" || holders.some(({ person }) => person.id === form.get("from"))
     ? undefined
     : holders.find(({ person, role }) => !role.isStandIn && person.email.toLowerCase() === typed.value)?.person;
-};
+}
 
 export const handler = page({
   name: "hand-over-role",

@@ -16,10 +16,7 @@ import { forwardOpenRequests } from "../../people/resend-moved-links.ts";
 import { handOverMails } from "../seat-changes.mails.ts";
 import { termEndingBefore, successorTerm } from "./hand-over.rules.ts";
 
-/**
- * A hand-over that has just been stored. `occasion` is its idempotency key, unique among that day's
- * hand-overs.
- */
+/** A hand-over that has just been stored. `occasion` is its idempotency key, unique among that day's hand-overs. */
 type CompletedHandOver = {
   readonly seat: Seat;
   readonly from: Person;
@@ -43,8 +40,8 @@ type HandOverInput = {
 };
 
 /**
- * Stores the hand-over of a seat, effective today, and queues the emails to both people. Throws
- * `IllegalMove` if the seat was already handed over.
+ * Stores the hand-over of a seat, effective today, and queues the emails to both people. Throws `IllegalMove` if the
+ * seat was already handed over.
  */
 export async function handOverSeat(
   deps: Pick<Deps, "clock" | "registry">,
@@ -64,15 +61,15 @@ export async function handOverSeat(
   await deps.registry.handOverSeat(termEndingBefore(role, today), nextTerm, next, auditWithMails);
 }
 
-const buildHandOverMails = async (
+async function buildHandOverMails(
   { registry, clock }: Pick<Deps, "clock" | "registry">,
   handOver: Omit<CompletedHandOver, "by">,
-): Promise<Mail[]> => {
+): Promise<Mail[]> {
   const { organisationId } = handOver.seat;
   const organisation = await registry.findOrganisation(organisationId);
   const day = toLocalDate(clock.now());
   return handOverMails({ ...handOver, organisation: organisation?.name ?? organisationId, day });
-};
+}
 
 export const seatChangeLogFacts = (
   { role, organisationId }: Seat,
@@ -88,8 +85,8 @@ export const seatChangeLogFacts = (
 });
 
 /**
- * Runs the follow-up of a hand-over: notifies both people and moves the seat's pending work to the
- * successor. Idempotent.
+ * Runs the follow-up of a hand-over: notifies both people and moves the seat's pending work to the successor.
+ * Idempotent.
  */
 export async function followUpOnHandOver(
   deps: DailyDigestDeps &

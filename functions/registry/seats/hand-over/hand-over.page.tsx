@@ -24,7 +24,7 @@ type Props = {
 };
 
 /** Renders the form that hands a role over from its holder to a successor, effective today. */
-export const HandOverPage = (props: Props) => {
+export function HandOverPage(props: Props) {
   const { language } = usePageContext();
   const { seat, organisation, holders, form } = props;
   const registryText = registryMessages[language];
@@ -47,7 +47,7 @@ export const HandOverPage = (props: Props) => {
       )}
     </Layout>
   );
-};
+}
 
 type BlockedNoticeProps = { readonly title: string; readonly next: string; readonly back: string };
 
@@ -61,7 +61,7 @@ const BlockedNotice = ({ title, next, back }: BlockedNoticeProps) => (
   </Notice>
 );
 
-const HandOverForm = ({ seat, form, approvers, formVersion }: Props) => {
+function HandOverForm({ seat, form, approvers, formVersion }: Props) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = registryMessages[language].handOver;
@@ -78,4 +78,4 @@ const HandOverForm = ({ seat, form, approvers, formVersion }: Props) => {
       {isVotingRole(seat.role) && <p>{seatMessages[language].handOver.before}</p>}
     </ConfirmStep>
   );
-};
+}

@@ -20,12 +20,7 @@ export const toHolderOption = ({ person }: SeatHolder): Option => ({
 });
 
 /** The form that names the outgoing holder and the successor. */
-export const handOverForm = (
-  language: Language,
-  role: RoleName,
-  holders: readonly SeatHolder[],
-  needsReason: boolean,
-) => {
+export function handOverForm(language: Language, role: RoleName, holders: readonly SeatHolder[], needsReason: boolean) {
   const { handOver: messages, signing } = registryMessages[language];
   return defineForm(
     language,
@@ -68,12 +63,9 @@ export const handOverForm = (
       email: holders.some(({ person }) => person.email.toLowerCase() === email) && messages.errors.same,
     }),
   );
-};
+}
 
-/**
- * Returns the successor's term in a seat, starting on `from`, with their signing capacity and who
- * appointed them.
- */
+/** Returns the successor's term in a seat, starting on `from`, with their signing capacity and who appointed them. */
 export const successorTerm = (
   { role, organisationId }: PersonRole,
   next: Pick<PersonRole, "personId" | "signsAs" | "givenBy">,

@@ -15,14 +15,10 @@ type LoadedRoles = {
 };
 
 /**
- * Loads the current role holders and their organisations. Officers number in the tens of thousands,
- * so they are loaded only by name search.
+ * Loads the current role holders and their organisations. Officers number in the tens of thousands, so they are loaded
+ * only by name search.
  */
-export const loadRoles = async (
-  registry: Deps["registry"],
-  filter: RoleFilter,
-  day: LocalDate,
-): Promise<LoadedRoles> => {
+export async function loadRoles(registry: Deps["registry"], filter: RoleFilter, day: LocalDate): Promise<LoadedRoles> {
   const { role, search, where } = filter;
   const searchesOfficers = (role === "" || role === "officer") && search.trim() !== "";
   const [officeHolders, officers, alliances, national] = await Promise.all([
@@ -42,14 +38,14 @@ export const loadRoles = async (
   const bodies = [...known, ...extraOrganisations];
   const roles = toListedRoles(holders, bodies, filter);
   return { roles, hasMoreRoles: officers.hasMore, alliances };
-};
+}
 
 /** Builds the filtered rows of the role list, exact names first, then by role and organisation. */
-const toListedRoles = (
+function toListedRoles(
   holders: readonly SeatHolder[],
   bodies: readonly Organisation[],
   filter: RoleFilter,
-): ListedRole[] => {
+): ListedRole[] {
   const names = new Map(bodies.map(({ id, name }) => [id, name]));
   const unconfirmedIds = new Set(
     bodies.filter((organisation) => !isListedOrganisation(organisation)).map(({ id }) => id),
@@ -76,4 +72,4 @@ const toListedRoles = (
         compareUnitNames(a.organisation, b.organisation) ||
         comparePersonNames(a.person, b.person),
     );
-};
+}

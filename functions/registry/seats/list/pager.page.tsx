@@ -10,7 +10,7 @@ type Props = {
 };
 
 /** Renders the links to the previous and next page of a list, if it has more than one. */
-export const Pager = ({ page: { number, count }, parameters = {} }: Props) => {
+export function Pager({ page: { number, count }, parameters = {} }: Props) {
   const pageContext = usePageContext();
   if (count === 1) return null;
   const messages = sectionMessages[pageContext.language].pager;
@@ -32,4 +32,4 @@ export const Pager = ({ page: { number, count }, parameters = {} }: Props) => {
       )}
     </nav>
   );
-};
+}

@@ -9,10 +9,10 @@ export type ListPage<Item> = {
 const pageSize = 10;
 
 /** Selects the page named by the `page` parameter, or the nearest one that exists. */
-export const selectListPage = <Item>(all: readonly Item[], query: URLSearchParams): ListPage<Item> => {
+export function selectListPage<Item>(all: readonly Item[], query: URLSearchParams): ListPage<Item> {
   const count = Math.max(1, Math.ceil(all.length / pageSize));
   const requested = Number(query.get("page"));
   const number = Number.isInteger(requested) ? Math.min(Math.max(requested, 1), count) : 1;
   const items = all.slice((number - 1) * pageSize, number * pageSize);
   return { items, total: all.length, number, count };
-};
+}

@@ -20,7 +20,7 @@ export type RolesProps = {
   readonly filter: RoleFilter;
 };
 
-export const RoleFilterForm = ({ filter }: RolesProps) => {
+export function RoleFilterForm({ filter }: RolesProps) {
   const { language } = usePageContext();
   const registryText = registryMessages[language];
   const messages = registryText.roles;
@@ -52,10 +52,10 @@ export const RoleFilterForm = ({ filter }: RolesProps) => {
       />
     </FilterRow>
   );
-};
+}
 
 /** Renders one page of role holders. Administrators also get links to hand roles over. */
-export const RolesTable = ({ roles, hasMoreRoles, filter }: RolesProps) => {
+export function RolesTable({ roles, hasMoreRoles, filter }: RolesProps) {
   const { language, viewer } = usePageContext();
   const messages = registryMessages[language].roles;
   const canHandOver = viewer && findViewerSeat(viewer, ["administrator"]);
@@ -89,10 +89,10 @@ export const RolesTable = ({ roles, hasMoreRoles, filter }: RolesProps) => {
       <Pager page={roles} parameters={toFilterParameters(filter)} />
     </>
   );
-};
+}
 
 /** Officers are found by the end of their unit's name, unless this link is followed. */
-export const WiderSearchLink = ({ filter }: Pick<RolesProps, "filter">) => {
+export function WiderSearchLink({ filter }: Pick<RolesProps, "filter">) {
   const { language } = usePageContext();
   const { search, role, where } = filter;
   if (search === "" || where === "anywhere" || (role !== "" && role !== "officer")) return null;
@@ -102,16 +102,14 @@ export const WiderSearchLink = ({ filter }: Pick<RolesProps, "filter">) => {
       <a href={`${routes.registrySection("roles")}?${query.toString()}`}>{sectionMessages[language].search.anywhere}</a>
     </p>
   );
-};
+}
 
 type RoleCellProps = {
   readonly listed: ListedRole;
 };
 
-/**
- * Renders a role's name and, for a holder who signs on another's behalf, their signing capacity.
- */
-const RoleCell = ({ listed: { role, signsAs } }: RoleCellProps) => {
+/** Renders a role's name and, for a holder who signs on another's behalf, their signing capacity. */
+function RoleCell({ listed: { role, signsAs } }: RoleCellProps) {
   const { language } = usePageContext();
   const { roleNames, signing } = registryMessages[language];
   const capacity = decisionSigningCapacities.find((form) => form === signsAs && form !== "own");
@@ -121,9 +119,9 @@ const RoleCell = ({ listed: { role, signsAs } }: RoleCellProps) => {
       {capacity && <span class="facts">{signing[capacity].label}</span>}
     </div>
   );
-};
+}
 
-const RoleActions = ({ listed }: RoleCellProps) => {
+function RoleActions({ listed }: RoleCellProps) {
   const { language } = usePageContext();
   const { role, organisationId, organisation, person, personId } = listed;
   const { roles, roleNames } = registryMessages[language];
@@ -139,4 +137,4 @@ const RoleActions = ({ listed }: RoleCellProps) => {
       </a>
     </div>
   );
-};
+}

@@ -23,30 +23,30 @@ export type RoleFilter = {
 };
 
 /** Reads the role filter from a query string, ignoring an unknown role. */
-export const readRoleFilter = (query: URLSearchParams): RoleFilter => {
+export function readRoleFilter(query: URLSearchParams): RoleFilter {
   const { data: role } = RoleName.safeParse(query.get("role"));
   return {
     search: (query.get("q") ?? "").trim().slice(0, 80),
     role: role ?? "",
     where: query.has("anywhere") ? "anywhere" : "end",
   };
-};
+}
 
 export function toFilterParameters({ search, role, where }: RoleFilter): Record<string, string> {
   return { q: search, role, ...(where === "anywhere" && { anywhere: "yes" }) };
 }
 
 /**
- * Returns whether a listed role matches a filter, by organisation, holder, email address or the
- * role's name in either language, ignoring accents.
+ * Returns whether a listed role matches a filter, by organisation, holder, email address or the role's name in either
+ * language, ignoring accents.
  */
-export const matchesRoleFilter = ({ role, organisation, person, email }: ListedRole, filter: RoleFilter): boolean => {
+export function matchesRoleFilter({ role, organisation, person, email }: ListedRole, filter: RoleFilter): boolean {
   if (filter.role !== "" && filter.role !== role) return false;
   return (
     matchesSearch(`${organisation} ${person} ${email}`, filter.search) ||
     isNameOfRole(role, normaliseUnitName(filter.search))
   );
-};
+}
 
 /** A single Vietnamese syllable is more likely a person's name: "Bình" is also in "bình xét". */
 const isNameOfRole = (role: RoleName, search: string): boolean =>

@@ -25,7 +25,7 @@ type Props = {
 };
 
 /** Renders the log of role changes, newest first, with the latest hash of its hash chain. */
-export const SeatLogPage = ({ events, next, end, names }: Props) => {
+export function SeatLogPage({ events, next, end, names }: Props) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = seatLogMessages[language];
@@ -61,16 +61,16 @@ export const SeatLogPage = ({ events, next, end, names }: Props) => {
       )}
     </Layout>
   );
-};
+}
 
 /**
- * Returns whether an event concerns passkey removal: it names the same person on both sides and
- * changes neither the address nor the end date.
+ * Returns whether an event concerns passkey removal: it names the same person on both sides and changes neither the
+ * address nor the end date.
  */
 const isPasskeyEvent = ({ facts }: SeatEvent): boolean =>
   facts["to"] !== undefined && facts["to"] === facts["from"] && !facts["fromEmail"] && !facts["until"];
 
-const eventTitle = (event: SeatEvent, language: Language): string => {
+function eventTitle(event: SeatEvent, language: Language): string {
   const messages = seatLogMessages[language];
   const { kinds, mergerKinds, unmergerKinds, passkeyKinds, recordKinds, regulationKinds } = messages;
   const { kind, facts } = event;
@@ -82,14 +82,14 @@ const eventTitle = (event: SeatEvent, language: Language): string => {
   if (facts["regulates"] !== undefined) return regulationKinds[kind];
   if (facts["fromEmail"] !== undefined) return recordKinds[kind];
   return (isPasskeyEvent(event) ? passkeyKinds : kinds)[kind];
-};
+}
 
 type DetailProps = {
   readonly event: SeatEvent;
   readonly names: Props["names"];
 };
 
-const EventDetail = ({ event, names }: DetailProps) => {
+function EventDetail({ event, names }: DetailProps) {
   const { language } = usePageContext();
   const messages = seatLogMessages[language];
   const { facts } = event;
@@ -166,7 +166,7 @@ const EventDetail = ({ event, names }: DetailProps) => {
       {reason !== undefined && <p>{messages.reason(reason)}</p>}
     </>
   );
-};
+}
 
 const formatCorrection = (facts: SeatEvent["facts"]): string =>
   `${facts["fromName"] ?? ""}, ${facts["fromEmail"] ?? ""} → ${facts["toName"] ?? ""}, ${facts["email"] ?? ""}`;

@@ -42,10 +42,10 @@ const withoutDetails = (event: SeatEvent, language: Language): SeatEvent => ({
   facts: { name: seatLogMessages[language].provincial },
 });
 
-const loadNames = async (
+async function loadNames(
   { registry }: Pick<Deps, "registry">,
   events: readonly SeatEvent[],
-): Promise<ReadonlyMap<string, string>> => {
+): Promise<ReadonlyMap<string, string>> {
   const actors = events.flatMap(({ actor }) => (actor.kind === "person" ? [actor.personId] : []));
   const holders = seatsInLog(events).map(({ personId }) => personId);
   const erased = events.flatMap(({ kind, facts }) => (kind === "erased" ? (facts["person"] ?? []) : []));
@@ -54,7 +54,7 @@ const loadNames = async (
     registry.findOrganisations(events.flatMap(({ facts }) => facts["organisation"] ?? [])),
   ]);
   return new Map([...people, ...organisations].map(({ id, name }) => [id, name]));
-};
+}
 
 export const handler = page({
   name: "show-seat-log",

@@ -44,8 +44,8 @@ const dependencies = [
 type StandInDeps = DepsFrom<typeof dependencies>;
 
 /**
- * Names a stand-in, who holds a seat beside its holder for the dates of an absence. A deciding seat
- * needs a second approval. Submitting the form twice names one stand-in.
+ * Names a stand-in, who holds a seat beside its holder for the dates of an absence. A deciding seat needs a second
+ * approval. Submitting the form twice names one stand-in.
  */
 export async function nameStandIn(deps: StandInDeps, request: SignedInRequest): Promise<Reply> {
   const { pageContext, viewer, query } = request;
@@ -78,7 +78,7 @@ export async function nameStandIn(deps: StandInDeps, request: SignedInRequest): 
 }
 
 /** Loads a seat's label and its current and future stand-ins. */
-const describeSeat = async ({ registry }: StandInDeps, seat: CoveredSeat, language: Language, today: LocalDate) => {
+async function describeSeat({ registry }: StandInDeps, seat: CoveredSeat, language: Language, today: LocalDate) {
   const [organisation, allTerms] = await Promise.all([
     registry.findOrganisation(seat.organisationId),
     registry.listSeatsByOrganisation(seat.organisationId),
@@ -94,17 +94,17 @@ const describeSeat = async ({ registry }: StandInDeps, seat: CoveredSeat, langua
   });
   const isVacant = !allTerms.some((term) => term.role === seat.role && isInForce(term, today));
   return { ...seat, label, standIns, isVacant };
-};
+}
 
 type StandInInput = Omit<Person, "id"> & { readonly from: LocalDate; readonly until: LocalDate };
 type StandInRefusal = "held" | "nobody" | "self" | "term" | RoleIneligibility["reason"];
 
-const appointStandIn = async (
+async function appointStandIn(
   deps: StandInDeps,
   by: Person,
   { role, organisationId, actingSeat, until: termEnd }: CoveredSeat,
   { name, email, from, until }: StandInInput,
-): Promise<"done" | "proposed" | StandInRefusal> => {
+): Promise<"done" | "proposed" | StandInRefusal> {
   const { registry, clock } = deps;
   if (termEnd !== undefined && until > termEnd) return "term";
   const next = await findOrBuildPerson(deps, { name, email });
@@ -136,7 +136,7 @@ const appointStandIn = async (
   await assignRoles(deps, { ...change, organisationId, roles: [role], actor, givenBy: [by.id], precondition });
   await notifyNewHolder(deps, organisationId, [role], next);
   return "done";
-};
+}
 
 export const handler = page({
   name: "name-stand-in",

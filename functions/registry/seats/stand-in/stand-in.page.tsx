@@ -20,7 +20,7 @@ type Props = {
 };
 
 /** Renders the form that names a stand-in, and those already named. */
-export const StandInPage = (props: Props) => {
+export function StandInPage(props: Props) {
   const { language } = usePageContext();
   const { form, current, notice } = props;
   const messages = standInMessages[language];
@@ -44,4 +44,4 @@ export const StandInPage = (props: Props) => {
       )}
     </Layout>
   );
-};
+}

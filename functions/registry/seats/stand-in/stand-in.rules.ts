@@ -18,10 +18,10 @@ export type CoveredSeat = Seat & {
 const coveredRoles: readonly RoleName[] = ["officer", "reviewer", "desk", "chairman"];
 
 /**
- * Lists the viewer's own seats, and for an administrator also the desk's and the chairman's, whose
- * holder may already be away. A stand-in cannot name another.
+ * Lists the viewer's own seats, and for an administrator also the desk's and the chairman's, whose holder may already
+ * be away. A stand-in cannot name another.
  */
-export const listCoveredSeats = (seats: readonly PersonRole[]): CoveredSeat[] => {
+export function listCoveredSeats(seats: readonly PersonRole[]): CoveredSeat[] {
   const own = seats
     .filter(({ role, isStandIn }) => coveredRoles.includes(role) && !isStandIn)
     .map((seat) => ({
@@ -36,13 +36,13 @@ export const listCoveredSeats = (seats: readonly PersonRole[]): CoveredSeat[] =>
     .filter((role) => own.every((seat) => seat.role !== role))
     .map((role) => ({ role, organisationId: nationalAllianceId, actingSeat }));
   return [...own, ...others];
-};
+}
 
-export const standInForm = (
+export function standInForm(
   language: Language,
   seats: readonly (CoveredSeat & { readonly label: string })[],
   today: LocalDate,
-) => {
+) {
   const messages = standInMessages[language];
   return defineForm(
     language,
@@ -60,7 +60,7 @@ export const standInForm = (
       return days > maxStandInDays ? { until: messages.errors.long(maxStandInDays) } : {};
     },
   );
-};
+}
 
 export const standInRow = (
   { from, until }: { readonly from: LocalDate; readonly until: LocalDate },

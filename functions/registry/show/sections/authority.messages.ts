@@ -1,10 +1,7 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
 import { seatRules } from "#schemas/catalogue/seat-rules.ts";
 
-/**
- * Messages for the registry's pages on separation of duties and on proposals awaiting a
- * second approval.
- */
+/** Messages for the registry's pages on separation of duties and on proposals awaiting a second approval. */
 export const authorityMessages = defineMessages({
   vi: {
     title: "Việc nào cần người thứ hai đồng ý",

@@ -13,11 +13,11 @@ import type { PendingProposal } from "../registry-view.rules.ts";
 import { authorityMessages } from "./authority.messages.ts";
 
 /** Returns the subject and change cells of a proposal's table row. */
-const describeProposal = (
+function describeProposal(
   { id, merges, regulates, seat, to, ends }: Proposal,
   fromName: string | undefined,
   language: Language,
-) => {
+) {
   if (merges) {
     const { title, undo } = mergeMessages[language];
     return { role: merges.undone ? undo.title : title, change: formatMerger(merges) };
@@ -35,14 +35,14 @@ const describeProposal = (
   const change =
     ends === undefined ? fromTo(fromName, `${to.name}, ${to.email}`) : ending(to.name, formatShortDate(ends));
   return { role: registryMessages[language].roleNames[seat.role], change };
-};
+}
 
 type ProposalsProps = {
   readonly proposals: readonly PendingProposal[];
 };
 
 /** Renders proposals that await a second approval. */
-export const ProposalsTable = ({ proposals }: ProposalsProps) => {
+export function ProposalsTable({ proposals }: ProposalsProps) {
   const { language, viewer } = usePageContext();
   const messages = authorityMessages[language];
   return (
@@ -70,10 +70,10 @@ export const ProposalsTable = ({ proposals }: ProposalsProps) => {
       empty={messages.noProposals}
     />
   );
-};
+}
 
 /** Renders a plain-language summary of who can do what without a second approval. */
-export const AuthoritySummary = () => {
+export function AuthoritySummary() {
   const { language } = usePageContext();
   const messages = authorityMessages[language];
   return (
@@ -94,4 +94,4 @@ export const AuthoritySummary = () => {
       </p>
     </>
   );
-};
+}

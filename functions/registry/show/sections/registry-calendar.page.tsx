@@ -13,7 +13,7 @@ type SeasonsProps = {
   readonly campaigns: readonly Campaign[];
 };
 
-export const SeasonsTable = ({ seasons, campaigns }: SeasonsProps) => {
+export function SeasonsTable({ seasons, campaigns }: SeasonsProps) {
   const { language } = usePageContext();
   const registryText = registryMessages[language];
   const messages = registryText.seasons;
@@ -56,11 +56,11 @@ export const SeasonsTable = ({ seasons, campaigns }: SeasonsProps) => {
       empty={messages.none}
     />
   );
-};
+}
 
 type CampaignsProps = Omit<SeasonsProps, "seasons"> & { readonly day: LocalDate };
 
-export const CampaignsTable = ({ day, campaigns }: CampaignsProps) => {
+export function CampaignsTable({ day, campaigns }: CampaignsProps) {
   const { language } = usePageContext();
   const registryText = registryMessages[language];
   return (
@@ -78,4 +78,4 @@ export const CampaignsTable = ({ day, campaigns }: CampaignsProps) => {
       empty={registryText.campaigns.none}
     />
   );
-};
+}

@@ -18,7 +18,7 @@ export const addClusterAction = ({ year }: ClustersView, language: Language): Ac
 });
 
 /** Renders one year's clusters with their leaders and members. */
-export const RegistryClusters = ({ view: { year, years, clusters, missingClusters, alliances } }: Props) => {
+export function RegistryClusters({ view: { year, years, clusters, missingClusters, alliances } }: Props) {
   const { language } = usePageContext();
   const messages = registryMessages[language].clusters;
   const nameOf = (id: string | undefined) => alliances.find((alliance) => alliance.id === id)?.name ?? "";
@@ -80,4 +80,4 @@ export const RegistryClusters = ({ view: { year, years, clusters, missingCluster
       )}
     </section>
   );
-};
+}

@@ -14,7 +14,7 @@ type Props = {
 };
 
 /** Renders the entered voting regulations. The legal register has its own page. */
-export const RegulationsTable = ({ day, entered }: Props) => {
+export function RegulationsTable({ day, entered }: Props) {
   const { language } = usePageContext();
   const registryText = registryMessages[language];
   const messages = registryText.regulations;
@@ -30,7 +30,7 @@ export const RegulationsTable = ({ day, entered }: Props) => {
       rows={entered.map((regulation) => enteredRow(regulation, language, day))}
     />
   );
-};
+}
 
 const enteredRow = (regulation: VoteRegulation, language: Language, day: LocalDate) => ({
   name: (

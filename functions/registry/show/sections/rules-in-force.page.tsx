@@ -18,10 +18,10 @@ type Props = {
 };
 
 /**
- * Renders the share of votes that each body currently needs, flagging unconfirmed ones. Awards with
- * the same rule share a row.
+ * Renders the share of votes that each body currently needs, flagging unconfirmed ones. Awards with the same rule share
+ * a row.
  */
-export const RulesInForce = ({ day, regulations }: Props) => {
+export function RulesInForce({ day, regulations }: Props) {
   const { language } = usePageContext();
   const { inForce: messages, bodyNames } = regulationMessages[language];
   const rules = nationalAwardCodes.flatMap((award) =>
@@ -77,4 +77,4 @@ export const RulesInForce = ({ day, regulations }: Props) => {
       {hasContestedRule && <p>{messages.contested}</p>}
     </>
   );
-};
+}

@@ -24,7 +24,7 @@ type Props = {
 };
 
 /** Renders the form on which a member who cannot take part names a deputy. */
-export const DeputyPage = ({ session, rule, form, notOffered }: Props) => {
+export function DeputyPage({ session, rule, form, notOffered }: Props) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = deputyMessages[language];
@@ -49,7 +49,7 @@ export const DeputyPage = ({ session, rule, form, notOffered }: Props) => {
       </Form>
     </Layout>
   );
-};
+}
 
 type DeputyReviewPageProps = {
   readonly session: Session;
@@ -59,11 +59,8 @@ type DeputyReviewPageProps = {
   readonly form: DeputyForm;
 };
 
-/**
- * Renders the confirmation page for naming a deputy, including the nominees the deputy may not vote
- * on.
- */
-export const DeputyReviewPage = ({ session, member, mandate, form }: DeputyReviewPageProps) => {
+/** Renders the confirmation page for naming a deputy, including the nominees the deputy may not vote on. */
+export function DeputyReviewPage({ session, member, mandate, form }: DeputyReviewPageProps) {
   const pageContext = usePageContext();
   const messages = deputyMessages[pageContext.language];
   const recusedIds = [...member.recusedFrom, ...mandate.recusedFrom];
@@ -97,7 +94,7 @@ export const DeputyReviewPage = ({ session, member, mandate, form }: DeputyRevie
       />
     </Layout>
   );
-};
+}
 
 type NamedDeputyPageProps = {
   readonly session: SessionSummary;
@@ -107,7 +104,7 @@ type NamedDeputyPageProps = {
 };
 
 /** Renders a member's current deputy, with a form to withdraw them. */
-export const NamedDeputyPage = ({ session, mandate, form: posted }: NamedDeputyPageProps) => {
+export function NamedDeputyPage({ session, mandate, form: posted }: NamedDeputyPageProps) {
   const { language } = usePageContext();
   const form = posted ?? takeBackForm(language).blank();
   const messages = deputyMessages[language];
@@ -136,4 +133,4 @@ export const NamedDeputyPage = ({ session, mandate, form: posted }: NamedDeputyP
       </Form>
     </Layout>
   );
-};
+}

@@ -17,7 +17,7 @@ export type DeputyFormError = {
 };
 
 /** The form for naming a deputy, whose name and position the minutes print. */
-export const deputyForm = (language: Language) => {
+export function deputyForm(language: Language) {
   const messages = deputyMessages[language];
   const { errors } = messages;
   return defineForm(language, {
@@ -34,7 +34,7 @@ export const deputyForm = (language: Language) => {
       error: errors["email-unreadable"],
     }),
   });
-};
+}
 
 /** The form with which a member withdraws their deputy. */
 export const takeBackForm = (language: Language) =>

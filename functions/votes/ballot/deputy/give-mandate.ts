@@ -17,9 +17,7 @@ type NameDeputyResult =
   | { readonly outcome: "refused"; readonly error: DeputyFormError }
   | { readonly outcome: "already-cast" | "closed" | "seat-passed" };
 
-/**
- * Builds the mandate for a proposed deputy and checks that the person is eligible. Writes nothing.
- */
+/** Builds the mandate for a proposed deputy and checks that the person is eligible. Writes nothing. */
 export async function prepareMandate(
   deps: Pick<Deps, "clock" | "hasher" | "random" | "registry">,
   { session, mandates }: Pick<SeatingSnapshot, "session" | "mandates">,
@@ -52,8 +50,8 @@ export async function prepareMandate(
 }
 
 /**
- * Names a member's deputy for the current round and emails both. Idempotent: a repeat returns the
- * existing mandate. Fails with `already-cast` if the member has voted in the meantime.
+ * Names a member's deputy for the current round and emails both. Idempotent: a repeat returns the existing mandate.
+ * Fails with `already-cast` if the member has voted in the meantime.
  */
 export async function nameDeputy(
   deps: Pick<
@@ -103,8 +101,8 @@ const buildMandateMails = (
 ): Mail[] => [buildDeputyInvitation(deps, session, member, mandate), buildDeputyNamedMail(session, member, mandate)];
 
 /**
- * Withdraws a member's deputy, revokes the deputy's link and notifies the deputy. Changes nothing
- * if the deputy has already voted.
+ * Withdraws a member's deputy, revokes the deputy's link and notifies the deputy. Changes nothing if the deputy has
+ * already voted.
  */
 export async function withdrawDeputy(
   { seating, links, mailer, clock }: Pick<Deps, "clock" | "links" | "mailer" | "seating">,

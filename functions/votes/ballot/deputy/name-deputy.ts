@@ -30,8 +30,8 @@ type DeputyContext = {
 };
 
 /**
- * Handles the page on which a member names, views or withdraws a deputy. Only the member's own
- * ballot link gives access.
+ * Handles the page on which a member names, views or withdraws a deputy. Only the member's own ballot link gives
+ * access.
  */
 export async function nameDeputyRoute(deps: Parameters<typeof nameDeputy>[0], request: LinkRequest): Promise<Reply> {
   const resolved = await resolveBallotLink(deps, request);
@@ -51,27 +51,27 @@ export async function nameDeputyRoute(deps: Parameters<typeof nameDeputy>[0], re
     htmlReply(pageContext, NamedDeputyPage, { session, mandate, ...(form && { form }) }, namedStatus);
   if (request.method === "GET") return showNamed(200);
   if (step === "") return showNamed(422, takeBackForm(pageContext.language).parse(request.form));
-  // Resubmitting the same deputy is idempotent. To name a different one, the member must withdraw
-  // the current one first.
+  // Resubmitting the same deputy is idempotent. To name a different one, the member must withdraw the current one
+  // first.
   const { values } = deputyForm(pageContext.language).parse(request.form);
   return step === "name" && values?.email === mandate.email ? serveDeputyForm(deps, context, step) : showNamed(409);
 }
 
 const ballotPath = ({ request }: DeputyContext): string => routes.ballot(request.token);
 
-const showBallotStatus = async (
+async function showBallotStatus(
   deps: Pick<Deps, "clock" | "registry">,
   { request: { pageContext }, session, mandate }: DeputyContext,
   ballotStatus: BallotStatus,
   status: number,
-): Promise<Reply> => {
+): Promise<Reply> {
   const contact = await loadDeskContact(deps);
   const ballotContext = {
     ...pageContext,
     path: pagePathname(pageContext).replace(/\/deputy$/, ""),
   };
   return htmlReply(ballotContext, BallotStatePage, { session, status: ballotStatus, mandate, contact }, status);
-};
+}
 
 async function takeBack(deps: Parameters<typeof nameDeputy>[0], context: DeputyContext): Promise<Reply> {
   const { session, voter, mandate, request } = context;

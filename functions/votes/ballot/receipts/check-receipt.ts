@@ -13,10 +13,7 @@ type ReceiptRequest = Pick<PageRequest, "method" | "pageContext" | "query" | "fo
 
 const dependencies = [providers.ballotBoxes, providers.ballotEncryptor, providers.sessions];
 
-/**
- * Handles the public page on which a voter enters a receipt to see what happened to the ballot.
- * Needs no sign-in.
- */
+/** Handles the public page on which a voter enters a receipt to see what happened to the ballot. Needs no sign-in. */
 export async function checkReceipt(deps: DepsFrom<typeof dependencies>, request: ReceiptRequest): Promise<Reply> {
   const { method, pageContext, query } = request;
   const named = (method === "POST" ? request.form : query).get("session") ?? "";
@@ -35,15 +32,13 @@ export async function checkReceipt(deps: DepsFrom<typeof dependencies>, request:
   });
 }
 
-/**
- * Queries the box of every possible round, so that a wrong receipt takes as long as a right one.
- */
-const lookUpReceipt = async (
+/** Queries the box of every possible round, so that a wrong receipt takes as long as a right one. */
+async function lookUpReceipt(
   { ballotBoxes, ballotEncryptor }: Pick<Deps, "ballotBoxes" | "ballotEncryptor">,
   id: Id,
   session: Session | undefined,
   receipt: string,
-): Promise<ReceiptStatus> => {
+): Promise<ReceiptStatus> {
   const isInRound = await Promise.all(
     receiptRounds.map((round) => ballotBoxes.hasBallot(id, round, ballotEncryptor.deriveBallotId(id, round, receipt))),
   );
@@ -53,7 +48,7 @@ const lookUpReceipt = async (
     receiptRounds.filter((_, index) => isInRound[index]),
     (nominationId) => ballotEncryptor.deriveEntryCode(receipt, nominationId),
   );
-};
+}
 
 export const handler = page({
   name: "check-receipt",

@@ -28,7 +28,7 @@ const readCode =
   };
 
 /** The form on which a voter looks up a receipt. */
-export const receiptForm = (language: Language) => {
+export function receiptForm(language: Language) {
   const messages = receiptMessages[language];
   return defineForm(language, {
     session: {
@@ -46,7 +46,7 @@ export const receiptForm = (language: Language) => {
       read: readCode(parseReceipt, messages.receiptWrong),
     },
   });
-};
+}
 
 type Props = {
   /** The session named by the URL or the form, if it exists. */
@@ -56,10 +56,8 @@ type Props = {
   readonly unknown?: boolean;
 };
 
-/**
- * Renders the receipt form. It uses POST to keep the receipt out of URLs, browser history and logs.
- */
-export const ReceiptFormPage = ({ session, form, unknown }: Props) => {
+/** Renders the receipt form. It uses POST to keep the receipt out of URLs, browser history and logs. */
+export function ReceiptFormPage({ session, form, unknown }: Props) {
   const { language } = usePageContext();
   const messages = receiptMessages[language];
   return (
@@ -87,7 +85,7 @@ export const ReceiptFormPage = ({ session, form, unknown }: Props) => {
       </form>
     </Layout>
   );
-};
+}
 
 type KnownReceiptStatus = Exclude<ReceiptStatus, { readonly status: "unknown" }>;
 type ReceiptStatusPageProps = {
@@ -95,11 +93,8 @@ type ReceiptStatusPageProps = {
   readonly result: KnownReceiptStatus;
 };
 
-/**
- * Renders the status of a receipt's ballot and, after the announcement, how each of its votes was
- * counted.
- */
-export const ReceiptStatusPage = ({ session, result }: ReceiptStatusPageProps) => {
+/** Renders the status of a receipt's ballot and, after the announcement, how each of its votes was counted. */
+export function ReceiptStatusPage({ session, result }: ReceiptStatusPageProps) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = receiptMessages[language];
@@ -133,15 +128,15 @@ export const ReceiptStatusPage = ({ session, result }: ReceiptStatusPageProps) =
       </p>
     </Layout>
   );
-};
+}
 
-const CountedVotesTable = ({
+function CountedVotesTable({
   session,
   result,
 }: {
   readonly session: Session;
   readonly result: Extract<KnownReceiptStatus, { readonly status: "counted" }>;
-}) => {
+}) {
   const { language } = usePageContext();
   const messages = receiptMessages[language];
   const { choices } = voteMessages[language];
@@ -170,12 +165,12 @@ const CountedVotesTable = ({
       }))}
     />
   );
-};
+}
 
 const nameContact = (session: SessionSummary | undefined, language: Language): string =>
   receiptMessages[language].contact[session?.allianceId === undefined ? "national" : "bloc"];
 
-const statusNotice = ({ language }: PageContext, session: Session, { status }: KnownReceiptStatus) => {
+function statusNotice({ language }: PageContext, session: Session, { status }: KnownReceiptStatus) {
   const messages = receiptMessages[language];
   switch (status) {
     case "waiting": {
@@ -197,4 +192,4 @@ const statusNotice = ({ language }: PageContext, session: Session, { status }: K
       return { kind: "done", title, body, next } as const;
     }
   }
-};
+}

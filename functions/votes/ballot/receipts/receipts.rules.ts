@@ -5,10 +5,7 @@ import { remainingCandidates, roundVoters } from "#schemas/rules/votes/rounds.ru
 import type { VoteChoice } from "#schemas/votes/ballot-answer.ts";
 import type { Session, SessionResult } from "#schemas/votes/session.ts";
 
-/**
- * The vote published under a ballot's code for one nominee. `choice` is undefined if the ballot has
- * none.
- */
+/** The vote published under a ballot's code for one nominee. `choice` is undefined if the ballot has none. */
 type CountedVote = {
   readonly nominationId: Id;
   readonly name: string;
@@ -16,10 +13,7 @@ type CountedVote = {
   readonly choice: VoteChoice | undefined;
 };
 
-/**
- * The status of the ballot that a receipt belongs to. `missing`: it was cast but is not in the
- * published result.
- */
+/** The status of the ballot that a receipt belongs to. `missing`: it was cast but is not in the published result. */
 export type ReceiptStatus =
   | { readonly status: "unknown" }
   | { readonly status: "waiting" | "cancelled" | "missing"; readonly round: number }
@@ -36,14 +30,14 @@ export const receiptRounds: readonly number[] = Array.from(
 );
 
 /**
- * Returns the status of a receipt's ballot. Before the announcement it says only whether the ballot
- * is in a box; afterwards it includes the votes published under the codes derived from the receipt.
+ * Returns the status of a receipt's ballot. Before the announcement it says only whether the ballot is in a box;
+ * afterwards it includes the votes published under the codes derived from the receipt.
  */
-export const getReceiptStatus = (
+export function getReceiptStatus(
   session: Session,
   roundsWithBallot: readonly number[],
   codeFor: (nominationId: string) => string,
-): ReceiptStatus => {
+): ReceiptStatus {
   const [castRound] = roundsWithBallot;
   if (session.state !== "announced") {
     if (castRound === undefined) return { status: "unknown" };
@@ -58,7 +52,7 @@ export const getReceiptStatus = (
   return result && mayHaveEmptyBallots(session, result)
     ? { status: "counted", round: castRound, votes: findPublishedVotes(result, codeFor) }
     : { status: "missing", round: castRound };
-};
+}
 
 /** Whether withdrawals left a member without a nominee. Such a ballot publishes no vote. */
 const mayHaveEmptyBallots = (session: Session, { round, damage }: SessionResult): boolean =>
@@ -79,8 +73,7 @@ const findPublishedVotes = ({ candidates }: SessionResult, codeFor: (nominationI
   });
 
 /**
- * Normalises a receipt code entered by a user, ignoring case, spaces and dashes. Returns undefined
- * if it is malformed.
+ * Normalises a receipt code entered by a user, ignoring case, spaces and dashes. Returns undefined if it is malformed.
  */
 export const parseReceipt = (input: string): string | undefined =>
   BallotReceipt.safeParse(
@@ -91,7 +84,7 @@ export const parseReceipt = (input: string): string | undefined =>
   ).data;
 
 /** Extracts a session id from user input: the id itself, or any URL that contains it. */
-export const parseSessionId = (input: string): Id | undefined => {
+export function parseSessionId(input: string): Id | undefined {
   const [code] = /(?<![a-z0-9-])s-[0-9a-z]{16}(?![a-z0-9])/.exec(input.toLowerCase()) ?? [];
   return Id.safeParse(code).data;
-};
+}

@@ -35,8 +35,8 @@ const dependencies = [
 ];
 
 /**
- * Shows a council member the requests about a nominee, and sends another to the unit. The page is the
- * same before and after voting, and nothing about the member is passed on.
+ * Shows a council member the requests about a nominee, and sends another to the unit. The page is the same before and
+ * after voting, and nothing about the member is passed on.
  */
 export async function askByBallot(
   deps: DepsFrom<typeof dependencies>,

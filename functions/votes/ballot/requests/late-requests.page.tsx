@@ -16,7 +16,7 @@ export type LateRequests = {
 };
 
 /** Warns the signer of what the council asked for and did not get before it voted. */
-export const LateRequestsNotice = ({ late }: { readonly late: readonly LateRequests[] }) => {
+export function LateRequestsNotice({ late }: { readonly late: readonly LateRequests[] }) {
   const pageContext = usePageContext();
   const messages = requestMessages[pageContext.language];
   if (late.length === 0) return null;
@@ -50,4 +50,4 @@ export const LateRequestsNotice = ({ late }: { readonly late: readonly LateReque
       />
     </Notice>
   );
-};
+}

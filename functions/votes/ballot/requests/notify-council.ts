@@ -8,8 +8,8 @@ import { buildBallotLink } from "../ballot-link.ts";
 import { requestAnsweredMail } from "./requests.mails.ts";
 
 /**
- * Emails a unit's answer to every member, while they can still vote. Idempotent. A council can have
- * more members than a transaction has items, so the emails are not saved with the answer.
+ * Emails a unit's answer to every member, while they can still vote. Idempotent. A council can have more members than a
+ * transaction has items, so the emails are not saved with the answer.
  */
 export async function notifyCouncilOfAnswer(
   deps: Pick<Deps, "clock" | "mailer" | "publicUrl" | "registry" | "sessions">,

@@ -30,7 +30,7 @@ type Props = {
   readonly form: FormState;
 };
 
-export const RequestsPage = (props: Props) => {
+export function RequestsPage(props: Props) {
   const { language } = usePageContext();
   const { candidate, obstacle, form } = props;
   const messages = requestMessages[language];
@@ -75,7 +75,7 @@ export const RequestsPage = (props: Props) => {
       </div>
     </Layout>
   );
-};
+}
 
 export const requestsUrl = (pageContext: PageContext, { nominationId }: Candidate): string =>
   `${pagePathname(pageContext)}/nominations/${nominationId}/requests`;
@@ -83,7 +83,7 @@ export const requestsUrl = (pageContext: PageContext, { nominationId }: Candidat
 type FoldProps = { readonly candidate: Candidate; readonly count: RequestCount | undefined };
 
 /** The form is in a frame, so that sending a request neither posts nor loses the ballot's answers. */
-export const RequestsFold = ({ candidate, count }: FoldProps) => {
+export function RequestsFold({ candidate, count }: FoldProps) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = requestMessages[language];
@@ -103,10 +103,10 @@ export const RequestsFold = ({ candidate, count }: FoldProps) => {
       </div>
     </Fold>
   );
-};
+}
 
 /** Leads a member who no longer sees the ballot to each nominee's requests. */
-export const RequestLinks = ({ session }: { readonly session: Session }) => {
+export function RequestLinks({ session }: { readonly session: Session }) {
   const pageContext = usePageContext();
   if (session.body !== "council" || session.state !== "open") return null;
   return (
@@ -124,4 +124,4 @@ export const RequestLinks = ({ session }: { readonly session: Session }) => {
       )}
     />
   );
-};
+}

@@ -8,12 +8,12 @@ import { remainingCandidates, withdrawnIds } from "#schemas/rules/votes/rounds.r
 import { addSeconds } from "#schemas/values/dates.ts";
 import type { Session, Voter } from "#schemas/votes/session.ts";
 
-export const requestForm = (language: Language) => {
+export function requestForm(language: Language) {
   const { request: label, hint, error } = requestMessages[language];
   return defineForm(language, {
     request: field.prose({ label, hint, error, maxChars: maxQuestionChars, rows: 2 }),
   });
-};
+}
 
 export type RequestObstacle = "closed" | "recused" | "withdrawn";
 

@@ -11,7 +11,7 @@ const maxUnfoldedChanges = 6;
 /** A new address, and what needed a second person, must not be lost among routine appointments. */
 const isNotable = ({ kind, by }: VoterChange): boolean => kind === "address" || by.length > 1;
 
-export const ChangedVoters = ({ voterChanges = [] }: Pick<Session, "voterChanges">) => {
+export function ChangedVoters({ voterChanges = [] }: Pick<Session, "voterChanges">) {
   const messages = changedVoterMessages[usePageContext().language];
   if (voterChanges.length === 0) return null;
   const describe = ({ kind, day, by: [author, approver] }: VoterChange) =>
@@ -39,4 +39,4 @@ export const ChangedVoters = ({ voterChanges = [] }: Pick<Session, "voterChanges
       <p>{messages.advice}</p>
     </Fold>
   );
-};
+}

@@ -10,8 +10,8 @@ import { seatKey } from "#schemas/work/obligation.ts";
 export type FoundChange = Omit<VoterChange, "by"> & { readonly byIds: readonly string[] };
 
 /**
- * Lists what may have put each voter's ballot into other hands since a day: their appointment, a
- * change of their address, or the end of their or a colleague's term. `log` reaches back to that day.
+ * Lists what may have put each voter's ballot into other hands since a day: their appointment, a change of their
+ * address, or the end of their or a colleague's term. `log` reaches back to that day.
  */
 export function findVoterChanges(
   voters: readonly Voter[],

@@ -17,8 +17,8 @@ export async function refreshVoterChangesAtSeats(deps: VoterChangeDeps, seats: r
 }
 
 /**
- * Rebuilds the open sessions' lists of changed voters from the registry. Idempotent. The opening
- * digest does not cover that list, but the digest of an ended session does.
+ * Rebuilds the open sessions' lists of changed voters from the registry. Idempotent. The opening digest does not cover
+ * that list, but the digest of an ended session does.
  */
 export async function refreshVoterChanges(
   deps: VoterChangeDeps,

@@ -5,7 +5,7 @@ import { formatDateTime } from "#schemas/values/dates.ts";
 import type { EarlyVote } from "#schemas/votes/early-vote.ts";
 import { describeEarlyVote, earlyVoteMessages } from "./early-vote.messages.ts";
 
-export const EarlyVoteNotice = ({ early }: { readonly early: EarlyVote | undefined }) => {
+export function EarlyVoteNotice({ early }: { readonly early: EarlyVote | undefined }) {
   const { language } = usePageContext();
   if (!early) return null;
   return (
@@ -15,9 +15,9 @@ export const EarlyVoteNotice = ({ early }: { readonly early: EarlyVote | undefin
       ))}
     </Notice>
   );
-};
+}
 
-export const MissedVoteNotice = ({ closesAt }: { readonly closesAt: Instant }) => {
+export function MissedVoteNotice({ closesAt }: { readonly closesAt: Instant }) {
   const { language } = usePageContext();
   const messages = earlyVoteMessages[language];
   return (
@@ -25,4 +25,4 @@ export const MissedVoteNotice = ({ closesAt }: { readonly closesAt: Instant }) =
       <p>{messages.remainingOnly}</p>
     </Notice>
   );
-};
+}

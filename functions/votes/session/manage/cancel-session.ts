@@ -81,9 +81,9 @@ export async function cancelSessionRoute(
 type CancelOutcome = "cancelled" | "counted" | CancelRestriction | "not-begun" | "changed";
 
 /**
- * Cancels a session in its first round. The ballot box's conditional write settles a race with the
- * count. The reason is stored first, so that recovery after a crash has it. A session with a
- * counted round is never cancelled. The workflow notifies the members.
+ * Cancels a session in its first round. The ballot box's conditional write settles a race with the count. The reason is
+ * stored first, so that recovery after a crash has it. A session with a counted round is never cancelled. The workflow
+ * notifies the members.
  */
 async function cancelSession(
   deps: Pick<Deps, "ballotBoxes" | "clock" | "executions" | "sessions">,
@@ -108,23 +108,23 @@ async function cancelSession(
   return resumeAsCancelled(deps, await finalizeCancellation(deps, withReason));
 }
 
-const saveCancellationIntent = async (
+async function saveCancellationIntent(
   { sessions, clock }: Pick<Deps, "clock" | "sessions">,
   session: Session,
   cancellation: Omit<SessionCancellation, "at">,
-): Promise<Session | undefined> => {
+): Promise<Session | undefined> {
   try {
     return await sessions.save({ ...session, cancelled: { ...cancellation, at: clock.now() } });
   } catch (error) {
     if (error instanceof StaleWrite) return undefined;
     throw error;
   }
-};
+}
 
-const resumeAsCancelled = async (
+async function resumeAsCancelled(
   { executions }: Pick<Deps, "executions">,
   { id, taskToken }: Session,
-): Promise<"cancelled"> => {
+): Promise<"cancelled"> {
   try {
     if (taskToken !== undefined) await executions.resume(taskToken, { outcome: "cancelled" });
   } catch (error) {
@@ -132,7 +132,7 @@ const resumeAsCancelled = async (
     reportResumeFailure(error, id);
   }
   return "cancelled";
-};
+}
 
 export const handler = page({
   name: "cancel-session",

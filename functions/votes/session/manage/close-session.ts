@@ -25,10 +25,7 @@ const dependencies = [
   providers.sessions,
 ];
 
-/**
- * Handles closing a session early, which is allowed only if the outstanding ballots cannot affect
- * the result.
- */
+/** Handles closing a session early, which is allowed only if the outstanding ballots cannot affect the result. */
 export async function closeSessionRoute(
   deps: DepsFrom<typeof dependencies>,
   { method, params, pageContext, viewer }: ActionRequest,
@@ -54,15 +51,12 @@ export async function closeSessionRoute(
   }
 }
 
-/**
- * `closed`: closed now or earlier. `may-matter`: still open, because an outstanding ballot could
- * affect the result.
- */
+/** `closed`: closed now or earlier. `may-matter`: still open, because an outstanding ballot could affect the result. */
 type CloseEarlyOutcome = "closed" | "counted" | "may-matter";
 
 /**
- * Closes the current round early if the outstanding ballots cannot affect the result, which is
- * decided without decrypting any. Then resumes the workflow, which counts.
+ * Closes the current round early if the outstanding ballots cannot affect the result, which is decided without
+ * decrypting any. Then resumes the workflow, which counts.
  */
 async function closeEarly(
   deps: Pick<Deps, "ballotBoxes" | "clock" | "executions" | "nominations" | "seating" | "sessions">,
@@ -81,10 +75,7 @@ async function closeEarly(
   return closed ? resumeAsClosed(deps, closed) : "counted";
 }
 
-const resumeAsClosed = async (
-  { executions }: Pick<Deps, "executions">,
-  { id, taskToken }: Session,
-): Promise<"closed"> => {
+async function resumeAsClosed({ executions }: Pick<Deps, "executions">, { id, taskToken }: Session): Promise<"closed"> {
   try {
     if (taskToken !== undefined) await executions.resume(taskToken, { outcome: "closed-early" });
   } catch (error) {
@@ -92,7 +83,7 @@ const resumeAsClosed = async (
     reportResumeFailure(error, id);
   }
   return "closed";
-};
+}
 
 export const handler = page({
   name: "close-session",

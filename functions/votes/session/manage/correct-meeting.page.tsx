@@ -18,7 +18,7 @@ type Props = {
 };
 
 /** Renders the form that corrects what the minutes will say about the meeting. */
-export const CorrectMeetingPage = ({ session, form, isClosed }: Props) => {
+export function CorrectMeetingPage({ session, form, isClosed }: Props) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = meetingMessages[language].correct;
@@ -42,4 +42,4 @@ export const CorrectMeetingPage = ({ session, form, isClosed }: Props) => {
       )}
     </Layout>
   );
-};
+}

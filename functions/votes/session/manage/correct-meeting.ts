@@ -15,8 +15,8 @@ import { CorrectMeetingPage } from "./correct-meeting.page.tsx";
 const dependencies = [providers.clock, providers.registry, providers.sessions];
 
 /**
- * Corrects a meeting's form, place, secretary and attendance until the result is announced. What
- * was entered at the opening is covered by the opening digest, so a correction is appended.
+ * Corrects a meeting's form, place, secretary and attendance until the result is announced. What was entered at the
+ * opening is covered by the opening digest, so a correction is appended.
  */
 export async function correctMeeting(
   deps: DepsFrom<typeof dependencies>,

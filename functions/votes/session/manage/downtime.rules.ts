@@ -17,7 +17,7 @@ const maxCheckGapSeconds = 450;
 const maxOutages = 200;
 
 /** Sorts outages and joins those that overlap. */
-const mergeOutages = (outages: readonly Outage[]): Outage[] => {
+function mergeOutages(outages: readonly Outage[]): Outage[] {
   const merged: Outage[] = [];
   for (const { from, to } of outages.toSorted((a, b) => a.from.localeCompare(b.from))) {
     const last = merged.at(-1);
@@ -25,7 +25,7 @@ const mergeOutages = (outages: readonly Outage[]): Outage[] => {
     else if (from < to) merged.push({ from, to });
   }
   return merged.slice(-maxOutages);
-};
+}
 
 /** An outage that reaches into the future was measured by a wrong clock, and would extend every vote until then. */
 export const cutOffOutages = (outages: readonly Outage[], now: Instant): Outage[] =>
@@ -57,9 +57,8 @@ const sumSeconds = (outages: readonly Outage[], measure: (from: Instant, to: Ins
 const toWholeMinutes = (seconds: number): number => Math.ceil(seconds / 60) * 60;
 
 /**
- * Returns the closing time that gives back, in working hours, what outages took from the current
- * round since its last such extension. Undefined if nothing is owed. A brief outage counts only
- * near the closing, when a voter cannot retry.
+ * Returns the closing time that gives back, in working hours, what outages took from the current round since its last
+ * such extension. Undefined if nothing is owed. A brief outage counts only near the closing, when a voter cannot retry.
  */
 export function planDowntimeExtension(
   round: Round,

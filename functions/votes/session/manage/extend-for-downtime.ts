@@ -8,8 +8,8 @@ import { changeClosingTime } from "../update-session.ts";
 import { listOutages, planDowntimeExtension } from "./downtime.rules.ts";
 
 /**
- * Extends the open round by the time in which voting was impossible, counted from now if the
- * closing time has passed. Returns the extended session, or undefined if nothing was owed.
+ * Extends the open round by the time in which voting was impossible, counted from now if the closing time has passed.
+ * Returns the extended session, or undefined if nothing was owed.
  */
 export async function extendForDowntime(
   deps: Pick<Deps, "ballotBoxes" | "clock" | "operation" | "sessions">,

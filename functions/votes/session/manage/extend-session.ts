@@ -30,9 +30,7 @@ const dependencies = [
   providers.sessions,
 ];
 
-/**
- * Handles extending a session. GET shows the form; POST extends, and resubmitting is idempotent.
- */
+/** Handles extending a session. GET shows the form; POST extends, and resubmitting is idempotent. */
 export async function extendSessionRoute(deps: DepsFrom<typeof dependencies>, request: ActionRequest): Promise<Reply> {
   const { params, pageContext, viewer } = request;
   const session = await loadManagedSession(deps, viewer, params.id);
@@ -71,15 +69,14 @@ export async function extendSessionRoute(deps: DepsFrom<typeof dependencies>, re
 }
 
 /**
- * `extended`: now or by an earlier submission of the same form. `changed`: another user changed the
- * closing time first.
+ * `extended`: now or by an earlier submission of the same form. `changed`: another user changed the closing time first.
  */
 type ExtendOutcome = "extended" | "counted" | "changed";
 
 /**
- * Extends the current round. `from` is the closing time that the form showed, and acts as an
- * optimistic lock. The workflow then restarts its wait and notifies the voters. If resuming it
- * fails, it finds the box still open at the old closing time.
+ * Extends the current round. `from` is the closing time that the form showed, and acts as an optimistic lock. The
+ * workflow then restarts its wait and notifies the voters. If resuming it fails, it finds the box still open at the old
+ * closing time.
  */
 async function extendSession(
   deps: Pick<Deps, "ballotBoxes" | "clock" | "executions" | "sessions">,
@@ -103,10 +100,10 @@ async function extendSession(
   return extended ? resumeAsExtended(deps, extended) : "counted";
 }
 
-const resumeAsExtended = async (
+async function resumeAsExtended(
   { executions, clock }: Pick<Deps, "clock" | "executions">,
   { id, taskToken, closesAt }: Session,
-): Promise<"extended"> => {
+): Promise<"extended"> {
   try {
     if (taskToken !== undefined) {
       const secondsToAnswer = secondsBetween(clock.now(), closesAt);
@@ -117,7 +114,7 @@ const resumeAsExtended = async (
     reportResumeFailure(error, id);
   }
   return "extended";
-};
+}
 
 export const handler = page({
   name: "extend-session",

@@ -36,10 +36,7 @@ const dependencies = [
 
 type ActionRequest = Pick<SignedInRequest<{ id: string }>, "method" | "params" | "form" | "pageContext" | "viewer">;
 
-/**
- * Handles reminding the members to vote. GET explains the action; POST sends the emails,
- * once per displayed form.
- */
+/** Handles reminding the members to vote. GET explains the action; POST sends the emails, once per displayed form. */
 export async function remindVotersRoute(
   deps: Parameters<typeof remindVoters>[0],
   { method, params, form, pageContext, viewer }: ActionRequest,
@@ -72,13 +69,13 @@ export async function remindVotersRoute(
 }
 
 /**
- * `reminded`: now or by an earlier submission of the same form. `changed`: another user changed the
- * session first. `invited`: only undelivered invitations were sent again. `nothing`: there were none.
+ * `reminded`: now or by an earlier submission of the same form. `changed`: another user changed the session first.
+ * `invited`: only undelivered invitations were sent again. `nothing`: there were none.
  */
 type Reminded = "reminded" | "invited" | "nothing" | "closed" | "changed";
 
 /** Decides what the button sends. Before the opening and after the last reminder, only invitations. */
-const planReminder = async (deps: DepsFrom<typeof dependencies>, session: Session): Promise<ReminderOffer> => {
+async function planReminder(deps: DepsFrom<typeof dependencies>, session: Session): Promise<ReminderOffer> {
   const [sentCount, mandates, records] = await Promise.all([
     countRoundReminders(deps, session),
     loadMandates(deps, session, session.round),
@@ -88,12 +85,12 @@ const planReminder = async (deps: DepsFrom<typeof dependencies>, session: Sessio
   if (isOpen && sentCount < maxReminders) return { sentCount, sends: "reminders" };
   const hasUnreached = (await loadUnreachedVoters(deps, session, records, mandates)).length > 0;
   return { sentCount, sends: hasUnreached ? "invitations" : "nothing" };
-};
+}
 
 /**
- * Emails a new ballot link to every member and deputy. Earlier links stay valid. Those who
- * have voted get it too, or the outbox would show who has not. `number` comes from the form and
- * identifies this reminder, so a retry sends only the remaining emails.
+ * Emails a new ballot link to every member and deputy. Earlier links stay valid. Those who have voted get it too, or
+ * the outbox would show who has not. `number` comes from the form and identifies this reminder, so a retry sends only
+ * the remaining emails.
  */
 export async function remindVoters(
   deps: DepsFrom<typeof dependencies>,
@@ -127,14 +124,14 @@ export async function remindVoters(
 }
 
 /**
- * Builds the invitation again, to the current address, for every voter who did not receive it. It is sent
- * even to those who have voted, so that its delivery does not reveal who has not.
+ * Builds the invitation again, to the current address, for every voter who did not receive it. It is sent even to those
+ * who have voted, so that its delivery does not reveal who has not.
  */
-const buildRepeatedInvitations = async (
+async function buildRepeatedInvitations(
   deps: Pick<Deps, "clock" | "mailRecords" | "publicUrl" | "registry" | "seating">,
   storedSession: Session,
   number: number,
-): Promise<Mail[]> => {
+): Promise<Mail[]> {
   const { id, round } = storedSession;
   const mandates = await loadMandates(deps, storedSession, round);
   const records = await deps.mailRecords.listBySubject(id);
@@ -153,7 +150,7 @@ const buildRepeatedInvitations = async (
         };
     return { ...mail, id: toMailId(`${resendMailIdPrefix(id, number)}${personId}`), keepsLinks: true };
   });
-};
+}
 
 const resendMailIdPrefix = (id: string, number: number) => `ballot-again-${id}-${number}-`;
 

@@ -8,7 +8,7 @@ import { timeField } from "../schedule-fields.rules.ts";
 import { sessionActionMessages } from "./session-actions.messages.ts";
 
 /** The form that cancels a session. The minutes of a later session may print the reason. */
-export const cancelSessionForm = (language: Language) => {
+export function cancelSessionForm(language: Language) {
   const { cancel } = sessionActionMessages[language];
   return defineForm(language, {
     reason: field.prose({
@@ -20,10 +20,10 @@ export const cancelSessionForm = (language: Language) => {
       rows: 4,
     }),
   });
-};
+}
 
 /** The form that extends a session. `from` is the closing time that the form showed. */
-export const extendSessionForm = (language: Language, from: Instant, opensAt: Instant) => {
+export function extendSessionForm(language: Language, from: Instant, opensAt: Instant) {
   const { extend } = sessionActionMessages[language];
   return defineForm(
     language,
@@ -40,4 +40,4 @@ export const extendSessionForm = (language: Language, from: Instant, opensAt: In
       };
     },
   );
-};
+}

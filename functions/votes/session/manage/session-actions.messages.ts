@@ -1,10 +1,7 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
 import { agreeWith, withCount } from "#schemas/values/plural.ts";
 
-/**
- * Messages for extending, closing and cancelling an open session, sending reminders, and the
- * session's history.
- */
+/** Messages for extending, closing and cancelling an open session, sending reminders, and the session's history. */
 export const sessionActionMessages = defineMessages({
   vi: {
     lead: "Hệ thống không hiện tên người đã hoặc chưa bỏ phiếu, với ai cũng vậy: xem danh sách ấy nhiều lần sẽ lộ ai bỏ phiếu lúc nào. Vì thế thư nhắc được gửi tới mọi thành viên.",

@@ -24,7 +24,7 @@ type Props = {
 };
 
 /** Renders the form for cancelling a session, with a required reason. */
-export const CancelSessionPage = ({ session, form, failure }: Props) => {
+export function CancelSessionPage({ session, form, failure }: Props) {
   const pageContext = usePageContext();
   const messages = sessionActionMessages[pageContext.language];
   const { cancel } = messages;
@@ -49,14 +49,14 @@ export const CancelSessionPage = ({ session, form, failure }: Props) => {
       </ConfirmStep>
     </SessionActionPage>
   );
-};
+}
 
 type CloseSessionPageProps = {
   readonly session: Session;
   readonly missing: number;
 };
 
-export const CloseSessionPage = ({ session, missing }: CloseSessionPageProps) => {
+export function CloseSessionPage({ session, missing }: CloseSessionPageProps) {
   const pageContext = usePageContext();
   const messages = sessionActionMessages[pageContext.language];
   const { close } = messages;
@@ -71,7 +71,7 @@ export const CloseSessionPage = ({ session, missing }: CloseSessionPageProps) =>
       </ConfirmStep>
     </SessionActionPage>
   );
-};
+}
 
 type ExtendSessionPageProps = {
   readonly session: Session;
@@ -83,7 +83,7 @@ type ExtendSessionPageProps = {
   readonly changed?: boolean;
 };
 
-export const ExtendSessionPage = (props: ExtendSessionPageProps) => {
+export function ExtendSessionPage(props: ExtendSessionPageProps) {
   const pageContext = usePageContext();
   const { session, form, from, changed = false, warnedOf } = props;
   const { language } = pageContext;
@@ -113,7 +113,7 @@ export const ExtendSessionPage = (props: ExtendSessionPageProps) => {
       </ConfirmStep>
     </SessionActionPage>
   );
-};
+}
 
 /** How many reminders the round has had, and what the button would send now. */
 export type ReminderOffer = {
@@ -127,7 +127,7 @@ type RemindVotersPageProps = ReminderOffer & {
 };
 
 /** Renders the confirmation page for reminding the members, or says why no reminder can be sent. */
-export const RemindVotersPage = ({ session, changed, sentCount, sends }: RemindVotersPageProps) => {
+export function RemindVotersPage({ session, changed, sentCount, sends }: RemindVotersPageProps) {
   const pageContext = usePageContext();
   const messages = sessionActionMessages[pageContext.language];
   const { remind } = messages;
@@ -164,7 +164,7 @@ export const RemindVotersPage = ({ session, changed, sentCount, sends }: RemindV
       )}
     </SessionActionPage>
   );
-};
+}
 
 type SessionActionPageProps = {
   readonly session: Pick<Session, "id" | "title">;
@@ -190,7 +190,7 @@ type SessionActionRefusedPageProps = Pick<SessionActionPageProps, "session"> & {
 };
 
 /** Renders the page that explains why an action on a session was refused, with a link back. */
-export const SessionActionRefusedPage = ({ session, title, next, form }: SessionActionRefusedPageProps) => {
+export function SessionActionRefusedPage({ session, title, next, form }: SessionActionRefusedPageProps) {
   const { language } = usePageContext();
   return (
     <Layout title={title}>
@@ -204,4 +204,4 @@ export const SessionActionRefusedPage = ({ session, title, next, form }: Session
       </ButtonLink>
     </Layout>
   );
-};
+}

@@ -6,8 +6,8 @@ const bySeniority = (a: PersonRole, b: PersonRole): number =>
   a.personId.localeCompare(b.personId);
 
 /**
- * Selects each unit's longest-serving officer. Nobody votes for two units, so a shared officer
- * votes for the one with fewer alternatives, and the other unit takes its next officer.
+ * Selects each unit's longest-serving officer. Nobody votes for two units, so a shared officer votes for the one with
+ * fewer alternatives, and the other unit takes its next officer.
  */
 export function selectBlocVoters(unitIds: readonly string[], officers: readonly PersonRole[]): PersonRole[] {
   const byUnit = Map.groupBy(officers.toSorted(bySeniority), (seat) => seat.organisationId);

@@ -36,16 +36,12 @@ export type SessionEligibility = {
 };
 
 /**
- * The session's day and the selected nomination ids. Unit names and concerns are loaded only for
- * selected nominations. Until some are selected, recusals consider only the members' offices, not
- * their seats as officers of units.
+ * The session's day and the selected nomination ids. Unit names and concerns are loaded only for selected nominations.
+ * Until some are selected, recusals consider only the members' offices, not their seats as officers of units.
  */
 type EligibilityOptions = { readonly day: LocalDate; readonly selectedIds: readonly string[] };
 
-/**
- * Checks which waiting nominations a session on a given day may vote on, and builds its electorate
- * and rules.
- */
+/** Checks which waiting nominations a session on a given day may vote on, and builds its electorate and rules. */
 export async function checkSessionEligibility(
   deps: Pick<Deps, "clock" | "nominations" | "registry">,
   season: Season,
@@ -149,7 +145,7 @@ async function buildCandidates(
   );
 }
 
-const scoreFields = ({ appraisedScore, scoreSheet }: Pick<ListedNomination, "appraisedScore" | "scoreSheet">) => {
+function scoreFields({ appraisedScore, scoreSheet }: Pick<ListedNomination, "appraisedScore" | "scoreSheet">) {
   const ownScore = sumScoreColumn(scoreSheet?.lines ?? [], "self");
   const checkedScore = sumScoreColumn(scoreSheet?.lines ?? [], "checked");
   return {
@@ -157,20 +153,17 @@ const scoreFields = ({ appraisedScore, scoreSheet }: Pick<ListedNomination, "app
     ...(ownScore !== undefined && { ownScore }),
     ...(checkedScore !== undefined && { checkedScore }),
   };
-};
+}
 
 /** Workforce figures are needed only for awards with limited places, where they can break a tie. */
-const workforceField = ({ report }: Pick<ListedNomination, "report">, award: AwardCode) => {
+function workforceField({ report }: Pick<ListedNomination, "report">, award: AwardCode) {
   const workers = hasLimitedPlaces({ award }) ? parseWorkerCounts(report?.figures ?? {}) : undefined;
   return workers && { workers };
-};
+}
 
 type Member = Omit<Voter, "recusedFrom"> & { readonly units: readonly Organisation[] };
 
-/**
- * Loads a body's members on a day, each with the organisations whose nominees they are recused
- * from.
- */
+/** Loads a body's members on a day, each with the organisations whose nominees they are recused from. */
 async function loadMembersWithUnits(
   { registry }: Pick<Deps, "registry">,
   voters: readonly PersonRole[],
@@ -201,7 +194,7 @@ async function loadMembersWithUnits(
   return members.filter((member) => member !== undefined);
 }
 
-const selectMembers = (body: SessionBody, offices: readonly PersonRole[]): PersonRole[] => {
+function selectMembers(body: SessionBody, offices: readonly PersonRole[]): PersonRole[] {
   const members =
     body.kind === "council"
       ? (["council-chair", "council-member"] as const).flatMap((memberRole) =>
@@ -212,4 +205,4 @@ const selectMembers = (body: SessionBody, offices: readonly PersonRole[]): Perso
         );
   const seen = new Set<string>();
   return members.filter(({ personId }) => !seen.has(personId) && seen.add(personId));
-};
+}

@@ -22,10 +22,7 @@ const messages = {
   see: "Xem hồ sơ",
 };
 
-/**
- * Builds the email that tells a nomination's owner that it was deferred to a later session, and
- * why.
- */
+/** Builds the email that tells a nomination's owner that it was deferred to a later session, and why. */
 export const buildDeferredMail = (
   facts: NominationMailContext,
   { id, title, keptBack, flagPlaces, closesAt }: Pick<Session, "closesAt" | "flagPlaces" | "id" | "keptBack" | "title">,

@@ -7,8 +7,8 @@ import type { WaitingListWithHistory } from "../session-nominations.ts";
 const nameKey = (name: string): string => normaliseUnitForMatch(normalisePersonName(name));
 
 /**
- * Loads the dossiers that a body has proposed or is voting on, where a waiting one has the same name.
- * Earlier releases accepted a nominee's second dossier.
+ * Loads the dossiers that a body has proposed or is voting on, where a waiting one has the same name. Earlier releases
+ * accepted a nominee's second dossier.
  */
 export async function loadEarlierProposals(
   { nominations }: Pick<Deps, "nominations">,

@@ -59,15 +59,12 @@ export function findNomineeExclusion({
   return published && toLocalDate(published.until) >= day ? { kind: "published", until: published.until } : undefined;
 }
 
-/**
- * Returns the first reason a nomination cannot be put on a session's list, or undefined if it is
- * eligible.
- */
-export const findIneligibilityReason = (facts: EligibilityFacts): IneligibilityReason | undefined => {
+/** Returns the first reason a nomination cannot be put on a session's list, or undefined if it is eligible. */
+export function findIneligibilityReason(facts: EligibilityFacts): IneligibilityReason | undefined {
   const { candidate, electorate, rule } = facts;
   const exclusion = findNomineeExclusion(facts);
   if (exclusion) return exclusion;
   const { mayVote, needed, passable } = computePassRequirement(candidate, electorate, rule);
   if (mayVote < sessionRules.minVotersForSecrecy) return { kind: "not-secret", mayVote };
   return passable ? undefined : { kind: "out-of-reach", mayVote, needed };
-};
+}

@@ -46,17 +46,14 @@ const messages = {
   },
 };
 
-/**
- * Builds the email that notifies a member or deputy of an extension. It is the same whether or not
- * they have voted.
- */
-export const buildExtensionMail = (
+/** Builds the email that notifies a member or deputy of an extension. It is the same whether or not they have voted. */
+export function buildExtensionMail(
   session: Session,
   voter: SessionMailRecipient,
   { number, from, to, lostSeconds }: Pick<RoundExtension, "from" | "lostSeconds" | "to"> & { readonly number: number },
   destination: NoticeDestination,
   relation: BallotRelation,
-): Mail => {
+): Mail {
   const [before, after] = [formatDateTime(from, "vi"), formatDateTime(to, "vi")];
   return buildSessionMail(
     session,
@@ -76,11 +73,10 @@ export const buildExtensionMail = (
       paragraph(messages.extended.everyone),
     ],
   );
-};
+}
 
 /**
- * Builds the email that notifies a session's organisers of an automatic extension caused by
- * undelivered invitations.
+ * Builds the email that notifies a session's organisers of an automatic extension caused by undelivered invitations.
  */
 export const buildUnreachedVotersMail = (
   session: Session,

@@ -40,10 +40,9 @@ const dependencies = [
 ];
 
 /**
- * Workflow step that stores the task token, opens the round's ballot box with a new key, and emails
- * a ballot link to every voter and carried-over deputy. After an extension it sends the extension
- * notice instead. Idempotent: the box, key and emails are created once. Resumes the workflow
- * immediately if everyone has already voted.
+ * Workflow step that stores the task token, opens the round's ballot box with a new key, and emails a ballot link to
+ * every voter and carried-over deputy. After an extension it sends the extension notice instead. Idempotent: the box,
+ * key and emails are created once. Resumes the workflow immediately if everyone has already voted.
  */
 export async function inviteVoters(
   deps: DepsFrom<typeof dependencies>,
@@ -56,15 +55,14 @@ export async function inviteVoters(
     return { parked: false };
   }
   const storedSession = await openRound(deps, session, taskToken);
-  // Successors to handed-over seats vote in a newly opened round. Those who cannot are notified
-  // of the reason.
+  // Successors to handed-over seats vote in a newly opened round. Those who cannot are notified of the reason.
   for (const exchange of await transferSeatVotes(deps, storedSession)) {
     if (exchange.outcome !== "exchanged") await notifySuccessor(deps, storedSession, exchange);
   }
   const opened = await loadRoundElectorate(deps, storedSession, round);
   const deputies = await carryOverDeputies(deps, opened);
-  // Notify deferred nominations now if places are limited, since none may be left after the
-  // result. For other awards, the announcement is early enough.
+  // Notify deferred nominations now if places are limited, since none may be left after the result. For other awards,
+  // the announcement is early enough.
   if (opened.flagPlaces !== undefined) await notifyDeferredNominations(deps, opened);
   if (round === 1) await notifyLeftOut(deps, opened);
   const number = opened.extensions?.length ?? 0;
@@ -89,11 +87,11 @@ export async function inviteVoters(
 }
 
 /** Stores the task token and opens the round's ballot box. The round's key is created only once. */
-const openRound = async (
+async function openRound(
   { sessions, ballotBoxes, ballotKeys }: Pick<Deps, "ballotBoxes" | "ballotKeys" | "sessions">,
   session: Session,
   taskToken: string,
-): Promise<Session> => {
+): Promise<Session> {
   const { id, round, closesAt, keys } = session;
   const hasKey = keys.some((key) => key.round === round);
   const opened = await sessions.save({
@@ -104,21 +102,19 @@ const openRound = async (
   const members = roundVoters(opened, round).length;
   await ballotBoxes.open({ sessionId: id, round, state: "open", closesAt, members, cast: 0 });
   return opened;
-};
+}
 
 /**
- * Carries the previous round's deputies over to the current round and returns its mandates. A
- * deputy who is no longer eligible for the shorter list is dropped, and the member is invited
- * instead. Idempotent.
+ * Carries the previous round's deputies over to the current round and returns its mandates. A deputy who is no longer
+ * eligible for the shorter list is dropped, and the member is invited instead. Idempotent.
  */
-const carryOverDeputies = async (
+async function carryOverDeputies(
   deps: Pick<Deps, "ballotBoxes" | "clock" | "mailer" | "seating" | "sessions">,
   opened: Session,
-): Promise<Mandate[]> => {
+): Promise<Mandate[]> {
   const { round } = opened;
   for (const previous of round === 1 ? [] : await loadMandates(deps, opened, round - 1)) {
-    // If the member has already been invited, a missing mandate was withdrawn and must not be
-    // restored.
+    // If the member has already been invited, a missing mandate was withdrawn and must not be restored.
     if (await deps.mailer.has(ballotInvitationMailId(opened, previous.memberId))) continue;
     await updateSeating(deps, opened, async ({ session, mandates, seatingVersion }) => {
       const member = session.electorate.find(({ personId }) => personId === previous.memberId);
@@ -128,28 +124,28 @@ const carryOverDeputies = async (
     });
   }
   return loadMandates(deps, opened, round);
-};
+}
 
-const buildInvitations = async (
+async function buildInvitations(
   { mailer, publicUrl }: Pick<Deps, "mailer" | "publicUrl">,
   session: Session,
   voter: Voter,
   deputy: Mandate | undefined,
-): Promise<Mail[]> => {
+): Promise<Mail[]> {
   const toDeputy = deputy ? [buildDeputyInvitation({ publicUrl }, session, voter, deputy)] : [];
   // A successor already received the ballot link in the handover email.
   if (await mailer.has(seatHandoverMailId(session, voter.personId))) return toDeputy;
   const mail = buildBallotInvitationMail(session, voter, ballotUrlTemplate(publicUrl), deputy);
   return [...toDeputy, { ...mail, link: buildBallotLink(session, voter) }];
-};
+}
 
 /** Never reads the ballot box, so neither the recipients nor the text show who has voted. */
-const notifyExtension = async (
+async function notifyExtension(
   { clock, mailer, publicUrl, registry }: Pick<Deps, "clock" | "mailer" | "publicUrl" | "registry">,
   session: Session,
   deputies: readonly Mandate[],
   extension: RoundExtension & { readonly number: number },
-): Promise<void> => {
+): Promise<void> {
   const { members, successors } = await loadSeatedNoticeRecipients({ clock, registry }, session);
   const ballot = { ballot: ballotUrlTemplate(publicUrl) };
   const sessionPage = { session: `${publicUrl}${routes.session(session.id)}` };
@@ -165,17 +161,14 @@ const notifyExtension = async (
     ...successors.map((to) => buildExtensionMail(session, to, extension, sessionPage, { as: "own" })),
   ];
   await mailer.send(...mails);
-};
+}
 
-/**
- * Notifies the session's opener and the desk of an automatic extension, and of how to reach the
- * affected members.
- */
-const notifyOrganisers = async (
+/** Notifies the session's opener and the desk of an automatic extension, and of how to reach the affected members. */
+async function notifyOrganisers(
   { mailer, registry, clock, publicUrl }: Pick<Deps, "clock" | "mailer" | "publicUrl" | "registry">,
   session: Session,
   extension: RoundExtension & { readonly number: number },
-): Promise<void> => {
+): Promise<void> {
   const seat = await loadOverseerSeat({ registry }, session);
   const desk = await registry.listSeatHolders(seat, toLocalDate(clock.now()));
   const opener = await loadActingOpener({ clock, registry }, session);
@@ -183,7 +176,7 @@ const notifyOrganisers = async (
   const url = `${publicUrl}${routes.session(session.id)}`;
   // The email id deduplicates, so an opener who is also on the desk gets only one.
   await mailer.send(...people.map((to) => buildUnreachedVotersMail(session, to, extension, url)));
-};
+}
 
 export const handler = step({
   name: "invite-voters",

@@ -18,10 +18,10 @@ type PlacedList<Item extends Nominee = Nominee> = Pick<Session, "flagPlaces" | "
 };
 
 /** A nominee for whom no place is left could only lose, so it is not put to a vote. */
-export const validatePlaces = (
+export function validatePlaces(
   { candidates, flagPlaces, meritPlaces = 0, placesByKind }: PlacedList,
   { allianceId }: Season,
-): SessionFormError | undefined => {
+): SessionFormError | undefined {
   if (flagPlaces !== undefined && flagPlaces + meritPlaces < 1)
     return {
       field: "nominations",
@@ -31,17 +31,14 @@ export const validatePlaces = (
     .filter(({ placeKind }) => placeKind !== undefined && placesByKind?.[placeKind] === 0)
     .map(({ name }) => name);
   return names.length > 0 ? { field: "nominations", problem: "no-places-of-kind", names } : undefined;
-};
+}
 
-/**
- * Adds the remaining flag places to the session's list. Council sessions and lists without flags
- * have no quota.
- */
-export const withFlagPlaces = <Item extends Nominee>(
+/** Adds the remaining flag places to the session's list. Council sessions and lists without flags have no quota. */
+export function withFlagPlaces<Item extends Nominee>(
   { season, body, waiting }: PlacesInput,
   candidates: Item[],
   rules: NonNullable<Session["rules"]>,
-): PlacedList<Item> => {
+): PlacedList<Item> {
   const flag = candidates.find(hasLimitedPlaces);
   if (body.kind === "council" || !flag) return { candidates };
   if (season.allianceId !== undefined) {
@@ -59,4 +56,4 @@ export const withFlagPlaces = <Item extends Nominee>(
     ...places,
     candidates: places.placesByKind ? withPlaceKinds(candidates, allianceIds) : candidates,
   };
-};
+}

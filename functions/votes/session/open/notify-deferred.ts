@@ -6,8 +6,8 @@ import { voteStageForBody } from "../session-body.rules.ts";
 import { buildDeferredMail } from "./deferred.mails.ts";
 
 /**
- * Emails the owners of the nominations that a session deferred, with the reason. Skips nominations
- * already in a later session, because lists are often split across consecutive sessions.
+ * Emails the owners of the nominations that a session deferred, with the reason. Skips nominations already in a later
+ * session, because lists are often split across consecutive sessions.
  */
 export async function notifyDeferredNominations(
   deps: Pick<Deps, "clock" | "mailer" | "nominations" | "publicUrl" | "registry" | "sessions">,

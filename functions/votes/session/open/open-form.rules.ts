@@ -14,14 +14,14 @@ import type { SessionForm } from "./session-form.rules.ts";
 const { maxAgendaLines, maxAgendaLineLength, maxExplanationLength } = sessionRules;
 
 /**
- * The form that opens a session. The lists are needed only to render it: `prepareSession` checks the
- * nominations and members against those of the opening day.
+ * The form that opens a session. The lists are needed only to render it: `prepareSession` checks the nominations and
+ * members against those of the opening day.
  */
-export const openSessionForm = (
+export function openSessionForm(
   language: Language,
   eligible: readonly Candidate[] = [],
   electorate: readonly Voter[] = [],
-) => {
+) {
   const messages = openingMessages[language].form;
   const prose = (name: "agenda" | "keptReason" | "note", maxChars: number, rows: number) =>
     field.optional(
@@ -71,9 +71,9 @@ export const openSessionForm = (
     },
     (values) => describeMeetingErrors(language, validateMeeting(values)),
   );
-};
+}
 
-export const toSessionForm = (values: ValuesOf<typeof openSessionForm>): SessionForm => {
+export function toSessionForm(values: ValuesOf<typeof openSessionForm>): SessionForm {
   const { keptReason = "", opensDate = "", opensTime = "", note = "", agenda = "" } = values;
   return { ...values, keptReason, opensDate, opensTime, note, agenda };
-};
+}

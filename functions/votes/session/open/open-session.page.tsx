@@ -26,10 +26,7 @@ import type { openSessionForm } from "./open-form.rules.ts";
 import { openingMessages } from "./opening.messages.ts";
 
 type Props = {
-  /**
-   * The new session's id, generated in advance so that submitting the form twice opens only one
-   * session.
-   */
+  /** The new session's id, generated in advance so that submitting the form twice opens only one session. */
   readonly formId: string;
   readonly bodyName: string;
   readonly seasonName: string;
@@ -49,7 +46,7 @@ type Props = {
 };
 
 /** Renders the form for opening a session: its nominations, electorate and voting period. */
-export const OpenSessionPage = (props: Props) => {
+export function OpenSessionPage(props: Props) {
   const pageContext = usePageContext();
   const { formId, bodyName, seasonName, eligible, ineligible, form, unrepresented = [], meetingPath } = props;
   const { language } = pageContext;
@@ -97,9 +94,9 @@ export const OpenSessionPage = (props: Props) => {
       )}
     </Layout>
   );
-};
+}
 
-const ElectorateTable = ({ eligible, electorate, quorum }: Props) => {
+function ElectorateTable({ eligible, electorate, quorum }: Props) {
   const { language } = usePageContext();
   const messages = openingMessages[language].form;
   const recusedNames = ({ recusedFrom }: Voter) =>
@@ -120,17 +117,16 @@ const ElectorateTable = ({ eligible, electorate, quorum }: Props) => {
       />
     </Fold>
   );
-};
+}
 
 type IneligibleListProps = {
   readonly ineligible: readonly IneligibleNomination[];
 };
 
 /**
- * Renders the waiting nominations that cannot be voted on now, each with the reason. Renders
- * nothing if there are none.
+ * Renders the waiting nominations that cannot be voted on now, each with the reason. Renders nothing if there are none.
  */
-export const IneligibleNominationList = ({ ineligible }: IneligibleListProps) => {
+export function IneligibleNominationList({ ineligible }: IneligibleListProps) {
   const { language } = usePageContext();
   const messages = openingMessages[language];
   return ineligible.length === 0 ? null : (
@@ -157,9 +153,9 @@ export const IneligibleNominationList = ({ ineligible }: IneligibleListProps) =>
       />
     </section>
   );
-};
+}
 
-const describeIneligibility = (why: IneligibilityReason, language: Language): string => {
+function describeIneligibility(why: IneligibilityReason, language: Language): string {
   const messages = openingMessages[language].why;
   switch (why.kind) {
     case "frozen":
@@ -175,4 +171,4 @@ const describeIneligibility = (why: IneligibilityReason, language: Language): st
     case "out-of-reach":
       return messages["out-of-reach"](why.mayVote, why.needed);
   }
-};
+}

@@ -61,8 +61,8 @@ const dependencies = [
 ];
 
 /**
- * Handles the page for opening a session on the waiting nominations. GET shows the form; POST shows
- * a preview, then opens the session.
+ * Handles the page for opening a session on the waiting nominations. GET shows the form; POST shows a preview, then
+ * opens the session.
  */
 export async function openSessionRoute(
   deps: DepsFrom<typeof dependencies>,
@@ -129,13 +129,13 @@ export async function openSessionRoute(
   });
 }
 
-const parseSessionId = (form: URLSearchParams): Id => {
+function parseSessionId(form: URLSearchParams): Id {
   const id = Id.safeParse(form.get("id"));
   if (!id.success || !id.data.startsWith("s-")) throw new InvalidInput("The form field id is not a valid session id");
   return id.data;
-};
+}
 
-const explainErrors = (errors: readonly SessionFormError[], language: Language): FormState["errors"] => {
+function explainErrors(errors: readonly SessionFormError[], language: Language): FormState["errors"] {
   const messages = {
     ...openingMessages[language].form.errors,
     ...meetingMessages[language].errors,
@@ -144,7 +144,7 @@ const explainErrors = (errors: readonly SessionFormError[], language: Language):
     field,
     message: messages[problem](abridgeNames(names, language)),
   }));
-};
+}
 
 const showPreview = async (
   { registry }: DepsFrom<typeof dependencies>,
@@ -179,13 +179,13 @@ const showPreview = async (
 const bodyDisplayName = ({ request, body }: FormContext): string =>
   body.kind === "council" ? voteMessages[request.pageContext.language].council : body.cluster.name;
 
-const showForm = async (
+async function showForm(
   deps: Pick<Deps, "clock" | "nominations" | "registry">,
   context: FormContext,
   formId: string,
   { input, errors }: FormState,
   status: number,
-): Promise<Reply> => {
+): Promise<Reply> {
   const { request, season, body, waiting } = context;
   const day = toLocalDate(deps.clock.now());
   const { eligible, ineligible, electorate, unrepresented, rules } = await checkSessionEligibility(
@@ -218,7 +218,7 @@ const showForm = async (
     },
   };
   return htmlReply(request.pageContext, OpenSessionPage, props, status);
-};
+}
 
 export const handler = page({
   name: "open-session",

@@ -1,10 +1,7 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
 import { withCount } from "#schemas/values/plural.ts";
 
-/**
- * Messages for opening a session: the form, the reasons a nomination is ineligible, and the
- * preview.
- */
+/** Messages for opening a session: the form, the reasons a nomination is ineligible, and the preview. */
 export const openingMessages = defineMessages({
   vi: {
     dayOff: {

@@ -26,10 +26,7 @@ export type OpenSessionInput = {
   readonly form: SessionForm;
 };
 
-/**
- * The session that would be opened, with the eligibility of all waiting nominations, or the
- * validation errors.
- */
+/** The session that would be opened, with the eligibility of all waiting nominations, or the validation errors. */
 export type PrepareSessionResult =
   | { readonly outcome: "prepared"; readonly session: Session; readonly list: SessionEligibility }
   | { readonly outcome: "refused"; readonly errors: readonly SessionFormError[] };
@@ -117,26 +114,23 @@ export async function prepareSession(
   return { outcome: "prepared", session, list };
 }
 
-const programmeFields = (
-  form: SessionForm,
-  agenda: readonly string[],
-): Pick<Session, "note" | "agenda" | "meeting"> => {
+function programmeFields(form: SessionForm, agenda: readonly string[]): Pick<Session, "note" | "agenda" | "meeting"> {
   const meeting = toMeeting(form);
   return {
     note: form.note,
     ...(agenda.length > 0 && { agenda: [...agenda] }),
     ...(meeting && { meeting }),
   };
-};
+}
 
 /**
- * Lists earlier sessions on any of the same nominees that were cancelled after ballots were cast.
- * The minutes report them, and they prevent cancelling repeatedly to avoid a result.
+ * Lists earlier sessions on any of the same nominees that were cancelled after ballots were cast. The minutes report
+ * them, and they prevent cancelling repeatedly to avoid a result.
  */
-const findEarlierCancellations = (
+function findEarlierCancellations(
   earlier: readonly Session[],
   selectedIds: ReadonlySet<string>,
-): Pick<Session, "cancelledBefore"> => {
+): Pick<Session, "cancelledBefore"> {
   const cancellations = earlier.flatMap(({ state, cancelled, title, candidates }) =>
     state === "cancelled" &&
     cancelled?.cast !== undefined &&
@@ -145,17 +139,13 @@ const findEarlierCancellations = (
       : [],
   );
   return cancellations.length === 0 ? {} : { cancelledBefore: cancellations };
-};
+}
 
-/**
- * Nominations newer than this may have arrived after the form was shown, so omitting them needs no
- * reason.
- */
+/** Nominations newer than this may have arrived after the form was shown, so omitting them needs no reason. */
 const newNominationGraceSeconds = 3600;
 
 /**
- * Returns the waiting nominations that were not selected. The opener must give a reason for those
- * that are eligible.
+ * Returns the waiting nominations that were not selected. The opener must give a reason for those that are eligible.
  */
 export const listUnselected = (
   form: SessionForm,
@@ -166,14 +156,11 @@ export const listUnselected = (
     ({ id, since }) => !form.nominations.includes(id) && since <= addSeconds(now, -newNominationGraceSeconds),
   );
 
-/**
- * Returns an error if a selected nomination is no longer waiting or is ineligible, or if the
- * electorate is empty.
- */
-const validateSelection = (
+/** Returns an error if a selected nomination is no longer waiting or is ineligible, or if the electorate is empty. */
+function validateSelection(
   selectedIds: ReadonlySet<string>,
   { eligible, ineligible, electorate }: SessionEligibility,
-): SessionFormError | undefined => {
+): SessionFormError | undefined {
   const selectedIneligible = ineligible.filter(
     ({ nomination, why }) => selectedIds.has(nomination.id) && why.kind !== "on-another-list",
   );
@@ -184,4 +171,4 @@ const validateSelection = (
   if (selectedIneligible.length === 0) return undefined;
   const names = selectedIneligible.map(({ nomination }) => nomination.nominee.name);
   return { field: "nominations", problem: "left-out", names };
-};
+}

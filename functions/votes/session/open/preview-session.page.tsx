@@ -49,11 +49,8 @@ type Props = {
   }[];
 };
 
-/**
- * Renders the preview of a session before it is opened: its details, voters, nominees and counting
- * rules.
- */
-export const PreviewSessionPage = (props: Props) => {
+/** Renders the preview of a session before it is opened: its details, voters, nominees and counting rules. */
+export function PreviewSessionPage(props: Props) {
   const { language } = usePageContext();
   const { session, seasonName, keptBack, ineligible } = props;
   const messages = openingMessages[language].preview;
@@ -88,9 +85,9 @@ export const PreviewSessionPage = (props: Props) => {
       <ConfirmOpening {...props} />
     </Layout>
   );
-};
+}
 
-const SessionSummary = ({ session }: Pick<Props, "session">) => {
+function SessionSummary({ session }: Pick<Props, "session">) {
   const { language } = usePageContext();
   const { show } = sessionMessages[language];
   const messages = openingMessages[language].preview;
@@ -109,9 +106,9 @@ const SessionSummary = ({ session }: Pick<Props, "session">) => {
       ]}
     />
   );
-};
+}
 
-const InvitedVoters = ({ session }: Pick<Props, "session">) => {
+function InvitedVoters({ session }: Pick<Props, "session">) {
   const { language } = usePageContext();
   const messages = openingMessages[language].preview;
   const { candidates, electorate, opensAt } = session;
@@ -137,9 +134,9 @@ const InvitedVoters = ({ session }: Pick<Props, "session">) => {
       {notInvited.length > 0 && <p>{messages.notInvited(notInvited.map(({ name }) => name).join("; "))}</p>}
     </section>
   );
-};
+}
 
-const ConfirmOpening = ({ session, form, consent }: Props) => {
+function ConfirmOpening({ session, form, consent }: Props) {
   const { language, path } = usePageContext();
   const messages = openingMessages[language].preview;
   return (
@@ -156,14 +153,14 @@ const ConfirmOpening = ({ session, form, consent }: Props) => {
       <ConsentField label={earlyVoteMessages[language].consent} consent={consent} />
     </ConfirmStep>
   );
-};
+}
 
 type NomineeTableProps = {
   readonly session: Pick<Session, "candidates" | "electorate" | "opensAt" | "regulations" | "rules">;
 };
 
 /** Renders a session's nominees, with the number of eligible voters and votes needed for each. */
-const NomineeTable = ({ session }: NomineeTableProps) => {
+function NomineeTable({ session }: NomineeTableProps) {
   const { language } = usePageContext();
   const messages = openingMessages[language].preview;
   const day = toLocalDate(session.opensAt);
@@ -191,7 +188,7 @@ const NomineeTable = ({ session }: NomineeTableProps) => {
       })}
     />
   );
-};
+}
 
 type CountingRulesProps = {
   readonly session: Pick<
@@ -201,7 +198,7 @@ type CountingRulesProps = {
 };
 
 /** Renders the voting rule of each award on the session's opening day, with its legal source. */
-const CountingRules = ({ session }: CountingRulesProps) => {
+function CountingRules({ session }: CountingRulesProps) {
   const { language } = usePageContext();
   const messages = openingMessages[language].preview;
   const day = toLocalDate(session.opensAt);
@@ -230,4 +227,4 @@ const CountingRules = ({ session }: CountingRulesProps) => {
       {session.placesByKind && <p>{voteMessages[language].placesByKind(session.placesByKind)}</p>}
     </section>
   );
-};
+}

@@ -6,9 +6,9 @@ import { listParticipants } from "#schemas/rules/history-summary.rules.ts";
 import type { Candidate } from "#schemas/votes/session.ts";
 
 /**
- * Loads the people whom the council recuses by name, by nomination id: the nominee and the authors
- * of the national Alliance's own dossiers, and a person who wrote a dossier for a cooperative. All other
- * nominees and authors are recused by their unit or province.
+ * Loads the people whom the council recuses by name, by nomination id: the nominee and the authors of the national
+ * Alliance's own dossiers, and a person who wrote a dossier for a cooperative. All other nominees and authors are
+ * recused by their unit or province.
  */
 export async function loadRecusedPeople(
   { nominations, registry }: Pick<Deps, "nominations" | "registry">,

@@ -61,7 +61,7 @@ type ParseSessionFormResult =
   | { readonly outcome: "incomplete"; readonly errors: readonly SessionFormError[] };
 
 /** Checks the list, the agenda and, against `now`, the opening and closing times. */
-export const parseSessionForm = (formInput: SessionForm, now: Instant): ParseSessionFormResult => {
+export function parseSessionForm(formInput: SessionForm, now: Instant): ParseSessionFormResult {
   const agenda = parseAgendaLines(formInput.agenda);
   const opensAt = parseOpeningTime(formInput, now);
   const closesAt = parseVietnamDateTime(formInput.date, formInput.time);
@@ -76,7 +76,7 @@ export const parseSessionForm = (formInput: SessionForm, now: Instant): ParseSes
   }
   const form = { ...formInput, agenda: agenda.join("\n") };
   return { outcome: "complete", opensAt: opensAt > now ? opensAt : now, closesAt, agenda, form };
-};
+}
 
 /** Stops after the first line that exceeds the limit. */
 const parseAgendaLines = (formInput: string): string[] =>
@@ -87,12 +87,12 @@ const parseAgendaLines = (formInput: string): string[] =>
     .map((line) => Line.parse(line))
     .filter((line) => line !== "");
 
-const validateAgenda = (agenda: readonly string[]): SessionFormError[] => {
+function validateAgenda(agenda: readonly string[]): SessionFormError[] {
   if (agenda.length > sessionRules.maxAgendaLines) return [{ field: "agenda", problem: "agenda-lines" }];
   return agenda.some((line) => line.length > sessionRules.maxAgendaLineLength)
     ? [{ field: "agenda", problem: "agenda-line-long" }]
     : [];
-};
+}
 
 const parseOpeningTime = (
   { opensDate, opensTime }: Pick<SessionForm, "opensDate" | "opensTime">,
@@ -100,14 +100,12 @@ const parseOpeningTime = (
 ): Instant | undefined =>
   opensDate.trim() === "" && opensTime.trim() === "" ? now : parseVietnamDateTime(opensDate, opensTime);
 
-/**
- * An opening time earlier today is accepted, because it may have passed while the form was open.
- */
-const validateOpeningTime = (
+/** An opening time earlier today is accepted, because it may have passed while the form was open. */
+function validateOpeningTime(
   { opensDate }: Pick<SessionForm, "opensDate">,
   opensAt: Instant | undefined,
   now: Instant,
-): SessionFormError[] => {
+): SessionFormError[] {
   if (opensAt === undefined) {
     const field = LocalDate.safeParse(opensDate).success ? "opensTime" : "opensDate";
     return [{ field, problem: "opens-unreadable" }];
@@ -116,9 +114,9 @@ const validateOpeningTime = (
   return opensAt > addSeconds(now, sessionRules.maxOpenSeconds)
     ? [{ field: "opensDate", problem: "opens-too-late" }]
     : [];
-};
+}
 
-const validateClosingTime = (closesAt: Instant | undefined, opensAt: Instant): SessionFormError[] => {
+function validateClosingTime(closesAt: Instant | undefined, opensAt: Instant): SessionFormError[] {
   if (closesAt === undefined) return [{ field: "date", problem: "date-unreadable" }];
   if (closesAt < addSeconds(opensAt, sessionRules.minOpenSeconds)) {
     return [{ field: "date", problem: "closes-too-soon" }];
@@ -126,7 +124,7 @@ const validateClosingTime = (closesAt: Instant | undefined, opensAt: Instant): S
   return closesAt > addSeconds(opensAt, sessionRules.maxOpenSeconds)
     ? [{ field: "date", problem: "closes-too-late" }]
     : [];
-};
+}
 
 type TitleInput = {
   readonly season: Pick<Season, "name" | "year">;
@@ -134,25 +132,25 @@ type TitleInput = {
 };
 
 /**
- * Suggests a session title from the voting body and the season. It heads the emails, so it is
- * Vietnamese in every language. It does not repeat a verb that the season's name starts with, and
- * leaves out the body's name, which is always shown next to it.
+ * Suggests a session title from the voting body and the season. It heads the emails, so it is Vietnamese in every
+ * language. It does not repeat a verb that the season's name starts with, and leaves out the body's name, which is
+ * always shown next to it.
  */
-export const suggestSessionTitle = ({ season: { name, year }, body }: TitleInput): string => {
+export function suggestSessionTitle({ season: { name, year }, body }: TitleInput): string {
   const { lead, general } = suggestedTitle;
   const verb = /^(bình xét|suy tôn|xét)([ ,]|$)/iu;
   const subject = name.trim().replace(/^xét (?=tặng|khen thưởng|đề nghị)/iu, "");
   if (verb.test(subject)) return subject;
   if (/^(tặng|khen thưởng|đề nghị)/iu.test(subject)) return `${lead[body]} ${lowerFirst(subject)}`;
   return /^năm \d+$/iu.test(subject) ? `${lead[body]} ${general(year)}` : `${lead[body]}: ${subject}`;
-};
+}
 
 /** Parses a date and a time of day in Vietnam time (UTC+7). Returns undefined if either is invalid. */
-export const parseVietnamDateTime = (day: string, text: string): Instant | undefined => {
+export function parseVietnamDateTime(day: string, text: string): Instant | undefined {
   const time = readTime(text);
   if (!LocalDate.safeParse(day).success || time === undefined) return;
   return toVietnamInstant(day, time);
-};
+}
 
 /** `time` is `HH:MM`, as `readTime` returns it. */
 export const toVietnamInstant = (day: LocalDate, time: string): Instant =>
@@ -160,8 +158,6 @@ export const toVietnamInstant = (day: LocalDate, time: string): Instant =>
 
 const defaultSessionDays = 5;
 
-/**
- * Returns the default closing day for a new session: five days from now, moved to a working day.
- */
+/** Returns the default closing day for a new session: five days from now, moved to a working day. */
 export const suggestClosingDay = (now: Instant): LocalDate =>
   toLocalDate(nextWorkingTime(addSeconds(now, defaultSessionDays * 86_400)));

@@ -16,17 +16,16 @@ import { type OpenSessionInput, listUnselected, prepareSession } from "./prepare
 import type { SessionFormError } from "./session-form.rules.ts";
 
 /**
- * The opened session, or the validation errors. `elsewhere`: another unfinished session already has
- * all the selected nominations.
+ * The opened session, or the validation errors. `elsewhere`: another unfinished session already has all the selected
+ * nominations.
  */
 type OpenSessionResult =
   | { readonly outcome: "opened" | "elsewhere"; readonly session: Session }
   | { readonly outcome: "refused"; readonly errors: readonly SessionFormError[] };
 
 /**
- * Stores a new session with its fixed list and electorate, and starts its workflow. Of concurrent
- * attempts on the same nominees only one succeeds, and none includes a nominee that is withdrawn or
- * frozen at the same moment.
+ * Stores a new session with its fixed list and electorate, and starts its workflow. Of concurrent attempts on the same
+ * nominees only one succeeds, and none includes a nominee that is withdrawn or frozen at the same moment.
  */
 export function openSession(
   deps: Pick<Deps, "clock" | "earlierAwards" | "executions" | "nominations" | "registry" | "seatChanges" | "sessions">,
@@ -35,8 +34,7 @@ export function openSession(
   return retryOnConflict(
     async (attempt): Promise<OpenSessionResult> => {
       const waiting = attempt === 1 ? input.waiting : await loadWaitingListWithHistory(deps, input.season, input.body);
-      // A resubmitted form returns the existing session, even though its nominations are no
-      // longer waiting.
+      // A resubmitted form returns the existing session, even though its nominations are no longer waiting.
       const existing = await deps.sessions.find(input.id);
       if (existing) {
         const started = await startWorkflow(deps, existing, input);
@@ -77,11 +75,11 @@ const isRepeatOf = ({ title, candidates }: Session, form: OpenSessionInput["form
   new Set(form.nominations).symmetricDifference(new Set(candidates.map(({ nominationId }) => nominationId))).size === 0;
 
 /** Reloads the selected nominations by id and refreshes their concerns, because the listing may be stale. */
-const reloadSelected = async (
+async function reloadSelected(
   deps: Pick<Deps, "clock" | "nominations" | "registry">,
   { body, form }: OpenSessionInput,
   waiting: WaitingListWithHistory,
-): Promise<WaitingListWithHistory> => {
+): Promise<WaitingListWithHistory> {
   const listed = waiting.nominations.filter(({ id }) => form.nominations.includes(id));
   const found = await deps.nominations.findMany(listed.map(({ id }) => id));
   // A resubmitted dossier is listed before its stage opens, and a result for its answered revision would be lost.
@@ -93,14 +91,14 @@ const reloadSelected = async (
       return currentStageName({ nomination, stage }) === voteStageForBody(body);
     });
   return { ...waiting, nominations: await refreshConcerns(deps, stillWaiting) };
-};
+}
 
 /** Stores the new session. Returns undefined if its nominations changed concurrently. */
-const tryStoreSession = async (
+async function tryStoreSession(
   { sessions }: Pick<Deps, "sessions">,
   session: Session,
   list: WaitingListWithHistory,
-): Promise<Session | undefined> => {
+): Promise<Session | undefined> {
   try {
     return await sessions.create(session, list);
   } catch (error) {
@@ -109,7 +107,7 @@ const tryStoreSession = async (
     if (error instanceof StaleWrite || error instanceof Unavailable) return undefined;
     throw error;
   }
-};
+}
 
 /** Finds an unfinished session that contains all the selected nominations. */
 const findSessionWithAll = (selectedIds: readonly string[], { earlier }: WaitingListWithHistory): Session | undefined =>
@@ -121,13 +119,13 @@ const findSessionWithAll = (selectedIds: readonly string[], { earlier }: Waiting
   );
 
 /** Starts the session's workflow now, even if voting opens later. */
-const startWorkflow = async (
+async function startWorkflow(
   { executions, clock }: Pick<Deps, "clock" | "executions">,
   session: Session,
   { openedBy }: OpenSessionInput,
-) => {
+) {
   if (session.openedBy !== openedBy)
     throw new StaleWrite(`Session ${session.id} already exists and was opened by another user`);
   await executions.startSession(session, secondsBetween(clock.now(), session.closesAt));
   return { outcome: "opened", session } as const;
-};
+}

@@ -10,7 +10,7 @@ type Props = {
   readonly names: ReadonlyMap<string, string> | undefined;
 };
 
-export const CancelledNotice = ({ session, names }: Props) => {
+export function CancelledNotice({ session, names }: Props) {
   const { language } = usePageContext();
   const { cancel } = sessionActionMessages[language];
   const { cancelled } = session;
@@ -26,4 +26,4 @@ export const CancelledNotice = ({ session, names }: Props) => {
       )}
     </Notice>
   );
-};
+}

@@ -22,10 +22,7 @@ const dependencies = [
   providers.taskSources,
 ];
 
-/**
- * Handles the paginated page that lists the sessions the viewer may see, by season, with links to
- * open new ones.
- */
+/** Handles the paginated page that lists the sessions the viewer may see, by season, with links to open new ones. */
 export async function listSessions(
   deps: DepsFrom<typeof dependencies>,
   { pageContext, viewer, query }: Pick<SignedInRequest, "pageContext" | "viewer" | "query">,

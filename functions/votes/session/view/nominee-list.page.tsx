@@ -7,7 +7,7 @@ import { roundCandidates, withdrawnIds } from "#schemas/rules/votes/rounds.rules
 import type { Session } from "#schemas/votes/session.ts";
 import { sessionMessages } from "../sessions.messages.ts";
 
-export const NomineeList = ({ session }: { readonly session: Session }) => {
+export function NomineeList({ session }: { readonly session: Session }) {
   const { language } = usePageContext();
   const { show } = sessionMessages[language];
   const withdrawn = withdrawnIds(session);
@@ -34,4 +34,4 @@ export const NomineeList = ({ session }: { readonly session: Session }) => {
       )}
     />
   );
-};
+}

@@ -14,12 +14,12 @@ type Props = {
 };
 
 /** Offers a member of an open session a new ballot link, whether or not they have voted. */
-export const OwnBallot = ({ session, isSent }: Props) => {
+export function OwnBallot({ session, isSent }: Props) {
   const { viewer } = usePageContext();
   if (!viewer || !hasOwnBallot(viewer, session)) return null;
   const sentTo = isSent ? viewer.person.email : undefined;
   return <OwnBallotForm sessionId={session.id} sentTo={sentTo} />;
-};
+}
 
 type FormProps = {
   readonly sessionId: string;
@@ -28,7 +28,7 @@ type FormProps = {
 };
 
 /** Opens the viewer's ballot, or emails them a new link to it. */
-const OwnBallotForm = ({ sessionId, sentTo }: FormProps) => {
+function OwnBallotForm({ sessionId, sentTo }: FormProps) {
   const { language } = usePageContext();
   const messages = ownBallotMessages[language];
   const id = `own-ballot-${sessionId}`;
@@ -46,4 +46,4 @@ const OwnBallotForm = ({ sessionId, sentTo }: FormProps) => {
       </form>
     </section>
   );
-};
+}

@@ -22,7 +22,7 @@ type DeputiesProps = {
 };
 
 /** Never shows whether anyone has voted. */
-export const Deputies = ({ session, mandates }: DeputiesProps) => {
+export function Deputies({ session, mandates }: DeputiesProps) {
   const messages = sessionMessages[usePageContext().language].absence;
   const lastResult = session.results.at(-1);
   const { electorate } = lastResult ? withCountedElectorate(session, lastResult) : session;
@@ -35,7 +35,7 @@ export const Deputies = ({ session, mandates }: DeputiesProps) => {
       />
     </>
   );
-};
+}
 
 type CancelProps = { readonly session: Session; readonly hasBallots: boolean };
 
@@ -46,14 +46,14 @@ function findCancelRefusal({ session, hasBallots }: CancelProps) {
   return restriction && sessionActionMessages[language].cancel.refused[restriction];
 }
 
-export const CancelRefusal = (props: CancelProps) => {
+export function CancelRefusal(props: CancelProps) {
   const refusal = findCancelRefusal(props);
   return refusal ? (
     <Fold title={refusal.title}>
       <p>{refusal.next}</p>
     </Fold>
   ) : null;
-};
+}
 
 type ActionProps = CancelProps & {
   readonly displayState: SessionDisplayState;

@@ -10,14 +10,14 @@ import { sessionActionMessages } from "../manage/session-actions.messages.ts";
 type SessionFact = { readonly label: string; readonly value: string };
 
 /**
- * Builds the summary rows for a session's agenda and history, such as extensions, seat handovers,
- * reminders and the chair's decision. `names` maps person ids to names.
+ * Builds the summary rows for a session's agenda and history, such as extensions, seat handovers, reminders and the
+ * chair's decision. `names` maps person ids to names.
  */
-export const buildSessionHistory = (
+export function buildSessionHistory(
   session: Session,
   names: ReadonlyMap<string, string>,
   language: Language,
-): SessionFact[] => {
+): SessionFact[] {
   const messages = sessionActionMessages[language].facts;
   const seatText = seatMessages[language];
   const formatTime = (time: string) => formatDateTime(time, language);
@@ -74,4 +74,4 @@ export const buildSessionHistory = (
         ]
       : []),
   ];
-};
+}

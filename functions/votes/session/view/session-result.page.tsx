@@ -15,7 +15,7 @@ import { voteMessages } from "../votes.messages.ts";
 type Props = { readonly session: Session; readonly facts: Child };
 
 /** What stands behind an announced result: its rules, the session's facts, the published votes and the hashes. */
-export const ResultDetails = ({ session, facts }: Props) => {
+export function ResultDetails({ session, facts }: Props) {
   const { language } = usePageContext();
   const messages = sessionMessages[language].show;
   const results = finalResults(session);
@@ -60,4 +60,4 @@ export const ResultDetails = ({ session, facts }: Props) => {
       </div>
     </>
   );
-};
+}

@@ -42,10 +42,7 @@ type Props = {
   readonly names?: ReadonlyMap<string, string> | undefined;
   /** Set if the session is open and the viewer may manage it. */
   readonly management?: { readonly canCloseEarly: boolean } | undefined;
-  /**
-   * Names of the people whose emails were not delivered. Shown only to those who manage the
-   * session.
-   */
+  /** Names of the people whose emails were not delivered. Shown only to those who manage the session. */
   readonly unreached?: readonly string[];
   readonly mayManage?: boolean;
   readonly displayState: SessionDisplayState;
@@ -59,13 +56,13 @@ type Props = {
 };
 
 /**
- * An action that the session page confirms in a notice. `elsewhere`: the user tried to open a new
- * session, but this one already covers the same nominations.
+ * An action that the session page confirms in a notice. `elsewhere`: the user tried to open a new session, but this one
+ * already covers the same nominations.
  */
 export type SessionAction = "extend" | "remind" | "invite" | "close" | "cancel" | "elsewhere";
 
 /** Renders a session: its turnout while it is open, and the full result once it is announced. */
-export const SessionPage = (props: Props) => {
+export function SessionPage(props: Props) {
   const { language } = usePageContext();
   const { session, box, confirmedAction, displayState } = props;
   const { show } = sessionMessages[language];
@@ -123,9 +120,9 @@ export const SessionPage = (props: Props) => {
       )}
     </Layout>
   );
-};
+}
 
-const Turnout = (props: Props & { readonly title: string }) => {
+function Turnout(props: Props & { readonly title: string }) {
   const { language, viewer } = usePageContext();
   const { session, box, title } = props;
   const { show } = sessionMessages[language];
@@ -146,9 +143,9 @@ const Turnout = (props: Props & { readonly title: string }) => {
       </p>
     </div>
   );
-};
+}
 
-const SessionFacts = ({ session, openedBy, opinions = [], names = new Map() }: Props) => {
+function SessionFacts({ session, openedBy, opinions = [], names = new Map() }: Props) {
   const { language } = usePageContext();
   const { show } = sessionMessages[language];
   const opinionSummary = summarizeOpinions(opinions, names, language);
@@ -172,14 +169,14 @@ const SessionFacts = ({ session, openedBy, opinions = [], names = new Map() }: P
       ]}
     />
   );
-};
+}
 
 /** Whether voting has ended although the session has not been counted yet. */
 const hasVotingEnded = ({ session: { state, closedEarly, round }, box }: Props): boolean =>
   state === "open" &&
   (closedEarly?.round === round || (box !== undefined && box.members > 0 && box.cast >= box.members));
 
-const StateNotice = (props: Props) => {
+function StateNotice(props: Props) {
   const { language } = usePageContext();
   const { session, names, displayState } = props;
   const { show, states } = sessionMessages[language];
@@ -217,4 +214,4 @@ const StateNotice = (props: Props) => {
     case "announced":
       return null;
   }
-};
+}

@@ -61,7 +61,7 @@ export const sessionStateShapes: Readonly<Record<SessionDisplayState, IconName>>
 };
 
 /** Renders what the viewer has to do about votes, then the sessions that they may see. */
-export const SessionsPage = (props: Props) => {
+export function SessionsPage(props: Props) {
   const pageContext = usePageContext();
   const { seasons, now, boxes, ledClusters, earlierUrl, silentVotes = [] } = props;
   const { language } = pageContext;
@@ -133,7 +133,7 @@ export const SessionsPage = (props: Props) => {
       )}
     </Layout>
   );
-};
+}
 
 /** While a body `isVoting`, its nominations may all be in that vote, so another one is no task. */
 const listOpenable = (seasons: Props["seasons"]) =>
@@ -150,7 +150,7 @@ const listOpenable = (seasons: Props["seasons"]) =>
   );
 
 /** The viewer's ballots, then the votes that they can open. */
-const OwnTasks = ({ seasons, ownVotes = [] }: Props) => {
+function OwnTasks({ seasons, ownVotes = [] }: Props) {
   const { language } = usePageContext();
   const messages = sessionMessages[language];
   const ballot = ownBallotMessages[language];
@@ -189,7 +189,7 @@ const OwnTasks = ({ seasons, ownVotes = [] }: Props) => {
       ))}
     </ul>
   );
-};
+}
 
 /** A bloc's tie waits for its province's reviewer, not for the chair. */
 export const labelSessionState = (

@@ -60,14 +60,11 @@ export async function showSession(
   });
 }
 
-/**
- * Loads the written opinions of the open round, or those of all rounds once the result is
- * announced.
- */
-const loadOpinionSummaries = async (
+/** Loads the written opinions of the open round, or those of all rounds once the result is announced. */
+async function loadOpinionSummaries(
   { ballotBoxes }: Pick<Deps, "ballotBoxes">,
   session: Session,
-): Promise<OpinionSummary[]> => {
+): Promise<OpinionSummary[]> {
   const { id, round, state, results } = session;
   const countedOpinions = results.flatMap(({ opinions = [] }) => opinions);
   if (state !== "open") return state === "announced" ? countedOpinions : [];
@@ -75,18 +72,18 @@ const loadOpinionSummaries = async (
     roundVoters(withCurrentHolders(session), round).map(({ personId }) => ballotBoxes.findOpinion(id, round, personId)),
   );
   return found.flatMap((opinion) => (opinion ? toOpinionSummary(opinion) : []));
-};
+}
 
 /**
- * Loads the deputies to display. While a round is open, seats that were handed over are omitted,
- * because a change of deputy would reveal whether the seat had voted.
+ * Loads the deputies to display. While a round is open, seats that were handed over are omitted, because a change of
+ * deputy would reveal whether the seat had voted.
  */
-const loadVisibleDeputies = async (deps: Pick<Deps, "seating">, session: Session) => {
+async function loadVisibleDeputies(deps: Pick<Deps, "seating">, session: Session) {
   if (session.state !== "open") return session.results.at(-1)?.mandates ?? [];
   const handedOverIds = new Set((session.passed ?? []).flatMap(({ memberId, personId }) => [memberId, personId]));
   const deputies = await loadMandates(deps, session, session.round);
   return deputies.filter(({ memberId }) => !handedOverIds.has(memberId));
-};
+}
 
 const actions = ["extend", "remind", "invite", "close", "cancel", "elsewhere"] as const;
 

@@ -12,10 +12,9 @@ type Props = {
 };
 
 /**
- * Renders a warning that lists people whose session emails were not delivered, and what the
- * organiser can do about it.
+ * Renders a warning that lists people whose session emails were not delivered, and what the organiser can do about it.
  */
-export const UndeliveredMailNotice = ({ session: { id, state }, names = [] }: Props) => {
+export function UndeliveredMailNotice({ session: { id, state }, names = [] }: Props) {
   const { language, viewer } = usePageContext();
   const { unreached } = sessionMessages[language].show;
   if (names.length === 0) return null;
@@ -29,4 +28,4 @@ export const UndeliveredMailNotice = ({ session: { id, state }, names = [] }: Pr
       </div>
     </Notice>
   );
-};
+}

@@ -15,9 +15,7 @@ type DynamodbResponse = { readonly status: number; readonly body: Fields };
 /** Sends a DynamoDB operation on behalf of one caller, subject to that caller's grants. */
 export type SendDynamodbRequest = (operation: string, input: unknown) => Promise<DynamodbResponse>;
 
-/**
- * Creates per-caller DynamoDB clients that enforce the manifest's grants and deny as AWS would.
- */
+/** Creates per-caller DynamoDB clients that enforce the manifest's grants and deny as AWS would. */
 export const createAuthorizer =
   (names: TableNames, forward: ForwardRequest) =>
   (caller: Caller): SendDynamodbRequest =>
@@ -34,17 +32,17 @@ export const createAuthorizer =
     }
   };
 
-const assertAuthorized = ({ name, grants }: Caller, names: TableNames, operation: string, input: unknown) => {
+function assertAuthorized({ name, grants }: Caller, names: TableNames, operation: string, input: unknown) {
   if (grants === "everything") return;
   const missing = missingPermission(grants, names, operation, input);
   if (missing === undefined) return;
   throw new ServiceError("AccessDeniedException", `${name} is not authorized to perform: ${missing}`);
-};
+}
 
-const throwUnavailable = () => {
+function throwUnavailable(): never {
   // As on AWS, the outcome of a write is now unknown; the SDK retries.
   throw new ServiceError("InternalServerError", "The database is starting again.", 500);
-};
+}
 
 export const toDynamodbError = ({ name, message, status }: ServiceError): DynamodbResponse => ({
   // DynamoDB rejects unknown callers with 400, where other services use 403.
@@ -57,23 +55,15 @@ type TableNames = { readonly work: string; readonly ballots: string };
 /** `table` is whatever the request names. A malformed name matches no grant. */
 type Permission = { readonly table: unknown; readonly action: TableAction };
 
-/**
- * Returns the permission that a caller lacks for an operation, in AWS's wording, or undefined if it
- * is allowed.
- */
-const missingPermission = (
-  grants: Grants,
-  names: TableNames,
-  operation: string,
-  input: unknown,
-): string | undefined => {
+/** Returns the permission that a caller lacks for an operation, in AWS's wording, or undefined if it is allowed. */
+function missingPermission(grants: Grants, names: TableNames, operation: string, input: unknown): string | undefined {
   const required = requiredPermissions(operation, input);
   if (required.length === 0) return `dynamodb:${operation}`;
   const allowedOn = (table: unknown) =>
     table === names.work ? grants.table : table === names.ballots ? grants.ballots : [];
   const missing = required.find(({ table, action }) => !allowedOn(table)?.includes(action));
   return missing && `dynamodb:${missing.action} on table ${String(missing.table)}`;
-};
+}
 
 const fieldsOf = (value: unknown): Fields => (isRecord(value) ? value : {});
 const elementsOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
@@ -90,7 +80,7 @@ const actionOfItem = new Map<string, TableAction>([
 ]);
 
 /** An empty result means that no grant covers the operation, so only the operator may call it. */
-const requiredPermissions = (operation: string, input: unknown): readonly Permission[] => {
+function requiredPermissions(operation: string, input: unknown): readonly Permission[] {
   const { TableName, RequestItems, TransactItems } = fieldsOf(input);
   const single = singleTableActions.find((action) => action === operation);
   if (single) return TableName === undefined ? [] : [{ table: TableName, action: single }];
@@ -113,9 +103,9 @@ const requiredPermissions = (operation: string, input: unknown): readonly Permis
     default:
       return [];
   }
-};
+}
 
-const itemPermission = (kind: string, table: unknown): Permission[] => {
+function itemPermission(kind: string, table: unknown): Permission[] {
   const action = actionOfItem.get(kind);
   return action ? [{ table, action }] : [];
-};
+}

@@ -17,7 +17,7 @@ export type DatabaseSupervisor = {
 };
 
 /** Starts the dynoxide database process and restarts it whenever it exits unexpectedly. */
-export const superviseDatabase = async (binary: string, file: string): Promise<DatabaseSupervisor> => {
+export async function superviseDatabase(binary: string, file: string): Promise<DatabaseSupervisor> {
   let stopping = false;
   let latest = await startChild(binary, file);
   let running: DatabaseProcess | undefined = latest;
@@ -66,11 +66,10 @@ export const superviseDatabase = async (binary: string, file: string): Promise<D
       clearTimeout(timer);
     },
   };
-};
+}
 
 /**
- * Returns the path of the dynoxide binary. On an unsupported platform, throws an error that
- * explains the alternative.
+ * Returns the path of the dynoxide binary. On an unsupported platform, throws an error that explains the alternative.
  */
 export function findDatabaseBinary(platform: string = thisPlatform): string {
   const wanted = platformPackages(platform)?.database;
@@ -91,8 +90,8 @@ type DatabaseProcess = {
 const maxPortAttempts = 5;
 
 /**
- * Starts the database on a file and waits until it listens. With `--port 0` it would not say which
- * port it got, so a free one is chosen here, and another if some process takes that one first.
+ * Starts the database on a file and waits until it listens. With `--port 0` it would not say which port it got, so a
+ * free one is chosen here, and another if some process takes that one first.
  */
 async function startChild(binary: string, file: string): Promise<DatabaseProcess> {
   for (let attempt = 1; ; attempt += 1) {
@@ -114,7 +113,7 @@ async function findFreePort(): Promise<number> {
 }
 
 /** On failure, the error includes the database's stderr. */
-const startOnPort = async (binary: string, file: string, port: number): Promise<DatabaseProcess> => {
+async function startOnPort(binary: string, file: string, port: number): Promise<DatabaseProcess> {
   const child = spawn(binary, ["serve", "--port", String(port), "--db-path", file], {
     stdio: ["ignore", "ignore", "pipe"],
     // One worker thread takes about a fifth less CPU per request than one for each core.
@@ -126,7 +125,7 @@ const startOnPort = async (binary: string, file: string, port: number): Promise<
   await waitUntilListening(child, file);
   if (child.pid === undefined) throw new Error("the database has no process id");
   return { pid: child.pid, port, process: child };
-};
+}
 
 const waitUntilListening = (child: ChildProcess, file: string) =>
   new Promise<void>((resolve, reject) => {

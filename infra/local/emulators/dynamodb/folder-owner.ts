@@ -8,10 +8,10 @@ import { findProcessesWithArgs, readProcessStartTime } from "./processes.ts";
 const Owner = z.object({ pid: z.int().positive(), start: z.string() });
 
 /**
- * Claims the database folder for this process and kills any database left by a killed host. Throws
- * if another host is using it. Returns a function that releases the folder.
+ * Claims the database folder for this process and kills any database left by a killed host. Throws if another host is
+ * using it. Returns a function that releases the folder.
  */
-export const claimDatabaseFolder = async (folder: string, file: string): Promise<() => Promise<void>> => {
+export async function claimDatabaseFolder(folder: string, file: string): Promise<() => Promise<void>> {
   const pidFile = join(folder, "host.pid");
   const owner = await readOwner(pidFile);
   if (owner && (await readProcessStartTime(owner.pid)) === owner.start) {
@@ -21,17 +21,17 @@ export const claimDatabaseFolder = async (folder: string, file: string): Promise
   const start = (await readProcessStartTime(process.pid)) ?? "";
   await writeDurably(pidFile, JSON.stringify({ pid: process.pid, start }));
   return () => rm(pidFile, { force: true });
-};
+}
 
-const readOwner = async (pidFile: string) => {
+async function readOwner(pidFile: string) {
   try {
     return Owner.safeParse(JSON.parse(await readFile(pidFile, "utf8"))).data;
   } catch {
     return undefined;
   }
-};
+}
 
-const killOrphans = async (file: string) => {
+async function killOrphans(file: string) {
   const find = () => findProcessesWithArgs(["--db-path", file]);
   const deadline = Date.now() + 5_000;
   for (let orphans = await find(); orphans.length > 0; orphans = await find()) {
@@ -42,12 +42,12 @@ const killOrphans = async (file: string) => {
     for (const pid of orphans) killIfAlive(pid);
     await sleep(5);
   }
-};
+}
 
-const killIfAlive = (pid: number) => {
+function killIfAlive(pid: number) {
   try {
     process.kill(pid, "SIGKILL");
   } catch {
     // The process exited in the meantime.
   }
-};
+}

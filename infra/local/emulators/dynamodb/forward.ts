@@ -3,8 +3,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { DatabaseSupervisor } from "./database.ts";
 
 /**
- * Sends one request to the database process. Only `idempotent` requests are retried once they may
- * have been received.
+ * Sends one request to the database process. Only `idempotent` requests are retried once they may have been received.
  */
 export type ForwardRequest = (
   operation: string,
@@ -17,7 +16,7 @@ const retryDelaysMs = [5, 20, 80, 320, 1_280];
 const restartTimeoutMs = 10_000;
 
 /** Creates a forwarder to the database process. Idempotent requests are retried across a crash. */
-export const createForwarder = (database: DatabaseSupervisor): { forward: ForwardRequest; close: () => void } => {
+export function createForwarder(database: DatabaseSupervisor): { forward: ForwardRequest; close: () => void } {
   // Limit the requests in flight: after a crash, only their outcome is unknown.
   const agent = new Agent({ keepAlive: true, maxSockets: 16 });
 
@@ -39,9 +38,9 @@ export const createForwarder = (database: DatabaseSupervisor): { forward: Forwar
       agent.destroy();
     },
   };
-};
+}
 
-const withRestartTimeout = async <T>(promise: Promise<T>): Promise<T> => {
+async function withRestartTimeout<T>(promise: Promise<T>): Promise<T> {
   const abort = new AbortController();
   const timeout = sleep(restartTimeoutMs, undefined, { signal: abort.signal }).then(() => {
     throw new Error("Timed out waiting for the embedded database to restart");
@@ -51,7 +50,7 @@ const withRestartTimeout = async <T>(promise: Promise<T>): Promise<T> => {
   return Promise.race([promise, timeout]).finally(() => {
     abort.abort();
   });
-};
+}
 
 /** The database requires a signature header but does not verify it. */
 const dummySignatureHeaders = {

@@ -1,7 +1,7 @@
 /*
- * An in-process replacement for the parts of `@aws-sdk/client-dynamodb` and `@aws-sdk/lib-dynamodb`
- * that the stores use. It has the same commands, results and errors, but skips signing and sockets,
- * which dominate the cost of a local call. The bundles for AWS contain the real SDK.
+ * An in-process replacement for the parts of `@aws-sdk/client-dynamodb` and `@aws-sdk/lib-dynamodb` that the stores
+ * use. It has the same commands, results and errors, but skips signing and sockets, which dominate the cost of a local
+ * call. The bundles for AWS contain the real SDK.
  */
 
 import { setTimeout as sleep } from "node:timers/promises";
@@ -63,10 +63,10 @@ export class TransactionCanceledException extends DatabaseError {}
 const isDatabase = (found: unknown): found is SendDynamodbRequest => typeof found === "function";
 const maxAttempts = 3;
 
-const findGlobalDatabase = (): SendDynamodbRequest | undefined => {
+function findGlobalDatabase(): SendDynamodbRequest | undefined {
   const found: unknown = Reflect.get(globalThis, databaseGlobalKey);
   return isDatabase(found) ? found : undefined;
-};
+}
 
 /** A stand-in for the SDK client that calls the embedded database in process. */
 export class DynamoDBClient {
@@ -86,10 +86,10 @@ export class DynamoDBClient {
   }
 }
 
-const toSdkError = (body: Fields, attempts: number) => {
+function toSdkError(body: Fields, attempts: number) {
   const name = String(body["__type"]).replace(/^.*#/, "");
   return new (errorClasses.get(name) ?? DatabaseError)(name, body, attempts);
-};
+}
 
 /** The error types that the stores distinguish. */
 const errorClasses = new Map<string, typeof DatabaseError>([
@@ -128,14 +128,14 @@ const attributeFields = new Set([
 type ConvertAttributes = (attributes: Record<string, NativeAttributeValue>) => Fields;
 
 /** Applies `convert` to every attribute map in a request or response. */
-const convertFields = (fields: Fields, convert: ConvertAttributes): Fields => {
+function convertFields(fields: Fields, convert: ConvertAttributes): Fields {
   const converted: Record<string, unknown> = {};
   for (const [name, value] of Object.entries(fields))
     if (value !== undefined) converted[name] = convertValue(name, value, convert);
   return converted;
-};
+}
 
-const convertValue = (name: string, value: unknown, convert: ConvertAttributes): unknown => {
+function convertValue(name: string, value: unknown, convert: ConvertAttributes): unknown {
   if (Array.isArray(value)) return value.map((element) => convertValue(name, element, convert));
   if (!isRecord(value)) return value;
   if (name !== "Responses") return attributeFields.has(name) ? convert(value) : convertFields(value, convert);
@@ -143,4 +143,4 @@ const convertValue = (name: string, value: unknown, convert: ConvertAttributes):
   return Object.fromEntries(
     Object.entries(value).map(([table, items]) => [table, convertValue("Items", items, convert)]),
   );
-};
+}

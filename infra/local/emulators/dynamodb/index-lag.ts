@@ -35,8 +35,8 @@ const maxBatchWrites = 25;
 const idOf = ({ PK, SK }: Item) => JSON.stringify([PK.S, SK.S]);
 
 /**
- * Makes a table's indexes eventually consistent, as they are on AWS. Once started, index queries
- * read a copy of the table, which receives each write after a delay.
+ * Makes a table's indexes eventually consistent, as they are on AWS. Once started, index queries read a copy of the
+ * table, which receives each write after a delay.
  */
 export function createIndexLagger(forward: ForwardRequest, table: TableDefinition) {
   const { TableName } = table;

@@ -1,7 +1,6 @@
 /*
- * Linux is asked through /proc, because slim containers have no `ps`. Other POSIX systems are asked
- * through `ps`. Windows is not asked: it ends a child process together with its parent, so no
- * database outlives its host there.
+ * Linux is asked through /proc, because slim containers have no `ps`. Other POSIX systems are asked through `ps`.
+ * Windows is not asked: it ends a child process together with its parent, so no database outlives its host there.
  */
 
 import { execFile } from "node:child_process";
@@ -10,8 +9,8 @@ import { promisify } from "node:util";
 import { errorCodeOf } from "../../errors.ts";
 
 /**
- * Returns when a live process started, which distinguishes it from a later one with the same id.
- * A killed process remains a zombie until it is reaped, which many containers never do.
+ * Returns when a live process started, which distinguishes it from a later one with the same id. A killed process
+ * remains a zombie until it is reaped, which many containers never do.
  */
 export async function readProcessStartTime(
   pid: number,
@@ -23,8 +22,7 @@ export async function readProcessStartTime(
     return line === undefined || line.startsWith("Z") ? undefined : line.replace(/^\S+\s+/u, "");
   }
   const stat = await readProcFile(pid, "stat");
-  // The second field is the program name in parentheses, and may itself contain spaces and
-  // parentheses.
+  // The second field is the program name in parentheses, and may itself contain spaces and parentheses.
   const [state, ...fields] = stat.slice(stat.lastIndexOf(")") + 2).split(" ");
   return state === "Z" || state === "X" ? undefined : fields[18];
 }
@@ -45,8 +43,8 @@ export async function findProcessesWithArgs(
 }
 
 /**
- * Sums the peak resident memory of this process and of its children, such as the database. Only
- * Linux reports a child's peak.
+ * Sums the peak resident memory of this process and of its children, such as the database. Only Linux reports a child's
+ * peak.
  */
 export async function measurePeakMegabytes(): Promise<number> {
   const children = await readProcFile(process.pid, `task/${process.pid}/children`);

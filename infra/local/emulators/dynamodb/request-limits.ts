@@ -1,6 +1,6 @@
 /*
- * Refuses the requests that DynamoDB refuses and dynoxide accepts. Only the request is checked, so
- * a row that was stored before a check existed can still be read, changed and deleted.
+ * Refuses the requests that DynamoDB refuses and dynoxide accepts. Only the request is checked, so a row that was
+ * stored before a check existed can still be read, changed and deleted.
  */
 
 import * as z from "zod";
@@ -9,9 +9,8 @@ import { isRecord } from "../../is-record.ts";
 import { ServiceError } from "../emulator.ts";
 
 /*
- * AWS documents the sizes of keys, the empty attribute name and the update of a key. The checks for
- * an empty expression map, a start key outside the range and overlapping paths follow error
- * messages that users and other emulators report.
+ * AWS documents the sizes of keys, the empty attribute name and the update of a key. The checks for an empty expression
+ * map, a start key outside the range and overlapping paths follow error messages that users and other emulators report.
  */
 
 const Attributes = z.custom<Readonly<Record<string, unknown>>>(isRecord);

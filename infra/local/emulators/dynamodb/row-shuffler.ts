@@ -8,11 +8,10 @@ import type { ForwardRequest } from "./forward.ts";
 const idleDelayMs = 3_000;
 
 /**
- * Hides the write order of a table's rows in the SQLite file, for ballot secrecy. It shuffles
- * written partitions soon after a write, at shutdown, and at startup if the last host was killed
- * first.
+ * Hides the write order of a table's rows in the SQLite file, for ballot secrecy. It shuffles written partitions soon
+ * after a write, at shutdown, and at startup if the last host was killed first.
  */
-export const createRowShuffler = (file: string, table: string) => {
+export function createRowShuffler(file: string, table: string) {
   const pendingFile = `${file}-ordered`;
   const pendingPartitions = new Set((readTextFile(pendingFile) ?? "").split("\n").filter(Boolean));
   let timer: NodeJS.Timeout | undefined;
@@ -46,8 +45,7 @@ export const createRowShuffler = (file: string, table: string) => {
       (forward: ForwardRequest): ForwardRequest =>
       async (operation, body, idempotent) => {
         const writes = !idempotent && body.includes(table);
-        // Record the partitions before writing, so that the next host shuffles them if this one
-        // crashes.
+        // Record the partitions before writing, so that the next host shuffles them if this one crashes.
         if (writes) recordPartitions(body);
         try {
           return await forward(operation, body, idempotent);
@@ -61,13 +59,13 @@ export const createRowShuffler = (file: string, table: string) => {
       shufflePending();
     },
   };
-};
+}
 
 const partitionKeyPattern = /"PK":\{"S":"([^"\\]+)"/g;
 
 /**
- * Lists the partitions that a request writes in `table`. A ballot's transaction also writes to the
- * work table, and each of those keys would cost a shuffle of its neighbours here.
+ * Lists the partitions that a request writes in `table`. A ballot's transaction also writes to the work table, and each
+ * of those keys would cost a shuffle of its neighbours here.
  */
 function listWrittenPartitions(body: string, table: string): string[] {
   const input: unknown = JSON.parse(body);
@@ -83,11 +81,11 @@ function listWrittenPartitions(body: string, table: string): string[] {
 const neighbourRows = 300;
 
 /**
- * Rewrites the rows of partitions in random order and truncates the WAL. SQLite allocates space in
- * arrival order, leaves fragments of moved rows behind and logs a transaction's writes together, so
- * the file would otherwise reveal which ballot came with which voter.
+ * Rewrites the rows of partitions in random order and truncates the WAL. SQLite allocates space in arrival order,
+ * leaves fragments of moved rows behind and logs a transaction's writes together, so the file would otherwise reveal
+ * which ballot came with which voter.
  */
-const shufflePartitions = (file: string, table: string, pendingPartitions: readonly string[]): void => {
+function shufflePartitions(file: string, table: string, pendingPartitions: readonly string[]): void {
   const database = new DatabaseSync(file, { timeout: 5_000 });
   try {
     // Overwrite deleted content, and keep the temporary table off the disk.
@@ -116,10 +114,10 @@ const shufflePartitions = (file: string, table: string, pendingPartitions: reado
   } finally {
     database.close();
   }
-};
+}
 
 /** Converts the table to WITHOUT ROWID, once, because row ids reveal the insertion order. */
-const removeRowIds = (file: string, table: string): void => {
+function removeRowIds(file: string, table: string): void {
   const database = new DatabaseSync(file, { timeout: 5_000 });
   try {
     const find = database.prepare("SELECT sql FROM sqlite_master WHERE type = 'table' AND name = ?");
@@ -138,4 +136,4 @@ const removeRowIds = (file: string, table: string): void => {
   } finally {
     database.close();
   }
-};
+}

@@ -43,17 +43,14 @@ export type DynamodbEmulator = Emulator & {
   readonly catchUpIndexes: () => Promise<void>;
 };
 
-/**
- * Starts the DynamoDB emulator: a dynoxide child process behind a proxy that enforces each caller's
- * grants.
- */
-export const startDynamodb = async ({
+/** Starts the DynamoDB emulator: a dynoxide child process behind a proxy that enforces each caller's grants. */
+export async function startDynamodb({
   folder,
   access,
   tables,
   port = 0,
   indexLag,
-}: Options): Promise<DynamodbEmulator> => {
+}: Options): Promise<DynamodbEmulator> {
   const binary = findDatabaseBinary();
   await mkdir(folder, { recursive: true });
   const file = join(await realpath(folder), "tables.sqlite");
@@ -115,9 +112,9 @@ export const startDynamodb = async ({
     },
     close: () => running.disposeAsync(),
   };
-};
+}
 
-const parseOperation = ({ headers }: IncomingMessage) => {
+function parseOperation({ headers }: IncomingMessage) {
   const target = headers["x-amz-target"];
   return typeof target === "string" ? target.slice(target.indexOf(".") + 1) : "";
-};
+}

@@ -15,7 +15,7 @@ const Description = z.object({
 const Problem = z.object({ __type: z.string() });
 
 /** Creates a table if it is missing, or adds the indexes that an existing one lacks. */
-export const ensureTable = async (operate: Operate, table: TableDefinition): Promise<void> => {
+export async function ensureTable(operate: Operate, table: TableDefinition): Promise<void> {
   const { TableName } = table;
   const described = await operate("DescribeTable", { TableName });
   if (described.status !== 200) {
@@ -36,7 +36,7 @@ export const ensureTable = async (operate: Operate, table: TableDefinition): Pro
     });
     if (added.status !== 200) throw setupError(TableName, added.body);
   }
-};
+}
 
 const setupError = (table: string, responseBody: string) =>
   new Error(`The embedded database did not prepare the table ${table}: ${responseBody}`);

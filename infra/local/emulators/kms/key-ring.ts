@@ -36,9 +36,7 @@ const keyFileName = (alias: Key["alias"]) => `${alias}.key.json`;
 /** The files of the P-256 signing keys, which data format 1 did not have. */
 export const ellipticKeyFiles: readonly string[] = ellipticAliases.map(keyFileName);
 
-/**
- * The key files that exist from the first start. The decision signing key is created on first use.
- */
+/** The key files that exist from the first start. The decision signing key is created on first use. */
 export const requiredKeyFiles: readonly string[] = [keyFileName("ballots"), ...ellipticKeyFiles];
 
 export type Key = WrappingKey | SigningKey;
@@ -53,11 +51,8 @@ const account = "arn:aws:kms:local:000000000000";
 
 const wrappingKeyBytes = 32;
 
-/**
- * Opens or creates the keys in a folder. The RSA signing key is slow to generate, so it is created
- * on first use.
- */
-export const openKeyRing = async (folder: string, externalKey?: KeyObject): Promise<KeyRing> => {
+/** Opens or creates the keys in a folder. The RSA signing key is slow to generate, so it is created on first use. */
+export async function openKeyRing(folder: string, externalKey?: KeyObject): Promise<KeyRing> {
   const wrapping = await loadOrCreateKey({
     path: join(folder, keyFileName("ballots")),
     make: () => Promise.resolve(randomBytes(wrappingKeyBytes)),
@@ -98,26 +93,26 @@ export const openKeyRing = async (folder: string, externalKey?: KeyObject): Prom
     return found;
   };
   return { wrapping, findKey };
-};
+}
 
 /** Creates the key files that a folder lacks. Existing ones stay as they are. */
-export const createMissingKeys = async (folder: string): Promise<void> => {
+export async function createMissingKeys(folder: string): Promise<void> {
   await openKeyRing(folder);
-};
+}
 
 export const keyArn = ({ id }: Key) => `${account}:key/${id}`;
 
 /** Wraps an externally supplied signing key. Its id is derived from the public key. */
-const wrapExternalKey = (pair: KeyObject): SigningKey => {
+function wrapExternalKey(pair: KeyObject): SigningKey {
   const spki = createPublicKey(pair).export({ type: "spki", format: "der" });
   const id = createHash("sha256").update(spki).digest("hex").slice(0, 32);
   return { id, alias: "decisions", pair };
-};
+}
 
-const toWrappingKey = (id: string, bytes: Buffer): WrappingKey => {
+function toWrappingKey(id: string, bytes: Buffer): WrappingKey {
   if (bytes.length !== wrappingKeyBytes) throw new Error("not a key of 256 bits");
   return { id, alias: "ballots", bytes };
-};
+}
 
 const signingKeyParser =
   (alias: SigningKey["alias"]) =>
@@ -132,7 +127,7 @@ type Pair = { readonly privateKey: Buffer; readonly publicKey: Buffer };
 const generate = promisify(generateKeyPair);
 
 /** Generates a key pair in the formats that KMS returns: PKCS #8 and SPKI, both DER. */
-export const generateDerKeyPair = async (spec: "ECC_NIST_P256" | "RSA_2048" | "RSA_3072"): Promise<Pair> => {
+export async function generateDerKeyPair(spec: "ECC_NIST_P256" | "RSA_2048" | "RSA_3072"): Promise<Pair> {
   const { privateKey, publicKey } =
     spec === "ECC_NIST_P256"
       ? await generate("ec", { namedCurve: "P-256" })
@@ -141,7 +136,7 @@ export const generateDerKeyPair = async (spec: "ECC_NIST_P256" | "RSA_2048" | "R
     privateKey: privateKey.export({ format: "der", type: "pkcs8" }),
     publicKey: publicKey.export({ format: "der", type: "spki" }),
   };
-};
+}
 
 type KeyFile<Key> = {
   readonly path: string;
@@ -153,7 +148,7 @@ type KeyFile<Key> = {
 const StoredKey = z.object({ id: z.uuid(), material: z.base64() });
 
 /** Reads a key file, or creates it with owner-only permissions if it is missing. */
-const loadOrCreateKey = async <Key>({ path, make, read }: KeyFile<Key>): Promise<Key> => {
+async function loadOrCreateKey<Key>({ path, make, read }: KeyFile<Key>): Promise<Key> {
   const stored = await readTextIfExists(path);
   if (stored !== undefined) return parseKeyFile(path, stored, read);
   const id = crypto.randomUUID();
@@ -161,18 +156,18 @@ const loadOrCreateKey = async <Key>({ path, make, read }: KeyFile<Key>): Promise
   await mkdir(dirname(path), { recursive: true, mode: 0o700 });
   await writeDurably(path, JSON.stringify({ id, material: bytes.toString("base64") }), 0o600);
   return read(id, bytes);
-};
+}
 
-const readTextIfExists = async (path: string) => {
+async function readTextIfExists(path: string) {
   try {
     return await readFile(path, "utf8");
   } catch (error) {
     if (error instanceof Error && "code" in error && error.code === "ENOENT") return undefined;
     throw error;
   }
-};
+}
 
-const parseKeyFile = <Key>(path: string, text: string, read: KeyFile<Key>["read"]): Key => {
+function parseKeyFile<Key>(path: string, text: string, read: KeyFile<Key>["read"]): Key {
   try {
     const { id, material } = StoredKey.parse(JSON.parse(text));
     return read(id, Buffer.from(material, "base64"));
@@ -180,4 +175,4 @@ const parseKeyFile = <Key>(path: string, text: string, read: KeyFile<Key>["read"
     // Never replace the key: every encrypted ballot would become unreadable for good.
     throw new Error(`The key file ${path} is damaged: put it back from a copy of the data folder.`);
   }
-};
+}

@@ -99,17 +99,17 @@ const withInput =
 
 const base64 = (bytes: Buffer) => bytes.toString("base64");
 
-const findWrappingKey = async (keys: KeyRing, name: string): Promise<WrappingKey> => {
+async function findWrappingKey(keys: KeyRing, name: string): Promise<WrappingKey> {
   const key = await keys.findKey(name);
   if (key.alias === "ballots") return key;
   throw new ServiceError("InvalidKeyUsageException", `${keyArn(key)} signs, it does not encrypt.`);
-};
+}
 
-const findSigningKey = async (keys: KeyRing, name: string): Promise<SigningKey> => {
+async function findSigningKey(keys: KeyRing, name: string): Promise<SigningKey> {
   const key = await keys.findKey(name);
   if (key.alias !== "ballots") return key;
   throw new ServiceError("InvalidKeyUsageException", `${keyArn(key)} encrypts, it does not sign.`);
-};
+}
 
 const sha256Length = 32;
 
@@ -117,20 +117,20 @@ const sha256Length = 32;
 const digestInfo = Buffer.from("3031300d060960864801650304020105000420", "hex");
 
 /** Signs a message or a precomputed digest with RSASSA-PKCS1-v1_5 and SHA-256. */
-const signRsa = ({ pair }: SigningKey, message: Buffer, type: "RAW" | "DIGEST"): Buffer => {
+function signRsa({ pair }: SigningKey, message: Buffer, type: "RAW" | "DIGEST"): Buffer {
   const digest = type === "RAW" ? createHash("sha256").update(message).digest() : message;
   if (digest.length !== sha256Length) {
     throw new ServiceError("ValidationException", "Digest is invalid length for algorithm SHA_256.");
   }
   const padding = constants.RSA_PKCS1_PADDING;
   return privateEncrypt({ key: pair, padding }, Buffer.concat([digestInfo, digest]));
-};
+}
 
 /** Signs a message with ECDSA P-256 and SHA-256. Node cannot sign a precomputed digest. */
-const signEcdsa = ({ pair }: SigningKey, message: Buffer, type: "RAW" | "DIGEST"): Buffer => {
+function signEcdsa({ pair }: SigningKey, message: Buffer, type: "RAW" | "DIGEST"): Buffer {
   if (type === "RAW") return sign("sha256", message, pair);
   throw new ServiceError("UnsupportedOperationException", "Elliptic keys sign raw messages here.");
-};
+}
 
 /** A KMS encryption context: bound to a ciphertext and required to decrypt it. */
 type Context = Readonly<Record<string, string>>;
@@ -140,18 +140,15 @@ const sizes = { version: 1, id: 36, nonce: 12, tag: 16 };
 const headerBytes = sizes.version + sizes.id + sizes.nonce + sizes.tag;
 
 /** Encrypts with AES-256-GCM, bound to the context. The blob includes the key id. */
-const encrypt = (key: WrappingKey, context: Context, plain: Uint8Array): Buffer => {
+function encrypt(key: WrappingKey, context: Context, plain: Uint8Array): Buffer {
   const nonce = randomBytes(sizes.nonce);
   const cipher = createCipheriv("aes-256-gcm", key.bytes, nonce).setAAD(canonicalContext(context));
   const ciphertext = Buffer.concat([cipher.update(plain), cipher.final()]);
   return Buffer.concat([Buffer.from([version]), Buffer.from(key.id), nonce, cipher.getAuthTag(), ciphertext]);
-};
+}
 
-/**
- * Decrypts a blob from `encrypt`. A wrong key, a wrong context and tampering all give the same
- * error.
- */
-const decrypt = (key: WrappingKey, context: Context, blob: Buffer): Buffer => {
+/** Decrypts a blob from `encrypt`. A wrong key, a wrong context and tampering all give the same error. */
+function decrypt(key: WrappingKey, context: Context, blob: Buffer): Buffer {
   const slice = (from: number, length: number) => blob.subarray(from, from + length);
   const nonceOffset = sizes.version + sizes.id;
   const matchesKey = blob[0] === version && slice(sizes.version, sizes.id).toString() === key.id;
@@ -165,7 +162,7 @@ const decrypt = (key: WrappingKey, context: Context, blob: Buffer): Buffer => {
   } catch {
     throw invalidCiphertext();
   }
-};
+}
 
 /** KMS ignores the order of context entries. */
 const canonicalContext = (context: Context) =>

@@ -27,11 +27,8 @@ type Options = {
 const maxBodyBytes = 32 * 1024;
 const isOperation = (name: string): name is KmsOperation => Object.hasOwn(kmsInputSchemas, name);
 
-/**
- * Starts the KMS emulator, which holds the product's keys under their aliases and enforces each
- * caller's grants.
- */
-export const startKms = async (options: Options): Promise<Emulator> => {
+/** Starts the KMS emulator, which holds the product's keys under their aliases and enforces each caller's grants. */
+export async function startKms(options: Options): Promise<Emulator> {
   const { folder, access, port = 0, signingKey } = options;
   const keys = await openKeyRing(folder, signingKey);
   const run = createKmsOperations(keys);
@@ -54,25 +51,25 @@ export const startKms = async (options: Options): Promise<Emulator> => {
     response.writeHead(status, { "content-type": "application/x-amz-json-1.1" });
     response.end(JSON.stringify(body));
   }, port);
-};
+}
 
-const parseOperation = ({ headers }: IncomingMessage): KmsOperation => {
+function parseOperation({ headers }: IncomingMessage): KmsOperation {
   const [service, name = ""] = String(headers["x-amz-target"]).split(".");
   if (service === "TrentService" && isOperation(name)) return name;
   throw new ServiceError("UnsupportedOperationException", `The embedded KMS does not know ${name}.`);
-};
+}
 
 /** Decrypt may omit KeyId; the ciphertext then identifies the key. */
 const KeyIdInput = z.object({ KeyId: z.string() });
 
-const assertAuthorized = async (keys: KeyRing, { name, grants }: Caller, operation: KmsOperation, input: unknown) => {
+async function assertAuthorized(keys: KeyRing, { name, grants }: Caller, operation: KmsOperation, input: unknown) {
   if (grants === "everything") return;
   const { KeyId } = KeyIdInput.safeParse(input).data ?? { KeyId: "alias/ballots" };
   const { alias } = await keys.findKey(KeyId);
   if (canUseKey(grants, operation, alias)) return;
   const message = `${name} is not authorized to perform: kms:${operation} on alias/${alias}`;
   throw new ServiceError("AccessDeniedException", message);
-};
+}
 
 const canUseKey = (grants: Grants, operation: KmsOperation, alias: Key["alias"]): boolean =>
   (grants.keys ?? []).some((grant) => {

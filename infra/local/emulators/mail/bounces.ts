@@ -17,10 +17,10 @@ export type OnBounced = (bounce: Bounce) => unknown;
 const maxRetryDelayMs = 60_000;
 
 /**
- * Delivers bounces to `onBounced` at least once, with backoff. Undelivered bounces are marked in
- * their file names, so they survive a crash.
+ * Delivers bounces to `onBounced` at least once, with backoff. Undelivered bounces are marked in their file names, so
+ * they survive a crash.
  */
-export const createBounceNotifier = (files: MailFiles, onBounced: OnBounced) => {
+export function createBounceNotifier(files: MailFiles, onBounced: OnBounced) {
   const stopped = new AbortController();
 
   const notify = async (mail: MailFile) => {
@@ -60,4 +60,4 @@ export const createBounceNotifier = (files: MailFiles, onBounced: OnBounced) => 
       stopped.abort();
     },
   };
-};
+}

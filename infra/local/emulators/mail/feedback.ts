@@ -1,6 +1,6 @@
 /*
- * Like SES's mailbox simulator, the emulator chooses what happens to an email by the start of its
- * address. Any other address that starts with `bounce` is refused permanently.
+ * Like SES's mailbox simulator, the emulator chooses what happens to an email by the start of its address. Any other
+ * address that starts with `bounce` is refused permanently.
  */
 
 const transient = (bounceSubType: string, status?: string, diagnosticCode?: string) => ({

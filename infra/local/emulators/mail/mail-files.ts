@@ -4,10 +4,7 @@ import { errorCodeOf } from "../../errors.ts";
 import { writeDurably } from "../write-durably.ts";
 import type { OutgoingMail } from "./outgoing.ts";
 
-/**
- * The file name suffix for an email's bounce status: none, bounce not yet reported, or bounce
- * reported.
- */
+/** The file name suffix for an email's bounce status: none, bounce not yet reported, or bounce reported. */
 type BounceSuffix = "" | ".bouncing" | ".bounced";
 
 /** A stored email's metadata, all of which is encoded in its file name. */
@@ -31,7 +28,7 @@ const fileNamePattern = /^(\d{15})-([0-9a-f-]+)(|\.bouncing|\.bounced)\.eml$/;
 const toFileName = ({ id, at, bounceSuffix }: MailFile) => `${String(at).padStart(15, "0")}-${id}${bounceSuffix}.eml`;
 
 /** Opens a folder of stored emails, indexing them by file name. */
-export const openMailFiles = async (folder: string): Promise<MailFiles> => {
+export async function openMailFiles(folder: string): Promise<MailFiles> {
   await mkdir(folder, { recursive: true });
   const names = (await readdir(folder)).sort();
   const byId = new Map(names.flatMap(parseFileName).map((mail) => [mail.id, mail]));
@@ -56,14 +53,14 @@ export const openMailFiles = async (folder: string): Promise<MailFiles> => {
       byId.set(mail.id, reported);
     },
   };
-};
+}
 
-const parseFileName = (name: string): MailFile[] => {
+function parseFileName(name: string): MailFile[] {
   const [, at, id, suffix] = fileNamePattern.exec(name) ?? [];
   if (id === undefined) return [];
   const bounceSuffix = suffix === ".bouncing" || suffix === ".bounced" ? suffix : "";
   return [{ id, at: Number(at), bounceSuffix }];
-};
+}
 
 /** The delivery information stored in front of a message. */
 type Envelope = {
@@ -85,7 +82,7 @@ export const buildEnvelope = ({ recipients, mailId }: OutgoingMail): Envelope =>
 const isBouncingAddress = (address: string): boolean => /^bounce/i.test(address);
 
 /** Prepends the envelope to a message as trace headers, as a mail server would. */
-export const prependEnvelope = (from: string, envelope: Envelope, message: Buffer): Buffer => {
+export function prependEnvelope(from: string, envelope: Envelope, message: Buffer): Buffer {
   const lines = [
     `Return-Path: <${from}>`,
     `X-Local-Delivered: ${envelope.delivered.join(", ")}`,
@@ -93,10 +90,10 @@ export const prependEnvelope = (from: string, envelope: Envelope, message: Buffe
     `X-Local-Mail: ${encodeURIComponent(envelope.mailId ?? "")}`,
   ];
   return Buffer.concat([Buffer.from(lines.map((line) => `${line}\r\n`).join("")), message]);
-};
+}
 
 /** Parses the envelope headers. The emulator's come first, so a message cannot forge them. */
-export const readEnvelope = (headers: Headers): Envelope => {
+export function readEnvelope(headers: Headers): Envelope {
   const headerValue = (key: string) => headers.find((header) => header.key === key)?.value ?? "";
   const addresses = (key: string) => headerValue(key).split(", ").filter(Boolean);
   const mailId = decodeURIComponent(headerValue("x-local-mail"));
@@ -105,4 +102,4 @@ export const readEnvelope = (headers: Headers): Envelope => {
     bounced: addresses("x-local-bounced"),
     mailId: mailId === "" ? undefined : mailId,
   };
-};
+}

@@ -13,7 +13,7 @@ type MailboxPageProps = {
 };
 
 /** Renders the local mailbox: the emails that the product sent on this machine, newest first. */
-export const renderMailboxPage = ({ locale, mails, base, to = "" }: MailboxPageProps): string => {
+export function renderMailboxPage({ locale, mails, base, to = "" }: MailboxPageProps): string {
   const messages = localMessages[locale.language].mail;
   return renderPlainPage({
     locale,
@@ -30,7 +30,7 @@ export const renderMailboxPage = ({ locale, mails, base, to = "" }: MailboxPageP
 <h2>${messages.count(mails.length)}</h2>
 <ul class="rows">${mails.map((mail) => renderRow(mail, base, locale))}</ul>`,
   });
-};
+}
 
 /** Names the link that an email asks its reader to open, for a visitor who reads no Vietnamese. */
 function findAction(text: string, { language }: Locale) {
@@ -42,10 +42,10 @@ function findAction(text: string, { language }: Locale) {
   return label === undefined ? undefined : { href, label };
 }
 
-const renderRow = ({ id, to, subject, at, text }: Mail, base: string, locale: Locale) => {
+function renderRow({ id, to, subject, at, text }: Mail, base: string, locale: Locale) {
   const messages = localMessages[locale.language].mail;
   return markup`<li><a class="row" href="${base}/${id}"><b lang="vi">${subject === "" ? messages.untitled : subject}</b>${findAction(text, locale)?.label}<small>${messages.to} ${to}</small><small><time datetime="${at}">${formatVietnamTime(at, locale)}</time></small></a></li>`;
-};
+}
 
 type MailPageProps = {
   readonly locale: Locale;
@@ -55,7 +55,7 @@ type MailPageProps = {
 };
 
 /** Renders one email: its HTML version, then its plain text. */
-export const renderMailPage = ({ locale, mail, base }: MailPageProps): string => {
+export function renderMailPage({ locale, mail, base }: MailPageProps): string {
   const messages = localMessages[locale.language].mail;
   const action = findAction(mail.text, locale);
   return renderPlainPage({
@@ -72,7 +72,7 @@ ${action && markup`<p><a class="button" href="${action.href}">${action.label}</a
 ${mail.html !== "" && renderHtmlFrame(mail.html, messages.content)}
 ${mail.text !== "" && markup`<h2>${messages.plain}</h2><pre>${linkify(mail.text)}</pre>`}`,
   });
-};
+}
 
 /** Sandboxed: no scripts or forms. A clicked link opens in the top window. */
 const renderHtmlFrame = (html: string, title: string) =>
@@ -86,13 +86,13 @@ const linkify = (text: string): Markup[] =>
     .map((piece, index) => (index % 2 === 1 ? markup`<a href="${piece}">${piece}</a>` : markup`${piece}`));
 
 /** Formats a timestamp in Vietnam time as weekday, date and time. */
-const formatVietnamTime = (at: string, { language }: Locale): string => {
+function formatVietnamTime(at: string, { language }: Locale): string {
   const parts = Object.fromEntries(
     formats[language].formatToParts(new Date(at)).map(({ type, value }) => [type, value]),
   );
   const { weekday = "", day = "", month = "", year = "", hour = "", minute = "" } = parts;
   return `${weekday}, ${day}/${month}/${year}, ${hour}:${minute}`;
-};
+}
 
 const createFormat = (locale: string) =>
   new Intl.DateTimeFormat(locale, {

@@ -35,10 +35,10 @@ export type Mailbox = {
 const maxCachedMails = 400;
 
 /**
- * Creates a mailbox over the stored emails, with an LRU cache and an index by recipient, so that
- * listing one address parses no other emails.
+ * Creates a mailbox over the stored emails, with an LRU cache and an index by recipient, so that listing one address
+ * parses no other emails.
  */
-export const createMailbox = (files: MailFiles): Mailbox => {
+export function createMailbox(files: MailFiles): Mailbox {
   const cache = new Map<string, Mail>();
   /** Email ids by recipient, oldest first. The key "" holds every delivered email. */
   const idsByRecipient = new Map<string, string[]>([["", []]]);
@@ -86,9 +86,9 @@ export const createMailbox = (files: MailFiles): Mailbox => {
     find: async (id) => ((await findMailIds("")).includes(id) ? (await read(id))[0] : undefined),
     size: () => files.all().length,
   };
-};
+}
 
-const parseMail = async ({ id, at }: MailFile, content: Buffer): Promise<Mail> => {
+async function parseMail({ id, at }: MailFile, content: Buffer): Promise<Mail> {
   const { headers, subject = "", text = "", html = "" } = await PostalMime.parse(content);
   const { delivered, mailId } = readEnvelope(headers);
   const to = delivered.join(", ");
@@ -102,7 +102,7 @@ const parseMail = async ({ id, at }: MailFile, content: Buffer): Promise<Mail> =
     html,
     at: new Date(at).toISOString(),
   };
-};
+}
 
 const deliveredTo = ({ headers }: Awaited<ReturnType<typeof parseMailHeaders>>): readonly string[] =>
   readEnvelope(headers).delivered.map((address) => address.toLowerCase());

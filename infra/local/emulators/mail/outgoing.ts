@@ -17,7 +17,7 @@ const maxMessageBytes = 10 * 1024 * 1024;
 const maxRecipients = 50;
 
 /** Validates the body of a SendEmail request as SES does and builds the email. */
-export const parseOutgoingMail = async (body: Buffer): Promise<OutgoingMail> => {
+export async function parseOutgoingMail(body: Buffer): Promise<OutgoingMail> {
   const request = parseSendRequest(body);
   const { FromEmailAddress, Destination, Content, EmailTags } = request;
   const destinations = [
@@ -40,15 +40,15 @@ export const parseOutgoingMail = async (body: Buffer): Promise<OutgoingMail> => 
   const mailId = EmailTags.find(({ Name }) => Name === "mail")?.Value;
   const from = FromEmailAddress === undefined ? sender : parseAddress(FromEmailAddress, "sender");
   return { from, recipients, message, mailId };
-};
+}
 
 /** Returns the visible sender. The message must have exactly one From header. */
-const singleFromAddress = ({ headers, from }: Email) => {
+function singleFromAddress({ headers, from }: Email) {
   if (headers.filter(({ key }) => key === "from").length !== 1 || from?.address === undefined) {
     throw badRequest("The message does not say who it is from, or says it twice.");
   }
   return from.address;
-};
+}
 
 const headerRecipients = ({ to = [], cc = [], bcc = [] }: Email) =>
   [...to, ...cc, ...bcc].flatMap(expandGroup).map((address) => parseAddress(address, "recipient"));
@@ -61,10 +61,9 @@ const addressPattern = /^[\w.!#$%&'*+/=?^`{|}~-]{1,64}@[a-z0-9]([a-z0-9.-]{0,252
 const printable = /^[\x20-\x7e]+$/;
 
 /**
- * Extracts the address from text such as `Name <name@example.vn>`. Throws unless there is exactly
- * one valid address.
+ * Extracts the address from text such as `Name <name@example.vn>`. Throws unless there is exactly one valid address.
  */
-const parseAddress = (text: string, role: "sender" | "recipient"): string => {
+function parseAddress(text: string, role: "sender" | "recipient"): string {
   // Non-ASCII characters must be encoded, and a line break would inject a header.
   const [first, ...others] = printable.test(text) ? addressParser(text) : [];
   const address = first?.address;
@@ -72,19 +71,19 @@ const parseAddress = (text: string, role: "sender" | "recipient"): string => {
     throw new ServiceError("BadRequestException", `Not an address of a ${role}: ${JSON.stringify(text)}`);
   }
   return address;
-};
+}
 
 /** Parses only the headers of a message, because the body may be large. */
-export const parseMailHeaders = (message: Buffer): Promise<Email> => {
+export function parseMailHeaders(message: Buffer): Promise<Email> {
   const end = message.indexOf("\r\n\r\n");
   return PostalMime.parse(end === -1 ? message : message.subarray(0, end + 4));
-};
+}
 
 /** Builds a MIME message from subject and bodies, as SES does for simple content. */
-const composeMessage = (
+function composeMessage(
   { FromEmailAddress = "", Destination, ReplyToAddresses }: SendRequest,
   { Subject, Body, Headers }: SimpleContent,
-): Buffer => {
+): Buffer {
   const boundary = randomUUID();
   const headers = {
     From: FromEmailAddress,
@@ -111,7 +110,7 @@ const composeMessage = (
         ],
   );
   return Buffer.from([...head, "", ...parts, `--${boundary}--`, ""].join("\r\n"));
-};
+}
 
 const Text = z.strictObject({ Data: z.string(), Charset: z.string().optional() });
 const Addresses = z.array(z.string()).default([]);
@@ -140,8 +139,8 @@ type SendRequest = z.infer<typeof SendEmail>;
 
 type SimpleContent = z.infer<typeof Simple>;
 
-const parseSendRequest = (body: Buffer): SendRequest => {
+function parseSendRequest(body: Buffer): SendRequest {
   const { success, data, error } = SendEmail.safeParse(parseJsonBody(body, "BadRequestException"));
   if (success) return data;
   throw new ServiceError("BadRequestException", z.prettifyError(error));
-};
+}

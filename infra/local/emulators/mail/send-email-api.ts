@@ -36,8 +36,8 @@ type Reply = { status: number; headers: Record<string, string>; body: object };
 
 const successReply = (body: object): Reply => ({ status: 200, headers: {}, body });
 
-const errorReply = (error: unknown): Reply => {
+function errorReply(error: unknown): Reply {
   if (!(error instanceof ServiceError)) throw error;
   const { name, message, status } = error;
   return { status, headers: { "x-amzn-errortype": name }, body: { message } };
-};
+}

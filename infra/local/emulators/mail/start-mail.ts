@@ -19,13 +19,13 @@ type Options = {
 };
 
 /** Starts the SES emulator, which stores every email in a local mailbox instead of sending it. */
-export const startMail = async ({
+export async function startMail({
   folder,
   clock,
   access,
   onBounced = () => undefined,
   port = 0,
-}: Options): Promise<Emulator & Mailbox> => {
+}: Options): Promise<Emulator & Mailbox> {
   const files = await openMailFiles(folder);
   const bounces = createBounceNotifier(files, onBounced);
 
@@ -50,7 +50,7 @@ export const startMail = async ({
       await server.close();
     },
   };
-};
+}
 
 /** Builds a message id in SES's format. */
 const buildMessageId = () => `0100${randomBytes(6).toString("hex")}-${randomUUID()}-000000`;

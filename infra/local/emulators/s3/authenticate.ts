@@ -29,7 +29,7 @@ const maxClockSkewMs = 15 * minuteMs;
 const maxExpirySeconds = 604_800;
 
 /** Verifies an S3 request's SigV4 signature, from the Authorization header or a presigned query. */
-export const authenticate = (request: S3Request, deps: AuthDeps): Authentication => {
+export function authenticate(request: S3Request, deps: AuthDeps): Authentication {
   const header = request.headers.get("authorization");
   const inQuery = request.query.some(([name]) => /^x-amz-(algorithm|signature)$/i.test(name));
   if (header !== undefined && inQuery) {
@@ -38,9 +38,9 @@ export const authenticate = (request: S3Request, deps: AuthDeps): Authentication
   if (header !== undefined) return authenticateHeader(request, header, deps);
   if (inQuery) return authenticateQuery(request, deps);
   throw new S3Error("AccessDenied", "Access Denied");
-};
+}
 
-const authenticateHeader = (request: S3Request, header: string, deps: AuthDeps) => {
+function authenticateHeader(request: S3Request, header: string, deps: AuthDeps) {
   const [, credential, signedHeaders, signature] =
     /^AWS4-HMAC-SHA256 +Credential=([^,\s]+), *SignedHeaders=([^,\s]+), *Signature=([^,\s]+)$/.exec(header) ?? [];
   if (!credential || !signedHeaders || !signature) {
@@ -72,9 +72,9 @@ const authenticateHeader = (request: S3Request, header: string, deps: AuthDeps) 
     payload,
   };
   return verifySignature(request, signatureFields, deps, "AuthorizationHeaderMalformed");
-};
+}
 
-const authenticateQuery = (request: S3Request, deps: AuthDeps) => {
+function authenticateQuery(request: S3Request, deps: AuthDeps) {
   const value = (name: string) => queryValue(request, `X-Amz-${name}`) ?? "";
   const malformed = (message: string) => new S3Error("AuthorizationQueryParametersError", message);
   const date = value("Date");
@@ -103,14 +103,14 @@ const authenticateQuery = (request: S3Request, deps: AuthDeps) => {
     });
   }
   return authentication;
-};
+}
 
-const verifySignature = (
+function verifySignature(
   request: S3Request,
   { credential: text, date, signedHeaders, signature, payload }: SignatureFields,
   { access }: AuthDeps,
   malformed: "AuthorizationHeaderMalformed" | "AuthorizationQueryParametersError",
-): Authentication => {
+): Authentication {
   const credential = parseCredential(text);
   if (credential?.day !== date.slice(0, 8)) {
     throw new S3Error(malformed, "The credential is malformed or of another day");
@@ -119,7 +119,7 @@ const verifySignature = (
   const canonical = canonicalRequest(request, signedHeaders, payload);
   const stringToSign = [signatureAlgorithm, date, credential.scope, sha256(canonical)].join("\n");
   return { caller: verifySigner({ access, credential, stringToSign, signature }), payload };
-};
+}
 
 const canonicalRequest = (
   { method, path, query, headers }: S3Request,
@@ -142,7 +142,7 @@ const canonicalRequest = (
   ].join("\n");
 
 /** Throws if `host` or an `x-amz-` header is present but unsigned. */
-const requireSignedHeaders = ({ headers }: S3Request, signedHeaders: readonly string[]): void => {
+function requireSignedHeaders({ headers }: S3Request, signedHeaders: readonly string[]): void {
   const unsigned = [...headers.keys()].filter(
     (name) =>
       (name === "host" || (name.startsWith("x-amz-") && name !== "x-amz-content-sha256")) &&
@@ -152,7 +152,7 @@ const requireSignedHeaders = ({ headers }: S3Request, signedHeaders: readonly st
   throw new S3Error("AccessDenied", "There were headers present in the request which were not signed", {
     details: { HeadersNotSigned: unsigned.join(", ") },
   });
-};
+}
 
 const uriEncode = (text: string) =>
   encodeURIComponent(text).replace(/[!'()*]/g, (character) => `%${character.charCodeAt(0).toString(16).toUpperCase()}`);

@@ -4,14 +4,14 @@ import { S3Error } from "./s3-error.ts";
 export type BodySource = AsyncIterator<Buffer, undefined>;
 
 /**
- * Reads a request body with an idle timeout. `100 Continue` is sent only when the first chunk is
- * requested, so a request rejected by its headers never transfers its body.
+ * Reads a request body with an idle timeout. `100 Continue` is sent only when the first chunk is requested, so a
+ * request rejected by its headers never transfers its body.
  */
-export const createBodySource = (
+export function createBodySource(
   request: IncomingMessage,
   response: ServerResponse,
   idleTimeoutMs: number,
-): BodySource => {
+): BodySource {
   const chunks: AsyncIterator<unknown, unknown> = request[Symbol.asyncIterator]();
   let continueSent = request.headers.expect === undefined;
   let finished = false;
@@ -29,9 +29,9 @@ export const createBodySource = (
       return { value };
     },
   };
-};
+}
 
-const withTimeout = async <Value>(idleTimeoutMs: number, pending: Promise<Value>): Promise<Value> => {
+async function withTimeout<Value>(idleTimeoutMs: number, pending: Promise<Value>): Promise<Value> {
   let timer: NodeJS.Timeout | undefined;
   const tooSlow = new Promise<never>((_, reject) => {
     timer = setTimeout(() => {
@@ -51,7 +51,7 @@ const withTimeout = async <Value>(idleTimeoutMs: number, pending: Promise<Value>
   } finally {
     clearTimeout(timer);
   }
-};
+}
 
 /** Reads a byte stream in pieces, buffering at most one chunk plus a delimiter. */
 type ByteReader = {
@@ -61,15 +61,12 @@ type ByteReader = {
   readonly until: (delimiter: Buffer) => AsyncGenerator<Buffer>;
 };
 
-/**
- * Creates a streaming byte reader. It throws `tooShort()` if the source ends before a read
- * completes.
- */
-export const createByteReader = (
+/** Creates a streaming byte reader. It throws `tooShort()` if the source ends before a read completes. */
+export function createByteReader(
   source: AsyncIterator<Buffer>,
   tooShort: () => Error,
   start: Buffer = Buffer.alloc(0),
-): ByteReader => {
+): ByteReader {
   let buffered = start;
 
   const readMore = async () => {
@@ -106,14 +103,14 @@ export const createByteReader = (
       }
     },
   };
-};
+}
 
 /** Concatenates chunks into one buffer. Throws `tooLong()` if they exceed `maxBytes`. */
-export const concatLimited = async (
+export async function concatLimited(
   pieces: AsyncIterable<Buffer>,
   maxBytes: number,
   tooLong: () => Error,
-): Promise<Buffer> => {
+): Promise<Buffer> {
   const parts: Buffer[] = [];
   let size = 0;
   for await (const piece of pieces) {
@@ -122,10 +119,10 @@ export const concatLimited = async (
     parts.push(piece);
   }
   return Buffer.concat(parts);
-};
+}
 
 /** Discards a body until it ends, `maxBytes` have been read, or the client times out. */
-export const drain = async (source: BodySource, maxBytes: number): Promise<void> => {
+export async function drain(source: BodySource, maxBytes: number): Promise<void> {
   try {
     for (let remaining = maxBytes; remaining > 0;) {
       const { done, value } = await source.next();
@@ -135,4 +132,4 @@ export const drain = async (source: BodySource, maxBytes: number): Promise<void>
   } catch {
     // The response does not depend on the rest of the body.
   }
-};
+}

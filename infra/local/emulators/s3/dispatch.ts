@@ -25,7 +25,7 @@ type Operation = {
 };
 
 /** Authenticates an S3 request and runs the operation that it addresses. */
-export const dispatchS3Request = async (deps: S3Deps, request: S3Request): Promise<S3Response> => {
+export async function dispatchS3Request(deps: S3Deps, request: S3Request): Promise<S3Response> {
   if (request.method === "OPTIONS") return preflight(request.headers);
   if (request.method === "POST" && request.bucket !== "" && request.key === "") {
     requireKnownQuery(request, /^$/);
@@ -40,7 +40,7 @@ export const dispatchS3Request = async (deps: S3Deps, request: S3Request): Promi
     request,
     settings: effectiveHeaders(request),
   });
-};
+}
 
 const listObjectsOperation: Operation = {
   run: listObjects,
@@ -59,15 +59,15 @@ const putOperation: Operation = { run: putObject, allowedQuery: /^$/ };
 const copyOperation: Operation = { run: copyObject, allowedQuery: /^$/ };
 
 /** Implements HeadBucket. */
-const headBucket = ({ request, buckets, caller }: OperationContext): S3Response => {
+function headBucket({ request, buckets, caller }: OperationContext): S3Response {
   requireBucketAccess(buckets, caller, request.bucket);
   requireBucket(buckets, request.bucket);
   return { status: 200, headers: { "x-amz-bucket-region": "local" } };
-};
+}
 
 const headBucketOperation: Operation = { run: headBucket, allowedQuery: /^$/ };
 
-const operationFor = (request: S3Request): Operation => {
+function operationFor(request: S3Request): Operation {
   const { method, key } = request;
   if (request.bucket === "") throw notAllowed();
   if (key === "") {
@@ -80,12 +80,12 @@ const operationFor = (request: S3Request): Operation => {
   if (method === "DELETE") return deleteOperation;
   if (method === "PUT") return effectiveHeaders(request).has("x-amz-copy-source") ? copyOperation : putOperation;
   throw notAllowed();
-};
+}
 
-const requireKnownQuery = ({ query }: S3Request, allowedQuery: RegExp) => {
+function requireKnownQuery({ query }: S3Request, allowedQuery: RegExp) {
   const unknown = query.find(([name]) => !allowedQuery.test(name) && name !== "x-id" && !/^x-amz-/i.test(name));
   if (unknown) throw notImplemented(`the parameter ${unknown[0]}`);
-};
+}
 
 const notAllowed = () => new S3Error("MethodNotAllowed", "The specified method is not allowed against this resource.");
 
@@ -106,7 +106,7 @@ export const corsHeaders = (headers: Headers): Record<string, string> =>
       }
     : {};
 
-const preflight = (headers: Headers): S3Response => {
+function preflight(headers: Headers): S3Response {
   const method = headers.get("access-control-request-method");
   if (!headers.has("origin") || method === undefined) {
     throw new S3Error("InvalidRequest", "Insufficient information. Origin request header needed.");
@@ -123,4 +123,4 @@ const preflight = (headers: Headers): S3Response => {
       ...(names !== undefined && { "access-control-allow-headers": names }),
     },
   };
-};
+}

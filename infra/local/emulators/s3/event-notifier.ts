@@ -10,10 +10,7 @@ const CreatedEvent = z.object({
 });
 type CreatedEvent = z.infer<typeof CreatedEvent>;
 
-/**
- * Handles an object-created event. It is called at least once per object, and retried until it
- * resolves.
- */
+/** Handles an object-created event. It is called at least once per object, and retried until it resolves. */
 export type OnCreated = (bucket: string, key: string, versionId: string, size: number) => Promise<void>;
 
 /** Runs a delivery later, as a malware scan does. Returns a function that cancels it. */
@@ -25,15 +22,15 @@ const maxConcurrency = 4;
 const maxRetryDelayMs = 60_000;
 
 /**
- * Creates the notifier that delivers pending object-created events, including those from before a
- * restart. `retryDelayMs` is the first delay after a failure and doubles each time.
+ * Creates the notifier that delivers pending object-created events, including those from before a restart.
+ * `retryDelayMs` is the first delay after a failure and doubles each time.
  */
-export const createEventNotifier = (
+export function createEventNotifier(
   database: DatabaseSync,
   onCreated: OnCreated,
   retryDelayMs: number,
   delayEvent?: DelayEvent,
-): EventNotifier => {
+): EventNotifier {
   const selectPending = database.prepare("SELECT * FROM announcements WHERE sequence > ? ORDER BY sequence");
   const deleteDelivered = database.prepare("DELETE FROM announcements WHERE sequence = ?");
   const waiting: { readonly event: CreatedEvent; readonly failures: number }[] = [];
@@ -100,4 +97,4 @@ export const createEventNotifier = (
       for (const cancel of cancels) cancel();
     },
   };
-};
+}

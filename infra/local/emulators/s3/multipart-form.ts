@@ -14,7 +14,7 @@ const maxHeaderBytes = 8192;
 const blankLine = Buffer.from("\r\n\r\n");
 
 /** Parses the fields of a multipart form and returns its file as an unread stream. */
-export const parseMultipartForm = async (source: BodySource, contentType: string): Promise<MultipartForm> => {
+export async function parseMultipartForm(source: BodySource, contentType: string): Promise<MultipartForm> {
   const delimiter = Buffer.from(`\r\n--${parseBoundary(contentType)}`);
   // The first delimiter has no preceding line break, so one is prepended.
   const reader = createByteReader(source, malformed, Buffer.from("\r\n"));
@@ -40,9 +40,9 @@ export const parseMultipartForm = async (source: BodySource, contentType: string
     }
     fields.set(name, decodeUtf8(value));
   }
-};
+}
 
-const parseBoundary = (contentType: string) => {
+function parseBoundary(contentType: string) {
   if (!/^multipart\/form-data\s*(;|$)/i.test(contentType)) {
     throw new S3Error("PreconditionFailed", "Bucket POST must be of the enclosure-type multipart/form-data");
   }
@@ -50,9 +50,9 @@ const parseBoundary = (contentType: string) => {
   const boundary = quoted ?? bare;
   if (boundary === undefined || boundary.length > 70) throw malformed();
   return boundary;
-};
+}
 
-const parseDisposition = (headers: string) => {
+function parseDisposition(headers: string) {
   const line = headers.split("\r\n").find((header) => /^content-disposition\s*:/i.test(header));
   if (!line || !/:\s*form-data\s*;/i.test(line)) throw malformed();
   const parameter = (name: string) => {
@@ -62,15 +62,15 @@ const parseDisposition = (headers: string) => {
   const name = parameter("name")?.toLowerCase();
   if (!name) throw malformed();
   return { name, fileName: parameter("filename") };
-};
+}
 
-const decodeUtf8 = (bytes: Buffer) => {
+function decodeUtf8(bytes: Buffer) {
   try {
     return new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(bytes);
   } catch {
     throw malformed();
   }
-};
+}
 
 const malformed = () =>
   new S3Error("MalformedPOSTRequest", "The body of your POST request is not well-formed multipart/form-data.");
@@ -90,7 +90,7 @@ const fieldsTooLarge = () =>
 const unexpandedFields = new Set(["policy", "x-amz-signature"]);
 
 /** Returns a form's fields with `${filename}` replaced by the uploaded file's base name. */
-export const expandFilename = ({ fields, fileName }: MultipartForm): ReadonlyMap<string, string> => {
+export function expandFilename({ fields, fileName }: MultipartForm): ReadonlyMap<string, string> {
   const name = fileName.replace(/^.*[/\\]/s, "");
   return new Map(
     [...fields].map(([field, value]) => [
@@ -98,4 +98,4 @@ export const expandFilename = ({ fields, fileName }: MultipartForm): ReadonlyMap
       unexpandedFields.has(field) ? value : value.replaceAll("${filename}", () => name),
     ]),
   );
-};
+}

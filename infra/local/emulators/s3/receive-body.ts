@@ -21,7 +21,7 @@ type ReceivedBody = {
 const trailerPayload = "STREAMING-UNSIGNED-PAYLOAD-TRAILER";
 
 /** Stages the body of a PUT on disk and verifies every digest sent with it. */
-export const receiveBody = async ({ request, settings, payload, store }: OperationContext): Promise<ReceivedBody> => {
+export async function receiveBody({ request, settings, payload, store }: OperationContext): Promise<ReceivedBody> {
   requireKnownPayload(payload);
   const chunked = payload === trailerPayload ? decodeAwsChunked(request.body) : undefined;
   const size = declaredSize(settings, chunked !== undefined);
@@ -41,7 +41,7 @@ export const receiveBody = async ({ request, settings, payload, store }: Operati
     await store.discard(staged);
     throw error;
   }
-};
+}
 
 async function* allChunks(source: BodySource) {
   for (;;) {
@@ -56,7 +56,7 @@ const exactSizeLimit = (size: number): SizeLimit => ({ bytes: size, exceeded: in
 const incomplete = () =>
   new S3Error("IncompleteBody", "You did not provide the number of bytes specified by the Content-Length HTTP header");
 
-const declaredSize = (settings: ReadonlyMap<string, string>, chunked: boolean) => {
+function declaredSize(settings: ReadonlyMap<string, string>, chunked: boolean) {
   const text = settings.get(chunked ? "x-amz-decoded-content-length" : "content-length");
   if (text === undefined) {
     throw new S3Error("MissingContentLength", "You must provide the Content-Length HTTP header.");
@@ -67,9 +67,9 @@ const declaredSize = (settings: ReadonlyMap<string, string>, chunked: boolean) =
   throw new S3Error("EntityTooLarge", "Your proposed upload exceeds the maximum allowed size", {
     details: { ProposedSize: size, MaxSizeAllowed: maxObjectBytes },
   });
-};
+}
 
-const requireKnownPayload = (payload: string) => {
+function requireKnownPayload(payload: string) {
   if (payload === trailerPayload || payload === "UNSIGNED-PAYLOAD") return;
   if (/^[0-9a-f]{64}$/.test(payload)) return;
   if (payload.startsWith("STREAMING-")) {
@@ -79,13 +79,13 @@ const requireKnownPayload = (payload: string) => {
     "InvalidArgument",
     "x-amz-content-sha256 must be UNSIGNED-PAYLOAD, STREAMING-UNSIGNED-PAYLOAD-TRAILER, or a valid sha256 value.",
   );
-};
+}
 
-const requireDeclaredChecksum = (
+function requireDeclaredChecksum(
   settings: ReadonlyMap<string, string>,
   headerChecksum: ClientChecksum | undefined,
   trailer: string | undefined,
-) => {
+) {
   const declaredAlgorithm = settings.get("x-amz-sdk-checksum-algorithm");
   const hasChecksumTrailer = trailer?.startsWith("x-amz-checksum-");
   if (trailer !== undefined && !hasChecksumTrailer) {
@@ -98,15 +98,15 @@ const requireDeclaredChecksum = (
     "InvalidRequest",
     "x-amz-sdk-checksum-algorithm specified, but no corresponding x-amz-checksum-* or x-amz-trailer headers were found.",
   );
-};
+}
 
-const verifyPayload = ({ sha256 }: StagedUpload, payload: string) => {
+function verifyPayload({ sha256 }: StagedUpload, payload: string) {
   if (!/^[0-9a-f]{64}$/.test(payload) || payload === sha256) return;
   throw new S3Error(
     "XAmzContentSHA256Mismatch",
     "The provided 'x-amz-content-sha256' header does not match what was computed.",
   );
-};
+}
 
 /** A decoded `aws-chunked` body. Trailers are available once `bytes` has been consumed. */
 type ChunkedBody = {
@@ -119,7 +119,7 @@ const maxLineBytes = 4096;
 const maxTrailers = 16;
 
 /** Decodes an `aws-chunked` body, which the SDK sends with a trailing checksum. */
-const decodeAwsChunked = (source: BodySource): ChunkedBody => {
+function decodeAwsChunked(source: BodySource): ChunkedBody {
   const reader = createByteReader(source, () => new S3Error("IncompleteBody", "The request ended inside a chunk"));
   const trailers = new Map<string, string>();
   const line = async () => {
@@ -142,12 +142,12 @@ const decodeAwsChunked = (source: BodySource): ChunkedBody => {
   }
 
   return { bytes: bytes(), trailer: (name) => trailers.get(name) };
-};
+}
 
-const parseChunkSize = (line: string) => {
+function parseChunkSize(line: string) {
   const [digits = ""] = line.split(";", 1);
   if (!/^[0-9a-f]{1,10}$/i.test(digits)) throw malformed("a bad chunk size");
   return Number.parseInt(digits, 16);
-};
+}
 
 const malformed = (what: string) => new S3Error("InvalidRequest", `The aws-chunked body has ${what}`);

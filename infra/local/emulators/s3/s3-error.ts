@@ -25,9 +25,7 @@ const statuses = {
   NoSuchBucket: 404,
   NoSuchKey: 404,
   NoSuchVersion: 404,
-  /**
-   * S3 returns 501. Here an unsupported request counts as the caller's error, not the emulator's.
-   */
+  /** S3 returns 501. Here an unsupported request counts as the caller's error, not the emulator's. */
   NotImplemented: 400,
   PreconditionFailed: 412,
   RequestTimeTooSkewed: 403,

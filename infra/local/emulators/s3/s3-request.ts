@@ -19,7 +19,7 @@ export type S3Request = {
 const maxKeyBytes = 1024;
 
 /** Parses the path-style URL and the headers of an S3 request. */
-export const parseS3Request = (incoming: IncomingMessage, body: BodySource): S3Request => {
+export function parseS3Request(incoming: IncomingMessage, body: BodySource): S3Request {
   const [rawPath = "", ...rest] = (incoming.url ?? "").split("?");
   const path = decodeComponent(rawPath);
   if (!path.startsWith("/")) throw invalidUri();
@@ -35,10 +35,10 @@ export const parseS3Request = (incoming: IncomingMessage, body: BodySource): S3R
     headers: new Map(Object.entries(incoming.headers).map(([name, value]) => [name, [value].flat().join(",")])),
     body,
   };
-};
+}
 
 /** Throws if an object key exceeds 1,024 bytes or contains NUL. */
-export const requireKeyLength = (key: string): void => {
+export function requireKeyLength(key: string): void {
   const size = Buffer.byteLength(key);
   if (size > maxKeyBytes) {
     throw new S3Error("KeyTooLongError", "Your key is too long", {
@@ -46,7 +46,7 @@ export const requireKeyLength = (key: string): void => {
     });
   }
   if (key.includes("\0")) throw invalidUri();
-};
+}
 
 /** Returns the first value of a query parameter. */
 export const queryValue = ({ query }: Pick<S3Request, "query">, name: string) =>
@@ -61,12 +61,12 @@ const parseQuery = (query: string) =>
       return [decodeComponent(name), decodeComponent(value.join("="))] as const;
     });
 
-const decodeComponent = (text: string) => {
+function decodeComponent(text: string) {
   try {
     return decodeURIComponent(text);
   } catch {
     throw invalidUri();
   }
-};
+}
 
 const invalidUri = () => new S3Error("InvalidURI", "Couldn't parse the specified URI.");

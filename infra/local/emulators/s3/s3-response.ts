@@ -22,7 +22,7 @@ export const xmlResponse = (
   body: document,
 });
 
-export const errorResponse = (error: S3Error, path: string, requestId: string): S3Response => {
+export function errorResponse(error: S3Error, path: string, requestId: string): S3Response {
   const nodes: XmlNode[] = [
     ["Code", error.code],
     ["Message", error.message],
@@ -31,14 +31,14 @@ export const errorResponse = (error: S3Error, path: string, requestId: string): 
     ["RequestId", requestId],
   ];
   return xmlResponse(error.status, xmlDocument(["Error", nodes]), error.headers);
-};
+}
 
 /** Writes the status, headers and body. The caller ends the response after draining the request. */
-export const writeS3Response = async (
+export async function writeS3Response(
   response: ServerResponse,
   { status, headers = {}, body }: S3Response,
   withBody: boolean,
-): Promise<void> => {
+): Promise<void> {
   const hasLength = status !== 204 && status !== 304;
   const length = typeof body === "object" ? body.length : Buffer.byteLength(body ?? "");
   response.writeHead(status, {
@@ -48,25 +48,25 @@ export const writeS3Response = async (
   if (typeof body === "object") return sendFile(response, body);
   if (withBody && hasLength && body) response.write(body);
   else response.flushHeaders();
-};
+}
 
-const sendFile = async (response: ServerResponse, { descriptor, start, length }: FilePart) => {
+async function sendFile(response: ServerResponse, { descriptor, start, length }: FilePart) {
   if (length === 0) {
     closeSync(descriptor);
     return;
   }
   const file = createReadStream("", { fd: descriptor, start, end: start + length - 1 });
   await pipeline(file, response, { end: false });
-};
+}
 
 /** An XML element: its name, then its text or children. */
 export type XmlNode = readonly [name: string, content: string | number | boolean | readonly XmlNode[]];
 
 /** Serializes an XML document as S3 does. All text is escaped here. */
-export const xmlDocument = ([name, content]: XmlNode, namespace?: string): string => {
+export function xmlDocument([name, content]: XmlNode, namespace?: string): string {
   const attribute = namespace === undefined ? "" : ` xmlns="${escapeXml(namespace)}"`;
   return `<?xml version="1.0" encoding="UTF-8"?>\n<${name}${attribute}>${serializeContent(content)}</${name}>`;
-};
+}
 
 export const s3Namespace = "http://s3.amazonaws.com/doc/2006-03-01/";
 

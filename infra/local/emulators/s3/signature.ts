@@ -15,21 +15,21 @@ type Credential = {
 };
 
 /** Parses a SigV4 credential for S3. Returns undefined if it is malformed. */
-export const parseCredential = (text: string): Credential | undefined => {
+export function parseCredential(text: string): Credential | undefined {
   const match = /^([^/]+)\/((\d{8})\/([a-z0-9-]+)\/s3\/aws4_request)$/.exec(text);
   const [, accessKeyId, scope, day, region] = match ?? [];
   if (!accessKeyId || !scope || !day || !region) return undefined;
   return { accessKeyId, day, scope, region };
-};
+}
 
 /** Parses a SigV4 timestamp such as `20260131T101500Z` to epoch milliseconds. */
-export const parseSigningTime = (text: string): number | undefined => {
+export function parseSigningTime(text: string): number | undefined {
   const [, ...parts] = /^(\d{4})(\d\d)(\d\d)T(\d\d)(\d\d)(\d\d)Z$/.exec(text) ?? [];
   const [year, month, day, hour, minute, second] = parts;
   if (second === undefined) return undefined;
   const time = Date.parse(`${year}-${month}-${day}T${hour}:${minute}:${second}Z`);
   return Number.isNaN(time) ? undefined : time;
-};
+}
 
 type SignatureInput = {
   readonly access: Access;
@@ -39,7 +39,7 @@ type SignatureInput = {
 };
 
 /** Verifies a SigV4 signature and returns the caller who made it. Throws S3's error otherwise. */
-export const verifySigner = ({ access, credential, stringToSign, signature }: SignatureInput): Caller => {
+export function verifySigner({ access, credential, stringToSign, signature }: SignatureInput): Caller {
   const caller = access.findCaller(credential.accessKeyId);
   const secret = access.findSecret(credential.accessKeyId);
   if (!caller || secret === undefined) {
@@ -54,7 +54,7 @@ export const verifySigner = ({ access, credential, stringToSign, signature }: Si
     );
   }
   return caller;
-};
+}
 
 /** Returns the hex SHA-256 digest of a string. */
 export const sha256 = (text: string): string => createHash("sha256").update(text).digest("hex");
@@ -65,7 +65,7 @@ const signingKey = (secret: string, { day, region }: Credential) =>
   [region, "s3", "aws4_request"].reduce<Buffer>(hmac, hmac(`AWS4${secret}`, day));
 
 /** Verifies the signature of a POST form's policy and returns the caller who signed it. */
-export const verifyFormSigner = (fields: ReadonlyMap<string, string>, access: Access): Caller => {
+export function verifyFormSigner(fields: ReadonlyMap<string, string>, access: Access): Caller {
   const field = (name: string) => fields.get(name) ?? "";
   if (!fields.has("policy") || !fields.has("x-amz-signature")) {
     throw new S3Error("AccessDenied", "Access Denied");
@@ -81,7 +81,7 @@ export const verifyFormSigner = (fields: ReadonlyMap<string, string>, access: Ac
     stringToSign: field("policy"),
     signature: field("x-amz-signature"),
   });
-};
+}
 
 const invalidField = (name: string) =>
   new S3Error("InvalidArgument", `The field ${name} is missing or malformed`, {

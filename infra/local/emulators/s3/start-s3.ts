@@ -35,7 +35,7 @@ type Options = {
 const requestTimeoutMs = 600_000;
 
 /** Starts the S3 emulator. Signature expiry and Object Lock use the host's virtual clock. */
-export const startS3 = async ({
+export async function startS3({
   folder,
   clock,
   access,
@@ -45,7 +45,7 @@ export const startS3 = async ({
   port = 0,
   idleTimeoutMs = 20_000,
   retryDelayMs = 500,
-}: Options): Promise<Emulator & { readonly applyLifecycle: () => void }> => {
+}: Options): Promise<Emulator & { readonly applyLifecycle: () => void }> {
   const folders = prepareStoreFolders(folder);
   const database = openVersionIndex(folders.index);
   removeOrphanedFiles(folders, database);
@@ -78,8 +78,7 @@ export const startS3 = async ({
     active.add(work);
   };
   server.on("request", accept).on("checkContinue", accept);
-  // Longer than the body's idle timeout, so that a slow client gets the error before the socket
-  // closes.
+  // Longer than the body's idle timeout, so that a slow client gets the error before the socket closes.
   server.timeout = idleTimeoutMs + 10_000;
   server.listen(port, "127.0.0.1");
   await once(server, "listening").catch((error: unknown) => {
@@ -102,15 +101,15 @@ export const startS3 = async ({
       database.close();
     },
   };
-};
+}
 
 const matchesNotifyPrefix = ({ notifyPrefixes }: Bucket, key: string) =>
   notifyPrefixes?.some((prefix) => key.startsWith(prefix)) ?? true;
 
-const portOf = (address: string | AddressInfo | null) => {
+function portOf(address: string | AddressInfo | null) {
   if (address === null || typeof address === "string") throw new Error("The S3 emulator has no TCP port");
   return address.port;
-};
+}
 
 const maxDrainBytesOnSuccess = 65_536;
 const maxDrainBytes = 64 * 1024 * 1024;
@@ -138,12 +137,12 @@ const handleRequest =
     }
   };
 
-const buildResponse = async (
+async function buildResponse(
   deps: S3Deps,
   incoming: IncomingMessage,
   source: BodySource,
   requestId: string,
-): Promise<S3Response> => {
+): Promise<S3Response> {
   const [path = ""] = (incoming.url ?? "").split("?");
   let cors: Record<string, string> = {};
   try {
@@ -156,12 +155,12 @@ const buildResponse = async (
     const result = errorResponse(s3Error, path, requestId);
     return { ...result, headers: { ...cors, ...result.headers } };
   }
-};
+}
 
-const internalError = (error: unknown, requestId: string) => {
+function internalError(error: unknown, requestId: string) {
   console.error(`the S3 emulator failed on request ${requestId}`, error);
   return new S3Error("InternalError", "We encountered an internal error. Please try again.");
-};
+}
 
 const hasBody = ({ headers }: IncomingMessage) =>
   headers["transfer-encoding"] !== undefined || Number(headers["content-length"] ?? 0) > 0;

@@ -11,11 +11,8 @@ type TaskCalls = {
   readonly abandonAll: () => void;
 };
 
-/**
- * Creates the tracker of task function calls. `onResult` receives every result, even of an
- * abandoned call.
- */
-export const createTaskCalls = (invoke: InvokeTask, busy: ActivityTracker, onResult: OnTaskResult): TaskCalls => {
+/** Creates the tracker of task function calls. `onResult` receives every result, even of an abandoned call. */
+export function createTaskCalls(invoke: InvokeTask, busy: ActivityTracker, onResult: OnTaskResult): TaskCalls {
   const inFlight = new Map<string, () => void>();
 
   return {
@@ -45,18 +42,18 @@ export const createTaskCalls = (invoke: InvokeTask, busy: ActivityTracker, onRes
       for (const end of inFlight.values()) end();
     },
   };
-};
+}
 
 const keyOf = ({ id, position: { step } }: Execution) => (step.at === "calling" ? `${id}:${step.call}` : "");
 
-const invokeSafely = async (invoke: InvokeTask, name: string, payload: unknown): Promise<TaskResult> => {
+async function invokeSafely(invoke: InvokeTask, name: string, payload: unknown): Promise<TaskResult> {
   try {
     return await invoke(name, payload);
   } catch (thrown) {
     const error = { errorType: "Lambda.SdkClientException", errorMessage: String(thrown) };
     return { payload: null, error };
   }
-};
+}
 
 /** Tracks the engine's work in progress, so that a test or the clock can wait until it is idle. */
 type ActivityTracker = {
@@ -71,7 +68,7 @@ type ActivityTracker = {
 type Waiter = { readonly mark: number; remaining: number; readonly settle: () => void };
 
 /** Creates a tracker of the workflow engine's work in progress. */
-export const createActivityTracker = (): ActivityTracker => {
+export function createActivityTracker(): ActivityTracker {
   const active = new Set<number>();
   const waiters = new Set<Waiter>();
   let last = 0;
@@ -103,4 +100,4 @@ export const createActivityTracker = (): ActivityTracker => {
         else waiters.add({ mark, remaining, settle });
       }),
   };
-};
+}

@@ -10,18 +10,14 @@ type Stores = {
   readonly history: HistoryStore;
 };
 
-/**
- * Persists a transition and returns the updated execution, or undefined if another transition was
- * saved first.
- */
+/** Persists a transition and returns the updated execution, or undefined if another transition was saved first. */
 export type Checkpoint = (execution: Execution, transition: Transition, now: number) => Execution | undefined;
 
 // Step Functions fails an execution whose history exceeds this.
 const maxHistoryEvents = 25_000;
 
 /**
- * Creates the function that saves a transition in one transaction: the position, the history events
- * and any task token.
+ * Creates the function that saves a transition in one transaction: the position, the history events and any task token.
  */
 export const createCheckpointWriter =
   ({ database, executions, history }: Stores): Checkpoint =>
@@ -59,11 +55,11 @@ const endedFields = (ending: ExecutionEnding, now: number) => ({
     : { error: ending.failure.error, cause: ending.failure.cause }),
 });
 
-const enforceHistoryLimit = (execution: Execution, transition: Transition): Transition => {
+function enforceHistoryLimit(execution: Execution, transition: Transition): Transition {
   if ("ending" in transition || execution.events + transition.events.length < maxHistoryEvents) return transition;
   const failure = {
     error: "States.Runtime",
     cause: `The execution reached the maximum number of history events (${maxHistoryEvents}).`,
   };
   return { ending: { status: "FAILED", failure }, events: [historyEvents.failed(failure)] };
-};
+}

@@ -21,17 +21,11 @@ type EngineDeps = {
   readonly onFailed?: ((execution: Execution) => void) | undefined;
 };
 
-/**
- * Advances state machine executions, on their own and in response to task results, API calls and
- * timers.
- */
+/** Advances state machine executions, on their own and in response to task results, API calls and timers. */
 export type Engine = {
   /** Continues a stored execution from its current position. */
   readonly resume: (execution: Execution) => void;
-  /**
-   * Saves an externally triggered transition and continues. Returns false if another transition was
-   * saved first.
-   */
+  /** Saves an externally triggered transition and continues. Returns false if another transition was saved first. */
   readonly applyTransition: (execution: Execution, transition: Transition) => boolean;
   /** Resolves when no execution can advance without time passing or outside input. */
   readonly settled: () => Promise<void>;
@@ -39,7 +33,7 @@ export type Engine = {
 };
 
 /** Starts the workflow engine and resumes every running execution. */
-export const startEngine = (deps: EngineDeps): Engine => {
+export function startEngine(deps: EngineDeps): Engine {
   const { executions, checkpoint, machineOf, clock, invoke } = deps;
   const busy = createActivityTracker();
   const taskCalls = createTaskCalls(invoke, busy, (id, call, result) => {
@@ -124,7 +118,7 @@ export const startEngine = (deps: EngineDeps): Engine => {
       await busy.idleSince(0);
     },
   };
-};
+}
 
 /** Builds the context for computing an execution's next transition. */
 const buildContext = (execution: Execution, now: number): TransitionContext => ({
@@ -155,11 +149,11 @@ type DueTimer = {
 };
 
 /** Due times are stored with the executions, so the timer has no state of its own to persist. */
-const createDueTimer = (
+function createDueTimer(
   clock: VirtualClock,
   nextDue: () => number | undefined,
   processDue: () => Promise<void>,
-): DueTimer => {
+): DueTimer {
   let due = Infinity;
   let cancel: () => void = () => undefined;
 
@@ -184,4 +178,4 @@ const createDueTimer = (
       cancel();
     },
   };
-};
+}

@@ -16,8 +16,8 @@ export class StateError extends Error {
 }
 
 /**
- * Step Functions reports a missed heartbeat as States.Timeout, but States.HeartbeatTimeout also
- * catches it. This cause identifies it.
+ * Step Functions reports a missed heartbeat as States.Timeout, but States.HeartbeatTimeout also catches it. This cause
+ * identifies it.
  */
 export const missedHeartbeatCause = "The task did not send a heartbeat in time.";
 

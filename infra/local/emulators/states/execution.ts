@@ -43,8 +43,8 @@ const Limits = {
 };
 
 /**
- * An execution's phase within its current state. At `entering`, `succeeded` and `failed` the engine
- * continues by itself; at the others it waits for a function, a task token or a timer.
+ * An execution's phase within its current state. At `entering`, `succeeded` and `failed` the engine continues by
+ * itself; at the others it waits for a function, a task token or a timer.
  */
 export const StateStep = z.discriminatedUnion("at", [
   z.object({ at: z.literal("entering") }),
@@ -77,7 +77,7 @@ export const ExecutionPosition = z.object({
 export type ExecutionPosition = z.infer<typeof ExecutionPosition>;
 
 /** Returns when a step's wait, retry delay or timeout expires, in epoch milliseconds. */
-export const dueAt = (step: StateStep): number | undefined => {
+export function dueAt(step: StateStep): number | undefined {
   switch (step.at) {
     case "retrying":
     case "sleeping":
@@ -90,7 +90,7 @@ export const dueAt = (step: StateStep): number | undefined => {
     case "failed":
       return undefined;
   }
-};
+}
 
 /** Returns the earlier of two optional times. */
 export const earlierOf = (a: number | undefined, b: number | undefined): number | undefined =>

@@ -6,11 +6,8 @@ import { type ExecutionEnding, historyEvents, type Transition } from "./transiti
 
 type Calling = Extract<StateStep, { at: "calling" }>;
 
-/**
- * Returns the transition for a task function's result: success, failure, or waiting for the task
- * token.
- */
-export const transitionAfterCall = (position: ExecutionPosition, step: Calling, taskResult: TaskResult): Transition => {
+/** Returns the transition for a task function's result: success, failure, or waiting for the task token. */
+export function transitionAfterCall(position: ExecutionPosition, step: Calling, taskResult: TaskResult): Transition {
   const token = step.token !== undefined;
   if (taskResult.error) return taskFailed(position, token, toFailure(taskResult.error));
   const result = {
@@ -33,7 +30,7 @@ export const transitionAfterCall = (position: ExecutionPosition, step: Calling, 
     },
     events: [historyEvents.submitted(result)],
   };
-};
+}
 
 /** Returns the transition for a task that succeeded, through its function or SendTaskSuccess. */
 export const taskSucceeded = (position: ExecutionPosition, token: boolean, result: unknown): Transition => ({
@@ -48,14 +45,14 @@ export const taskFailed = (position: ExecutionPosition, token: boolean, failure:
 });
 
 /** Returns the transition that aborts or times out an execution. No catcher applies. */
-export const stopTransition = (status: "ABORTED" | "TIMED_OUT", failure: StateFailure): Transition => {
+export function stopTransition(status: "ABORTED" | "TIMED_OUT", failure: StateFailure): Transition {
   const ending: ExecutionEnding = { status, failure };
   const event = status === "ABORTED" ? historyEvents.aborted(failure) : historyEvents.timedOut(failure);
   return { ending, events: [event] };
-};
+}
 
 /** Returns the transition for an execution whose wait, retry delay or timeout has expired. */
-export const transitionWhenDue = ({ position, deadline = Infinity }: Execution, now: number): Transition => {
+export function transitionWhenDue({ position, deadline = Infinity }: Execution, now: number): Transition {
   const { step } = position;
   const due = dueAt(step) ?? Infinity;
   if (deadline <= now && deadline <= due) return stopTransition("TIMED_OUT", {});
@@ -72,13 +69,13 @@ export const transitionWhenDue = ({ position, deadline = Infinity }: Execution, 
     case "failed":
       throw new Error(`No timer can be due at step "${step.at}"`);
   }
-};
+}
 
-const timeoutTransition = (
+function timeoutTransition(
   position: ExecutionPosition,
   step: Extract<StateStep, { at: "calling" | "waiting" }>,
   now: number,
-): Transition => {
+): Transition {
   const isHeartbeatLate = step.heartbeat !== undefined && step.heartbeat.due <= now;
   const isPastDeadline = step.deadline !== undefined && step.deadline <= now;
   const failure = {
@@ -89,7 +86,7 @@ const timeoutTransition = (
     position: { ...position, step: { at: "failed", failure } },
     events: [historyEvents.taskTimedOut(step.token !== undefined, failure)],
   };
-};
+}
 
 // The cause is plain text for Lambda service errors, and the error JSON for function errors.
 const toFailure = (error: NonNullable<TaskResult["error"]>): StateFailure => ({

@@ -17,9 +17,7 @@ const FunctionError = z.looseObject({
   errorMessage: z.string().default(""),
 });
 
-/**
- * Creates a task invoker for an endpoint with Lambda's Invoke API, such as AWS_ENDPOINT_URL_LAMBDA.
- */
+/** Creates a task invoker for an endpoint with Lambda's Invoke API, such as AWS_ENDPOINT_URL_LAMBDA. */
 export const createEndpointInvoker =
   (endpoint: string): InvokeTask =>
   async (functionName, payload) => {
@@ -37,30 +35,30 @@ export const createEndpointInvoker =
     }
   };
 
-const readResult = async (response: Response): Promise<TaskResult> => {
+async function readResult(response: Response): Promise<TaskResult> {
   const text = await response.text();
   if (!response.ok) return failedTask(errorNameFor(response.status), text);
   const payload = text === "" ? null : parseJsonOrText(text);
   if (!response.headers.has("x-amz-function-error")) return { payload };
   const error = FunctionError.safeParse(payload);
   return { payload, error: error.data ?? FunctionError.parse({}) };
-};
+}
 
-const errorNameFor = (status: number) => {
+function errorNameFor(status: number) {
   if (status === 404) return "Lambda.ResourceNotFoundException";
   if (status === 429) return "Lambda.TooManyRequestsException";
   return status >= 500 ? "Lambda.ServiceException" : "Lambda.AWSLambdaException";
-};
+}
 
 export const failedTask = (errorType: string, errorMessage: string): TaskResult => ({
   payload: null,
   error: { errorType, errorMessage },
 });
 
-const parseJsonOrText = (text: string): unknown => {
+function parseJsonOrText(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {
     return text;
   }
-};
+}

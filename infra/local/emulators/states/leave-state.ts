@@ -16,11 +16,8 @@ type LeaveStateInput = {
   readonly defaultOutput: unknown;
 };
 
-/**
- * Evaluates Assign and Output, both against the old variables, then enters the next state or ends
- * the execution.
- */
-export const leaveState = async (input: LeaveStateInput): Promise<Transition> => {
+/** Evaluates Assign and Output, both against the old variables, then enters the next state or ends the execution. */
+export async function leaveState(input: LeaveStateInput): Promise<Transition> {
   const { machine, position, state, scope, now, exit, next, defaultOutput } = input;
   const assigned = exit.assign ? checkPayloadSize(await exit.assign(scope), "the variables") : {};
   const output = checkPayloadSize(exit.output ? await exit.output(scope) : defaultOutput, "the output");
@@ -34,16 +31,16 @@ export const leaveState = async (input: LeaveStateInput): Promise<Transition> =>
   const variables = { ...position.variables, ...(typeof assigned === "object" && assigned) };
   const entered = positionAtEntry(machine, next, output, variables, now);
   return { position: entered.position, events: [exitedEvent, ...entered.events] };
-};
+}
 
 /** Returns the position and history event for entering a state. */
-export const positionAtEntry = (
+export function positionAtEntry(
   machine: CompiledMachine,
   name: string,
   input: unknown,
   variables: ExecutionPosition["variables"],
   now: number,
-) => {
+) {
   const state = machine.states.get(name);
   if (!state) throw new Error(`The state machine has no state ${name}`);
   const retries = state.type === "Task" ? state.retry.map(() => 0) : [];
@@ -56,4 +53,4 @@ export const positionAtEntry = (
     step: { at: "entering" },
   };
   return { position, events: [historyEvents.entered(state.type, name, input)] };
-};
+}

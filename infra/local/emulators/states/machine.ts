@@ -1,10 +1,7 @@
 import type { Retrier } from "./language/definition.ts";
 import type { CompiledExpression } from "./language/expressions.ts";
 
-/**
- * The Assign and Output of a state, choice rule or catcher. Both are evaluated against the old
- * variables.
- */
+/** The Assign and Output of a state, choice rule or catcher. Both are evaluated against the old variables. */
 export type StateExit = {
   readonly assign?: CompiledExpression | undefined;
   readonly output?: CompiledExpression | undefined;

@@ -7,10 +7,8 @@ import type { ChoiceState, FailState, MachineState, WaitState } from "./machine.
 import { errorOutput, scheduleTask, buildScope, evaluateField } from "./schedule-task.ts";
 import { historyEvents, type TransitionInput, type Transition } from "./transition.ts";
 
-/**
- * Computes an execution's next automatic transition, or undefined if it is waiting. Saves nothing.
- */
-export const nextTransition = async (current: TransitionInput): Promise<Transition | undefined> => {
+/** Computes an execution's next automatic transition, or undefined if it is waiting. Saves nothing. */
+export async function nextTransition(current: TransitionInput): Promise<Transition | undefined> {
   const { machine, position } = current;
   const state = machine.states.get(position.state);
   if (!state) throw new Error(`The state machine has no state ${position.state}`);
@@ -27,9 +25,9 @@ export const nextTransition = async (current: TransitionInput): Promise<Transiti
     }
     return { position: { ...position, step: { at: "failed", failure } }, events: [event] };
   }
-};
+}
 
-const computeTransition = async (state: MachineState, current: TransitionInput): Promise<Transition | undefined> => {
+async function computeTransition(state: MachineState, current: TransitionInput): Promise<Transition | undefined> {
   const { machine, position, context } = current;
   const { step } = position;
   switch (step.at) {
@@ -59,14 +57,14 @@ const computeTransition = async (state: MachineState, current: TransitionInput):
     case "sleeping":
       return undefined;
   }
-};
+}
 
 /** Handles a failure with a retry, a catcher, or by failing the execution. */
-const failState = async (
+async function failState(
   state: MachineState,
   { machine, position, context }: TransitionInput,
   failure: StateFailure,
-): Promise<Transition> => {
+): Promise<Transition> {
   if (state.type !== "Task") return failExecution(failure);
 
   // Only the first matching retrier applies, even when its attempts are exhausted.
@@ -91,21 +89,21 @@ const failState = async (
     next: catcher.next,
     defaultOutput: errorOutput(failure),
   });
-};
+}
 
 const failExecution = (failure: StateFailure): Transition => ({
   ending: { status: "FAILED", failure },
   events: [historyEvents.failed(failure)],
 });
 
-const retryDelayMs = (retrier: Retrier, used: number, random: () => number) => {
+function retryDelayMs(retrier: Retrier, used: number, random: () => number) {
   const grown = retrier.IntervalSeconds * retrier.BackoffRate ** used;
   const seconds = Math.min(grown, retrier.MaxDelaySeconds ?? Infinity, 99_999_999);
   return Math.round(1000 * seconds * (retrier.JitterStrategy === "FULL" ? random() : 1));
-};
+}
 
 /** Runs a state until it exits, waits or has a function to call. */
-const enterState = (state: MachineState, current: TransitionInput): Promise<Transition> => {
+function enterState(state: MachineState, current: TransitionInput): Promise<Transition> {
   const { machine, position, context } = current;
   const scope = buildScope(position, context);
   const leaving = {
@@ -134,17 +132,17 @@ const enterState = (state: MachineState, current: TransitionInput): Promise<Tran
     case "Task":
       return scheduleTask(state, position, context);
   }
-};
+}
 
-const choose = async (state: ChoiceState, scope: ExpressionScope) => {
+async function choose(state: ChoiceState, scope: ExpressionScope) {
   for (const rule of state.rules) {
     if (await evaluateField(rule.condition, scope, z.boolean(), "Condition")) return rule;
   }
   if (state.otherwise) return state.otherwise;
   throw new StateError("States.NoChoiceMatched", "No rule matched and there is no Default.");
-};
+}
 
-const runFailState = async (state: FailState, scope: ExpressionScope): Promise<Transition> => {
+async function runFailState(state: FailState, scope: ExpressionScope): Promise<Transition> {
   const evaluateText = async (query: CompiledExpression | undefined, field: string) =>
     query && (await evaluateField(query, scope, z.string(), field));
   const failure = {
@@ -152,7 +150,7 @@ const runFailState = async (state: FailState, scope: ExpressionScope): Promise<T
     cause: await evaluateText(state.cause, "Cause"),
   };
   return { ending: { status: "FAILED", failure }, events: [historyEvents.failed(failure)] };
-};
+}
 
 const Seconds = z.int().min(0).max(99_999_999);
 const Timestamp = z.iso.datetime({ offset: true });

@@ -10,15 +10,12 @@ import { type TransitionContext, historyEvents, type Transition } from "./transi
 const Seconds = z.int().min(1).max(99_999_999);
 const FunctionName = z.string().min(1);
 
-/**
- * Returns the transition that starts one attempt of a Task: its function, payload, new task token
- * and timeouts.
- */
-export const scheduleTask = async (
+/** Returns the transition that starts one attempt of a Task: its function, payload, new task token and timeouts. */
+export async function scheduleTask(
   state: TaskState,
   position: ExecutionPosition,
   about: TransitionContext,
-): Promise<Transition> => {
+): Promise<Transition> {
   const token = state.token ? about.newToken() : undefined;
   const scope = buildScope(position, about, token === undefined ? {} : { token });
   const seconds = async (query: CompiledExpression | undefined, field: string) =>
@@ -58,7 +55,7 @@ export const scheduleTask = async (
       historyEvents.taskStarted(state.token),
     ],
   };
-};
+}
 
 type ScopeExtras = {
   readonly result?: unknown;
@@ -105,16 +102,13 @@ const buildContextObject = (position: ExecutionPosition, { execution }: Transiti
   ...(token !== undefined && { Task: { Token: token } }),
 });
 
-/**
- * Evaluates a field's expression and checks its type. Throws States.QueryEvaluationError on a
- * mismatch.
- */
-export const evaluateField = async <T>(
+/** Evaluates a field's expression and checks its type. Throws States.QueryEvaluationError on a mismatch. */
+export async function evaluateField<T>(
   query: CompiledExpression,
   scope: ExpressionScope,
   type: z.ZodType<T>,
   field: string,
-): Promise<T> => {
+): Promise<T> {
   const parsed = type.safeParse(await query(scope));
   if (parsed.success) return parsed.data;
   const reason = parsed.error.issues[0]?.message ?? "unexpected value";
@@ -122,4 +116,4 @@ export const evaluateField = async <T>(
     "States.QueryEvaluationError",
     `The expression specified for the field '${field}' gave an unusable value: ${reason}`,
   );
-};
+}

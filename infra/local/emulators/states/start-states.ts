@@ -14,8 +14,8 @@ import type { InvokeTask } from "./invoke.ts";
 import { fromJson } from "./language/payload.ts";
 
 /**
- * What a request with an unknown access key may do: nothing, use state machines of its own, or also
- * read the product's executions.
+ * What a request with an unknown access key may do: nothing, use state machines of its own, or also read the product's
+ * executions.
  */
 export type UnknownCallers = "refused" | "own-machines" | "read-executions";
 
@@ -36,12 +36,12 @@ type Options = {
 export type StatesEmulator = Emulator & Pick<StatesService, "call" | "executions" | "settled">;
 
 /** Starts the Step Functions emulator and resumes the executions stored in its file. */
-export const startStates = async ({
+export async function startStates({
   port = 0,
   access,
   unknownCallers = "own-machines",
   ...serviceOptions
-}: Options): Promise<StatesEmulator> => {
+}: Options): Promise<StatesEmulator> {
   // Bind the port first: opening the file locks it and immediately resumes its executions.
   const opened = Promise.withResolvers<StatesService>();
   const server = await startLoopbackServer(
@@ -61,23 +61,23 @@ export const startStates = async ({
       await service.close();
     },
   };
-};
+}
 
-const openService = async (serviceOptions: Parameters<typeof openStatesService>[0], server: Emulator) => {
+async function openService(serviceOptions: Parameters<typeof openStatesService>[0], server: Emulator) {
   try {
     return openStatesService(serviceOptions);
   } catch (error) {
     await server.close();
     throw error;
   }
-};
+}
 
-const handleRequest = async (
+async function handleRequest(
   service: StatesService,
   policy: Policy | undefined,
   request: IncomingMessage,
   response: ServerResponse,
-) => {
+) {
   const send = (status: number, body: unknown) => {
     response.writeHead(status, { "content-type": "application/x-amz-json-1.0" });
     response.end(JSON.stringify(body));
@@ -93,31 +93,31 @@ const handleRequest = async (
     const { name, message } = known ? thrown : { name: "InternalFailure", message: "see the log" };
     send(known ? 400 : 500, { __type: name, message });
   }
-};
+}
 
 const parseOperation = ({ headers }: IncomingMessage) =>
   /^AWSStepFunctions\.(\w+)$/u.exec(String(headers["x-amz-target"]))?.[1] ?? "";
 
-const readJsonBody = async (request: IncomingMessage): Promise<unknown> => {
+async function readJsonBody(request: IncomingMessage): Promise<unknown> {
   const body = await text(request);
   try {
     return fromJson(body === "" ? "{}" : body);
   } catch {
     throw new ApiError("SerializationException", "the request is not JSON");
   }
-};
+}
 
 type Policy = { readonly access: Access; readonly unknownCallers: UnknownCallers };
 
 type MachineGrants = NonNullable<Grants["machines"]>;
 
 /** Throws AccessDeniedException unless the caller has a grant for the operation. */
-const assertAuthorized = (
+function assertAuthorized(
   { access, unknownCallers }: Policy,
   authorization: string | undefined,
   operation: string,
   request: unknown,
-): void => {
+): void {
   const keyId = /Credential=([^/,\s]+)\//u.exec(authorization ?? "")?.[1];
   const caller = keyId === undefined ? undefined : access.findCaller(keyId);
   if (keyId !== undefined && !caller && isOpenToUnknownCallers(unknownCallers, operation, request)) return;
@@ -125,9 +125,9 @@ const assertAuthorized = (
   if (caller && (caller.grants === "everything" || isGranted(caller.grants.machines ?? [], operation, request))) return;
   const who = caller ? `User: ${caller.name}` : "An unknown access key";
   throw new ApiError("AccessDeniedException", `${who} is not authorized to perform: states:${operation}`);
-};
+}
 
-const isGranted = (granted: MachineGrants, operation: string, request: unknown): boolean => {
+function isGranted(granted: MachineGrants, operation: string, request: unknown): boolean {
   if (operation.startsWith("SendTask")) return granted.includes("resume");
   if (/^(Describe|List|GetExecutionHistory)/u.test(operation)) return granted.includes("describe");
   if (operation !== "StartExecution") return false;
@@ -135,13 +135,13 @@ const isGranted = (granted: MachineGrants, operation: string, request: unknown):
   return granted
     .filter((grant) => grant.startsWith("start "))
     .some((grant) => machine.endsWith(grant.slice("start ".length)));
-};
+}
 
 const executionReads = ["ListExecutions", "DescribeExecution", "GetExecutionHistory"];
 const productMachines = Object.keys(stateMachines).map(machineName);
 
 /** SendTask* needs no grant, because the token is a secret known only to the machine's functions. */
-const isOpenToUnknownCallers = (rule: UnknownCallers, operation: string, request: unknown): boolean => {
+function isOpenToUnknownCallers(rule: UnknownCallers, operation: string, request: unknown): boolean {
   if (rule === "refused") return false;
   if (operation.startsWith("SendTask")) return true;
   if (rule === "read-executions" && executionReads.includes(operation)) return true;
@@ -154,7 +154,7 @@ const isOpenToUnknownCallers = (rule: UnknownCallers, operation: string, request
   ].filter((machine) => machine !== undefined);
   const needsNoMachine = operation === "ListStateMachines";
   return !needsNoMachine && machines.length > 0 && !machines.some((machine) => productMachines.includes(machine));
-};
+}
 
 const MachineReference = z.object({
   name: z.string().optional(),

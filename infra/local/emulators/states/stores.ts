@@ -30,11 +30,8 @@ const schemaSql = `
   ) WITHOUT ROWID;
 `;
 
-/**
- * Opens the Step Functions emulator's SQLite file and locks out other engines. A backup can still
- * read it.
- */
-export const openStatesDatabase = (file: string, syncsCommits = false): DatabaseSync => {
+/** Opens the Step Functions emulator's SQLite file and locks out other engines. A backup can still read it. */
+export function openStatesDatabase(file: string, syncsCommits = false): DatabaseSync {
   if (file !== ":memory:") mkdirSync(dirname(file), { recursive: true });
   const database = new DatabaseSync(file);
   if (file !== ":memory:") {
@@ -47,7 +44,7 @@ export const openStatesDatabase = (file: string, syncsCommits = false): Database
   database.exec(`PRAGMA main.synchronous = ${syncsCommits ? "FULL" : "NORMAL"};`);
   database.exec(schemaSql);
   return database;
-};
+}
 
 const MachineRow = z.object({
   arn: z.string(),
@@ -61,10 +58,10 @@ const MachineRow = z.object({
 export type StoredMachine = z.infer<typeof MachineRow>;
 
 /**
- * Creates the store of state machines. It keeps every revision, because a running execution uses
- * the one it started with.
+ * Creates the store of state machines. It keeps every revision, because a running execution uses the one it started
+ * with.
  */
-export const createMachineStore = (database: DatabaseSync) => {
+export function createMachineStore(database: DatabaseSync) {
   const columns = "SELECT arn, name, role, revision, created, definition FROM machines";
   const select = `${columns} JOIN revisions ON revisions.id = revision`;
   const byArn = database.prepare(`${select} WHERE arn = ?`);
@@ -86,7 +83,7 @@ export const createMachineStore = (database: DatabaseSync) => {
       return revision;
     },
   };
-};
+}
 
 export type MachineStore = ReturnType<typeof createMachineStore>;
 
@@ -97,7 +94,7 @@ type ExecutionPageQuery = {
   readonly size: number;
 };
 
-export const createExecutionStore = (database: DatabaseSync) => {
+export function createExecutionStore(database: DatabaseSync) {
   const insert = database.prepare(
     `INSERT INTO executions (arn, machine, name, revision, role, status, state, input, started,
        deadline, due, moves, events, position)
@@ -149,8 +146,7 @@ export const createExecutionStore = (database: DatabaseSync) => {
       return Number(lastInsertRowid);
     },
     /**
-     * Saves with an optimistic lock on `moves`. Returns false if another save came first or the
-     * execution has ended.
+     * Saves with an optimistic lock on `moves`. Returns false if another save came first or the execution has ended.
      */
     save: (execution: Execution): boolean => {
       const { id, status, state, moves, events, position } = execution;
@@ -170,7 +166,7 @@ export const createExecutionStore = (database: DatabaseSync) => {
       return changes === 1;
     },
   };
-};
+}
 
 type EndFields = "output" | "error" | "cause" | "stopped";
 
@@ -194,7 +190,7 @@ type EventPageQuery = {
 };
 
 /** Creates the append-only store of execution histories. */
-export const createHistoryStore = (database: DatabaseSync) => {
+export function createHistoryStore(database: DatabaseSync) {
   const insert = database.prepare("INSERT INTO events (execution, id, type, at, details) VALUES (?, ?, ?, ?, ?)");
   const select = "SELECT id, type, at, details FROM events WHERE execution = ?";
   const forwards = database.prepare(`${select} AND id >= ? ORDER BY id LIMIT ?`);
@@ -211,7 +207,7 @@ export const createHistoryStore = (database: DatabaseSync) => {
     page: ({ execution, from, size, backwards: back }: EventPageQuery): readonly StoredEvent[] =>
       z.array(EventRow).parse((back ? backwards : forwards).all(execution, from, size)),
   };
-};
+}
 
 /** The append-only SQLite store of execution histories. */
 export type HistoryStore = ReturnType<typeof createHistoryStore>;

@@ -7,18 +7,15 @@ export type ExecutionEnding =
   | { readonly status: "FAILED" | "TIMED_OUT" | "ABORTED"; readonly failure: StateFailure };
 
 /**
- * One step of an execution: its new position or ending, and its history events. It is saved
- * atomically before anything else happens.
+ * One step of an execution: its new position or ending, and its history events. It is saved atomically before anything
+ * else happens.
  */
 export type Transition = { readonly events: readonly HistoryEvent[] } & (
   | { readonly position: ExecutionPosition }
   | { readonly ending: ExecutionEnding }
 );
 
-/**
- * The inputs of a transition other than the machine and the position: time, execution details and
- * randomness.
- */
+/** The inputs of a transition other than the machine and the position: time, execution details and randomness. */
 export type TransitionContext = {
   readonly now: number;
   readonly execution: {

@@ -17,11 +17,11 @@ export const readInstallationKey = (folder: string): string | undefined =>
   readTextFile(join(folder, "kms/ballots.key.json"));
 
 /**
- * Copies the signed decisions, number claims and document index that a restored folder lacks from
- * the folder that it replaces, as the locked bucket outlives a table restore on AWS. Returns the
- * decisions, such as `5/2022`, or undefined if that folder is not of the same installation.
+ * Copies the signed decisions, number claims and document index that a restored folder lacks from the folder that it
+ * replaces, as the locked bucket outlives a table restore on AWS. Returns the decisions, such as `5/2022`, or undefined
+ * if that folder is not of the same installation.
  */
-export const carryIssuedObjects = (previous: string, restored: string): string[] | undefined => {
+export function carryIssuedObjects(previous: string, restored: string): string[] | undefined {
   const [previousKey, restoredKey] = [previous, restored].map(readInstallationKey);
   const previousIndex = join(previous, "s3/index.sqlite");
   if (previousKey === undefined || previousKey !== restoredKey || !existsSync(previousIndex)) return undefined;
@@ -64,19 +64,19 @@ export const carryIssuedObjects = (previous: string, restored: string): string[]
   } finally {
     index.close();
   }
-};
+}
 
 /** Tells the operator which decisions the restored tables lack, or that this is unknown. */
-export const describeLaterDecisions = (decisions: readonly string[] | undefined): string => {
+export function describeLaterDecisions(decisions: readonly string[] | undefined): string {
   if (!decisions)
     return "If a decision was issued after this backup, restore again with its number, such as LAST_DECISION=07/2022, or that number is used twice.";
   return decisions.length === 0
     ? "No national decision number was used after this backup."
     : `The tables lack the later decisions ${decisions.join(", ")}. Their signed files and numbers are kept; verify "decisions" lists what is missing.`;
-};
+}
 
 /** Claims a number such as `07/2022` in a restored folder, so that numbering continues after it. */
-export const claimLastNumber = (restored: string, lastDecision: string): void => {
+export function claimLastNumber(restored: string, lastDecision: string): void {
   const { number, year } = parseDecisionNumber(lastDecision);
   if (number === undefined || year === undefined) {
     throw new StartFailure(`LAST_DECISION must be a number with its year, such as 07/2022; nothing was changed`);
@@ -104,4 +104,4 @@ export const claimLastNumber = (restored: string, lastDecision: string): void =>
   } finally {
     index.close();
   }
-};
+}

@@ -11,21 +11,18 @@ import { readTextFile, writeFileAtomically } from "../data-folder/state-files.ts
 import { readFolderMarker } from "../migrations/folder-marker.ts";
 
 /**
- * The `format` of a backup is the data format in it, so that an older release refuses what it cannot read.
- * Backups of unmigrated data say 1, which is the only value that the release of data format 2 accepts.
+ * The `format` of a backup is the data format in it, so that an older release refuses what it cannot read. Backups of
+ * unmigrated data say 1, which is the only value that the release of data format 2 accepts.
  */
-const backupFormat = (folder: string): number => {
+function backupFormat(folder: string): number {
   const format = readFolderMarker(folder)?.format ?? 1;
   return format <= 2 ? 1 : format;
-};
+}
 
 /** Earlier releases wrote the system's own separator, which is a backslash on Windows. */
 const ListedPath = z.string().transform((path) => path.replaceAll("\\", "/"));
 
-/**
- * A backup's manifest, `contents.json`: every file with its size and hash, so that damage can be
- * detected.
- */
+/** A backup's manifest, `contents.json`: every file with its size and hash, so that damage can be detected. */
 const BackupManifest = z.object({
   format: z.int().positive(),
   madeAt: z.iso.datetime(),
@@ -47,14 +44,14 @@ export const listFilesRecursively = (folder: string): string[] =>
     .toSorted();
 
 /** Returns a file's SHA-256 in hex. */
-export const hashFile = async (path: string): Promise<string> => {
+export async function hashFile(path: string): Promise<string> {
   const hash = createHash("sha256");
   await pipeline(createReadStream(path), hash);
   return hash.digest("hex");
-};
+}
 
 /** The earlier backup is deleted next, so this one must survive a power cut. */
-const flushFile = (path: string): void => {
+function flushFile(path: string): void {
   // Windows flushes only a file that is open for writing.
   const file = openSync(path, process.platform === "win32" ? "r+" : "r");
   try {
@@ -62,13 +59,13 @@ const flushFile = (path: string): void => {
   } finally {
     closeSync(file);
   }
-};
+}
 
 /**
- * Writes a backup's `contents.json` and returns the number of files. It is written last, so an
- * interrupted backup has none.
+ * Writes a backup's `contents.json` and returns the number of files. It is written last, so an interrupted backup has
+ * none.
  */
-export const writeBackupManifest = async (folder: string, madeAt: string): Promise<number> => {
+export async function writeBackupManifest(folder: string, madeAt: string): Promise<number> {
   const files: BackupManifest["files"] = [];
   for (const path of listFilesRecursively(folder).filter((name) => !name.startsWith(backupLockName))) {
     const file = join(folder, path);
@@ -77,13 +74,13 @@ export const writeBackupManifest = async (folder: string, madeAt: string): Promi
   }
   writeFileAtomically(manifestPath(folder), JSON.stringify({ format: backupFormat(folder), madeAt, files }));
   return files.length;
-};
+}
 
 /**
- * Checks every file of a backup against its `contents.json` and returns that manifest. Throws
- * `StartFailure` if the backup is incomplete, damaged or of a newer format.
+ * Checks every file of a backup against its `contents.json` and returns that manifest. Throws `StartFailure` if the
+ * backup is incomplete, damaged or of a newer format.
  */
-export const verifyBackup = async (folder: string): Promise<BackupManifest> => {
+export async function verifyBackup(folder: string): Promise<BackupManifest> {
   const text = readTextFile(manifestPath(folder));
   if (text === undefined) throw new StartFailure(`${folder} is not a backup, or is an incomplete one`);
   // The marker, if there is one, also names the version that wrote the data.
@@ -106,11 +103,11 @@ export const verifyBackup = async (folder: string): Promise<BackupManifest> => {
     }
   }
   return manifest.data;
-};
+}
 
 /** Lists the files of a folder that its `contents.json` does not name. Without one, that is every file. */
-export const listForeignFiles = (folder: string): string[] => {
+export function listForeignFiles(folder: string): string[] {
   const { data } = BackupManifest.safeParse(tryParseJson(readTextFile(manifestPath(folder)) ?? ""));
   const listed = new Set(data && [manifestName, ...data.files.map(({ path }) => path)]);
   return listFilesRecursively(folder).filter((path) => !listed.has(path));
-};
+}

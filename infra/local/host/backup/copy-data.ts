@@ -6,16 +6,10 @@ import { errorCodeOf, StartFailure } from "../../errors.ts";
 import { listDataEntries } from "../data-folder/data-entries.ts";
 import { hashFile, listFilesRecursively } from "./contents.ts";
 
-/**
- * The live SQLite databases. Executions, records and the object index must be copied from the same
- * instant.
- */
+/** The live SQLite databases. Executions, records and the object index must be copied from the same instant. */
 const databases = ["states/states.sqlite", "dynamodb/tables.sqlite", "s3/index.sqlite"];
 
-/**
- * Files that are not copied as they are: logs, scratch and temporary files, process state and the
- * databases.
- */
+/** Files that are not copied as they are: logs, scratch and temporary files, process state and the databases. */
 const excludedPaths = /^(?:logs|s3\/staging|verify-scratch)\/|^host\.|\/host\.pid$|\.sqlite(?:-[\w-]+)?$|\.draft$/u;
 
 /** Each file in this folder is named by its SHA-256. */
@@ -25,8 +19,8 @@ const objectsPrefix = "s3/objects/";
 const reserveBytes = 200e6;
 
 /**
- * Copies the data (tables, objects, keys, executions and emails) into an empty folder as a consistent
- * snapshot, even while the host runs. Objects that the `previous` backup holds take no new space.
+ * Copies the data (tables, objects, keys, executions and emails) into an empty folder as a consistent snapshot, even
+ * while the host runs. Objects that the `previous` backup holds take no new space.
  */
 export async function copyData(dataDir: string, destination: string, previous?: string): Promise<void> {
   const files = listDataFiles(dataDir);
@@ -34,8 +28,8 @@ export async function copyData(dataDir: string, destination: string, previous?: 
   const isUnlinked = (path: string) => !linked.has(path);
   assertEnoughSpace(dataDir, destination, files.filter(isUnlinked));
   await copyDatabases(dataDir, destination);
-  // Files are immutable and written before any row refers to them, so they are listed again and
-  // copied after the databases.
+  // Files are immutable and written before any row refers to them, so they are listed again and copied after the
+  // databases.
   for (const path of listDataFiles(dataDir).filter(isUnlinked)) {
     mkdirSync(dirname(join(destination, path)), { recursive: true });
     try {
@@ -93,15 +87,15 @@ const listDataFiles = (dataDir: string): string[] =>
     )
     .filter((path) => !excludedPaths.test(path));
 
-const copyDatabases = async (dataDir: string, destination: string): Promise<void> => {
+async function copyDatabases(dataDir: string, destination: string): Promise<void> {
   using connections = new DisposableStack();
   const open = (path: string) =>
     connections.adopt(new DatabaseSync(join(dataDir, path), { timeout: 10_000 }), (connection) => {
       connection.close();
     });
   const existing = databases.filter((path) => existsSync(join(dataDir, path)));
-  // Block all writers briefly while opening read transactions, which gives a crash-consistent
-  // snapshot across the databases.
+  // Block all writers briefly while opening read transactions, which gives a crash-consistent snapshot across the
+  // databases.
   const locks = existing.map(open);
   for (const lock of locks) lock.exec("BEGIN IMMEDIATE");
   const snapshots = existing.map((path) => {
@@ -116,4 +110,4 @@ const copyDatabases = async (dataDir: string, destination: string): Promise<void
     await backup(database, join(destination, path));
     purgeDeletedRows(join(destination, path));
   }
-};
+}

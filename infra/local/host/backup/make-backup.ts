@@ -13,8 +13,8 @@ import { backupLockName, listForeignFiles, writeBackupManifest } from "./content
 import { copyData } from "./copy-data.ts";
 
 /**
- * Backs up the data folder into a new folder, or in place of its earlier backup. A failure leaves
- * the destination as it was. Returns the number of files.
+ * Backs up the data folder into a new folder, or in place of its earlier backup. A failure leaves the destination as it
+ * was. Returns the number of files.
  */
 export async function makeBackup(
   dataDir: string,

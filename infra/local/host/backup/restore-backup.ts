@@ -21,16 +21,15 @@ type RestoreResult = {
 };
 
 /**
- * Restores a backup into the data folder. A damaged or newer backup changes nothing. Existing data
- * is replaced only if the caller confirms, and is moved aside. The restored data
- * sends nothing until it is declared live.
+ * Restores a backup into the data folder. A damaged or newer backup changes nothing. Existing data is replaced only if
+ * the caller confirms, and is moved aside. The restored data sends nothing until it is declared live.
  */
-export const restoreBackup = async (
+export async function restoreBackup(
   backupFolder: string,
   dataDir: string,
   confirmation: string | undefined,
   lastDecision?: string,
-): Promise<RestoreResult> => {
+): Promise<RestoreResult> {
   const { files, madeAt } = await verifyBackup(backupFolder);
   const path = resolve(dataDir);
   assertDataFolderWritable(path);
@@ -71,17 +70,17 @@ export const restoreBackup = async (
     if (isHalfReplaced) mkdirSync(stagingPath);
     folder.release();
   }
-};
+}
 
-const moveData = (from: string, to: string): void => {
+function moveData(from: string, to: string): void {
   for (const name of listDataEntries(from)) renameWithRetries(join(from, name), join(to, name));
-};
+}
 
 /** The parent is another disk, cannot be written, or already has that name. */
 const cannotMoveCodes = new Set(["EXDEV", "EACCES", "EPERM", "EROFS", "ENOTEMPTY"]);
 
 /** Moves a subfolder beside its parent if it can. Returns where it is. */
-const moveBeside = (folder: string, name: string): string => {
+function moveBeside(folder: string, name: string): string {
   try {
     renameSync(join(folder, name), `${folder}.${name}`);
     return `${folder}.${name}`;
@@ -89,6 +88,6 @@ const moveBeside = (folder: string, name: string): string => {
     if (!cannotMoveCodes.has(errorCodeOf(error) ?? "")) throw error;
     return join(folder, name);
   }
-};
+}
 
 const formatTimestamp = (at: Date): string => at.toISOString().slice(0, 23).replaceAll(/[:T.]/gu, "-");

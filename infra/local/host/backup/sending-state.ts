@@ -13,14 +13,14 @@ const statePath = (folder: string) => join(folder, "sending.txt");
 const identifyFolder = (folder: string) => String(statSync(folder, { bigint: true }).ino);
 
 /** Stores whether the data in this very folder may send emails and call webhooks. */
-export const writeSendingState = (folder: string, state: SendingState): void => {
+export function writeSendingState(folder: string, state: SendingState): void {
   writeFileAtomically(statePath(folder), `${state} ${identifyFolder(folder)}`);
-};
+}
 
 /** Returns the stored state: `held` if the folder is a copy, undefined if it has none yet. */
-export const readSendingState = (folder: string): SendingState | undefined => {
+export function readSendingState(folder: string): SendingState | undefined {
   const text = readTextFile(statePath(folder));
   if (text === undefined) return undefined;
   const [state, folderId] = text.trim().split(" ");
   return folderId === identifyFolder(folder) ? SendingState.catch("held").parse(state) : "held";
-};
+}

@@ -27,14 +27,14 @@ export class FolderInUse extends StartFailure {
 }
 
 /** Refuses a data folder that is half restored, of a newer format or not writable. Changes nothing. */
-export const assertFolderUsable = (folder: string): void => {
+export function assertFolderUsable(folder: string): void {
   if (existsSync(join(folder, restoreStagingName)))
     throw new StartFailure(`${folder} has an unfinished restore: let it end, or restore again`);
   if (existsSync(join(folder, "format.json"))) readFolderMarker(folder);
   assertDataFolderWritable(folder);
-};
+}
 
-export const lockDataFolder = (folder: string): DataFolder => {
+export function lockDataFolder(folder: string): DataFolder {
   mkdirSync(folder, { recursive: true, mode: 0o700 });
   const path = realpathSync(folder);
   const ownerFile = join(path, "host.txt");
@@ -54,12 +54,12 @@ export const lockDataFolder = (folder: string): DataFolder => {
       lock.close();
     },
   };
-};
+}
 
-const readOwner = (ownerFile: string) => {
+function readOwner(ownerFile: string) {
   try {
     return readFileSync(ownerFile, "utf8");
   } catch {
     return "another process";
   }
-};
+}

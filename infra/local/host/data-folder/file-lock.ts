@@ -2,8 +2,8 @@ import { DatabaseSync } from "node:sqlite";
 import { StartFailure } from "../../errors.ts";
 
 /**
- * Takes an OS-level lock on an empty SQLite file, so a killed process leaves no stale lock. Returns
- * undefined if another process holds it. Closing the result releases it.
+ * Takes an OS-level lock on an empty SQLite file, so a killed process leaves no stale lock. Returns undefined if
+ * another process holds it. Closing the result releases it.
  */
 export function tryLockFile(path: string): DatabaseSync | undefined {
   const lock = new DatabaseSync(path, { timeout: 0 });

@@ -15,10 +15,10 @@ type SealFolder = { readonly path: string; readonly key: KeyObject | undefined }
 const sealFileNames = ["certificate.pem", "seal.png", "signature.png", "time-roots.pem"] as const;
 
 /**
- * Opens the `SEAL_DIR` folder. Returns undefined if it is not set, in which case the sample seal
- * and certificate are used.
+ * Opens the `SEAL_DIR` folder. Returns undefined if it is not set, in which case the sample seal and certificate are
+ * used.
  */
-export const openSealFolder = (path = ""): SealFolder | undefined => {
+export function openSealFolder(path = ""): SealFolder | undefined {
   if (path === "") return undefined;
   if (!existsSync(path)) throw new StartFailure(`SEAL_DIR is "${path}": there is no such folder`);
   const file = join(path, "key.pem");
@@ -29,10 +29,10 @@ export const openSealFolder = (path = ""): SealFolder | undefined => {
   } catch {
     throw new StartFailure("SEAL_DIR: key.pem is not a readable private key");
   }
-};
+}
 
 /** Derives the functions' `SEAL_MODE` and `TSA_URL` from the environment, validating the URL. */
-export const readSealSettings = (env: Readonly<Record<string, string | undefined>>) => {
+export function readSealSettings(env: Readonly<Record<string, string | undefined>>) {
   const tsaUrl = env["TSA_URL"] ?? "";
   if (tsaUrl !== "" && !z.url({ protocol: /^https?$/u }).safeParse(tsaUrl).success) {
     throw new StartFailure(`TSA_URL is "${tsaUrl}": it must be the URL of a timestamp authority`);
@@ -43,15 +43,15 @@ export const readSealSettings = (env: Readonly<Record<string, string | undefined
     throw new StartFailure(`SEAL_MODE is "${mode}": set it to external, or leave it out`);
   const automaticMode = hasFolder ? "configured" : "mock";
   return { SEAL_MODE: mode === "external" ? mode : automaticMode, TSA_URL: tsaUrl } as const;
-};
+}
 
 /** Uploads the seal files to the decisions bucket, and deletes those no longer in the folder. */
-export const uploadSealFiles = async (
+export async function uploadSealFiles(
   { path }: SealFolder,
   endpoint: string,
   access: Access,
   external?: ExternalS3,
-): Promise<void> => {
+): Promise<void> {
   // Imported lazily: a host with the sample seal does not need the S3 client.
   const { DeleteObjectCommand, PutObjectCommand, S3Client } = await import("@aws-sdk/client-s3");
   const client = new S3Client({
@@ -72,20 +72,20 @@ export const uploadSealFiles = async (
     }
   }
   client.destroy();
-};
+}
 
 /**
- * Throws `StartFailure`, listing every problem, unless the configured seal can seal and sign
- * decisions. An expired certificate is only reported, because nothing but signing needs it.
+ * Throws `StartFailure`, listing every problem, unless the configured seal can seal and sign decisions. An expired
+ * certificate is only reported, because nothing but signing needs it.
  */
-export const assertSealUsable = async (
+export async function assertSealUsable(
   { path }: SealFolder,
   invoke: (name: string, payload: unknown) => Promise<unknown>,
-): Promise<void> => {
+): Promise<void> {
   const result = VerifyRecordOutput.parse(await invoke("VerifyRecord", { asked: "seal" }));
   const problems = "checks" in result ? result.checks.flatMap(({ differences }) => differences) : [];
   if (result.outcome === "fits") return;
   const isOnlyExpired = problems.length === 1 && / expired at \S+$/u.test(problems.join());
   if (!isOnlyExpired) throw new StartFailure(`the seal of ${path} cannot be used: ${problems.join("; ")}`);
   console.error(`suy-ton: no decision is signed until certificate.pem is renewed: ${problems.join()}`);
-};
+}

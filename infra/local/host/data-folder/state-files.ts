@@ -7,20 +7,20 @@ import { errorCodeOf, StartFailure } from "../../errors.ts";
 import { renameWithRetries } from "./rename-with-retries.ts";
 
 /** Reads a small text file in UTF-8 or UTF-16. Returns `undefined` if it does not exist. */
-export const readTextFile = (path: string): string | undefined => {
+export function readTextFile(path: string): string | undefined {
   try {
     return decodeUnicode(readFileSync(path));
   } catch (error) {
     if (errorCodeOf(error) === "ENOENT") return undefined;
     throw error;
   }
-};
+}
 
 /**
- * Replaces a small text file atomically, with owner-only permissions. A crash leaves the old text
- * or the new, never a part.
+ * Replaces a small text file atomically, with owner-only permissions. A crash leaves the old text or the new, never a
+ * part.
  */
-export const writeFileAtomically = (path: string, text: string): void => {
+export function writeFileAtomically(path: string, text: string): void {
   const tempPath = `${path}.draft`;
   const file = openSync(tempPath, "w", 0o600);
   try {
@@ -32,13 +32,10 @@ export const writeFileAtomically = (path: string, text: string): void => {
   }
   // A running host calls this too, and must not pause for long.
   renameWithRetries(tempPath, path, 500);
-};
+}
 
-/**
- * Returns the secret from which a data folder's access keys are derived, creating it at the first
- * start.
- */
-export const loadOrCreateSecret = (folder: string): string => {
+/** Returns the secret from which a data folder's access keys are derived, creating it at the first start. */
+export function loadOrCreateSecret(folder: string): string {
   const path = join(folder, "secret.txt");
   const saved = readTextFile(path)?.trim();
   if (saved === undefined) {
@@ -50,7 +47,7 @@ export const loadOrCreateSecret = (folder: string): string => {
     throw new StartFailure(`${path} is corrupt: restore it, or delete it, which voids every presigned address`);
   }
   return saved;
-};
+}
 
 const Ports = z.record(z.string(), z.int().min(1).max(65535));
 
@@ -60,11 +57,8 @@ type StartOnSavedPort = <Server extends { readonly url: string }>(
   start: (port: number) => Promise<Server>,
 ) => Promise<Server>;
 
-/**
- * Returns a starter that stores each server's port in the data folder, so that URLs stay valid
- * after a restart.
- */
-export const withSavedPorts = (folder: string): StartOnSavedPort => {
+/** Returns a starter that stores each server's port in the data folder, so that URLs stay valid after a restart. */
+export function withSavedPorts(folder: string): StartOnSavedPort {
   const path = join(folder, "ports.json");
   const saved = readPorts(path);
 
@@ -84,13 +78,13 @@ export const withSavedPorts = (folder: string): StartOnSavedPort => {
     }
     return started;
   };
-};
+}
 
 /** An unreadable file is ignored: the servers just get new ports. */
-const readPorts = (path: string): Record<string, number> => {
+function readPorts(path: string): Record<string, number> {
   try {
     return Ports.parse(JSON.parse(readTextFile(path) ?? "{}"));
   } catch {
     return {};
   }
-};
+}

@@ -21,13 +21,13 @@ const writtenPaths = [
 ];
 
 /** Throws `StartFailure` if the data folder cannot be written or created. Changes nothing. */
-export const assertDataFolderWritable = (folder: string): void => {
+export function assertDataFolderWritable(folder: string): void {
   const existing = writtenPaths.map((path) => join(folder, path)).filter((path) => existsSync(path));
   for (const path of existing.length > 0 ? existing : [folder]) assertWritable(path, "set DATA_DIR");
-};
+}
 
 /** Throws `StartFailure` if a path, or its closest existing parent, is not writable. */
-export const assertWritable = (path: string, alternative: string, platform = process.platform): void => {
+export function assertWritable(path: string, alternative: string, platform = process.platform): void {
   let existing = resolve(path);
   while (!existsSync(existing)) {
     if (dirname(existing) === existing)
@@ -38,9 +38,9 @@ export const assertWritable = (path: string, alternative: string, platform = pro
   throw new StartFailure(
     `${existing} cannot be written, so nothing was changed: give this user write permission, or ${alternative}`,
   );
-};
+}
 
-const isWritable = (path: string, platform: NodeJS.Platform): boolean => {
+function isWritable(path: string, platform: NodeJS.Platform): boolean {
   const stats = statSync(path);
   // Windows ignores a folder's read-only attribute, and sets it on folders such as Documents.
   const hasWriteBits = platform !== "win32" || !stats.isDirectory();
@@ -53,4 +53,4 @@ const isWritable = (path: string, platform: NodeJS.Platform): boolean => {
     if (["EACCES", "EPERM", "EROFS"].includes(errorCodeOf(error) ?? "")) return false;
     throw error;
   }
-};
+}

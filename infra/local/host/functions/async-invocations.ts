@@ -24,11 +24,8 @@ type AsyncInvoker = {
 /** Lambda's delays before the second and third attempts. */
 const retryDelaysMs = [60_000, 120_000];
 
-/**
- * Creates the asynchronous invoker. Each invocation stays on disk until it succeeds or has failed
- * three times.
- */
-export const createAsyncInvoker = (folder: string, clock: VirtualClock, invoke: Invoke): AsyncInvoker => {
+/** Creates the asynchronous invoker. Each invocation stays on disk until it succeeds or has failed three times. */
+export function createAsyncInvoker(folder: string, clock: VirtualClock, invoke: Invoke): AsyncInvoker {
   mkdirSync(folder, { recursive: true });
   const cancels = new Set<() => void>();
   let stopped = false;
@@ -75,9 +72,9 @@ export const createAsyncInvoker = (folder: string, clock: VirtualClock, invoke: 
       for (const cancel of cancels) cancel();
     },
   };
-};
+}
 
-const readPending = (path: string): PendingInvocation => {
+function readPending(path: string): PendingInvocation {
   try {
     return PendingInvocation.parse(JSON.parse(readFileSync(path, "utf8")));
   } catch (error) {
@@ -85,25 +82,21 @@ const readPending = (path: string): PendingInvocation => {
       cause: error,
     });
   }
-};
+}
 
-const logFailure = (name: string, invocation: Invocation) => {
+function logFailure(name: string, invocation: Invocation) {
   const reason = invocation.outcome === "failed" ? invocation.error.errorType : invocation.outcome;
   console.error(`${name} failed to process an event after three attempts: ${reason}`);
-};
+}
 
-/**
- * Creates the callbacks that deliver upload and bounce events to the functions subscribed in the
- * manifest.
- */
-export const createEventDispatchers = (functions: Readonly<Record<string, FunctionSpec>>, invoke: Invoke) => {
+/** Creates the callbacks that deliver upload and bounce events to the functions subscribed in the manifest. */
+export function createEventDispatchers(functions: Readonly<Record<string, FunctionSpec>>, invoke: Invoke) {
   const subscribersOf = (event: string) =>
     Object.entries(functions).flatMap(([name, { on }]) =>
       typeof on === "object" && "event" in on && on.event === event ? [name] : [],
     );
 
-  // Rejects unless every function succeeds. The emulator then redelivers the event, even after a
-  // crash.
+  // Rejects unless every function succeeds. The emulator then redelivers the event, even after a crash.
   const dispatcherFor = (event: string) => async (detail: object) => {
     for (const name of subscribersOf(event)) {
       const { outcome } = await invoke(name, JSON.stringify(toSqsEvent(detail)));
@@ -114,4 +107,4 @@ export const createEventDispatchers = (functions: Readonly<Record<string, Functi
     fileReceived: dispatcherFor("file received"),
     mailBounced: dispatcherFor("mail bounced"),
   };
-};
+}

@@ -20,8 +20,8 @@ export type Bundle = {
   /** Where V8's code cache for this bundle is stored. */
   readonly folder: string;
   /**
-   * Resolves to the bundle's source once it is built. It exports one loader per function name,
-   * which returns the handler.
+   * Resolves to the bundle's source once it is built. It exports one loader per function name, which returns the
+   * handler.
    */
   readonly text: () => Promise<string>;
   /** Stops a build in progress. */
@@ -34,12 +34,11 @@ export const metafileName = "metafile.json";
 const inProcessClientPath = "infra/local/emulators/dynamodb/in-process-client.ts";
 
 /**
- * Returns the bundle for these sources, starting a build if none is cached. On AWS each function
- * has its own bundle; here they share one, so common code is bundled, compiled and held in memory
- * once. With `inProcessDatabase`, the in-process DynamoDB client replaces the SDK's. An installed
- * package has no sources and uses the bundle that it ships.
+ * Returns the bundle for these sources, starting a build if none is cached. On AWS each function has its own bundle;
+ * here they share one, so common code is bundled, compiled and held in memory once. With `inProcessDatabase`, the
+ * in-process DynamoDB client replaces the SDK's. An installed package has no sources and uses the bundle that it ships.
  */
-export const prepareBundle = (root: string, functions: Functions, inProcessDatabase = false): Bundle => {
+export function prepareBundle(root: string, functions: Functions, inProcessDatabase = false): Bundle {
   if (isPackaged) return prebuiltBundle(inProcessDatabase);
   const aliases = inProcessDatabase ? inProcessAliases : [];
   const folder = prepareBundleFolder(root, functions, [...flags, ...aliases]);
@@ -58,31 +57,30 @@ export const prepareBundle = (root: string, functions: Functions, inProcessDatab
       await bundler?.done.catch(() => undefined);
     },
   };
-};
+}
 
 /**
- * Escapes the non-ASCII characters that esbuild leaves in regular expressions. A single one makes
- * V8 store the whole string at two bytes per character, even after it is replaced, so the result is
- * decoded again to get a one-byte string.
+ * Escapes the non-ASCII characters that esbuild leaves in regular expressions. A single one makes V8 store the whole
+ * string at two bytes per character, even after it is replaced, so the result is decoded again to get a one-byte
+ * string.
  */
-const escapeNonAscii = (source: string): string => {
+function escapeNonAscii(source: string): string {
   const escaped = source.replace(/[^\p{ASCII}]/gu, (letter) =>
     Array.from({ length: letter.length }, (_, index) => letter.charCodeAt(index))
       .map((unit) => `\\u${unit.toString(16).padStart(4, "0")}`)
       .join(""),
   );
   return Buffer.from(escaped, "latin1").toString("latin1");
-};
+}
 
 const inProcessAliases = ["client-dynamodb", "lib-dynamodb"].map(
   (name) => `--alias:@aws-sdk/${name}=./${inProcessClientPath}`,
 );
 
 /**
- * Runs esbuild in a short-lived process. The output is written to a temporary path and renamed, so
- * it is never partial.
+ * Runs esbuild in a short-lived process. The output is written to a temporary path and renamed, so it is never partial.
  */
-const startBuild = (root: string, functions: Functions, aliases: readonly string[], path: string) => {
+function startBuild(root: string, functions: Functions, aliases: readonly string[], path: string) {
   const buildFolder = mkdtempSync(join(path, "../.building-"));
   const [entry, output] = [join(buildFolder, "functions.js"), join(buildFolder, "made.js")];
   const handlers = Object.entries(functions).map(([name, spec]) => {
@@ -107,7 +105,7 @@ const startBuild = (root: string, functions: Functions, aliases: readonly string
     }
   };
   return { done: run(), stop: () => child.kill() };
-};
+}
 
 /** The package's own `bin/esbuild` is a script on Windows, and wherever install scripts are off. */
 function findEsbuildBinary(): string {

@@ -9,14 +9,14 @@ import { fromJson } from "../../emulators/states/language/payload.ts";
 import type { Invoke } from "./invocation.ts";
 
 /**
- * Returns the task invoker for the Step Functions emulator. The product's functions run locally;
- * any other goes to the external Lambda endpoint, if one is configured.
+ * Returns the task invoker for the Step Functions emulator. The product's functions run locally; any other goes to the
+ * external Lambda endpoint, if one is configured.
  */
-export const createTaskCaller = (
+export function createTaskCaller(
   invoke: Invoke,
   isOwn: (name: string) => boolean,
   lambdaUrl: string | undefined,
-): InvokeTask => {
+): InvokeTask {
   const invokeExternal = lambdaUrl === undefined ? undefined : createEndpointInvoker(lambdaUrl);
   return async (nameOrArn, payload) => {
     const name = parseFunctionName(nameOrArn);
@@ -33,11 +33,9 @@ export const createTaskCaller = (
         return failedTask("Lambda.ResourceNotFoundException", `Function not found: ${nameOrArn}`);
     }
   };
-};
+}
 
-/**
- * Wraps `invoke` so that it takes and returns plain values and throws `ServiceError` on failure.
- */
+/** Wraps `invoke` so that it takes and returns plain values and throws `ServiceError` on failure. */
 export const invokeOrThrow =
   (invoke: Invoke) =>
   async (name: string, payload: unknown): Promise<unknown> => {

@@ -27,10 +27,10 @@ export type CompiledBundle = (globals: BundleGlobals) => void;
 const codeCacheDelayMs = 5_000;
 
 /**
- * Compiles a bundle and stores V8's code cache in `folder`, which makes a season about a quarter
- * faster on the next start.
+ * Compiles a bundle and stores V8's code cache in `folder`, which makes a season about a quarter faster on the next
+ * start.
  */
-export const compileBundle = (text: string, folder: string): CompiledBundle => {
+export function compileBundle(text: string, folder: string): CompiledBundle {
   const source = `(function (${globalNames.join(", ")}) {${text}\n})`;
   // V8 validates the cache only by the length of the source.
   const digest = createHash("sha256").update(source).digest("hex").slice(0, 16);
@@ -54,9 +54,9 @@ export const compileBundle = (text: string, folder: string): CompiledBundle => {
       globalNames.map((name) => globals[name]),
     );
   };
-};
+}
 
-const saveCodeCache = (path: string, code: Uint8Array) => {
+function saveCodeCache(path: string, code: Uint8Array) {
   const tempPath = `${path}.${process.pid}`;
   try {
     writeFileSync(tempPath, code);
@@ -64,4 +64,4 @@ const saveCodeCache = (path: string, code: Uint8Array) => {
   } catch {
     // The folder may be gone or the disk full. The next host then compiles without a cache.
   }
-};
+}

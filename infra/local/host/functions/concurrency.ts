@@ -1,8 +1,8 @@
 import type { FunctionSpec } from "#functions/manifest.ts";
 
 /**
- * Returns how many calls of a function the host runs at once. All functions share one heap, so those
- * that need more than the default memory on AWS get fewer.
+ * Returns how many calls of a function the host runs at once. All functions share one heap, so those that need more
+ * than the default memory on AWS get fewer.
  */
 export const maxConcurrentCalls = ({
   concurrency,

@@ -40,11 +40,11 @@ type FunctionRunnerDeps = {
 const defaultTimeoutSeconds = 10;
 
 /**
- * Creates the Lambda emulator: functions load on first use, exchange JSON, time out, and return
- * errors as results. One instance serves concurrent calls. Functions run in this process, so one
- * that never yields blocks all the others, unlike on AWS.
+ * Creates the Lambda emulator: functions load on first use, exchange JSON, time out, and return errors as results. One
+ * instance serves concurrent calls. Functions run in this process, so one that never yields blocks all the others,
+ * unlike on AWS.
  */
-export const createFunctionRunner = (deps: FunctionRunnerDeps): FunctionRunner => {
+export function createFunctionRunner(deps: FunctionRunnerDeps): FunctionRunner {
   const { functions, bundle, clock, database, envOf, log } = deps;
   const print = (name: string) => (level: string, text: string) => {
     const requestId = currentInvocation.getStore()?.requestId;
@@ -103,7 +103,7 @@ export const createFunctionRunner = (deps: FunctionRunnerDeps): FunctionRunner =
       while (active.size > 0) await Promise.allSettled(active);
     },
   };
-};
+}
 
 const fatalErrorTypes = new Set(["Sandbox.Timedout", "Runtime.UnhandledPromiseRejection"]);
 

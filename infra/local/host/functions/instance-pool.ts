@@ -2,8 +2,8 @@ import type { Handler, LoadedFunction } from "./load-bundle.ts";
 
 type InstancePool = {
   /**
-   * Runs `run` with a function's handler, loading it if needed. The instance is discarded if
-   * `shouldDiscard` returns true.
+   * Runs `run` with a function's handler, loading it if needed. The instance is discarded if `shouldDiscard` returns
+   * true.
    */
   readonly use: <Result>(
     name: string,

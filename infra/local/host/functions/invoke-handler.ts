@@ -16,7 +16,7 @@ type Call = {
 const maxResponseBytes = 6 * 1024 * 1024;
 
 /** Invokes a handler with Lambda's timeout, response size limit and error format. Never rejects. */
-export const invokeHandler = async (handler: Handler, call: Call): Promise<Invocation> => {
+export async function invokeHandler(handler: Handler, call: Call): Promise<Invocation> {
   const { name, requestId, timeout } = call;
   const deadline = Date.now() + timeout * 1000;
   const outcome = Promise.withResolvers<Invocation>();
@@ -41,12 +41,11 @@ export const invokeHandler = async (handler: Handler, call: Call): Promise<Invoc
   } finally {
     clearTimeout(timer);
   }
-};
+}
 
 /**
- * Defined outside `invokeHandler` so that it does not close over the handler. An open connection
- * retains the async store of the call that opened it, which would keep a discarded function in
- * memory.
+ * Defined outside `invokeHandler` so that it does not close over the handler. An open connection retains the async
+ * store of the call that opened it, which would keep a discarded function in memory.
  */
 const createFailCallback = (resolve: (invocation: Invocation) => void) => (error: unknown) => {
   resolve(failed(uncaughtError(error)));
@@ -66,7 +65,7 @@ const createLambdaContext = ({ name, requestId, memory }: Call, deadline: number
   getRemainingTimeInMillis: () => Math.max(0, deadline - Date.now()),
 });
 
-const toInvocation = (result: unknown): Invocation => {
+function toInvocation(result: unknown): Invocation {
   let payload: string;
   try {
     payload = result === undefined ? "null" : JSON.stringify(result);
@@ -78,7 +77,7 @@ const toInvocation = (result: unknown): Invocation => {
     errorType: "Function.ResponseSizeTooLarge",
     errorMessage: `Response payload size exceeded maximum allowed payload size (${maxResponseBytes} bytes).`,
   });
-};
+}
 
 const failed = (error: FunctionError): Invocation => ({ outcome: "failed", error });
 
@@ -87,11 +86,11 @@ const timeoutError = (requestId: string, seconds: number): FunctionError => ({
   errorMessage: `RequestId: ${requestId} Error: Task timed out after ${seconds.toFixed(2)} seconds`,
 });
 
-const uncaughtError = (error: unknown): FunctionError => {
+function uncaughtError(error: unknown): FunctionError {
   const { errorType, errorMessage, trace } = toFunctionError(error);
   return {
     errorType: "Runtime.UnhandledPromiseRejection",
     errorMessage: `${errorType}: ${errorMessage}`,
     ...(trace && { trace }),
   };
-};
+}

@@ -20,9 +20,8 @@ export type LoadedFunction = {
 export type LoadOptions = Omit<Instance, "agents">;
 
 /**
- * Creates the loader of a bundle's functions. They share one copy of its modules, because V8
- * optimises code much better when it does not meet a copy of each class per function. Each has its
- * own environment, log and permissions.
+ * Creates the loader of a bundle's functions. They share one copy of its modules, because V8 optimises code much better
+ * when it does not meet a copy of each class per function. Each has its own environment, log and permissions.
  */
 export function createFunctionLoader(
   program: CompiledBundle,
@@ -85,15 +84,15 @@ const callOwnDatabase: SendDynamodbRequest = (operation, input) => {
   return database(operation, input);
 };
 
-const findHandler = (name: string, exported: unknown): Handler => {
+function findHandler(name: string, exported: unknown): Handler {
   const load = isRecord(exported) ? exported[name] : undefined;
   const handler: unknown = typeof load === "function" ? Reflect.apply(load, undefined, []) : load;
   if (typeof handler !== "function") throw new Error(`${name} exports no handler`);
   return (event, context): unknown => Reflect.apply(handler, undefined, [event, context]);
-};
+}
 
 /** Reads of the bundle's `globalThis` fall through to the real one, and writes do not. */
-const createSandboxGlobals = (members: Readonly<Record<PropertyKey, unknown>>): Readonly<Record<string, unknown>> => {
+function createSandboxGlobals(members: Readonly<Record<PropertyKey, unknown>>): Readonly<Record<string, unknown>> {
   const own: Record<PropertyKey, unknown> = { ...members };
   const view: Readonly<Record<string, unknown>> = new Proxy(own, {
     get: (target, key): unknown => (Object.hasOwn(target, key) ? target[key] : Reflect.get(globalThis, key)),
@@ -102,12 +101,9 @@ const createSandboxGlobals = (members: Readonly<Record<PropertyKey, unknown>>): 
   own["globalThis"] = view;
   own["global"] = view;
   return view;
-};
+}
 
-/**
- * Libraries attach decorator helpers to `Reflect`. On the real one they would keep the bundle in
- * memory.
- */
+/** Libraries attach decorator helpers to `Reflect`. On the real one they would keep the bundle in memory. */
 const copyReflect = (): object => Object.defineProperties({}, Object.getOwnPropertyDescriptors(Reflect));
 
 /** Returns a `Date` constructor that takes the current time from `now`. */

@@ -5,8 +5,8 @@ import { codeRoot, workFolder } from "#infra/installation.ts";
 import { errorCodeOf } from "../../errors.ts";
 
 /**
- * Where the package holds the bundle of all functions, relative to `dist/`. One variant calls the
- * embedded database in process; the other uses the SDK's client.
+ * Where the package holds the bundle of all functions, relative to `dist/`. One variant calls the embedded database in
+ * process; the other uses the SDK's client.
  */
 export const prebuiltBundlePath = (inProcessDatabase: boolean): string =>
   `bundles/embedded/${inProcessDatabase ? "in-process" : "sdk"}.js`;
@@ -19,7 +19,7 @@ export const prebuiltBundle = (inProcessDatabase: boolean) => ({
 });
 
 /** The code cache is optional: without a writable `node_modules`, every start compiles again. */
-const prepareCacheFolder = (): string => {
+function prepareCacheFolder(): string {
   const folder = join(workFolder, "node_modules/.suy-ton-cache");
   try {
     mkdirSync(folder);
@@ -28,4 +28,4 @@ const prepareCacheFolder = (): string => {
     if (!expected.includes(errorCodeOf(error) ?? "")) throw error;
   }
   return folder;
-};
+}

@@ -11,7 +11,7 @@ const levels = {
 } as const;
 
 /** Creates a `console` that logs each line for the current instance, with its Lambda log level. */
-export const createSandboxConsole = (): Console => {
+export function createSandboxConsole(): Console {
   const sandboxed = { ...console };
   for (const method of ["log", "info", "debug", "trace", "warn", "error"] as const) {
     sandboxed[method] = (...args: readonly unknown[]) => {
@@ -19,4 +19,4 @@ export const createSandboxConsole = (): Console => {
     };
   }
   return sandboxed;
-};
+}

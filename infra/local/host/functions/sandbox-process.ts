@@ -2,10 +2,10 @@ import { Writable } from "node:stream";
 import { getCurrentInstance } from "./current-instance.ts";
 
 /**
- * Creates the `process` that a function sees. It has only the current instance's variables, and
- * cannot end the host or listen to its events.
+ * Creates the `process` that a function sees. It has only the current instance's variables, and cannot end the host or
+ * listen to its events.
  */
-export const createSandboxProcess = (): object => {
+export function createSandboxProcess(): object {
   const forbid = (methodName: string) => () => {
     const { name } = getCurrentInstance();
     throw new Error(`${name} called process.${methodName}, which would affect the whole host`);
@@ -37,7 +37,7 @@ export const createSandboxProcess = (): object => {
     deleteProperty: (_target, key) => Reflect.deleteProperty(overrides, key),
   });
   return view;
-};
+}
 
 /** A real stream, because Powertools builds its own `Console` on `process.stdout`. */
 const createLogStream = (level: string): Writable =>

@@ -8,11 +8,10 @@ import { getCurrentInstance } from "./current-instance.ts";
 const builtin: (id: string) => unknown = createRequire(import.meta.url);
 
 /**
- * Creates a bundle's `require`, limited to Node built-ins. It hides the home folder, where the SDK
- * would find the user's AWS files, and blocks child processes, which would inherit the host's
- * environment.
+ * Creates a bundle's `require`, limited to Node built-ins. It hides the home folder, where the SDK would find the
+ * user's AWS files, and blocks child processes, which would inherit the host's environment.
  */
-export const createSandboxRequire = (sandboxProcess: object) => {
+export function createSandboxRequire(sandboxProcess: object) {
   const replaced: Readonly<Record<string, unknown>> = {
     process: sandboxProcess,
     http: overlay(builtin("node:http"), { Agent: TrackedAgent }),
@@ -29,7 +28,7 @@ export const createSandboxRequire = (sandboxProcess: object) => {
     if (isBuiltin(id)) return builtin(id);
     throw new Error(`Cannot find module '${id}': only Node built-ins can be required from a bundle`);
   };
-};
+}
 
 const overlay = (target: unknown, overrides: Readonly<Record<string, unknown>>): unknown =>
   isRecord(target) ? { ...target, ...overrides } : overrides;

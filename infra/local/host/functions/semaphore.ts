@@ -6,7 +6,7 @@ export type Semaphore = {
 type WaitLimits = { readonly maxWaitMs?: number; readonly maxWaiters?: number };
 
 /** Creates a FIFO semaphore. By default any number of callers wait for any length of time. */
-export const createSemaphore = (slots: number, { maxWaitMs, maxWaiters = Infinity }: WaitLimits = {}): Semaphore => {
+export function createSemaphore(slots: number, { maxWaitMs, maxWaiters = Infinity }: WaitLimits = {}): Semaphore {
   let taken = 0;
   const waiters = new Set<() => void>();
 
@@ -38,4 +38,4 @@ export const createSemaphore = (slots: number, { maxWaitMs, maxWaiters = Infinit
       });
     },
   };
-};
+}

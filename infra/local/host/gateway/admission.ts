@@ -10,8 +10,8 @@ export type AdmissionLimits = {
 };
 
 /**
- * A running ballot holds its own copy of the session with every voter, so an unbounded burst needs
- * memory in the square of the council's size. A waiting request holds only its body.
+ * A running ballot holds its own copy of the session with every voter, so an unbounded burst needs memory in the square
+ * of the council's size. A waiting request holds only its body.
  */
 const defaultLimits: AdmissionLimits = {
   running: 36,
@@ -34,7 +34,7 @@ type Demand = {
 type Admit = <Result>(demand: Demand, work: () => Promise<Result>) => Promise<Result | undefined>;
 
 /** Creates the gateway's bounded FIFO queues. */
-export const createAdmission = (overrides: Partial<AdmissionLimits> = {}): Admit => {
+export function createAdmission(overrides: Partial<AdmissionLimits> = {}): Admit {
   const { running, waiting, waitingPerFunction, maxWaitMs } = { ...defaultLimits, ...overrides };
   const places = createSemaphore(running + waiting, { maxWaiters: 0 });
   const largeBodySlot = createSemaphore(1, { maxWaitMs });
@@ -53,4 +53,4 @@ export const createAdmission = (overrides: Partial<AdmissionLimits> = {}): Admit
     }
     return await work();
   };
-};
+}

@@ -35,7 +35,7 @@ type BufferBudget = {
 };
 
 /** Counts bytes as they arrive, so that a client cannot reserve memory by announcing a length. */
-export const createBufferBudget = (overrides: Partial<BufferLimits> = {}): BufferBudget => {
+export function createBufferBudget(overrides: Partial<BufferLimits> = {}): BufferBudget {
   const { requestBytes, unsentBytes } = { ...defaultLimits, ...overrides };
   let usedBytes = 0;
   // Polled, because a pipelined response emits no event when its connection closes.
@@ -73,4 +73,4 @@ export const createBufferBudget = (overrides: Partial<BufferLimits> = {}): Buffe
       return total <= unsentBytes;
     },
   };
-};
+}

@@ -66,22 +66,22 @@ const outcomes = {
 type Advice = { readonly vi: string; readonly en: string };
 
 /** The health check's response while the host refuses requests. */
-export const overloadedHealthReply = (): Reply => {
+export function overloadedHealthReply(): Reply {
   const reply = jsonReply(503, { status: "overloaded" });
   return { ...reply, headers: { ...reply.headers, ...busyHeaders } };
-};
+}
 
 /**
- * Builds the refusal of a request that the host has no room for. It carries a posted form in hidden
- * fields. A file or a discarded body stays with the browser, which sends it again on reload.
- * Pass `helpLine` if the refusal lasts until somebody acts.
+ * Builds the refusal of a request that the host has no room for. It carries a posted form in hidden fields. A file or a
+ * discarded body stays with the browser, which sends it again on reload. Pass `helpLine` if the refusal lasts until
+ * somebody acts.
  */
-export const busyReply = (
+export function busyReply(
   request: IncomingMessage,
   body?: Buffer,
   outcome: keyof typeof outcomes = "refused",
   helpLine?: string,
-): Reply => {
+): Reply {
   const { accept } = request.headers;
   const { title, titleEn, status, problem, wait } = outcomes[outcome];
   const isPost = request.method === "POST";
@@ -114,17 +114,17 @@ export const busyReply = (
 ${isPost ? advice : ""}`,
     }),
   };
-};
+}
 
 /** Another site's form, sent again from our page, would pass the check on cross-site posts. */
-const isOwnForm = ({ headers }: IncomingMessage): boolean => {
+function isOwnForm({ headers }: IncomingMessage): boolean {
   const { cookie = "", host, origin, "sec-fetch-site": site } = headers;
   if (headers["content-type"]?.startsWith("application/x-www-form-urlencoded") !== true) return false;
   if (site !== undefined) return site === "same-origin";
   // Older browsers send `Origin: null` from any page, but `SameSite` cookies only from ours.
   if (origin === "null") return /(?:^|[ ;-])(?:session|browser)=/u.test(cookie);
   return origin === undefined || URL.parse(origin)?.host === host;
-};
+}
 
 const renderReloadAdvice = (
   wait: Advice,
@@ -132,11 +132,11 @@ const renderReloadAdvice = (
 <p lang="en" class="muted">${wait.en}, then reload this page and confirm: your browser still has your input and files.</p>`;
 
 /** A form without `action` posts to the page's own URL, which is that of the refused request. */
-const renderKeptForm = (form: string, wait: Advice) => {
+function renderKeptForm(form: string, wait: Advice) {
   const fields = [...new URLSearchParams(form)].map(
     ([name, value]) => markup`<input type="hidden" name="${name}" value="${value}">`,
   );
   return markup`<p>Nội dung của ông/bà vẫn còn. ${wait.vi} rồi bấm “Gửi lại”.</p>
 <p lang="en" class="muted">Your input is still here. ${wait.en}, then press “Send again”.</p>
 <form method="post">${fields}<button class="button">Gửi lại <span lang="en">(Send again)</span></button></form>`;
-};
+}

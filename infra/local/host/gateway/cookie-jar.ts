@@ -4,7 +4,7 @@ export type CookieJar = {
   readonly header: () => Readonly<Record<string, string>>;
 };
 
-export const createCookieJar = (): CookieJar => {
+export function createCookieJar(): CookieJar {
   const cookies = new Map<string, string>();
   return {
     store: ({ headers }) => {
@@ -18,4 +18,4 @@ export const createCookieJar = (): CookieJar => {
     },
     header: () => ({ cookie: [...cookies].map(([name, value]) => `${name}=${value}`).join("; ") }),
   };
-};
+}

@@ -47,10 +47,10 @@ type Exchange = { readonly request: IncomingMessage; readonly logged: LoggedRequ
 const queuedHostPath = /^\/(?:_local\/(?:mail|sign-in|clock)|2015-03-31)\b/u;
 
 /**
- * Creates the request listener that emulates an API Gateway HTTP API in front of the functions. It
- * bounds running requests, waiting requests and buffered bytes, and refuses the rest with a 503.
+ * Creates the request listener that emulates an API Gateway HTTP API in front of the functions. It bounds running
+ * requests, waiting requests and buffered bytes, and refuses the rest with a 503.
  */
-export const createGateway = (deps: GatewayDeps) => {
+export function createGateway(deps: GatewayDeps) {
   const { functions, invoke, clock, log, handleHostPath } = deps;
   const findRoute = createRouter(functions);
   const admit = createAdmission(deps.limits);
@@ -190,4 +190,4 @@ export const createGateway = (deps: GatewayDeps) => {
         response.destroy();
       });
   };
-};
+}

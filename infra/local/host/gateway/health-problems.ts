@@ -1,7 +1,4 @@
-/**
- * What `/healthz` says instead of `ok`, worst first. It stays 200: pages open, so a proxy must keep
- * serving them.
- */
+/** What `/healthz` says instead of `ok`, worst first. It stays 200: pages open, so a proxy must keep serving them. */
 export const healthProblems = {
   "disk-full": "The disk is full. Forms and uploads are refused until space is freed.",
   "sending-held": "This is a restored or copied data folder. It sends no email until go-live is run.",

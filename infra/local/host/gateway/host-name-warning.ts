@@ -3,10 +3,10 @@ import type { RequestListener } from "node:http";
 const loopbackName = /^(localhost|127\.0\.0\.1|\[::1\])(:\d+)?$/u;
 
 /**
- * Warns once, on stderr, when a proxy serves the host under another name. Passkeys are bound to
- * `localhost`, and a browser refuses them anywhere else without telling the host.
+ * Warns once, on stderr, when a proxy serves the host under another name. Passkeys are bound to `localhost`, and a
+ * browser refuses them anywhere else without telling the host.
  */
-export const warnOfOtherHostName = (listener: RequestListener): RequestListener => {
+export function warnOfOtherHostName(listener: RequestListener): RequestListener {
   let hasWarned = false;
   return (request, response) => {
     const name = String(request.headers["x-forwarded-host"] ?? request.headers.host ?? "localhost");
@@ -18,4 +18,4 @@ export const warnOfOtherHostName = (listener: RequestListener): RequestListener 
     }
     listener(request, response);
   };
-};
+}

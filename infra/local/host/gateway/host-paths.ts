@@ -29,10 +29,10 @@ type PathHandler = (request: IncomingMessage) => Reply | Promise<Reply>;
 export type HostPages = Readonly<Record<string, Readonly<Record<string, PathHandler>>>>;
 
 /**
- * Creates the handler for the embedded host's own paths, `/_local/*` and Lambda's Invoke API. Only
- * local, same-origin requests are allowed.
+ * Creates the handler for the embedded host's own paths, `/_local/*` and Lambda's Invoke API. Only local, same-origin
+ * requests are allowed.
  */
-export const createHostPathHandler = (deps: HostPathDeps) => {
+export function createHostPathHandler(deps: HostPathDeps) {
   const { clock, endpoints, mailbox } = deps;
   const invoke = createInvokeApi(deps);
   const pages: HostPages = {
@@ -65,19 +65,19 @@ export const createHostPathHandler = (deps: HostPathDeps) => {
     const handle = page[request.method === "HEAD" ? "GET" : (request.method ?? "")];
     return handle ? handle(request) : problemReply(405, accept, { allow: Object.keys(page).join(", ") });
   };
-};
+}
 
 const localHostPattern = /^(localhost|127\.0\.0\.1|\[::1\])(:\d+)?$/;
 
 /**
- * Guards against CSRF and DNS rebinding: another site must not be able to read the mailbox or sign
- * in through the user's browser.
+ * Guards against CSRF and DNS rebinding: another site must not be able to read the mailbox or sign in through the
+ * user's browser.
  */
-const isLocalSameOrigin = ({ headers }: IncomingMessage): boolean => {
+function isLocalSameOrigin({ headers }: IncomingMessage): boolean {
   const { host = "", origin } = headers;
   const site = headers["sec-fetch-site"];
   if (!localHostPattern.test(host) || site === "cross-site") return false;
   // The product's pages send no referrer, so their forms have the origin "null".
   if (origin === "null") return site === "same-origin";
   return origin === undefined || origin === `http://${host}`;
-};
+}

@@ -17,7 +17,7 @@ type RoutedRequest = {
 const textContentType = /^(text\/.*|application\/(json|xml|javascript|.*\+json|.*\+xml))\s*(;|$)/i;
 
 /** Builds the event that an HTTP API sends to a Lambda function, in payload format 2.0. */
-export const buildHttpEvent = (request: RoutedRequest) => {
+export function buildHttpEvent(request: RoutedRequest) {
   const { routeKey, method, path, query, body, parameters, sourceIp, requestId, at } = request;
   const { cookie, ...others } = request.headers;
   const headers = flattenHeaders(others);
@@ -54,7 +54,7 @@ export const buildHttpEvent = (request: RoutedRequest) => {
     ...(body.length > 0 && { body: body.toString(isBase64Encoded ? "base64" : "utf8") }),
     isBase64Encoded,
   };
-};
+}
 
 const flattenHeaders = (headers: IncomingHttpHeaders): Readonly<Record<string, string>> =>
   Object.fromEntries(
@@ -64,7 +64,7 @@ const flattenHeaders = (headers: IncomingHttpHeaders): Readonly<Record<string, s
   );
 
 /** Repeated parameters are joined with commas, as payload format 2.0 specifies. */
-const parseQuery = (query: string): Readonly<Record<string, string>> => {
+function parseQuery(query: string): Readonly<Record<string, string>> {
   const all = new URLSearchParams(query);
   return Object.fromEntries([...all.keys()].map((name) => [name, all.getAll(name).join(",")]));
-};
+}

@@ -3,10 +3,10 @@ import { isRecord } from "../../is-record.ts";
 import type { Reply } from "./reply.ts";
 
 /**
- * Converts a Lambda result in payload format 2.0 to an HTTP reply, as an HTTP API does. Returns
- * `undefined` if it is malformed, which the client sees as a 500.
+ * Converts a Lambda result in payload format 2.0 to an HTTP reply, as an HTTP API does. Returns `undefined` if it is
+ * malformed, which the client sees as a 500.
  */
-export const parseHttpResult = (payload: string): Reply | undefined => {
+export function parseHttpResult(payload: string): Reply | undefined {
   const result: unknown = JSON.parse(payload);
   if (!isRecord(result) || !("statusCode" in result)) {
     return { status: 200, headers: { "content-type": "application/json" }, body: payload };
@@ -23,30 +23,30 @@ export const parseHttpResult = (payload: string): Reply | undefined => {
     cookies,
     body,
   };
-};
+}
 
-const parseBody = ({ body = "", isBase64Encoded }: Record<string, unknown>) => {
+function parseBody({ body = "", isBase64Encoded }: Record<string, unknown>) {
   if (body === null) return "";
   if (typeof body !== "string") return undefined;
   return isBase64Encoded === true ? Buffer.from(body, "base64") : body;
-};
+}
 
-const parseHeaders = (value: unknown): Readonly<Record<string, string>> | undefined => {
+function parseHeaders(value: unknown): Readonly<Record<string, string>> | undefined {
   if (value === undefined || value === null) return {};
   if (!isRecord(value)) return undefined;
   const entries = Object.entries(value).map(([name, content]) => [name.toLowerCase(), String(content)] as const);
   return entries.every(([name, content]) => isValidHeader(name, content)) ? Object.fromEntries(entries) : undefined;
-};
+}
 
-const parseCookies = (value: unknown): readonly string[] | undefined => {
+function parseCookies(value: unknown): readonly string[] | undefined {
   if (value === undefined || value === null) return [];
   if (!Array.isArray(value)) return undefined;
   const texts = value.filter((cookie): cookie is string => typeof cookie === "string");
   const isValid = texts.length === value.length && texts.every((cookie) => isValidHeader("set-cookie", cookie));
   return isValid ? texts : undefined;
-};
+}
 
-const isValidHeader = (name: string, content: string) => {
+function isValidHeader(name: string, content: string) {
   try {
     validateHeaderName(name);
     validateHeaderValue(name, content);
@@ -54,4 +54,4 @@ const isValidHeader = (name: string, content: string) => {
   } catch {
     return false;
   }
-};
+}

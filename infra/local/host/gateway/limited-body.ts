@@ -11,20 +11,20 @@ export const maxFileFormBytes = 4_500_000;
 const maxDrainBytes = 32_000_000;
 
 /** Reads a request body. Returns `undefined` if it reaches `limit` bytes. */
-export const readLimitedBody = async (request: IncomingMessage, limit = maxBodyBytes): Promise<Buffer | undefined> => {
+export async function readLimitedBody(request: IncomingMessage, limit = maxBodyBytes): Promise<Buffer | undefined> {
   const body = await readReservedBody(request, limit, { add: () => true });
   return typeof body === "string" ? undefined : body;
-};
+}
 
 /**
- * Reads a request body into reserved memory. One that does not fit is still read to its end, because
- * a browser shows no response until it has sent all of it.
+ * Reads a request body into reserved memory. One that does not fit is still read to its end, because a browser shows no
+ * response until it has sent all of it.
  */
-export const readReservedBody = async (
+export async function readReservedBody(
   request: IncomingMessage,
   limit: number,
   reservation: Pick<BodyReservation, "add">,
-): Promise<Buffer | "too large" | "no room"> => {
+): Promise<Buffer | "too large" | "no room"> {
   const parts: Buffer[] = [];
   let length = 0;
   let isKept = true;
@@ -38,4 +38,4 @@ export const readReservedBody = async (
   }
   if (length >= limit) return "too large";
   return isKept ? Buffer.concat(parts) : "no room";
-};
+}

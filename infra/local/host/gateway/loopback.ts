@@ -7,15 +7,15 @@ const maxConnections = 2048;
 type LoopbackServers = { readonly port: number; readonly close: () => Promise<void> };
 
 /**
- * Listens on the IPv4 and IPv6 loopback addresses only, since `localhost` may resolve to either.
- * Port 0 picks a free port.
+ * Listens on the IPv4 and IPv6 loopback addresses only, since `localhost` may resolve to either. Port 0 picks a free
+ * port.
  */
-export const listenOnLoopback = async (
+export async function listenOnLoopback(
   listener: RequestListener,
   port: number,
   onDrop: () => void,
   requestTimeoutMs = 60_000,
-): Promise<LoopbackServers> => {
+): Promise<LoopbackServers> {
   const ipv4Server = createHttpServer(listener, onDrop, requestTimeoutMs);
   const boundPort = await listen(ipv4Server, port, "127.0.0.1");
   const ipv6Server = createHttpServer(listener, onDrop, requestTimeoutMs);
@@ -34,15 +34,14 @@ export const listenOnLoopback = async (
       await Promise.all([stop(ipv4Server), stop(ipv6Server)]);
     },
   };
-};
+}
 
-const createHttpServer = (listener: RequestListener, onDrop: () => void, requestTimeoutMs: number) => {
+function createHttpServer(listener: RequestListener, onDrop: () => void, requestTimeoutMs: number) {
   const server = createServer(listener);
   // Time out clients that send nothing or very slowly.
   server.headersTimeout = 15_000;
   server.requestTimeout = requestTimeoutMs;
-  // Longer than a client is likely to stay idle: a request sent while the connection closes is
-  // lost.
+  // Longer than a client is likely to stay idle: a request sent while the connection closes is lost.
   server.keepAliveTimeout = 120_000;
   server.maxConnections = maxConnections;
   server.on("drop", () => {
@@ -50,7 +49,7 @@ const createHttpServer = (listener: RequestListener, onDrop: () => void, request
     onDrop();
   });
   return server;
-};
+}
 
 const listen = (server: Server, port: number, host: string) =>
   new Promise<number>((resolve, reject) => {

@@ -31,12 +31,12 @@ const inEnglish: Readonly<Record<ProblemStatus, string>> = {
 type ProblemStatus = keyof typeof problems;
 
 /** Builds a gateway error reply: an HTML page for browsers, or problem details for JSON clients. */
-export const problemReply = (
+export function problemReply(
   status: ProblemStatus,
   accept: string | undefined,
   headers: Readonly<Record<string, string>> = {},
   [title, detail]: readonly [string, string] = problems[status],
-): Reply => {
+): Reply {
   if (prefersJson(accept)) {
     return {
       status,
@@ -53,4 +53,4 @@ export const problemReply = (
     body: markup`<h1>${title}</h1>\n<p>${detail}</p>\n<p lang="en" class="muted">${inEnglish[status]}</p>\n<p><a href="/">Về trang đầu <span lang="en">(Home)</span></a></p>`,
   });
   return { status, headers: { ...plainPageHeaders, ...headers }, body };
-};
+}

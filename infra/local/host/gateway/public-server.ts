@@ -15,14 +15,14 @@ type PublicServer = {
 };
 
 /**
- * Binds the host's public port. Call it before starting anything else, so that a port conflict
- * fails without side effects. `onDrop` is called for each connection beyond the limit.
+ * Binds the host's public port. Call it before starting anything else, so that a port conflict fails without side
+ * effects. `onDrop` is called for each connection beyond the limit.
  */
-export const openPublicServer = async (
+export async function openPublicServer(
   port: number,
   onDrop: () => void,
   requestTimeoutMs?: number,
-): Promise<PublicServer> => {
+): Promise<PublicServer> {
   let listener = createStartingListener();
   const server = await listenOnLoopback(
     (request, response) => {
@@ -42,10 +42,10 @@ export const openPublicServer = async (
     },
     close: server.close,
   };
-};
+}
 
 /** The function that serves assets does not run yet, so the host itself sends the starting page's fonts. */
-const createStartingListener = (): RequestListener => {
+function createStartingListener(): RequestListener {
   const refuse = createRefusingListener("starting");
   const headers = { "content-type": "font/woff2", "cache-control": "public, max-age=31536000, immutable" };
   return (request, response) => {
@@ -53,13 +53,13 @@ const createStartingListener = (): RequestListener => {
     if (font === undefined) refuse(request, response);
     else sendReply(request, response, { status: 200, headers, body: Buffer.from(font, "base64") });
   };
-};
+}
 
 /** Refuses every request, during a start, on a full disk or with a wrong clock, and keeps a posted form. */
-export const createRefusingListener = (
+export function createRefusingListener(
   outcome: "starting" | "disk full" | "clock wrong",
   helpLine?: string,
-): RequestListener => {
+): RequestListener {
   const buffers = createBufferBudget();
   const refuse = async (...[request, response]: Parameters<RequestListener>) => {
     const { socket } = request;
@@ -76,9 +76,9 @@ export const createRefusingListener = (
       response.destroy();
     });
   };
-};
+}
 
-const toListenFailure = (error: unknown, port: number) => {
+function toListenFailure(error: unknown, port: number) {
   const code = errorCodeOf(error);
   const cause = { cause: error };
   if (code === "EADDRINUSE") {
@@ -88,4 +88,4 @@ const toListenFailure = (error: unknown, port: number) => {
     return new StartFailure(`port ${port} is reserved by the system: set PORT to another one, above 1023`, cause);
   }
   return error;
-};
+}

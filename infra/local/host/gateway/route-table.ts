@@ -4,10 +4,7 @@ import { createMatcher } from "#infra/routing/router.ts";
 
 export { parsePathSegments } from "#infra/routing/router.ts";
 
-/**
- * The result of routing a request: the function and path parameters, the path's allowed methods, or
- * no match.
- */
+/** The result of routing a request: the function and path parameters, the path's allowed methods, or no match. */
 export type RouteResult =
   | {
       readonly found: "route";
@@ -18,7 +15,7 @@ export type RouteResult =
   | { readonly found: "other methods"; readonly methods: readonly string[] }
   | { readonly found: "nothing" };
 
-export const createRouter = (functions: Readonly<Record<string, FunctionSpec>>) => {
+export function createRouter(functions: Readonly<Record<string, FunctionSpec>>) {
   const findRoute = createMatcher(
     Object.entries(functions).flatMap(([name, spec]) => expandRoutes(spec).map((route) => ({ ...route, name }))),
   );
@@ -28,4 +25,4 @@ export const createRouter = (functions: Readonly<Record<string, FunctionSpec>>) 
     const { route, parameters } = match;
     return { found: "route", name: route.name, routeKey: route.key, parameters };
   };
-};
+}

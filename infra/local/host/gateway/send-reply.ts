@@ -4,11 +4,11 @@ import type { Reply } from "./reply.ts";
 const bodilessStatuses = new Set([204, 205, 304]);
 
 /** Sends a reply, omitting the body for HEAD and for statuses that have none. */
-export const sendReply = (
+export function sendReply(
   request: IncomingMessage,
   response: ServerResponse,
   { status, headers, cookies = [], body }: Reply,
-): void => {
+): void {
   const { "content-length": _ignored, "transfer-encoding": _never, ...otherHeaders } = headers;
   const length = bodilessStatuses.has(status) ? {} : { "content-length": Buffer.byteLength(body) };
   response.writeHead(status, {
@@ -18,4 +18,4 @@ export const sendReply = (
   });
   if (request.method === "HEAD" || bodilessStatuses.has(status)) response.end();
   else response.end(body);
-};
+}

@@ -12,14 +12,14 @@ import { endpointVariables } from "../settings.ts";
 import { tableDefinitions } from "../tables.ts";
 
 /**
- * The format of a used folder that has no marker. Format 1 had no signing keys, but neither has a later folder
- * that lost them. The table tells the two apart: format 1 has records, and none that a later format wrote.
+ * The format of a used folder that has no marker. Format 1 had no signing keys, but neither has a later folder that
+ * lost them. The table tells the two apart: format 1 has records, and none that a later format wrote.
  */
-export const detectFormat = async (
+export async function detectFormat(
   folder: string,
   access: Access,
   env: Readonly<Record<string, string | undefined>>,
-): Promise<1 | 2> => {
+): Promise<1 | 2> {
   if (ellipticKeyFiles.some((file) => existsSync(join(folder, "kms", file)))) return 2;
   const url = env[endpointVariables.dynamodb] ?? "";
   if (url !== "") return formatOfTable(url, access);
@@ -35,7 +35,7 @@ export const detectFormat = async (
   } finally {
     await database.close();
   }
-};
+}
 
 const ScanPage = z.object({
   Count: z.int(),
@@ -43,7 +43,7 @@ const ScanPage = z.object({
   LastEvaluatedKey: z.unknown().optional(),
 });
 
-const formatOfTable = async (url: string, access: Access): Promise<1 | 2> => {
+async function formatOfTable(url: string, access: Access): Promise<1 | 2> {
   const call = createAwsCaller({ url, name: "dynamodb", target: "DynamoDB_20120810" }, access);
   let scanned = 0;
   let startKey: unknown;
@@ -66,4 +66,4 @@ const formatOfTable = async (url: string, access: Access): Promise<1 | 2> => {
     startKey = page.LastEvaluatedKey;
   } while (startKey !== undefined);
   return scanned > 0 ? 1 : 2;
-};
+}

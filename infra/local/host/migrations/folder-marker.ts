@@ -8,7 +8,7 @@ import { readTextFile, writeFileAtomically } from "../data-folder/state-files.ts
 const markerPath = (folder: string) => join(folder, "format.json");
 
 /** The format marker of a data folder or backup; formats 1 and 2 have none. Refuses a newer format. */
-export const readFolderMarker = (folder: string): FormatMarker | undefined => {
+export function readFolderMarker(folder: string): FormatMarker | undefined {
   const text = readTextFile(markerPath(folder));
   if (text === undefined) return undefined;
   const marker = parseMarker(text);
@@ -19,14 +19,14 @@ export const readFolderMarker = (folder: string): FormatMarker | undefined => {
   }
   if (marker.format > currentDataFormat) throw new StartFailure(newerFormatMessage(folder, marker));
   return marker;
-};
+}
 
 const parseMarker = (text: string): FormatMarker | undefined => FormatMarker.safeParse(tryParseJson(text)).data;
 
-export const writeFolderMarker = (
+export function writeFolderMarker(
   folder: string,
   { format, completed }: Pick<FormatMarker, "completed" | "format">,
-): void => {
+): void {
   const marker: FormatMarker = {
     format,
     writtenBy: productVersion,
@@ -34,4 +34,4 @@ export const writeFolderMarker = (
   };
   const text = `${JSON.stringify(marker)}\n`;
   if (readTextFile(markerPath(folder)) !== text) writeFileAtomically(markerPath(folder), text);
-};
+}

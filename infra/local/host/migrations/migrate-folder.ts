@@ -21,14 +21,14 @@ import { readFolderMarker, writeFolderMarker } from "./folder-marker.ts";
 type FolderState = Pick<FormatMarker, "completed" | "format">;
 
 /**
- * Checks a locked data folder and runs the migrations that the services need before they start. It only adds
- * files, so the release that wrote the folder can still open it.
+ * Checks a locked data folder and runs the migrations that the services need before they start. It only adds files, so
+ * the release that wrote the folder can still open it.
  */
-export const prepareFolder = async (
+export async function prepareFolder(
   folder: string,
   access: Access,
   env: Readonly<Record<string, string | undefined>>,
-): Promise<FolderState> => {
+): Promise<FolderState> {
   const state: FolderState = readFolderMarker(folder) ?? {
     format: wasFolderUsed(folder) ? await detectFormat(folder, access, env) : currentDataFormat,
     completed: [],
@@ -46,14 +46,14 @@ export const prepareFolder = async (
   };
   writeFolderMarker(folder, migrated);
   return migrated;
-};
+}
 
 /** Runs the table migrations with the same function as a deployment does. */
-export const migrateTable = async (
+export async function migrateTable(
   folder: string,
   { format }: FolderState,
   invoke: (name: string, payload: unknown) => Promise<unknown>,
-): Promise<MigrateDataOutput> => {
+): Promise<MigrateDataOutput> {
   const input: MigrateDataInput = {
     version: productVersion,
     firstUpgrade: format === 1,
@@ -65,7 +65,7 @@ export const migrateTable = async (
     });
   });
   return MigrateDataOutput.parse(output);
-};
+}
 
 /** Format 7 added receipts. They are written at once, because the next start may have another key. */
 export async function addFileReceipts(

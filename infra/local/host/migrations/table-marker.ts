@@ -11,10 +11,10 @@ const MarkerItem = z.object({
 });
 
 /**
- * The format that the work table states, if any. Refuses a newer one: an external table can be newer than the
- * data folder.
+ * The format that the work table states, if any. Refuses a newer one: an external table can be newer than the data
+ * folder.
  */
-export const readTableFormat = async (url: string, access: Access): Promise<number | undefined> => {
+export async function readTableFormat(url: string, access: Access): Promise<number | undefined> {
   const call = createAwsCaller({ url, name: "dynamodb", target: "DynamoDB_20120810" }, access);
   const { Item } = await call("GetItem", {
     TableName: localConfig.tables.work,
@@ -33,4 +33,4 @@ export const readTableFormat = async (url: string, access: Access): Promise<numb
       writtenBy: writtenBy.S,
     }),
   );
-};
+}

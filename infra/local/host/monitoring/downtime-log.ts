@@ -43,7 +43,7 @@ export type DowntimeLog = {
 };
 
 /** Opens a data folder's downtime log. The time since its last beat is an outage. */
-const openDowntimeLog = (folder: string, now: () => number): DowntimeLog => {
+function openDowntimeLog(folder: string, now: () => number): DowntimeLog {
   const path = logPath(folder);
   const stored = readStored(path);
   let unreported = stored?.unreported ?? [];
@@ -70,17 +70,17 @@ const openDowntimeLog = (folder: string, now: () => number): DowntimeLog => {
       if (outages.length > 0) beat();
     },
   };
-};
+}
 
 /** Opens a data folder's clock and downtime log. Every jump is a beat, so a crash after it adds no outage. */
-export const openClockWithDowntimeLog = (folder: string, startAt: number | undefined, mayRunTimers?: () => boolean) => {
+export function openClockWithDowntimeLog(folder: string, startAt: number | undefined, mayRunTimers?: () => boolean) {
   const opened: { downtime?: DowntimeLog } = {};
   const clock = createPersistentClock(folder, startAt, () => opened.downtime?.beat(), mayRunTimers);
   opened.downtime = openDowntimeLog(folder, clock.now);
   return { clock, downtime: opened.downtime };
-};
+}
 
-const readStored = (path: string): z.infer<typeof Stored> | undefined => {
+function readStored(path: string): z.infer<typeof Stored> | undefined {
   const text = readTextFile(path);
   try {
     return text === undefined ? undefined : Stored.parse(JSON.parse(text));
@@ -88,4 +88,4 @@ const readStored = (path: string): z.infer<typeof Stored> | undefined => {
     console.error(`suy-ton: ${path} is corrupt, so open votes are not extended for this downtime`);
     return undefined;
   }
-};
+}

@@ -18,7 +18,7 @@ export type FigureStore = {
 const minuteMs = 60_000;
 
 /** Creates a store that evaluates every monitor over the period that ends at `now`. */
-export const createFigureStore = (now: () => number): FigureStore => {
+export function createFigureStore(now: () => number): FigureStore {
   const series = monitors.map((monitor) => trackMonitor(monitor, now));
   return {
     record: (metric, value = 1) => {
@@ -26,9 +26,9 @@ export const createFigureStore = (now: () => number): FigureStore => {
     },
     figures: () => series.map(({ read }) => read()),
   };
-};
+}
 
-const trackMonitor = (monitor: Monitor, now: () => number) => {
+function trackMonitor(monitor: Monitor, now: () => number) {
   const { name, description, label, metrics, statistic, periodMinutes, alarm } = monitor;
   const combine = (a: number, b: number) => (statistic === "Sum" ? a + b : Math.max(a, b));
   const valueByMinute = new Map<number, number>();
@@ -64,4 +64,4 @@ const trackMonitor = (monitor: Monitor, now: () => number) => {
       };
     },
   };
-};
+}

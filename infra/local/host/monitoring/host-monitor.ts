@@ -25,7 +25,7 @@ const EmbeddedMetrics = z.looseObject({
   }),
 });
 
-export const createHostMonitor = (now: () => number): HostMonitor => {
+export function createHostMonitor(now: () => number): HostMonitor {
   const { record, figures } = createFigureStore(now);
 
   const recordEmbedded = (text: string) => {
@@ -72,4 +72,4 @@ export const createHostMonitor = (now: () => number): HostMonitor => {
       console.error(`suy-ton: execution ${arn} ended ${status} in state "${state}"${reason}`);
     },
   };
-};
+}

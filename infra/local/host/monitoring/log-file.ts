@@ -14,7 +14,7 @@ const maxLogBytes = 8_000_000;
 const flushDelayMs = 250;
 
 /** Opens a buffered log file. Write errors go to `onError`. */
-export const openLogFile = (path: string, onError: (error: unknown) => void): LogFile => {
+export function openLogFile(path: string, onError: (error: unknown) => void): LogFile {
   mkdirSync(dirname(path), { recursive: true });
   let buffered = "";
   let isClosed = false;
@@ -51,4 +51,4 @@ export const openLogFile = (path: string, onError: (error: unknown) => void): Lo
       isClosed = true;
     },
   };
-};
+}

@@ -44,10 +44,10 @@ const unavailable: Invocation = {
 };
 
 /**
- * Tells `WatchOperation` what only the host knows: when it was down, and whether its data is a copy.
- * Start it before any workflow runs, so that an overdue vote is extended and a copy sends nothing.
+ * Tells `WatchOperation` what only the host knows: when it was down, and whether its data is a copy. Start it before
+ * any workflow runs, so that an overdue vote is extended and a copy sends nothing.
  */
-export const startOperationWatch = async (options: WatchOptions): Promise<OperationWatch> => {
+export async function startOperationWatch(options: WatchOptions): Promise<OperationWatch> {
   const { folder, clock, downtime, invoke, hasOwnDatabase, onFatalError } = options;
   let downSince: number | undefined;
   let lastTick = Date.now();
@@ -143,4 +143,4 @@ export const startOperationWatch = async (options: WatchOptions): Promise<Operat
       cancelRetry();
     },
   };
-};
+}

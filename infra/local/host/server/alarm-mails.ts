@@ -3,8 +3,8 @@ import type { ServerSettings } from "./server-settings.ts";
 import type { SmtpClient } from "./smtp-client.ts";
 
 /**
- * Creates a check that reports each alarm once when it starts: on stderr, and to `ALARM_EMAIL`. An
- * alarm that could not be emailed, perhaps about the mail server itself, waits for a later check.
+ * Creates a check that reports each alarm once when it starts: on stderr, and to `ALARM_EMAIL`. An alarm that could not
+ * be emailed, perhaps about the mail server itself, waits for a later check.
  */
 export function createAlarmReporter(
   smtp: Pick<SmtpClient, "send">,

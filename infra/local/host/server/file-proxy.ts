@@ -24,8 +24,8 @@ const responseHeaders = ["content-length", "content-range", "accept-ranges", "et
 const inlineType = /^(?:application\/pdf|image\/(?:jpeg|png|webp))$/u;
 
 /**
- * Serves signed upload forms and signed download links on the public origin, by streaming them to
- * the embedded S3, which checks the signature. Every other request goes to `next`.
+ * Serves signed upload forms and signed download links on the public origin, by streaming them to the embedded S3,
+ * which checks the signature. Every other request goes to `next`.
  */
 export function withFileProxy(origins: Origins, next: RequestListener): RequestListener {
   const { hostname, port } = new URL(origins.storeUrl);

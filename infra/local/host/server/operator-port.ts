@@ -14,8 +14,8 @@ const authorizationFor = (access: Access) => `Bearer ${access.credentialsFor("op
 const hash = (text: string) => createHash("sha256").update(text).digest();
 
 /**
- * Lets commands run a function on a running server. It has a loopback port of its own, which no
- * proxy serves, and needs a key that derives from the data folder's secret.
+ * Lets commands run a function on a running server. It has a loopback port of its own, which no proxy serves, and needs
+ * a key that derives from the data folder's secret.
  */
 export function openOperatorPort(
   access: Access,

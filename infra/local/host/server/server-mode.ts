@@ -55,8 +55,8 @@ export type ServerMode = Disposable & {
 const alarmCheckMs = 60_000;
 
 /**
- * Checks the settings, the data folder, the port and the SMTP login, and waits while the clock is in
- * doubt. Changes no data.
+ * Checks the settings, the data folder, the port and the SMTP login, and waits while the clock is in doubt. Changes no
+ * data.
  */
 export async function prepareServerMode(
   env: Readonly<Record<string, string | undefined>>,

@@ -37,8 +37,7 @@ const refusedEndpoints = [
 ];
 
 /**
- * Reads and validates the variables of server mode. No message quotes a URL, because it may contain
- * the SMTP password.
+ * Reads and validates the variables of server mode. No message quotes a URL, because it may contain the SMTP password.
  */
 export function readServerSettings(env: Variables): ServerSettings {
   const smtp = readSmtpUrl(env["SMTP_URL"] ?? "");

@@ -3,9 +3,8 @@ import * as z from "zod";
 import type { SmtpSettings } from "./server-settings.ts";
 
 /**
- * `rejected` is a permanent refusal of the recipient, and `deferred` any other refusal of one email.
- * `unreachable` is an outage or an exhausted quota, and `misconfigured` a refused login or sender,
- * or a TLS failure.
+ * `rejected` is a permanent refusal of the recipient, and `deferred` any other refusal of one email. `unreachable` is
+ * an outage or an exhausted quota, and `misconfigured` a refused login or sender, or a TLS failure.
  */
 type SmtpFailure = {
   readonly kind: "deferred" | "misconfigured" | "rejected" | "unreachable";

@@ -17,8 +17,8 @@ export type RelayOptions = {
 const maxRememberedMails = 10_000;
 
 /**
- * Serves SES's SendEmail by handing each email to the SMTP server, and stores nothing. It answers
- * only after that server has, so an email stays in the product's outbox until it is accepted.
+ * Serves SES's SendEmail by handing each email to the SMTP server, and stores nothing. It answers only after that
+ * server has, so an email stays in the product's outbox until it is accepted.
  */
 export function startSmtpRelay(smtp: SmtpClient, options: RelayOptions, port: number): Promise<Emulator> {
   const { access, clock, enqueue } = options;

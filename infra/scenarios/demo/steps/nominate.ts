@@ -48,7 +48,7 @@ export const demoNominationId = (season: string, award: string, name: string): s
   stableId("n", `${season} ${award} ${name}`);
 
 /** Creates a draft nomination through the pages, fills in its text and returns its id. */
-export const draftNomination = async (baseUrl: string, nomination: NominationInput): Promise<string> => {
+export async function draftNomination(baseUrl: string, nomination: NominationInput): Promise<string> {
   const officer = await signedInBrowser(baseUrl, nomination.officer);
   const { season, award, person, unit } = nomination;
   const id = demoNominationId(season, award, nomination.name);
@@ -73,35 +73,32 @@ export const draftNomination = async (baseUrl: string, nomination: NominationInp
   const { officer: address, scoredAs } = nomination;
   if (scoredAs !== undefined) await submitSelfScores(baseUrl, id, { officer: address, nominee: scoredAs });
   return id;
-};
+}
 
 const reportTexts = ({ about, methods }: Report) => ({ about, methods });
 
 /** Saves one part of the details, and returns the page of the next part. */
-const saveDetails = async (officer: SimulatedBrowser, page: BrowserPage, fields: Readonly<Record<string, string>>) => {
+async function saveDetails(officer: SimulatedBrowser, page: BrowserPage, fields: Readonly<Record<string, string>>) {
   const saved = await officer.send(page, postsTo(page, new URL(page.url).pathname), fields);
   if (saved.status >= 400) throw new Error(`Saving the nomination details failed: ${saved.text}`);
   return saved;
-};
+}
 
-/**
- * Completes a dossier: the unit's head confirms the generated documents, and the officer uploads
- * the rest.
- */
-export const completeDossier = async (baseUrl: string, id: string, nomination: NominationInput): Promise<void> => {
+/** Completes a dossier: the unit's head confirms the generated documents, and the officer uploads the rest. */
+export async function completeDossier(baseUrl: string, id: string, nomination: NominationInput): Promise<void> {
   await confirmByHead(baseUrl, id, nomination);
   await uploadAndWaitForChecks(baseUrl, id, nomination.officer, nomination.files);
-};
+}
 
 /**
- * Asks the unit's head to confirm the generated report and letter. Returns the emailed link, or
- * undefined if there is nothing to confirm.
+ * Asks the unit's head to confirm the generated report and letter. Returns the emailed link, or undefined if there is
+ * nothing to confirm.
  */
-export const requestHeadConfirmation = async (
+export async function requestHeadConfirmation(
   baseUrl: string,
   id: string,
   { officer, award, report }: NominationInput,
-): Promise<string | undefined> => {
+): Promise<string | undefined> {
   if (!report) return undefined;
   const browser = await signedInBrowser(baseUrl, officer);
   const path = `/nominations/${id}/report`;
@@ -111,38 +108,38 @@ export const requestHeadConfirmation = async (
   const asked = await browser.send(page, postsTo(page, path), { who: "other", headName: name, headEmail: email });
   if (asked.status >= 400) throw refusalError(`Asking ${email} to confirm ${id}`, asked);
   return waitForEmailedLink(baseUrl, email, "report", getAward(award).name.vi);
-};
+}
 
 /** Has the unit's head confirm the generated report and letter, if the dossier has them. */
-export const confirmByHead = async (baseUrl: string, id: string, nomination: NominationInput): Promise<void> => {
+export async function confirmByHead(baseUrl: string, id: string, nomination: NominationInput): Promise<void> {
   const link = await requestHeadConfirmation(baseUrl, id, nomination);
   if (link === undefined) return;
   const head = createBrowser(baseUrl);
   const report = await head.open(link);
   const confirmed = await head.send(report, postsTo(report, link), { consent: "yes" });
   if (!confirmed.text.includes("Đã xác nhận")) throw new Error(`Confirming the report failed: ${confirmed.text}`);
-};
+}
 
 /** Uploads a dossier's missing files and waits until they have been checked. */
-export const uploadAndWaitForChecks = async (...dossier: Parameters<typeof uploadFiles>): Promise<void> => {
+export async function uploadAndWaitForChecks(...dossier: Parameters<typeof uploadFiles>): Promise<void> {
   await uploadFiles(...dossier);
   await waitForFileChecks(...dossier);
-};
+}
 
 /** Uploads a dossier's files directly to S3, skipping those already listed. A refused one is sent again. */
-export const uploadFiles = async (
+export async function uploadFiles(
   baseUrl: string,
   id: string,
   officer: string,
   files: readonly DossierFile[],
-): Promise<void> => {
+): Promise<void> {
   const browser = await signedInBrowser(baseUrl, officer);
   const path = `/nominations/${id}/files`;
   let page = await browser.open(path);
   for (const refused of findRefusedUploads(page, files))
     page = await browser.send(page, ({ fields }) => fields.get("remove") === refused);
   for (const file of requestedFiles(page, files)) await uploadFile(browser, page, file);
-};
+}
 
 /** Replaces a whole document. A vote names none, so the page offers this only on request. */
 export async function replaceFile(baseUrl: string, id: string, officer: string, file: DossierFile): Promise<void> {
@@ -151,13 +148,13 @@ export async function replaceFile(baseUrl: string, id: string, officer: string, 
 }
 
 /** Waits until a dossier's uploads have been checked and appear on its files page. Throws if one is refused. */
-export const waitForFileChecks = async (
+export async function waitForFileChecks(
   baseUrl: string,
   id: string,
   officer: string,
   files: readonly DossierFile[],
   { intervalMs = 200, timeoutMs }: Wait = {},
-): Promise<void> => {
+): Promise<void> {
   const browser = await signedInBrowser(baseUrl, officer);
   await pollUntil(
     `the checks of the files of ${id}`,
@@ -171,12 +168,9 @@ export const waitForFileChecks = async (
     intervalMs,
     timeoutMs,
   );
-};
+}
 
-/**
- * Drops the score sheet if the page does not ask for one: where the cluster has a scale, points
- * replace it.
- */
+/** Drops the score sheet if the page does not ask for one: where the cluster has a scale, points replace it. */
 const requestedFiles = (page: BrowserPage, files: readonly DossierFile[]) =>
   files.filter((file) => file.slot !== "score-sheet" || findUploadForm(page, file));
 
@@ -184,7 +178,7 @@ const requestedFiles = (page: BrowserPage, files: readonly DossierFile[]) =>
 const findUploadForm = ({ forms }: BrowserPage, { slot }: Pick<DossierFile, "slot">) =>
   forms.findLast(({ multipart, fields }) => multipart && (fields.get("key") ?? "").includes(`/${slot}/`));
 
-const uploadFile = async (browser: SimulatedBrowser, page: BrowserPage, file: DossierFile) => {
+async function uploadFile(browser: SimulatedBrowser, page: BrowserPage, file: DossierFile) {
   if (page.text.includes(file.fileName)) return;
   const form = findUploadForm(page, file);
   if (!form) throw new Error(`The page has no upload form for ${file.slot}: ${page.text}`);
@@ -192,19 +186,16 @@ const uploadFile = async (browser: SimulatedBrowser, page: BrowserPage, file: Do
   form.fields.set("success_action_redirect", ""); // Skip the redirect: the page is loaded once, after the last upload.
   const sent = await browser.upload(form, file);
   if (sent.status >= 400) throw new Error(`S3 rejected the upload of ${file.fileName}: ${sent.text}`);
-};
+}
 
-/**
- * Submits a nomination, or resubmits a returned one. Does nothing if that submission was already
- * made.
- */
-export const submitNomination = async (
+/** Submits a nomination, or resubmits a returned one. Does nothing if that submission was already made. */
+export async function submitNomination(
   baseUrl: string,
   id: string,
   email: string,
   which: "first" | "again" = "first",
   reply?: string,
-): Promise<void> => {
+): Promise<void> {
   const officer = await signedInBrowser(baseUrl, email);
   const path = `/nominations/${id}/submit`;
   const page = await officer.open(path);
@@ -216,4 +207,4 @@ export const submitNomination = async (
   if (!page.forms.some(isSubmitForm)) throw refusalError(`Submitting nomination ${id}`, page);
   const sent = await officer.send(page, isSubmitForm, reply === undefined ? {} : { reply });
   if (sent.status >= 400) throw refusalError(`Submitting nomination ${id}`, sent);
-};
+}

@@ -25,10 +25,7 @@ export type ReviewAnswer =
 const openReviews = async (baseUrl: string, address: string): Promise<BrowserPage> =>
   createBrowser(baseUrl).open(await waitForEmailedLink(baseUrl, address, "review", ""));
 
-/**
- * Returns the link of the first row that contains every comma-separated part of `searchText`, in
- * any order.
- */
+/** Returns the link of the first row that contains every comma-separated part of `searchText`, in any order. */
 const findRowLink = ({ html }: BrowserPage, searchText: string): string | undefined =>
   parse(html)
     .querySelectorAll("ul.tasks li")
@@ -57,16 +54,16 @@ const maxRefusals = 3;
 const isReviewForm = ({ fields }: Form) => fields.has("why-text");
 
 /**
- * Answers one nominee's review from the reviewer's emailed list and returns the review's path.
- * Returns "" if it was already answered, which `hasLeftStage` must tell for a provincial dossier.
+ * Answers one nominee's review from the reviewer's emailed list and returns the review's path. Returns "" if it was
+ * already answered, which `hasLeftStage` must tell for a provincial dossier.
  */
-export const reviewByMail = (
+export function reviewByMail(
   baseUrl: string,
   address: string,
   nominee: string,
   answer: ReviewAnswer,
   hasLeftStage = () => isAnswered(baseUrl, address, nominee),
-): Promise<string> => {
+): Promise<string> {
   let refusals = 0;
   return pollUntil(
     `the answer of ${address} about ${nominee}`,
@@ -81,7 +78,7 @@ export const reviewByMail = (
     },
     pollIntervalMs,
   );
-};
+}
 
 const OpenNominations = z.object({
   items: z.array(
@@ -94,7 +91,7 @@ const OpenNominations = z.object({
 });
 
 /** Checks, as the desk, whether a nominee has left the reviewer's stage. */
-const isAnswered = async (baseUrl: string, address: string, nominee: string): Promise<boolean> => {
+async function isAnswered(baseUrl: string, address: string, nominee: string): Promise<boolean> {
   const [name = ""] = nominee.split(", ");
   const desk = await signedInBrowser(baseUrl, demoUsers.desk);
   const list = await desk.download(`/api/v1/nominations?list=open&name=${encodeURIComponent(name)}`);
@@ -104,21 +101,15 @@ const isAnswered = async (baseUrl: string, address: string, nominee: string): Pr
     items.length > 0 &&
     items.every((item) => item.state === "returned" || (item.state === "in-stage" && item.stage !== stage))
   );
-};
+}
 
-/**
- * Answers the review at `path` and returns the next page. Does nothing if it was already answered.
- */
-export const reviewByLink = async (baseUrl: string, path: string, answer: ReviewAnswer): Promise<BrowserPage> => {
+/** Answers the review at `path` and returns the next page. Does nothing if it was already answered. */
+export async function reviewByLink(baseUrl: string, path: string, answer: ReviewAnswer): Promise<BrowserPage> {
   const reviewer = createBrowser(baseUrl);
   return submitAnswer(reviewer, await reviewer.open(path), answer);
-};
+}
 
-const submitAnswer = async (
-  reviewer: SimulatedBrowser,
-  page: BrowserPage,
-  answer: ReviewAnswer,
-): Promise<BrowserPage> => {
+async function submitAnswer(reviewer: SimulatedBrowser, page: BrowserPage, answer: ReviewAnswer): Promise<BrowserPage> {
   const form = page.forms.find(
     (one) => new URL(one.action).pathname === new URL(page.url).pathname && isReviewForm(one),
   );
@@ -136,7 +127,7 @@ const submitAnswer = async (
     throw new Error(`Answering the review “${page.title}” failed: ${answered.text}`);
   }
   return answered;
-};
+}
 
 const listHrefs = ({ html }: BrowserPage, selector: string): string[] =>
   parse(html)
@@ -144,12 +135,12 @@ const listHrefs = ({ html }: BrowserPage, selector: string): string[] =>
     .flatMap((link) => link.getAttribute("href") ?? []);
 
 /** Approves `waiting` reviews: each province's table with one form and no score, and those set apart one by one. */
-export const reviewAll = async (
+export async function reviewAll(
   baseUrl: string,
   address: string,
   waiting: number,
   answer: Extract<ReviewAnswer, { answer: "approve" }>,
-): Promise<void> => {
+): Promise<void> {
   const reviewer = createBrowser(baseUrl);
   let remaining = waiting;
   const approveOne = async (page: BrowserPage) => {
@@ -180,4 +171,4 @@ export const reviewAll = async (
       pollIntervalMs,
     );
   }
-};
+}

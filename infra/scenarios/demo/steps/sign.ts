@@ -7,7 +7,7 @@ export const signByMail = async (baseUrl: string, address: string, searchText: s
   signByLink(baseUrl, await waitForEmailedLink(baseUrl, address, "sign", searchText));
 
 /** Signs the decision at a signing link. Does nothing if it is already signed. */
-export const signByLink = async (baseUrl: string, link: string): Promise<void> => {
+export async function signByLink(baseUrl: string, link: string): Promise<void> {
   const chairman = createBrowser(baseUrl);
   const page = await chairman.open(link);
   const isSignForm = ({ method, fields }: { readonly method: string; readonly fields: URLSearchParams }) =>
@@ -18,7 +18,7 @@ export const signByLink = async (baseUrl: string, link: string): Promise<void> =
   }
   const signed = await chairman.send(page, isSignForm, { action: "sign" });
   if (signed.status >= 400) throw new Error(`Signing the decision failed: ${signed.text}`);
-};
+}
 
 /** Whether the decision at a signing link is approved, and waits for the office to number and sign it. */
 export async function isWaitingForOffice(baseUrl: string, link: string): Promise<boolean> {
@@ -26,11 +26,8 @@ export async function isWaitingForOffice(baseUrl: string, link: string): Promise
   return text.includes("Chờ ký và đóng dấu tại văn phòng");
 }
 
-/**
- * Drafts the decision, as the desk, for all nominations of a season and award that are awaiting
- * one.
- */
-export const draftDecision = async (baseUrl: string, address: string, season: string, award: string): Promise<void> => {
+/** Drafts the decision, as the desk, for all nominations of a season and award that are awaiting one. */
+export async function draftDecision(baseUrl: string, address: string, season: string, award: string): Promise<void> {
   const desk = await signedInBrowser(baseUrl, address);
   const isDraftForm = ({ fields }: { readonly fields: URLSearchParams }) =>
     fields.get("season") === season && fields.get("award") === award && fields.has("decision");
@@ -40,4 +37,4 @@ export const draftDecision = async (baseUrl: string, address: string, season: st
   });
   const drafted = await desk.send(page, isDraftForm);
   if (drafted.status >= 400) throw new Error(`Drafting the ${award} decision of ${season} failed: ${drafted.text}`);
-};
+}

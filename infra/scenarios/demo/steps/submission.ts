@@ -27,13 +27,13 @@ export const drawSubmission = async (
   });
 
 /** Uploads a file for a drawn submission or a meeting, and returns the page once the file has been checked. */
-export const uploadForSubmission = async (
+export async function uploadForSubmission(
   reviewer: SimulatedBrowser,
   page: BrowserPage,
   slot: "submission-letter" | "minutes" | "evidence",
   file: Parameters<SimulatedBrowser["upload"]>[1],
   { intervalMs, timeoutMs }: Wait = {},
-): Promise<BrowserPage> => {
+): Promise<BrowserPage> {
   const form = page.forms.find(({ fields }) => fields.get("key")?.includes(`/${slot}/`));
   if (!form) throw new Error(`No upload form for ${slot} on “${page.title}”: ${page.text}`);
   const { url } = await reviewer.upload(form, file);
@@ -46,7 +46,7 @@ export const uploadForSubmission = async (
     intervalMs,
     timeoutMs,
   );
-};
+}
 
 /** Sends a drawn submission, saying how it was signed. */
 export const sendSubmission = (
@@ -57,11 +57,7 @@ export const sendSubmission = (
   reviewer.send(page, ({ action, multipart }) => !multipart && /\/t-\w+$/u.test(action), { how });
 
 /** Issues a province's submission as a scan, starting from the reviewer's emailed link. */
-export const issueSubmissionByMail = async (
-  baseUrl: string,
-  address: string,
-  input: SubmissionInput,
-): Promise<void> => {
+export async function issueSubmissionByMail(baseUrl: string, address: string, input: SubmissionInput): Promise<void> {
   const reviewer = createBrowser(baseUrl);
   const reviews = await reviewer.open(await waitForEmailedLink(baseUrl, address, "review", ""));
   const listUrl = reviews.links.find(({ href }) => href.endsWith("/submissions"))?.href ?? "";
@@ -71,14 +67,10 @@ export const issueSubmissionByMail = async (
     input,
   );
   await sendAsScan(reviewer, page);
-};
+}
 
 /** Uploads a sample scan of a drawn submission or decision, sends it, and returns its page. */
-export const sendAsScan = async (
-  reviewer: SimulatedBrowser,
-  page: BrowserPage,
-  scanWait?: Wait,
-): Promise<BrowserPage> => {
+export async function sendAsScan(reviewer: SimulatedBrowser, page: BrowserPage, scanWait?: Wait): Promise<BrowserPage> {
   if (page.status >= 400) throw refusalError(`Drawing “${page.title}”`, page);
   const drawn = page.links.find(({ href }) => href.endsWith("?file=drawn"));
   // A scenario that starts again finds it already sent.
@@ -97,36 +89,36 @@ export const sendAsScan = async (
   const sent = await sendSubmission(reviewer, uploaded, "scan");
   if (sent.status !== 200) throw new Error(`Sending the submission failed: ${sent.text}`);
   return sent;
-};
+}
 
 /** Packs the parts of a sent proposal's bundle that are still missing, and returns all their URLs. */
-export const packBundle = async (reviewer: SimulatedBrowser, page: BrowserPage): Promise<string[]> => {
+export async function packBundle(reviewer: SimulatedBrowser, page: BrowserPage): Promise<string[]> {
   const form = page.forms.find(({ fields }) => fields.has("part"));
   if (!form) return page.links.map(({ href }) => href).filter((url) => url.includes("=bundle-"));
   const packed = await reviewer.send(page, (one) => one === form);
   if (packed.status !== 200) throw new Error(`Packing the bundle failed: ${packed.text}`);
   return packBundle(reviewer, packed);
-};
+}
 
 /**
- * `granted` and `refused` hold nomination ids, and `award-{id}` another award than proposed. A State
- * award needs its `issuer`.
+ * `granted` and `refused` hold nomination ids, and `award-{id}` another award than proposed. A State award needs its
+ * `issuer`.
  */
 type AnswerInput = Readonly<Record<string, string | readonly string[]>> & Readonly<Record<"date" | "number", string>>;
 
 /** Uploads a sample scan of a grantor's answer to a sent proposal, and records the answer. */
-export const recordAnswer = async (
+export async function recordAnswer(
   reviewer: SimulatedBrowser,
   page: BrowserPage,
   answer: AnswerInput,
-): Promise<BrowserPage> => {
+): Promise<BrowserPage> {
   const scan = await createSampleScan("Văn bản trả lời");
   const uploaded = await uploadForSubmission(reviewer, page, "evidence", scan);
   return reviewer.send(uploaded, ({ fields }) => fields.has("issuer"), answer);
-};
+}
 
 /** An empty page that is marked as a sample. */
-export const createSampleScan = async (title: string) => {
+export async function createSampleScan(title: string) {
   const blank = await PDFDocument.create({ updateMetadata: false });
   blank.addPage();
   return {
@@ -134,12 +126,12 @@ export const createSampleScan = async (title: string) => {
     mediaType: "application/pdf",
     bytes: await stampAsSample(await blank.save()),
   };
-};
+}
 
 /** Stands in for printing, signing and scanning: marks the first page as a sample. */
-const stampAsSample = async (drawn: Uint8Array): Promise<Uint8Array> => {
+async function stampAsSample(drawn: Uint8Array): Promise<Uint8Array> {
   const document = await PDFDocument.load(drawn, { updateMetadata: false });
   const stamp = { x: 330, y: 90, size: 22, color: rgb(0.8, 0.1, 0.1), rotate: degrees(8) };
   document.getPage(0).drawText("DEMO - SAMPLE", stamp);
   return document.save();
-};
+}

@@ -12,9 +12,7 @@ export type SessionPlan = {
   readonly title: string;
   /** Names that must be on the list before it is opened. */
   readonly candidates: readonly string[];
-  /**
-   * Selects a subset of the offered nominations. Returns undefined while some are still missing.
-   */
+  /** Selects a subset of the offered nominations. Returns undefined while some are still missing. */
   readonly choose?: (offered: readonly string[]) => readonly string[] | undefined;
   /** Day and time in Vietnam, `2022-10-16` and `17:00`. */
   readonly date: string;
@@ -28,7 +26,7 @@ export const demoSessionId = (season: string, body: SessionPlan["body"], title: 
   stableId("s", `${season} ${body} ${title}`);
 
 /** Opens a session once all candidates are on its list, and returns its id. Idempotent. */
-export const openSession = async (baseUrl: string, plan: SessionPlan): Promise<string> => {
+export async function openSession(baseUrl: string, plan: SessionPlan): Promise<string> {
   const id = plan.id ?? demoSessionId(plan.season, plan.body, plan.title);
   const opener = await signedInBrowser(baseUrl, plan.opener);
   const existing = await opener.open(`/sessions/${id}`);
@@ -55,30 +53,30 @@ export const openSession = async (baseUrl: string, plan: SessionPlan): Promise<s
     if (opened.status >= 400) throw new Error(`Opening session ${id} failed: ${opened.text}`);
     return id;
   });
-};
+}
 
 /** Closes a session in which everyone has voted. Does nothing if it has closed by itself. */
-export const closeSession = async (baseUrl: string, opener: string, id: string): Promise<void> => {
+export async function closeSession(baseUrl: string, opener: string, id: string): Promise<void> {
   const browser = await signedInBrowser(baseUrl, opener);
   const path = `/sessions/${id}/close`;
   const page = await browser.open(path);
   const form = page.forms.find(({ action }) => new URL(action).pathname === path);
   const closed = form && (await browser.send(page, (one) => one === form));
   if (closed && closed.status >= 500) throw new Error(`Closing session ${id} failed: ${closed.text}`);
-};
+}
 
 /** Returns a voter's choice for a nominee name. */
 export type ChooseVote = (nominee: string) => "agree" | "disagree" | "abstain" | { readonly returnReason: string };
 
 /** Votes through the emailed ballot link: chooses for each nominee, reviews and casts. */
-export const castByMail = async (
+export async function castByMail(
   baseUrl: string,
   address: string,
   title: string,
   chooseVote: ChooseVote,
-): Promise<void> => {
+): Promise<void> {
   await castByLink(baseUrl, await waitForEmailedLink(baseUrl, address, "ballot", title), chooseVote);
-};
+}
 
 /** Agrees to each group, and answers on the exceptions and on the nominees outside the groups. */
 function fillBallot(html: string, chooseVote: ChooseVote): Record<string, string> {
@@ -98,11 +96,11 @@ function fillBallot(html: string, chooseVote: ChooseVote): Record<string, string
 export const castByLink = (baseUrl: string, link: string, chooseVote: ChooseVote): Promise<boolean> =>
   castFilledBallot(baseUrl, link, (html) => fillBallot(html, chooseVote));
 
-export const castFilledBallot = async (
+export async function castFilledBallot(
   baseUrl: string,
   link: string,
   fill: (html: string) => Record<string, string>,
-): Promise<boolean> => {
+): Promise<boolean> {
   const voter = createBrowser(baseUrl);
   const ballot = await voter.open(link);
   const form = ballot.forms.find(({ action }) => action === baseUrl + link);
@@ -119,4 +117,4 @@ export const castFilledBallot = async (
   if (cast.status !== 200 && !wasSentAgain)
     throw new Error(`Casting the ballot “${ballot.title}” failed: ${cast.text}`);
   return true;
-};
+}

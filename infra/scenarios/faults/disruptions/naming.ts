@@ -10,26 +10,26 @@ export const listFiredAlarms = (host: Pick<Host, "figures">, ...names: string[])
     .map(({ name }) => name);
 
 /**
- * Returns a function that lists which of the given alarms have fired since this call. An alarm
- * that is still on from an earlier disruption counts only if it got a new data point.
+ * Returns a function that lists which of the given alarms have fired since this call. An alarm that is still on from an
+ * earlier disruption counts only if it got a new data point.
  */
-export const watchAlarms = (host: Pick<Host, "figures">): ((...names: string[]) => string[]) => {
+export function watchAlarms(host: Pick<Host, "figures">): (...names: string[]) => string[] {
   const before = new Map(host.figures().map(({ name, lastAlarmAt }) => [name, lastAlarmAt]));
   return (...names) =>
     host
       .figures()
       .filter(({ name, lastAlarmAt }) => names.includes(name) && lastAlarmAt !== before.get(name))
       .map(({ name }) => name);
-};
+}
 
 /** Signs in again, because disruptions move the clock past a session's end. */
-export const signInAgain = ({ url }: Host, email: string): Promise<SimulatedBrowser> => {
+export function signInAgain({ url }: Host, email: string): Promise<SimulatedBrowser> {
   closeBrowsers();
   return signedInBrowser(url, email);
-};
+}
 
 /** Returns `["desk"]` if the desk's page has the text, and otherwise an empty list. */
-export const findOnDesk = async (host: Host, text: string): Promise<string[]> => {
+export async function findOnDesk(host: Host, text: string): Promise<string[]> {
   const page = await (await signInAgain(host, demoUsers.desk)).open("/desk");
   return page.text.includes(text) ? ["desk"] : [];
-};
+}

@@ -20,17 +20,17 @@ import { bystander, remindReviewer, requestPage } from "./user-actions.ts";
 
 const dayMs = 86_400_000;
 
-const restoreCopy = async ({ folder }: Host, name: string): Promise<string> => {
+async function restoreCopy({ folder }: Host, name: string): Promise<string> {
   const copy = `${folder}-${name}`;
   await makeBackup(folder, `${copy}-backup`, {});
   await restoreBackup(`${copy}-backup`, copy, undefined);
   return copy;
-};
+}
 
-const startCopy = async (dataDir: string): Promise<Host & AsyncDisposable> => {
+async function startCopy(dataDir: string): Promise<Host & AsyncDisposable> {
   const host = await startHost({ dataDir, port: 0, env: {} });
   return { ...host, [Symbol.asyncDispose]: host.close };
-};
+}
 
 const findRestoreNotices = async (copy: Host): Promise<string[]> => [
   ...listFiredAlarms(copy, "SendingHeld"),
@@ -62,7 +62,7 @@ const trialRestore: DisruptionKind = {
 const laterAwardee = "Siu Sau";
 
 /** Carries one person's nomination from the draft to a signed decision. */
-const issueAnotherDecision = async (host: Host): Promise<void> => {
+async function issueAnotherDecision(host: Host): Promise<void> {
   const [unit, season, award] = ["htx-nam-yang", "dot-xuat-2022", "MERIT_CHAIR"] as const;
   const nominee = readDemoNominees().find(({ id }) => id === unit);
   if (!nominee) throw new Error(`The demo has no nominee ${unit}`);
@@ -80,7 +80,7 @@ const issueAnotherDecision = async (host: Host): Promise<void> => {
   await draftDecision(url, demoUsers.desk, season, award);
   await signByMail(url, demoUsers.chairman, "Bằng khen của Chủ tịch");
   await host.settled();
-};
+}
 
 /** The tables go back to before the season. The next decision must not take its number. */
 const tablesRestored: DisruptionKind = {

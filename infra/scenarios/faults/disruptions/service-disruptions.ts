@@ -10,20 +10,20 @@ import { watchAlarms } from "./naming.ts";
 import { bystander, requestPage } from "./user-actions.ts";
 
 /*
- * Faults of one service while users work. A fault that meets no request harms nobody and raises no
- * alarm, so each one also gets a probe: an ordinary request that needs the service.
+ * Faults of one service while users work. A fault that meets no request harms nobody and raises no alarm, so each one
+ * also gets a probe: an ordinary request that needs the service.
  */
 
 const openPublicPage = async (host: Host) => (await requestPage(host, "/verify/9/2022")).status;
 const requestCode = async (host: Host) => (await requestPage(host, "/sign-in", { email: bystander })).status;
 
 /** No page depends on Step Functions alone. The `Errors` alarm reports a sweep that timed out. */
-const runSweep = async (host: Host) => {
+async function runSweep(host: Host) {
   await host.invoke("SweepDeadlines", {}).catch((error: unknown) => {
     if (!(error instanceof ServiceError)) throw error;
   });
   return undefined;
-};
+}
 
 type Probe = {
   /** Returns the page's status, if the probe is a page. */
@@ -40,11 +40,11 @@ const probes: Readonly<Record<FaultableService, Probe>> = {
 };
 
 /** Plays a fault that the product must treat as temporary: pages say 503, and workflows retry. */
-const playFault = async (
+async function playFault(
   { disrupted, seconds }: DisruptionContext,
   service: FaultableService,
   fault: Fault,
-): Promise<string[]> => {
+): Promise<string[]> {
   const { host } = disrupted;
   const { send, alarms } = probes[service];
   const fired = watchAlarms(host);
@@ -60,7 +60,7 @@ const playFault = async (
   ensure(status === 503 || hasTimedOut, `a page answered ${status} instead of 503`);
   ensure(fired("WorkflowFailures").length === 0, "a workflow failed instead of retrying");
   return fired(...alarms);
-};
+}
 
 const usesS3 = only("dossiers", "resubmission", "provinceSubmission", "councilBallots", "signing");
 

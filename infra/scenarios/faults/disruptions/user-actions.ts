@@ -8,24 +8,24 @@ import { signInAgain } from "./naming.ts";
 export const bystander = "quantri@lmhtxvn.example";
 
 /** Requests a page once, as a visitor without cookies. With a form, posts it. */
-export const requestPage = async ({ url }: Host, path: string, form?: Record<string, string>) => {
+export async function requestPage({ url }: Host, path: string, form?: Record<string, string>) {
   const response = await fetch(url + path, {
     headers: { accept: "text/html" },
     redirect: "manual",
     ...(form && { method: "POST", body: new URLSearchParams(form) }),
   });
   return { status: response.status, headers: response.headers, html: await response.text() };
-};
+}
 
 /** Presses the desk's remind button for a dossier that waits for its province's reviewer. */
-export const remindReviewer = async (host: Host, province: string): Promise<void> => {
+export async function remindReviewer(host: Host, province: string): Promise<void> {
   const nominee = readDemoNominees().find((one) => one.kind === "cooperative" && one.province === province);
   const id = demoNominationId("co-thi-dua-2022", "FLAG_VCA", nominee?.name ?? "");
   const desk = await signInAgain(host, demoUsers.desk);
   const page = await desk.open(`/nominations/${id}`);
   await desk.send(page, ({ action }) => action.endsWith(`/${id}/remind`));
   await host.settled();
-};
+}
 
 /** Counts the emails delivered to an address, or to anyone. */
 export const countDelivered = async ({ mailbox }: Host, to = ""): Promise<number> =>

@@ -58,8 +58,8 @@ const registry = {
 };
 
 /**
- * Plays the cases on one host. Their figures are read only after the last one, so that a case that
- * changed another's records is noticed.
+ * Plays the cases on one host. Their figures are read only after the last one, so that a case that changed another's
+ * records is noticed.
  */
 export async function runProvinces(run: ProvincesRun): Promise<ProvincesResult> {
   const clockStart = "2021-01-04T08:00:00+07:00";

@@ -8,7 +8,7 @@ import { etagOf, findVersion, isNotModified } from "../storage/version-lookup.ts
 import { type OperationContext, requireBucket, requireGrant } from "./operation-context.ts";
 
 /** Implements GetObject and HeadObject, with versions, byte ranges and conditional headers. */
-export const getObject = (context: OperationContext): S3Response => {
+export function getObject(context: OperationContext): S3Response {
   const { request, settings, buckets, caller, store } = context;
   const { key } = request;
   requireGrant(buckets, caller, { verb: "read", bucket: request.bucket, key });
@@ -38,9 +38,9 @@ export const getObject = (context: OperationContext): S3Response => {
     headers: responseHeaders,
     body: { descriptor: store.open(record), start, length },
   };
-};
+}
 
-const versionHeaders = (record: StoredVersion): Record<string, string> => {
+function versionHeaders(record: StoredVersion): Record<string, string> {
   const { metadata, lock, legalHold } = record.properties;
   return {
     "accept-ranges": "bytes",
@@ -54,15 +54,15 @@ const versionHeaders = (record: StoredVersion): Record<string, string> => {
     }),
     ...(legalHold && { "x-amz-object-lock-legal-hold": "ON" }),
   };
-};
+}
 
-const checksumHeaders = (record: StoredVersion) => {
+function checksumHeaders(record: StoredVersion) {
   const { algorithm } = record.properties;
   return {
     [`x-amz-checksum-${algorithm}`]: checksumOf(record, algorithm),
     "x-amz-checksum-type": "FULL_OBJECT",
   };
-};
+}
 
 const responseHeaderOverrides = ({ request }: OperationContext): Record<string, string> =>
   Object.fromEntries(
@@ -77,11 +77,8 @@ const responseHeaderOverrides = ({ request }: OperationContext): Record<string, 
 /** A byte range and its Content-Range header. */
 type Range = { readonly start: number; readonly length: number; readonly header: string };
 
-/**
- * Parses the Range header. Returns undefined to send the whole object, as S3 does for a header it
- * cannot parse.
- */
-const requestedRange = (settings: ReadonlyMap<string, string>, record: StoredVersion): Range | undefined => {
+/** Parses the Range header. Returns undefined to send the whole object, as S3 does for a header it cannot parse. */
+function requestedRange(settings: ReadonlyMap<string, string>, record: StoredVersion): Range | undefined {
   const [, first = "", last = ""] = /^bytes=(\d{0,15})-(\d{0,15})$/.exec(settings.get("range")?.trim() ?? "") ?? [];
   if (first === "" && last === "") return undefined;
   const ifRange = settings.get("if-range");
@@ -98,4 +95,4 @@ const requestedRange = (settings: ReadonlyMap<string, string>, record: StoredVer
     });
   }
   return { start, length: end - start + 1, header: `bytes ${start}-${end}/${size}` };
-};
+}

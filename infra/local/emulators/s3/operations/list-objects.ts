@@ -6,7 +6,7 @@ import { etagOf } from "../storage/version-lookup.ts";
 import { type OperationContext, requireBucket, requireGrant } from "./operation-context.ts";
 
 /** Implements ListObjectsV2. */
-export const listObjects = ({ request, buckets, caller, listing }: OperationContext): S3Response => {
+export function listObjects({ request, buckets, caller, listing }: OperationContext): S3Response {
   const { bucket: name } = request;
   const query = parseListQuery(request);
   requireGrant(buckets, caller, { verb: "read", bucket: name, key: query.prefix });
@@ -46,17 +46,17 @@ export const listObjects = ({ request, buckets, caller, listing }: OperationCont
     ...page.prefixes.map((prefix): XmlNode => ["CommonPrefixes", [["Prefix", query.encodeKey(prefix)]]]),
   ];
   return xmlResponse(200, xmlDocument(["ListBucketResult", nodes], s3Namespace));
-};
+}
 
 const optionalNode = (name: string, text: string | undefined): XmlNode[] => (text ? [[name, text]] : []);
 
 const encodeToken = (key: string) => Buffer.from(key).toString("base64url");
 
-const decodeToken = (token: string) => {
+function decodeToken(token: string) {
   const key = Buffer.from(token, "base64url").toString();
   if (key !== "" && encodeToken(key) === token) return key;
   throw new S3Error("InvalidArgument", "The continuation token provided is incorrect");
-};
+}
 
 /** The parameters shared by ListObjectsV2 and ListObjectVersions. */
 type ListQuery = {
@@ -70,7 +70,7 @@ type ListQuery = {
 
 const maxKeys = 1000;
 
-const parseListQuery = (request: S3Request): ListQuery => {
+function parseListQuery(request: S3Request): ListQuery {
   const encoding = queryValue(request, "encoding-type");
   const limit = queryValue(request, "max-keys") ?? String(maxKeys);
   if (!/^\d{1,9}$/.test(limit)) {
@@ -86,10 +86,10 @@ const parseListQuery = (request: S3Request): ListQuery => {
     encoding,
     encodeKey: (key) => (encoding === "url" ? key.split("/").map(encodeURIComponent).join("/") : key),
   };
-};
+}
 
 /** Implements ListObjectVersions: every version and delete marker, newest first within each key. */
-export const listVersions = ({ request, buckets, caller, listing }: OperationContext): S3Response => {
+export function listVersions({ request, buckets, caller, listing }: OperationContext): S3Response {
   const { bucket: name } = request;
   const query = parseListQuery(request);
   requireGrant(buckets, caller, { verb: "read", bucket: name, key: query.prefix });
@@ -110,9 +110,9 @@ export const listVersions = ({ request, buckets, caller, listing }: OperationCon
     ...page.prefixes.map((prefix): XmlNode => ["CommonPrefixes", [["Prefix", query.encodeKey(prefix)]]]),
   ];
   return xmlResponse(200, xmlDocument(["ListVersionsResult", nodes], s3Namespace));
-};
+}
 
-const versionNode = (record: ListingPage["records"][number], encodeKey: (key: string) => string): XmlNode => {
+function versionNode(record: ListingPage["records"][number], encodeKey: (key: string) => string): XmlNode {
   const nodes: XmlNode[] = [
     ["Key", encodeKey(record.key)],
     ["VersionId", record.version],
@@ -122,7 +122,7 @@ const versionNode = (record: ListingPage["records"][number], encodeKey: (key: st
   return record.kind === "marker"
     ? ["DeleteMarker", nodes]
     : ["Version", [...nodes, ["ETag", etagOf(record)], ["Size", record.size], ["StorageClass", "STANDARD"]]];
-};
+}
 
 const nextMarkers = ({ next }: ListingPage, encodeKey: (key: string) => string): XmlNode[] => [
   ...(next ? [["NextKeyMarker", encodeKey(next.key)] as const] : []),

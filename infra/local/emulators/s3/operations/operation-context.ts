@@ -17,9 +17,7 @@ export type OperationContext = Authentication & {
   readonly now: () => number;
 };
 
-/**
- * Merges a request's headers with the `x-amz-` headers that a presigned URL carries in its query.
- */
+/** Merges a request's headers with the `x-amz-` headers that a presigned URL carries in its query. */
 export const effectiveHeaders = ({ headers, query }: S3Request): ReadonlyMap<string, string> =>
   new Map([
     ...query.flatMap(([name, value]) => (/^x-amz-/i.test(name) ? [[name.toLowerCase(), value] as const] : [])),
@@ -29,34 +27,34 @@ export const effectiveHeaders = ({ headers, query }: S3Request): ReadonlyMap<str
 type Verb = "read" | "write" | "delete";
 
 /** Throws AccessDenied unless the caller has a grant for this verb on the key's prefix. */
-export const requireGrant = (
+export function requireGrant(
   buckets: Buckets,
   caller: Caller,
   { verb, bucket, key }: { readonly verb: Verb; readonly bucket: string; readonly key: string },
-): void => {
+): void {
   if (caller.grants === "everything") return;
   const prefix = findGrantPrefix(buckets, bucket, key);
   if (prefix && caller.grants.files?.includes(`${verb} ${prefix}`)) return;
   throw accessDenied(caller, verb);
-};
+}
 
 /** Throws AccessDenied unless the caller may read at least one prefix of the bucket. */
-export const requireBucketAccess = (buckets: Buckets, caller: Caller, bucket: string): void => {
+export function requireBucketAccess(buckets: Buckets, caller: Caller, bucket: string): void {
   if (caller.grants === "everything") return;
   const bucketPrefixes = grantPrefixes.filter((prefix) => findGrantPrefix(buckets, bucket, `${prefix}/`) === prefix);
   const granted = caller.grants.files ?? [];
   if (granted.some((grant) => bucketPrefixes.some((prefix) => grant === `read ${prefix}`))) return;
   throw accessDenied(caller, "read");
-};
+}
 
 /** Returns the named bucket, or throws NoSuchBucket. */
-export const requireBucket = (buckets: Buckets, name: string) => {
+export function requireBucket(buckets: Buckets, name: string) {
   const bucket = findBucket(buckets, name);
   if (bucket) return bucket;
   throw new S3Error("NoSuchBucket", "The specified bucket does not exist", {
     details: { BucketName: name },
   });
-};
+}
 
 const accessDenied = ({ name }: Caller, verb: Verb) =>
   new S3Error("AccessDenied", `${name} has no grant to ${verb} here`);

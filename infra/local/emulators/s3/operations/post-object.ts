@@ -17,7 +17,7 @@ type PostContext = Omit<OperationContext, "caller" | "payload" | "settings"> & {
 };
 
 /** Implements POST Object: a browser upload authorized by a signed policy. */
-export const postObject = async ({ request, access, buckets, store, now }: PostContext): Promise<S3Response> => {
+export async function postObject({ request, access, buckets, store, now }: PostContext): Promise<S3Response> {
   if (!request.headers.has("content-length")) {
     throw new S3Error("MissingContentLength", "You must provide the Content-Length HTTP header.");
   }
@@ -49,9 +49,9 @@ export const postObject = async ({ request, access, buckets, store, now }: PostC
   const properties = { ...written, ...lock, algorithm: checksum?.algorithm ?? "crc32" } as const;
   const record = store.commit({ bucket, key, properties, guard: () => undefined }, staged);
   return successResponse(fields, record, request.headers.get("host") ?? "");
-};
+}
 
-const requireKey = (fields: ReadonlyMap<string, string>) => {
+function requireKey(fields: ReadonlyMap<string, string>) {
   const key = fields.get("key");
   if (key) {
     requireKeyLength(key);
@@ -62,28 +62,28 @@ const requireKey = (fields: ReadonlyMap<string, string>) => {
     "Bucket POST must contain a field named 'key'. If it is specified, please check the order of the fields.",
     { details: { ArgumentName: "key" } },
   );
-};
+}
 
-const requireMatchingBucket = (fields: ReadonlyMap<string, string>, bucket: string) => {
+function requireMatchingBucket(fields: ReadonlyMap<string, string>, bucket: string) {
   const formBucket = fields.get("bucket");
   if (formBucket === undefined || formBucket === bucket) return;
   throw new S3Error("AccessDenied", "The form names another bucket than it is sent to");
-};
+}
 
 const tooLarge = (policy: PostPolicy) => (size: number) =>
   new S3Error("EntityTooLarge", "Your proposed upload exceeds the maximum allowed size", {
     details: { ProposedSize: size, MaxSizeAllowed: policy.maxBytes },
   });
 
-const requireMinSize = ({ size }: StagedUpload, { minBytes }: PostPolicy) => {
+function requireMinSize({ size }: StagedUpload, { minBytes }: PostPolicy) {
   if (size >= minBytes) return;
   throw new S3Error("EntityTooSmall", "Your proposed upload is smaller than the minimum allowed size", {
     details: { ProposedSize: size, MinSizeAllowed: minBytes },
   });
-};
+}
 
 /** Builds the response that the form requests: a redirect, a status, or 204 by default. */
-const successResponse = (fields: ReadonlyMap<string, string>, record: StoredVersion, host: string): S3Response => {
+function successResponse(fields: ReadonlyMap<string, string>, record: StoredVersion, host: string): S3Response {
   const { bucket, key } = record;
   const path = [bucket, ...key.split("/")].map(encodeURIComponent).join("/");
   const location = requireHeaderText(`http://${host}/${path}`);
@@ -109,9 +109,9 @@ const successResponse = (fields: ReadonlyMap<string, string>, record: StoredVers
     ],
   ]);
   return xmlResponse(201, document, headers);
-};
+}
 
-const parseHttpUrl = (text: string | undefined) => {
+function parseHttpUrl(text: string | undefined) {
   const url = text === undefined ? null : URL.parse(text);
   return url?.protocol === "http:" || url?.protocol === "https:" ? url : undefined;
-};
+}

@@ -37,7 +37,7 @@ const Document = z.strictObject({
 });
 
 /** Parses a POST policy from its form field: a base64-encoded JSON document. */
-export const parsePostPolicy = (encoded: string): PostPolicy => {
+export function parsePostPolicy(encoded: string): PostPolicy {
   const parsed = Document.safeParse(decodeJson(encoded));
   if (!parsed.success) throw invalidPolicy("Invalid JSON or an unknown condition.");
   const conditions: Condition[] = [];
@@ -57,29 +57,29 @@ export const parsePostPolicy = (encoded: string): PostPolicy => {
     }
   }
   return { expires: Date.parse(parsed.data.expiration), conditions, minBytes, maxBytes };
-};
+}
 
-const decodeJson = (encoded: string): unknown => {
+function decodeJson(encoded: string): unknown {
   try {
     return JSON.parse(Buffer.from(encoded, "base64").toString());
   } catch {
     throw invalidPolicy("Invalid JSON.");
   }
-};
+}
 
 const invalidPolicy = (reason: string) => new S3Error("InvalidPolicyDocument", `Invalid Policy: ${reason}`);
 
 const exemptFields = new Set(["x-amz-signature", "signature", "awsaccesskeyid", "policy", "file"]);
 
 /**
- * Throws if the policy has expired, a condition fails, or a field has no condition. The bucket
- * counts as a field, so a policy that names no bucket allows none.
+ * Throws if the policy has expired, a condition fails, or a field has no condition. The bucket counts as a field, so a
+ * policy that names no bucket allows none.
  */
-export const requirePolicy = (
+export function requirePolicy(
   { expires, conditions }: PostPolicy,
   fields: ReadonlyMap<string, string>,
   now: number,
-): void => {
+): void {
   if (now > expires) throw policyViolation("Policy expired.");
   const violated = conditions.find((condition) => !isSatisfied(condition, fields.get(condition.field)));
   if (violated) {
@@ -91,14 +91,14 @@ export const requirePolicy = (
     (name) => !covered.has(name) && !exemptFields.has(name) && !name.startsWith("x-ignore-"),
   );
   if (extra.length > 0) throw policyViolation(`Extra input fields: ${extra.join(", ")}`);
-};
+}
 
-const isSatisfied = ({ operator, field, value: expected }: Condition, value: string | undefined) => {
+function isSatisfied({ operator, field, value: expected }: Condition, value: string | undefined) {
   if (value === undefined) return false;
   if (operator === "eq") return value === expected;
   // S3 treats a content type with commas as a list, every item of which must match.
   const values = field === "content-type" ? value.split(",") : [value];
   return values.every((each) => each.startsWith(expected));
-};
+}
 
 const policyViolation = (reason: string) => new S3Error("AccessDenied", `Invalid according to Policy: ${reason}`);

@@ -21,7 +21,7 @@ import {
 import { type OperationContext, requireBucket, requireGrant } from "./operation-context.ts";
 
 /** Implements PutObject: stores the body as a new version. */
-export const putObject = async (context: OperationContext): Promise<S3Response> => {
+export async function putObject(context: OperationContext): Promise<S3Response> {
   const { request, settings, buckets, caller, store, now } = context;
   const { key } = request;
   requireGrant(buckets, caller, { verb: "write", bucket: request.bucket, key });
@@ -45,7 +45,7 @@ export const putObject = async (context: OperationContext): Promise<S3Response> 
     status: 200,
     headers: writeResultHeaders(store.commit({ bucket, key, properties, guard }, staged)),
   };
-};
+}
 
 /** Returns the response headers of a write: ETag, version id and checksum. */
 export const writeResultHeaders = (record: StoredVersion): Record<string, string> => ({
@@ -55,10 +55,8 @@ export const writeResultHeaders = (record: StoredVersion): Record<string, string
   "x-amz-checksum-type": "FULL_OBJECT",
 });
 
-/**
- * Implements DeleteObject: adds a delete marker, or deletes the named version unless it is locked.
- */
-export const deleteObject = ({ request, settings, buckets, caller, store, now }: OperationContext): S3Response => {
+/** Implements DeleteObject: adds a delete marker, or deletes the named version unless it is locked. */
+export function deleteObject({ request, settings, buckets, caller, store, now }: OperationContext): S3Response {
   const { key } = request;
   requireGrant(buckets, caller, { verb: "delete", bucket: request.bucket, key });
   const bucket = requireBucket(buckets, request.bucket).name;
@@ -72,7 +70,7 @@ export const deleteObject = ({ request, settings, buckets, caller, store, now }:
   }
   if (record) store.deleteVersion(record);
   return deletedResponse(version, record?.kind === "marker");
-};
+}
 
 const deletedResponse = (version: string, marker: boolean): S3Response => ({
   status: 204,
@@ -80,7 +78,7 @@ const deletedResponse = (version: string, marker: boolean): S3Response => ({
 });
 
 /** Implements CopyObject: atomically creates a new version with the content of another. */
-export const copyObject = ({ request, settings, buckets, caller, store, now }: OperationContext): S3Response => {
+export function copyObject({ request, settings, buckets, caller, store, now }: OperationContext): S3Response {
   const source = parseCopySource(settings.get("x-amz-copy-source") ?? "");
   const { key } = request;
   requireGrant(buckets, caller, { verb: "read", bucket: source.bucket, key: source.key });
@@ -123,9 +121,9 @@ export const copyObject = ({ request, settings, buckets, caller, store, now }: O
     ...resultHeaders,
     "x-amz-copy-source-version-id": record.version,
   });
-};
+}
 
-const parseCopySource = (header: string) => {
+function parseCopySource(header: string) {
   const [path = "", version] = header.split(/\?versionId=/);
   let decoded: string;
   try {
@@ -137,10 +135,10 @@ const parseCopySource = (header: string) => {
   const [bucket, key] = [decoded.slice(0, Math.max(0, slash)), decoded.slice(slash + 1)];
   if (bucket && key) return { bucket, key, version };
   throw new S3Error("InvalidArgument", "Copy Source must mention the source bucket and key");
-};
+}
 
-const replacesProperties = (settings: ReadonlyMap<string, string>) => {
+function replacesProperties(settings: ReadonlyMap<string, string>) {
   const directive = settings.get("x-amz-metadata-directive") ?? "COPY";
   if (directive === "COPY" || directive === "REPLACE") return directive === "REPLACE";
   throw new S3Error("InvalidArgument", "Unknown metadata directive.");
-};
+}

@@ -21,10 +21,7 @@ export type Bucket = {
   };
 };
 
-/**
- * The product's buckets: `dossiers` for uploads and checked files, `decisions` for issued
- * decisions.
- */
+/** The product's buckets: `dossiers` for uploads and checked files, `decisions` for issued decisions. */
 export type Buckets = { readonly dossiers: Bucket; readonly decisions: Bucket };
 
 export const findBucket = (buckets: Buckets, name: string): Bucket | undefined =>
@@ -56,8 +53,8 @@ export const grantPrefixes: readonly BucketPrefix[] = [
 ];
 
 /** Returns the grant prefix that an object key or a list prefix falls under, if any. */
-export const findGrantPrefix = (buckets: Buckets, bucket: string, key: string): BucketPrefix | undefined => {
+export function findGrantPrefix(buckets: Buckets, bucket: string, key: string): BucketPrefix | undefined {
   return grantPrefixes.find(
     (prefix) => buckets[bucketByPrefix[prefix]].name === bucket && key.startsWith(`${prefix}/`),
   );
-};
+}

@@ -6,8 +6,8 @@ import { VersionRecord } from "./version-index.ts";
 const dayMs = 86_400_000;
 
 /**
- * Deletes the versions that S3 would have removed by now. It leaves out the delete marker that S3
- * keeps in between. A version whose event is still undelivered stays.
+ * Deletes the versions that S3 would have removed by now. It leaves out the delete marker that S3 keeps in between. A
+ * version whose event is still undelivered stays.
  */
 export function applyLifecycle(
   database: DatabaseSync,

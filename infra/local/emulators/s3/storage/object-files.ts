@@ -25,11 +25,7 @@ export type SizeLimit = { readonly bytes: number; readonly exceeded: (size: numb
 export const maxObjectBytes = 5 * 1024 ** 3;
 
 /** Streams bytes to a new file, hashing them, and flushes it. Removes the file on any failure. */
-export const stageFile = async (
-  folder: string,
-  bytes: AsyncIterable<Buffer>,
-  limit: SizeLimit,
-): Promise<StagedUpload> => {
+export async function stageFile(folder: string, bytes: AsyncIterable<Buffer>, limit: SizeLimit): Promise<StagedUpload> {
   const path = join(folder, randomUUID());
   const file = await open(path, "wx");
   const digests = { sha256: createHash("sha256"), md5: createHash("md5"), crc32: 0 };
@@ -57,13 +53,13 @@ export const stageFile = async (
     md5: digests.md5.digest("hex"),
     crc32: bigEndian(digests.crc32).toString("base64"),
   };
-};
+}
 
-const bigEndian = (value: number) => {
+function bigEndian(value: number) {
   const bytes = Buffer.alloc(4);
   bytes.writeUInt32BE(value);
   return bytes;
-};
+}
 
 export type StoreFolders = {
   readonly index: string;
@@ -74,7 +70,7 @@ export type StoreFolders = {
 };
 
 /** Creates the object store's folders and deletes uploads that a crash interrupted. */
-export const prepareStoreFolders = (folder: string): StoreFolders => {
+export function prepareStoreFolders(folder: string): StoreFolders {
   const objects = join(folder, "objects");
   const staging = join(folder, "staging");
   rmSync(staging, { recursive: true, force: true });
@@ -85,13 +81,10 @@ export const prepareStoreFolders = (folder: string): StoreFolders => {
     staging,
     contentPath: (sha256) => join(objects, sha256),
   };
-};
+}
 
-/**
- * Deletes files that no version refers to, left by a crash between a file operation and its index
- * update.
- */
-export const removeOrphanedFiles = ({ objects, contentPath }: StoreFolders, database: DatabaseSync): void => {
+/** Deletes files that no version refers to, left by a crash between a file operation and its index update. */
+export function removeOrphanedFiles({ objects, contentPath }: StoreFolders, database: DatabaseSync): void {
   const known = new Set(
     database
       .prepare("SELECT DISTINCT sha256 FROM versions WHERE sha256 IS NOT NULL")
@@ -99,7 +92,7 @@ export const removeOrphanedFiles = ({ objects, contentPath }: StoreFolders, data
       .map((row) => row["sha256"]),
   );
   for (const name of readdirSync(objects)) if (!known.has(name)) rmSync(contentPath(name));
-};
+}
 
 const digestBytes = { crc32: 4, sha256: 32 } as const;
 
@@ -111,13 +104,13 @@ const checksumPrefix = "x-amz-checksum-";
 const nonChecksumSuffixes = new Set(["algorithm", "mode", "type"]);
 
 /**
- * Parses the `x-amz-checksum-*` value from headers, form fields or trailers. Returns undefined if
- * there is none, and throws if there are several.
+ * Parses the `x-amz-checksum-*` value from headers, form fields or trailers. Returns undefined if there is none, and
+ * throws if there are several.
  */
-export const parseClientChecksum = (
+export function parseClientChecksum(
   names: Iterable<string>,
   valueOf: (name: string) => string | undefined,
-): ClientChecksum | undefined => {
+): ClientChecksum | undefined {
   const found = [...new Set(names)].filter(
     (name) => name.startsWith(checksumPrefix) && !nonChecksumSuffixes.has(name.slice(checksumPrefix.length)),
   );
@@ -132,14 +125,14 @@ export const parseClientChecksum = (
     throw new S3Error("InvalidRequest", `Value for ${name} header is invalid.`);
   }
   return { algorithm, value };
-};
+}
 
 /** Parses a checksum algorithm name, ignoring case. Throws unless it is CRC32 or SHA256. */
-export const parseChecksumAlgorithm = (name: string): ChecksumAlgorithm => {
+export function parseChecksumAlgorithm(name: string): ChecksumAlgorithm {
   const lower = name.toLowerCase();
   if (lower === "crc32" || lower === "sha256") return lower;
   throw new S3Error("NotImplemented", "This store verifies CRC32 and SHA256 checksums only");
-};
+}
 
 export const checksumOf = (
   { crc32, sha256 }: Pick<StagedUpload, "crc32" | "sha256">,
@@ -147,16 +140,16 @@ export const checksumOf = (
 ): string => (algorithm === "crc32" ? crc32 : Buffer.from(sha256, "hex").toString("base64"));
 
 /** Throws BadDigest if the upload does not match the client's checksum. */
-export const verifyChecksum = (staged: StagedUpload, checksum: ClientChecksum | undefined): void => {
+export function verifyChecksum(staged: StagedUpload, checksum: ClientChecksum | undefined): void {
   if (!checksum || checksumOf(staged, checksum.algorithm) === checksum.value) return;
   throw new S3Error(
     "BadDigest",
     `The ${checksum.algorithm.toUpperCase()} you specified did not match the calculated checksum.`,
   );
-};
+}
 
 /** Throws if the upload does not match the Content-MD5 header. */
-export const verifyMd5 = (staged: StagedUpload, contentMd5: string | undefined): void => {
+export function verifyMd5(staged: StagedUpload, contentMd5: string | undefined): void {
   if (contentMd5 === undefined) return;
   const expected = decodeStrictBase64(contentMd5);
   if (expected?.length !== 16) {
@@ -165,9 +158,9 @@ export const verifyMd5 = (staged: StagedUpload, contentMd5: string | undefined):
   if (expected.toString("hex") !== staged.md5) {
     throw new S3Error("BadDigest", "The Content-MD5 you specified did not match what we received.");
   }
-};
+}
 
-const decodeStrictBase64 = (base64: string) => {
+function decodeStrictBase64(base64: string) {
   const bytes = Buffer.from(base64, "base64");
   return bytes.toString("base64") === base64 ? bytes : undefined;
-};
+}

@@ -22,13 +22,10 @@ const unsupportedHeaders = [
   "x-amz-write-offset-bytes",
 ];
 
-/**
- * Parses the headers and user metadata to store with an object, from request headers or form
- * fields.
- */
-export const parseObjectProperties = (
+/** Parses the headers and user metadata to store with an object, from request headers or form fields. */
+export function parseObjectProperties(
   settings: ReadonlyMap<string, string>,
-): Pick<ObjectProperties, "headers" | "metadata"> => {
+): Pick<ObjectProperties, "headers" | "metadata"> {
   rejectUnsupportedHeaders(settings);
   const headers = Object.fromEntries(
     storedHeaders.flatMap((name) => {
@@ -44,13 +41,13 @@ export const parseObjectProperties = (
   );
   requireMetadata(metadata);
   return { headers: { "content-type": "binary/octet-stream", ...headers }, metadata };
-};
+}
 
 /** Returns `text` if it is a valid ISO-8859-1 header value, as S3 requires; otherwise throws. */
-export const requireHeaderText = (text: string): string => {
+export function requireHeaderText(text: string): string {
   if (/^[\t\u0020-\u007e\u00a0-\u00ff]*$/.test(text)) return text;
   throw new S3Error("InvalidArgument", "Header value cannot be represented using ISO-8859-1.");
-};
+}
 
 /** Converts user metadata to response headers. Non-ASCII values are RFC 2047 encoded. */
 export const metadataHeaders = (metadata: ObjectProperties["metadata"]): Record<string, string> =>
@@ -61,12 +58,12 @@ export const metadataHeaders = (metadata: ObjectProperties["metadata"]): Record<
     ]),
   );
 
-const requireText = (text: string) => {
+function requireText(text: string) {
   if (!/[\u0000-\u0008\u000a-\u001f\u007f]/.test(text)) return text;
   throw new S3Error("InvalidArgument", "Metadata values must not contain control characters");
-};
+}
 
-const requireMetadata = (metadata: ObjectProperties["metadata"]) => {
+function requireMetadata(metadata: ObjectProperties["metadata"]) {
   const size = Buffer.byteLength(Object.entries(metadata).flat().join(""));
   if (size > maxMetadataBytes) {
     throw new S3Error("MetadataTooLarge", "Your metadata headers exceed the maximum allowed metadata size", {
@@ -76,9 +73,9 @@ const requireMetadata = (metadata: ObjectProperties["metadata"]) => {
   if (!Object.keys(metadata).every((name) => /^[a-z0-9!#$%&'*+.^_`|~-]+$/.test(name))) {
     throw new S3Error("InvalidArgument", "A metadata name is not a header name");
   }
-};
+}
 
-const rejectUnsupportedHeaders = (settings: ReadonlyMap<string, string>) => {
+function rejectUnsupportedHeaders(settings: ReadonlyMap<string, string>) {
   const unsupported = [...settings.keys()].find((name) =>
     unsupportedHeaders.some((headerPrefix) => name.startsWith(headerPrefix)),
   );
@@ -87,7 +84,7 @@ const rejectUnsupportedHeaders = (settings: ReadonlyMap<string, string>) => {
   throw new S3Error("NotImplemented", "A header you provided implies functionality that is not implemented", {
     details: { Header: unsupported ?? "x-amz-acl" },
   });
-};
+}
 
 /** `aws-chunked` describes the transfer, not the object. */
 const withoutAwsChunked = (encoding: string | undefined) =>
@@ -101,15 +98,12 @@ type Lock = Pick<ObjectProperties, "lock" | "legalHold">;
 
 const dayMs = 86_400_000;
 
-/**
- * Returns a new version's Object Lock settings: those in the request, or else the bucket's default
- * retention.
- */
-export const resolveObjectLock = (
+/** Returns a new version's Object Lock settings: those in the request, or else the bucket's default retention. */
+export function resolveObjectLock(
   settings: ReadonlyMap<string, string>,
   { objectLock, retention }: Bucket,
   now: number,
-): Lock => {
+): Lock {
   const mode = settings.get("x-amz-object-lock-mode");
   const until = settings.get("x-amz-object-lock-retain-until-date");
   const hold = settings.get("x-amz-object-lock-legal-hold");
@@ -126,27 +120,23 @@ export const resolveObjectLock = (
     ...(hold === "ON" && { legalHold: true }),
     ...((mode !== undefined || until !== undefined) && { lock: parseRetention(mode, until, now) }),
   };
-};
+}
 
 export const hasLockHeaders = (settings: ReadonlyMap<string, string>): boolean =>
   [...settings.keys()].some((name) => name.startsWith("x-amz-object-lock-"));
 
 /** Throws AccessDenied if a version is under retention or legal hold. */
-export const requireUnlocked = (
+export function requireUnlocked(
   { properties: { lock, legalHold } }: StoredVersion,
   now: number,
   mayBypass: boolean,
-): void => {
+): void {
   const retained = lock && lock.until > now && !(lock.mode === "GOVERNANCE" && mayBypass);
   if (!retained && !legalHold) return;
   throw new S3Error("AccessDenied", "Access Denied because object protected by object lock.");
-};
+}
 
-const parseRetention = (
-  mode: string | undefined,
-  until: string | undefined,
-  now: number,
-): NonNullable<Lock["lock"]> => {
+function parseRetention(mode: string | undefined, until: string | undefined, now: number): NonNullable<Lock["lock"]> {
   if (mode === undefined || until === undefined) {
     throw new S3Error(
       "InvalidArgument",
@@ -164,4 +154,4 @@ const parseRetention = (
     throw new S3Error("InvalidArgument", "The retain until date must be in the future!");
   }
   return { mode, until: time };
-};
+}

@@ -7,10 +7,7 @@ import type { Bucket } from "./buckets.ts";
 import { type SizeLimit, type StoreFolders, type StagedUpload, stageFile } from "./object-files.ts";
 import { type ObjectProperties, type StoredVersion, VersionRecord } from "./version-index.ts";
 
-/**
- * The destination of a new version. `guard` receives the current version and may throw to reject
- * the write.
- */
+/** The destination of a new version. `guard` receives the current version and may throw to reject the write. */
 type Target = {
   readonly bucket: Bucket;
   readonly key: string;
@@ -21,9 +18,9 @@ type Target = {
 type Bytes = Pick<StoredVersion, "sha256" | "md5" | "crc32" | "size">;
 
 /**
- * Stores objects as content-addressed files with a SQLite index of versions. A file is written
- * before its row and deleted after it, so the index never refers to an incomplete file. Files
- * orphaned by a crash are removed at the next start.
+ * Stores objects as content-addressed files with a SQLite index of versions. A file is written before its row and
+ * deleted after it, so the index never refers to an incomplete file. Files orphaned by a crash are removed at the next
+ * start.
  */
 export type ObjectStore = {
   readonly stage: (bytes: AsyncIterable<Buffer>, limit: SizeLimit) => Promise<StagedUpload>;
@@ -35,9 +32,7 @@ export type ObjectStore = {
   readonly deleteVersion: (record: VersionRecord) => void;
   readonly latest: (bucket: string, key: string) => VersionRecord | undefined;
   readonly version: (bucket: string, key: string, version: string) => VersionRecord | undefined;
-  /**
-   * Returns a file descriptor, which stays valid if the object is deleted. The caller closes it.
-   */
+  /** Returns a file descriptor, which stays valid if the object is deleted. The caller closes it. */
   readonly open: (record: StoredVersion) => number;
 };
 
@@ -45,21 +40,19 @@ type ObjectStoreDeps = {
   readonly database: DatabaseSync;
   readonly folders: StoreFolders;
   readonly now: () => number;
-  /**
-   * Whether storing this key queues an object-created event. `onCommitted` then wakes the notifier.
-   */
+  /** Whether storing this key queues an object-created event. `onCommitted` then wakes the notifier. */
   readonly shouldNotify: (bucket: Bucket, key: string) => boolean;
   readonly onCommitted: () => void;
 };
 
 /** Creates the S3 emulator's object store over its folders and version index. */
-export const createObjectStore = ({
+export function createObjectStore({
   database,
   folders,
   now: clock,
   shouldNotify,
   onCommitted,
-}: ObjectStoreDeps): ObjectStore => {
+}: ObjectStoreDeps): ObjectStore {
   const byKey = database.prepare("SELECT * FROM versions WHERE bucket = ? AND key = ? ORDER BY sequence DESC LIMIT 1");
   const byVersion = database.prepare("SELECT * FROM versions WHERE version = ? AND bucket = ? AND key = ?");
   const insert = database.prepare(
@@ -120,14 +113,12 @@ export const createObjectStore = ({
     version: (bucket, key, version) => VersionRecord.optional().parse(byVersion.get(version, bucket, key)),
     open: (record) => openSync(folders.contentPath(record.sha256), "r"),
   };
-};
+}
 
 const newVersionId = () => randomBytes(24).toString("base64url");
 
-/**
- * Moves a staged file into place. Identical content shares one file, so a copy costs only a row.
- */
-const commitFile = ({ path, sha256 }: StagedUpload, { objects, contentPath }: StoreFolders) => {
+/** Moves a staged file into place. Identical content shares one file, so a copy costs only a row. */
+function commitFile({ path, sha256 }: StagedUpload, { objects, contentPath }: StoreFolders) {
   if (existsSync(contentPath(sha256))) return;
   renameSync(path, contentPath(sha256));
   // Windows cannot sync a directory.
@@ -139,4 +130,4 @@ const commitFile = ({ path, sha256 }: StagedUpload, { objects, contentPath }: St
   } finally {
     closeSync(folder);
   }
-};
+}

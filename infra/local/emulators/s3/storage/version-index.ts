@@ -1,11 +1,8 @@
 import { DatabaseSync, type StatementSync } from "node:sqlite";
 import * as z from "zod";
 
-/**
- * Opens the SQLite index of object versions, creating its tables if needed. Commits are synced to
- * disk.
- */
-export const openVersionIndex = (path: string): DatabaseSync => {
+/** Opens the SQLite index of object versions, creating its tables if needed. Commits are synced to disk. */
+export function openVersionIndex(path: string): DatabaseSync {
   const database = new DatabaseSync(path);
   database.exec(`
     PRAGMA journal_mode = WAL;
@@ -35,7 +32,7 @@ export const openVersionIndex = (path: string): DatabaseSync => {
     ) STRICT;
   `);
   return database;
-};
+}
 
 const stringMap = z.record(z.string(), z.string());
 
@@ -110,7 +107,7 @@ const isLatestSql = "sequence = (SELECT max(sequence) FROM versions o WHERE o.bu
 const afterCursorSql = `bucket = :bucket AND key >= :prefix AND (key > :after
   OR (key = :after AND sequence < (SELECT sequence FROM versions WHERE version = :afterVersion)))`;
 
-export const createListing = (database: DatabaseSync): Listing => {
+export function createListing(database: DatabaseSync): Listing {
   const select = (condition: string) =>
     database.prepare(
       `SELECT *, ${isLatestSql} AS latest FROM versions v WHERE ${afterCursorSql} ${condition}
@@ -122,12 +119,12 @@ export const createListing = (database: DatabaseSync): Listing => {
     objects: (query) => readPage(current, query),
     versions: (query) => readPage(all, query),
   };
-};
+}
 
-const readPage = (
+function readPage(
   statement: StatementSync,
   { bucket, prefix, after, afterVersion = "", delimiter, limit }: ListingQuery,
-): ListingPage => {
+): ListingPage {
   const records: (VersionRecord & { latest: boolean })[] = [];
   const prefixes = new Set<string>();
   const isAlreadyListed = (key: string) => {
@@ -149,9 +146,9 @@ const readPage = (
     next = group === undefined ? { key: record.key, version: record.version } : { key: group };
   }
   return { records, prefixes: [...prefixes] };
-};
+}
 
-const commonPrefixOf = (key: string, prefix: string, delimiter: string) => {
+function commonPrefixOf(key: string, prefix: string, delimiter: string) {
   const end = delimiter === "" ? -1 : key.indexOf(delimiter, prefix.length);
   return end < 0 ? undefined : key.slice(0, end + delimiter.length);
-};
+}

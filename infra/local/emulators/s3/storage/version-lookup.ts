@@ -9,10 +9,9 @@ type VersionRef = {
 };
 
 /**
- * Returns the requested version, or the latest if none is named. Throws S3's error if it is missing
- * or a delete marker.
+ * Returns the requested version, or the latest if none is named. Throws S3's error if it is missing or a delete marker.
  */
-export const findVersion = (store: ObjectStore, { bucket, key, version }: VersionRef): StoredVersion => {
+export function findVersion(store: ObjectStore, { bucket, key, version }: VersionRef): StoredVersion {
   const record =
     version === undefined ? store.latest(bucket, key) : store.version(bucket, key, requireVersionId(version));
   if (record?.kind === "object") return record;
@@ -30,15 +29,15 @@ export const findVersion = (store: ObjectStore, { bucket, key, version }: Versio
   throw new S3Error("NoSuchVersion", "The specified version does not exist.", {
     details: { Key: key, VersionId: version },
   });
-};
+}
 
 /** Returns `version` if it is a well-formed version id; otherwise throws InvalidArgument. */
-export const requireVersionId = (version: string): string => {
+export function requireVersionId(version: string): string {
   if (/^[\w.-]{1,64}$/.test(version)) return version;
   throw new S3Error("InvalidArgument", "Invalid version id specified", {
     details: { ArgumentName: "versionId" },
   });
-};
+}
 
 const markerHeaders = (record: VersionRecord | undefined): Record<string, string> =>
   record ? { "x-amz-delete-marker": "true", "x-amz-version-id": record.version } : {};
@@ -47,7 +46,7 @@ const markerHeaders = (record: VersionRecord | undefined): Record<string, string
 export const etagOf = ({ md5 }: Pick<StoredVersion, "md5">): string => `"${md5}"`;
 
 /** Returns a check of a write's If-Match and If-None-Match headers against the current version. */
-export const createWriteGuard = (settings: ReadonlyMap<string, string>) => {
+export function createWriteGuard(settings: ReadonlyMap<string, string>) {
   const match = settings.get("if-match");
   const noneMatch = settings.get("if-none-match");
   if (noneMatch !== undefined && noneMatch.trim() !== "*") {
@@ -59,13 +58,13 @@ export const createWriteGuard = (settings: ReadonlyMap<string, string>) => {
     if (!current) throw new S3Error("NoSuchKey", "The specified key does not exist.");
     if (!matchesEtag(match, current)) throw preconditionFailed("If-Match");
   };
-};
+}
 
 /**
- * Evaluates a read's conditional headers. Returns true if the client's copy is current, and throws
- * if a precondition fails.
+ * Evaluates a read's conditional headers. Returns true if the client's copy is current, and throws if a precondition
+ * fails.
  */
-export const isNotModified = (settings: ReadonlyMap<string, string>, record: StoredVersion, prefix = ""): boolean => {
+export function isNotModified(settings: ReadonlyMap<string, string>, record: StoredVersion, prefix = ""): boolean {
   const match = settings.get(`${prefix}if-match`);
   const noneMatch = settings.get(`${prefix}if-none-match`);
   const since = Date.parse(settings.get(`${prefix}if-modified-since`) ?? "");
@@ -74,7 +73,7 @@ export const isNotModified = (settings: ReadonlyMap<string, string>, record: Sto
   if (match !== undefined && !matchesEtag(match, record)) throw preconditionFailed("If-Match");
   if (match === undefined && modified > unmodified) throw preconditionFailed("If-Unmodified-Since");
   return noneMatch === undefined ? modified <= since : matchesEtag(noneMatch, record);
-};
+}
 
 /** Builds S3's PreconditionFailed error for a conditional header. */
 export const preconditionFailed = (condition: string): S3Error =>

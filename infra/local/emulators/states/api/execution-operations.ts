@@ -111,11 +111,11 @@ const summary = (execution: ExecutionSummary) => ({
 });
 
 /** Returns the execution with this ARN, or throws ExecutionDoesNotExist. */
-const requireExecution = (executions: ExecutionStore, arn: string): Execution => {
+function requireExecution(executions: ExecutionStore, arn: string): Execution {
   const execution = executions.find(checkExecutionArn(arn));
   if (execution) return execution;
   throw new ApiError("ExecutionDoesNotExist", `Execution Does Not Exist: '${arn}'`);
-};
+}
 
 const Details = z.record(z.string(), z.record(z.string(), z.unknown()));
 const dataFields = ["input", "output", "parameters", "cause"];

@@ -25,10 +25,7 @@ const stateMachineArn = z.string().min(1).max(256);
 const definition = z.string().min(1).max(1_048_576);
 const roleArn = z.string().min(1).max(256);
 
-/**
- * Implements Create, Update and DescribeStateMachine and ListStateMachines. Unsupported definitions
- * are rejected.
- */
+/** Implements Create, Update and DescribeStateMachine and ListStateMachines. Unsupported definitions are rejected. */
 export const machineOperations = ({ machines, clock, compileDefinition }: Deps) => ({
   CreateStateMachine: defineOperation(
     z.object({ name: z.string(), definition, roleArn, type: z.literal("STANDARD").optional() }),
@@ -82,12 +79,12 @@ export const machineOperations = ({ machines, clock, compileDefinition }: Deps) 
 });
 
 /** Returns the state machine with this ARN, or throws StateMachineDoesNotExist. */
-export const requireMachine = (machines: MachineStore, arn: string): StoredMachine => {
+export function requireMachine(machines: MachineStore, arn: string): StoredMachine {
   parseMachineName(arn);
   const existing = machines.find(arn);
   if (existing) return existing;
   throw new ApiError("StateMachineDoesNotExist", `State Machine Does Not Exist: '${arn}'`);
-};
+}
 
 const summary = ({ arn, name, created }: StoredMachine) => ({
   stateMachineArn: arn,

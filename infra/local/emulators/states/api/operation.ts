@@ -38,25 +38,23 @@ export const machineArnOf = (name: string): string => `${arnPrefix}:stateMachine
 export const executionArnOf = (machine: string, name: string): string => `${arnPrefix}:execution:${machine}:${name}`;
 
 /** Extracts the name from a state machine ARN, or throws InvalidArn. */
-export const parseMachineName = (arn: string): string => {
+export function parseMachineName(arn: string): string {
   const name = machineArnPattern.exec(arn)?.[1];
   if (name === undefined) throw new ApiError("InvalidArn", `Invalid Arn: '${arn}'`);
   return name;
-};
+}
 
 /** Returns `arn` if it is an execution ARN; otherwise throws InvalidArn. */
-export const checkExecutionArn = (arn: string): string => {
+export function checkExecutionArn(arn: string): string {
   if (!executionArnPattern.test(arn)) throw new ApiError("InvalidArn", `Invalid Arn: '${arn}'`);
   return arn;
-};
+}
 
-/**
- * Returns `name` if it is valid for a state machine or an execution; otherwise throws InvalidName.
- */
-export const checkName = (name: string): string => {
+/** Returns `name` if it is valid for a state machine or an execution; otherwise throws InvalidName. */
+export function checkName(name: string): string {
   if (!validName.test(name)) throw new ApiError("InvalidName", `Invalid Name: '${name}'`);
   return name;
-};
+}
 
 export const pagingFields = {
   maxResults: z.int().min(0).max(1000).optional(),
@@ -73,19 +71,17 @@ export const pageSize = ({ maxResults }: PagingRequest): number =>
   maxResults === undefined || maxResults === 0 ? 100 : maxResults;
 
 /** Decodes the cursor in `nextToken`, or returns `first` if there is none. */
-export const decodeCursor = <T>({ nextToken }: PagingRequest, type: z.ZodType<T>, first: T): T => {
+export function decodeCursor<T>({ nextToken }: PagingRequest, type: z.ZodType<T>, first: T): T {
   if (nextToken === undefined) return first;
   try {
     return type.parse(JSON.parse(Buffer.from(nextToken, "base64url").toString()));
   } catch {
     throw new ApiError("InvalidToken", "Invalid Token: 'Invalid token'");
   }
-};
+}
 
-/**
- * Cuts a page from `entries`, fetched with one extra row, and builds `nextToken` if more remain.
- */
-export const paginate = <T>(entries: readonly T[], size: number, cursorOf: (last: T) => unknown) => {
+/** Cuts a page from `entries`, fetched with one extra row, and builds `nextToken` if more remain. */
+export function paginate<T>(entries: readonly T[], size: number, cursorOf: (last: T) => unknown) {
   const items = entries.slice(0, size);
   const last = items.at(-1);
   const hasMore = entries.length > size && last !== undefined;
@@ -93,4 +89,4 @@ export const paginate = <T>(entries: readonly T[], size: number, cursorOf: (last
     items,
     next: hasMore ? { nextToken: Buffer.from(JSON.stringify(cursorOf(last))).toString("base64url") } : {},
   };
-};
+}

@@ -28,9 +28,7 @@ const Request = z.object({
   input: z.string().default("{}"),
 });
 
-/**
- * Implements StartExecution. It is idempotent for the same name and input while the execution runs.
- */
+/** Implements StartExecution. It is idempotent for the same name and input while the execution runs. */
 export const startExecution = (deps: Deps) =>
   defineOperation(Request, ({ stateMachineArn, name = randomUUID(), input }) => {
     const machine = requireMachine(deps.machines, stateMachineArn);
@@ -58,7 +56,7 @@ type NewExecution = {
   readonly started: number;
 };
 
-const insertExecution = (deps: Deps, { machine, arn, name, input, parsed, started }: NewExecution) => {
+function insertExecution(deps: Deps, { machine, arn, name, input, parsed, started }: NewExecution) {
   const compiled = deps.machineOf(machine.revision);
   const { position, events } = positionAtEntry(compiled, compiled.startAt, parsed, {}, started);
   const allEvents = [historyEvents.started(parsed, machine.role), ...events];
@@ -82,9 +80,9 @@ const insertExecution = (deps: Deps, { machine, arn, name, input, parsed, starte
     deps.history.append(id, 0, started, allEvents);
     return id;
   });
-};
+}
 
-const checkInput = (input: string): unknown => {
+function checkInput(input: string): unknown {
   if (exceedsPayloadLimit(input)) {
     throw new ApiError("ValidationException", "input must not be larger than 262144 bytes");
   }
@@ -93,4 +91,4 @@ const checkInput = (input: string): unknown => {
   } catch {
     throw new ApiError("InvalidExecutionInput", "Invalid State Machine Execution Input");
   }
-};
+}

@@ -29,10 +29,7 @@ export type ExecutionInfo = {
   readonly currentState: string;
 };
 
-/**
- * The Step Functions emulator without HTTP: operations by their AWS names, stored in one SQLite
- * file.
- */
+/** The Step Functions emulator without HTTP: operations by their AWS names, stored in one SQLite file. */
 export type StatesService = {
   readonly call: (operation: string, request: unknown) => ReturnType<StatesOperation>;
   readonly executions: () => readonly ExecutionInfo[];
@@ -41,13 +38,13 @@ export type StatesService = {
 };
 
 /** Opens the SQLite file (or `:memory:`) and resumes the executions that were running. */
-export const openStatesService = ({
+export function openStatesService({
   file,
   syncsCommits,
   clock,
   invoke,
   onFailed,
-}: StatesServiceOptions): StatesService => {
+}: StatesServiceOptions): StatesService {
   const database = openStatesDatabase(file, syncsCommits);
   const machines = createMachineStore(database);
   const executions = createExecutionStore(database);
@@ -96,13 +93,13 @@ export const openStatesService = ({
       database.close();
     },
   };
-};
+}
 
-const memoizeByRevision = (make: (revision: number) => CompiledMachine) => {
+function memoizeByRevision(make: (revision: number) => CompiledMachine) {
   const cache = new Map<number, CompiledMachine>();
   return (revision: number): CompiledMachine => {
     const machine = cache.get(revision) ?? make(revision);
     cache.set(revision, machine);
     return machine;
   };
-};
+}

@@ -16,11 +16,8 @@ type Deps = {
 
 const taskToken = z.string().min(1).max(2048);
 
-/**
- * Implements SendTaskSuccess, SendTaskFailure and SendTaskHeartbeat. The first result for a token
- * wins.
- */
-export const taskOperations = ({ executions, clock, engine }: Deps) => {
+/** Implements SendTaskSuccess, SendTaskFailure and SendTaskHeartbeat. The first result for a token wins. */
+export function taskOperations({ executions, clock, engine }: Deps) {
   const applyToTask = (token: string, toTransition: (position: ExecutionPosition) => Transition) => {
     const execution = executions.findByToken(token);
     if (!execution) throw new ApiError("InvalidToken", "Invalid Token: 'Invalid token'");
@@ -53,17 +50,17 @@ export const taskOperations = ({ executions, clock, engine }: Deps) => {
       applyToTask(token, (position) => heartbeatTransition(position, clock.now())),
     ),
   };
-};
+}
 
-const heartbeatTransition = (position: ExecutionPosition, now: number): Transition => {
+function heartbeatTransition(position: ExecutionPosition, now: number): Transition {
   const { step } = position;
   if (step.at !== "waiting" && step.at !== "calling") return { position, events: [] };
   const { heartbeat } = step;
   const next = heartbeat && { ...heartbeat, due: now + 1000 * heartbeat.seconds };
   return { position: { ...position, step: { ...step, heartbeat: next } }, events: [] };
-};
+}
 
-const checkOutput = (output: string): unknown => {
+function checkOutput(output: string): unknown {
   if (exceedsPayloadLimit(output)) {
     throw new ApiError("ValidationException", "output must not be larger than 262144 bytes");
   }
@@ -72,4 +69,4 @@ const checkOutput = (output: string): unknown => {
   } catch {
     throw new ApiError("InvalidOutput", "Invalid Output: 'not JSON'");
   }
-};
+}

@@ -151,9 +151,7 @@ const Fail = z.strictObject({
 const State = z.discriminatedUnion("Type", [Pass, Wait, Task, Choice, Succeed, Fail]);
 export type State = z.infer<typeof State>;
 
-/**
- * The subset of the Amazon States Language that the emulator supports. Any other field is rejected.
- */
+/** The subset of the Amazon States Language that the emulator supports. Any other field is rejected. */
 export const Definition = z.strictObject({
   Comment: z.string().optional(),
   Version: z.literal("1.0").optional(),

@@ -14,7 +14,7 @@ export type CompiledExpression = (scope: ExpressionScope) => Promise<unknown>;
 export type CompileExpression = (code: string, field: string) => CompiledExpression;
 
 /** Creates a caching JSONata compiler whose `$now` and `$millis` read the given clock. */
-export const createExpressionCompiler = (now: () => number): CompileExpression => {
+export function createExpressionCompiler(now: () => number): CompileExpression {
   const compiled = new Map<string, jsonata.Expression>();
 
   const compile = (code: string) => {
@@ -40,7 +40,7 @@ export const createExpressionCompiler = (now: () => number): CompileExpression =
       return fromJson(text);
     };
   };
-};
+}
 
 const queryError = "States.QueryEvaluationError";
 const formatMillis = jsonata("$fromMillis($at, $picture, $zone)");
@@ -48,14 +48,14 @@ const formatMillis = jsonata("$fromMillis($at, $picture, $zone)");
 const formatTime = async (at: number, picture?: string, zone?: string): Promise<unknown> =>
   picture === undefined ? new Date(at).toISOString() : formatMillis.evaluate(undefined, { at, picture, zone });
 
-const evaluate = async (expression: jsonata.Expression, scope: ExpressionScope, location: string) => {
+async function evaluate(expression: jsonata.Expression, scope: ExpressionScope, location: string) {
   try {
     const result: unknown = await expression.evaluate(undefined, { ...scope });
     return result;
   } catch (thrown) {
     throw new StateError(queryError, `${location} threw an error during evaluation: ${messageOf(thrown)}`);
   }
-};
+}
 
 const asJson = (result: unknown, location: string): string | undefined =>
   JSON.stringify(result, (_key, value: unknown) => {
@@ -111,9 +111,9 @@ const awsFunctions: Readonly<Record<string, (...args: unknown[]) => unknown>> = 
 };
 
 /** Returns a number in [0, 1) determined by the seed (mulberry32). */
-const seededRandom = (seed: number): number => {
+function seededRandom(seed: number): number {
   const start = (Math.trunc(seed) + 0x6d2b79f5) | 0;
   const mixed = Math.imul(start ^ (start >>> 15), start | 1);
   const again = mixed ^ (mixed + Math.imul(mixed ^ (mixed >>> 7), mixed | 61));
   return ((again ^ (again >>> 14)) >>> 0) / 2 ** 32;
-};
+}

@@ -7,7 +7,7 @@ export const fromJson = (text: string): unknown => JSON.parse(text);
 const maxPayloadBytes = 262_144;
 
 /** Returns `payload`, or throws States.DataLimitExceeded if it is over 256 KiB. */
-export const checkPayloadSize = (payload: unknown, label: string): unknown => {
+export function checkPayloadSize(payload: unknown, label: string): unknown {
   if (exceedsPayloadLimit(JSON.stringify(payload))) {
     throw new StateError(
       "States.DataLimitExceeded",
@@ -15,7 +15,7 @@ export const checkPayloadSize = (payload: unknown, label: string): unknown => {
     );
   }
   return payload;
-};
+}
 
 /** Whether a string exceeds Step Functions' 256 KiB payload limit. */
 export const exceedsPayloadLimit = (text: string): boolean =>

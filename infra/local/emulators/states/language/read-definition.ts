@@ -5,11 +5,8 @@ import { Definition, type State } from "./definition.ts";
 import type { CompileExpression, CompiledExpression } from "./expressions.ts";
 import { BadTemplate, compileTemplate } from "./templates.ts";
 
-/**
- * Parses, validates and compiles a state machine definition. Throws InvalidDefinition for anything
- * unsupported.
- */
-export const compileMachineDefinition = (text: string, compile: CompileExpression): CompiledMachine => {
+/** Parses, validates and compiles a state machine definition. Throws InvalidDefinition for anything unsupported. */
+export function compileMachineDefinition(text: string, compile: CompileExpression): CompiledMachine {
   const result = Definition.safeParse(parseJson(text));
   if (!result.success) throw invalidDefinition(`SCHEMA_VALIDATION_FAILED: ${z.prettifyError(result.error)}`);
   const definition = result.data;
@@ -29,20 +26,20 @@ export const compileMachineDefinition = (text: string, compile: CompileExpressio
     if (thrown instanceof BadTemplate) throw invalidDefinition(`INVALID_EXPRESSION: ${thrown.message}`);
     throw thrown;
   }
-};
+}
 
 const invalidDefinition = (reason: string) =>
   new ApiError("InvalidDefinition", `Invalid State Machine Definition: '${reason}'`);
 
-const parseJson = (text: string): unknown => {
+function parseJson(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {
     throw invalidDefinition("INVALID_JSON_DESCRIPTION: not JSON");
   }
-};
+}
 
-const checkReachability = ({ StartAt, States }: Definition) => {
+function checkReachability({ StartAt, States }: Definition) {
   const reached = new Set<string>();
   const visitState = (name: string, from: string) => {
     const state = Object.hasOwn(States, name) ? States[name] : undefined;
@@ -55,9 +52,9 @@ const checkReachability = ({ StartAt, States }: Definition) => {
 
   const unreachable = Object.keys(States).find((name) => !reached.has(name));
   if (unreachable !== undefined) throw invalidDefinition(`UNREACHABLE_STATE: nothing leads to "${unreachable}"`);
-};
+}
 
-const successorsOf = (state: State): readonly string[] => {
+function successorsOf(state: State): readonly string[] {
   switch (state.Type) {
     case "Succeed":
     case "Fail":
@@ -70,12 +67,12 @@ const successorsOf = (state: State): readonly string[] => {
     case "Choice":
       return [...state.Choices.map(({ Next }) => Next), ...toList(state.Default)];
   }
-};
+}
 
 const toList = (name: string | undefined) => (name === undefined ? [] : [name]);
 
 /** Compiles every expression of a state. Throws `BadTemplate` on a syntax error. */
-const compileState = (state: State, path: string, compile: CompileExpression): MachineState => {
+function compileState(state: State, path: string, compile: CompileExpression): MachineState {
   const compileField = (value: unknown, field: string) => compileTemplate(value, `${path}/${field}`, compile);
   const compileOptional = (value: unknown, field: string) =>
     value === undefined ? undefined : compileField(value, field);
@@ -130,7 +127,7 @@ const compileState = (state: State, path: string, compile: CompileExpression): M
         })),
       };
   }
-};
+}
 
 const compileWaitTime = (
   state: { Seconds?: unknown; Timestamp?: unknown },

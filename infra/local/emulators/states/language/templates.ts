@@ -9,23 +9,20 @@ export class BadTemplate extends Error {
   }
 }
 
-/**
- * Compiles JSON that may contain `{% %}` expressions at any depth into one expression that
- * evaluates them all.
- */
-export const compileTemplate = (value: unknown, field: string, compile: CompileExpression): CompiledExpression => {
+/** Compiles JSON that may contain `{% %}` expressions at any depth into one expression that evaluates them all. */
+export function compileTemplate(value: unknown, field: string, compile: CompileExpression): CompiledExpression {
   const compiled = compileValue(value, field, compile);
   return compiled ?? (() => Promise.resolve(value));
-};
+}
 
-const compileValue = (value: unknown, field: string, compile: CompileExpression): CompiledExpression | undefined => {
+function compileValue(value: unknown, field: string, compile: CompileExpression): CompiledExpression | undefined {
   if (typeof value === "string") return compileString(value, field, compile);
   if (typeof value !== "object" || value === null) return undefined;
   if (Array.isArray(value)) return compileArray(value, field, compile);
   return compileObject(Object.entries(value), field, compile);
-};
+}
 
-const compileString = (text: string, field: string, compile: CompileExpression) => {
+function compileString(text: string, field: string, compile: CompileExpression) {
   const opens = text.trimStart().startsWith("{%");
   const closes = text.trimEnd().endsWith("%}");
   if (!opens && !closes) return undefined;
@@ -37,9 +34,9 @@ const compileString = (text: string, field: string, compile: CompileExpression) 
   } catch (thrown) {
     throw new BadTemplate(field, `the JSONata does not parse: ${messageOf(thrown)}`);
   }
-};
+}
 
-const compileArray = (items: readonly unknown[], field: string, compile: CompileExpression) => {
+function compileArray(items: readonly unknown[], field: string, compile: CompileExpression) {
   const queries = items.map((item, index) => compileValue(item, `${field}[${index}]`, compile));
   if (queries.every((query) => query === undefined)) return undefined;
   const evaluate: CompiledExpression = async (scope) => {
@@ -50,9 +47,9 @@ const compileArray = (items: readonly unknown[], field: string, compile: Compile
     return result;
   };
   return evaluate;
-};
+}
 
-const compileObject = (entries: readonly (readonly [string, unknown])[], field: string, compile: CompileExpression) => {
+function compileObject(entries: readonly (readonly [string, unknown])[], field: string, compile: CompileExpression) {
   const jsonPath = entries.find(([key]) => key.endsWith(".$"));
   if (jsonPath) throw new BadTemplate(field, `"${jsonPath[0]}" is JSONPath; only JSONata is supported`);
   const queries = entries.map(([key, value]) => [key, value, compileValue(value, `${field}/${key}`, compile)] as const);
@@ -65,4 +62,4 @@ const compileObject = (entries: readonly (readonly [string, unknown])[], field: 
     return Object.fromEntries(result);
   };
   return evaluate;
-};
+}

@@ -3,8 +3,8 @@ import type { Definition } from "../../../emulators/states/language/definition.t
 import { type Edge, listEdges, waitsForToken } from "./machine-graph.ts";
 
 /*
- * The states form one column, in the definition's order, so that the graph fits a phone. An edge to
- * any state but the next runs in a lane: on the right if it leads down, and on the left if it leads up.
+ * The states form one column, in the definition's order, so that the graph fits a phone. An edge to any state but the
+ * next runs in a lane: on the right if it leads down, and on the left if it leads up.
  */
 const box = { width: 190, height: 32 };
 const rowHeight = 56;

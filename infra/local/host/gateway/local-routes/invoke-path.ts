@@ -13,11 +13,8 @@ export type InvokeApiDeps = {
   readonly invokeAsync: (name: string, payload: string) => void;
 };
 
-/**
- * Creates the handler for Lambda's Invoke API, used by scripts and by an external Step Functions
- * service.
- */
-export const createInvokeApi = ({ invoke, invokeAsync }: InvokeApiDeps) => {
+/** Creates the handler for Lambda's Invoke API, used by scripts and by an external Step Functions service. */
+export function createInvokeApi({ invoke, invokeAsync }: InvokeApiDeps) {
   return async (request: IncomingMessage, path: string): Promise<Reply | undefined> => {
     const [, address] = pattern.exec(path) ?? [];
     if (address === undefined) return undefined;
@@ -37,9 +34,9 @@ export const createInvokeApi = ({ invoke, invokeAsync }: InvokeApiDeps) => {
     }
     return replyTo(name, await invoke(name, payload));
   };
-};
+}
 
-const replyTo = (name: string, invocation: Awaited<ReturnType<Invoke>>): Reply => {
+function replyTo(name: string, invocation: Awaited<ReturnType<Invoke>>): Reply {
   const headers = { "content-type": "application/json", "x-amz-executed-version": "$LATEST" };
   switch (invocation.outcome) {
     case "answered":
@@ -53,29 +50,29 @@ const replyTo = (name: string, invocation: Awaited<ReturnType<Invoke>>): Reply =
     case "unknown":
       return errorReply(404, "ResourceNotFoundException", `Function not found: ${name}`);
   }
-};
+}
 
-const errorReply = (status: number, type: string, message: string): Reply => {
+function errorReply(status: number, type: string, message: string): Reply {
   const reply = jsonReply(status, { Type: "User", Message: message, message });
   return { ...reply, headers: { ...reply.headers, "x-amzn-errortype": type } };
-};
+}
 
 /** A function may be addressed by name, ARN or partial ARN, with or without a version. */
-const parseFunctionName = (address: string) => {
+function parseFunctionName(address: string) {
   const plain = address.includes("%") ? decodeLeniently(address) : address;
   const [, name = plain] = /(?:^|:)function:([^:]+)/.exec(plain) ?? [];
   return name.split(":")[0] ?? name;
-};
+}
 
-const decodeLeniently = (text: string) => {
+function decodeLeniently(text: string) {
   try {
     return decodeURIComponent(text);
   } catch {
     return text;
   }
-};
+}
 
-const isJson = (text: string) => {
+function isJson(text: string) {
   if (text === "") return true;
   try {
     JSON.parse(text);
@@ -83,4 +80,4 @@ const isJson = (text: string) => {
   } catch {
     return false;
   }
-};
+}

@@ -21,8 +21,7 @@ export type ClockDeps = {
 };
 
 /**
- * Creates the `/_local/clock` handler: GET shows the virtual clock, and POST advances it by a
- * duration or to a time.
+ * Creates the `/_local/clock` handler: GET shows the virtual clock, and POST advances it by a duration or to a time.
  */
 export const createClockHandler =
   ({ clock, workflows }: ClockDeps) =>
@@ -54,10 +53,10 @@ const durationPattern = /^P(?=\d|T\d)(?:(\d+)W)?(?:(\d+)D)?(?:T(?=\d)(?:(\d+)H)?
 const unitMs = [604_800_000, 86_400_000, 3_600_000, 60_000, 1000];
 
 /**
- * Parses an ISO 8601 duration such as `P3D` or `PT1H30M` to milliseconds, or returns `undefined`.
- * Months and years are rejected because their length varies.
+ * Parses an ISO 8601 duration such as `P3D` or `PT1H30M` to milliseconds, or returns `undefined`. Months and years are
+ * rejected because their length varies.
  */
-const parseDurationMs = (duration: string): number | undefined => {
+function parseDurationMs(duration: string): number | undefined {
   const parts = durationPattern.exec(duration)?.slice(1);
   return parts?.reduce((sum, part: string | undefined, index) => sum + Number(part ?? 0) * (unitMs[index] ?? 0), 0);
-};
+}

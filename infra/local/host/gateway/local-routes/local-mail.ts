@@ -10,9 +10,7 @@ import { readLocale } from "../request-language.ts";
 const base = "/_local/mail";
 const defaultLimit = 500;
 
-/**
- * Creates the `/_local/mail` handler, which serves the mailbox and single emails as HTML or JSON.
- */
+/** Creates the `/_local/mail` handler, which serves the mailbox and single emails as HTML or JSON. */
 export const createMailHandler =
   (mailbox: Mailbox | undefined) =>
   async (request: IncomingMessage): Promise<Reply> => {

@@ -27,9 +27,9 @@ export type LocalSignInDeps = {
 };
 
 /**
- * Creates the handler that signs in a registered user without an email: it stores a sign-in code as
- * the product would, then redeems it. A form is redirected to the home page, or with `?to=vote` to
- * the form that opens a vote; a JSON client gets the cookie.
+ * Creates the handler that signs in a registered user without an email: it stores a sign-in code as the product would,
+ * then redeems it. A form is redirected to the home page, or with `?to=vote` to the form that opens a vote; a JSON
+ * client gets the cookie.
  */
 export const createSignInHandler =
   ({ access, clock, endpoints, publicUrl, people }: LocalSignInDeps) =>
@@ -62,11 +62,11 @@ export const createSignInHandler =
     return { ...(isForm ? seeOther(path ?? "/") : jsonReply(200, jar.header())), cookies };
   };
 
-const storeSignInCode = async (
+async function storeSignInCode(
   { access, endpoints: { dynamodb, kms } }: Pick<LocalSignInDeps, "access" | "endpoints">,
   code: string,
   { email, expires, returnTo }: Required<Pick<OneTimeCredential, "email" | "expires" | "returnTo">>,
-): Promise<void> => {
+): Promise<void> {
   const hash = createHash("sha256").update(code).digest("hex");
   // The signed JSON must have its keys in this order.
   const signedJson = JSON.stringify({ email, expires, hash, returnTo });
@@ -83,7 +83,7 @@ const storeSignInCode = async (
     TableName: localConfig.tables.work,
     Item: Object.fromEntries(Object.entries(item).map(([name, value]) => [name, { S: value }])),
   });
-};
+}
 
 /** Returns the local sign-in page, on which the user picks whom to sign in as. */
 export const signInPageReply = (

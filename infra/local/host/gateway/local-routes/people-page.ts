@@ -24,7 +24,7 @@ type PeoplePageProps = {
 const maxExpandedGroupSize = 16;
 
 /** Renders the local sign-in page: a button per demo user and a field for any other address. */
-export const renderPeoplePage = ({ locale, people, unknownEmail }: PeoplePageProps): string => {
+export function renderPeoplePage({ locale, people, unknownEmail }: PeoplePageProps): string {
   const messages = localMessages[locale.language].people;
   const groups = Map.groupBy(people, ({ roles }) => roles);
   const featured = people
@@ -54,15 +54,15 @@ ${unknownEmail !== undefined && markup`<p class="error" id="wrong">${messages.un
 <button class="button secondary">${messages.signIn}</button>
 </form>`,
   });
-};
+}
 
-const renderGroup = ({ language }: Locale, roles: string, members: readonly SignInUser[]): Markup => {
+function renderGroup({ language }: Locale, roles: string, members: readonly SignInUser[]): Markup {
   const messages = localMessages[language].people;
   const list = markup`<ul class="rows">${members.map((user) => renderRow(user, messages.roles.get(user.role ?? "")))}</ul>`;
   const heading = roles !== "" && markup`<h2>${roles}</h2>`;
   if (members.length <= maxExpandedGroupSize) return markup`${heading}${list}`;
   return markup`${heading}<details><summary>${messages.count(members.length)}</summary>${list}</details>`;
-};
+}
 
 const renderRow = ({ email, name }: SignInUser, roleLabel: string | undefined) =>
   markup`<li><button class="row" name="email" value="${email}"><b>${name}</b><small>${roleLabel === undefined ? email : `${roleLabel} · ${email}`}</small></button></li>`;
