@@ -27,6 +27,7 @@ import type { SessionSummary } from "#schemas/votes/session.ts";
 import { seatKey, deskSeat, type Party } from "#schemas/work/obligation.ts";
 import type { DossierRecord } from "#schemas/work/work-records.ts";
 import { refreshQueuedMail } from "./email/refresh-queued-mail.ts";
+import { finishFollowUps } from "./finish-follow-ups.ts";
 import { followIntake, notifyLateArrival } from "./follow-intake.ts";
 import { createVoteObstacleMarker } from "./mark-vote-obstacles.ts";
 import { applyAllianceMergers, type ApplyMergers } from "./mergers/apply-mergers.ts";
@@ -47,6 +48,7 @@ const dependencies = [
   providers.hasher,
   providers.earlierAwards,
   providers.executions,
+  providers.followUps,
   providers.links,
   providers.mailer,
   providers.mailRecords,
@@ -77,6 +79,7 @@ export async function sweepDeadlines(deps: DepsFrom<typeof dependencies>): Promi
   // Before the emails, because a merger ends the seats that their links are issued for.
   const applyMergers = await runStep("Apply mergers", (steps) => applyAllianceMergers(deps, steps));
   await runStep("Submit waiting dossiers", (steps) => submitWaiting(deps, steps));
+  await runStep("Finish follow-ups", (steps) => finishFollowUps(deps, steps));
   // Unlike SendMail it does not back off, so that an operator who has fixed a fault can empty the outbox.
   const mails = await runStep("Send waiting emails", ({ isOutOfTime }) =>
     deps.mailer.retryPending((mail, queuedAt) => refreshQueuedMail(deps, mail, queuedAt), { isOutOfTime }),

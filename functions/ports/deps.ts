@@ -62,6 +62,7 @@ import type {
 import type { SessionStore } from "./votes/sessions.ts";
 import type { ChangeFeed, WebhookSender, WebhookStore } from "./webhooks.ts";
 import type { StallStore, WaitingCountStore } from "./work/desk.ts";
+import type { FollowUpStore } from "./work/follow-ups.ts";
 import type { TaskSources } from "./work/task-sources.ts";
 import type { WorkflowClient } from "./workflows.ts";
 
@@ -95,6 +96,7 @@ export type Deps = {
   readonly awardRegister: AwardRegister;
   readonly earlierAwards: EarlierAwardStore;
   readonly executions: WorkflowClient;
+  readonly followUps: FollowUpStore;
   readonly files: DossierFileStore;
   readonly uploadInbox: UploadInbox;
   readonly webhooks: WebhookStore;

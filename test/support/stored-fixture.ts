@@ -24,6 +24,7 @@ import { dynamoOperation } from "#functions/adapters/dynamodb/dynamo-operation.t
 import { dynamoSessions } from "#functions/adapters/dynamodb/dynamo-sessions.ts";
 import { dynamoWebSessions } from "#functions/adapters/dynamodb/dynamo-web-sessions.ts";
 import { sha256Hex } from "#functions/adapters/dynamodb/keys.ts";
+import { dynamoFollowUps } from "#functions/adapters/dynamodb/messaging/dynamo-follow-ups.ts";
 import { dynamoLinks, issueMailLink, storeLink } from "#functions/adapters/dynamodb/messaging/dynamo-links.ts";
 import { dynamoMailRecords } from "#functions/adapters/dynamodb/messaging/dynamo-mail-records.ts";
 import { dynamoWebhooks } from "#functions/adapters/dynamodb/messaging/dynamo-webhooks.ts";
@@ -193,6 +194,7 @@ export const realStores = (clock: Clock) => {
     reportSums: dynamoReportSums(table),
     seatChanges: dynamoSeatChanges(table),
     submissions: dynamoSubmissions(table),
+    followUps: dynamoFollowUps(table),
     stalls: dynamoStalls(table),
     taskSources: dynamoTaskSources(table, clock, dynamoOwnAlliance(table)),
     waitingCounts: dynamoWaitingCounts(table),

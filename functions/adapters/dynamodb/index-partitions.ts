@@ -70,6 +70,7 @@ export const indexPartitions = {
       | "SEATS"
       | "UNITS"
       | "MAILS"
+      | "FOLLOW-UPS"
       | "HEADS"
       | "STALLS"
       | "NEWS"

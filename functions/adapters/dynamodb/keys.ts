@@ -176,6 +176,7 @@ export const keys = {
   chainHead: (kind: string, id: string): ItemKey => ({ PK: `HEAD#${kind}#${id}`, SK: "HEAD" }),
   operation: (): ItemKey => ({ PK: "OPERATION", SK: "STATUS" }),
   ownAlliance: (): ItemKey => ({ PK: "OWN-ALLIANCE", SK: "OWN-ALLIANCE" }),
+  followUp: (kind: string, recordId: string): ItemKey => ({ PK: `FOLLOW-UP#${kind}#${recordId}`, SK: "FOLLOW-UP" }),
   mail: (id: string): ItemKey => ({ PK: `MAIL#${id}`, SK: "MAIL" }),
   /** One partition for all, since there are few. */
   webhook: (id: string): ItemKey => ({ PK: "HOOKS", SK: id }),

@@ -9,6 +9,7 @@ type Condition =
   | "present"
   | { readonly version: number }
   | { readonly state: string; readonly version?: number | undefined }
+  | { readonly at: string }
   | { readonly until: string | undefined };
 
 /** A value that only one row may have, such as a person's email address. */

@@ -47,15 +47,26 @@ export async function recordAnswerAndResume(
  * Sends a stage's recorded answer to the workflow waiting on its task token, which is accepted only once. Returns
  * `unheard` on failure; the periodic sweep then recovers the workflow.
  */
-export async function resumeWorkflow(
-  { executions }: Pick<Deps, "executions">,
-  { nominationId, taskToken, answer }: StageRecord,
-): Promise<ResumeResult | "unheard"> {
-  if (answer === undefined || taskToken === undefined) return "already-gone";
-  return executions.resume(taskToken, answer).catch((error: unknown) => {
-    reportResumeFailure(error, nominationId);
+export function resumeWorkflow(deps: Pick<Deps, "executions">, stage: StageRecord): Promise<ResumeResult | "unheard"> {
+  return deliverAnswer(deps, stage).catch((error: unknown) => {
+    reportResumeFailure(error, stage.nominationId);
     return "unheard";
   });
+}
+
+/** Resumes the workflow of a nomination that was withdrawn or refused, which then voids its links and tells everybody. */
+export async function finishClosedNomination(deps: Pick<Deps, "executions" | "nominations">, id: Id): Promise<void> {
+  const nomination = await deps.nominations.find(id);
+  const stage = nomination && (await deps.nominations.findStage(id, nomination.visit));
+  if (stage) await deliverAnswer(deps, stage);
+}
+
+async function deliverAnswer(
+  { executions }: Pick<Deps, "executions">,
+  { taskToken, answer }: StageRecord,
+): Promise<ResumeResult> {
+  if (answer === undefined || taskToken === undefined) return "already-gone";
+  return await executions.resume(taskToken, answer);
 }
 
 const recordFirstAnswer = (

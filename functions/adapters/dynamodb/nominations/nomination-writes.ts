@@ -10,6 +10,7 @@ import { buildAppraisalKeys, buildOpenReviewMark } from "../desk/task-keys.ts";
 import { buildChangeFeedKeys } from "../dynamo-changes.ts";
 import { buildClaimWrite, forceClaims } from "../indexes/claims.ts";
 import { sha256Hex, keys } from "../keys.ts";
+import { buildFollowUpWrite } from "../messaging/dynamo-follow-ups.ts";
 import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
 import { buildObjectionWrite, buildPublicationWrites } from "../publications.ts";
 import { buildReportWrites } from "../report-rows.ts";
@@ -51,6 +52,12 @@ function buildNominationClaim({ id }: Nomination, { isRival, ...claim }: Nominat
     isHeldBy: (row) => isRival?.(Nomination.parse(row)) === true,
   });
   return isRival ? [write] : forceClaims([write]);
+}
+
+/** The sweep visits only open nominations, so one that closes with its stage's answer needs a follow-up. */
+function buildClosingFollowUp({ id, state }: Nomination, stage: StageRecord | undefined): TableWrite[] {
+  if (state !== "closed" || stage?.answeredAt === undefined) return [];
+  return [buildFollowUpWrite({ kind: "closed-nomination", recordId: id, at: stage.answeredAt })];
 }
 
 /** Builds the writes that save a nomination, for a transaction that may hold other records too. */
@@ -137,6 +144,7 @@ export async function prepareNominationSave(
           } satisfies TableWrite,
         ]
       : []),
+    ...buildClosingFollowUp(saved, stage),
     ...buildOutboxWrites(mails, after.updatedAt),
   ];
   return { saved, writes };

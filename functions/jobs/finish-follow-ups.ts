@@ -1,0 +1,39 @@
+import { finishClosedNomination } from "#functions/nominations/lifecycle/answer-stage.ts";
+import type { Deps } from "#functions/ports/deps.ts";
+import { addSeconds } from "#schemas/values/dates.ts";
+import type { FollowUp, FollowUpKind } from "#schemas/work/follow-up.ts";
+import { createSweepSteps, type SweepSteps } from "./sweep-steps.ts";
+
+/** By then the request that wrote a follow-up has ended, so the sweep does not race it. */
+export const followUpDelaySeconds = 120;
+
+/**
+ * A finisher does whatever is still due for its record, and changes nothing if the page has done it all. It must throw
+ * if it fails, because its follow-up is cleared otherwise.
+ */
+const finishers = {
+  "closed-nomination": finishClosedNomination,
+} satisfies Record<FollowUpKind, (deps: never, recordId: string) => Promise<unknown>>;
+
+/** What every finisher needs. */
+type FinisherDeps = (typeof finishers)[FollowUpKind] extends (deps: infer Needed, recordId: string) => unknown
+  ? Needed
+  : never;
+
+type FollowUpDeps = FinisherDeps & Pick<Deps, "clock" | "followUps">;
+
+/** Repeats the consequences of recent acts, in case their requests died. One that fails stays for the next sweep. */
+export async function finishFollowUps(
+  deps: FollowUpDeps,
+  { attemptEach }: SweepSteps = createSweepSteps(),
+): Promise<void> {
+  const due = await deps.followUps.listUntil(addSeconds(deps.clock.now(), -followUpDelaySeconds));
+  const records = due.map((followUp) => ({ id: followUp.recordId, followUp }));
+
+  await attemptEach("Finish follow-up", records, ({ followUp }) => finishFollowUp(deps, followUp));
+}
+
+async function finishFollowUp(deps: FollowUpDeps, followUp: FollowUp): Promise<void> {
+  await finishers[followUp.kind](deps, followUp.recordId);
+  await deps.followUps.clear(followUp);
+}

@@ -1,0 +1,21 @@
+import * as z from "zod";
+import { Instant } from "../primitives.ts";
+
+/** What happened to the record. Each kind has one finisher in `finish-follow-ups.ts`. */
+export const FollowUpKind = z.enum([
+  // The id of a nomination that was withdrawn or refused while its workflow waited.
+  "closed-nomination",
+]);
+export type FollowUpKind = z.infer<typeof FollowUpKind>;
+
+/**
+ * Says that the consequences of an act on a record may be unfinished. It carries no instruction: the finisher reads the
+ * record as it is then, so a stale or forged follow-up does only what is due anyway.
+ */
+export const FollowUp = z.object({
+  kind: FollowUpKind,
+  recordId: z.string().min(1),
+  /** When the act was saved. */
+  at: Instant,
+});
+export type FollowUp = z.infer<typeof FollowUp>;

@@ -1,0 +1,55 @@
+import { afterEach, beforeEach, expect, it } from "vitest";
+import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
+import { withdrawDossier } from "#functions/withdrawals/withdraw-dossier.ts";
+import { anId } from "#test/support/a-session.ts";
+import { captureLog } from "#test/support/captured-log.ts";
+import { cutOff, sweepLater } from "#test/support/cut-off.ts";
+import { deskFixture } from "#test/support/desk-fixture.ts";
+
+let deps: Awaited<ReturnType<typeof deskFixture>>;
+
+beforeEach(async () => {
+  deps = await deskFixture();
+  captureLog();
+});
+afterEach(() => deps.close());
+
+const listUnfinished = async () => (await deps.followUps.listUntil("9999")).map(({ recordId }) => recordId);
+
+async function withdrawAndDie(number: number) {
+  const { id, ownerId } = await deps.nominate(number);
+  const seat = { personId: "hoa", role: "officer", organisationId: ownerId, from: "2020-01-01" } as const;
+  await cutOff(deps, "nominations.save", (dying) => withdrawDossier(dying, id, seat));
+  return id;
+}
+
+it("resumes the workflow of a withdrawal whose request died, and then clears the follow-up", async () => {
+  const id = await withdrawAndDie(1);
+  expect(deps.resumed).toEqual([]);
+  await sweepLater(deps);
+  expect(deps.resumed).toMatchObject([{ token: `token of ${id}`, result: { outcome: "withdrawn" } }]);
+  expect(await listUnfinished()).toEqual([]);
+});
+
+it("leaves a follow-up alone while its request may still run", async () => {
+  const id = await withdrawAndDie(1);
+  await sweepDeadlines(deps);
+  expect(deps.resumed).toEqual([]);
+  expect(await listUnfinished()).toEqual([id]);
+});
+
+it("keeps and counts a follow-up that fails, and finishes the others", async () => {
+  const [failing, other] = [await withdrawAndDie(1), await withdrawAndDie(2)];
+  const resume: typeof deps.executions.resume = (token, result) =>
+    token.includes(anId("n", 1)) ? Promise.reject(new Error("no answer")) : deps.executions.resume(token, result);
+  deps.setNow("2022-10-10T04:00:00.000Z");
+  expect(await sweepDeadlines({ ...deps, executions: { ...deps.executions, resume } })).toMatchObject({ failed: 1 });
+  expect(deps.resumed).toMatchObject([{ token: `token of ${other}` }]);
+  expect(await listUnfinished()).toEqual([failing]);
+});
+
+it("keeps a follow-up that a later act has renewed", async () => {
+  const recordId = await withdrawAndDie(1);
+  await deps.followUps.clear({ kind: "closed-nomination", recordId, at: "2022-10-09T03:00:00.000Z" });
+  expect(await listUnfinished()).toEqual([recordId]);
+});

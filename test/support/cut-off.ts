@@ -1,0 +1,56 @@
+import { expect } from "vitest";
+import { followUpDelaySeconds } from "#functions/jobs/finish-follow-ups.ts";
+import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
+import { addSeconds } from "#schemas/values/dates.ts";
+import type { StoredFixture } from "./stored-fixture.ts";
+
+type Method = (...args: unknown[]) => unknown;
+
+class RequestDied extends Error {}
+
+/**
+ * Runs a request that dies as soon as one call has returned, such as `sessions.saveMeeting`. Every later call to a
+ * store, the mailer or a workflow fails, so no `catch` can make up for it. Fails if the request never makes that call.
+ */
+export const cutOff = async <Fixture extends object>(
+  deps: Fixture,
+  lastCall: `${string}.${string}`,
+  request: (dying: Fixture) => Promise<unknown>,
+): Promise<void> => {
+  const state = { isDead: false };
+  const guard =
+    (name: string, method: Method): Method =>
+    (...args) => {
+      if (state.isDead) return Promise.reject(new RequestDied(`The request died before ${name}`));
+      if (name !== lastCall) return method(...args);
+      return Promise.resolve(method(...args)).then((result) => {
+        state.isDead = true;
+        return result;
+      });
+    };
+  const guardPort = (port: string, methods: object) =>
+    new Proxy(methods, {
+      get: (target, key) => {
+        const member: unknown = Reflect.get(target, key);
+        return typeof member === "function" ? guard(`${port}.${String(key)}`, member as Method) : member;
+      },
+    });
+  const dying = new Proxy(deps, {
+    get: (target, key) => {
+      const part: unknown = Reflect.get(target, key);
+      const isPort = typeof part === "object" && part !== null && !Array.isArray(part);
+      return isPort && key !== "clock" && key !== "random" ? guardPort(String(key), part) : part;
+    },
+  });
+
+  await request(dying).catch((error: unknown) => {
+    if (!state.isDead) throw error;
+  });
+  expect(state.isDead, `The request never called ${lastCall}`).toBe(true);
+};
+
+/** Runs the first sweep that may finish what was cut off just now, and expects none of its steps to fail. */
+export const sweepLater = async (deps: StoredFixture): Promise<void> => {
+  deps.setNow(addSeconds(deps.clock.now(), followUpDelaySeconds));
+  expect(await sweepDeadlines(deps)).toMatchObject({ failed: 0 });
+};
