@@ -51,13 +51,13 @@ export async function prepareUploads(
  * Signs the upload forms, without any network call. A replacement form is created only if the user asked for it
  * (`?replace={file id or slot}`) or the document was returned, which keeps the page small.
  */
-const signUploadForms = (
+export const signUploadForms = (
   deps: Pick<Deps, "files" | "publicUrl">,
   { id, returnPath, files, slots }: UploadTarget,
   toReplace: string | null,
 ): Promise<SlotUploadForm[]> =>
   Promise.all(
-    slots.flatMap((entry) => {
+    slots.filter(takesFiles).flatMap((entry) => {
       const { slot } = entry;
       const returnTo = `${deps.publicUrl}${returnPath}?${uploadReturnQuery(slot, files)}`;
       return [replacementTarget(entry, toReplace) ?? [], undefined]
@@ -74,6 +74,11 @@ const signUploadForms = (
         }));
     }),
   );
+
+/** A score sheet is filled with points instead, if the cluster has a scale. */
+export function takesFiles({ byScale }: SlotEntry): boolean {
+  return !byScale;
+}
 
 function replacementTarget({ slot, files, several, state }: SlotEntry, toReplace: string | null): string | undefined {
   const page = files.find(({ id }) => id === toReplace);

@@ -46,7 +46,7 @@ type DraftInput = {
 };
 
 /** The draft, created now or by an earlier submit of the same form, or why it cannot be created. */
-type CreateDraftResult =
+export type CreateDraftResult =
   | { readonly outcome: "begun"; readonly nomination: Nomination }
   | {
       readonly outcome: "refused";
@@ -59,11 +59,16 @@ type CreateDraftResult =
 /**
  * Checks eligibility and creates a draft nomination. Idempotent: submitting the same form twice returns the same draft.
  */
-export function createDraftNomination(deps: DraftDeps, input: DraftInput): Promise<CreateDraftResult> {
-  return retryOnConflict((attempt) => tryToCreateDraft(deps, input, attempt > 1), {
+export async function createDraftNomination(deps: DraftDeps, input: DraftInput): Promise<CreateDraftResult> {
+  const result = await retryOnConflict((attempt) => tryToCreateDraft(deps, input, attempt > 1), {
     // An id that another unit has taken stays taken.
     shouldRetry: async () => (await deps.nominations.find(input.id)) === undefined,
   });
+  if (result.outcome === "begun") return result;
+
+  // A repeat may be refused because of its own draft, or because the season has closed since.
+  const existing = await deps.nominations.find(input.id);
+  return existing?.ownerId === input.owner.id ? { outcome: "begun", nomination: existing } : result;
 }
 
 /** Most names are new to the season. For those the index suffices, and the name's claim confirms it. */
@@ -101,11 +106,7 @@ async function tryToCreateDraft(deps: DraftDeps, input: DraftInput, isRetry: boo
         knownElsewhere: [...listAwardedNamesakes(awards), ...(await loadNomineesElsewhere(deps, input))],
       })
     : { outcome: "identified", namesake: undefined, marks: [] };
-  if (identity.outcome !== "identified") {
-    // The namesake may be this form's own draft, if it was sent twice.
-    const existing = await deps.nominations.find(input.id);
-    return existing?.ownerId === owner.id ? { outcome: "begun", nomination: existing } : identity;
-  }
+  if (identity.outcome !== "identified") return identity;
   const { namesake, marks } = identity;
   const nominee = { ...input.nominee, ...(namesake !== undefined && { namesake }) };
   const pastAwards = selectNomineeAwards(nominee, awards, names);

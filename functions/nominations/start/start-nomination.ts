@@ -20,13 +20,13 @@ import { toLocalDate } from "#schemas/values/dates.ts";
 import { lacksAppraiser } from "../achievement-report/assisted-writing/load-office.ts";
 import { findSharedCompetenceObstacle } from "../eligibility/competence.rules.ts";
 import { findFullGroup } from "../eligibility/flag-places.ts";
-import { requireOfferedOwners } from "../eligibility/offered-awards.ts";
-import { formatObstacle, startMessages } from "../eligibility/start.messages.ts";
+import { requireOfferedOwners, requireOfferingSeason } from "../eligibility/offered-awards.ts";
+import { startMessages } from "../eligibility/start.messages.ts";
 import { loadScoringScale } from "../scores/scoring-scale.ts";
 import { listSeasonsOffering } from "./award-offers.rules.ts";
 import { chooseAward, loadOfferedSeasons, loadOwners } from "./choose-award.ts";
-import { createDraftNomination } from "./create-draft.ts";
-import { startForm, toNominee } from "./start-form.rules.ts";
+import { startDraft } from "./start-draft.ts";
+import { startForm } from "./start-form.rules.ts";
 import { StartNominationPage } from "./start-nomination.page.tsx";
 
 const dependencies = [
@@ -57,9 +57,8 @@ export async function startNomination(deps: DepsFrom<typeof dependencies>, reque
   const asksSeason = seasonId === null || (request.query.has("award") && !request.query.has("season"));
   const choices = asksSeason ? listSeasonsOffering((await loadOfferedSeasons(deps, seats, unit)).seasons, award) : [];
   if (seasonId === null && choices.length === 0) return chooseAward(deps, request, seats, unit);
-  const season = seasonId === null ? choices[0] : await deps.registry.findSeason(seasonId);
-  if (!season?.awards.includes(award) || season.removed)
-    throw new NotFound(`The requested season was not found or does not offer award ${award}`);
+  const named = seasonId === null ? choices[0] : await deps.registry.findSeason(seasonId);
+  const season = requireOfferingSeason(named, award);
   return request.method === "POST"
     ? submitStartForm(deps, request, { season, choices, award, seats, unit })
     : showForm(deps, request, { season, choices, award, seats, unit });
@@ -143,68 +142,20 @@ async function submitStartForm(
   const seat = seats.find(({ organisationId }) => organisationId === chosenId) ?? seats.at(0);
   const [owner] = seat ? await loadOwners(deps.registry, [seat], unit) : [];
   if (!seat || !owner) throw new NotFound("The nominating organisation was not found");
-  await requireOfferedOwners(deps, { season, award }, [owner]);
+
   const parseForm = (namesakes?: readonly string[]) =>
     startForm(language, seats.length === 1 ? [owner] : [], namesakes).parse(request.form);
-  const posted = parseForm();
   const showErrors = (errors: readonly FieldError[], namesakes?: readonly string[]) =>
-    showForm(deps, request, {
-      ...selection,
-      form: { ...parseForm(namesakes), errors },
-      id: id.data,
-    });
-  const messages = startMessages[language];
+    showForm(deps, request, { ...selection, form: { ...parseForm(namesakes), errors }, id: id.data });
   if (choices.length > 1 && !request.form.has("season"))
-    return showErrors([{ field: "season", message: messages.seasonMissing }, ...posted.errors]);
-  if (!posted.values) return showErrors(posted.errors);
+    return showErrors([{ field: "season", message: startMessages[language].seasonMissing }, ...parseForm().errors]);
 
-  const nominee = toNominee(posted.values, owner);
-  const input = {
-    season,
-    award,
-    nominee,
-    answers: {
-      anotherPerson: posted.values.anotherPerson,
-      // Its options are known only once the name has been looked up.
-      whichPerson: request.form.get("whichPerson") ?? undefined,
-    },
-    owner,
-    seat,
-  };
-  const first = await createDraftNomination(deps, { ...input, id: id.data });
+  const input = { season, award, owner, seat, fields: request.form, language };
+  const first = await startDraft(deps, { ...input, id: id.data });
   // The user went back to a form that was already used, and entered another nomination.
-  const isAnother =
-    first.outcome === "begun" &&
-    (first.nomination.award !== award ||
-      first.nomination.seasonId !== season.id ||
-      first.nomination.nominee.name !== nominee.name ||
-      first.nomination.nominee.position !== nominee.position);
-  const result = isAnother ? await createDraftNomination(deps, { ...input, id: deps.random.id("n") }) : first;
-  switch (result.outcome) {
-    case "begun":
-      return seeOther(routes.nomination(result.nomination.id));
-    case "no-alliance":
-      return showErrors([{ field: "who", message: messages.noAlliance(owner.province) }]);
-    case "which-person":
-      return showErrors([{ field: "whichPerson", message: messages.whichPersonMissing }], result.marks);
-    case "same-position":
-      return showErrors([{ field: "position", message: messages.samePosition }], result.marks);
-    case "refused": {
-      const mayBeNamesake =
-        posted.values.who === "person" &&
-        result.obstacles.some(({ kind }) => kind === "granted-before" || kind === "merit-put-forward");
-      return showErrors(
-        [
-          ...result.obstacles.map((obstacle) => ({
-            field: "who",
-            message: formatObstacle(obstacle, language),
-          })),
-          ...(mayBeNamesake ? [{ field: "anotherPerson", message: messages.mayBeNamesake }] : []),
-        ],
-        result.marks,
-      );
-    }
-  }
+  const result = first.outcome === "id-taken" ? await startDraft(deps, { ...input, id: deps.random.id("n") }) : first;
+  if (result.outcome === "refused") return showErrors(result.errors, result.marks);
+  return seeOther(routes.nomination(result.nomination.id));
 }
 
 /**

@@ -65,7 +65,7 @@ export type SubmitDossierDeps = Pick<
   readonly uploadInbox: Deps["uploadInbox"] | undefined;
 };
 
-type SubmitResult =
+export type SubmitResult =
   | { readonly outcome: "submitted"; readonly nomination: Nomination }
   | { readonly outcome: "already"; readonly nomination: Nomination }
   | { readonly outcome: "closed"; readonly nomination: Nomination }

@@ -17,14 +17,14 @@ import { buildChecklist } from "../dossier/checklist.rules.ts";
 import { isEditable } from "../dossier/editing.rules.ts";
 import { loadNominationForAuthor } from "../dossier/find-nomination.ts";
 import { loadLatestNominations, loadSeasonNominations } from "../dossier/season-nominations.ts";
-import { findReply } from "../dossier/view/resubmission.rules.ts";
 import { loadSubmitObstacles, loadSeasonAndOwner } from "../eligibility/submit-obstacles.ts";
 import { loadScoringScale } from "../scores/scoring-scale.ts";
 import { determineNextHolder } from "../stages/next-holder.ts";
 import { getStageRoute } from "../stages/routes.rules.ts";
-import { declareAsChecked, offerDeclaration } from "./declare-and-submit.ts";
+import { offerDeclaration } from "./declare-and-submit.ts";
 import { replyForm } from "./reply-form.rules.ts";
-import { submitDossier, type SubmitDossierDeps } from "./submit-dossier.ts";
+import { submitAsAuthor } from "./submit-as-author.ts";
+import type { SubmitDossierDeps } from "./submit-dossier.ts";
 import { SubmitNominationPage } from "./submit-nomination.page.tsx";
 import { digestSeen, judgeDossierSubmitAttempt } from "./timely-attempt.rules.ts";
 import { cancelSubmitAttempt } from "./waiting-attempt.ts";
@@ -43,24 +43,13 @@ export async function submitNomination(
     await cancelSubmitAttempt(deps, nomination.id, seat);
     return seeOther(nominationUrl);
   }
-  const posted = replyForm(request.language).parse(request.form);
-  if (!posted.values) return showSummary(deps, request, nomination, "refused");
-  const { reply = "" } = posted.values;
-  if (request.form.has("onPaper") && isEditable(nomination) && !(await declareAsChecked(deps, nomination, request)))
-    return showSummary(deps, request, nomination, "changed-meanwhile");
-  const seen = request.form.get("seen") ?? undefined;
-  const result = await submitDossier(deps, {
-    nominationId: nomination.id,
-    seat,
-    seenVersion: Number(seen),
-    seenDigest: seen,
-    reply: request.form.has("reply") ? reply : undefined,
-  });
-  if (reply !== "" && (result.outcome === "already" || result.outcome === "closed")) {
-    const recorded = findReply(await deps.nominations.listEvents(nomination.id), result.nomination.dossierVersion);
-    if (recorded?.text !== reply) return refuseEdit(request, nomination.id, replyForm(request.language).edit({}));
-  }
+
+  const result = await submitAsAuthor(deps, nomination.id, request);
   switch (result.outcome) {
+    case "invalid-reply":
+      return showSummary(deps, request, nomination, "refused");
+    case "late-reply":
+      return refuseEdit(request, nomination.id, replyForm(request.language).edit({}));
     case "submitted":
     case "already":
       return seeOther(`${nominationUrl}?said=submitted`);

@@ -30,7 +30,7 @@ export async function showDraft(
       id: nomination.id,
       returnPath,
       files,
-      slots: checklist.slots.filter(({ byScale }) => !byScale),
+      slots: checklist.slots,
     },
   );
   const [listed, fullGroup] = await Promise.all([
