@@ -1,10 +1,10 @@
-import { type MailBlock, paragraph, renderMailBody } from "#functions/platform/mails/mail-body.ts";
+import { buildMail } from "#functions/platform/mails/envelope.mails.ts";
+import type { MailBlock } from "#functions/platform/mails/mail-body.ts";
 import type { Mail, MailKind } from "#schemas/messaging/mail.ts";
 import type { Person } from "#schemas/registry/registry.ts";
 
 /** The Vietnamese registry messages, used in emails because most recipients have chosen no language. */
 export const messages = {
-  hello: (name: string) => `Kính gửi ông/bà ${name},`,
   role: "Vai trò",
   organisation: "Đơn vị",
   from: "Người đang giữ",
@@ -93,11 +93,5 @@ export const messages = {
 /**
  * Builds an email about roles, with a greeting. The recipient's id is appended to `id`, which must identify the event.
  */
-export const buildRoleMail = (kind: MailKind, id: string, to: Person, subject: string, blocks: MailBlock[]): Mail => ({
-  id: `${id}-${to.id}`.slice(0, 120),
-  kind,
-  to: { personId: to.id, name: to.name, email: to.email },
-  subject: subject.slice(0, 200),
-  ...renderMailBody([paragraph(messages.hello(to.name)), ...blocks]),
-  about: [],
-});
+export const buildRoleMail = (kind: MailKind, id: string, to: Person, subject: string, blocks: MailBlock[]): Mail =>
+  buildMail(to, { id: `${id}-${to.id}`, kind, subject, blocks });

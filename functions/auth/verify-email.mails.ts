@@ -42,12 +42,12 @@ export const verificationCodeMail = (
     {
       kind: "facts",
       rows: [
-        { label: messages.code, value: linkTokenPlaceholder },
+        { label: messages.code, value: linkTokenPlaceholder, isCode: true },
         { label: messages.until, value: formatDateTime(expires, "vi") },
       ],
     },
     { kind: "paragraph", text: messages.orLink },
-    { kind: "button", followsCode: true, label: messages.button, url: `${url}?code=${linkTokenPlaceholder}` },
+    { kind: "button", label: messages.button, url: `${url}?code=${linkTokenPlaceholder}` },
     { kind: "paragraph", text: ifUnexpected },
   ]),
 });

@@ -1,4 +1,5 @@
-import { paragraph, renderMailBody } from "#functions/platform/mails/mail-body.ts";
+import { buildMail } from "#functions/platform/mails/envelope.mails.ts";
+import { paragraph } from "#functions/platform/mails/mail-body.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { CampaignYear } from "#schemas/registry/pledge.ts";
 import type { Person } from "#schemas/registry/registry.ts";
@@ -6,7 +7,6 @@ import { formatLongDate, formatShortDate } from "#schemas/values/dates.ts";
 
 /** Emails are sent in Vietnamese, because most recipients have not chosen a language. */
 const messages = {
-  hello: (name: string) => `Kính gửi ông/bà ${name},`,
   campaign: "Phong trào",
   unit: "Đơn vị",
   until: "Hạn đăng ký",
@@ -56,22 +56,19 @@ export function pledgeInvitationMail(
   const { subject, again, intro, button, change, ifUnsigned, informCooperatives } = messages.invitation;
   const title = subject(year, formatShortDate(until), unit.name);
   const rows = [...unitFactRows(name, unit), { label: messages.until, value: formatLongDate(until, "vi") }];
-  return {
-    id: `pledge-asked-${id}-${round.name}-${to.id}`.slice(0, 120),
+  return buildMail(to, {
+    id: `pledge-asked-${id}-${round.name}-${to.id}`,
     kind: "pledge-asked",
-    to: { personId: to.id, name: to.name, email: to.email },
-    subject: (round.again ? again + title : title).slice(0, 200),
-    about: [],
-    ...renderMailBody([
-      paragraph(messages.hello(to.name)),
+    subject: round.again ? again + title : title,
+    blocks: [
       paragraph(intro),
       { kind: "facts", rows },
       { kind: "button", label: button, url: link },
       paragraph(change),
       paragraph(ifUnsigned),
       paragraph(informCooperatives(new URL(publicUrl).host)),
-    ]),
-  };
+    ],
+  });
 }
 
 type OfficerInvitation = Pick<Invitation, "to"> & {
@@ -87,19 +84,12 @@ export function officerInvitationMail(
   const { subject, forOfficer, button } = messages.invitation;
   const unit = { name: units.join("; ") };
   const rows = [...unitFactRows(name, unit), { label: messages.until, value: formatLongDate(until, "vi") }];
-  return {
-    id: `pledge-asked-${id}-officer-${to.id}`.slice(0, 120),
+  return buildMail(to, {
+    id: `pledge-asked-${id}-officer-${to.id}`,
     kind: "pledge-asked",
-    to: { personId: to.id, name: to.name, email: to.email },
-    subject: subject(year, formatShortDate(until), unit.name).slice(0, 200),
-    about: [],
-    ...renderMailBody([
-      paragraph(messages.hello(to.name)),
-      paragraph(forOfficer(office)),
-      { kind: "facts", rows },
-      { kind: "button", label: button, url },
-    ]),
-  };
+    subject: subject(year, formatShortDate(until), unit.name),
+    blocks: [paragraph(forOfficer(office)), { kind: "facts", rows }, { kind: "button", label: button, url }],
+  });
 }
 
 /** Builds the email that tells a unit's signer that the unit may register late. */
@@ -109,19 +99,16 @@ export function lateAdmissionMail(
   office?: string,
 ): Mail {
   const { subject, intro, reason: reasonLabel, button } = messages.admitted;
-  return {
-    id: `pledge-admitted-${id}-${to.id}-${unit.id}`.slice(0, 120),
+  return buildMail(to, {
+    id: `pledge-admitted-${id}-${to.id}-${unit.id}`,
     kind: "pledge-admitted",
-    to: { personId: to.id, name: to.name, email: to.email },
-    subject: subject(year, unit.name).slice(0, 200),
-    about: [],
-    ...renderMailBody([
-      paragraph(messages.hello(to.name)),
+    subject: subject(year, unit.name),
+    blocks: [
       paragraph(intro(office)),
       { kind: "facts", rows: [...unitFactRows(name, unit), { label: reasonLabel, value: reason }] },
       { kind: "button", label: button, url },
-    ]),
-  };
+    ],
+  });
 }
 
 const unitFactRows = (campaign: string, unit: { readonly name: string }) => [

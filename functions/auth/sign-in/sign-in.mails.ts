@@ -1,3 +1,4 @@
+import { buildMail } from "#functions/platform/mails/envelope.mails.ts";
 import { renderMailBody } from "#functions/platform/mails/mail-body.ts";
 import type { LinkPurpose } from "#schemas/auth/link.ts";
 import { linkTokenPlaceholder, type Mail } from "#schemas/messaging/mail.ts";
@@ -8,7 +9,6 @@ import { formatDateTime } from "#schemas/values/dates.ts";
 
 const messages = {
   subject: "Mã đăng nhập Suy Tôn",
-  hello: (name: string) => `Kính gửi ông/bà ${name},`,
   intro: "Ông/bà vừa yêu cầu đăng nhập vào Suy Tôn. Xin nhập mã này vào trang đang mở:",
   code: "Mã đăng nhập",
   until: "Dùng được đến",
@@ -50,32 +50,29 @@ export const signInCodeMail = (
   id: string,
   to: Person,
   { publicUrl, expires }: { readonly publicUrl: string; readonly expires: Instant },
-): Mail => ({
-  id,
-  kind: "sign-in-code",
-  subject: messages.subject,
-  about: [],
-  to: { personId: to.id, name: to.name, email: to.email },
-  ...renderMailBody([
-    { kind: "paragraph", text: messages.hello(to.name) },
-    { kind: "paragraph", text: messages.intro },
-    {
-      kind: "facts",
-      rows: [
-        { label: messages.code, value: linkTokenPlaceholder },
-        { label: messages.until, value: formatDateTime(expires, "vi") },
-      ],
-    },
-    { kind: "paragraph", text: messages.orLink },
-    {
-      kind: "button",
-      followsCode: true,
-      label: messages.button,
-      url: `${publicUrl}${routes.signInCode()}?code=${linkTokenPlaceholder}`,
-    },
-    { kind: "paragraph", text: messages.ifUnexpected },
-  ]),
-});
+): Mail =>
+  buildMail(to, {
+    id,
+    kind: "sign-in-code",
+    subject: messages.subject,
+    blocks: [
+      { kind: "paragraph", text: messages.intro },
+      {
+        kind: "facts",
+        rows: [
+          { label: messages.code, value: linkTokenPlaceholder, isCode: true },
+          { label: messages.until, value: formatDateTime(expires, "vi") },
+        ],
+      },
+      { kind: "paragraph", text: messages.orLink },
+      {
+        kind: "button",
+        label: messages.button,
+        url: `${publicUrl}${routes.signInCode()}?code=${linkTokenPlaceholder}`,
+      },
+      { kind: "paragraph", text: messages.ifUnexpected },
+    ],
+  });
 
 /** The tasks that a person without an account can be asked to do. */
 export const guestTaskTitles: Readonly<Partial<Record<LinkPurpose, string>>> = {

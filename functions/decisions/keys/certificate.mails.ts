@@ -1,4 +1,5 @@
-import { renderMailBody } from "#functions/platform/mails/mail-body.ts";
+import { buildMail } from "#functions/platform/mails/envelope.mails.ts";
+import { paragraph } from "#functions/platform/mails/mail-body.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import type { Person } from "#schemas/registry/registry.ts";
@@ -9,14 +10,12 @@ import { certificateExpiryMessages, formatCertificateExpiry } from "./certificat
 export function certificateExpiryMail(to: Person, expiresAt: Instant, now: Instant): Mail {
   const { effect, renew } = certificateExpiryMessages.vi;
   const subject = formatCertificateExpiry(expiresAt, now, "vi");
-  const paragraphs = [`Kính gửi ông/bà ${to.name},`, `${subject}.`, renew, effect];
   const occasion = `${toLocalDate(expiresAt)}-${countDueWarnings(expiresAt, now)}`;
-  return {
-    id: `certificate-${occasion}-${to.id}`.slice(0, 120),
+  return buildMail(to, {
+    id: `certificate-${occasion}-${to.id}`,
     kind: "certificate-expiring",
-    to: { personId: to.id, name: to.name, email: to.email },
     subject,
-    ...renderMailBody(paragraphs.map((text) => ({ kind: "paragraph", text }))),
+    blocks: [`${subject}.`, renew, effect].map(paragraph),
     about: [to.id],
-  };
+  });
 }

@@ -1,5 +1,6 @@
 import type { NominationMailContext } from "#functions/nominations/dossier/nomination.mails.ts";
-import { type MailBlock, paragraph, renderMailBody } from "#functions/platform/mails/mail-body.ts";
+import { buildMail } from "#functions/platform/mails/envelope.mails.ts";
+import { type MailBlock, paragraph } from "#functions/platform/mails/mail-body.ts";
 import { getAward } from "#schemas/catalogue/awards.ts";
 import type { Amendment, Decision } from "#schemas/decision.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
@@ -14,7 +15,6 @@ export const amendmentMessages = {
   act: "Nội dung",
   concerned: "Đối tượng",
   reason: "Lý do",
-  hello: (name: string) => `Kính gửi ông/bà ${name},`,
   subjects: {
     correct: (nominee: string) => `Đã đính chính quyết định khen thưởng: ${nominee}`,
     change: (nominee: string) => `Đã sửa đổi quyết định khen thưởng: ${nominee}`,
@@ -59,32 +59,32 @@ export function awardAmendedMail(
           { kind: "button", label: amendmentMessages.certificate, url: publicUrl + routes.nomination(nomination.id) },
         ];
   return {
-    id: `amended-${id}-${nomination.id}-${to.id}`.slice(0, 120),
-    kind: "amended",
-    to: { personId: to.id, name: to.name, email: to.email },
-    subject: subject.slice(0, 200),
-    ...renderMailBody([
-      { kind: "paragraph", text: amendmentMessages.hello(to.name) },
-      {
-        kind: "paragraph",
-        text: amendmentMessages.body[act](formatShortCitation({ number, date })),
-      },
-      {
-        kind: "facts",
-        rows: [
-          { label: amendmentMessages.nominee, value: printedNominee(nomination).name },
-          { label: amendmentMessages.award, value: getAward(nomination.award).name.vi },
-          { label: amendmentMessages.old, value: formatShortCitation(amends) },
-          { label: amendmentMessages.number, value: formatDecisionNumber(number) },
-          ...amends.changes
-            .filter(({ nominationId }) => nominationId === nomination.id)
-            .map(({ from, to }) => ({ label: amendmentMessages.act, value: `Sửa “${from}” thành “${to}”` })),
-          { label: amendmentMessages.reason, value: reason },
-        ],
-      },
-      ...closing,
-    ]),
-    about: [nomination.id],
+    ...buildMail(to, {
+      id: `amended-${id}-${nomination.id}-${to.id}`,
+      kind: "amended",
+      subject,
+      about: [nomination.id],
+      blocks: [
+        {
+          kind: "paragraph",
+          text: amendmentMessages.body[act](formatShortCitation({ number, date })),
+        },
+        {
+          kind: "facts",
+          rows: [
+            { label: amendmentMessages.nominee, value: printedNominee(nomination).name },
+            { label: amendmentMessages.award, value: getAward(nomination.award).name.vi },
+            { label: amendmentMessages.old, value: formatShortCitation(amends) },
+            { label: amendmentMessages.number, value: formatDecisionNumber(number) },
+            ...amends.changes
+              .filter(({ nominationId }) => nominationId === nomination.id)
+              .map(({ from, to }) => ({ label: amendmentMessages.act, value: `Sửa “${from}” thành “${to}”` })),
+            { label: amendmentMessages.reason, value: reason },
+          ],
+        },
+        ...closing,
+      ],
+    }),
     mayWait: true,
   };
 }
@@ -94,18 +94,17 @@ export const nameCorrectedMail = (
   { id, version }: Decision,
   formerName: string,
   name: string,
-): Mail => ({
-  id: `respelled-${id}-${version}-${to.id}`.slice(0, 120),
-  kind: "name-corrected",
-  to: { personId: to.id, name: to.name, email: to.email },
-  subject: `Đã sửa cách viết tên trong dự thảo quyết định: ${name}`.slice(0, 200),
-  ...renderMailBody([
-    { kind: "paragraph", text: amendmentMessages.hello(to.name) },
-    {
-      kind: "paragraph",
-      text: `Ban Tổ chức cán bộ đã sửa tên trong dự thảo quyết định từ “${formerName}” thành “${name}”. Quyết định chưa được ký. Nếu cách viết này chưa đúng, xin gọi ngay số điện thoại ở cuối thư.`,
-    },
-    { kind: "button", label: "Xem hồ sơ", url: `${publicUrl}${routes.nomination(nomination.id)}` },
-  ]),
-  about: [nomination.id],
-});
+): Mail =>
+  buildMail(to, {
+    id: `respelled-${id}-${version}-${to.id}`,
+    kind: "name-corrected",
+    subject: `Đã sửa cách viết tên trong dự thảo quyết định: ${name}`,
+    about: [nomination.id],
+    blocks: [
+      {
+        kind: "paragraph",
+        text: `Ban Tổ chức cán bộ đã sửa tên trong dự thảo quyết định từ “${formerName}” thành “${name}”. Quyết định chưa được ký. Nếu cách viết này chưa đúng, xin gọi ngay số điện thoại ở cuối thư.`,
+      },
+      { kind: "button", label: "Xem hồ sơ", url: `${publicUrl}${routes.nomination(nomination.id)}` },
+    ],
+  });

@@ -1,6 +1,7 @@
 import { formatAwardeeCount } from "#functions/nominations/letters/grant.rules.ts";
 import { deadlinePhrase } from "#functions/platform/mails/deadline-phrase.rules.ts";
-import { type MailBlock, paragraph, renderMailBody } from "#functions/platform/mails/mail-body.ts";
+import { buildMail } from "#functions/platform/mails/envelope.mails.ts";
+import { type MailBlock, paragraph } from "#functions/platform/mails/mail-body.ts";
 import type { Decision } from "#schemas/decision.ts";
 import type { DocumentMode } from "#schemas/documents/document.ts";
 import type { Mail, MailKind } from "#schemas/messaging/mail.ts";
@@ -15,7 +16,6 @@ import { amendmentMessages } from "./amendment.mails.ts";
 
 /** Emails are in Vietnamese, because most recipients have not chosen a language. */
 const messages = {
-  hello: (name: string) => `Kính gửi ông/bà ${name},`,
   award: "Hình thức khen thưởng",
   season: "Đợt xét",
   honoured: "Được khen thưởng",
@@ -222,11 +222,4 @@ export const buildDecisionMail = (
   { decision, to }: DecisionMailFacts,
   subject: string,
   blocks: readonly MailBlock[],
-): Mail => ({
-  id,
-  kind,
-  to: { personId: to.id, name: to.name, email: to.email },
-  subject: subject.slice(0, 200),
-  ...renderMailBody([paragraph(messages.hello(to.name)), ...blocks]),
-  about: [decision.id],
-});
+): Mail => buildMail(to, { id, kind, subject, about: [decision.id], blocks });

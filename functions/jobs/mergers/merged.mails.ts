@@ -1,4 +1,5 @@
-import { renderMailBody } from "#functions/platform/mails/mail-body.ts";
+import { buildMail } from "#functions/platform/mails/envelope.mails.ts";
+import { paragraph } from "#functions/platform/mails/mail-body.ts";
 import type { MovedSeat } from "#functions/registry/merge/mergers.rules.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Organisation, Person, RoleName } from "#schemas/registry/registry.ts";
@@ -13,7 +14,6 @@ const roleDescriptions: Partial<Record<RoleName, string>> = {
 /** Emails are in Vietnamese, because most recipients have not chosen a language. */
 const messages = {
   subject: (name: string) => `Liên minh của ông/bà nay là ${name}`,
-  hello: (name: string) => `Kính gửi ông/bà ${name},`,
   merged: (before: string, after: string, day: string) => `Từ ngày ${day}, ${before} nhập vào ${after}.`,
   goesOn: (role: string) =>
     `Ông/bà tiếp tục ${role} tại liên minh mới. Hồ sơ đang chờ đã chuyển sang đó; về từng hồ sơ, ông/bà nhận thư riêng với đường dẫn mới. Giao ước thi đua mà một liên minh cũ đã ký được tính cho liên minh mới; nếu còn phải ký, sẽ có thư mời mới. Ông/bà vẫn đăng nhập bằng địa chỉ thư này.`,
@@ -35,17 +35,14 @@ export function seatMergedMail({ from, holder, next, before, heir }: SeatMergerF
   const role = roleDescriptions[from.role] ?? "giữ vai trò của mình";
   const keptSeatText = from.from > heir.from ? messages.begins(formatShortDate(from.from)) : messages.goesOn(role);
   const paragraphs = [
-    messages.hello(holder.name),
     messages.merged(before.name, heir.name, formatShortDate(heir.from)),
     next.id === holder.id ? keptSeatText : messages.ends(role, next.name),
     messages.wrong,
   ];
-  return {
-    id: `seat-merged-${from.role}-${holder.id}-${before.id}`.slice(0, 120),
+  return buildMail(holder, {
+    id: `seat-merged-${from.role}-${holder.id}-${before.id}`,
     kind: "seat-changed",
-    to: { personId: holder.id, name: holder.name, email: holder.email },
-    subject: messages.subject(heir.name).slice(0, 200),
-    ...renderMailBody(paragraphs.map((text) => ({ kind: "paragraph", text }))),
-    about: [],
-  };
+    subject: messages.subject(heir.name),
+    blocks: paragraphs.map(paragraph),
+  });
 }

@@ -1,5 +1,6 @@
 import { deadlinePhrase } from "#functions/platform/mails/deadline-phrase.rules.ts";
-import { paragraph, renderMailBody } from "#functions/platform/mails/mail-body.ts";
+import { buildMail } from "#functions/platform/mails/envelope.mails.ts";
+import { paragraph } from "#functions/platform/mails/mail-body.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Instant } from "#schemas/primitives.ts";
@@ -36,20 +37,19 @@ export function earlierAwardReminderMail(
   const { entry, due, now, publicUrl } = facts;
   const { subject, body } = messages[kind];
   return {
-    id: `${entry.id}-${kind}-${number}-${to.id}`.slice(0, 120),
-    kind: kind === "reminder" ? "earlier-award-asked" : "escalated",
-    to: { personId: to.id, name: to.name, email: to.email },
-    subject: `${subject}, ${deadlinePhrase(due, now)}: ${entry.nominee}`.slice(0, 200),
-    ...renderMailBody([
-      paragraph(`Kính gửi ông/bà ${to.name},`),
-      paragraph(body),
-      {
-        kind: "button",
-        label: "Đăng nhập và xem khai báo",
-        url: `${publicUrl}${routes.earlierAward(entry.id)}`,
-      },
-    ]),
-    about: [],
+    ...buildMail(to, {
+      id: `${entry.id}-${kind}-${number}-${to.id}`,
+      kind: kind === "reminder" ? "earlier-award-asked" : "escalated",
+      subject: `${subject}, ${deadlinePhrase(due, now)}: ${entry.nominee}`,
+      blocks: [
+        paragraph(body),
+        {
+          kind: "button",
+          label: "Đăng nhập và xem khai báo",
+          url: `${publicUrl}${routes.earlierAward(entry.id)}`,
+        },
+      ],
+    }),
     mayWait: true,
   };
 }

@@ -6,7 +6,8 @@ import {
   nominationPageButton,
   withoutDueDate,
 } from "#functions/nominations/dossier/nomination.mails.ts";
-import { paragraph, renderMailBody } from "#functions/platform/mails/mail-body.ts";
+import { buildMail } from "#functions/platform/mails/envelope.mails.ts";
+import { paragraph } from "#functions/platform/mails/mail-body.ts";
 import type { WaitParty } from "#schemas/catalogue/reminder-policy.ts";
 import type { Decision } from "#schemas/decision.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
@@ -91,33 +92,30 @@ export const takeOverMail = (context: NominationMailContext, { id, due }: PassOn
 
 /** Builds the email that asks an administrator to appoint a signer in the chairman's place. */
 export const appointSignerMail = ({ id, due, openedAt }: Decision, to: Person, publicUrl: string): Mail => ({
-  id: `take-over-${id}-${to.id}`.slice(0, 120),
-  kind: "escalated",
-  to: { personId: to.id, name: to.name, email: to.email },
-  subject: `Cần cử người ký thay: quyết định quá hạn ký ${formatDay(due ?? openedAt)}`,
-  ...renderMailBody([
-    paragraph(`Kính gửi ông/bà ${to.name},`),
-    paragraph(
-      "Một quyết định đã quá hạn mà chưa được ký. Xin liên hệ Chủ tịch, hoặc cử Phó Chủ tịch ký thay trong một thời gian. Việc cử người cần người thứ hai đồng ý. Hệ thống không bao giờ tự ký.",
-    ),
-    { kind: "button", label: "Cử người ký thay", url: `${publicUrl}${standInPath(signingSeat)}` },
-    paragraph(`Quyết định: ${publicUrl}${routes.decision(id)}`),
-  ]),
-  about: [],
+  ...buildMail(to, {
+    id: `take-over-${id}-${to.id}`,
+    kind: "escalated",
+    subject: `Cần cử người ký thay: quyết định quá hạn ký ${formatDay(due ?? openedAt)}`,
+    blocks: [
+      paragraph(
+        "Một quyết định đã quá hạn mà chưa được ký. Xin liên hệ Chủ tịch, hoặc cử Phó Chủ tịch ký thay trong một thời gian. Việc cử người cần người thứ hai đồng ý. Hệ thống không bao giờ tự ký.",
+      ),
+      { kind: "button", label: "Cử người ký thay", url: `${publicUrl}${standInPath(signingSeat)}` },
+      paragraph(`Quyết định: ${publicUrl}${routes.decision(id)}`),
+    ],
+  }),
   mayWait: true,
 });
 
 /** Builds the email that tells a newcomer that the desk has been asked to confirm the unit too. */
-export const joinPassedOnMail = (id: string, unit: string, to: Person): Mail => ({
-  id: `passed-on-${id}-${to.id}`.slice(0, 120),
-  kind: "escalated",
-  to: { personId: to.id, name: to.name, email: to.email },
-  subject: `Đơn đăng ký chậm, đã chuyển người khác xử lý: ${unit}`.slice(0, 200),
-  ...renderMailBody([
-    paragraph(`Kính gửi ông/bà ${to.name},`),
-    paragraph(
-      `Liên minh HTX tỉnh chưa trả lời đơn đăng ký của ${unit} đúng hạn, nên một người khác đã được đề nghị xác nhận thay. Ông/bà không cần làm gì thêm.`,
-    ),
-  ]),
-  about: [],
-});
+export const joinPassedOnMail = (id: string, unit: string, to: Person): Mail =>
+  buildMail(to, {
+    id: `passed-on-${id}-${to.id}`,
+    kind: "escalated",
+    subject: `Đơn đăng ký chậm, đã chuyển người khác xử lý: ${unit}`,
+    blocks: [
+      paragraph(
+        `Liên minh HTX tỉnh chưa trả lời đơn đăng ký của ${unit} đúng hạn, nên một người khác đã được đề nghị xác nhận thay. Ông/bà không cần làm gì thêm.`,
+      ),
+    ],
+  });

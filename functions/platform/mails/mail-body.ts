@@ -1,20 +1,8 @@
 import type { Mail } from "#schemas/messaging/mail.ts";
+import type { MailBlock, MailFact } from "./mail-blocks.ts";
+import { renderBlockHtml, renderMailDocument } from "./mail-html.ts";
 
-export type MailBlock =
-  | { readonly kind: "paragraph"; readonly text: string }
-  | { readonly kind: "title"; readonly text: string }
-  | {
-      readonly kind: "facts";
-      readonly rows: readonly { readonly label: string; readonly value: string }[];
-    }
-  | { readonly kind: "list"; readonly items: readonly string[] }
-  | {
-      readonly kind: "button";
-      readonly label: string;
-      readonly url: string;
-      /** Keeps it below the table, which holds the code that the reader came for. */
-      readonly followsCode?: true;
-    };
+export type { MailBlock, MailFact };
 
 export const paragraph = (text: string): MailBlock => ({ kind: "paragraph", text });
 
@@ -32,45 +20,37 @@ function renderBlockText(block: MailBlock): string {
     case "list":
       return block.items.map((item) => wrapText(item, "  ").replace(/^ {2}/, "- ")).join("\n");
     case "button":
-      return `${block.label}:\n${block.url}`;
-  }
-}
-
-function renderBlockHtml(block: MailBlock): string {
-  switch (block.kind) {
-    case "paragraph":
-      return `<p style="margin:0 0 16px">${escapeLines(block.text)}</p>`;
-    case "title":
-      return `<h2 style="border-top:1px solid #e8e0d4;margin:32px 0 16px;padding-top:24px;font-size:18px">${escapeHtml(block.text)}</h2>`;
-    case "facts":
-      return `<table role="presentation" style="border-collapse:collapse;margin:0 0 16px">${block.rows
-        .map(
-          ({ label, value }) =>
-            `<tr><td style="padding:4px 16px 4px 0;color:#655b54;vertical-align:top">${escapeHtml(label)}</td><td style="padding:4px 0;font-weight:600;vertical-align:top">${escapeLines(value)}</td></tr>`,
-        )
-        .join("")}</table>`;
-    case "list":
-      return `<ul style="margin:0 0 16px;padding-left:20px">${block.items.map((item) => `<li style="margin:0 0 6px">${escapeLines(item)}</li>`).join("")}</ul>`;
-    case "button":
-      return `<p style="margin:24px 0"><a href="${escapeHtml(block.url)}" style="background:#a5161d;color:#ffffff;padding:14px 24px;border-radius:9px;text-decoration:none;font-weight:600;display:inline-block">${escapeHtml(block.label)}</a></p><p style="margin:0 0 16px;font-size:14px;color:#655b54;word-break:break-all">${escapeHtml(block.url)}</p>`;
+      return `${block.lead === undefined ? "" : `${wrapText(block.lead)}\n\n`}${block.label}:\n${block.url}`;
   }
 }
 
 /** The greeting and the opening sentence stay above a button. */
 const openingBlocks = 2;
 
-/** Moves an email's only button above its tables and lists, so that it is on a phone's first screen. */
+/**
+ * Moves an email's only button above the facts that merely identify its subject, so that it is on a phone's first
+ * screen. It never passes what the email has to tell.
+ */
 function raiseButton(blocks: readonly MailBlock[]): readonly MailBlock[] {
   const [button, ...otherButtons] = blocks.filter((block) => block.kind === "button");
-  if (!button || button.followsCode || otherButtons.length > 0) return blocks;
-  const isCaption = (block: MailBlock | undefined) => block?.kind === "paragraph" && block.text.endsWith(":");
-  const place = blocks
-    .slice(0, blocks.indexOf(button))
-    .flatMap(({ kind }, index) => (kind === "facts" || kind === "list" ? [index] : []))
-    .map((index) => (isCaption(blocks[index - 1]) ? index - 1 : index))
-    .find((index) => index >= openingBlocks);
+  if (!button || otherButtons.length > 0) return blocks;
+
+  const above = blocks.slice(0, blocks.indexOf(button));
+  const highestPlace = Math.max(openingBlocks, above.findLastIndex(isNews) + 1);
+  const place = above
+    .flatMap(({ kind }, index) => (kind === "facts" ? [index] : []))
+    .map((index) => (isCaption(above[index - 1]) ? index - 1 : index))
+    .find((index) => index >= highestPlace);
   return place === undefined ? blocks : blocks.filter((block) => block !== button).toSpliced(place, 0, button);
 }
+
+/** A list holds results, reasons or somebody's words. */
+const isNews = (block: MailBlock): boolean =>
+  block.kind === "list" || (block.kind === "facts" && block.rows.some(isCodeOrReason));
+
+const isCodeOrReason = ({ label, isCode = false }: MailFact): boolean => isCode || label.startsWith(messages.reason);
+
+const isCaption = (block: MailBlock | undefined): boolean => block?.kind === "paragraph" && block.text.endsWith(":");
 
 /** Renders blocks as an email body: plain text wrapped at 72 columns, and self-contained HTML. */
 export function renderMailBody(blocks: readonly MailBlock[]): MailBody {
@@ -106,16 +86,6 @@ export function combineMailBodies(first: MailBody, others: readonly (MailBody & 
   };
 }
 
-const escapeHtml = (text: string): string =>
-  text
-    .replaceAll("&", "&amp;")
-    .replaceAll("<", "&lt;")
-    .replaceAll(">", "&gt;")
-    .replaceAll('"', "&quot;")
-    .replaceAll("'", "&#39;");
-
-const escapeLines = (text: string): string => escapeHtml(text).replaceAll("\n", "<br>");
-
 const maxLineLength = 72;
 
 /** Wraps text at 72 columns. A longer word, such as a URL, is not broken. */
@@ -136,7 +106,8 @@ const wrapText = (text: string, indent = ""): string =>
 
 /** The header and footer of every email. They are in Vietnamese, because most recipients have not chosen a language. */
 const messages = {
-  product: "Suy Tôn",
+  nationalAlliance: "Liên minh Hợp tác xã Việt Nam",
+  reason: "Lý do",
   replacesLink: "Thư này thay cho thư trước về cùng việc. Đường dẫn trong thư trước không dùng được nữa.",
   privacy: "Thông báo về dữ liệu cá nhân",
   ownFooter: (helpLine: string, alliance: string) =>
@@ -145,7 +116,10 @@ const messages = {
     `Thư tự động của hệ thống Suy Tôn, Liên minh Hợp tác xã Việt Nam; xin không trả lời thư này. Cần giúp đỡ, xin gọi Ban Tổ chức cán bộ, điện thoại ${helpLine}.`,
 };
 
-/** Wraps an email body in the shared layout: the product name and a footer with the help line and the privacy notice. */
+/**
+ * Wraps an email body in the shared layout: the sending alliance, a headline, and a footer with the help line and the
+ * privacy notice. It needs only what every release has stored with a queued email.
+ */
 export function withMailLayout(
   { subject, text, html }: Pick<Mail, "subject" | "text" | "html">,
   helpLine: string,
@@ -155,6 +129,24 @@ export function withMailLayout(
   const footer = alliance === undefined ? messages.footer(helpLine) : messages.ownFooter(helpLine, alliance);
   return {
     text: `${text}\n\n-- \n${wrapText(footer)}\n${messages.privacy}:\n${privacyUrl}\n`,
-    html: `<!doctype html><html lang="vi"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width"><title>${escapeHtml(subject)}</title></head><body style="margin:0;padding:16px 8px;background:#faf7f2"><div style="max-width:600px;margin:0 auto;padding:24px 20px;border:1px solid #e8e0d4;border-radius:14px;background:#ffffff;color:#231c19;font:17px/1.55 'Be Vietnam Pro',system-ui,sans-serif"><p style="margin:0 0 24px;padding-bottom:12px;border-bottom:2px solid #b98e35;color:#a5161d;font-size:20px;font-weight:600">${escapeHtml(messages.product)}</p>${html}<p style="margin:32px 0 0;padding-top:16px;border-top:1px solid #e8e0d4;font-size:14px;color:#655b54">${escapeHtml(footer)} <a href="${escapeHtml(privacyUrl)}" style="color:#655b54">${messages.privacy}</a></p></div></body></html>`,
+    html: renderMailDocument({
+      subject,
+      preview: findPreview(text),
+      sender: alliance ?? messages.nationalAlliance,
+      headline: findHeadline(subject),
+      bodyHtml: html,
+      footer,
+      privacy: { label: messages.privacy, url: privacyUrl },
+    }),
   };
+}
+
+/** Most subjects read "topic: name". A prefix of one or two words, such as "Nhắc:", is not yet the topic. */
+const findHeadline = (subject: string): string => /^(\S+ \S+ .+?): /u.exec(subject)?.[1] ?? subject;
+
+/** Returns the paragraph after the greeting. A locked phone shows it, so it must not be a personal link. */
+function findPreview(text: string): string {
+  const afterGreeting = text.split("\n\n").slice(1);
+  const opening = afterGreeting.find((one) => !one.includes("://")) ?? "";
+  return opening.replaceAll(/^-+\s/gmu, "").replaceAll(/\s+/gu, " ");
 }

@@ -1,6 +1,7 @@
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Person } from "#schemas/registry/registry.ts";
-import { paragraph, renderMailBody } from "./mail-body.ts";
+import { buildMail } from "./envelope.mails.ts";
+import { paragraph } from "./mail-body.ts";
 import { abridgeText } from "./mail-length.rules.ts";
 
 /** News for somebody whom another's act affects. A long digest keeps only `subject` and `summary`. */
@@ -30,13 +31,14 @@ export const formatNoticeReason = (reason: string | undefined): string =>
 export function buildNoticeMail(to: Person, notice: Notice): Mail {
   const { id, subject, summary, button, kind = "notice", isUrgent, nominationId } = notice;
   return {
-    id: `${id}-${to.id}`.slice(0, 120),
-    kind,
-    to: { personId: to.id, name: to.name, email: to.email },
-    subject: subject.slice(0, 200),
+    ...buildMail(to, {
+      id: `${id}-${to.id}`,
+      kind,
+      subject,
+      about: nominationId === undefined ? [] : [nominationId],
+      blocks: [paragraph(summary), { kind: "button", ...button }],
+    }),
     summary,
-    ...renderMailBody([paragraph(`Kính gửi ông/bà ${to.name},`), paragraph(summary), { kind: "button", ...button }]),
-    about: nominationId === undefined ? [] : [nominationId],
     ...(!isUrgent && { mayWait: true }),
   };
 }

@@ -1,5 +1,6 @@
 import { deadlinePhrase } from "#functions/platform/mails/deadline-phrase.rules.ts";
-import { type MailBlock, paragraph, renderMailBody } from "#functions/platform/mails/mail-body.ts";
+import { buildMail } from "#functions/platform/mails/envelope.mails.ts";
+import { type MailBlock, paragraph } from "#functions/platform/mails/mail-body.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import type { JoinRecord } from "#schemas/registry/joining.ts";
@@ -9,7 +10,6 @@ import { toLocalDate, formatLongDate } from "#schemas/values/dates.ts";
 
 /** Emails are in Vietnamese, because most recipients have not chosen a language. */
 const messages = {
-  hello: (name: string) => `Kính gửi ông/bà ${name},`,
   unit: "Hợp tác xã",
   number: "Mã số đăng ký",
   province: "Tỉnh, thành phố",
@@ -43,18 +43,11 @@ const messages = {
   },
 };
 
-const buildMail = (
+const buildJoiningMail = (
   to: Person,
   { id, kind, subject }: Pick<Mail, "id" | "kind" | "subject">,
   blocks: readonly MailBlock[],
-): Mail => ({
-  id: `${id}-${to.id}`.slice(0, 120),
-  kind,
-  subject: subject.slice(0, 200),
-  about: [],
-  to: { personId: to.id, name: to.name, email: to.email },
-  ...renderMailBody([paragraph(messages.hello(to.name)), ...blocks]),
-});
+): Mail => buildMail(to, { id: `${id}-${to.id}`, kind, subject, blocks });
 
 /** A cooperative's request to join the registry, and the person who made it. */
 type JoinRequestFacts = {
@@ -82,7 +75,7 @@ export function joinRequestMail(
     { label: messages.phone, value: joining.phone ?? "" },
   ].filter(({ value }) => value !== "");
   const id = `unit-asked-${unit.id}-${joining.version}-${options.occasion}`;
-  return buildMail(
+  return buildJoiningMail(
     to,
     {
       id,
@@ -108,13 +101,13 @@ export function joinAnsweredMail({ unit, joining, asker }: JoinRequestFacts, pub
   const head = { id: `unit-answered-${unit.id}-${version}`, kind: "unit-answered" } as const;
   if (answer.given === "confirmed") {
     const { subject, body, button } = messages.confirmed;
-    return buildMail(asker, { ...head, subject: subject(unit.name) }, [
+    return buildJoiningMail(asker, { ...head, subject: subject(unit.name) }, [
       paragraph(body(unit.name)),
       { kind: "button", label: button, url: `${publicUrl}${routes.nominations()}` },
     ]);
   }
   const { subject, body, next, button } = messages.refused;
-  return buildMail(asker, { ...head, subject: subject(unit.name) }, [
+  return buildJoiningMail(asker, { ...head, subject: subject(unit.name) }, [
     paragraph(body(`${answer.by.name}, ngày ${formatLongDate(toLocalDate(answer.at), "vi")},`)),
     paragraph(answer.reason ?? ""),
     paragraph(next),
@@ -126,7 +119,7 @@ export function joinAnsweredMail({ unit, joining, asker }: JoinRequestFacts, pub
 export function officerJoinedMail({ unit, joining, asker }: JoinRequestFacts, to: Person, by: string): Mail {
   const { subject, body, wrong } = messages.another;
   const id = `officer-joined-${asker.id}-${joining.version}-${unit.id}`.slice(0, 80);
-  return buildMail(to, { id, kind: "seat-changed", subject: subject(unit.name) }, [
+  return buildJoiningMail(to, { id, kind: "seat-changed", subject: subject(unit.name) }, [
     paragraph(body(asker.name, asker.email, by)),
     paragraph(wrong),
   ]);

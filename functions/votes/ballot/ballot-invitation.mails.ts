@@ -64,6 +64,7 @@ export function buildBallotInvitationMail(
       paragraph(messages.invitation(bodyName)),
       ...(round > 1 ? [paragraph(messages.runoffNote)] : []),
       ...(deputy ? [paragraph(messages.deputy(deputy.name))] : []),
+      voteButton(link),
       sessionFactsBlock(session, [
         { label: messages.nominees, value: String(remainingCandidates(session, round).length) },
         ...(calledAt !== undefined && round === 1
@@ -75,7 +76,6 @@ export function buildBallotInvitationMail(
       ]),
       { kind: "list", items: listNominees(session) },
       ...recusalBlocks(session, voter),
-      voteButton(link),
       ...votingNoteBlocks(session, deputy !== undefined),
     ],
   );

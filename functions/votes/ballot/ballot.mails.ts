@@ -32,11 +32,12 @@ export const buildBallotReceiptMail = (
     messages.subject(session.title),
     [
       paragraph(messages.intro),
-      sessionFactsBlock(session, [{ label: messages.receipt, value: receipt ?? messages.openLink }]),
+      sessionFactsBlock(session, [
+        { label: messages.receipt, value: receipt ?? messages.openLink, isCode: receipt !== undefined },
+      ]),
       paragraph(messages.use),
       {
         kind: "button",
-        followsCode: true,
         label: messages.button,
         url: `${publicUrl}${routes.receipts()}?session=${session.id}`,
       },

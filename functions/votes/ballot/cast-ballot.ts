@@ -1,6 +1,7 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { loadDeskContact, showDeadLink } from "#functions/auth/dead-link.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
+import { toMailId } from "#functions/platform/mails/envelope.mails.ts";
 import { type PageContext, pagePathname } from "#functions/platform/pure/page-context.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
@@ -10,7 +11,6 @@ import type { Mandate } from "#schemas/ballots/ballot-box.ts";
 import { linkTokenPlaceholder } from "#schemas/messaging/mail.ts";
 import type { Session, Voter } from "#schemas/votes/session.ts";
 import { absenceRuleFor } from "../seats/seats.rules.ts";
-import { toMailId } from "../session/session.mails.ts";
 import { ballotForm, parseBallotAnswers } from "./ballot-form.rules.ts";
 import { resolveBallotLink } from "./ballot-link.ts";
 import { BallotReviewPage } from "./ballot-review.page.tsx";

@@ -1,5 +1,6 @@
 import * as providers from "#functions/adapters/providers.ts";
 import type { DepsFrom } from "#functions/platform/inject.ts";
+import { toMailId } from "#functions/platform/mails/envelope.mails.ts";
 import { Forbidden } from "#functions/platform/pure/errors.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import type { Deps } from "#functions/ports/deps.ts";
@@ -9,7 +10,6 @@ import { roundVoters } from "#schemas/rules/votes/rounds.rules.ts";
 import type { Session, Voter } from "#schemas/votes/session.ts";
 import { loadRoundElectorate } from "../seats/seats.ts";
 import { loadVisibleSession } from "../session/find-session.ts";
-import { toMailId } from "../session/session.mails.ts";
 import { buildBallotInvitationMail } from "./ballot-invitation.mails.ts";
 import { ballotUrlTemplate, buildBallotLink } from "./ballot-link.ts";
 import { hasOwnBallot } from "./own-ballot.rules.ts";

@@ -15,6 +15,7 @@ const messages = {
   subject: (title: string) => `Đã có kết quả: ${title}`,
   undecidedSubject: (title: string) => `Phiên đã đóng, chưa có kết quả: ${title}`,
   intro: "Phiên bỏ phiếu đã đóng và đã kiểm phiếu.",
+  chosenCount: (chosen: number, all: number) => `Được chọn: ${chosen} trên ${all} đối tượng.`,
   openAgain: "Các hồ sơ chưa có kết quả đang chờ ông/bà mở phiên mới.",
   openButton: "Mở phiên mới",
   mayBeInvited: "Khi có phiên mới cho các hồ sơ còn chờ, thành viên sẽ nhận thư mời.",
@@ -23,7 +24,7 @@ const messages = {
   total: (award: string, chosen: number, all: number) => `${award}: ${chosen}/${all} được chọn.`,
   button: "Xem kết quả và biên bản",
   next: "Biên bản có thể tải về từ trang kết quả để ký.",
-  voterIntro: "Phiên bỏ phiếu mà ông/bà được mời tham gia đã đóng và đã kiểm phiếu. Kết quả như sau:",
+  voterIntro: "Phiên bỏ phiếu mà ông/bà được mời tham gia đã đóng và đã kiểm phiếu.",
   check:
     "Nếu đã bỏ phiếu, ông/bà có thể dùng mã biên nhận trong thư “Đã nhận phiếu của ông/bà” để tự kiểm tra rằng phiếu của mình được đếm đúng. Không cần đăng nhập.",
   checkButton: "Kiểm tra phiếu bằng mã biên nhận",
@@ -42,6 +43,13 @@ const formatSubject = (session: Session): string =>
   (finalResults(session).every(({ outcome }) => outcome === "waiting") ? messages.undecidedSubject : messages.subject)(
     session.title,
   );
+
+/** An inbox previews this sentence, so the count comes first. A count of zero would read as a refusal of all. */
+function formatOpening(session: Session, intro: string): string {
+  const results = finalResults(session);
+  const chosen = results.filter(({ outcome }) => outcome === "chosen").length;
+  return chosen === 0 ? intro : `${messages.chosenCount(chosen, results.length)} ${intro}`;
+}
 
 /** A frozen nominee cannot be listed until its hold ends. */
 const needsNewSession = (session: Session): boolean =>
@@ -80,12 +88,12 @@ export function buildOpenerResultMail(session: Session, to: SessionMailRecipient
     to,
     formatSubject(session),
     [
-      paragraph(messages.intro),
-      sessionFactsBlock(session),
+      paragraph(formatOpening(session, messages.intro)),
       buildResultList(session),
       ...newSessionBlocks(session, isAsked, publicUrl, [
         { kind: "button", label: messages.button, url: `${publicUrl}${routes.session(session.id)}` },
       ]),
+      sessionFactsBlock(session),
       paragraph(messages.next),
       ...(hasWinners ? [paragraph(messages.afterCouncil)] : []),
     ],
@@ -113,13 +121,13 @@ export function buildVoterResultMail(
     to,
     formatSubject(session),
     [
-      paragraph(messages.voterIntro),
-      sessionFactsBlock(session),
+      paragraph(formatOpening(session, messages.voterIntro)),
       buildResultList(session),
       ...newSessionBlocks(session, isAsked, publicUrl, [
         paragraph(messages.check),
         { kind: "button", label: messages.checkButton, url },
       ]),
+      sessionFactsBlock(session),
       ...(hasLiveLink ? [paragraph(messages.linkValidity(formatLongDate(toLocalDate(linksExpireAt), "vi")))] : []),
     ],
   );

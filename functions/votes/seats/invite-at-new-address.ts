@@ -1,3 +1,4 @@
+import { toMailId } from "#functions/platform/mails/envelope.mails.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { withCurrentHolders } from "#schemas/rules/votes/current-voters.rules.ts";
@@ -5,7 +6,6 @@ import { roundVoters } from "#schemas/rules/votes/rounds.rules.ts";
 import { buildBallotInvitationMail } from "../ballot/ballot-invitation.mails.ts";
 import { ballotUrlTemplate, buildBallotLink } from "../ballot/ballot-link.ts";
 import { loadSeatedMembers } from "../session/seated-members.ts";
-import { toMailId } from "../session/session.mails.ts";
 
 /**
  * Resends a member's invitations to all open sessions after their email address changes. They are sent even if the

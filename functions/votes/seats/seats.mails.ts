@@ -1,3 +1,4 @@
+import { toMailId } from "#functions/platform/mails/envelope.mails.ts";
 import { paragraph } from "#functions/platform/mails/mail-body.ts";
 import type { Mandate } from "#schemas/ballots/ballot-box.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
@@ -8,7 +9,6 @@ import {
   deadlineRow,
   deputyRecipient,
   nameSessionContact,
-  toMailId,
   recusalBlocks,
   sessionFactsBlock,
   buildSessionMail,

@@ -1,4 +1,5 @@
-import { paragraph, renderMailBody, type MailBlock } from "#functions/platform/mails/mail-body.ts";
+import { buildMail, toMailId } from "#functions/platform/mails/envelope.mails.ts";
+import { paragraph, type MailBlock, type MailFact } from "#functions/platform/mails/mail-body.ts";
 import { abridgeNames } from "#functions/platform/messages/long-list.messages.ts";
 import type { Mandate } from "#schemas/ballots/ballot-box.ts";
 import { getAward } from "#schemas/catalogue/awards.ts";
@@ -11,7 +12,6 @@ import { sessionRule } from "./applicable-rule.rules.ts";
 
 /** Emails are sent in Vietnamese, because most recipients have not chosen a language. */
 const messages = {
-  hello: (name: string) => `Kính gửi ông/bà ${name},`,
   session: "Phiên",
   body: "Đơn vị bình xét",
   deadline: "Hạn bỏ phiếu",
@@ -24,8 +24,9 @@ const messages = {
     `Ông/bà không bỏ phiếu cho: ${names}, vì là người được đề nghị hoặc người viết hồ sơ.`,
   recusedInBloc: (names: string) => `Ông/bà không bỏ phiếu cho đơn vị của mình: ${names}.`,
   vote: "Mở phiếu bầu",
+  howToVote: "Để bỏ phiếu, xin bấm nút dưới đây: trả lời thư này không được tính là bỏ phiếu.",
   handedOver:
-    "Ông/bà nhận vai trò này khi phiên đã mở. Nếu thư trước về phiên này có đường dẫn bỏ phiếu, xin dùng đường dẫn đó.",
+    "Ông/bà nhận vai trò này khi phiên đã mở. Nếu thư trước về phiên này có đường dẫn bỏ phiếu, xin dùng đường dẫn đó. Trả lời thư này không được tính là bỏ phiếu.",
   see: "Xem phiên",
   secret:
     "Đường dẫn này chỉ dành riêng cho ông/bà; không cần tài khoản. Phiếu được niêm phong: không ai biết ông/bà đã chọn gì, và không ai xem được kết quả trước khi đóng phiên.",
@@ -53,25 +54,16 @@ export const buildSessionMail = (
   to: SessionMailRecipient,
   subject: string,
   blocks: readonly MailBlock[],
-): Mail => ({
-  id: toMailId(id),
-  kind,
-  to: { personId: to.personId, name: to.name, email: to.email },
-  subject: subject.slice(0, 200),
-  ...renderMailBody([paragraph(messages.hello(to.name)), ...blocks]),
-  about: unindexedMailKinds.has(kind) ? [] : [session.id],
-});
-
-/**
- * Truncates an email id to the 120 characters that mail records allow. Ids are deterministic, so they also serve to
- * check whether an email was sent.
- */
-export const toMailId = (id: string): string => id.slice(0, 120);
+): Mail =>
+  buildMail(
+    { id: to.personId, name: to.name, email: to.email },
+    { id, kind, subject, blocks, about: unindexedMailKinds.has(kind) ? [] : [session.id] },
+  );
 
 /** Builds the email block that names the session and its body, followed by any extra rows. */
 export const sessionFactsBlock = (
   session: Pick<Session, "title" | "bodyName">,
-  extraRows: readonly { label: string; value: string }[] = [],
+  extraRows: readonly MailFact[] = [],
 ): MailBlock => ({
   kind: "facts",
   rows: [
@@ -119,6 +111,7 @@ export function recusalBlocks(
 
 export const voteButton = (url: string): MailBlock => ({
   kind: "button",
+  lead: messages.howToVote,
   label: messages.vote,
   url,
 });
@@ -143,7 +136,7 @@ export const destinationBlocks = (
 ): MailBlock[] =>
   "ballot" in destination
     ? [voteButton(destination.ballot), ...votingNoteBlocks(session, relation.as !== "own")]
-    : [paragraph(messages.handedOver), { kind: "button", label: messages.see, url: destination.session }];
+    : [{ kind: "button", lead: messages.handedOver, label: messages.see, url: destination.session }];
 
 /** Awards on one list can have different rules. The awards are then named with each effect. */
 function describeAbsenceEffect(session: Session): string {

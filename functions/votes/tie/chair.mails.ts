@@ -4,6 +4,7 @@ import {
   type NominationMailContext,
   nominationPageButton,
 } from "#functions/nominations/dossier/nomination.mails.ts";
+import { toMailId } from "#functions/platform/mails/envelope.mails.ts";
 import { paragraph } from "#functions/platform/mails/mail-body.ts";
 import { abridgeList } from "#functions/platform/messages/long-list.messages.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
@@ -13,7 +14,7 @@ import { formatDateTime, toLocalDate, formatShortDate } from "#schemas/values/da
 import type { Session } from "#schemas/votes/session.ts";
 import { findFinalTie } from "../results/results.rules.ts";
 import { blocVoteMessages } from "../session/bloc-votes.messages.ts";
-import { toMailId, sessionFactsBlock, buildSessionMail } from "../session/session.mails.ts";
+import { sessionFactsBlock, buildSessionMail } from "../session/session.mails.ts";
 
 const messages = {
   subject: (who: string, due: string, title: string) => `Cần ${who} quyết định, hạn ${due}: ${title}`,

@@ -1,3 +1,4 @@
+import { toMailId } from "#functions/platform/mails/envelope.mails.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import { chairPolicy } from "#schemas/catalogue/reminder-policy.ts";
@@ -12,7 +13,6 @@ import { findFinalTie } from "../results/results.rules.ts";
 import { isResultPending } from "../results/withdrawal.rules.ts";
 import { selectCurrentLinks } from "../session/current-links.rules.ts";
 import { loadSessionCluster, loadOverseerSeat } from "../session/find-session.ts";
-import { toMailId } from "../session/session.mails.ts";
 import { buildTieBreakRequestMail } from "./chair.mails.ts";
 import { tieBreakDue } from "./chair.rules.ts";
 

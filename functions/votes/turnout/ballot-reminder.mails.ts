@@ -1,3 +1,4 @@
+import { toMailId } from "#functions/platform/mails/envelope.mails.ts";
 import { paragraph } from "#functions/platform/mails/mail-body.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import { routes } from "#schemas/routes/routes.ts";
@@ -9,7 +10,6 @@ import {
   paragraphForRelation,
   sessionFactsBlock,
   buildSessionMail,
-  toMailId,
   type NoticeDestination,
   type BallotRelation,
   type SessionMailRecipient,

@@ -2,6 +2,7 @@ import { nominationMessages } from "#functions/nominations/dossier/nomination.me
 import { findLapseDay } from "#functions/nominations/dossier/return.rules.ts";
 import { submittedListId } from "#functions/nominations/people-list/people-list.rules.ts";
 import { buildReviewPath, type Urgency, urgencyForDueDate } from "#functions/nominations/stages/waiting.rules.ts";
+import { buildMail, greet } from "#functions/platform/mails/envelope.mails.ts";
 import { type MailBlock, paragraph, renderMailBody, combineMailBodies } from "#functions/platform/mails/mail-body.ts";
 import { isShortEnough } from "#functions/platform/mails/mail-length.rules.ts";
 import { abridgeList } from "#functions/platform/messages/long-list.messages.ts";
@@ -71,9 +72,7 @@ function joinMails({ id, to }: Addressed, mails: readonly Mail[], totals: string
   return {
     ...mail,
     // Without its subject, the first email needs a heading like the others.
-    ...(leadsWithTotals
-      ? combineMailBodies(renderMailBody([paragraph(`Kính gửi ông/bà ${to.name},`)]), mails)
-      : combineMailBodies(first, others)),
+    ...(leadsWithTotals ? combineMailBodies(renderMailBody([greet(to)]), mails) : combineMailBodies(first, others)),
     id,
     kind: "daily",
     about: [to.id],
@@ -88,39 +87,39 @@ function buildPendingWorkMail({ id, to, publicUrl, now }: Addressed, digest: Dai
   const link = buildReviewerLink(to, reviews, now);
   const thatAre = (urgency: Urgency) => dossiers.filter((task) => urgencyForDueDate(dueOf(task), now) === urgency);
   return {
-    id,
-    kind: "daily",
-    to: { personId: to.id, name: to.name, email: to.email },
-    subject: formatDailyDigestSubject(digest, now).slice(0, 200),
-    ...renderMailBody([
-      paragraph(`Kính gửi ông/bà ${to.name},`),
-      paragraph(`Trang “Việc của tôi” có ${rowMessages.vi.count(rowCount)}.`),
-      ...(reviews.length === 0 ? [] : [paragraph(describeReviews(reviews))]),
-      ...(returned.length === 0
-        ? []
-        : [paragraph(`Có ${countDossiers(returned)} hồ sơ được trả lại, chờ bổ sung và nộp lại.`)]),
-      ...buildListBlocks("Quá hạn, đề nghị xử lý trước:", thatAre("late"), maxRows),
-      ...buildListBlocks("Hạn hôm nay hoặc ngày làm việc tới:", thatAre("due"), maxRows),
-      ...buildListBlocks("Mới:", thatAre("open"), maxRows),
-      ...(rows.length === 0
-        ? []
-        : [
-            paragraph("Việc làm sau khi đăng nhập:"),
-            {
-              kind: "list",
-              items: abridgeList(
-                rows.map((row) => [describeRow(row, now), ...listContacts(row)].join(" – ")),
-                "vi",
-                maxRows,
-              ),
-            } as const,
-          ]),
-      reviews.length > 0 ? listButton(publicUrl) : signedInButton(`${publicUrl}/`),
-      paragraph(
-        `${reviews.length === 0 ? "" : personalLinkNote}Thư này chỉ đến khi có việc mới hoặc đến ngày nhắc, nhiều nhất mỗi ngày một thư. ${describeSilence(returned)}`,
-      ),
-    ]),
-    about: [to.id],
+    ...buildMail(to, {
+      id,
+      kind: "daily",
+      subject: formatDailyDigestSubject(digest, now),
+      about: [to.id],
+      blocks: [
+        paragraph(`Trang “Việc của tôi” có ${rowMessages.vi.count(rowCount)}.`),
+        ...(reviews.length === 0 ? [] : [paragraph(describeReviews(reviews))]),
+        ...(returned.length === 0
+          ? []
+          : [paragraph(`Có ${countDossiers(returned)} hồ sơ được trả lại, chờ bổ sung và nộp lại.`)]),
+        reviews.length > 0 ? listButton(publicUrl) : signedInButton(`${publicUrl}/`),
+        ...buildListBlocks("Quá hạn, đề nghị xử lý trước:", thatAre("late"), maxRows),
+        ...buildListBlocks("Hạn hôm nay hoặc ngày làm việc tới:", thatAre("due"), maxRows),
+        ...buildListBlocks("Mới:", thatAre("open"), maxRows),
+        ...(rows.length === 0
+          ? []
+          : [
+              paragraph("Việc làm sau khi đăng nhập:"),
+              {
+                kind: "list",
+                items: abridgeList(
+                  rows.map((row) => [describeRow(row, now), ...listContacts(row)].join(" – ")),
+                  "vi",
+                  maxRows,
+                ),
+              } as const,
+            ]),
+        paragraph(
+          `${reviews.length === 0 ? "" : personalLinkNote}Thư này chỉ đến khi có việc mới hoặc đến ngày nhắc, nhiều nhất mỗi ngày một thư. ${describeSilence(returned)}`,
+        ),
+      ],
+    }),
     ...(link && { link }),
   };
 }
@@ -150,18 +149,18 @@ export function manualReminderMail({ id, to, publicUrl, now }: Addressed, waitin
   const link = buildReviewerLink(to, reviews, now);
   const [first] = waiting;
   return {
-    id,
-    kind: "reminder",
-    to: { personId: to.id, name: to.name, email: to.email },
-    subject: `Nhắc, ${summarise(waiting, now)}`.slice(0, 200),
-    ...renderMailBody([
-      paragraph(`Kính gửi ông/bà ${to.name},`),
-      paragraph("Xin nhắc ông/bà về hồ sơ dưới đây, đang chờ ông/bà."),
-      ...buildListBlocks("", waiting),
-      reviews.length > 0 ? listButton(publicUrl) : signedInButton(publicUrl + commonPath(waiting)),
-      paragraph(`${reviews.length === 0 ? "" : personalLinkNote}${describeSilence(waiting)}`),
-    ]),
-    about: [waiting.length === 1 && first ? first.subject.id : to.id],
+    ...buildMail(to, {
+      id,
+      kind: "reminder",
+      subject: `Nhắc, ${summarise(waiting, now)}`,
+      about: [waiting.length === 1 && first ? first.subject.id : to.id],
+      blocks: [
+        paragraph("Xin nhắc ông/bà về hồ sơ dưới đây, đang chờ ông/bà."),
+        ...buildListBlocks("", waiting),
+        reviews.length > 0 ? listButton(publicUrl) : signedInButton(publicUrl + commonPath(waiting)),
+        paragraph(`${reviews.length === 0 ? "" : personalLinkNote}${describeSilence(waiting)}`),
+      ],
+    }),
     ...(link && { link }),
   };
 }

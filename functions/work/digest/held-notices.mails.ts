@@ -1,3 +1,4 @@
+import { greet } from "#functions/platform/mails/envelope.mails.ts";
 import { type MailBlock, renderMailBody } from "#functions/platform/mails/mail-body.ts";
 import { abridgeList } from "#functions/platform/messages/long-list.messages.ts";
 import { type Mail, type MailKind, NoticeOutcome } from "#schemas/messaging/mail.ts";
@@ -45,7 +46,7 @@ export function summariseNotices(held: readonly Mail[], detail: DailyDigestDetai
   const grants = held.flatMap(({ grant }) => grant ?? []);
   if (!first || grants.length === 1) return summariseByKind(held, detail, publicUrl);
   const body = renderMailBody([
-    { kind: "paragraph", text: `Kính gửi ông/bà ${first.to.name},` },
+    greet(first.to),
     { kind: "paragraph", text: "Xin chúc mừng! Các quyết định khen thưởng dưới đây đã được ban hành." },
     ...[...Map.groupBy(grants, ({ title }) => title)].flatMap(([title, ofAward]): MailBlock[] => [
       { kind: "paragraph", text: `${title}:` },
@@ -86,7 +87,7 @@ function summariseByKind(held: readonly Mail[], detail: DailyDigestDetail, publi
       ...first,
       subject: `${isOneTopic ? topic : first.result ? "Kết quả khen thưởng" : "Thông báo"} (${mails.length} tin)`,
       ...renderMailBody([
-        { kind: "paragraph", text: `Kính gửi ông/bà ${first.to.name},` },
+        greet(first.to),
         { kind: "list", items: abridgeList(lines, "vi", detail.maxNames) },
         ...buildButtons(first.kind, mails, detail, publicUrl),
       ]),

@@ -1,5 +1,6 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { inject, type DepsFrom } from "#functions/platform/inject.ts";
+import { toMailId } from "#functions/platform/mails/envelope.mails.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
@@ -20,7 +21,7 @@ import { countRoundReminders } from "../../turnout/count-reminders.ts";
 import { loadUnreachedVoters } from "../../turnout/load-unreached.ts";
 import { loadManagedSession } from "../find-session.ts";
 import { loadSeatedNoticeRecipients } from "../seated-members.ts";
-import { listBallotRecipients, toMailId } from "../session.mails.ts";
+import { listBallotRecipients } from "../session.mails.ts";
 import { sessionActionMessages } from "./session-actions.messages.ts";
 import { type ReminderOffer, RemindVotersPage, SessionActionRefusedPage } from "./session-actions.page.tsx";
 

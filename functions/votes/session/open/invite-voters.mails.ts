@@ -1,3 +1,4 @@
+import { toMailId } from "#functions/platform/mails/envelope.mails.ts";
 import { paragraph } from "#functions/platform/mails/mail-body.ts";
 import { abridgeList } from "#functions/platform/messages/long-list.messages.ts";
 import { sessionRules } from "#schemas/catalogue/votes/session-rules.ts";
@@ -9,7 +10,6 @@ import type { Session } from "#schemas/votes/session.ts";
 import {
   destinationBlocks,
   deadlineRow,
-  toMailId,
   paragraphForRelation,
   sessionFactsBlock,
   buildSessionMail,

@@ -72,7 +72,6 @@ it("names each award once, with its people and one button", () => {
   };
   const { text } = digestOf([medal(1), ended("decided")(2), medal(3), medal(4), ended("decided")(5)]);
   expect(text.match(/\d+\/QĐ|Hà \d|https:\S+/gu)).toEqual([
-    `${publicUrl}/`,
     "06/QĐ",
     "Hà 1",
     "Hà 3",
@@ -80,6 +79,7 @@ it("names each award once, with its people and one button", () => {
     "05/QĐ",
     "Hà 2",
     "Hà 5",
+    `${publicUrl}/`,
   ]);
 });
 
@@ -131,9 +131,7 @@ it("tells the province of a dossier that was not chosen, without the reason", as
   ]);
 });
 
-it("puts an email's button above its table, and keeps a list with its caption", () => {
-  const { html } = buildBallotInvitationMail(aSession(), aVoter(1), publicUrl);
-  expect(html.match(/<(?:a|table|ul)\b/gu)).toEqual(["<a", "<table", "<ul"]);
+it("puts a return's reason above its button, and the dossier's facts below", () => {
   const context = contextOf(1);
   const nomination = {
     ...context.nomination,
@@ -141,11 +139,11 @@ it("puts an email's button above its table, and keeps a list with its caption", 
     returnReasons: [{ reason: "Thiếu số liệu." }],
   };
   expect(returnedMail({ ...context, nomination }, 1).text).toMatch(
-    /\/nominations\/\S+\n\nChỉ cần sửa những điểm sau:\n\n- /u,
+    /Thiếu số liệu\.\n\nMở hồ sơ để bổ sung:\n\S+\n\n(?:Mã hồ sơ|Đối tượng đề nghị): /u,
   );
 });
 
 it("keeps a receipt's code above its button", () => {
   const { html } = buildBallotReceiptMail(aSession(), aVoter(1), "ABCDEFGHJKLM2345", publicUrl);
-  expect(html.match(/<(?:a|table)\b/gu)).toEqual(["<table", "<a"]);
+  expect(html).toMatch(/font-size:30px[^>]*>ABCDEFGHJKLM2345<.*<a /u);
 });

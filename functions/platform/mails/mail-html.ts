@@ -1,0 +1,127 @@
+import type { MailBlock, MailFact } from "./mail-blocks.ts";
+
+// Classic Outlook lays out with Word, which ignores `max-width`, a link's padding and a table's margin. Every width,
+// background and gap around a box therefore belongs to a table's cell.
+
+const colours = {
+  ink: "#231c19",
+  muted: "#655b54",
+  red: "#a5161d",
+  gold: "#b98e35",
+  line: "#e8e0d4",
+  paper: "#faf7f2",
+};
+
+const fontFamily = "font-family:'Be Vietnam Pro',system-ui,Arial,sans-serif";
+const bodyText = `font-size:17px;line-height:1.55;color:${colours.ink}`;
+const smallText = `font-size:14px;line-height:1.5;color:${colours.muted}`;
+const widthPx = 600;
+
+export function renderBlockHtml(block: MailBlock): string {
+  switch (block.kind) {
+    case "paragraph":
+      return renderParagraph(block.text);
+    case "title":
+      return `<h2 style="border-top:1px solid ${colours.line};margin:32px 0 16px;padding-top:24px;font-size:19px;line-height:1.35">${escapeHtml(block.text)}</h2>`;
+    case "facts":
+      return renderFacts(block.rows);
+    case "list":
+      return `<ul style="margin:0 0 16px;padding-left:20px">${block.items.map(renderListItem).join("")}</ul>`;
+    case "button":
+      return renderButton(block);
+  }
+}
+
+const renderParagraph = (text: string): string => `<p style="margin:0 0 16px">${escapeLines(text)}</p>`;
+
+const renderListItem = (text: string): string => `<li style="margin:0 0 6px">${escapeLines(text)}</li>`;
+
+/** Each label stands above its value, because two columns leave a phone three words a line. */
+function renderFacts(rows: readonly MailFact[]): string {
+  const box = renderCell(
+    `bgcolor="${colours.paper}" style="padding:16px 16px 4px;border-radius:9px;${bodyText}"`,
+    rows.map(renderFact).join(""),
+  );
+  return renderCell('style="padding:0 0 16px"', box);
+}
+
+function renderFact({ label, value, isCode }: MailFact): string {
+  const valueStyle = isCode ? ";font-size:30px;line-height:1.25;letter-spacing:2px" : "";
+  return `<p style="margin:0;${smallText}">${escapeHtml(label)}</p><p style="margin:0 0 12px;font-weight:bold${valueStyle}">${escapeLines(value)}</p>`;
+}
+
+function renderButton({ label, url, lead }: Extract<MailBlock, { kind: "button" }>): string {
+  const padding = "14px 24px";
+  const link = `<a href="${escapeHtml(url)}" style="display:block;padding:${padding};color:#ffffff;font-weight:bold;text-decoration:none">${escapeHtml(label)}</a>`;
+  const button = `<table ${layoutTable}><tr><td bgcolor="${colours.red}" style="border-radius:9px;mso-padding-alt:${padding};${bodyText}">${link}</td></tr></table>`;
+  const address = `<p style="margin:8px 0 0;${smallText};word-break:break-all">${escapeHtml(url)}</p>`;
+  return (lead === undefined ? "" : renderParagraph(lead)) + renderCell('style="padding:6px 0 16px"', button + address);
+}
+
+type MailDocument = {
+  readonly subject: string;
+  /** What an inbox shows beside the subject. */
+  readonly preview: string;
+  readonly sender: string;
+  readonly headline: string;
+  readonly bodyHtml: string;
+  readonly footer: string;
+  readonly privacy: { readonly label: string; readonly url: string };
+};
+
+export function renderMailDocument(mail: MailDocument): string {
+  const head = [
+    '<meta charset="utf-8">',
+    '<meta name="viewport" content="width=device-width,initial-scale=1">',
+    `<title>${escapeHtml(mail.subject)}</title>`,
+    // Word falls back to Times New Roman if it lacks the first font of a list.
+    onlyInOutlook("<style>td,p,a,li,h1,h2{font-family:Arial,sans-serif !important}</style>"),
+  ].join("");
+  const card = [
+    onlyInOutlook(`<table ${layoutTable} width="${widthPx}" align="center"><tr><td>`),
+    `<div style="max-width:${widthPx}px;margin:0 auto">${renderCard(mail)}</div>`,
+    onlyInOutlook("</td></tr></table>"),
+  ].join("");
+  const page = renderCell(`bgcolor="${colours.paper}" style="padding:16px 8px"`, card);
+  return `<!doctype html><html lang="vi"><head>${head}</head><body style="margin:0;background:${colours.paper}">${renderPreview(mail.preview)}${page}</body></html>`;
+}
+
+/** Blank characters fill the rest of the preview, which would otherwise continue with the sender and the headline. */
+const renderPreview = (text: string): string =>
+  `<div style="display:none;max-height:0;overflow:hidden;mso-hide:all">${escapeHtml(text)}${"&zwnj;&nbsp;".repeat(60)}</div>`;
+
+function renderCard({ sender, headline, bodyHtml, footer, privacy }: MailDocument): string {
+  const header = renderCell(
+    `style="padding:0 0 12px;border-bottom:2px solid ${colours.gold};font-size:15px;font-weight:bold;color:${colours.red}"`,
+    escapeHtml(sender),
+  );
+  const main = renderCell(
+    `style="padding:22px 0 8px;${bodyText};overflow-wrap:anywhere"`,
+    `<h1 style="margin:0 0 16px;font-size:22px;line-height:1.3">${escapeHtml(headline)}</h1>${bodyHtml}`,
+  );
+  const foot = renderCell(
+    `style="padding:16px 0 0;border-top:1px solid ${colours.line};${smallText}"`,
+    `${escapeHtml(footer)} <a href="${escapeHtml(privacy.url)}" style="color:${colours.muted}">${escapeHtml(privacy.label)}</a>`,
+  );
+  return renderCell(
+    `bgcolor="#ffffff" style="padding:24px 20px;border:1px solid ${colours.line};border-radius:14px;${fontFamily}"`,
+    header + main + foot,
+  );
+}
+
+const layoutTable = 'role="presentation" cellpadding="0" cellspacing="0" border="0"';
+
+const renderCell = (attributes: string, html: string): string =>
+  `<table ${layoutTable} width="100%"><tr><td ${attributes}>${html}</td></tr></table>`;
+
+const onlyInOutlook = (html: string): string => `<!--[if mso]>${html}<![endif]-->`;
+
+const escapeHtml = (text: string): string =>
+  text
+    .replaceAll("&", "&amp;")
+    .replaceAll("<", "&lt;")
+    .replaceAll(">", "&gt;")
+    .replaceAll('"', "&quot;")
+    .replaceAll("'", "&#39;");
+
+const escapeLines = (text: string): string => escapeHtml(text).replaceAll("\n", "<br>");
