@@ -3,7 +3,7 @@ import type { Instant, LocalDate } from "#schemas/primitives.ts";
 import type { Person, PersonRole, RoleName, SeatHolder } from "#schemas/registry/registry.ts";
 import type { Proposal } from "#schemas/registry/seat-change.ts";
 import { areIndependent } from "#schemas/rules/registry/independence.rules.ts";
-import { mayBeSamePerson } from "#schemas/rules/registry/same-person.rules.ts";
+import { mayBeSamePerson, shareMailbox } from "#schemas/rules/registry/same-person.rules.ts";
 import { isHeadSeat } from "#schemas/rules/registry/seat-log.rules.ts";
 
 /** The parts of a proposal that determine who may approve it. `from` and `to` may not be known yet. */
@@ -20,6 +20,8 @@ type ApproverPool = {
   readonly afterLapse: readonly SeatHolder[];
   /** The proposer's record, and those of all who decide or vote: one person may have several. */
   readonly accounts: readonly Person[];
+  /** Who is chairman or council chair in their own right, under whichever role they are asked. */
+  readonly headIds: readonly string[];
 };
 
 /**
@@ -29,7 +31,7 @@ type ApproverPool = {
  */
 export function selectSecondApprovers(
   parties: ProposalParties,
-  { holders, overseers, heads, afterLapse, accounts }: ApproverPool,
+  { holders, overseers, heads, afterLapse, accounts, headIds }: ApproverPool,
   at: Instant,
 ): SeatHolder[] {
   const accountsOf = (one: Pick<Person, "email" | "name">) =>
@@ -41,7 +43,7 @@ export function selectSecondApprovers(
     );
   const leaving = holders.filter((candidate) => candidate.person.id === parties.from && !isLinkedToProposer(candidate));
   const withoutRecipient = (approvers: readonly SeatHolder[]) =>
-    uniqueByPerson(approvers.filter((other) => !isRecipient(other, parties)));
+    uniqueByPerson(approvers.filter((other) => !isRecipient(other.person, parties, headIds)));
   const others = [...holders, ...overseers, ...afterLapse].filter((candidate) => !isLinkedToProposer(candidate));
   const approvers = withoutRecipient([...leaving, ...others]);
   // In a correction, the stored address may be the mistake, so its owner might never answer and cannot be the only
@@ -53,16 +55,24 @@ export function selectSecondApprovers(
     : withoutRecipient([...approvers, ...heads.filter((head) => !isLinkedToProposer(head))]);
 }
 
-/** The outgoing holder is asked even if the recipient has the same name, since that may be an impersonator. */
-const isRecipient = ({ person }: SeatHolder, { to, from }: ProposalParties): boolean =>
-  to !== undefined && person.id !== from && (to.personId === person.id || mayBeSamePerson(to, person));
+/** The outgoing holder and a head are asked even if the recipient has their name, since that may be an impersonator. */
+function isRecipient(person: Person, { to, from }: ProposalParties, headIds: readonly string[]): boolean {
+  if (to === undefined || person.id === from) return false;
+  if (to.personId === person.id) return true;
+
+  return headIds.includes(person.id) ? shareMailbox(to, person) : mayBeSamePerson(to, person);
+}
+
+export const isHeadInOwnRight = ({ role }: SeatHolder): boolean => isHeadSeat(role) && !role.isStandIn;
 
 /**
  * Whether the desk approves when nobody else may. Without it, a sole administrator could never appoint the first
- * chairman after the initial setup. It never overrules a head who is only affiliated.
+ * chairman after the initial setup. It never overrules a head who is only affiliated. A stand-in counts as a head
+ * except for an appointment, or nobody could approve her as the successor.
  */
-export function mayDeskApprove({ seat, by }: ProposalParties, holders: readonly SeatHolder[]): boolean {
-  const heads = holders.filter(({ role }) => isHeadSeat(role));
+export function mayDeskApprove({ seat, by, from, to }: ProposalParties, holders: readonly SeatHolder[]): boolean {
+  const isAppointment = to !== undefined && from === undefined;
+  const heads = holders.filter((holder) => (isAppointment ? isHeadInOwnRight(holder) : isHeadSeat(holder.role)));
   const isHeldByHead = heads.some(({ role }) => role.role === seat.role);
   return !isHeldByHead || heads.every(({ person }) => person.id === by.personId);
 }

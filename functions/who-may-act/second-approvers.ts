@@ -5,6 +5,7 @@ import type { RoleName, Seat, SeatHolder } from "#schemas/registry/registry.ts";
 import { isDecidingRole, isGuardedSeat } from "#schemas/rules/registry/seat-log.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import {
+  isHeadInOwnRight,
   mayDeskApprove,
   type ProposalParties,
   rolesAskedAfterLapse,
@@ -25,6 +26,7 @@ export async function findSecondApprovers(
   const holdersOfRoles = (...roles: readonly RoleName[]) =>
     roles.flatMap((roleName) => guarded.filter(({ role }) => role.role === roleName));
   const accounts = [...proposer, ...guarded.map(({ person }) => person)];
+  const headIds = guarded.filter(isHeadInOwnRight).map(({ person }) => person.id);
   if (parties.refuses) {
     // These two can already revoke an award.
     const unrecused = (role: RoleName) =>
@@ -32,7 +34,7 @@ export async function findSecondApprovers(
     const chairs = unrecused("council-chair");
     const isDue = parties.expires !== undefined && parties.expires <= clock.now();
     const heads = { holders: unrecused("chairman"), heads: chairs, overseers: [], afterLapse: isDue ? chairs : [] };
-    return selectSecondApprovers(parties, { ...heads, accounts }, parties.at ?? clock.now());
+    return selectSecondApprovers(parties, { ...heads, accounts, headIds }, parties.at ?? clock.now());
   }
   const overseers = isDecidingRole(parties.seat.role)
     ? holdersOfRoles("administrator")
@@ -47,7 +49,7 @@ export async function findSecondApprovers(
       };
   const afterLapse = holdersOfRoles(...rolesAskedAfterLapse[parties.renewal ?? "allowed"]);
   const select = (heads: readonly SeatHolder[]) =>
-    selectSecondApprovers(parties, { ...pool, heads, afterLapse, accounts }, parties.at ?? clock.now());
+    selectSecondApprovers(parties, { ...pool, heads, afterLapse, accounts, headIds }, parties.at ?? clock.now());
   const approvers = select(pool.heads);
   return approvers.length === 0 && mayDeskApprove(parties, guarded) ? select(holdersOfRoles("desk")) : approvers;
 }

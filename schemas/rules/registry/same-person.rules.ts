@@ -8,10 +8,12 @@ type Named = Pick<Account, "email" | "name">;
  * needs the stricter `areIndependent`.
  */
 export const mayBeSamePerson = (account: Named, other: Named): boolean =>
-  normalisePersonForSearch(account.name) === normalisePersonForSearch(other.name) ||
-  (account.email !== undefined &&
-    other.email !== undefined &&
-    normaliseMailbox(account.email) === normaliseMailbox(other.email));
+  normalisePersonForSearch(account.name) === normalisePersonForSearch(other.name) || shareMailbox(account, other);
+
+export const shareMailbox = (account: Named, other: Named): boolean =>
+  account.email !== undefined &&
+  other.email !== undefined &&
+  normaliseMailbox(account.email) === normaliseMailbox(other.email);
 
 /** Normalises an email address to its mailbox: lower case, without a `+tag`. */
 export const normaliseMailbox = (email: string): string => email.toLowerCase().replace(/\+[^@]*(?=@)/u, "");

@@ -1,7 +1,7 @@
 // @module-tag full
 
 import { afterEach, expect, it } from "vitest";
-import { buildPersonWrites } from "#functions/adapters/dynamodb/registry/registry-writes.ts";
+import { buildPersonWrites, buildSeatWrites } from "#functions/adapters/dynamodb/registry/registry-writes.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
 import { nameStandIn } from "#functions/registry/seats/stand-in/name-stand-in.ts";
 import { findSecondApprovers } from "#functions/who-may-act/second-approvers.ts";
@@ -116,4 +116,64 @@ it.each(
       expect(approvers.length > 0, `${role} to ${to.id}`).toBe(eligible.length > 0);
       expect(eligible).toEqual(expect.arrayContaining(approvers));
     }
+});
+
+it.each(offices.filter((office) => seatRules.heads.some((role) => office[role] === "independent")))(
+  "a head's name at another address silences no head, but his mailbox excludes him: %j",
+  async (office) => {
+    await openOffice(office);
+
+    for (const head of seatRules.heads.filter((one) => office[one] === "independent"))
+      for (const role of seatRules.heads) {
+        const { id, name, email } = people[head];
+        expect(await listApprovers(role, { ...newcomer, name })).toEqual(await listApprovers(role, newcomer));
+        expect(await listApprovers(role, { ...newcomer, email: email.replace("@", "+2@") })).not.toContain(id);
+        expect(await listApprovers(role, { ...newcomer, id })).not.toContain(id);
+      }
+  },
+);
+
+const chairmanAlone: Office = {
+  chairman: "independent",
+  "council-chair": "nobody",
+  administrator: "nobody",
+  desk: "independent",
+};
+
+it("a name alone still excludes an approver who is no head", async () => {
+  await openOffice({ ...chairmanAlone, administrator: "independent" });
+  expect(await listApprovers("chairman", { ...newcomer, name: people.administrator.name })).toEqual(["chu-tich"]);
+});
+
+it("a head who shares the proposer's name approves nothing", async () => {
+  await openOffice(chairmanAlone);
+  const namesake = { ...people.chairman, name: proposer.name };
+  await dynamoWorkTable(localConfig.tables.work).write(buildPersonWrites(namesake));
+  expect(await listApprovers("chairman", { ...newcomer, name: proposer.name })).toEqual([]);
+});
+
+async function leaveOnlyStandIn(standIn: Person): Promise<void> {
+  await openOffice({ ...chairmanAlone, chairman: "nobody" });
+  const term = { role: "chairman", organisationId: nationalAllianceId, personId: standIn.id } as const;
+  await dynamoWorkTable(localConfig.tables.work).write([
+    ...buildPersonWrites(standIn),
+    ...buildSeatWrites({ ...term, from: "2022-10-01", until: "2022-10-30", isStandIn: true }),
+  ]);
+}
+
+it("the desk approves the chairman's stand-in as chairman if only she is left", async () => {
+  await leaveOnlyStandIn(newcomer);
+  const forms = registryFormDriver(deps);
+
+  await forms.appoint("admin", "chairman", newcomer);
+  await forms.answer("desk", "agreed");
+
+  const seats = await deps.registry.listCurrentAndFutureSeats(newcomer.id, "2022-11-01");
+  expect(seats.map(({ role, isStandIn }) => [role, isStandIn])).toEqual([["chairman", undefined]]);
+});
+
+it("the desk approves no change to the account of a stand-in who is left alone", async () => {
+  const standIn = { ...newcomer, ties: [{ personId: proposer.id, until: "2022-10-20" }] };
+  await leaveOnlyStandIn(standIn);
+  expect(await listApprovers("chairman", { ...standIn, email: "khac@vca.example" }, standIn.id)).toEqual([]);
 });
