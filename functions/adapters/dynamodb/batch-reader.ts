@@ -3,7 +3,6 @@ import { setImmediate, setTimeout as sleep } from "node:timers/promises";
 import { Unavailable } from "#functions/platform/pure/errors.ts";
 import { mapInBatches, splitIntoBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { createCachedReader } from "#functions/platform/request-cache.ts";
-import { callAws } from "../aws-errors.ts";
 import { isStorableKey } from "./key-limits.ts";
 import { type ItemKey, isRegistryKey } from "./keys.ts";
 import type { TableClient } from "./table-client.ts";
@@ -59,7 +58,7 @@ export function createBatchReader(client: TableClient, TableName: string): ReadI
 async function fetchItems(client: TableClient, TableName: string, keys: readonly ItemKey[]): Promise<Item[]> {
   const [Key, ...others] = keys;
   if (Key && others.length === 0) {
-    const response = await callAws(client.get({ TableName, Key, ConsistentRead: true }));
+    const response = await client.get({ TableName, Key, ConsistentRead: true });
     return response.Item ? [response.Item] : [];
   }
   const items: Item[] = [];
@@ -71,7 +70,7 @@ async function fetchItems(client: TableClient, TableName: string, keys: readonly
       await sleep(randomInt(Math.ceil(backoffMs / 2), backoffMs));
     }
     const RequestItems = { [TableName]: { Keys: unprocessedKeys, ConsistentRead: true } };
-    const { Responses, UnprocessedKeys } = await callAws(client.batchGet({ RequestItems }));
+    const { Responses, UnprocessedKeys } = await client.batchGet({ RequestItems });
     items.push(...(Responses?.[TableName] ?? []));
     const remaining = UnprocessedKeys?.[TableName]?.Keys ?? [];
     stalls = remaining.length < unprocessedKeys.length ? 0 : stalls + 1;

@@ -18,6 +18,7 @@ import {
 } from "@aws-sdk/lib-dynamodb";
 import { invalidateRequestCache } from "#functions/platform/request-cache.ts";
 import { clientOptions } from "#schemas/runtime/aws-clients.ts";
+import { callAws, mapAwsError } from "../aws-errors.ts";
 import { isRegistryKey } from "./keys.ts";
 import { retryConflicts } from "./write-conflicts.ts";
 
@@ -27,17 +28,18 @@ export type TableClient = ReturnType<typeof createTableClient>;
 
 /**
  * The only way to DynamoDB, for both tables. It hides the SDK's `send`, so that no write can leave the request cache
- * stale or fail on a passing conflict. The endpoint comes from the environment.
+ * stale or fail on a passing conflict, and every error is mapped by `mapAwsError`. A mapped error keeps the SDK's as
+ * its `cause`. The endpoint comes from the environment.
  */
 export function createTableClient(timeoutMs?: number) {
   const client = DynamoDBDocumentClient.from(new DynamoDBClient(clientOptions(timeoutMs)), {
     marshallOptions: { removeUndefinedValues: true },
   });
   return {
-    get: (input: GetCommandInput) => client.send(new GetCommand(input)),
-    batchGet: (input: BatchGetCommandInput) => client.send(new BatchGetCommand(input)),
-    query: (input: QueryCommandInput) => client.send(new QueryCommand(input)),
-    scan: (input: ScanCommandInput & { readonly Limit: number }) => client.send(new ScanCommand(input)),
+    get: (input: GetCommandInput) => callAws(client.send(new GetCommand(input))),
+    batchGet: (input: BatchGetCommandInput) => callAws(client.send(new BatchGetCommand(input))),
+    query: (input: QueryCommandInput) => callAws(client.send(new QueryCommand(input))),
+    scan: (input: ScanCommandInput & { readonly Limit: number }) => callAws(client.send(new ScanCommand(input))),
     put: (input: PutCommandInput) => write([input.Item], () => client.send(new PutCommand(input))),
     update: (input: UpdateCommandInput) => write([input.Key], () => client.send(new UpdateCommand(input))),
     transact: (input: TransactWriteCommandInput) =>
@@ -56,6 +58,6 @@ async function write<Result>(items: readonly Attributes[], send: () => Promise<R
   } catch (error) {
     // A failed condition means that someone else wrote, so any cached row may be old.
     invalidateRequestCache();
-    throw error;
+    throw mapAwsError(error);
   }
 }

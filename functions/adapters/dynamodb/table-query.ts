@@ -1,7 +1,6 @@
 import type { QueryCommandOutput } from "@aws-sdk/lib-dynamodb";
 import { createCachedReader } from "#functions/platform/request-cache.ts";
 import { maxKeyBytes, workTable, type IndexName } from "#schemas/runtime/tables.ts";
-import { callAws } from "../aws-errors.ts";
 import { truncateKey } from "./key-limits.ts";
 import { decodeCursor, encodeCursor, isInRange, toKeyRange } from "./list-cursor.ts";
 import { buildFilter, type QueryFilter } from "./query-filter.ts";
@@ -87,7 +86,7 @@ export function createQueryRunner(client: TableClient, TableName: string) {
       Limit: limit,
       ExclusiveStartKey: start,
     };
-    const output = await callAws(cached(JSON.stringify(input), () => client.query(input)));
+    const output = await cached(JSON.stringify(input), () => client.query(input));
     const { Items = [], LastEvaluatedKey, Count = 0, ScannedCount = 0 } = output;
     return { rows: Items, lastKey: LastEvaluatedKey, matched: Count, scanned: ScannedCount };
   };

@@ -1,4 +1,3 @@
-import { ConditionalCheckFailedException } from "@aws-sdk/client-dynamodb";
 import type * as z from "zod";
 import { noteOwnWrites } from "#functions/platform/own-writes.ts";
 import { InvalidInput } from "#functions/platform/pure/errors.ts";
@@ -6,7 +5,6 @@ import { splitIntoBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Page } from "#functions/ports/paging.ts";
 import { PositiveInt } from "#schemas/primitives.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
-import { callAws } from "../aws-errors.ts";
 import { createBatchReader, createUncachedReader } from "./batch-reader.ts";
 import { createBatchWriter } from "./batch-writer.ts";
 import { addClaimConditions } from "./indexes/claims.ts";
@@ -34,6 +32,7 @@ import {
   mergeUpdates,
   type TableWrite,
 } from "./table-writes.ts";
+import { failedConditionOnRetry } from "./write-conflicts.ts";
 
 /** A client for the main DynamoDB table, with schema-validated reads and conditional writes. */
 export type WorkTable = ReturnType<typeof dynamoWorkTable>;
@@ -95,19 +94,18 @@ export function dynamoWorkTable(TableName: string) {
       if (Update) await client.update(Update);
     } catch (error) {
       // The SDK retries after a lost response, so the condition may have failed against our own first attempt.
-      const wasRetried = error instanceof ConditionalCheckFailedException && (error.$metadata.attempts ?? 1) > 1;
-      if (!wasRetried || !(await isApplied(write))) throw error;
+      if (!failedConditionOnRetry(error) || !(await isApplied(write))) throw error;
     }
   };
 
   const writeTransaction = createBatchWriter(async (writes) => {
     const TransactItems = mergeUpdates(writes).map((write) => toTransactItem(TableName, write));
-    await callAws(client.transact({ TransactItems }));
+    await client.transact({ TransactItems });
   });
 
   const commit = (writes: readonly TableWrite[]): Promise<void> => {
     const standalone = asStandaloneWrite(writes);
-    return standalone ? callAws(writeSingle(standalone)) : writeTransaction(writes);
+    return standalone ? writeSingle(standalone) : writeTransaction(writes);
   };
 
   return {
@@ -165,16 +163,14 @@ export function dynamoWorkTable(TableName: string) {
 
     /** Increments a counter and returns its value. A retry may skip a value, but none is returned twice. */
     nextNumber: async (Key: ItemKey): Promise<number> => {
-      const { Attributes } = await callAws(
-        client.update({
-          TableName,
-          Key,
-          UpdateExpression: "ADD #last :one",
-          ExpressionAttributeNames: { "#last": "last" },
-          ExpressionAttributeValues: { ":one": 1 },
-          ReturnValues: "UPDATED_NEW",
-        }),
-      );
+      const { Attributes } = await client.update({
+        TableName,
+        Key,
+        UpdateExpression: "ADD #last :one",
+        ExpressionAttributeNames: { "#last": "last" },
+        ExpressionAttributeValues: { ":one": 1 },
+        ReturnValues: "UPDATED_NEW",
+      });
       return PositiveInt.parse(Attributes?.["last"]);
     },
 

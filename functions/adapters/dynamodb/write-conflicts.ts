@@ -1,6 +1,10 @@
 import { randomInt } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
-import { TransactionCanceledException, type CancellationReason } from "@aws-sdk/client-dynamodb";
+import {
+  ConditionalCheckFailedException,
+  TransactionCanceledException,
+  type CancellationReason,
+} from "@aws-sdk/client-dynamodb";
 
 const maxAttempts = 16;
 const maxBackoffMs = 1000;
@@ -14,25 +18,35 @@ export async function retryConflicts<Result>(write: () => Promise<Result>): Prom
     try {
       return await write();
     } catch (error) {
-      const isConflict =
-        isRetryableCancellation(error) || (error instanceof Error && error.name === "TransactionConflictException");
-      if (attempt === maxAttempts || !isConflict) throw error;
+      if (attempt === maxAttempts || !isPassingConflict(error)) throw error;
       await sleep(randomInt(1, Math.min(maxBackoffMs, 25 * 2 ** attempt)));
     }
   }
 }
 
-/** Returns the cancellation reason of each item of a cancelled transaction, in order. Empty for any other error. */
-export const getCancellationReasons = (error: unknown): (string | undefined)[] =>
-  error instanceof TransactionCanceledException
-    ? (error.CancellationReasons ?? []).map(({ Code }: CancellationReason) => Code)
-    : [];
+function isPassingConflict(sdkError: unknown): boolean {
+  if (sdkError instanceof Error && sdkError.name === "TransactionConflictException") return true;
 
-/** Returns whether a transaction was cancelled by a conflict or throttling, with no failed condition. */
-export function isRetryableCancellation(error: unknown): boolean {
-  const reasons = getCancellationReasons(error);
-  return (
-    reasons.some((reason) => reason === "TransactionConflict" || reason === "ThrottlingError") &&
-    !reasons.includes("ConditionalCheckFailed")
-  );
+  const reasons = readReasons(sdkError);
+  const wasBusy = reasons.includes("TransactionConflict") || reasons.includes("ThrottlingError");
+  return wasBusy && !reasons.includes("ConditionalCheckFailed");
+}
+
+/**
+ * Takes an error of the table's client, and returns the cancellation reason of each item of its transaction, in order.
+ * Empty unless a transaction was cancelled.
+ */
+export function getCancellationReasons(error: unknown): (string | undefined)[] {
+  return error instanceof Error ? readReasons(error.cause) : [];
+}
+
+function readReasons(sdkError: unknown): (string | undefined)[] {
+  if (!(sdkError instanceof TransactionCanceledException)) return [];
+  return (sdkError.CancellationReasons ?? []).map(({ Code }: CancellationReason) => Code);
+}
+
+/** Takes an error of the table's client, and returns whether a condition failed after the SDK had sent the write again. */
+export function failedConditionOnRetry(error: unknown): boolean {
+  const sdkError = error instanceof Error ? error.cause : undefined;
+  return sdkError instanceof ConditionalCheckFailedException && (sdkError.$metadata.attempts ?? 1) > 1;
 }

@@ -10,7 +10,9 @@ import { text } from "node:stream/consumers";
 import timers from "node:timers/promises";
 import { PutObjectCommand } from "@aws-sdk/client-s3";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
+import * as z from "zod";
 import { callAws } from "#functions/adapters/aws-errors.ts";
+import { openBallotTable, queryBoxItems } from "#functions/adapters/dynamodb/ballots/ballot-table.ts";
 import { createBatchReader } from "#functions/adapters/dynamodb/batch-reader.ts";
 import { createTableClient } from "#functions/adapters/dynamodb/table-client.ts";
 import { createS3Client } from "#functions/adapters/s3/s3-client.ts";
@@ -145,6 +147,14 @@ describe("a table read", () => {
   it("fails as unavailable when the service never answers", async () => {
     await serve(() => undefined);
     await expect(readAll(1, 50)).rejects.toBeInstanceOf(Unavailable);
+  });
+
+  it("of a ballot box fails as unavailable when it is throttled, so that a workflow retries it", async () => {
+    await serve((response) => {
+      response.writeHead(400).end(JSON.stringify({ __type: "ProvisionedThroughputExceededException" }));
+    });
+    const reading = queryBoxItems(openBallotTable("ballots"), z.unknown(), "BOX#s-1#1", "BALLOT#");
+    await expect(reading).rejects.toBeInstanceOf(Unavailable);
   });
 
   it("asks again for unprocessed keys after growing pauses", async () => {

@@ -1,10 +1,8 @@
-import { Unavailable } from "#functions/platform/pure/errors.ts";
 import type { BallotBoxStore } from "#functions/ports/votes/ballots.ts";
 import { WrittenOpinion } from "#schemas/ballots/written-opinion.ts";
-import { mapAwsError } from "../../aws-errors.ts";
 import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
 import { toTransactItem } from "../table-writes.ts";
-import { isRetryableCancellation, getCancellationReasons } from "../write-conflicts.ts";
+import { getCancellationReasons } from "../write-conflicts.ts";
 import { type BallotTable, boxKeys, getBoxItem, queryBoxItems, boxKeyPrefixes } from "./ballot-table.ts";
 
 type Tables = BallotTable & { readonly workTable: string };
@@ -58,11 +56,7 @@ export const createOpinionMethods = (
       const [opinionReason, boxReason] = getCancellationReasons(error);
       if (boxReason === "ConditionalCheckFailed") return "closed";
       if (opinionReason === "ConditionalCheckFailed") return "changed";
-      if (isRetryableCancellation(error))
-        throw new Unavailable(`Ballot box of session ${opinion.sessionId} is busy`, {
-          cause: error,
-        });
-      throw mapAwsError(error);
+      throw error;
     }
   },
 });

@@ -1,13 +1,12 @@
-import { NotFound, StaleWrite, Unavailable } from "#functions/platform/pure/errors.ts";
+import { NotFound, StaleWrite } from "#functions/platform/pure/errors.ts";
 import { tryWrite } from "#functions/platform/try-write.ts";
 import type { BallotBoxStore, CastOutcome } from "#functions/ports/votes/ballots.ts";
 import { BallotBox, EncryptedBallot, VoterMarker } from "#schemas/ballots/ballot-box.ts";
 import type { Id } from "#schemas/primitives.ts";
-import { callAws, mapAwsError } from "../../aws-errors.ts";
 import type { ItemKey } from "../keys.ts";
 import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
 import { toTransactItem } from "../table-writes.ts";
-import { isRetryableCancellation, getCancellationReasons } from "../write-conflicts.ts";
+import { getCancellationReasons } from "../write-conflicts.ts";
 import { createOpinionMethods } from "./ballot-opinions.ts";
 import { type BallotTable, boxKeys, getBoxItem, queryBoxItems, boxKeyPrefixes } from "./ballot-table.ts";
 import { buildBoxCondition, buildMandateCondition } from "./cast-conditions.ts";
@@ -86,17 +85,15 @@ export function dynamoBallotBoxes(ballotTable: BallotTable, workTable: string): 
 
   const updateBox = async (sessionId: Id, round: number, change: BoxUpdate): Promise<BallotBox> => {
     try {
-      const { Attributes } = await callAws(
-        client.update({
-          TableName,
-          Key: boxKeys(sessionId, round).box,
-          UpdateExpression: `SET ${change.set}`,
-          ConditionExpression: change.when,
-          ExpressionAttributeNames: change.names,
-          ExpressionAttributeValues: change.values,
-          ReturnValues: "ALL_NEW",
-        }),
-      );
+      const { Attributes } = await client.update({
+        TableName,
+        Key: boxKeys(sessionId, round).box,
+        UpdateExpression: `SET ${change.set}`,
+        ConditionExpression: change.when,
+        ExpressionAttributeNames: change.names,
+        ExpressionAttributeValues: change.values,
+        ReturnValues: "ALL_NEW",
+      });
       return BallotBox.parse(Attributes);
     } catch (error) {
       if (!(error instanceof StaleWrite)) throw error;
@@ -116,7 +113,7 @@ export function dynamoBallotBoxes(ballotTable: BallotTable, workTable: string): 
     open: async (box) => {
       const Item = { ...boxKeys(box.sessionId, box.round).box, ...box };
       // An earlier attempt may have created the box.
-      await tryWrite(callAws(client.put({ TableName, Item, ConditionExpression: "attribute_not_exists(PK)" })));
+      await tryWrite(client.put({ TableName, Item, ConditionExpression: "attribute_not_exists(PK)" }));
     },
 
     cast: async (ballot, ...castArgs): Promise<CastOutcome> => {
@@ -133,11 +130,7 @@ export function dynamoBallotBoxes(ballotTable: BallotTable, workTable: string): 
             const [, , castFor] = castArgs;
             return { outcome: castFor?.by === "deputy" ? "mandate-ended" : "deputed" };
           }
-          if (isRetryableCancellation(error))
-            throw new Unavailable(`Ballot box of session ${ballot.sessionId} is busy`, {
-              cause: error,
-            });
-          throw mapAwsError(error);
+          throw error;
         }
       }
       const box = await find(ballot.sessionId, ballot.round);

@@ -1,7 +1,6 @@
 import * as z from "zod";
 import type { LastCheckStore } from "#functions/ports/operation.ts";
 import { Instant } from "#schemas/primitives.ts";
-import { callAws } from "../../aws-errors.ts";
 import { getBoxItem, lastCheckKey, type BallotTable } from "./ballot-table.ts";
 
 const Row = z.object({ checkedAt: Instant });
@@ -18,7 +17,7 @@ export function dynamoLastCheck(table: BallotTable): LastCheckStore {
         UpdateExpression: "SET checkedAt = :at",
         ExpressionAttributeValues: { ":at": checkedAt },
       };
-      await callAws(client.update(update));
+      await client.update(update);
     },
   };
 }

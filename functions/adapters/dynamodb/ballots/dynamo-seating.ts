@@ -1,13 +1,11 @@
 import type { TransactWriteCommandInput } from "@aws-sdk/lib-dynamodb";
-import { Unavailable } from "#functions/platform/pure/errors.ts";
 import type { SeatingStore, SeatingOutcome } from "#functions/ports/votes/ballots.ts";
 import { Mandate, Succession, type BallotBox } from "#schemas/ballots/ballot-box.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Instant } from "#schemas/primitives.ts";
-import { mapAwsError } from "../../aws-errors.ts";
 import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
 import { toTransactItem } from "../table-writes.ts";
-import { isRetryableCancellation, getCancellationReasons } from "../write-conflicts.ts";
+import { getCancellationReasons } from "../write-conflicts.ts";
 import { type BallotTable, boxKeys, getBoxItem, queryBoxItems, boxKeyPrefixes } from "./ballot-table.ts";
 
 type Write = NonNullable<TransactWriteCommandInput["TransactItems"]>[number];
@@ -32,9 +30,7 @@ export function dynamoSeating(ballotTable: BallotTable, workTable: string): Seat
     } catch (error) {
       const failureOutcome = steps[getCancellationReasons(error).indexOf("ConditionalCheckFailed")]?.failureOutcome;
       if (failureOutcome !== undefined) return failureOutcome;
-      if (isRetryableCancellation(error))
-        throw new Unavailable("Ballot box is busy; the seating was not changed", { cause: error });
-      throw mapAwsError(error);
+      throw error;
     }
   };
 

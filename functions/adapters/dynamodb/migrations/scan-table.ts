@@ -3,7 +3,6 @@ import type * as z from "zod";
 import type { MigrationProgress } from "#functions/ports/migrations.ts";
 import { ScanPosition } from "#schemas/runtime/data-format.ts";
 import { scanPageRows } from "#schemas/runtime/tables.ts";
-import { callAws } from "../../aws-errors.ts";
 import { createTableClient } from "../table-client.ts";
 
 /** Selects rows by the beginnings of their keys. */
@@ -62,7 +61,7 @@ export function tableScanner(TableName: string): TableScanner {
         ExclusiveStartKey: next,
         Limit: scanPageRows,
       };
-      const { Items = [], LastEvaluatedKey } = await callAws(client.scan(scan));
+      const { Items = [], LastEvaluatedKey } = await client.scan(scan);
       next = ScanPosition.shape.after.parse(LastEvaluatedKey);
       yield { rows: Items.map((item) => schema.parse(item)), next };
     } while (next !== undefined);
@@ -71,7 +70,7 @@ export function tableScanner(TableName: string): TableScanner {
   return {
     isEmpty: async () => {
       const scan = { TableName, ConsistentRead: true, Limit: 1 };
-      const { Items = [] } = await callAws(client.scan(scan));
+      const { Items = [] } = await client.scan(scan);
       return Items.length === 0;
     },
 

@@ -31,7 +31,7 @@ export function dynamoPendingHeads(table: WorkTable): PendingHeadStore {
       await table.write(heads.map((head) => ({ put: buildHeadItem(head), when: { version: head.count } })));
     } catch (error) {
       // Heads that changed, or are being changed, stay pending for the next checkpoint.
-      const reasons = error instanceof Error ? getCancellationReasons(error.cause) : [];
+      const reasons = getCancellationReasons(error);
       if (reasons.length === 0 && !(error instanceof StaleWrite)) throw error;
       const unchanged = heads.filter((_, index) => reasons[index] === "None");
       if (unchanged.length > 0) await clearPending(unchanged);
