@@ -15,7 +15,10 @@ import { buildWebhookPayload } from "./webhooks.rules.ts";
  */
 const settleDelaySeconds = 300;
 
-/** Time budget of one run. The next run delivers what is left. */
+/**
+ * No call begins after this time. The rest of the function's timeout covers the last call and saving the cursor, and the
+ * next run delivers what is left.
+ */
 const runBudgetSeconds = 90;
 
 const dependencies = [
@@ -46,35 +49,42 @@ export async function deliverWebhooks(deps: DeliveryDeps): Promise<CallHooksOutp
   };
 }
 
+type Delivery = {
+  readonly delivered: readonly ChangeFeedEntry[];
+  readonly failureReason?: string;
+};
+
 async function deliverPending(deps: DeliveryDeps, webhook: Webhook, deadline: Instant) {
   const until = addSeconds(deps.clock.now(), -settleDelaySeconds);
-  let [current, taken] = [webhook, 0];
-  for (;;) {
+  let current = webhook;
+  let taken = 0;
+
+  while (deps.clock.now() < deadline) {
     const batch = await deps.changes.listAfter(current.told, until);
-    if (batch.length === 0) return { taken, failed: false };
-    const { delivered, why: failureReason } = await deliverBatch(deps, current, batch);
-    const { failing, toldAt: _before, ...rest } = current;
-    const at = deps.clock.now();
-    const cursor = delivered.at(-1)?.placeSK;
-    const next: Webhook = {
-      ...rest,
-      ...(cursor === undefined ? { told: current.told, toldAt: current.toldAt } : { told: cursor, toldAt: at }),
-      ...(failureReason !== undefined && {
-        failing: { since: failing?.since ?? at, why: failureReason },
-      }),
-    };
-    taken += delivered.length;
+    if (batch.length === 0) break;
+
+    const delivery = await deliverBatch(deps, current, batch, deadline);
+    taken += delivery.delivered.length;
+
+    const next = recordDelivery(current, delivery, deps.clock.now());
     // An administrator may have just removed the webhook.
-    if (!(await tryWrite(deps.webhooks.save(next)))) return { taken, failed: false };
-    if (failureReason !== undefined || at >= deadline) return { taken, failed: failureReason !== undefined };
+    if (!(await tryWrite(deps.webhooks.save(next)))) break;
+    if (delivery.failureReason !== undefined) return { taken, failed: true };
     current = { ...next, version: next.version + 1 };
   }
+  return { taken, failed: false };
 }
 
-/** Delivers changes until one fails. Returns the delivered changes and the failure reason, if any. */
-async function deliverBatch(deps: DeliveryDeps, webhook: Webhook, batch: readonly ChangeFeedEntry[]) {
+/** Delivers changes until one fails or the time is up. The first is always tried. */
+async function deliverBatch(
+  deps: DeliveryDeps,
+  webhook: Webhook,
+  batch: readonly ChangeFeedEntry[],
+  deadline: Instant,
+): Promise<Delivery> {
   const ids = [...new Set(batch.map(({ nominationId }) => nominationId))];
   const nominations = await deps.nominations.findMany(ids);
+
   const delivered: ChangeFeedEntry[] = [];
   for (const change of batch) {
     const nomination = nominations.find(({ id }) => id === change.nominationId);
@@ -85,10 +95,21 @@ async function deliverBatch(deps: DeliveryDeps, webhook: Webhook, batch: readonl
         at: deps.clock.now(),
         body: JSON.stringify(buildWebhookPayload(change, nomination)),
       }));
-    if (failureReason !== undefined) return { delivered, why: failureReason };
+    if (failureReason !== undefined) return { delivered, failureReason };
+
     delivered.push(change);
+    if (deps.clock.now() >= deadline) break;
   }
   return { delivered };
+}
+
+function recordDelivery({ failing, ...webhook }: Webhook, { delivered, failureReason }: Delivery, at: Instant): Webhook {
+  const cursor = delivered.at(-1)?.placeSK;
+  return {
+    ...webhook,
+    ...(cursor !== undefined && { told: cursor, toldAt: at }),
+    ...(failureReason !== undefined && { failing: { since: failing?.since ?? at, why: failureReason } }),
+  };
 }
 
 export const handler = step({

@@ -7,9 +7,12 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { deliverWebhooks } from "#functions/api/webhooks/call-hooks.ts";
 import { manageWebhooks } from "#functions/api/webhooks/manage-webhooks.ts";
 import { parseWebhookUrl } from "#functions/api/webhooks/webhooks.rules.ts";
+import { manifest } from "#functions/manifest.ts";
 import { WebhookPayload } from "#schemas/messaging/webhook.ts";
+import { addSeconds, secondsBetween } from "#schemas/values/dates.ts";
 import { aDraft } from "#test/support/a-nomination.ts";
 import { aViewer, aSignedInRequest } from "#test/support/a-request.ts";
+import { anId } from "#test/support/a-session.ts";
 import { storedFixture, type StoredFixture } from "#test/support/stored-fixture.ts";
 
 type ReceivedCall = {
@@ -127,6 +130,24 @@ describe("webhooks", () => {
     expect(await deliverWebhooks(deps)).toEqual({ taken: 2, failing: 0 });
     expect(receiver.received.map(({ id }) => id)).toEqual(["n-00000000000000aa-1", "n-00000000000000bb-1"]);
     expect((await deps.webhooks.listActive())[0]?.failing).toBeUndefined();
+  });
+
+  it("that answer slowly get every event once, in runs that end before the function's timeout", async () => {
+    await post({ url: receiver.url });
+    const ids = Array.from({ length: 30 }, (_, index) => anId("n", index + 1));
+    for (const id of ids) await saveEvents(id, "2022-10-10T03:01:00.000Z", ["submitted"]);
+    deps.setNow("2022-10-10T03:10:00.000Z");
+    const callWebhook: typeof deps.callWebhook = (...call) => {
+      deps.setNow(addSeconds(deps.clock.now(), 4.5));
+      return deps.callWebhook(...call);
+    };
+
+    const start = deps.clock.now();
+    await deliverWebhooks({ ...deps, callWebhook });
+    expect(secondsBetween(start, deps.clock.now())).toBeLessThan(manifest.CallHooks.timeout);
+
+    await deliverWebhooks({ ...deps, callWebhook });
+    expect(receiver.received.map(({ id }) => id)).toEqual(ids.map((id) => `${id}-1`));
   });
 
   it("do not block each other, and receive nothing after removal", async () => {
