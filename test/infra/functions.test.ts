@@ -205,6 +205,14 @@ describe("function triggers", () => {
     expect(mappings).toContainEqual([`<Happenings${name}Waiting>`, `<Functions${name}Function>`]);
   });
 
+  it("leave pages at least four of a new account's ten concurrent functions", () => {
+    const caps = ofType("AWS::Lambda::EventSourceMapping").map(
+      ({ properties: source }) => (source["ScalingConfig"] as { MaximumConcurrency: number }).MaximumConcurrency,
+    );
+    expect(caps).toHaveLength(triggeredBy("event").length);
+    expect(caps.reduce((sum, cap) => sum + cap)).toBeLessThanOrEqual(6);
+  });
+
   it("scan only the incoming/ prefix for malware", () => {
     expect(properties("AWS::GuardDuty::MalwareProtectionPlan", "MalwareScanPlan")).toMatchObject({
       ProtectedResource: { S3Bucket: { ObjectPrefixes: ["incoming/"] } },

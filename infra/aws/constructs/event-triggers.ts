@@ -55,7 +55,7 @@ export class EventTriggers extends Construct {
         targets: [new SqsQueue(queue, { message: trigger.input, deadLetterQueue: this.deadLetterQueue })],
       });
       queue.grantConsumeMessages(role);
-      lambda.addEventSource(new SqsEventSource(queue, { batchSize: 1 }));
+      lambda.addEventSource(new SqsEventSource(queue, { batchSize: 1, maxConcurrency: trigger.maxConcurrency }));
       return;
     }
     this.deadLetterQueue.grantSendMessages(role);
@@ -78,7 +78,15 @@ export class EventTriggers extends Construct {
 }
 
 /** An EventBridge pattern and the input that the function receives for a match. */
-type EventTrigger = { readonly pattern: EventPattern; readonly input: RuleTargetInput };
+type EventTrigger = {
+  readonly pattern: EventPattern;
+  readonly input: RuleTargetInput;
+  /**
+   * Further events wait in the queue. A new account runs only 10 functions at once, and a burst of events must leave
+   * room for the pages. Lambda accepts no value below 2.
+   */
+  readonly maxConcurrency: number;
+};
 
 /** An upload's malware scan result. The verdict applies only to the named object version. */
 const fileReceived = (bucketName: string): EventTrigger => ({
@@ -89,6 +97,7 @@ const fileReceived = (bucketName: string): EventTrigger => ({
     versionId: EventField.fromPath("$.detail.s3ObjectDetails.versionId"),
     verdict: EventField.fromPath("$.detail.scanResultDetails.scanResultStatus"),
   }),
+  maxConcurrency: 4,
 });
 
 /** A bounce, complaint or rejection. The function tells failures from out-of-office replies. */
@@ -107,4 +116,5 @@ const mailBounced = (configurationSet: string | undefined): EventTrigger => ({
     },
   },
   input: RuleTargetInput.fromEventPath("$.detail"),
+  maxConcurrency: 2,
 });
