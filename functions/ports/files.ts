@@ -88,6 +88,8 @@ export type OpinionScanStore = {
   /** Lists one member's scans, oldest first. */
   readonly listByMember: (sessionId: Id, personId: string) => Promise<OpinionScan[]>;
   readonly save: (scan: OpinionScan) => Promise<void>;
+  /** Saves a scan that adds a page to the previous one. Throws `StaleWrite` if another page was added to that first. */
+  readonly saveContinued: (scan: OpinionScan, previousId: Id) => Promise<void>;
 };
 
 /** Validates an uploaded file by its content, in bounded time and memory. Never throws for bad content. */

@@ -186,7 +186,7 @@ export const nominationsInMemory = () => {
     searchByNominee: () => Promise.resolve({ items: [], hasMore: false }),
     indexCorrectedNames: () => Promise.resolve(),
     listAnswerFiles: () => Promise.resolve([]),
-    saveAnswerFiles: () => Promise.reject(new Error("no council here")),
+    changeAnswerFiles: () => Promise.reject(new Error("no council here")),
     listRequestCounts: () => Promise.resolve([]),
     listWaitingSubmitAttempts: () => Promise.resolve([]),
     listObjections: () => Promise.resolve([]),

@@ -116,6 +116,11 @@ export const keys = {
   reference: (reference: string): ItemKey => ({ PK: `REFERENCE#${reference}`, SK: "REFERENCE" }),
   referenceOf: (id: string): ItemKey => ({ PK: `NOMINATION#${id}`, SK: "REFERENCE" }),
   referenceCounter: (year: string): ItemKey => ({ PK: `REFERENCES#${year}`, SK: "COUNTER" }),
+  /** Holds the version of an answer's files as a whole. */
+  answerFiles: (id: string, question: number): ItemKey => ({
+    PK: `NOMINATION#${id}`,
+    SK: `ANSWER-FILE#VERSION#${padTo3(question)}`,
+  }),
   answerFile: (id: string, question: number, fileId: string): ItemKey => ({
     PK: `NOMINATION#${id}`,
     SK: `ANSWER-FILE#${padTo3(question)}#${fileId}`,

@@ -10,7 +10,8 @@ type Condition =
   | { readonly version: number }
   | { readonly state: string; readonly version?: number | undefined }
   | { readonly at: string }
-  | { readonly until: string | undefined };
+  | { readonly until: string | undefined }
+  | { readonly continuedBy: undefined };
 
 /** A value that only one row may have, such as a person's email address. */
 export type Claim = {

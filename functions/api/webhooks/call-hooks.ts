@@ -103,7 +103,11 @@ async function deliverBatch(
   return { delivered };
 }
 
-function recordDelivery({ failing, ...webhook }: Webhook, { delivered, failureReason }: Delivery, at: Instant): Webhook {
+function recordDelivery(
+  { failing, ...webhook }: Webhook,
+  { delivered, failureReason }: Delivery,
+  at: Instant,
+): Webhook {
   const cursor = delivered.at(-1)?.placeSK;
   return {
     ...webhook,

@@ -4,6 +4,7 @@ import { listScanPages } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import { type DossierFile, maxEvidenceFiles } from "#schemas/files/dossier.ts";
 import type { FileCheckResult } from "#schemas/files/received-file.ts";
+import { findPlaceInSentOrder } from "./pages.rules.ts";
 
 /** Refused and removed uploads that stay on an entry, so that a redelivered event is recognised. */
 const maxDiscardedFiles = 10;
@@ -23,7 +24,9 @@ export function addToEarlierAward(
       .filter(({ state, removed }) => state === "refused" || removed)
       .slice(0, -maxDiscardedFiles);
     for (const { id } of forgotten) await deps.uploadInbox.saveDropped({ id, reason: "removed" });
-    const files = [...entry.files.filter((other) => !forgotten.includes(other)), page];
+
+    const kept = entry.files.filter((other) => !forgotten.includes(other));
+    const files = kept.toSpliced(findPlaceInSentOrder(kept, page), 0, page);
     await deps.earlierAwards.save({ ...entry, files });
     return { outcome: page.state };
   });

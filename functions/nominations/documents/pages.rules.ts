@@ -75,12 +75,17 @@ function insertionIndex(pages: readonly AcceptedFile[], file: AcceptedFile, repl
   const candidates = [
     pages.findIndex(({ id }) => id === replaces),
     replaces === "all" ? -1 : pages.findIndex((page) => isReplacedBy(page, file)),
-    pages.findIndex((page) => isSameBatch(page, file) && (page.batch?.index ?? 0) > (file.batch?.index ?? 0)),
   ];
-  return (
-    candidates.find((index) => index >= 0) ??
-    pages.findLastIndex((page) => !wasSentBefore(file, page.batch?.sentAt)) + 1
+  return candidates.find((index) => index >= 0) ?? findPlaceInSentOrder(pages, file);
+}
+
+/** Files are checked in any order. Returns the index at which a checked file stands among the pages as they were sent. */
+export function findPlaceInSentOrder(pages: readonly DossierFile[], file: DossierFile): number {
+  const nextOfBatch = pages.findIndex(
+    (page) => isSameBatch(page, file) && (page.batch?.index ?? 0) > (file.batch?.index ?? 0),
   );
+  if (nextOfBatch >= 0) return nextOfBatch;
+  return pages.findLastIndex((page) => !wasSentBefore(file, page.batch?.sentAt)) + 1;
 }
 
 /**

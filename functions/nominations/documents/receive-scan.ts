@@ -1,3 +1,4 @@
+import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { DossierFileStore } from "#functions/ports/files.ts";
 import { maxOpinionFiles, type OpinionScan } from "#schemas/ballots/opinion.ts";
@@ -32,21 +33,38 @@ export async function receiveOpinionScan(
     id,
     ...inspected,
   };
-  const scan = isExtraPage ? appendPage(received, scans) : received;
-  await deps.opinionScans.save(scan);
+  if (isExtraPage) return retryOnConflict(() => addPage(deps, received));
+
+  await deps.opinionScans.save(received);
+  return { outcome: received.state };
+}
+
+/** Reads the scans again, because another page may have been checked at the same time. */
+async function addPage({ opinionScans }: Pick<Deps, "opinionScans">, page: OpinionScan): Promise<FileCheckResult> {
+  const scans = await opinionScans.listByMember(page.sessionId, page.personId);
+  const existing = scans.find(({ id }) => id === page.id);
+  if (existing) return { outcome: existing.state };
+
+  const current = scans.findLast((scan) => scan.state === "accepted");
+  const scan = current ? appendPage(page, current) : page;
+  if (current && scan.state === "accepted") await opinionScans.saveContinued(scan, current.id);
+  else await opinionScans.save(scan);
   return { outcome: scan.state };
 }
 
-/** Appends a page to the newest scan. The scan takes the page's id, so earlier readings of it no longer count. */
-function appendPage(page: OpinionScan, scans: readonly OpinionScan[]): OpinionScan {
-  const current = scans.findLast((scan) => scan.state === "accepted");
-  if (page.state === "refused" || !current) return page;
+/** The scan takes the page's id, so earlier readings of it no longer count. */
+function appendPage(page: OpinionScan, current: Extract<OpinionScan, { state: "accepted" }>): OpinionScan {
+  if (page.state === "refused") return page;
+
   const { sessionId, personId, receivedAt, state: _state, ...file } = page;
   const laterPages = [...(current.laterPages ?? []), file];
   const { id, name } = file;
-  return laterPages.length < maxOpinionFiles
-    ? { ...current, id, receivedAt, laterPages }
-    : { sessionId, personId, receivedAt, id, name, state: "refused", reason: "too-many-pages" };
+  if (laterPages.length >= maxOpinionFiles)
+    return { sessionId, personId, receivedAt, id, name, state: "refused", reason: "too-many-pages" };
+
+  // Scans are ordered by this time, and the page that is saved last may have been received first.
+  const afterCurrent = new Date(Date.parse(current.receivedAt) + 1).toISOString();
+  return { ...current, id, receivedAt: receivedAt > afterCurrent ? receivedAt : afterCurrent, laterPages };
 }
 
 /** Refuses Word files: an opinion must be a scan or photograph of a signed page, not editable text. */

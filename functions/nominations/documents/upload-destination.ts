@@ -96,10 +96,12 @@ async function loadAnswerDestination(
   return {
     files: await nominations.listAnswerFiles(id, question),
     addFile: async (file) => {
-      const files = await nominations.listAnswerFiles(id, question);
-      const toSave = enforceFileLimits(file, files, undefined);
-      await nominations.saveAnswerFiles(question, insertIntoSlot(files, toSave));
-      return { outcome: toSave.state };
+      const isThis = (other: DossierFile) => other.id === file.id;
+      const saved = await nominations.changeAnswerFiles(id, question, (files) => {
+        const existing = files.find(isThis);
+        return existing ? [existing] : insertIntoSlot(files, enforceFileLimits(file, files, undefined));
+      });
+      return { outcome: saved.find(isThis)?.state ?? "ignored" };
     },
   };
 }

@@ -91,7 +91,12 @@ export type NominationStore = {
   readonly findDossier: (id: Id, version: number) => Promise<DossierVersion | undefined>;
   /** Lists the uploads for the answer to a question, oldest first. They are no part of the dossier. */
   readonly listAnswerFiles: (id: Id, question: number) => Promise<DossierFile[]>;
-  readonly saveAnswerFiles: (question: number, files: readonly DossierFile[]) => Promise<void>;
+  /** Saves and returns the files that `change` returns. It runs again if another writer changed the answer's files. */
+  readonly changeAnswerFiles: (
+    id: Id,
+    question: number,
+    change: (files: readonly DossierFile[]) => readonly DossierFile[],
+  ) => Promise<readonly DossierFile[]>;
   /** Lists the nominees of a session about whom the council has made a request. */
   readonly listRequestCounts: (sessionId: Id) => Promise<RequestCount[]>;
   /** Lists the season's nominations whose concerns changed while they waited for a vote, each as it last did. */

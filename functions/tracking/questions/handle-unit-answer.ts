@@ -66,7 +66,7 @@ export async function handleUnitAnswer(
   const files = await nominations.listAnswerFiles(id, to);
   if (form.has("remove")) {
     const file = files.find((one) => one.id === form.get("remove"));
-    if (file) await nominations.saveAnswerFiles(to, [{ ...file, removed: true }]);
+    if (file) await nominations.changeAnswerFiles(id, to, () => [{ ...file, removed: true }]);
     return seeOther(pagePathname(pageContext));
   }
   const attached = currentFiles(files);

@@ -238,3 +238,13 @@ it("is not sent while a page is being checked, unless that page is removed", asy
   await act(1, "hoa", "send");
   expect(await stateOf(1)).toBe("waiting");
 });
+
+it("keeps the pages of a scan in the order in which they were picked", async () => {
+  const id = anId("e", 1);
+  await enter(1);
+  for (const index of [3, 1, 2]) {
+    const batch = { formId: anId("f", 9), index };
+    await addToEarlierAward(deps, { ...anAcceptedFile(id, "evidence"), id: anId("f", index), batch });
+  }
+  expect((await deps.earlierAwards.find(id))?.files.map(({ batch }) => batch?.index)).toEqual([1, 2, 3]);
+});

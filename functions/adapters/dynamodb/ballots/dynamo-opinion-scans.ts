@@ -17,4 +17,13 @@ export const dynamoOpinionScans = (table: WorkTable): OpinionScanStore => ({
     // An earlier attempt may have recorded the scan.
     await tryWrite(table.write([{ put: { ...key, ...scan }, when: "absent" }]));
   },
+
+  saveContinued: (scan, previousId) => {
+    const { sessionId, personId, id } = scan;
+    const previousKey = keys.opinionScan(sessionId, personId, previousId);
+    return table.write([
+      { put: { ...keys.opinionScan(sessionId, personId, id), ...scan }, when: "absent" },
+      { at: previousKey, set: { continuedBy: id }, when: { continuedBy: undefined } },
+    ]);
+  },
 });

@@ -10,6 +10,7 @@ import { requestSignature } from "#functions/decisions/sign/request-signature.ts
 import { signDecision } from "#functions/decisions/sign/sign-decision.ts";
 import { refreshQueuedMail } from "#functions/jobs/email/refresh-queued-mail.ts";
 import { checkFile } from "#functions/nominations/documents/check-file.ts";
+import { currentFiles } from "#functions/nominations/documents/file-order.rules.ts";
 import { openFile } from "#functions/nominations/documents/open-file.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { answerQuestionsByLink } from "#functions/tracking/questions/answer-by-link.ts";
@@ -206,6 +207,25 @@ describe("a council member's request", () => {
     await answer({ remove }, "to=1");
     expect((await answer({ to: "1", "answer-1": "" })).status).toBe(303);
     expect((await ask("council-4")).text).toContain("ocop.pdf");
+  });
+
+  it("is answered with photos in the order in which they were picked, even if they are checked together", async () => {
+    await ask("council-2", text);
+    const formKey = (await answer()).hidden("key");
+    const checkPhoto = (index: number) => {
+      const [key, name] = [`${formKey}/${index}`, `trang-${index}.pdf`];
+      deps.files.uploads.set(`${key} v1`, { bytes: new Uint8Array(9), name });
+      const pdf = { type: "pdf", mediaType: "application/pdf", size: 9, pages: 1, sha256: deps.hasher(name) } as const;
+      const inspector = () => Promise.resolve({ outcome: "accepted", ...pdf } as const);
+      return checkFile({ ...deps, inspector }, { bucket: "uploads", key, versionId: "v1" });
+    };
+    await Promise.all([3, 1, 2].map(checkPhoto));
+    const files = currentFiles(await deps.nominations.listAnswerFiles(id, 1));
+    expect(files.map(({ name, position }) => [position, name])).toEqual([
+      [1, "trang-1.pdf"],
+      [2, "trang-2.pdf"],
+      [3, "trang-3.pdf"],
+    ]);
   });
 
   it("is answered with files that every member can open, and that stay out of the dossier", async () => {

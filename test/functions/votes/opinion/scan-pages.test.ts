@@ -56,3 +56,11 @@ it("rejects the eleventh file of an opinion", async () => {
   }
   expect(outcomes.indexOf("refused")).toBe(10);
 });
+
+it("keeps both pages that are checked at the same time", async () => {
+  const member = "an-kon-tum";
+  await opinions.uploadScan(member, "trang-1.pdf");
+  await Promise.all([addPage(member, "trang-2.pdf"), addPage(member, "trang-3.pdf")]);
+  const { body } = await opinions.entryPage(leader, member);
+  for (const name of ["trang-1.pdf", "trang-2.pdf", "trang-3.pdf"]) expect(body).toContain(name);
+});
