@@ -33,12 +33,33 @@ const separator = /[\p{N}\p{Sm}]|(?![-‐‑–'’‘′.·・])\p{P}|(?<!^\p{L
 /** "GĐ" and "HĐQT" have no vowel. */
 const abbreviation = /^[B-DĐF-HJ-NP-TV-XZ]{2,}$/u;
 const middleName = /^(?:thị|văn)$/iu;
+const bracketsAfterName = /(?<=\p{L})\s*\(([^()]*)\)/gu;
+/** "Ama Sương" is Sương's father, and "Amí Sương" her mother. */
+const otherNameLead = /^(?:tức(?: là)?|bí danh|(?:tên )?(?:thường gọi|gọi khác|còn gọi)(?: là)?|tên khác|ama|amí):? /iu;
+/** Posts and remarks that would pass for a name if they were typed in capitals. */
+const postOrRemark =
+  /(?<!\S)(?:giám đốc|chủ (?:tịch|nhiệm)|kế toán|kiểm soát|thủ (?:quỹ|kho)|bí thư|thư ký|cán bộ|trưởng|phó|viên|nữ|mới|cũ|nghỉ)(?!\S)/iu;
 
 /**
- * Checks that a table's cell holds one person's name, with or without titles, and no post, phone number or second
- * person. It judges by shape alone, so a post that is typed like a name passes.
+ * Checks that a table's cell holds one person's name, with or without titles and her other name in brackets, and no
+ * post, phone number or second person. It judges by shape alone, so a post that is typed like a name passes.
  */
 export function holdsOnlyName(cell: string): boolean {
+  const withoutOtherName = cell
+    .normalize("NFC")
+    .replaceAll(bracketsAfterName, (brackets, text: string) => (isOtherName(Line.parse(text)) ? "" : brackets));
+  return hasShapeOfName(withoutOtherName);
+}
+
+function isOtherName(text: string): boolean {
+  const name = text.replace(otherNameLead, "");
+  if (name !== text) return hasShapeOfName(name);
+
+  const isTypedAsName = name.split(" ").every((word) => /^\p{Lu}/u.test(word) && !abbreviation.test(word));
+  return isTypedAsName && !postOrRemark.test(name) && !namesTeam(name) && hasShapeOfName(name);
+}
+
+function hasShapeOfName(cell: string): boolean {
   const name = stripTitles(Line.parse(cell)).replace(nameSuffix, "");
   if (!/\p{L}/u.test(name) || separator.test(name)) return false;
   const words = name.split(/[ .-]+/u);

@@ -83,6 +83,14 @@ describe("a person's name", () => {
     "Nguyễn Thị\nNgọc Bích Trâm",
     "Nguyễn Hoàng\nMinh Anh",
     "Lý Tiểu Mai (李小梅)",
+    "Y Blưn Niê (Ama Sương)",
+    "Y Blưn Niê (Ama Sương)".normalize("NFD"),
+    "Y BLƯN NIÊ(AMA SƯƠNG)",
+    "Y Blưn Niê\n(ama Sương)",
+    "Y Blưn (Ama Sương) Niê",
+    "Bà H'Bia Niê (Amí H'Len)",
+    "Lê Văn Tư (Tư Lúa)",
+    "Lê Văn Tư (tên thường gọi: Tư Lúa)",
     "Jan Peter van der Berg",
     "Nguyễn Thị Hồng Đào".normalize("NFD"),
   ])("may be %j", (name) => {
@@ -95,6 +103,13 @@ describe("a person's name", () => {
     "Lê An an@sen.example",
     "Nguyễn Văn A - Giám Đốc",
     "Siu Thị Sơn (CT HĐQT)",
+    "Lê Văn An (Giám đốc)",
+    "LÊ VĂN AN (KẾ TOÁN TRƯỞNG)",
+    "Lê Văn An (HTX Sen)",
+    "Lê Văn An (đã chuyển đi)",
+    "Lê Văn An (0913000301)",
+    "Y Blưn Niê (Ama Sương) - Tổ trưởng",
+    "(Ama Sương)",
     "Lê Văn An GĐ",
     "Giám đốc Lê Văn An",
     "Y Lụa\nGiám đốc",
@@ -123,6 +138,17 @@ describe("a person's name", () => {
     expect(listAskedCells((await registrySheetDriver(deps).upload("admin", staff(doubtful))).page)).toEqual(["A2"]);
   });
 
+  it("passes every reader with her other name in brackets", async () => {
+    const name = "Y Blưn Niê (Ama Sương)";
+    const units = ["Tên HTX|Giám đốc|Cán bộ lập hồ sơ|Email", `HTX Sâm|${name}`, "HTX Cam||Lê Ba (Ba Lúa)|b@a.example"];
+    const list = xlsx([peopleHeader, `1|${name}|Kế toán|HTX Sen|Tốt`]);
+
+    expect(await askAboutPeople(list)).toEqual([]);
+    expect(await askAboutCommended(list)).toEqual([]);
+    expect((await registrySheetDriver(deps).upload("admin", staff(name))).status).toBe(303);
+    expect(await loadUnits(xlsx(units))).toEqual(expect.arrayContaining([`HTX Sâm|${name}`, "HTX Cam"]));
+  });
+
   it("is not judged once it is stored", async () => {
     const name = "Lê Văn An Kế Toán";
     const lists = registrySheetDriver(deps);
@@ -135,6 +161,11 @@ describe("a person's name", () => {
     expect(await askAboutCommended(people, name)).toEqual([]);
     expect((await lists.upload("admin", staff(doubtful))).page).not.toContain("Chỉ ghi họ và tên");
   });
+});
+
+it("a list of commendations may give the position and the unit in one column", async () => {
+  const rows = ["STT|Họ và tên|Chức vụ, đơn vị công tác", "1|Bà Lê Thị Mận|Kế toán HTX Sen", "2|Lê An|Thủ kho HTX Súng"];
+  expect(await askAboutCommended(xlsx(rows))).toEqual(["C3"]);
 });
 
 describe("an unnumbered row", () => {
