@@ -103,7 +103,8 @@ function findDoubts(row: ListRow, { kind, name }: Nominee, storedNames: Readonly
 
 const collectiveName = /^(?:htx|quy t|qtd|lien hiep|lien minh|to hop tac|tap the|cong ty)/u;
 
-function readNominee({ name, unit, position }: ListRow, findUnits: UnitFinder): Nominee | ColumnProblem {
+function readNominee(row: ListRow, findUnits: UnitFinder): Nominee | ColumnProblem {
+  const { name, unit, position } = row;
   const nameColumn = name === "" && unit !== "" && position === "" ? "unit" : "name";
   const [named, namedToo] = findUnits(nameColumn === "unit" ? unit : name);
   if (namedToo) return [nameColumn, "ambiguous-unit"];
@@ -112,10 +113,32 @@ function readNominee({ name, unit, position }: ListRow, findUnits: UnitFinder): 
     return { kind: "collective", name: named.name, organisationId: named.id };
   if (nameColumn === "unit" || namesTeam(name) || collectiveName.test(normaliseUnitName(name)))
     return [nameColumn, "unknown-unit"];
-  if (unit === "") return ["name", "no-unit"];
+  return readPerson(row, findUnits);
+}
+
+function readPerson(row: ListRow, findUnits: UnitFinder): Nominee | ColumnProblem {
+  const { name } = row;
+  if (row.unit === "" && row.position === "") return ["name", "no-unit"];
   if (name === "" || name.length > maxNameChars) return ["name", "name-length"];
+
+  const unitColumn = row.unit === "" ? "position" : "unit";
+  const workplace = unitColumn === "position" ? splitPosition(row.position, findUnits) : row;
+  if (!workplace) return ["position", "no-unit-in-position"];
+
+  const { unit, position } = workplace;
   const [employer, employerToo] = findUnits(unit);
-  if (!employer || employerToo) return ["unit", employer ? "ambiguous-unit" : "unknown-unit"];
+  if (!employer || employerToo) return [unitColumn, employer ? "ambiguous-unit" : "unknown-unit"];
   if (position === "" || position.length > maxNameChars) return ["position", "no-position"];
   return { kind: "individual", ...readPersonName(name), position, organisationId: employer.id };
+}
+
+const wordStart = /(?<=^|[\s,;(–-])[\p{L}\d]/gu;
+const linkToUnit = /(?: (?:của|tại|thuộc))?[\s,;(–-]*$/u;
+
+/** Splits "Kế toán, HTX Nam Yang" before the longest ending that names a unit. */
+function splitPosition(text: string, findUnits: UnitFinder): Pick<ListRow, "position" | "unit"> | undefined {
+  if (text.length > 2 * maxNameChars) return undefined;
+
+  const start = text.matchAll(wordStart).find(({ index }) => findUnits(text.slice(index)).length > 0);
+  return start && { position: text.slice(0, start.index).replace(linkToUnit, ""), unit: text.slice(start.index) };
 }

@@ -48,6 +48,8 @@ export const commendationMessages = defineMessages({
     problems: {
       "unknown-unit": "Danh bạ của tỉnh không có đơn vị này. Ghi đúng tên hoặc mã số của đơn vị",
       "no-unit": "Danh bạ của tỉnh không có đơn vị này. Nếu đây là cá nhân, ghi thêm đơn vị và chức vụ",
+      "no-unit-in-position":
+        "Sau chức vụ, ghi tên đơn vị đúng như trong danh bạ của tỉnh và không ghi gì thêm. Hoặc ghi đơn vị vào cột riêng",
       "ambiguous-unit":
         "Có nhiều đơn vị trùng tên này. Thay tên bằng mã số đăng ký, hoặc bằng ô “Mã” của đơn vị trong bảng tính danh bạ",
       "name-length": `Ghi họ và tên, tối đa ${maxNameChars} ký tự`,
@@ -87,6 +89,8 @@ export const commendationMessages = defineMessages({
     problems: {
       "unknown-unit": "The province’s registry has no such unit. Enter its name or number",
       "no-unit": "The province’s registry has no such unit. For a person, add the unit and position",
+      "no-unit-in-position":
+        "End the position with the unit’s name as the province’s registry has it, or give the unit its own column",
       "ambiguous-unit":
         "Several units have this name. Enter the registration number instead, or the unit’s “Mã” from the registry’s spreadsheet",
       "name-length": `Enter the full name, in at most ${maxNameChars} characters`,
