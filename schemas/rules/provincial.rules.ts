@@ -18,11 +18,17 @@ type Placed = { readonly award: AwardCode; readonly allianceId: string };
  *
  * Provincial records are stored apart. `listSeasons`, `listClusters` and `listScales` return
  * national rows unless given an alliance. Open provincial nominations have their own partition,
- * which the sweep reads and the desk's board does not. Report sums, webhooks and the API hold only
+ * which the sweep reads and a national board does not. Report sums, webhooks and the API hold only
  * the awards in `nationalAwardCodes`.
  */
 export const isProvincial = ({ award, allianceId }: Placed): boolean =>
   !isNationalAward(award) && allianceId !== nationalAllianceId;
+
+/** Which open nominations a list has. */
+export type OpenScope = "all" | "national" | "provincial";
+
+export const isInScope = (nomination: Placed, scope: OpenScope): boolean =>
+  scope === "all" || isProvincial(nomination) === (scope === "provincial");
 
 /** Returns the seat that sends a nomination to its grantor. */
 export const dispatchSeat = (nomination: Placed): Seat =>

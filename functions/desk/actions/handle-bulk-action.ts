@@ -13,6 +13,7 @@ import type { PersonRole } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { isOwnDeskCase, type Judge } from "#schemas/rules/registry/own-case.rules.ts";
 import { buildDeskRows } from "../board/desk-rows.ts";
+import { getBoardScope } from "../board/desk.rules.ts";
 import { BulkActionPage } from "./bulk-action.page.tsx";
 import {
   type SelectedNomination,
@@ -55,12 +56,13 @@ export async function handleBulkAction(
 ): Promise<Reply> {
   const fields = method === "GET" ? query : form;
   const holder = fields.get("holder");
+  const scope = getBoardScope(pageContext);
   if (holder !== null && method === "POST" && form.get("act") === "remind")
-    return seeOther(buildOutcomeUrl(await remindOfOverdue(deps, holder, seat), form.get("to")));
+    return seeOther(buildOutcomeUrl(await remindOfOverdue(deps, { holder, scope }, seat), form.get("to")));
   const values =
     holder === null
       ? fields.getAll("n").slice(0, maxBulkSelection)
-      : await listReassignableIds(deps, holder, fields.get("overdue") === "yes");
+      : await listReassignableIds(deps, { holder, scope }, fields.get("overdue") === "yes");
   if (values.length === 0) return seeOther(`${routes.desk()}?said=none`);
   const chosen = await loadSelection(deps, values, await loadJudge(deps, viewer));
   if (chosen.length === 0) return seeOther(`${routes.desk()}?said=changed`);

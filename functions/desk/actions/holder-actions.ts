@@ -7,6 +7,7 @@ import type { Instant } from "#schemas/primitives.ts";
 import { type PersonRole, Seat } from "#schemas/registry/registry.ts";
 import { hasNoReminderLeft } from "#schemas/rules/deadline.rules.ts";
 import { sumCounts } from "#schemas/rules/open-counts.rules.ts";
+import type { OpenScope } from "#schemas/rules/provincial.rules.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
 import { loadHeldNominations } from "../board/holders/holder-queue.ts";
 import { maxBulkSelection } from "./bulk-action.rules.ts";
@@ -18,6 +19,9 @@ const recordBudgetSeconds = 10;
 /** A seat gets one email however many it holds. Each unit gets its own, and a second press reaches the next. */
 const maxReminded = { ofSeat: 500, ofUnits: 100 };
 
+/** A row of the board. */
+type HolderOnBoard = { readonly holder: string; readonly scope: OpenScope };
+
 /** Returns undefined for the units with a returned dossier. */
 function parseHolder(key: string): Seat | undefined {
   if (key === returnedHolder) return undefined;
@@ -28,15 +32,25 @@ function parseHolder(key: string): Seat | undefined {
 }
 
 /** Lists the first reviews of a holder that one bulk action can reassign. */
-export async function listReassignableIds(deps: RemindDeps, holder: string, isOverdueOnly: boolean): Promise<string[]> {
-  const query = { seat: parseHolder(holder), isOverdueOnly, isWanted: canReassignStage, limit: maxBulkSelection };
+export async function listReassignableIds(
+  deps: RemindDeps,
+  { holder, scope }: HolderOnBoard,
+  isOverdueOnly: boolean,
+): Promise<string[]> {
+  const query = {
+    seat: parseHolder(holder),
+    scope,
+    isOverdueOnly,
+    isWanted: canReassignStage,
+    limit: maxBulkSelection,
+  };
   return (await loadHeldNominations(deps, query)).map(({ id }) => id);
 }
 
 /** Reminds a holder of all that is overdue, and records that on the oldest nominations first. */
 export async function remindOfOverdue(
   deps: RemindDeps,
-  holder: string,
+  { holder, scope }: HolderOnBoard,
   by: PersonRole,
   startedAt: Instant = deps.clock.now(),
 ): Promise<RemindResult> {
@@ -45,11 +59,13 @@ export async function remindOfOverdue(
   const limit = seat ? maxReminded.ofSeat : maxReminded.ofUnits;
   const overdue = await loadHeldNominations(deps, {
     seat,
+    scope,
     isOverdueOnly: true,
     isWanted: (one) => seat !== undefined || !(wasRemindedToday(one, now) || hasNoReminderLeft(one, now)),
     limit,
   });
-  const counts = seat && overdue.length === limit ? await loadHeldCounts(deps, await deps.nominations.countOpen()) : [];
+  const counts =
+    seat && overdue.length === limit ? await loadHeldCounts(deps, await deps.nominations.countOpen(), {}, scope) : [];
   const total = sumCounts(selectOverdueToRemind(counts.filter((count) => count.holder === holder)));
   return sendReminders(deps, overdue, by, {
     deadline: addSeconds(startedAt, recordBudgetSeconds),

@@ -1,9 +1,9 @@
 import { areAllRecused } from "#functions/work/stalls/stall.rules.ts";
 import { formatStallReason, stallMessages } from "#functions/work/stalls/stalls.messages.ts";
 import { shortAwardName } from "#schemas/catalogue/awards.ts";
-import { getStageRule } from "#schemas/catalogue/stages.ts";
 import type { Stall, StallKind } from "#schemas/nominations/stage.ts";
 import type { Language } from "#schemas/primitives.ts";
+import { getStageTitles } from "#schemas/rules/provincial.rules.ts";
 import { lacksCluster, proposedAward } from "#schemas/rules/registry/cluster.rules.ts";
 import { toLocalDate, formatShortDate } from "#schemas/values/dates.ts";
 import { deskMessages } from "./desk.messages.ts";
@@ -12,7 +12,7 @@ import type { DeskRow } from "./desk.rules.ts";
 /** Returns the localised title of a row's current stage, noting if the nomination was returned. */
 export function stageTitle({ nomination }: DeskRow, language: Language): string {
   const stage = nomination.route[nomination.current];
-  const title = stage ? getStageRule(stage.name).title[language] : "";
+  const title = stage ? getStageTitles(stage.name, nomination).title[language] : "";
   return nomination.state === "returned" ? deskMessages[language].returnedFrom(title) : title;
 }
 

@@ -67,6 +67,8 @@ export function DeskPage(props: Props) {
   const messages = deskMessages[language];
   const worst = queue ? undefined : props.rows[0];
   const hasSheet = !queue && props.rows.length > 0;
+  // Only national seasons have a forecast.
+  const hasForecast = !queue && !pageContext.ownAlliance;
   const toRemind = queue ? 0 : countHoldersToRemind(props.counts, props.now);
   return (
     <Layout title={messages.title} width="board">
@@ -85,7 +87,7 @@ export function DeskPage(props: Props) {
               href: keepListFilter(bulkUrl(queue.items), pageContext),
               text: messages.holders.bulk,
             },
-          !queue && { href: `${routes.deskSeason()}?forecast=yes`, text: messages.season },
+          hasForecast && { href: `${routes.deskSeason()}?forecast=yes`, text: messages.season },
           hasSheet && { href: deskUrl(filter, {}, routes.deskSheet()), text: messages.download },
           hasSheet && { href: deskUrl(filter, { as: "csv" }, routes.deskSheet()), text: messages.csv },
         ]}

@@ -1,9 +1,14 @@
 import type { UnreachedRecipient } from "#functions/platform/mails/unreached.rules.ts";
+import type { SiteContact } from "#functions/platform/pure/page-context.ts";
 import { sameSitePath } from "#functions/platform/pure/same-site-path.ts";
 import type { DossierWait } from "#functions/work/stalls/stall.rules.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { Stall } from "#schemas/nominations/stage.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import type { OpenScope } from "#schemas/rules/provincial.rules.ts";
+
+/** A national board leaves out the provinces' own seasons, which are all that a server for one province has. */
+export const getBoardScope = ({ ownAlliance }: SiteContact): OpenScope => (ownAlliance ? "all" : "national");
 
 /** An open nomination with the details that the desk's list shows. */
 export type DeskRow = {

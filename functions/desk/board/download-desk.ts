@@ -9,7 +9,7 @@ import { loadRowsWithStalls } from "./alerts/stalled-rows.ts";
 import { parseDeskFilter } from "./desk-filter.rules.ts";
 import { buildDeskSheet } from "./desk-workbook.rules.ts";
 import { deskMessages } from "./desk.messages.ts";
-import type { DeskRow } from "./desk.rules.ts";
+import { type DeskRow, getBoardScope } from "./desk.rules.ts";
 import { loadOpenNominations } from "./list-desk.ts";
 
 const dependencies = [
@@ -32,9 +32,10 @@ const batchSize = 300;
 /** Exports the open nominations by due date, with the board's filters, as a spreadsheet or CSV. */
 export async function downloadDesk(
   deps: DepsFrom<typeof dependencies>,
-  { pageContext: { language }, query }: SignedInRequest,
+  { pageContext, query }: SignedInRequest,
   limit = maxExportRows,
 ): Promise<Reply> {
+  const { language } = pageContext;
   const messages = deskMessages[language];
   const now = deps.clock.now();
   const filter = parseDeskFilter(query);
@@ -42,7 +43,7 @@ export async function downloadDesk(
   let cursor: string | undefined;
   do {
     const [batch, undelivered, sessions, seasons] = await Promise.all([
-      loadOpenNominations(deps, filter, cursor, batchSize),
+      loadOpenNominations(deps, filter, { cursor, limit: batchSize, scope: getBoardScope(pageContext) }),
       deps.mailRecords.listUndelivered(now),
       deps.sessions.listUnfinished("national"),
       deps.registry.listSeasons(),

@@ -2,17 +2,19 @@ import type { Deps } from "#functions/ports/deps.ts";
 import type { Page } from "#functions/ports/paging.ts";
 import type { WaitDeps } from "#functions/work/stalls/load-waits.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
-import { isProvincial } from "#schemas/rules/provincial.rules.ts";
+import { isInScope, type OpenScope } from "#schemas/rules/provincial.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { matchesDeskFilter, seatKeysByHolderName, type DeskFilter } from "./desk-filter.rules.ts";
 import { buildDeskRows } from "./desk-rows.ts";
 import type { DeskRow } from "./desk.rules.ts";
 
+type OpenPosition = { readonly cursor: string | undefined; readonly limit?: number; readonly scope?: OpenScope };
+
 /** Loads one page of desk rows: open nominations by due date, with their holders and undelivered emails. */
 export async function listDesk(deps: WaitDeps, filter: DeskFilter, cursor?: string): Promise<Page<DeskRow>> {
   const now = deps.clock.now();
   const [found, { undelivered }] = await Promise.all([
-    loadOpenNominations(deps, filter, cursor),
+    loadOpenNominations(deps, filter, { cursor }),
     deps.mailRecords.listLatestUndelivered(now),
   ]);
   // This list shows no stalls, so it does not matter whether a session is running.
@@ -27,20 +29,19 @@ export async function listDesk(deps: WaitDeps, filter: DeskFilter, cursor?: stri
 export async function loadOpenNominations(
   { clock, nominations, registry }: Pick<Deps, "clock" | "nominations" | "registry">,
   filter: DeskFilter,
-  cursor?: string,
-  limit?: number,
+  { cursor, limit, scope = "national" }: OpenPosition,
 ): Promise<Page<ListedNomination>> {
   const now = clock.now();
   const hasName = filter.name.trim() !== "";
   const [{ items, next }, holders, { items: found }] = await Promise.all([
-    nominations.listOpen(cursor, limit),
+    nominations.listOpen(cursor, limit, scope),
     hasName ? registry.listNonOfficerHolders(toLocalDate(now)) : [],
     hasName ? nominations.searchByNominee(filter.name) : { items: [] },
   ]);
   const named = seatKeysByHolderName(filter, holders);
   const isPastOverdue = filter.overdueOnly && items.some(({ due = "9" }) => due >= now);
   const listed = [
-    ...(cursor ? [] : found.filter((one) => one.state !== "closed" && !isProvincial(one))),
+    ...(cursor ? [] : found.filter((one) => one.state !== "closed" && isInScope(one, scope))),
     ...items.filter(({ id }) => !found.some((one) => one.id === id)),
   ];
   return {

@@ -3,6 +3,7 @@ import type { HeldCount } from "#functions/work/stalls/held-counts.rules.ts";
 import { getStageRule, nationalStageNames, type StageName } from "#schemas/catalogue/stages.ts";
 import type { Language } from "#schemas/primitives.ts";
 import { sumCounts, isCountBlocked } from "#schemas/rules/open-counts.rules.ts";
+import { getStageTitles } from "#schemas/rules/provincial.rules.ts";
 import { toFilterStage } from "./desk-filter.rules.ts";
 import { deskMessages } from "./desk.messages.ts";
 
@@ -23,14 +24,14 @@ export const buildPipeline = (
   language: Language,
   hrefOf: (stage: PileStage) => string | undefined,
 ): Pile[] =>
-  (["returned", ...nationalStageNames] as const).map((stage) => {
+  (["returned", ...nationalStageNames, "dispatch"] as const).map((stage) => {
     const messages = deskMessages[language].pipeline;
     const here = counts.filter((count) => toFilterStage(count) === stage);
     const overdue = sumCounts(here.filter(({ isLate }) => isLate));
     const undecided = sumCounts(here.filter(({ mark, seat }) => mark === "undecided" && seat));
     const held = sumCounts(here.filter(isCountBlocked));
     return {
-      title: formatPileTitle(stage, language),
+      title: formatPileTitle(stage, here, language),
       notes: [
         ...(overdue > 0 ? [messages.overdue(overdue)] : []),
         ...(undecided > 0 ? [messages.stalled(undecided)] : []),
@@ -44,5 +45,8 @@ export const buildPipeline = (
     };
   });
 
-export const formatPileTitle = (stage: PileStage, language: Language): string =>
-  stage === "returned" ? deskMessages[language].holders.returned : getStageRule(stage).shortTitle[language];
+/** The award tells whether a cluster or a bloc votes. */
+export function formatPileTitle(stage: PileStage, [first]: readonly HeldCount[], language: Language): string {
+  if (stage === "returned") return deskMessages[language].holders.returned;
+  return (first ? getStageTitles(stage, first) : getStageRule(stage)).shortTitle[language];
+}

@@ -10,16 +10,20 @@ import { listLateWork } from "#functions/who-may-act/asked/task.rules.ts";
 import { loadJudge } from "#functions/who-may-act/own-case.ts";
 import { loadObjectionWork } from "#functions/work/records/load-blocked-work.ts";
 import { loadEscalatedWork } from "#functions/work/records/load-escalated.ts";
-import { loadHeldCounts } from "#functions/work/stalls/load-held-counts.ts";
+import { listSessionsInScope, loadHeldCounts } from "#functions/work/stalls/load-held-counts.ts";
 import { loadRemindersFromQuery } from "#functions/work/stalls/reminded-today.ts";
 import type { Decision } from "#schemas/decision.ts";
+import type { OpenCount } from "#schemas/nominations/stage.ts";
 import type { Instant } from "#schemas/primitives.ts";
+import type { Season } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { isProvincial } from "#schemas/rules/provincial.rules.ts";
 import { isOwnDeskCase } from "#schemas/rules/registry/own-case.rules.ts";
 import { toLocalDate, addSeconds } from "#schemas/values/dates.ts";
 import { seatKey } from "#schemas/work/obligation.ts";
 import { isFiltered, parseDeskFilter } from "./desk-filter.rules.ts";
 import { DeskPage, type DeskNotice, deskNotices } from "./desk.page.tsx";
+import { getBoardScope } from "./desk.rules.ts";
 import { loadAllHolders, loadOneHolder } from "./holders/load-board.ts";
 
 const decisionsPerPage = 25;
@@ -51,13 +55,14 @@ export async function showDesk(
   const opened = query.get("holder") ?? undefined;
   const cursorOf = (parameter: string) => query.get(parameter) ?? undefined;
   const now = deps.clock.now();
+  const scope = getBoardScope(pageContext);
   const showsOverview = opened === undefined && !isFiltered(filter);
-  const [allCounts, stalls, seasons, sessions, decisionPage, seats, mails, failed, delayed, ...others] =
+  const [allCounts, stalls, nationalSeasons, sessions, decisionPage, seats, mails, failed, delayed, ...others] =
     await Promise.all([
       deps.nominations.countOpen(),
       opened === undefined ? deps.stalls.listBySeverity(maxStalled, cursorOf("stalled")) : undefined,
       deps.registry.listSeasons(),
-      deps.sessions.listUnfinished("national"),
+      listSessionsInScope(deps, scope),
       showsOverview ? deps.decisions.listUnfinishedPage(decisionsPerPage, cursorOf("decisions")) : undefined,
       deps.registry.listNonOfficerSeats(toLocalDate(now)),
       deps.mailRecords.listLatestUndelivered(now),
@@ -71,7 +76,11 @@ export async function showDesk(
   const [objections, escalations, remindedBefore, approvals] = others;
   const { undelivered, isCut: areMailsCut } = mails;
   const listedDecisions = decisionPage?.items ?? [];
-  const counts = await loadHeldCounts(deps, allCounts, { sessions, decisions: listedDecisions });
+  const [counts, ownSeasons] = await Promise.all([
+    loadHeldCounts(deps, allCounts, { sessions, decisions: listedDecisions }, scope),
+    scope === "national" ? [] : loadProvincialSeasons(deps, allCounts),
+  ]);
+  const seasons = [...ownSeasons, ...nationalSeasons];
   const decisions = [...new Set([...listedDecisions, ...counts.flatMap(({ decision }) => decision ?? [])])];
   const surroundings = { seasons, sessions, decisions, seats, undelivered, areMailsCut, withReminders: true };
   const context = {
@@ -83,7 +92,7 @@ export async function showDesk(
     returnTo: pageContext.path,
     now,
   };
-  const facts = { counts, filter, surroundings, context };
+  const facts = { counts, filter, scope, surroundings, context };
   const [{ rows, queue }, otherWork, objected, operation, recipients] = await Promise.all([
     opened === undefined
       ? loadAllHolders(deps, facts, stalls?.items ?? []).then((all) => ({ rows: all, queue: undefined }))
@@ -136,6 +145,15 @@ export async function showDesk(
     remindedBefore,
     bulkResult: { done: parseCount(query.get("done")), left: parseCount(query.get("left")) },
   });
+}
+
+async function loadProvincialSeasons(
+  { registry }: DepsFrom<typeof dependencies>,
+  counts: readonly OpenCount[],
+): Promise<Season[]> {
+  const ids = new Set(counts.filter(isProvincial).map(({ seasonId }) => seasonId));
+  const seasons = await Promise.all([...ids].map((id) => registry.findSeason(id)));
+  return seasons.filter((season) => season !== undefined);
 }
 
 const parseNotice = (value: string | null): DeskNotice | undefined => deskNotices.find((item) => item === value);

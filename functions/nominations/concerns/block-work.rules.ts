@@ -32,7 +32,7 @@ export function freezeWork({ nomination }: DossierRecord): Obligation<"hold" | "
       kind: "hold",
       since: frozen.at,
       href: routes.deskNominationFreeze(id),
-      // The board lists no provincial dossier, so each of those keeps a row of its own.
+      // A national board lists no provincial dossier, so each of those keeps a row of its own.
       ...(isProvincial(nomination) ? ownRow : { listHref: `${routes.desk()}?frozen=yes` }),
       isOptional: true,
     },

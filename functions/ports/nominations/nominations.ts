@@ -14,6 +14,7 @@ import type { OpenCount, StageRecord } from "#schemas/nominations/stage.ts";
 import type { WaitingSubmitAttempt } from "#schemas/nominations/submit-attempt.ts";
 import type { Id, Instant, LocalDate } from "#schemas/primitives.ts";
 import type { Organisation, Seat } from "#schemas/registry/registry.ts";
+import type { OpenScope } from "#schemas/rules/provincial.rules.ts";
 import type { PossibleRival } from "#schemas/votes/early-vote.ts";
 import type { QueuedReview } from "#schemas/work/queued-review.ts";
 import type { Lagging, Page, BatchPosition } from "../paging.ts";
@@ -172,8 +173,8 @@ export type NominationStore = {
       readonly cursor?: string | undefined;
     },
   ) => Lagging<Page<ListedNomination>>;
-  /** Lists one page of the open national nominations, by due date. */
-  readonly listOpen: (cursor?: string, limit?: number) => Lagging<Page<ListedNomination>>;
+  /** Lists one page of the open nominations, by due date. The default scope is the national one. */
+  readonly listOpen: (cursor?: string, limit?: number, scope?: OpenScope) => Lagging<Page<ListedNomination>>;
   /**
    * Passes all open nominations to `processBatch` in batches, resuming where the previous sweep stopped. The batches
    * are `Lagging`. Stops at the end of the list, or when `processBatch` returns true.

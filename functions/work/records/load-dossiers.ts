@@ -22,7 +22,7 @@ export type KnownRecords = {
   readonly seasons?: readonly Season[] | undefined;
   readonly counts?: readonly OpenCount[] | undefined;
   readonly stages?: readonly StageRecord[];
-  /** The unfinished national sessions. */
+  /** At least the unfinished national sessions. */
   readonly sessions?: readonly SessionSummary[];
   /** Today's seats, except the officers'. */
   readonly seats?: readonly PersonRole[] | undefined;

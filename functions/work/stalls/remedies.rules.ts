@@ -137,6 +137,10 @@ const appoint = (name: "appoint" | "appointSecond", { seat, wait }: RemedyFacts)
 const appointSecondReviewer = (facts: RemedyFacts): Remedy[] =>
   isInProvince(facts) ? appoint("appointSecond", facts) : [];
 
+/** Lets an administrator give a province's own seasons another reviewer. */
+export const offerSecondReviewer = (seat: Seat | undefined): Remedy[] =>
+  seat?.role === "reviewer" ? [appointment("appointSecond", seat)] : [];
+
 /** A council gets another member. A cluster gets a member's missing voter, or else another member. */
 function addVoter({ wait, now }: RemedyFacts): Remedy {
   const { cluster, seats = [] } = wait?.vote ?? {};

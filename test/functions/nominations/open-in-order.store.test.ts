@@ -27,7 +27,7 @@ const loadPages = async (query = "") => {
   const result: string[][] = [];
   let cursor: string | undefined;
   do {
-    const { items, next } = await loadOpenNominations(deps, parseDeskFilter(new URLSearchParams(query)), cursor);
+    const { items, next } = await loadOpenNominations(deps, parseDeskFilter(new URLSearchParams(query)), { cursor });
     result.push(items.map(({ due = "", id }) => `${due} ${id}`));
     cursor = next;
   } while (cursor !== undefined);

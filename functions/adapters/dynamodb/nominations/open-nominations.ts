@@ -3,6 +3,7 @@ import type { NominationStore } from "#functions/ports/nominations/nominations.t
 import type { Page } from "#functions/ports/paging.ts";
 import { listedNominationAttributes, ListedNomination, Nomination } from "#schemas/nominations/nomination.ts";
 import { Id } from "#schemas/primitives.ts";
+import type { OpenScope } from "#schemas/rules/provincial.rules.ts";
 import { indexPartitions } from "../index-partitions.ts";
 import { keys } from "../keys.ts";
 import { getCursorAttribute, encodeCursor } from "../list-cursor.ts";
@@ -12,8 +13,13 @@ import type { WorkTable } from "../work-table.ts";
 const pageSize = 50;
 const sweepBatchSize = 200;
 
-/** The desk lists only national nominations. The sweep also keeps the provinces' own moving. */
-const sweptPartitions = [...indexPartitions.dueOfNominations(), indexPartitions.dueOf("PROVINCIAL-NOMINATIONS")];
+const provincialPartition = indexPartitions.dueOf("PROVINCIAL-NOMINATIONS");
+
+const partitionsByScope: Record<OpenScope, readonly string[]> = {
+  national: indexPartitions.dueOfNominations(),
+  provincial: [provincialPartition],
+  all: [...indexPartitions.dueOfNominations(), provincialPartition],
+};
 
 /** The position at which the sweep resumes; empty for the start of the list. */
 const SweepPositionRow = z.object({ place: z.string() });
@@ -25,8 +31,13 @@ const compareByDue = (nomination: ListedNomination, other: ListedNomination) =>
 
 /** Creates the nomination store's methods that list open nominations by due date, for pages and for the sweep. */
 export const createOpenNominationMethods = (table: WorkTable): Pick<NominationStore, "listOpen" | "sweep"> => ({
-  listOpen: (cursor = "", limit = pageSize) =>
-    listOpenAfter(table, { schema: ListedNomination, projection: listedNominationAttributes() }, cursor, limit),
+  listOpen: (cursor = "", limit = pageSize, scope = "national") =>
+    listOpenAfter(
+      table,
+      { schema: ListedNomination, partitions: partitionsByScope[scope], projection: listedNominationAttributes() },
+      cursor,
+      limit,
+    ),
   sweep: async (processBatch) => {
     let { place: position } = (await table.get(SweepPositionRow, keys.sweepPosition())) ?? {
       place: "",
@@ -34,7 +45,7 @@ export const createOpenNominationMethods = (table: WorkTable): Pick<NominationSt
     for (;;) {
       const part = await listOpenAfter(
         table,
-        { schema: Nomination, partitions: sweptPartitions, isRechecked: true },
+        { schema: Nomination, partitions: partitionsByScope.all, isRechecked: true },
         position,
         sweepBatchSize,
       );
@@ -52,11 +63,11 @@ async function listOpenAfter<Schema extends z.ZodType<ListedNomination>>(
   table: WorkTable,
   {
     schema,
-    partitions = indexPartitions.dueOfNominations(),
+    partitions,
     ...queryOptions
   }: Pick<IndexQuery, "isRechecked" | "projection"> & {
     readonly schema: Schema;
-    readonly partitions?: readonly string[];
+    readonly partitions: readonly string[];
   },
   position: string,
   limit: number,
@@ -67,7 +78,7 @@ async function listOpenAfter<Schema extends z.ZodType<ListedNomination>>(
       table.queryLagging(schema, {
         index: "byDue",
         partition,
-        limit: Math.ceil(limit / 2),
+        limit: partitions.length === 1 ? limit : Math.ceil(limit / 2),
         ...queryOptions,
         cursor: id.success
           ? encodeCursor({ duePK: partition, dueSK: position, ...keys.nomination(id.data) })

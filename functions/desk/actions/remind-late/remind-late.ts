@@ -7,10 +7,12 @@ import { htmlReply, type Reply, seeOther } from "#functions/platform/reply.ts";
 import { type AuthorisedRequest, page } from "#functions/serving/page.ts";
 import { manualReminderId } from "#functions/work/digest/daily-digest.mails.ts";
 import { returnedHolder } from "#functions/work/stalls/held-counts.rules.ts";
-import { loadHeldCounts } from "#functions/work/stalls/load-held-counts.ts";
+import { listSessionsInScope, loadHeldCounts } from "#functions/work/stalls/load-held-counts.ts";
 import type { Language } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import type { OpenScope } from "#schemas/rules/provincial.rules.ts";
 import { addSeconds, toLocalDate } from "#schemas/values/dates.ts";
+import { getBoardScope } from "../../board/desk.rules.ts";
 import { loadHolders } from "../../board/holders/load-holders.ts";
 import { remindOfOverdue } from "../holder-actions.ts";
 import { RemindLatePage } from "./remind-late.page.tsx";
@@ -41,11 +43,13 @@ export async function remindLateHolders(
   { pageContext, seat, method, query, form }: AuthorisedRequest,
 ): Promise<Reply> {
   const startedAt = deps.clock.now();
-  const holders = await loadLateHolders(deps, pageContext.language);
+  const scope = getBoardScope(pageContext);
+  const holders = await loadLateHolders(deps, scope, pageContext.language);
   if (method === "GET") return htmlReply(pageContext, RemindLatePage, { holders, isDone: query.has("said") });
   const due = holders.filter(({ key, state }) => state === "due" && form.getAll("holder").includes(key));
   const remind = async ({ key }: LateHolder) => {
-    if (deps.clock.now() < addSeconds(startedAt, budgetSeconds)) await remindOfOverdue(deps, key, seat, startedAt);
+    if (deps.clock.now() < addSeconds(startedAt, budgetSeconds))
+      await remindOfOverdue(deps, { holder: key, scope }, seat, startedAt);
   };
   // The units come first, because each gets its email only if there is time to record its own dossier.
   const unitsFirst = due.toSorted((a, b) => Number(a.seat !== undefined) - Number(b.seat !== undefined));
@@ -53,19 +57,19 @@ export async function remindLateHolders(
   return seeOther(`${routes.deskRemind()}?said=reminded`);
 }
 
-async function loadLateHolders(deps: RemindLateDeps, language: Language): Promise<LateHolder[]> {
+async function loadLateHolders(deps: RemindLateDeps, scope: OpenScope, language: Language): Promise<LateHolder[]> {
   const now = deps.clock.now();
   // The store lists only delayed emails, and this page needs every queued one.
   const whenAllAreDelayed = addSeconds(now, delayedAfterSeconds);
   const [open, seasons, sessions, seats, { undelivered }, queue] = await Promise.all([
     deps.nominations.countOpen(),
     deps.registry.listSeasons(),
-    deps.sessions.listUnfinished("national"),
+    listSessionsInScope(deps, scope),
     deps.registry.listNonOfficerSeats(toLocalDate(now)),
     deps.mailRecords.listLatestUndelivered(whenAllAreDelayed),
     deps.mailRecords.listDelayed(whenAllAreDelayed),
   ]);
-  const late = (await loadHeldCounts(deps, open, { sessions })).filter(({ isLate }) => isLate);
+  const late = (await loadHeldCounts(deps, open, { sessions }, scope)).filter(({ isLate }) => isLate);
   const holders = await loadHolders(deps, late, { seasons, sessions, seats, undelivered }, language);
   // No counter names a unit's people, so their reminders are those that no other holder got.
   const otherIds = new Set(holders.flatMap(({ people }) => people.map(({ id }) => id)));

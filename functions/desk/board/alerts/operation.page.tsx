@@ -27,7 +27,7 @@ const failuresPerPage = 20;
 
 /** Renders the warnings about a restored copy, silent votes and emails that failed or wait. */
 export function OperationNotices(props: OperationWarnings) {
-  const { language } = usePageContext();
+  const { language, ownAlliance } = usePageContext();
   const { isHeld, silentVotes, undelivered, failed, delayed } = props;
   const messages = operationMessages[language];
   const describe = ({ name, personId, failure }: FailedMail): string => {
@@ -40,6 +40,10 @@ export function OperationNotices(props: OperationWarnings) {
     .filter(({ state }) => state === "bounced")
     .map(describe)
     .filter((line) => !failures.has(line));
+  // Only its own organisers manage a bloc's session.
+  const votes = silentVotes
+    .filter(({ allianceId }) => allianceId === undefined || ownAlliance !== undefined)
+    .map((vote) => ({ ...vote, mayManage: vote.allianceId === undefined }));
   return (
     <>
       {isHeld && (
@@ -47,7 +51,7 @@ export function OperationNotices(props: OperationWarnings) {
           <p>{messages.heldNext}</p>
         </Notice>
       )}
-      <SilentVoteNotices votes={silentVotes.filter(({ allianceId }) => allianceId === undefined)} />
+      <SilentVoteNotices votes={votes} />
       {failures.size > 0 && (
         <Notice kind="warning" title={messages.failed}>
           <BulletList items={failurePage.items} />

@@ -1,7 +1,13 @@
 import type { UnreachedRecipient } from "#functions/platform/mails/unreached.rules.ts";
 import { type HeldCount, selectOverdueToRemind } from "#functions/work/stalls/held-counts.rules.ts";
 import { type HelpFacts, listHelpActions, offerReminder } from "#functions/work/stalls/help.rules.ts";
-import { type HelpAction, listRemedies, offerRemedies, offerStandIn } from "#functions/work/stalls/remedies.rules.ts";
+import {
+  type HelpAction,
+  listRemedies,
+  offerRemedies,
+  offerSecondReviewer,
+  offerStandIn,
+} from "#functions/work/stalls/remedies.rules.ts";
 import { findDelay, formatStallReason, stallMessages } from "#functions/work/stalls/stalls.messages.ts";
 import { rankStall, type StallKind } from "#schemas/nominations/stage.ts";
 import type { Language } from "#schemas/primitives.ts";
@@ -53,9 +59,10 @@ export function listCauses(
   context: CauseContext,
 ): Cause[] {
   const ofSeat = shown.length === 0 ? [] : listSeatCauses(holder, context);
-  // The counters cover other lateness. A signature's reminder and a province's own season need the dossier.
-  const isCounted = ({ stall, nomination, wait }: StalledRow) =>
-    stall.kind === "overdue" && !isProvincial(nomination) && (!wait.decision || wait.work?.kind === "decision");
+  // The counters cover other lateness. A signature's reminder needs the dossier, as does one that no counter has.
+  const hasCounter = ({ nomination }: StalledRow) => !isProvincial(nomination) || holder.counts.some(isProvincial);
+  const isCounted = (row: StalledRow) =>
+    row.stall.kind === "overdue" && hasCounter(row) && (!row.wait.decision || row.wait.work?.kind === "decision");
   const examples = stalled.filter((row) => !isCounted(row) && !ofSeat.some(({ kind }) => kind === row.stall.kind));
   const causes = [...ofSeat, ...listHeldDecisions(shown, context), ...groupExamples(examples, context)];
   const has = (...kinds: readonly Cause["kind"][]) => causes.some(({ kind }) => kinds.includes(kind));
@@ -87,7 +94,7 @@ function listSeatCauses(holder: Holder, context: CauseContext): Cause[] {
   const [first] = unreached;
   const kind = seat && people.length === 0 ? "vacant" : first ? "unreached" : undefined;
   if (!kind) return [];
-  const handOvers = offerReassignment(holder.key, holder.counts, false);
+  const handOvers = offerReassignment(holder.key, selectReassignable(holder.counts, context), false);
   return [
     {
       kind,
@@ -167,13 +174,19 @@ function listOverdueActions(holder: Holder, context: CauseContext): HelpAction[]
   const { count, refusal } = planHolderReminder(overdue, isRemindedToday, now);
   const reminder = offerReminder(refusal, routes.deskBulkAction(), { act: "remind", holder: key, to: returnTo });
   const steps = overdue.length === 0 ? [] : reminder.map((action) => ({ ...action, count }));
-  const handOvers = [...offerReassignment(key, overdue, true), ...offerStandIn(seat)];
+  const handOvers = [
+    ...offerReassignment(key, selectReassignable(overdue, context), true),
+    ...(overdue.some(isProvincial) ? offerSecondReviewer(seat) : []),
+    ...offerStandIn(seat),
+  ];
   return offerRemedies(listRemedies({ stall: { kind: "overdue" }, seat, steps, handOvers, now }), context);
 }
 
+/** A province's own review can pass only to the desk. */
+const selectReassignable = (counts: readonly HeldCount[], { hasDesk }: CauseContext): HeldCount[] =>
+  counts.filter((count) => awaitsReview(count) && (hasDesk || !isProvincial(count) || count.role !== "reviewer"));
+
 function offerReassignment(holder: string, counts: readonly HeldCount[], isOverdueOnly: boolean): HelpAction[] {
   const query = new URLSearchParams({ holder, ...(isOverdueOnly && { overdue: "yes" }) });
-  return counts.some(awaitsReview)
-    ? [{ name: "reassign", href: `${routes.deskBulkAction()}?${query.toString()}` }]
-    : [];
+  return counts.length > 0 ? [{ name: "reassign", href: `${routes.deskBulkAction()}?${query.toString()}` }] : [];
 }

@@ -5,13 +5,18 @@ import { type HeldCount, returnedHolder } from "#functions/work/stalls/held-coun
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Seat } from "#schemas/registry/registry.ts";
 import { awaitsReview } from "#schemas/rules/open-counts.rules.ts";
-import { isProvincial } from "#schemas/rules/provincial.rules.ts";
+import { isInScope, type OpenScope } from "#schemas/rules/provincial.rules.ts";
 import { isOverdue } from "../desk-filter.rules.ts";
 import { findMostUrgent } from "./holder-rows.rules.ts";
 
 type QueueDeps = Pick<Deps, "clock" | "nominations">;
 
+type QueuePosition = { readonly cursor: string | undefined; readonly scope: OpenScope };
+
 const pageSize = 50;
+
+/** How many open nominations one page of a province's returned ones is picked from. */
+const returnedScanSize = 600;
 
 /**
  * Loads one page of the queue that has the most urgent of a holder's counters. The queue may also have nominations of
@@ -20,10 +25,10 @@ const pageSize = 50;
 export async function loadQueuePage(
   { nominations }: QueueDeps,
   shown: readonly HeldCount[],
-  { cursor, isOneProvince }: { readonly cursor: string | undefined; readonly isOneProvince: boolean },
+  { cursor, scope, isOneProvince }: QueuePosition & { readonly isOneProvince: boolean },
 ): Promise<Page<Nomination>> {
   const first = findMostUrgent(shown);
-  if (first?.holder === returnedHolder) return nominations.listReturned(cursor);
+  if (first?.holder === returnedHolder) return listReturned(nominations, { cursor, scope });
   if (!first?.seat) return { items: [] };
   if (first.awaited === "decision") return nominations.listByHolder(signingSeat, cursor);
   return isOneProvince && awaitsReview(first)
@@ -31,7 +36,21 @@ export async function loadQueuePage(
     : nominations.listByHolder(first.seat, cursor, !awaitsReview(first));
 }
 
+/** A province's own returned dossiers have no queue, so they are picked from its open nominations. */
+async function listReturned(
+  nominations: QueueDeps["nominations"],
+  { cursor, scope }: QueuePosition,
+): Promise<Page<Nomination>> {
+  if (scope === "national") return nominations.listReturned(cursor);
+
+  const { items, ...paging } = await nominations.listOpen(cursor, returnedScanSize, scope);
+  const ids = items.filter(({ state }) => state === "returned").map(({ id }) => id);
+  const current = await nominations.findMany(ids);
+  return { ...paging, items: current.toSorted((a, b) => ids.indexOf(a.id) - ids.indexOf(b.id)) };
+}
+
 type HeldQuery = {
+  readonly scope: OpenScope;
   /** Undefined for the units with a returned dossier. */
   readonly seat: Seat | undefined;
   readonly isOverdueOnly: boolean;
@@ -39,10 +58,10 @@ type HeldQuery = {
   readonly limit: number;
 };
 
-/** Loads the national nominations that a holder has to review, put to a vote or revise, oldest deadline first. */
+/** Loads the nominations that a holder has to review, put to a vote or revise, oldest deadline first. */
 export async function loadHeldNominations(
   { clock, nominations }: QueueDeps,
-  { seat, isOverdueOnly, isWanted, limit }: HeldQuery,
+  { seat, scope, isOverdueOnly, isWanted, limit }: HeldQuery,
 ): Promise<Nomination[]> {
   const readQueue = async (listPage: (cursor: string | undefined) => Promise<Page<Nomination>>) => {
     const found: Nomination[] = [];
@@ -51,7 +70,7 @@ export async function loadHeldNominations(
       const { items, next } = await listPage(cursor);
       found.push(
         ...items.filter(
-          (one) => !isProvincial(one) && isWanted(one) && (!isOverdueOnly || isOverdue(one, clock.now())),
+          (one) => isInScope(one, scope) && isWanted(one) && (!isOverdueOnly || isOverdue(one, clock.now())),
         ),
       );
       // Votes that have passed to the desk sort before the order by deadline begins.
@@ -63,7 +82,7 @@ export async function loadHeldNominations(
   const queues = await Promise.all(
     seat
       ? [false, true].map((votes) => readQueue((cursor) => nominations.listByHolder(seat, cursor, votes)))
-      : [readQueue(nominations.listReturned)],
+      : [readQueue((cursor) => listReturned(nominations, { cursor, scope }))],
   );
   return queues
     .flat()

@@ -25,7 +25,7 @@ export function OpenedHolder(props: HolderListProps & { readonly queue: OpenedQu
         <div class="acts">
           {stages.map(([stage, counts]) => (
             <a href={deskUrl({ ...filter, stage }, { holder: row.key })}>
-              {formatPileTitle(stage, language)} ({sumCounts(counts)})
+              {formatPileTitle(stage, counts, language)} ({sumCounts(counts)})
             </a>
           ))}
         </div>

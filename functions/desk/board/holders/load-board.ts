@@ -3,7 +3,7 @@ import { type HeldCount, toHeldCount } from "#functions/work/stalls/held-counts.
 import type { WaitDeps } from "#functions/work/stalls/load-waits.ts";
 import type { Stall } from "#schemas/nominations/stage.ts";
 import { toOpenCount } from "#schemas/rules/open-counts.rules.ts";
-import { isProvincial } from "#schemas/rules/provincial.rules.ts";
+import { isInScope, type OpenScope } from "#schemas/rules/provincial.rules.ts";
 import { loadRecordedRows, loadRowsWithStalls, type Surroundings } from "../alerts/stalled-rows.ts";
 import {
   type DeskFilter,
@@ -23,6 +23,7 @@ type BoardDeps = WaitDeps & Pick<Deps, "stalls">;
 export type BoardFacts = {
   readonly counts: readonly HeldCount[];
   readonly filter: DeskFilter;
+  readonly scope: OpenScope;
   readonly surroundings: Surroundings & BoardRecords;
   readonly context: CauseContext;
 };
@@ -36,7 +37,7 @@ export async function loadAllHolders(
   facts: BoardFacts,
   stalls: readonly Stall[],
 ): Promise<HolderRow[]> {
-  const { counts, filter, surroundings, context } = facts;
+  const { counts, filter, scope, surroundings, context } = facts;
   const lateDecisions = new Set(counts.flatMap(({ isLate, decision }) => (isLate && decision ? [decision] : [])));
   const awardeeIds = [...lateDecisions]
     .slice(0, maxLateDecisions)
@@ -50,7 +51,7 @@ export async function loadAllHolders(
     ({ nomination, stall }) =>
       matchesDeskFilter(nomination, { ...filter, name: "" }, context.now) &&
       // A province's own season never passes to the national desk.
-      (context.isAdministrator || stall.kind !== "overdue" || !isProvincial(nomination)),
+      (context.isAdministrator || stall.kind !== "overdue" || isInScope(nomination, scope)),
   );
   const stalledByHolder = Map.groupBy(stalled, ({ nomination }) => findHolderKey(nomination, toHolderFacts(facts)));
   const uncounted = [...stalledByHolder].flatMap(([key, [first]]) =>
@@ -68,16 +69,17 @@ export async function loadAllHolders(
 
 /** Loads one holder's row and a page of its nominations, in which it detects the causes afresh. */
 export async function loadOneHolder(deps: BoardDeps, facts: BoardFacts, key: string, cursor: string | undefined) {
-  const { filter, surroundings, context } = facts;
+  const { filter, scope, surroundings, context } = facts;
   const allianceIds = await findAllianceIds(deps, facts);
   const isShown = (count: HeldCount) => count.holder === key && matchesCount(count, filter, allianceIds);
   const { items, next } = await loadQueuePage(deps, facts.counts.filter(isShown), {
     cursor,
+    scope,
     isOneProvince: allianceIds?.length === 1,
   });
   const listed = items.filter((nomination) => {
     const count = toOpenCount(nomination);
-    return count && !isProvincial(count) && isShown(toHeldCount(count, toHolderFacts(facts)));
+    return count && isInScope(count, scope) && isShown(toHeldCount(count, toHolderFacts(facts)));
   });
   // An answered dossier stays in its stage's counter until the workflow opens the next stage.
   const own = facts.counts.filter(({ holder }) => holder === key);

@@ -5,14 +5,15 @@ import { listUnreachedNames } from "#functions/votes/turnout/unreached.rules.ts"
 import { manualReminderId } from "#functions/work/digest/daily-digest.mails.ts";
 import { type HeldCount, returnedHolder } from "#functions/work/stalls/held-counts.rules.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
-import type { Language } from "#schemas/primitives.ts";
-import type { PersonRole, Season } from "#schemas/registry/registry.ts";
+import type { Instant, Language } from "#schemas/primitives.ts";
+import type { PersonRole, Season, Seat } from "#schemas/registry/registry.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import type { SessionSummary } from "#schemas/votes/session.ts";
 import { seatKey } from "#schemas/work/obligation.ts";
 import { deskMessages } from "../desk.messages.ts";
 import type { StalledRow } from "../desk.rules.ts";
 import type { Holder } from "./causes.rules.ts";
+import { isCountRemindedToday } from "./holder-reminder.rules.ts";
 
 export type BoardRecords = {
   readonly seasons: readonly Season[];
@@ -48,6 +49,7 @@ export function loadHolders(
         isRemindedToday: false,
       };
     }
+    if (seat.role === "officer") return loadBlocLeader(registry, { key, seat, counts }, now);
     const ids = [...new Set(seats.filter((one) => seatKey(one) === key).map(({ personId }) => personId))];
     const year = seasons.find(({ id }) => id === seasonId)?.year;
     const isLate = counts.some((count) => count.isLate);
@@ -75,7 +77,31 @@ export function loadHolders(
   return Promise.all([...Map.groupBy(all, ({ holder }) => holder)].map(loadHolder));
 }
 
-/** A province's own nomination and one without a stage are in no counter, so their holder is read from them. */
+/** A unit's officers would cost a query for each bloc, so the leading unit itself is the contact. */
+async function loadBlocLeader(
+  registry: Deps["registry"],
+  { key, seat, counts }: Pick<Holder, "counts" | "key"> & { readonly seat: Seat },
+  now: Instant,
+): Promise<Holder> {
+  const [first] = counts;
+  const [unit, season] = await Promise.all([
+    registry.findOrganisation(seat.organisationId),
+    first && registry.findSeason(first.seasonId),
+  ]);
+  const bloc = season && first?.clusterId ? await registry.findCluster(first.clusterId, season.year) : undefined;
+
+  return {
+    key,
+    seat,
+    counts,
+    name: bloc?.name ?? unit?.name ?? seat.organisationId,
+    people: unit ? [unit] : [],
+    unreached: [],
+    isRemindedToday: counts.some((count) => isCountRemindedToday(count, now)),
+  };
+}
+
+/** On a national board, a province's own nomination and one without a stage are in no counter, so their holder is read from them. */
 export function toUncountedHolder(key: string, { holder, wait }: StalledRow, language: Language): Holder {
   const messages = deskMessages[language].holders;
   const isReturned = key === returnedHolder;

@@ -1,0 +1,105 @@
+import { parse } from "node-html-parser";
+import { afterEach, beforeEach, expect, it } from "vitest";
+import { writeWorkbook } from "#functions/adapters/spreadsheets/write-workbook.ts";
+import { handleBulkAction } from "#functions/desk/actions/handle-bulk-action.ts";
+import { remindLateHolders } from "#functions/desk/actions/remind-late/remind-late.ts";
+import { downloadDesk } from "#functions/desk/board/download-desk.ts";
+import { showDesk } from "#functions/desk/board/show-desk.ts";
+import { withRequestCache } from "#functions/platform/request-cache.ts";
+import type { StageName } from "#schemas/catalogue/stages.ts";
+import type { Nomination } from "#schemas/nominations/nomination.ts";
+import { RegistryFile } from "#schemas/registry/registry-file.ts";
+import { aNominationAtDispatch, aProvincialSeason, provincialRegistry } from "#test/support/a-provincial-season.ts";
+import { anId } from "#test/support/a-session.ts";
+import { listBoardNominees, openBoardPages } from "#test/support/board-pages.ts";
+import { deskFixture } from "#test/support/desk-fixture.ts";
+import { visitNational, visitProvince } from "#test/support/one-province.ts";
+import { parsePage } from "#test/support/page-reader.ts";
+import { pageReadBudget } from "#test/support/read-budget.ts";
+import { inProcessReadMeter } from "#test/support/read-meter.ts";
+import { realStores } from "#test/support/stored-fixture.ts";
+
+const meter = inProcessReadMeter();
+let deps: Awaited<ReturnType<typeof deskFixture>>;
+const withoutDesk = RegistryFile.parse({
+  ...provincialRegistry,
+  roles: provincialRegistry.roles.filter(({ role }) => role !== "desk"),
+});
+const names = ["HTX Chờ Duyệt", "HTX Chờ Khối", "HTX Chờ Sửa", "HTX Chờ Trình"];
+const unit = { role: "officer", organisationId: "htx-po-ko" } as const;
+const routeOf = (...stages: StageName[]) => stages.map((name) => ({ name, secondsToAnswer: 1 }));
+const called = (name: string) => ({ nominee: { kind: "collective", name, organisationId: "htx-po-ko" } }) as const;
+
+/** All are due on Monday 17/10/2022. */
+async function store(number: number, overrides: Partial<Nomination>) {
+  const dates = { since: deps.clock.now(), due: "2022-10-17T16:59:59.999Z" };
+  const after = aNominationAtDispatch({ id: anId("n", number), ...dates, ...overrides });
+  await deps.nominations.save({ after, events: [] });
+}
+
+beforeEach(async () => {
+  deps = await deskFixture(withoutDesk, meter.through);
+  const route = routeOf("province-review", "dispatch");
+  await deps.nominate(1, { ...called(names[0]!), seasonId: aProvincialSeason().id, award: "MERIT_PROVINCE", route });
+  const bloc = { award: "FLAG_PROVINCE", route: routeOf("province-review", "cluster-vote", "dispatch") } as const;
+  await store(2, { ...called(names[1]!), ...bloc, clusterId: "khoi-1", holder: unit });
+  await store(3, { ...called(names[2]!), state: "returned", current: 0, holder: unit });
+  await store(4, called(names[3]!));
+  deps.setNow("2022-10-18T03:00:00.000Z");
+});
+afterEach(() => deps.close());
+
+const openBoard = async (query = "") => parsePage(await showDesk(deps, visitProvince("admin", { query })));
+
+it("shows the province's dossiers at every stage", async () => {
+  const pages = await openBoardPages(async (path) => (await openBoard(path.split("?")[1])).html);
+  expect(listBoardNominees(pages).toSorted()).toEqual(names);
+  expect(pages[0]?.text).toContain("Khối chưa bình xét");
+  expect(pages[0]?.text).not.toContain("chưa có ai phụ trách");
+  expect(listBoardNominees([parse((await openBoard("holder=returned")).html)])).toEqual(["HTX Chờ Sửa"]);
+});
+
+it("leaves them off a national board", async () => {
+  expect(parsePage(await showDesk(deps, visitNational("admin"))).text).toContain("Không có hồ sơ nào đang xét");
+});
+
+it("offers the province's season as a filter", async () => {
+  expect((await openBoard()).html).toContain(`<option value="${aProvincialSeason().id}"`);
+});
+
+it("has them in the download", async () => {
+  const request = visitProvince("admin", { query: "as=csv" });
+  const { body } = await downloadDesk({ ...deps, makeWorkbook: writeWorkbook }, request);
+  for (const name of names) expect(new TextDecoder().decode(body as Uint8Array)).toContain(name);
+});
+
+it("reminds the late reviewer with the board's button", async () => {
+  expect((await openBoard()).html).toContain('name="holder" value="reviewer@lm-kon-tum"');
+  const form = { act: "remind", holder: "reviewer@lm-kon-tum" };
+  const { headers } = await handleBulkAction(deps, visitProvince("admin", { form }));
+  expect(headers?.["location"]).toBe("/desk?said=reminded");
+  expect(deps.mails.at(-1)).toMatchObject({ kind: "reminder", to: { personId: "lan" } });
+});
+
+it("lists the province's late holders for the reminder to all", async () => {
+  const { text } = parsePage(await remindLateHolders(deps, visitProvince("admin")));
+  for (const holder of ["Kon Tum", "Chờ bổ sung", "HTX Pô Kô"]) expect(text).toContain(holder);
+});
+
+it("offers another reviewer, and no hand-over to a desk that does not exist, once the reminders are used up", async () => {
+  deps.setNow("2022-11-15T03:00:00.000Z");
+  const { text } = await openBoard();
+  expect(text).toContain("Ghi thêm người thẩm định");
+  expect(text).not.toContain("Chuyển nơi khác thẩm định");
+});
+
+it("stays within a page's requests", async () => {
+  const stores = { ...deps, ...realStores(deps.clock) };
+  for (const query of ["", "holder=returned", "holder=reviewer@lm-kon-tum"]) {
+    const request = visitProvince("admin", { query });
+    const reads = await meter.measure(async () => {
+      await withRequestCache(() => showDesk(stores, request));
+    });
+    expect(reads.requests, query).toBeLessThanOrEqual(pageReadBudget.requests);
+  }
+});
