@@ -1,19 +1,21 @@
-import { execFileSync } from "node:child_process";
-import { existsSync, readFileSync } from "node:fs";
-import { basename, dirname, join } from "node:path";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { basename, dirname, join, matchesGlob } from "node:path";
 import { describe, expect, it } from "vitest";
 import { manifest, type FunctionSpec } from "#functions/manifest.ts";
 import { stateMachines } from "#workflows/definitions.ts";
 
 const root = join(import.meta.dirname, "../..");
 
-/** Files that git tracks, or would track if they were added. */
-const files = execFileSync("git", ["ls-files", "--cached", "--others", "--exclude-standard"], {
-  cwd: root,
-  encoding: "utf8",
-})
-  .split("\n")
-  .filter((path) => path !== "" && existsSync(join(root, path)));
+const ignoredNames = [".git", ...readFileSync(join(root, ".gitignore"), "utf8").trim().split(/\/?\n/u)];
+
+/** Leaves out what git ignores, without calling git: a downloaded copy has no repository. */
+function listFiles(folder = ""): string[] {
+  return readdirSync(join(root, folder), { withFileTypes: true })
+    .filter(({ name }) => !ignoredNames.some((pattern) => matchesGlob(name, pattern)))
+    .flatMap((entry) => (entry.isDirectory() ? listFiles(`${folder}${entry.name}/`) : `${folder}${entry.name}`));
+}
+
+const files = listFiles();
 
 const sources = files.filter((path) => /^(schemas|workflows|functions|infra)\/.*\.tsx?$/u.test(path));
 const specs = Object.entries<FunctionSpec>(manifest);

@@ -9,6 +9,9 @@ import { findChromium } from "#test/browser/find-chromium.ts";
 import { compileCacheFolder } from "#test/support/child-env.ts";
 import { ProgressReporter } from "./progress-reporter.ts";
 import { requestCachePlugin } from "./request-cache-plugin.ts";
+import { dropUserSettings } from "./user-settings.ts";
+
+dropUserSettings(process.env);
 
 /** Vite and glob patterns need forward slashes on Windows too. */
 const toSlashes = (path: string) => path.replaceAll(sep, "/");
@@ -111,7 +114,6 @@ const common = {
     // Tests hold no long-lived module state, so files share loaded modules.
     isolate: false,
     env: {
-      AWS_EC2_METADATA_DISABLED: "true",
       FONTS_FOLDER: fontsFolder,
       NODE_COMPILE_CACHE: compileCacheFolder,
     },
