@@ -32,8 +32,14 @@ export const commandLine = (command: string): string =>
 export function inDataFolder(folder: string, line: string): string {
   const path = resolve(folder);
   if (process.platform === "win32") return `$env:DATA_DIR='${path.replaceAll("'", "''")}'; ${line}`;
-  const word = /^[\w./-]+$/u.test(path) ? path : `'${path.replaceAll("'", String.raw`'\''`)}'`;
-  return `DATA_DIR=${word} ${line}`;
+  return `DATA_DIR=${quoteForShell(path)} ${line}`;
+}
+
+/** Makes one word of the text, for a POSIX shell or for PowerShell. */
+export function quoteForShell(text: string): string {
+  if (/^[\w./:=@-]+$/u.test(text)) return text;
+  const escapedQuote = process.platform === "win32" ? "''" : String.raw`'\''`;
+  return `'${text.replaceAll("'", escapedQuote)}'`;
 }
 
 /** The fonts of the PDF documents, which no bundle contains. */

@@ -11,6 +11,7 @@ import {
   exitWithError,
   parseContextPairs,
   printLines,
+  repeatCommandWith,
   reportIssues,
   tryCdk,
 } from "./deployment/command-line.ts";
@@ -64,7 +65,10 @@ async function runCdk(
   if (command === "deploy" && !needsApproval) options.push("--require-approval", "never");
   if (await tryCdk([command, stack, ...options], cdkContext)) return;
   if (needsApproval && !process.stdout.isTTY)
-    printLines("Without a terminal, changes to permissions need -c approve=yes.");
+    printLines(
+      "Without a terminal, changes to permissions need your approval:",
+      `  ${repeatCommandWith("deploy", "approve=yes")}`,
+    );
   exitWithError(
     `Cannot deploy: ${command === "synth" ? "synthesising" : "deploying"} ${stack} failed; see above, then run this again.`,
   );
@@ -123,7 +127,8 @@ async function checkUpgrade(settings: Settings, { resources }: DeployedStack): P
     ...twoSteps.reasons.map((reason) => `- ${reason}`),
     "Two deployments can. They keep the tables, files, keys, running workflows and the site's address:",
     "1. Choose a time when no vote is about to close. The site is offline from the first deployment until the second ends.",
-    "2. Run this command again with -c twoSteps=yes. It deploys the release without routes, then whole.",
+    "2. Run this command, which deploys the release without routes, then whole:",
+    `   ${repeatCommandWith("deploy", "twoSteps=yes")}`,
     "3. If either deployment fails, run the same command again. It continues from what is deployed.",
   );
 }

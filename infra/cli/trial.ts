@@ -3,7 +3,7 @@ import { mkdir, writeFile } from "node:fs/promises";
 import { dirname, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import * as z from "zod";
-import { exitWithError, parseContextPairs, printLines } from "#infra/aws/deployment/command-line.ts";
+import { exitWithError, parseContextPairs, printLines, repeatCommandWith } from "#infra/aws/deployment/command-line.ts";
 import { asError } from "#infra/aws/deployment/preflight-issue.ts";
 import { readTrialSettings, type TrialSettings } from "#infra/aws/settings.ts";
 import { deployTrial } from "#infra/aws/trial/deploy-trial.ts";
@@ -34,7 +34,8 @@ async function runTrial(settings: TrialSettings): Promise<void> {
   await mkdir(dirname(file), { recursive: true });
   await writeFile(file, pdf);
   print(`Saved ${file}, from ${trial.url}${path}`);
-  if (settings.domain === undefined) print("SES was not tried. To try it, add -c domain=YOUR_DOMAIN.");
+  if (settings.domain === undefined)
+    print(`SES was not tried. To try it, run: ${repeatCommandWith("trial", "domain=YOUR_DOMAIN")}`);
   else await checkSes(run);
   print(`The trial passed. To look around, open ${trial.url}/sign-in as one of:
   ${[...Object.values(trialStaff), plan.officer].map(({ email }) => email).join(", ")}

@@ -222,7 +222,7 @@ describe("an upgrade", () => {
     haveDeployed(releasedTemplates(release));
     const said = await expectRefusal(requiredSettings);
     expect(said).toContain(reason);
-    expect(said).toContain("-c twoSteps=yes");
+    expect(said).toMatch(/^ +npm run deploy -- -c domain=.* -c twoSteps=yes$/mu);
     expect(await deploy(withSettings("twoSteps=yes"))).toMatchObject({
       status: 0,
       made: [
@@ -285,7 +285,7 @@ describe("the organisation's host name", () => {
     const record = "khen.suyton.example CNAME d-1.execute-api.example";
     aws.outputs = { PublicUrl: "https://khen.suyton.example", DnsRecord: record };
     aws.certificate = { Status: "ISSUED", SubjectAlternativeNames: ["*.suyton.example"] };
-    expect(await expectRefusal(requiredSettings)).toContain("add -c hostName=khen.suyton.example");
+    expect(await expectRefusal(requiredSettings)).toMatch(/npm run deploy -- -c .* -c hostName=khen.suyton.example /u);
     expect(await expectRefusal(withSettings("publicUrl=https://khen.suyton.example"))).toContain(
       "deletes the API's custom domain",
     );
@@ -328,7 +328,7 @@ describe("a restored table", () => {
     haveDeployed();
     aws.outputs["RestoredTable"] = "restored";
     expect(await expectRefusal(requiredSettings)).toMatch(
-      /add -c restoredTable=restored\..*add -c restoredTable=own-table/u,
+      /npm run deploy -- .* -c restoredTable=restored\n.*npm run deploy -- .* -c restoredTable=own-table/u,
     );
   });
 });

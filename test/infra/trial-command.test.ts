@@ -48,7 +48,7 @@ describe("deploying a trial", () => {
 
   it("names the memory cap after a failure, and passes it to the CDK", async () => {
     const { output } = await trial([], { CDK_STATUS: "1" });
-    const [, setting = ""] = /MemorySize.* -c (\w+=\d+)/u.exec(output) ?? [];
+    const [, setting = ""] = /MemorySize.*\n +npm run trial -- -c (\w+=\d+)$/mu.exec(output) ?? [];
     const { cdkCalls } = await trial(["-c", setting], { CDK_STATUS: "1" });
     expect(cdkCalls).toEqual([expect.stringContaining("-c stage=trial -c maxMemory=512")]);
   });

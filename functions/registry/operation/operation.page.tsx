@@ -27,9 +27,12 @@ export function OperationPage({ isExternal, certificateExpiresAt }: Props) {
         <CertificateRenewalNotice expiresAt={certificateExpiresAt} />
         {mock && (
           <>
-            <SetupCommands selfHosted="SEAL_DIR=/duong-dan/thu-muc" cloud="-c sealMode=configured" />
+            <SetupCommands
+              selfHosted="SEAL_DIR=/duong-dan/thu-muc"
+              cloud="npm run deploy -- … -c sealMode=configured"
+            />
             <p>{messages.orOffice}</p>
-            <SetupCommands selfHosted="SEAL_MODE=external" cloud="-c sealMode=external" />
+            <SetupCommands selfHosted="SEAL_MODE=external" cloud="npm run deploy -- … -c sealMode=external" />
           </>
         )}
         {mock && <p class="hint">{messages.readme}</p>}

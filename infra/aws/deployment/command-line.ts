@@ -1,5 +1,5 @@
 import { createRequire } from "node:module";
-import { scriptPath } from "#infra/installation.ts";
+import { commandLine, quoteForShell, scriptPath } from "#infra/installation.ts";
 import { runChild } from "#infra/signals.js";
 import type { PreflightIssue } from "./preflight-issue.ts";
 
@@ -22,9 +22,18 @@ export function parseContextPairs(pairs: readonly string[]): ReadonlyMap<string,
   );
 }
 
+/**
+ * Returns the whole command that the user typed, with further `name=value` settings. A hint must not name `-c` alone,
+ * because npm takes that flag for itself unless `--` precedes it.
+ */
+export function repeatCommandWith(command: "deploy" | "trial", ...settings: readonly string[]): string {
+  const args = [...process.argv.slice(2), ...settings.flatMap((setting) => ["-c", setting])];
+  return [commandLine(command), ...args.map(quoteForShell)].join(" ");
+}
+
 const formatIssue = ({ description, command }: PreflightIssue): string[] => [
   `- ${description}`,
-  ...(command === undefined ? [] : [`  ${command}`]),
+  ...(command === undefined ? [] : command.split("\n").map((line) => `  ${line}`)),
 ];
 
 /** Prints the issues, and exits if one of them blocks the deployment. */

@@ -10,6 +10,7 @@ import {
 } from "@aws-sdk/client-dynamodb";
 import { clientOptions } from "#schemas/runtime/aws-clients.ts";
 import { workTable } from "#schemas/runtime/tables.ts";
+import { repeatCommandWith } from "./command-line.ts";
 import type { DeployedStack } from "./deployed-stack.ts";
 import { asError, stop, type PreflightIssue } from "./preflight-issue.ts";
 
@@ -30,7 +31,7 @@ export async function checkRestoredTable({ wanted, attached, stack }: TableChoic
     if (attached === undefined || attached === own) return [];
     return stop(
       `The stack uses the restored table ${attached}. Without the setting it would return to ${own}, which lacks everything written since the restore.`,
-      `To keep the table, add -c restoredTable=${attached}. To return, add -c restoredTable=${own}.`,
+      `To keep the table: ${repeatCommandWith("deploy", `restoredTable=${attached}`)}\nTo return: ${repeatCommandWith("deploy", `restoredTable=${own}`)}`,
     );
   }
   if (!stack) {

@@ -1,6 +1,6 @@
 import { commandLine } from "#infra/installation.ts";
 import { trialStackName } from "#schemas/runtime/trial.ts";
-import { exitWithError, reportIssues, tryCdk } from "../deployment/command-line.ts";
+import { exitWithError, repeatCommandWith, reportIssues, tryCdk } from "../deployment/command-line.ts";
 import { exitUnlessVerified, findSesIdentity } from "../deployment/find-identity.ts";
 import { checkStackStatus } from "../deployment/find-stack.ts";
 import { stop } from "../deployment/preflight-issue.ts";
@@ -27,8 +27,9 @@ export async function deployTrial({ domain, maxMemory }: TrialSettings): Promise
     if (await tryCdk(["deploy", stack, "--require-approval", "never"], context)) return;
     exitWithError(
       `Deploying ${stack} failed; see above.`,
-      `If the error is about MemorySize, this account limits a function's memory: add -c maxMemory=${smallestMemoryMb}.`,
-      `Run this again, or remove what is left: ${destroyCommand}`,
+      "If the error is about MemorySize, this account limits a function's memory. Then run:",
+      `  ${repeatCommandWith("trial", `maxMemory=${smallestMemoryMb}`)}`,
+      `Otherwise run this again, or remove what is left: ${destroyCommand}`,
     );
   };
   if (domain !== undefined) {
