@@ -26,7 +26,7 @@ export function readDefaultAlliance(): OwnAlliance | undefined {
   return json === "" ? undefined : OwnAlliance.parse(JSON.parse(json));
 }
 
-/** Returns the site's origin if the site also serves the file store, as a single server does. */
+/** Returns the site's origin if the site also serves the file store, as the embedded host does. */
 export const readStoreProxyOrigin = (): string | undefined =>
   process.env["STORE_ORIGIN"] === process.env["PUBLIC_URL"] ? process.env["PUBLIC_URL"] : undefined;
 

@@ -69,8 +69,7 @@ export const inspectPages = (group: PageGroup) => {
       expect(await findPageProblems(page, checkedMarkup)).toEqual([]);
       expect(consoleErrors).toEqual([]);
       const origins = new Set(requestedUrls.map((url) => new URL(url).origin));
-      const own = [stage.url, stage.store];
-      expect([...origins].filter((origin) => !own.includes(origin))).toEqual([]);
+      expect([...origins].filter((origin) => origin !== stage.url)).toEqual([]);
     });
   });
 };

@@ -117,6 +117,6 @@ it("sends the original of a photo that the browser cannot decode, and says so", 
   const photo = await takePhoto(page);
   await page.evaluate("void (createImageBitmap = () => Promise.reject(new Error('no memory')))");
   const said = page.getByText("không thu nhỏ được ảnh này").waitFor();
-  await page.route(`${stage.store}/**`, (route) => said.then(() => route.continue()), { times: 1 });
+  await page.route(stage.store, (route) => said.then(() => route.continue()), { times: 1 });
   expect((await uploadAndDownload(page, "minutes", photo)).equals(photo)).toBe(true);
 });

@@ -6,7 +6,7 @@ import { writeFileAtomically } from "#infra/local/host/data-folder/state-files.t
 import type { HostOptions } from "#infra/local/host/host.ts";
 import { closeBrowsers } from "#infra/scenarios/demo/browser.ts";
 import { type SeasonHost, startSeasonHost } from "#test/journeys/season-host.ts";
-import { type BrowserSeason, seedBrowserSeason } from "./seed-browser-season.ts";
+import { type BrowserSeason, seedBrowserSeason, uploadUrlOf } from "./seed-browser-season.ts";
 
 type SeedResult = { readonly stage: BrowserSeason } | { readonly error: string };
 
@@ -49,5 +49,5 @@ export async function startSeasonCopy(
   const result = JSON.parse(readFileSync(resultFile, "utf8")) as SeedResult;
   if ("error" in result) throw new Error(`The season could not be seeded: ${result.error}`);
   const host = await startSeasonHost(options, template);
-  return { host, stage: { ...result.stage, url: host.url, store: host.endpoints.s3 } };
+  return { host, stage: { ...result.stage, url: host.url, store: uploadUrlOf(host) } };
 }

@@ -1,3 +1,4 @@
+import { localConfig } from "#infra/local/host/local-config.ts";
 import { signedInBrowser, stableId, pollUntil, createBrowser } from "#infra/scenarios/demo/browser.ts";
 import { demoUsers, demoReviewerFor } from "#infra/scenarios/demo/demo-users.ts";
 import { waitForEmailedLink, fetchEmailsTo } from "#infra/scenarios/demo/mailbox.ts";
@@ -22,6 +23,7 @@ import { submitNomineeList } from "./send-list.ts";
 /** URLs and ids of the demo season that the browser tests share. */
 export type BrowserSeason = {
   readonly url: string;
+  /** Where browsers post their uploads. */
   readonly store: string;
   /** Nomination ids by state. */
   readonly nominations: Readonly<
@@ -135,7 +137,7 @@ export const seedBrowserSeason = async (season: SeasonHost): Promise<BrowserSeas
 
   return {
     url,
-    store: season.endpoints.s3,
+    store: uploadUrlOf(season),
     sessions: { open, announced },
     receipt: await receiptMailedTo(url, demoUsers.council[0] ?? ""),
     decision: "/verify/1/2022",
@@ -294,4 +296,8 @@ async function openProvinceSeason(url: string): Promise<void> {
   const reviewer = await signedInBrowser(url, demoUsers.reviewerIn["Lâm Đồng"]);
   const page = await reviewer.open("/province/seasons");
   await reviewer.send(page, ({ fields }) => fields.has("awards"), { name: "Năm 2022" });
+}
+
+export function uploadUrlOf({ url }: { readonly url: string }): string {
+  return `${url}/${localConfig.buckets.dossiers}`;
 }

@@ -5,6 +5,7 @@ import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { createTour } from "#infra/scenarios/tour/tour.ts";
 import { type SeasonHost, startSeasonHost } from "#test/journeys/season-host.ts";
+import { forwardPort } from "#test/support/forward-port.ts";
 import { launchBrowser } from "./browser.ts";
 import { findPageProblems } from "./find-page-problems.ts";
 import { openBrowserPage } from "./open-browser-page.ts";
@@ -81,11 +82,15 @@ const clicks = {
 it.each(Object.entries(clicks))(
   "leads a %s browser from / to a PDF that verifies, in at most 18 clicks",
   async (locale, steps) => {
-    await using visit = await openBrowserPage(browser, host.url, {
+    await using forwarded = await forwardPort(host.url);
+    const home = locale === "en-US" ? forwarded.url : host.url;
+    await using visit = await openBrowserPage(browser, home, {
       locale,
       ...(locale === "en-US" && { viewport: { width: 1280, height: 800 } }),
     });
     const { page } = visit;
+    const origins = new Set<string>();
+    page.on("request", (request) => origins.add(new URL(request.url()).origin));
     const names = steps.flat();
     expect(names.length + 3).toBeLessThanOrEqual(18);
     await page.goto("/");
@@ -109,6 +114,7 @@ it.each(Object.entries(clicks))(
     await downloadLink.click();
     const bytes = await readFile(await (await download).path());
     expect(bytes.subarray(0, 5).toString()).toBe("%PDF-");
+    expect([...origins]).toEqual([home]);
     expect(await findPageProblems(page)).toEqual([]);
 
     await openTools(page);

@@ -27,7 +27,7 @@ it("uploads a file when it is chosen, shows progress, then the page with the acc
   const { page } = visit;
   const { consoleErrors } = watchPage(page);
   const held = Promise.withResolvers<undefined>();
-  await page.route(`${stage.store}/**`, async (route) => {
+  await page.route(stage.store, async (route) => {
     await held.promise;
     await route.continue();
   });
@@ -68,7 +68,7 @@ it("uploads several pages in name order, even after the presigned form expired, 
   const { page } = visit;
   await page.goto(files);
   await page.route(
-    `${stage.store}/**`,
+    stage.store,
     (route) => route.fulfill({ status: 403, headers: { "access-control-allow-origin": "*" } }),
     { times: 1 },
   );
@@ -97,7 +97,7 @@ it("reports a lost connection and allows a retry", async () => {
   const { page } = visit;
   await page.goto(files);
   await page.getByText("Giấy tờ khác, nếu có").click();
-  await page.route(`${stage.store}/**`, (route) => route.abort());
+  await page.route(stage.store, (route) => route.abort());
   await page.locator("#evidence-file").setInputFiles({
     name: "anh.png",
     mimeType: "image/png",

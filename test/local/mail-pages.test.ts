@@ -56,7 +56,7 @@ describe("the page of one email", () => {
       mail: { ...mail, text: urls.join("\n") },
       base,
     });
-    expect(page).toContain(`<a class="button" href="${urls.at(-1)}">${label}</a>`);
+    expect(page).toContain(`<a class="button" href="${urls.at(-1)?.replace(/^https?:\/\/[^/]+/u, "")}">${label}</a>`);
   });
 
   it("omits a body that the email lacks", () => {

@@ -14,6 +14,7 @@ import { createAsyncInvoker, createEventDispatchers } from "./functions/async-in
 import { prepareBundle } from "./functions/bundler.ts";
 import { createTaskCaller, invokeOrThrow } from "./functions/call-task.ts";
 import { createFunctionRunner, type FunctionRunner } from "./functions/function-runner.ts";
+import { withFileProxy } from "./gateway/file-proxy.ts";
 import { createGateway } from "./gateway/gateway.ts";
 import { findWorstProblem } from "./gateway/health-problems.ts";
 import { warnOfOtherHostName } from "./gateway/host-name-warning.ts";
@@ -78,7 +79,7 @@ export async function startHost(options: HostOptions): Promise<Host> {
   const logs = cleanup.use(new DisposableStack());
   const monitor = createHostMonitor(clock.now);
   if (folder.wasAbandoned) monitor.onCrashFound();
-  const listen = (on: number) => openPublicServer(on, monitor.onConnectionDropped, serverMode?.requestTimeoutMs);
+  const listen = (on: number) => openPublicServer(on, monitor.onConnectionDropped);
   const server = await (port === 0 ? withSavedPorts(folder.path)("gateway", listen) : listen(port));
   cleanup.defer(server.close);
   if (!serverMode) folder.announce(server.url);
@@ -123,6 +124,8 @@ export async function startHost(options: HostOptions): Promise<Host> {
   const machines = await ensureMachines(endpoints.states, access);
   const database = inProcessDatabase ? services.dynamodb : undefined;
   const externalS3 = readExternalS3(env, access);
+  // A file store at another address, such as an external S3, is reached directly.
+  const servesFiles = !externalS3 && !options.overrideEndpoints;
   const envOf = createEnvBuilder({
     functions,
     access,
@@ -130,6 +133,7 @@ export async function startHost(options: HostOptions): Promise<Host> {
     machines,
     publicUrl: server.url,
     serverMode,
+    servesFiles,
     endpoints: (await options.overrideEndpoints?.(endpoints)) ?? endpoints,
     seal: readSealSettings(env),
     helpLine: readHelpLine(env),
@@ -198,6 +202,7 @@ export async function startHost(options: HostOptions): Promise<Host> {
     invoke,
     clock,
     log: log("requests.jsonl"),
+    printedUrl: serverMode ? undefined : server.url,
     handleHostPath: serverMode ? undefined : handleHostPath,
     aroundRoute: (request, body, invokeRoute) => extension?.aroundRoute(request, body, invokeRoute) ?? invokeRoute(),
     limits: options.gatewayLimits,
@@ -209,7 +214,8 @@ export async function startHost(options: HostOptions): Promise<Host> {
       }),
   });
   const parts = { access, clock, endpoints, folder, gateway, invoke, monitor, watch };
-  server.serve((await serverMode?.attach(parts, cleanup)) ?? warnOfOtherHostName(gateway));
+  const origins = { storeUrl: endpoints.s3, publicUrl: server.url, acceptsVisitorOrigin: true };
+  server.serve((await serverMode?.attach(parts, cleanup)) ?? warnOfOtherHostName(withFileProxy(origins, gateway)));
   cleanup.defer(server.close);
   cleanup.defer(startSchedules(functions, clock, invoke));
   cleanup.defer(asyncInvoker.stop);

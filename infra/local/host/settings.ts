@@ -1,3 +1,4 @@
+import { devNull } from "node:os";
 import type { FunctionSpec } from "#functions/manifest.ts";
 import { fontsFolder } from "#infra/installation.ts";
 import { type Env, HelpLine, OperatorSettings, TrustedProxies } from "#schemas/runtime/env.ts";
@@ -19,6 +20,8 @@ type EnvironmentSources = {
   readonly publicUrl: string;
   /** In server mode, the site has another address and serves the files too. */
   readonly serverMode?: { readonly publicUrl: string; readonly mailFrom: string } | undefined;
+  /** Whether browsers reach the file store at `publicUrl`, so that the site needs one port. */
+  readonly servesFiles?: boolean;
   readonly seal: Pick<Env, "SEAL_MODE" | "TSA_URL">;
   readonly helpLine: Env["HELP_LINE"];
   readonly operatorSettings: OperatorSettings;
@@ -41,6 +44,8 @@ export const createEnvBuilder =
       ...Object.fromEntries(env.map((key) => [key, all[key]])),
       ...Object.fromEntries(serviceNames.map((service) => [endpointVariables[service], sources.endpoints[service]])),
       ...(sources.externalS3 && { EXTERNAL_S3: JSON.stringify(sources.externalS3) }),
+      // The SDK would otherwise apply the user's `~/.aws/config`, such as FIPS endpoints, to the emulators.
+      AWS_CONFIG_FILE: devNull,
       AWS_REGION: localConfig.region,
       AWS_ACCESS_KEY_ID: accessKeyId,
       AWS_SECRET_ACCESS_KEY: secretAccessKey,
@@ -54,6 +59,7 @@ const allVariables = ({
   machines,
   publicUrl,
   serverMode,
+  servesFiles = false,
   seal,
   helpLine,
   operatorSettings,
@@ -74,7 +80,7 @@ const allVariables = ({
   ...operatorSettings,
   OWN_ALLIANCE: ownAlliance,
   PUBLIC_URL: serverMode?.publicUrl ?? publicUrl,
-  STORE_ORIGIN: serverMode?.publicUrl ?? new URL(endpoints.s3).origin,
+  STORE_ORIGIN: serverMode?.publicUrl ?? (servesFiles ? publicUrl : new URL(endpoints.s3).origin),
   BALLOT_KEY_ID: localConfig.keys.ballots,
   STAMP_KEY_ID: localConfig.keys.stamps,
   ACCESS_KEY_ID: localConfig.keys.access,

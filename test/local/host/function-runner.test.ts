@@ -21,6 +21,7 @@ describe("a function's environment", () => {
     expect(seen).toEqual({
       keys: [
         "AWS_ACCESS_KEY_ID",
+        "AWS_CONFIG_FILE",
         "AWS_ENDPOINT_URL_DYNAMODB",
         "AWS_ENDPOINT_URL_KMS",
         "AWS_ENDPOINT_URL_S3",

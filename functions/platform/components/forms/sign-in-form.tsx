@@ -22,7 +22,7 @@ type Props = {
 export function SignInForm({ returnTo, form, kept }: Props) {
   const { language, demoPeople = "" } = usePageContext();
   const messages = homeMessages[language];
-  const query = `?${new URLSearchParams({ to: returnTo }).toString()}`;
+  const query = returnTo === "/" ? "" : `?${new URLSearchParams({ to: returnTo }).toString()}`;
   // Leaving this tab would lose the submission.
   const target = kept && "_blank";
   return (
@@ -35,7 +35,7 @@ export function SignInForm({ returnTo, form, kept }: Props) {
       </form>
       {kept && <p class="hint">{formMessages[language].otherTab}</p>}
       <p class="action">
-        <a href={`${routes.signInPasskey()}${returnTo === "/" ? "" : query}`} target={target}>
+        <a href={`${routes.signInPasskey()}${query}`} target={target}>
           {messages.byPasskey}
         </a>
       </p>
@@ -46,7 +46,7 @@ export function SignInForm({ returnTo, form, kept }: Props) {
       </p>
       {demoPeople !== "" && (
         <p class="action">
-          <a href={demoPeople} target={target}>
+          <a href={`${demoPeople}${query}`} target={target}>
             {messages.choosePerson}
           </a>
         </p>

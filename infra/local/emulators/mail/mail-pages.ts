@@ -32,11 +32,14 @@ export function renderMailboxPage({ locale, mails, base, to = "" }: MailboxPageP
   });
 }
 
-/** Names the link that an email asks its reader to open, for a visitor who reads no Vietnamese. */
+/**
+ * Names the link that an email asks its reader to open, for a visitor who reads no Vietnamese. It keeps only the path,
+ * because the host may have had another port when it sent the email.
+ */
 function findAction(text: string, { language }: Locale) {
-  const [href, purpose = ""] =
-    /https?:\/\/[^/\s]+\/(review|ballot|sign)\/[\w-]{43}\S*/.exec(text) ??
-    /https?:\/\/[^/\s]+\/(nominations)\/n-\S+/.exec(text) ??
+  const [, href, purpose = ""] =
+    /https?:\/\/[^/\s]+(\/(review|ballot|sign)\/[\w-]{43}\S*)/.exec(text) ??
+    /https?:\/\/[^/\s]+(\/(nominations)\/n-\S+)/.exec(text) ??
     [];
   const label = localMessages[language].mail.actions.get(purpose);
   return label === undefined ? undefined : { href, label };

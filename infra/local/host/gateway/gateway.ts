@@ -18,6 +18,7 @@ import { problemReply } from "./problem.ts";
 import { jsonReply, type Reply } from "./reply.ts";
 import { createRouter, parsePathSegments, type RouteResult } from "./route-table.ts";
 import { sendReply } from "./send-reply.ts";
+import { toPrintedOrigin, toVisitorOrigin } from "./visitor-origin.ts";
 
 export type GatewayLimits = Partial<AdmissionLimits & BufferLimits>;
 
@@ -32,6 +33,8 @@ type GatewayDeps = {
   readonly log: LogFile;
   readonly limits?: GatewayLimits | undefined;
   readonly findProblem?: () => HealthProblem | undefined;
+  /** The address that the functions know, if visitors may use any loopback address instead. A server has none. */
+  readonly printedUrl?: string | undefined;
   /** Handles the host's own paths. Returns `undefined` for any other. A server has none. */
   readonly handleHostPath: ((request: IncomingMessage, path: string) => Promise<Reply | undefined>) | undefined;
 };
@@ -51,7 +54,7 @@ const queuedHostPath = /^\/(?:_local\/(?:mail|sign-in|clock)|2015-03-31)\b/u;
  * requests, waiting requests and buffered bytes, and refuses the rest with a 503.
  */
 export function createGateway(deps: GatewayDeps) {
-  const { functions, invoke, clock, log, handleHostPath } = deps;
+  const { functions, invoke, clock, log, handleHostPath, printedUrl } = deps;
   const findRoute = createRouter(functions);
   const admit = createAdmission(deps.limits);
   const buffers = createBufferBudget(deps.limits);
@@ -149,7 +152,7 @@ export function createGateway(deps: GatewayDeps) {
       method,
       path,
       query: rest.join("?"),
-      headers,
+      headers: printedUrl === undefined ? headers : toPrintedOrigin(headers, printedUrl),
       body,
       parameters,
       sourceIp: request.socket.remoteAddress ?? "127.0.0.1",
@@ -170,6 +173,7 @@ export function createGateway(deps: GatewayDeps) {
     const logged: LoggedRequest = { route: "-" };
     const { socket } = request;
     reply({ request, logged })
+      .then((result) => (printedUrl === undefined ? result : toVisitorOrigin(result, request.headers, printedUrl)))
       .catch((error: unknown) => {
         if (!request.complete && request.destroyed) return undefined;
         console.error("the gateway failed", error);

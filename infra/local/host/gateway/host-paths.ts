@@ -10,6 +10,7 @@ import { createSignInHandler, signInPageReply, type LocalSignInDeps } from "./lo
 import { problemReply } from "./problem.ts";
 import { jsonReply, type Reply } from "./reply.ts";
 import { readLocale } from "./request-language.ts";
+import { findVisitorOrigin } from "./visitor-origin.ts";
 
 type HostPathDeps = ClockDeps &
   ExecutionDeps &
@@ -67,17 +68,16 @@ export function createHostPathHandler(deps: HostPathDeps) {
   };
 }
 
-const localHostPattern = /^(localhost|127\.0\.0\.1|\[::1\])(:\d+)?$/;
-
 /**
  * Guards against CSRF and DNS rebinding: another site must not be able to read the mailbox or sign in through the
  * user's browser.
  */
 function isLocalSameOrigin({ headers }: IncomingMessage): boolean {
-  const { host = "", origin } = headers;
+  const { origin } = headers;
+  const ownOrigin = findVisitorOrigin(headers);
   const site = headers["sec-fetch-site"];
-  if (!localHostPattern.test(host) || site === "cross-site") return false;
+  if (ownOrigin === undefined || site === "cross-site") return false;
   // The product's pages send no referrer, so their forms have the origin "null".
   if (origin === "null") return site === "same-origin";
-  return origin === undefined || origin === `http://${host}`;
+  return origin === undefined || origin === ownOrigin;
 }

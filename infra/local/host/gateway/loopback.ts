@@ -4,6 +4,9 @@ import { errorCodeOf } from "../../errors.ts";
 /** Per address. Well above what the gateway admits, so that the excess normally gets its 503. */
 const maxConnections = 2048;
 
+/** Uploads arrive at this port, and a large one on a slow line takes minutes. */
+const requestTimeoutMs = 600_000;
+
 type LoopbackServers = { readonly port: number; readonly close: () => Promise<void> };
 
 /**
@@ -14,11 +17,10 @@ export async function listenOnLoopback(
   listener: RequestListener,
   port: number,
   onDrop: () => void,
-  requestTimeoutMs = 60_000,
 ): Promise<LoopbackServers> {
-  const ipv4Server = createHttpServer(listener, onDrop, requestTimeoutMs);
+  const ipv4Server = createHttpServer(listener, onDrop);
   const boundPort = await listen(ipv4Server, port, "127.0.0.1");
-  const ipv6Server = createHttpServer(listener, onDrop, requestTimeoutMs);
+  const ipv6Server = createHttpServer(listener, onDrop);
   try {
     await listen(ipv6Server, boundPort, "::1");
   } catch (error) {
@@ -36,7 +38,7 @@ export async function listenOnLoopback(
   };
 }
 
-function createHttpServer(listener: RequestListener, onDrop: () => void, requestTimeoutMs: number) {
+function createHttpServer(listener: RequestListener, onDrop: () => void) {
   const server = createServer(listener);
   // Time out clients that send nothing or very slowly.
   server.headersTimeout = 15_000;

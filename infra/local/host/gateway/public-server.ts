@@ -18,11 +18,7 @@ type PublicServer = {
  * Binds the host's public port. Call it before starting anything else, so that a port conflict fails without side
  * effects. `onDrop` is called for each connection beyond the limit.
  */
-export async function openPublicServer(
-  port: number,
-  onDrop: () => void,
-  requestTimeoutMs?: number,
-): Promise<PublicServer> {
+export async function openPublicServer(port: number, onDrop: () => void): Promise<PublicServer> {
   let listener = createStartingListener();
   const server = await listenOnLoopback(
     (request, response) => {
@@ -30,7 +26,6 @@ export async function openPublicServer(
     },
     port,
     onDrop,
-    requestTimeoutMs,
   ).catch((error: unknown) => {
     throw toListenFailure(error, port);
   });

@@ -10,6 +10,7 @@ import { openSealFolder } from "../data-folder/seal-folder.ts";
 import { assertFolderFitsServer, isServerFolder } from "../data-folder/server-folder.ts";
 import { invokeOrThrow } from "../functions/call-task.ts";
 import type { Invoke } from "../functions/invocation.ts";
+import { withFileProxy } from "../gateway/file-proxy.ts";
 import type { HealthProblemStates } from "../gateway/health-problems.ts";
 import { openPublicServer } from "../gateway/public-server.ts";
 import type { Figure } from "../monitoring/figures.ts";
@@ -19,7 +20,6 @@ import { createAlarmReporter } from "./alarm-mails.ts";
 import { createBackupWatch } from "./backup-watch.ts";
 import { startClockGuard, withClockGuard } from "./clock-guard.ts";
 import { createDiskWatch, type DiskWatch, withDiskGuard } from "./disk-watch.ts";
-import { withFileProxy } from "./file-proxy.ts";
 import { openOperatorPort } from "./operator-port.ts";
 import { readServerSettings } from "./server-settings.ts";
 import { createSmtpClient, type SmtpClient } from "./smtp-client.ts";
@@ -40,8 +40,6 @@ type HostParts = {
 export type ServerMode = Disposable & {
   readonly publicUrl: string;
   readonly mailFrom: string;
-  /** How long the public port waits for a whole request. */
-  readonly requestTimeoutMs: number;
   readonly disk: DiskWatch;
   readonly isClockTrusted: () => boolean;
   /** For `/healthz`. */
@@ -92,8 +90,6 @@ export async function prepareServerMode(
   return {
     publicUrl,
     mailFrom,
-    // Uploads pass through that port, and take minutes on a slow phone.
-    requestTimeoutMs: 600_000,
     disk,
     isClockTrusted: clockGuard.isTrusted,
     listProblems: (figures) => ({

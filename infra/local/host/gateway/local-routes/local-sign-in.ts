@@ -1,6 +1,7 @@
 import { createHash, randomBytes } from "node:crypto";
 import type { IncomingMessage } from "node:http";
 import * as z from "zod";
+import { sameSitePath } from "#functions/platform/pure/same-site-path.ts";
 import { oneTimeCredentialKey, type OneTimeCredential } from "#schemas/auth/web-session.ts";
 import type { Access } from "../../../access.ts";
 import { createAwsCaller } from "../../../aws-call.ts";
@@ -28,7 +29,7 @@ export type LocalSignInDeps = {
 
 /**
  * Creates the handler that signs in a registered user without an email: it stores a sign-in code as the product would,
- * then redeems it. A form is redirected to the home page, or with `?to=vote` to the form that opens a vote; a JSON
+ * then redeems it. A form is redirected to the path in `?to=`, or with `?to=vote` to the form that opens a vote; a JSON
  * client gets the cookie.
  */
 export const createSignInHandler =
@@ -58,9 +59,13 @@ export const createSignInHandler =
     const jar = createCookieJar();
     jar.store({ headers });
     const user = people.find(({ email }) => email === input.data.email);
-    const path = request.url?.endsWith("?to=vote") === true ? user?.voteFormPath : undefined;
+    const path = readTarget(request) === "vote" ? user?.voteFormPath : sameSitePath(readTarget(request));
     return { ...(isForm ? seeOther(path ?? "/") : jsonReply(200, jar.header())), cookies };
   };
+
+function readTarget({ url = "" }: IncomingMessage): string | null {
+  return new URL(url, "http://localhost").searchParams.get("to");
+}
 
 async function storeSignInCode(
   { access, endpoints: { dynamodb, kms } }: Pick<LocalSignInDeps, "access" | "endpoints">,
@@ -94,5 +99,10 @@ export const signInPageReply = (
 ): Reply => ({
   status,
   headers: plainPageHeaders,
-  body: renderPeoplePage({ locale: readLocale(request), people, unknownEmail }),
+  body: renderPeoplePage({
+    locale: readLocale(request),
+    people,
+    returnTo: sameSitePath(readTarget(request)),
+    unknownEmail,
+  }),
 });

@@ -17,6 +17,8 @@ export type SignInUser = {
 type PeoplePageProps = {
   readonly locale: Locale;
   readonly people: readonly SignInUser[];
+  /** The page that the visitor asked for. */
+  readonly returnTo: string;
   /** The submitted address, if it is not in the registry. */
   readonly unknownEmail?: string | undefined;
 };
@@ -24,8 +26,9 @@ type PeoplePageProps = {
 const maxExpandedGroupSize = 16;
 
 /** Renders the local sign-in page: a button per demo user and a field for any other address. */
-export function renderPeoplePage({ locale, people, unknownEmail }: PeoplePageProps): string {
+export function renderPeoplePage({ locale, people, returnTo, unknownEmail }: PeoplePageProps): string {
   const messages = localMessages[locale.language].people;
+  const action = returnTo === "/" ? "/_local/sign-in" : `/_local/sign-in?to=${encodeURIComponent(returnTo)}`;
   const groups = Map.groupBy(people, ({ roles }) => roles);
   const featured = people
     .filter(({ featuredAt }) => featuredAt !== undefined)
@@ -41,13 +44,13 @@ export function renderPeoplePage({ locale, people, unknownEmail }: PeoplePagePro
     body: markup`
 <h1>${messages.title}</h1>
 <p class="muted">${messages.lead}</p>
-<form method="post" action="/_local/sign-in">
+<form method="post" action="${action}">
 ${leading.length > 0 && markup`<h2>${messages.leading}</h2><ul class="rows">${leading.map(renderLeading)}</ul>`}
 ${others.length > 0 && renderGroup(locale, messages.featured, others)}
 ${[...groups].map(([roles, members]) => renderGroup(locale, roles, members))}
 </form>
 <h2>${messages.other}</h2>
-<form method="post" action="/_local/sign-in">
+<form method="post" action="${action}">
 ${unknownEmail !== undefined && markup`<p class="error" id="wrong">${messages.unknown(unknownEmail)}</p>`}
 <label for="email">${messages.email}</label>
 <input id="email" name="email" type="email" autocomplete="username" required${unknownEmail !== undefined && markup` aria-invalid="true" aria-describedby="wrong" value="${unknownEmail}"`}>

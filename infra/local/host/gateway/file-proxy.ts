@@ -6,11 +6,17 @@ import {
   type RequestListener,
 } from "node:http";
 import { pipeline } from "node:stream";
-import { problemReply } from "../gateway/problem.ts";
-import { sendReply } from "../gateway/send-reply.ts";
 import { localConfig } from "../local-config.ts";
+import { problemReply } from "./problem.ts";
+import { sendReply } from "./send-reply.ts";
+import { findVisitorOrigin } from "./visitor-origin.ts";
 
-type Origins = { readonly storeUrl: string; readonly publicUrl: string };
+type Origins = {
+  readonly storeUrl: string;
+  readonly publicUrl: string;
+  /** Whether an upload may also return to the loopback address at which it was sent. A server has one address. */
+  readonly acceptsVisitorOrigin?: boolean;
+};
 
 const bucketPath = `/${localConfig.buckets.dossiers}`;
 
@@ -44,7 +50,7 @@ export function withFileProxy(origins: Origins, next: RequestListener): RequestL
       headers: { ...pickHeaders(request.headers, requestHeaders), connection: "keep-alive" },
     });
     upstream.on("response", (stored) => {
-      const { status, headers } = toPublicResponse(stored, origins.publicUrl);
+      const { status, headers } = toPublicResponse(stored, listOwnOrigins(origins, request));
       response.writeHead(status, headers);
       // A broken transfer destroys both streams, which is how the browser learns of it.
       pipeline(stored, response, () => undefined);
@@ -70,9 +76,14 @@ function isFileRequest({ method, url = "" }: IncomingMessage): boolean {
 const pickHeaders = (headers: IncomingHttpHeaders, names: readonly string[]): OutgoingHttpHeaders =>
   Object.fromEntries(Object.entries(headers).filter(([name]) => names.includes(name)));
 
-function toPublicResponse({ statusCode = 500, headers }: IncomingMessage, publicUrl: string) {
+function listOwnOrigins({ publicUrl, acceptsVisitorOrigin = false }: Origins, { headers }: IncomingMessage): string[] {
+  const visitorOrigin = acceptsVisitorOrigin ? findVisitorOrigin(headers) : undefined;
+  return visitorOrigin === undefined ? [publicUrl] : [publicUrl, visitorOrigin];
+}
+
+function toPublicResponse({ statusCode = 500, headers }: IncomingMessage, ownOrigins: readonly string[]) {
   // A form may name any redirect, and the site must not send visitors elsewhere.
-  const isRedirect = statusCode === 303 && URL.parse(headers.location ?? "")?.origin === publicUrl;
+  const isRedirect = statusCode === 303 && ownOrigins.includes(URL.parse(headers.location ?? "")?.origin ?? "");
   const { "content-type": type = "", "content-disposition": disposition = "inline" } = headers;
   const isShown = statusCode >= 400 || inlineType.test(type);
   // Browsers may refuse to open their PDF viewer in a sandbox. It has no access to the origin.
