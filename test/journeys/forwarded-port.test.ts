@@ -7,7 +7,7 @@ import { actors } from "#infra/scenarios/tour/progress.ts";
 import { draftTourDossier, readSamplePaper, sampleSlot } from "#infra/scenarios/tour/tour-dossier.ts";
 import { createRun } from "#infra/scenarios/tour/tour-run.ts";
 import { forwardPort } from "#test/support/forward-port.ts";
-import { fetchSessionCookie, rawRequest } from "./http-helpers.ts";
+import { extractCsrfToken, fetchSessionCookie, rawRequest } from "./http-helpers.ts";
 import { type SeasonHost, startSeasonHost } from "./season-host.ts";
 
 let host: SeasonHost;
@@ -39,11 +39,12 @@ it("takes an upload without script, and opens a paper, at the forwarded address"
 
 it("accepts a form from the forwarded origin, and from no other loopback origin", async () => {
   const cookie = await fetchSessionCookie(forwarded.url, demoUsers.desk);
-  const body = new URLSearchParams({ language: "en", to: "/" });
-  const postFrom = (origin: string) =>
-    rawRequest(`${forwarded.url}/language`, { method: "POST", body, headers: { cookie, origin } });
-  expect((await postFrom(forwarded.url)).status).toBe(303);
-  expect((await postFrom("http://127.0.0.1:1")).status).toBe(403);
+  const nonce = extractCsrfToken(await rawRequest(`${forwarded.url}/`, { headers: { cookie } }));
+  const body = new URLSearchParams({ nonce });
+  const signOutFrom = (origin: string) =>
+    rawRequest(`${forwarded.url}/sign-out`, { method: "POST", body, headers: { cookie, origin } });
+  expect((await signOutFrom("http://127.0.0.1:1")).status).toBe(403);
+  expect((await signOutFrom(forwarded.url)).status).toBe(303);
 });
 
 it("leads from the mailbox to the forwarded address, and keeps the printed one in JSON", async () => {
