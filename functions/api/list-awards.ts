@@ -10,6 +10,7 @@ import {
 import { nationalAwardCodes, getAward } from "#schemas/catalogue/awards.ts";
 import { singleSlots, slots } from "#schemas/catalogue/documents/slots.ts";
 import { getStageRule, nationalStageNames } from "#schemas/catalogue/stages.ts";
+import { ballotRule } from "#schemas/catalogue/votes/vote-rules.ts";
 import { Bilingual, LocalDate } from "#schemas/primitives.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { VoteRegulation } from "#schemas/votes/vote-regulation.ts";
@@ -38,9 +39,9 @@ export const listAwards = ({ clock, registry }: Pick<Deps, "clock" | "registry">
         return {
           code,
           ...award,
-          voteRule: councilRule(code, day),
+          voteRule: { ...councilRule(code, day), ...ballotRule },
           ...(award.perCluster && {
-            clusterRule: resolveVoteRule({ body: "cluster" }, code, day, []),
+            clusterRule: { ...resolveVoteRule({ body: "cluster" }, code, day, []), ...ballotRule },
           }),
           required: [...required],
           optional: [...optional],
@@ -70,6 +71,7 @@ const VoteRuleResponse = z.object({
   passing: z.union([z.literal("majority"), z.object({ percent: z.int().positive() })]),
   quorum: share,
   returning: share,
+  secondChance: VoteRule.shape.secondChance,
   basis: z.enum(["without-recused", "all-members"]),
   rounds: z.int().positive(),
   source: z.string(),

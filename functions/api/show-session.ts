@@ -118,8 +118,8 @@ const NomineeResult = z.object({
   }).shape,
   award: NationalAwardCodeSchema,
   /**
-   * Set if the round had no quorum or fewer than three ballots voted on the nominee. `agree`, `disagree`, `returned`
-   * and `abstain` are then always 0.
+   * Set if the round had no quorum, fewer than three ballots voted on the nominee, or it waits because members were
+   * silent. `agree`, `disagree`, `returned` and `abstain` are then always 0.
    */
   withheld: z.literal(true).optional(),
   /** One sentence that explains the outcome, in the requested language. */

@@ -106,13 +106,15 @@ export const CandidateResult = z.object({
   runnerUp: z.literal(true).optional(),
   /** Set only if the share of women broke a tie and the report states it. */
   workers: WorkerCounts.optional(),
-  /** `waiting`: nothing was decided, and the nomination waits for a later session. */
+  /** `waiting`: the nominee was not decided, and waits for a later session. */
   outcome: z.enum(["chosen", "not-chosen", "returned", "second-round", "waiting"]),
+  /** `no-quorum`: too few voted, in the round or on this nominee. `no-place-left`: it would have been returned. */
   why: z.enum([
     "passed",
     "below-threshold",
     "beyond-quota",
     "asked-to-supplement",
+    "no-place-left",
     "tie-at-last-place",
     "women-first",
     "no-quorum",

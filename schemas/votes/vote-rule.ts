@@ -37,6 +37,12 @@ export const VoteRule = z.object({
    * votes rank higher. Digests cover it, so it must never get a default.
    */
   ranking: z.literal("least-dissent").optional(),
+  /**
+   * Set in votes by ballot since data format 13. A nominee is also returned if its agreements and returns together
+   * would pass it, but never when no place is free. In a council it waits if only silence failed it. Digests cover the
+   * field, so it must never get a default.
+   */
+  secondChance: z.literal(true).optional(),
   /** Whether the appraised score separates nominees with equal support. */
   ties: z.enum(["by-score", "votes-only"]),
   placesByKind: PlacesByKind.optional(),

@@ -249,7 +249,7 @@ it("lists bounced emails and the quorum they put at risk, until the recipients a
   // No member votes. The session is extended twice for those who were not reached.
   await loadPeople("", four.slice(1));
   await season.advanceTime(54 * day);
-  expect(await stalledRow(one)).toContain("Phiên bỏ phiếu không đủ người, nên chưa quyết định gì");
+  expect(await stalledRow(one)).toContain("Còn thiếu phiếu của thành viên, nên phiên chưa quyết định gì về hồ sơ này");
   const desk = await signedInBrowser(season.url, demoUsers.desk);
   const { links } = await desk.open("/desk");
   const again = links.find(({ text }) => text.startsWith("Mở phiên mới"));

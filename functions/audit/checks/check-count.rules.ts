@@ -1,8 +1,8 @@
 import { describeResult } from "#functions/votes/results/results.rules.ts";
-import { hasTooFewBallots } from "#functions/votes/results/secrecy.rules.ts";
 import { tallyRound, type CandidateTally } from "#functions/votes/results/tally.rules.ts";
 import type { VerificationCheck } from "#schemas/audit/verification.ts";
 import type { Ballot } from "#schemas/ballots/ballot.ts";
+import { hasSecretCounts } from "#schemas/rules/votes/secret-counts.rules.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { withCount } from "#schemas/values/plural.ts";
@@ -46,7 +46,7 @@ export function checkCount(
         ...listDifferences([{ what: "nominees", recorded: nominationIds(stored), found: nominationIds(candidates) }]),
         ...candidates.flatMap((counted) => {
           const mismatches = diffFigures(stored.find(sameNominee(counted)), counted, round);
-          return mismatches.length > 0 && (!recount.quorate || hasTooFewBallots(counted))
+          return mismatches.length > 0 && (!recount.quorate || hasSecretCounts(counted))
             ? [`${counted.name}: the result differs from the recount; its counts are secret`]
             : mismatches;
         }),

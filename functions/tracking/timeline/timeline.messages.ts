@@ -35,7 +35,7 @@ export const timelineMessages = defineMessages({
       rejected: "Không chấp thuận",
       "not-chosen": "Chưa được chọn",
       voted: "Đã bỏ phiếu",
-      undecided: "Phiên bỏ phiếu chưa quyết định gì, chờ phiên sau",
+      undecided: "Phiên bỏ phiếu chưa quyết định gì về hồ sơ, chờ phiên sau",
       resubmitted: "Nộp lại hồ sơ",
       withdrawn: "Rút đề nghị",
       lapsed: "Hết hạn",

@@ -21,7 +21,7 @@ export const traceMessages = defineMessages({
       intake: "tính từ khi hết nhận hồ sơ",
       "decision-drafted": "trình ký quyết định",
       "external-signing": "chuyển bước ký và xác nhận bản đã ký",
-      "vote-undecided": "phiên chưa quyết định gì",
+      "vote-undecided": "phiên chưa quyết định gì về hồ sơ",
     },
     reminded: "Đã nhắc riêng",
     mailAt: (day: string) =>

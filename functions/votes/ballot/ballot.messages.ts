@@ -28,8 +28,7 @@ export const ballotMessages = defineMessages({
     reasonHint:
       "Xin nêu rõ giấy tờ hoặc số liệu, và không để lộ ông/bà là ai. Nếu hồ sơ được trả lại, ai đọc hồ sơ hoặc biên bản cũng thấy nguyên văn lý do này.",
     askNow: "Cần bổ sung ngay, xin gửi đề nghị cho đơn vị và chưa bỏ phiếu.",
-    asksForMore:
-      "Hồ sơ chỉ được trả lại sau khi kiểm phiếu, nếu không đạt và từ một phần ba số thành viên chọn “Trả lại hồ sơ”.",
+    asksForMore: "Hồ sơ chỉ được trả lại sau khi kiểm phiếu.",
     dossier: "Đọc hồ sơ",
     hasDeclared: "Có khen thưởng tự khai, chưa xác nhận",
     showBeside: "Hiện hồ sơ ở bên trái",
@@ -142,8 +141,7 @@ export const ballotMessages = defineMessages({
     reasonHint:
       "Name the paper or figure, and do not identify yourself. If the dossier is returned, every reader of the dossier or the minutes sees your words unchanged.",
     askNow: "To get something now, send a request and do not vote yet.",
-    asksForMore:
-      "A dossier is returned only after the count, if the nominee fails and a third of the members choose “Return the dossier”.",
+    asksForMore: "A dossier is returned only after the count.",
     dossier: "Read the dossier",
     hasDeclared: "It declares awards that are not yet confirmed",
     showBeside: "Show the dossier on the left",

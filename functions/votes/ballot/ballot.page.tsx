@@ -14,6 +14,7 @@ import type { RequestCount } from "#schemas/nominations/council-request.ts";
 import { formatDateTime } from "#schemas/values/dates.ts";
 import type { Session, SessionSummary } from "#schemas/votes/session.ts";
 import { ChangedVoters } from "../seats/changed-voters/changed-voters.page.tsx";
+import { describeFailing } from "../session/describe-rule.rules.ts";
 import { orderByAward } from "./award-groups.rules.ts";
 import {
   BallotOverview,
@@ -28,7 +29,7 @@ import { groupMessages } from "./groups/groups.messages.ts";
 import { paneName, dossierUrl, NomineeEvidence, NomineeFolds } from "./nominee-evidence.page.tsx";
 
 type Props = {
-  readonly session: SessionSummary & Pick<Session, "voterChanges">;
+  readonly session: SessionSummary & Pick<Session, "candidates" | "rules" | "voterChanges">;
   readonly paper: BallotPaper;
   readonly form: FormState;
   readonly requestCounts?: readonly RequestCount[];
@@ -96,7 +97,9 @@ export function BallotPage(props: Props) {
         {isOverviewFolded && <BallotOverview paper={paper} />}
         <p>{concernMessages[pageContext.language].checked}</p>
         <p>{messages.secret}</p>
-        <p>{messages.asksForMore}</p>
+        <p>
+          {messages.asksForMore} {describeFailing(session, pageContext.language)}
+        </p>
         {session.body === "council" && <p>{requestMessages[pageContext.language].noBallot}</p>}
       </Fold>
       {isNoteFolded && (

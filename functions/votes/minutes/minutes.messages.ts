@@ -89,6 +89,8 @@ export const minutesMessages = {
   withheld: {
     noQuorum: "Không công bố số phiếu vì không đủ số thành viên bỏ phiếu.",
     tooFew: `Không công bố số phiếu của đối tượng có dưới ${sessionRules.minVotersForSecrecy} phiếu, để giữ bí mật lá phiếu.`,
+    silence: (rows: string) =>
+      `Kết quả của đối tượng số ${rows} còn tùy thuộc vào thành viên chưa bỏ phiếu, nên hồ sơ được giữ lại cho phiên sau. Không công bố số phiếu, để phiên đó không làm lộ lá phiếu của ai.`,
   },
 
   forAwards: (awards: readonly string[], rule: string) => `Đối với ${awards.join("; ")}: ${rule}`,
@@ -104,6 +106,7 @@ export const minutesMessages = {
     "below-threshold": "Không đạt",
     "beyond-quota": "Đủ phiếu, ngoài số cờ",
     "asked-to-supplement": "Trả lại để bổ sung",
+    "no-place-left": "Không đạt, không còn suất",
     "no-quorum": "Giữ lại, không đủ người bỏ phiếu",
     "ballots-damaged": "Giữ lại, hòm phiếu bị can thiệp",
     "nobody-may-vote": "Giữ lại, không ai được bỏ phiếu",
@@ -112,6 +115,7 @@ export const minutesMessages = {
     "chair-decided": "Chủ tọa quyết định",
     "chair-silent": "Giữ lại cho phiên sau",
   },
+  failedBySilence: "Giữ lại, chờ bỏ phiếu lại",
   womenFirst: { chosen: "Được chọn, theo tỷ lệ nữ", not: "Xếp sau, theo tỷ lệ nữ" },
   tied: { again: "Vào vòng hai", last: "Vẫn ngang nhau" },
   rows: (rows: string) => `Đối tượng số ${rows}`,

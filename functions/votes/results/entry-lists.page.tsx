@@ -1,11 +1,12 @@
 import { Fold } from "#functions/platform/components/fold.tsx";
 import { FoldedList } from "#functions/platform/components/folded-list.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
+import type { Language } from "#schemas/primitives.ts";
 import type { Session } from "#schemas/votes/session.ts";
 import { receiptMessages } from "../ballot/receipts/receipts.messages.ts";
 import { voteMessages } from "../session/votes.messages.ts";
 import { provinceLookup } from "./result-rows.page.tsx";
-import { publishedResults } from "./secrecy.rules.ts";
+import { publishedResults, type PublishedResult } from "./secrecy.rules.ts";
 
 type Props = {
   readonly session: Pick<Session, "candidates" | "results">;
@@ -14,13 +15,13 @@ type Props = {
 };
 
 /**
- * Renders the published votes of each round and nominee in shuffled order. Omits them where there are too few to keep
- * the vote secret.
+ * Renders the published votes of each round and nominee in shuffled order. Omits them where they would reveal a
+ * ballot.
  */
 export function PublishedVoteLists({ session, ownCodes }: Props) {
   const { language } = usePageContext();
   const messages = receiptMessages[language];
-  const { choices, noQuorum, withheld } = voteMessages[language];
+  const { choices, noQuorum } = voteMessages[language];
   return (
     <Fold title={messages.entries} open={ownCodes !== undefined}>
       {session.results.some(({ quorate }) => quorate) && <p>{messages.entriesLead}</p>}
@@ -33,16 +34,16 @@ export function PublishedVoteLists({ session, ownCodes }: Props) {
               items={publishedResults(result)}
               groupBy={provinceLookup(session)}
               render={(part) =>
-                part.map(({ name, entries, why, withheld: isWithheld }) =>
-                  isWithheld ? (
+                part.map((nominee) =>
+                  nominee.withheld ? (
                     <p>
-                      {name}: {why === "withdrawn" ? voteMessages[language].why.withdrawn() : withheld}
+                      {nominee.name}: {explainWithholding(nominee, language)}
                     </p>
                   ) : (
                     <details>
-                      <summary>{messages.entriesOf(name, entries.length)}</summary>
+                      <summary>{messages.entriesOf(nominee.name, nominee.entries.length)}</summary>
                       <ul>
-                        {entries.map(({ code, choice }) => (
+                        {nominee.entries.map(({ code, choice }) => (
                           <li>
                             <code>{code}</code> – {choices[choice]}
                             {ownCodes?.has(code) === true && <strong> ({messages.own})</strong>}
@@ -59,4 +60,10 @@ export function PublishedVoteLists({ session, ownCodes }: Props) {
       ))}
     </Fold>
   );
+}
+
+function explainWithholding({ why, isFailedBySilence }: PublishedResult, language: Language): string {
+  const messages = voteMessages[language];
+  if (why === "withdrawn") return messages.why.withdrawn();
+  return isFailedBySilence ? messages.withheldUntilNextVote : messages.withheld;
 }

@@ -13,8 +13,13 @@ import { publishedResults, type PublishedResult } from "./secrecy.rules.ts";
  */
 export const finalResults = (session: CountedSession): PublishedResult[] =>
   lastResults(session, session.results.flatMap(publishedResults)).map((result) => {
-    const ranking = session.rules?.[result.award]?.ranking;
-    return { ...result, ...(session.allianceId !== undefined && { inBloc: true }), ...(ranking && { ranking }) };
+    const { ranking, secondChance } = session.rules?.[result.award] ?? {};
+    return {
+      ...result,
+      ...(session.allianceId !== undefined && { inBloc: true }),
+      ...(ranking && { ranking }),
+      ...(secondChance && { secondChance }),
+    };
   });
 
 /** Returns the award that a chosen nominee is proposed for. */
@@ -120,6 +125,8 @@ export const describeResult = (
     | "withheld"
     | "inBloc"
     | "ranking"
+    | "secondChance"
+    | "isFailedBySilence"
     | "runnerUp"
   >,
   round: number,

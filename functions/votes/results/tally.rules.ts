@@ -1,15 +1,17 @@
 import type { LocalDate } from "#schemas/primitives.ts";
 import { roundCandidates, hasLimitedPlaces, roundPlacePools, roundVoters } from "#schemas/rules/votes/rounds.rules.ts";
 import type { BallotAnswer } from "#schemas/votes/ballot-answer.ts";
-import type { Candidate, CandidateResult, Session } from "#schemas/votes/session.ts";
+import type { CandidateResult, Session } from "#schemas/votes/session.ts";
 import { sessionRule } from "../session/applicable-rule.rules.ts";
-import { type Placement, allocatePlaces, toContender } from "./ranking.rules.ts";
-import { type VoteCount, countVotes, roundQuorum } from "./thresholds.rules.ts";
+import { allocatePlaces, toContender } from "./ranking.rules.ts";
+import { countVotes, roundQuorum } from "./thresholds.rules.ts";
+import { isPoolFilled, preliminaryVerdict, verdictOnFailed, verdictOnPassed } from "./verdict.rules.ts";
 
 /** The decrypted ballots of a round, and what has happened to its nominations since the list was fixed. */
 type TallyInput = {
   readonly session: Pick<
     Session,
+    | "body"
     | "electorate"
     | "candidates"
     | "results"
@@ -46,12 +48,9 @@ type TallyResult = {
   readonly candidates: readonly CandidateTally[];
 };
 
-type Verdict = Pick<CandidateResult, "outcome" | "why">;
-
 /**
- * Counts a round using integer arithmetic. A nomination stays waiting if there is no quorum, no member may vote on it,
- * or it is frozen. A tie for the last place that the legal preference does not break goes to another round; after the
- * last round, none of the tied nominees is chosen by the count.
+ * Counts a round using integer arithmetic. A tie for the last place that the legal preference does not break goes to
+ * another round; after the last round, none of the tied nominees is chosen by the count.
  */
 export function tallyRound(input: TallyInput): TallyResult {
   const { session, round, day, ballots, gone, frozen = emptySet, damaged = false } = input;
@@ -75,13 +74,15 @@ export function tallyRound(input: TallyInput): TallyResult {
       enoughBallots: quorate && cast >= rule.minBallots,
     };
   });
+
   const contenders = counts
     .filter(({ enoughBallots }) => enoughBallots)
     .filter(({ candidate, count }) => hasLimitedPlaces(candidate) && count.passed && !gone.has(candidate.nominationId))
     .filter(({ candidate, rule }) => rule.ranking !== undefined || !frozen.has(candidate.nominationId))
     .map(({ candidate, rule, count, cast }) => toContender(candidate, rule, { agree: count.agree, cast }));
+  const pools = roundPlacePools(session, round);
   const placements = new Map(
-    roundPlacePools(session, round).flatMap(({ nominationIds, places }) => [
+    pools.flatMap(({ nominationIds, places }) => [
       ...allocatePlaces(
         contenders.filter(({ nominationId }) => nominationIds.includes(nominationId)),
         { places, flags: session.meritPlaces === undefined ? places : (session.flagPlaces ?? 0) },
@@ -89,6 +90,7 @@ export function tallyRound(input: TallyInput): TallyResult {
       ),
     ]),
   );
+  const filledPools = pools.filter((pool) => isPoolFilled(pool, placements, frozen));
 
   return {
     members: electorate.length,
@@ -98,10 +100,13 @@ export function tallyRound(input: TallyInput): TallyResult {
     quorate,
     candidates: counts.map(({ candidate, rule, count, enoughBallots }) => {
       const placement = placements.get(candidate.nominationId);
-      const { passed, shouldReturn, ...numbers } = count;
+      const hasFreePlace = !filledPools.some(({ nominationIds }) => nominationIds.includes(candidate.nominationId));
+      const { passed, shouldReturn: _shouldReturn, ...numbers } = count;
       const verdict =
         preliminaryVerdict(candidate, count, exclusions, enoughBallots) ??
-        verdictFromVotes({ passed, shouldReturn }, placement, round < rule.rounds);
+        (passed
+          ? verdictOnPassed(placement, round < rule.rounds)
+          : verdictOnFailed(count, rule, session.body, hasFreePlace));
       return {
         nominationId: candidate.nominationId,
         name: candidate.name,
@@ -116,43 +121,4 @@ export function tallyRound(input: TallyInput): TallyResult {
   };
 }
 
-type Exclusions = Required<Pick<TallyInput, "gone" | "frozen" | "damaged">>;
-
 const emptySet: ReadonlySet<string> = new Set();
-
-/** Returns the verdict for cases that do not depend on the votes, or undefined if the votes decide. */
-function preliminaryVerdict(
-  { nominationId }: Candidate,
-  { members, recused }: VoteCount,
-  { gone, frozen, damaged }: Exclusions,
-  enoughBallots: boolean,
-): Verdict | undefined {
-  if (gone.has(nominationId)) return { outcome: "not-chosen", why: "withdrawn" };
-  if (damaged) return { outcome: "waiting", why: "ballots-damaged" };
-  if (frozen.has(nominationId)) return { outcome: "waiting", why: "frozen" };
-  if (members === recused) return { outcome: "waiting", why: "nobody-may-vote" };
-  if (!enoughBallots) return { outcome: "waiting", why: "no-quorum" };
-  return undefined;
-}
-
-function verdictFromVotes(
-  { passed, shouldReturn }: Pick<VoteCount, "passed" | "shouldReturn">,
-  placement: Placement | undefined,
-  hasAnotherRound: boolean,
-): Verdict {
-  if (!passed) {
-    return shouldReturn
-      ? { outcome: "returned", why: "asked-to-supplement" }
-      : { outcome: "not-chosen", why: "below-threshold" };
-  }
-  switch (placement?.place) {
-    case undefined:
-    case "taken":
-    case "runner-up":
-      return { outcome: "chosen", why: placement?.byLaw ? "women-first" : "passed" };
-    case "beyond":
-      return { outcome: "not-chosen", why: placement.byLaw ? "women-first" : "beyond-quota" };
-    case "tied":
-      return { outcome: hasAnotherRound ? "second-round" : "not-chosen", why: "tie-at-last-place" };
-  }
-}

@@ -51,7 +51,7 @@ export type VoteCount = Pick<
   "agree" | "disagree" | "returned" | "abstain" | "recused" | "absent" | "members" | "basis" | "needed" | "unanimous"
 > & {
   readonly passed: boolean;
-  /** Enough members asked for a supplement. */
+  /** Enough members asked for a supplement, should the nominee not pass. */
   readonly shouldReturn: boolean;
 };
 
@@ -81,6 +81,9 @@ export function countVotes(
   const needed = neededInRound(rule, basis, round);
   const agree = countChoice("agree");
   const returned = countChoice("return");
+  const hasReturningShare = returned >= ceilShare(basis, rule.returning);
+  const wouldPassWithReturns = rule.secondChance === true && agree + returned >= needed;
+
   return {
     agree,
     disagree: countChoice("disagree"),
@@ -93,8 +96,20 @@ export function countVotes(
     needed,
     unanimous: votes.length > 0 && votes.every(({ choice }) => choice === votes[0]?.choice),
     passed: basis > 0 && agree >= needed,
-    shouldReturn: returned > 0 && returned >= ceilShare(basis, rule.returning),
+    shouldReturn: returned > 0 && (hasReturningShare || wouldPassWithReturns),
   };
+}
+
+/**
+ * Whether only silence failed a nominee: its agreements and returns have the required share of the ballots cast on it,
+ * and with the silent members they would pass it at full turnout.
+ */
+export function isFailedBySilence(count: VoteCount, rule: VoteRule): boolean {
+  const { agree, disagree, returned, abstain, absent, members, recused } = count;
+  const support = agree + returned;
+  const neededOfCast = votesNeeded(rule.passing, support + disagree + abstain);
+  const neededAtFullTurnout = votesNeeded(rule.passing, thresholdBasis(rule, members, recused, 0));
+  return support >= neededOfCast && support + absent >= neededAtFullTurnout;
 }
 
 /** A nominee's best possible outcome, before any votes are cast. */

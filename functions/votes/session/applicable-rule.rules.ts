@@ -1,7 +1,13 @@
 import { formatDocumentCitation } from "#functions/nominations/letters/bases.rules.ts";
 import type { AwardCode } from "#schemas/catalogue/awards.ts";
 import { legacyVoteRules } from "#schemas/catalogue/votes/legacy-vote-rules.ts";
-import { type AwardRule, defaultClusterRule, voteRules, blocRule } from "#schemas/catalogue/votes/vote-rules.ts";
+import {
+  type AwardRule,
+  ballotRule,
+  defaultClusterRule,
+  voteRules,
+  blocRule,
+} from "#schemas/catalogue/votes/vote-rules.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
 import { type VotingBody, regulationAppliesTo } from "#schemas/rules/votes/regulation-scope.rules.ts";
 import { isInForce } from "#schemas/values/dates.ts";
@@ -49,7 +55,10 @@ export function resolveSessionRules(
 ): NonNullable<Session["rules"]> {
   const awards = new Set(candidates.map(({ award }) => award));
   return Object.fromEntries(
-    Array.from(awards, (award) => [award, VoteRule.parse(resolveVoteRule(body, award, day, regulations))]),
+    Array.from(awards, (award) => [
+      award,
+      VoteRule.parse({ ...resolveVoteRule(body, award, day, regulations), ...ballotRule }),
+    ]),
   );
 }
 

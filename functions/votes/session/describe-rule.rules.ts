@@ -1,8 +1,10 @@
 import type { AwardCode } from "#schemas/catalogue/awards.ts";
 import type { Language } from "#schemas/primitives.ts";
 import { hasLimitedPlaces } from "#schemas/rules/votes/rounds.rules.ts";
+import { toLocalDate } from "#schemas/values/dates.ts";
 import type { Session } from "#schemas/votes/session.ts";
 import type { VoteRule } from "#schemas/votes/vote-rule.ts";
+import { sessionRule, type SessionRules } from "./applicable-rule.rules.ts";
 import { blocVoteMessages } from "./bloc-votes.messages.ts";
 import { openingMessages } from "./open/opening.messages.ts";
 import { voteMessages } from "./votes.messages.ts";
@@ -46,8 +48,22 @@ export function describeRanking(
   return ties === "by-score" && hasScores ? `${order} ${messages.byScore}` : order;
 }
 
+/** Says when a nominee that does not pass is returned or waits. The awards of one session share this rule. */
+export function describeFailing(
+  session: SessionRules & Pick<Session, "body" | "candidates" | "opensAt">,
+  language: Language,
+): string {
+  const [first] = session.candidates;
+  if (!first) return "";
+
+  const messages = voteMessages[language].failing;
+  const { returning, secondChance } = sessionRule(session, first.award, toLocalDate(session.opensAt));
+  if (!secondChance) return messages.byShare(returning);
+  return `${messages.returned(returning)} ${messages[session.body]} ${messages.source}`;
+}
+
 /**
- * Describes a voting rule, one sentence per item. Tie-breaking and rounds are included only for awards with limited
+ * Describes an award's voting rule, one sentence per item. Tie-breaking and rounds are included only for awards with limited
  * places.
  */
 export function describeVoteRule(
@@ -60,7 +76,6 @@ export function describeVoteRule(
   const lastTie = session.allianceId === undefined ? messages.rounds(rule.rounds) : blocVoteMessages[language].tie.rule;
   return [
     `${describePassingShare(rule.passing, language)}, ${messages.basis[rule.absent][rule.basis]}.`,
-    messages.returning(rule.returning.parts, rule.returning.of),
     ...(hasLimitedPlaces({ award }) ? [describeRanking(rule, session, language), lastTie] : []),
     describeRuleSource(rule, language),
   ];

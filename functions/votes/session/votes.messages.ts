@@ -2,11 +2,13 @@ import { defineMessages } from "#functions/platform/messages/catalogue.ts";
 import { sessionRules } from "#schemas/catalogue/votes/session-rules.ts";
 import { withCount } from "#schemas/values/plural.ts";
 import type { SessionResult, WorkerCounts } from "#schemas/votes/session.ts";
-import type { PlacesByKind, VoteRule } from "#schemas/votes/vote-rule.ts";
+import type { PlacesByKind, Share, VoteRule } from "#schemas/votes/vote-rule.ts";
 
 export type ResultFigures = {
   readonly runnerUp?: true | undefined;
   readonly ranking?: VoteRule["ranking"];
+  readonly secondChance?: true | undefined;
+  readonly isFailedBySilence?: true | undefined;
   readonly agree: number;
   readonly returned: number;
   readonly basis: number;
@@ -37,6 +39,11 @@ const stillTied = ({ agree, basis, ranking }: ResultFigures, isFirstRound = fals
     ? `${isFirstRound ? "Xếp" : "Vẫn xếp"} ngang nhau (${agree}/${basis} phiếu đồng ý)`
     : `${isFirstRound ? "Bằng" : "Vẫn bằng"} phiếu (${agree}/${basis})`;
 
+/** A vote without `secondChance` returned only by the share of requests, and keeps its words for `verify`. */
+function wouldPassWithReturns({ secondChance, agree, returned, needed }: ResultFigures): boolean {
+  return secondChance === true && agree + returned >= needed;
+}
+
 /** Messages about vote results, used on pages, in the minutes and on the nominee's timeline. */
 export const voteMessages = defineMessages({
   vi: {
@@ -46,6 +53,16 @@ export const voteMessages = defineMessages({
     withheld: `Có dưới ${sessionRules.minVotersForSecrecy} phiếu nên không công bố số phiếu, để giữ bí mật lá phiếu.`,
     noQuorum: (present: number, mayVote: number, quorum: number) =>
       `Chỉ có ${present} trên ${mayVote} thành viên bỏ phiếu, trong khi cần ít nhất ${quorum}, nên chưa quyết định gì, không công bố số phiếu và các đề nghị được giữ lại cho phiên sau.`,
+    withheldUntilNextVote: "Hồ sơ chờ phiên sau. Không công bố số phiếu, để phiên đó không làm lộ lá phiếu của ai.",
+    failing: {
+      byShare: ({ parts, of }: Share) =>
+        `Không đạt mà từ ${parts}/${of} trở lên đề nghị bổ sung thì hồ sơ được trả lại.`,
+      returned: ({ parts, of }: Share) =>
+        `Hồ sơ không đạt được trả lại nếu phiếu đồng ý cộng phiếu trả lại đủ số phiếu cần để đạt, hoặc nếu từ ${parts}/${of} trở lên đề nghị bổ sung.`,
+      council: "Nếu không được trả lại, và chưa đạt chỉ vì có thành viên không bỏ phiếu, hồ sơ chờ phiên sau.",
+      cluster: "Nếu không còn suất nào thì hồ sơ không được trả lại.",
+      source: "Các quy tắc này là mặc định của hệ thống, không lấy từ nghị định.",
+    },
     withheldReturn:
       "Đề nghị bổ sung hồ sơ. Ý kiến cụ thể không được công bố để giữ bí mật lá phiếu; xin liên hệ Ban Tổ chức cán bộ.",
     placesByKind: ({ alliance, cooperative }: PlacesByKind) =>
@@ -91,8 +108,14 @@ export const voteMessages = defineMessages({
           : `Không đạt: ${agree}/${basis} phiếu đồng ý, cần ít nhất ${needed}.`,
       "beyond-quota": ({ agree, basis, rank }: ResultFigures) =>
         `Đủ phiếu (${agree}/${basis}) nhưng ${rank === 0 ? "xếp" : `xếp thứ ${rank},`} ngoài số cờ được đề nghị.`,
-      "asked-to-supplement": ({ agree, basis, needed, returned }: ResultFigures) =>
-        `Chưa đạt (${agree}/${basis}, cần ${needed}); ${returned} thành viên, từ một phần ba trở lên, đề nghị bổ sung hồ sơ.`,
+      "asked-to-supplement": (result: ResultFigures) => {
+        const { agree, basis, needed, returned } = result;
+        return wouldPassWithReturns(result)
+          ? `Chưa đạt (${agree}/${basis}, cần ${needed}); ${returned} thành viên đề nghị bổ sung hồ sơ, và nếu họ đồng ý thì đủ phiếu.`
+          : `Chưa đạt (${agree}/${basis}, cần ${needed}); ${returned} thành viên, từ một phần ba trở lên, đề nghị bổ sung hồ sơ.`;
+      },
+      "no-place-left": ({ agree, basis, needed, returned }: ResultFigures) =>
+        `Không đạt: ${agree}/${basis} phiếu đồng ý, cần ít nhất ${needed}. Có ${returned} thành viên đề nghị bổ sung, nhưng không còn suất nào, nên hồ sơ không được trả lại để sửa.`,
       "tie-at-last-place": (result: ResultFigures) =>
         result.hasNextRound
           ? `${tiedOnVotes(result)} ở vị trí cuối cùng, nên bỏ phiếu vòng hai.`
@@ -101,7 +124,10 @@ export const voteMessages = defineMessages({
         const { chosen, workers, law } = result;
         return `${tiedOnVotes(result)} ở vị trí cuối cùng. ${law.citation} ưu tiên tập thể có từ ${law.percent}% là nữ; ${workers ? `tập thể này có ${workers.women}/${workers.all} người là nữ` : "báo cáo của tập thể này không ghi số nữ"}, nên ${chosen ? "được chọn trước" : "xếp sau"}.`;
       },
-      "no-quorum": () => "Không đủ số thành viên bỏ phiếu, nên hồ sơ được giữ lại cho phiên sau.",
+      "no-quorum": ({ isFailedBySilence }: ResultFigures): string =>
+        isFailedBySilence
+          ? "Kết quả còn tùy thuộc vào thành viên chưa bỏ phiếu, nên hồ sơ được giữ lại cho phiên sau. Không công bố số phiếu, để giữ bí mật lá phiếu."
+          : "Không đủ số thành viên bỏ phiếu, nên hồ sơ được giữ lại cho phiên sau.",
       "ballots-damaged": () =>
         "Có phiếu trong hòm bị thay, bị thêm hoặc bị mất, nên không quyết định gì và hồ sơ được giữ lại cho phiên sau.",
       "nobody-may-vote": () =>
@@ -122,6 +148,17 @@ export const voteMessages = defineMessages({
     withheld: `Fewer than ${sessionRules.minVotersForSecrecy} ballots were cast, so the counts are not published, to keep them secret.`,
     noQuorum: (present: number, mayVote: number, quorum: number) =>
       `Only ${present} of ${withCount(mayVote, "member")} voted, but at least ${withCount(quorum, "was", "were")} needed. Nothing was decided, no counts are published, and the nominations are kept for a later session.`,
+    withheldUntilNextVote:
+      "It waits for a later session. Its counts are not published, so that the next vote reveals nobody's ballot.",
+    failing: {
+      byShare: ({ parts, of }: Share) =>
+        `A nominee that does not pass is returned if ${parts}/${of} or more ask for a supplement.`,
+      returned: ({ parts, of }: Share) =>
+        `A nominee that does not pass is returned if its agreements and returns together would pass it, or if ${parts}/${of} or more ask for a supplement.`,
+      council: "Otherwise, if it failed only because members did not vote, it waits for a later session.",
+      cluster: "It is not returned if no place is left.",
+      source: "These rules are system defaults, and come from no decree.",
+    },
     withheldReturn:
       "A supplement was requested. The reasons are not published, to keep the ballots secret; please contact the Organisation and Personnel Board.",
     placesByKind: ({ alliance, cooperative }: PlacesByKind) =>
@@ -165,15 +202,24 @@ export const voteMessages = defineMessages({
           : `Did not pass: ${agree} of ${basis} agree, ${needed} needed.`,
       "beyond-quota": ({ agree, basis, rank }: ResultFigures) =>
         `Enough votes (${agree} of ${basis}), but ${rank === 0 ? "its rank" : `rank ${rank}`} is beyond the number of flags.`,
-      "asked-to-supplement": ({ agree, basis, needed, returned }: ResultFigures) =>
-        `Did not pass (${agree} of ${basis}, ${needed} needed); ${withCount(returned, "member")}, a third or more, asked for a supplement.`,
+      "asked-to-supplement": (result: ResultFigures) => {
+        const { agree, basis, needed, returned } = result;
+        return wouldPassWithReturns(result)
+          ? `Did not pass (${agree} of ${basis}, ${needed} needed); ${withCount(returned, "member")} asked for a supplement, and it would have passed with their agreement.`
+          : `Did not pass (${agree} of ${basis}, ${needed} needed); ${withCount(returned, "member")}, a third or more, asked for a supplement.`;
+      },
+      "no-place-left": ({ agree, basis, needed, returned }: ResultFigures) =>
+        `Did not pass: ${agree} of ${basis} agree, ${needed} needed. ${withCount(returned, "member")} asked for a supplement, but no place was left, so the dossier is not returned for correction.`,
       "tie-at-last-place": ({ agree, basis, round, hasNextRound }: ResultFigures) =>
         hasNextRound
           ? `Tied for the last place (${agree} of ${basis} agree), so there is a second round.`
           : `${round === 1 ? "Tied" : "Still tied"} for the last place (${agree} of ${basis} agree) after round ${round}.`,
       "women-first": ({ agree, basis, chosen, workers, law }: ResultFigures) =>
         `Tied for the last place (${agree} of ${basis} agree). ${law.citation} gives preference to collectives in which ${law.percent}% or more are women; ${workers ? `here ${workers.women} of ${workers.all} are` : "this nominee's report does not say how many are"}, so it ranks ${chosen ? "first" : "after them"}.`,
-      "no-quorum": () => "Too few members voted, so the nomination is kept for a later session.",
+      "no-quorum": ({ isFailedBySilence }: ResultFigures) =>
+        isFailedBySilence
+          ? "The result depends on members who did not vote, so the nomination is kept for a later session. Its counts are not published, to keep the ballots secret."
+          : "Too few members voted, so the nomination is kept for a later session.",
       "ballots-damaged": () =>
         "Ballots in the box were replaced, added or removed, so nothing was decided. The nomination is kept for a later session.",
       "nobody-may-vote": () =>

@@ -16,7 +16,7 @@ export type TieBreakOptions = {
   readonly offered: readonly Id[];
   readonly places: number;
   /** If places are split by kind: the offered nominees of each kind, and how many of them to choose. */
-  readonly pools?: readonly PlacePool[];
+  readonly pools?: readonly Pick<PlacePool, "nominationIds" | "places">[];
 };
 
 export function tieReasonField(language: Language) {

@@ -107,7 +107,7 @@ export const workLabels = defineMessages<Readonly<Record<WorkKind, Labels>>>({
     lateRefusal: ["Chase the answer to a proposed refusal", "dossiers", "See and resolve"],
     unanswerableRefusal: ["Nobody can answer a proposed refusal", "dossiers", "See and resolve"],
     overdue: ["Chase late answers", "dossiers", "See and resolve"],
-    undecided: ["A vote had no result and must be held again", "dossiers", "See the dossiers"],
+    undecided: ["A vote left dossiers undecided and must be held again", "dossiers", "See the dossiers"],
     stalled: ["Remove an obstacle", "dossiers", "See and resolve"],
     secondPerson: ["Appoint a second person to confirm", "items", "Appoint someone"],
     silentReviewer: ["Phone the province’s silent reviewer", "dossiers", "See and resolve"],

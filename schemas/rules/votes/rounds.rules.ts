@@ -39,6 +39,8 @@ export type SessionPlaces = Pick<
 export type PlacePool = {
   readonly nominationIds: readonly string[];
   readonly places: number;
+  /** The places that earlier rounds kept for frozen nominees. They are not among `places`. */
+  readonly keptPlaces: number;
 };
 
 /**
@@ -62,6 +64,7 @@ export function roundPlacePools(
     return {
       nominationIds,
       places: places - taken.length,
+      keptPlaces: taken.filter(({ why }) => why === "frozen").length,
     };
   };
   if (!placesByKind) return [buildPool(candidates, flagPlaces + meritPlaces)];

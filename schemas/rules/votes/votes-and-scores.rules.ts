@@ -1,8 +1,8 @@
-import { sessionRules } from "../../catalogue/votes/session-rules.ts";
 import type { Id } from "../../primitives.ts";
 import type { RankComparison, RankedNominee } from "../../report-sums.ts";
 import type { Candidate, CandidateResult, Session } from "../../votes/session.ts";
 import type { VoteRule } from "../../votes/vote-rule.ts";
+import { hasSecretCounts } from "./secret-counts.rules.ts";
 import { measureSupport } from "./support.rules.ts";
 
 type Entry = Pick<RankedNominee, "nominationId" | "name" | "score" | "chosen"> & { readonly support: number };
@@ -10,7 +10,7 @@ type Entry = Pick<RankedNominee, "nominationId" | "name" | "score" | "chosen"> &
 /**
  * Compares an announced session's ranking by votes with its ranking by appraised score, once for each award with at
  * least two scored nominees. It uses the first round, which included every candidate. To keep ballots secret, it
- * reports ranks rather than vote counts and omits nominees with too few votes. A bloc's vote is not compared, because
+ * reports ranks rather than vote counts and omits nominees with secret counts. A bloc's vote is not compared, because
  * the comparison is a national report.
  */
 export function compareVotesWithScores(session: Session): RankComparison[] {
@@ -62,13 +62,14 @@ export const sortByDisagreement = (comparisons: readonly RankComparison[]): Rank
 
 function toEntry(
   { nominationId, name, appraisedScore }: Candidate,
-  { agree, disagree, returned, abstain, basis, why }: CandidateResult,
+  result: CandidateResult,
   rule: VoteRule | undefined,
 ): Omit<Entry, "chosen"> | undefined {
+  const { agree, disagree, returned, abstain, basis, why } = result;
   const answered = agree + disagree + returned + abstain;
   if (appraisedScore === undefined || basis === 0) return undefined;
   if (why === "withdrawn" || why === "frozen") return undefined;
-  if (answered < sessionRules.minVotersForSecrecy) return undefined;
+  if (hasSecretCounts(result)) return undefined;
   // A vote without `ranking` compares shares, because recused members make the bases differ.
   const support = rule?.ranking ? measureSupport(rule, { agree, cast: answered }) : agree / basis;
   return { nominationId, name, score: appraisedScore, support };

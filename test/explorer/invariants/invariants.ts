@@ -19,6 +19,7 @@ import { watchConfirmations } from "./second-person.ts";
 import { checkSignerLinks } from "./signers.ts";
 import { checkStandings } from "./standings.ts";
 import { checkUploads } from "./uploads.ts";
+import { checkVerdicts } from "./verdicts.ts";
 
 /** The host writes its log a quarter of a second late. */
 const logDelayMs = 300;
@@ -69,6 +70,7 @@ export function watchInvariants(world: World) {
       checkCounters(world);
       checkEndings(world, changes);
       checkChosen(world, changes);
+      checkVerdicts(world, changes);
       checkEndedSeats(world, changes);
       checkDuplicates(world, changes);
       checkPrintedNames(world, changes);

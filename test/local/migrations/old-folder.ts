@@ -26,6 +26,7 @@ const archivedAt = {
   "format-9-open-vote": "2022-10-18T02:44:07Z",
   "format-10-open-vote": "2022-10-10T04:52:33Z",
   "format-11-open-vote": "2022-10-10T03:02:24Z",
+  "format-12-open-vote": "2022-10-10T02:39:55Z",
 };
 
 export type FixtureName = keyof typeof archivedAt;

@@ -270,6 +270,8 @@ type Sample = {
   readonly openBallots: number;
   /** The API leaves out a province's own votes, so `facts.json` does not list these. */
   readonly blocSessionIds: readonly string[];
+  /** The nominees that the remaining voters oppose, so that a contested list does not end in a tie. */
+  readonly opposed?: readonly string[];
   /** The number that the waiting decision gets. */
   readonly nextDecision: number;
   /** Checks of what only some samples hold. */
@@ -300,12 +302,20 @@ const samples: readonly Sample[] = [
     checks: [showsUnsignedPledge, confirmsFiledCopy, countsTimelyPress],
   },
   { ...plain, name: "format-11-open-vote", seats: 37 },
+  {
+    ...plain,
+    name: "format-12-open-vote",
+    seats: 37,
+    openBallots: 6,
+    blocSessionIds: ["s-kd8o82z2hzim6eh0"],
+    opposed: ["HTX lúa gạo Mẫu", "HTX mắc ca Mẫu"],
+  },
 ];
 
 describe.each(samples)(
   "$name, in order",
   { shuffle: false },
-  ({ name, seats, openBallots, blocSessionIds, nextDecision, checks }) => {
+  ({ name, seats, openBallots, blocSessionIds, nextDecision, checks, opposed = [] }) => {
     const upgraded = useSample(name);
     itOpensWhole(upgraded, seats);
 
@@ -383,7 +393,8 @@ describe.each(samples)(
       // A council member has a second link, from the email about a unit's answer.
       const onePerVoter = [...new Map(unused.map((path) => [links[path]?.to, path])).values()];
       expect(onePerVoter).toHaveLength(openBallots);
-      for (const link of onePerVoter) expect(await castByLink(host.url, link, () => "agree")).toBe(true);
+      const chooseVote = (nominee: string) => (opposed.includes(nominee) ? "disagree" : "agree");
+      for (const link of onePerVoter) expect(await castByLink(host.url, link, chooseVote)).toBe(true);
       for (const link of unused) expect(await castByLink(host.url, link, () => "agree")).toBe(false);
       for (const link of linksOf(upgraded, "sign")) await signByLink(host.url, link);
 
@@ -446,5 +457,32 @@ describe("format-10-open-vote, in order", { shuffle: false }, () => {
   it("answers every emailed link as before, after a sweep", async () => {
     const links = Object.entries(upgraded.folder.facts().links);
     await expectLinksToOutlastSweep(upgraded, Object.fromEntries(links.map(([path, { status }]) => [path, status])));
+  });
+});
+
+describe("the open cluster vote of format-12-open-vote", () => {
+  const upgraded = useSample("format-12-open-vote");
+
+  it("rejects by its old rule a nominee that a new vote would return, and verifies", async () => {
+    const { host, folder } = upgraded;
+    const { links } = folder.facts();
+    const answersOnPoKo = {
+      [demoUsers.voters["Đắk Nông"]]: { returnReason: "Thiếu chữ ký." },
+      [demoUsers.voters["Đắk Lắk"]]: "disagree",
+      // Its own province is not asked.
+      [demoUsers.voters["Kon Tum"]]: "agree",
+    } as const;
+
+    for (const [voter, answer] of Object.entries(answersOnPoKo)) {
+      const link = linksOf(upgraded, "ballot").find((path) => links[path]?.to === voter) ?? "";
+      await castByLink(host.url, link, (name) => (name.includes("Pô Kô") ? answer : "agree"));
+    }
+
+    const get = await createApiClient(host, demoUsers.desk);
+    const rejected = { agree: 2, returned: 1, needed: 3, outcome: "not-chosen", why: "below-threshold" };
+    const nominees = [rejected, { outcome: "chosen" }, { outcome: "chosen" }];
+    await expect.poll(() => get("sessions/s-wrsowtktm3vsaiwx")).toMatchObject({ result: { nominees } });
+    await host.settled();
+    expect(await verifyAll(host)).toEqual([]);
   });
 });

@@ -122,8 +122,6 @@ export const openingMessages = defineMessages({
           "all-members": "tính trên số thành viên đã bỏ phiếu và người không được bỏ phiếu cho đối tượng đó",
         },
       },
-      returning: (parts: number, of: number) =>
-        `Không đạt mà từ ${parts}/${of} trở lên đề nghị bổ sung thì hồ sơ được trả lại.`,
       rounds: (rounds: number) =>
         rounds === 1
           ? "Bằng nhau ở vị trí cuối cùng thì chủ tọa quyết định ngay, không bỏ phiếu lại."
@@ -253,8 +251,6 @@ export const openingMessages = defineMessages({
           "all-members": "out of the members who voted on the nominee and those who are recused",
         },
       },
-      returning: (parts: number, of: number) =>
-        `A nominee that does not pass is returned if ${parts}/${of} or more ask for a supplement.`,
       rounds: (rounds: number) =>
         rounds === 1
           ? "If there is a tie for the last place, the chair decides without another round."

@@ -22,7 +22,7 @@ import { computePassRequirement, roundQuorum } from "../../results/thresholds.ru
 import { sessionRule } from "../applicable-rule.rules.ts";
 import { blocVoteMessages } from "../bloc-votes.messages.ts";
 import { DayOffNotice } from "../day-off-notice.page.tsx";
-import { describeVoteRule } from "../describe-rule.rules.ts";
+import { describeFailing, describeVoteRule } from "../describe-rule.rules.ts";
 import { earlyVoteMessages } from "../early/early-vote.messages.ts";
 import { EarlyVoteNotice } from "../early/early-vote.page.tsx";
 import { describeMeeting } from "../meeting.rules.ts";
@@ -193,7 +193,15 @@ function NomineeTable({ session }: NomineeTableProps) {
 type CountingRulesProps = {
   readonly session: Pick<
     Session,
-    "candidates" | "opensAt" | "flagPlaces" | "allianceId" | "meritPlaces" | "placesByKind" | "regulations" | "rules"
+    | "body"
+    | "candidates"
+    | "opensAt"
+    | "flagPlaces"
+    | "allianceId"
+    | "meritPlaces"
+    | "placesByKind"
+    | "regulations"
+    | "rules"
   >;
 };
 
@@ -217,6 +225,7 @@ function CountingRules({ session }: CountingRulesProps) {
           <BulletList items={describeVoteRule(sessionRule(session, award, day), award, session, language)} />
         </>
       ))}
+      <p>{describeFailing(session, language)}</p>
       {session.flagPlaces !== undefined && (
         <p>
           {session.allianceId === undefined

@@ -8,7 +8,7 @@ import type { Session } from "#schemas/votes/session.ts";
 import { PublishedVoteLists } from "../../results/entry-lists.page.tsx";
 import { finalResults } from "../../results/results.rules.ts";
 import { sessionRule } from "../applicable-rule.rules.ts";
-import { describeBasis, describeRanking } from "../describe-rule.rules.ts";
+import { describeBasis, describeFailing, describeRanking } from "../describe-rule.rules.ts";
 import { sessionMessages } from "../sessions.messages.ts";
 import { voteMessages } from "../votes.messages.ts";
 
@@ -39,6 +39,7 @@ export function ResultDetails({ session, facts }: Props) {
             {Array.from(bases, (basis) => (
               <p>{basis}</p>
             ))}
+            <p>{describeFailing(session, language)}</p>
             {ranked && (
               <p>
                 {describeRanking(sessionRule(session, ranked.award, toLocalDate(session.opensAt)), session, language)}
