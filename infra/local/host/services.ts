@@ -50,7 +50,7 @@ type ServiceOptions = {
 };
 
 /** The service endpoints, and the emulators that the host inspects directly. */
-type Services = {
+export type Services = {
   readonly endpoints: Endpoints;
   /** Undefined when an external DynamoDB is used. */
   readonly dynamodb: DynamodbEmulator | undefined;
@@ -130,7 +130,7 @@ export async function startServices(options: ServiceOptions): Promise<Services> 
     startStates({
       file: join(serviceFolder, "states.sqlite"),
       syncsCommits: options.isServer === true,
-      unknownCallers: options.isServer ? "refused" : options.isDemo ? "read-executions" : "own-machines",
+      unknownCallers: chooseUnknownCallerAccess(options),
       ...(options.onExecutionFailed && { onFailed: options.onExecutionFailed }),
       clock,
       access,
@@ -160,6 +160,14 @@ export async function startServices(options: ServiceOptions): Promise<Services> 
     mailbox: ses && "list" in ses ? ses : undefined,
     close: () => running.disposeAsync(),
   };
+}
+
+function chooseUnknownCallerAccess({
+  isServer,
+  isDemo,
+}: ServiceOptions): "own-machines" | "read-executions" | "refused" {
+  if (isServer) return "refused";
+  return isDemo ? "read-executions" : "own-machines";
 }
 
 /** Like `Promise.all`, but waits for all to settle first, so that everything that started can be stopped. */

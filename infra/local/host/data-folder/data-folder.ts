@@ -7,7 +7,7 @@ import { tryLockFile } from "./file-lock.ts";
 import { assertDataFolderWritable } from "./writable-folder.ts";
 
 /** A data folder locked by this host until it is released or the process ends. */
-type DataFolder = {
+export type DataFolder = {
   readonly path: string;
   /** Whether the previous owner died without releasing the folder. */
   readonly wasAbandoned: boolean;

@@ -10,7 +10,7 @@ import { StartFailure } from "../../errors.ts";
 import { localConfig } from "../local-config.ts";
 
 /** The `SEAL_DIR` folder with an organisation's own seal, and its signing key if it has one. */
-type SealFolder = { readonly path: string; readonly key: KeyObject | undefined };
+export type SealFolder = { readonly path: string; readonly key: KeyObject | undefined };
 
 const sealFileNames = ["certificate.pem", "seal.png", "signature.png", "time-roots.pem"] as const;
 

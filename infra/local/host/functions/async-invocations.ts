@@ -13,7 +13,7 @@ const PendingInvocation = z.object({ name: z.string(), payload: z.string(), orde
 type PendingInvocation = z.infer<typeof PendingInvocation>;
 
 /** Runs Lambda's asynchronous (`Event`) invocations. */
-type AsyncInvoker = {
+export type AsyncInvoker = {
   /** Stores an invocation on disk, so that it survives a crash, and starts it. */
   readonly enqueue: (name: string, payload: string) => void;
   /** Starts the invocations that an earlier process left unfinished. */

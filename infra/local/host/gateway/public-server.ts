@@ -7,7 +7,7 @@ import { maxBodyBytes, readReservedBody } from "./limited-body.ts";
 import { listenOnLoopback } from "./loopback.ts";
 import { sendReply } from "./send-reply.ts";
 
-type PublicServer = {
+export type PublicServer = {
   readonly url: string;
   /** Starts passing requests to `listener`. Until then, they get a 503. */
   readonly serve: (listener: RequestListener) => void;

@@ -18,7 +18,7 @@ import { endpointVariables } from "../settings.ts";
 import { detectFormat } from "./detect-format.ts";
 import { readFolderMarker, writeFolderMarker } from "./folder-marker.ts";
 
-type FolderState = Pick<FormatMarker, "completed" | "format">;
+export type FolderState = Pick<FormatMarker, "completed" | "format">;
 
 /**
  * Checks a locked data folder and runs the migrations that the services need before they start. It only adds files, so

@@ -29,7 +29,7 @@ type WatchOptions = {
   readonly onFatalError: (error: unknown) => void;
 };
 
-type OperationWatch = {
+export type OperationWatch = {
   /** Like `invoke`, but it supplies the outages to scheduled checks, and checks before each count. */
   readonly invoke: Invoke;
   /** Whether the data is a copy that has not been declared live. */
