@@ -1,3 +1,6 @@
+import { finishCancellation } from "#functions/decisions/cancel/finish-cancellation.ts";
+import { finishPaper } from "#functions/nominations/province-submission/finish-issue.ts";
+import { finishMeeting } from "#functions/votes/bloc-meeting/apply-meeting.ts";
 import { finishClosedNomination } from "#functions/nominations/lifecycle/answer-stage.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
@@ -13,6 +16,9 @@ export const followUpDelaySeconds = 120;
  */
 const finishers = {
   "closed-nomination": finishClosedNomination,
+  "cancelled-decision": finishCancellation,
+  "answered-meeting": finishMeeting,
+  "recorded-paper": finishPaper,
 } satisfies Record<FollowUpKind, (deps: never, recordId: string) => Promise<unknown>>;
 
 /** What every finisher needs. */

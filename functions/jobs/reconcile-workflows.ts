@@ -1,3 +1,10 @@
+import type { RedraftDeps } from "#functions/decisions/cancel/redraft-decision.ts";
+import { finishAbandonedDraft } from "#functions/decisions/draft/finish-abandoned-draft.ts";
+import type { Nomination } from "#schemas/nominations/nomination.ts";
+import { loadLogSince, startOfReview } from "#functions/votes/seats/changed-voters/load-voter-changes.ts";
+import { hasUntoldSuccessor, recordMissedHandovers } from "#functions/votes/seats/follow-seat-log.ts";
+import { wakeSession } from "#functions/votes/session/manage/wake-session.ts";
+import type { SeatEvent } from "#schemas/registry/seat-change.ts";
 import { cancelIfNoAwardeesLeft } from "#functions/decisions/record/end-decision.ts";
 import { idleThresholdSeconds } from "#functions/nominations/stages/reconcile-nomination.ts";
 import { StaleWrite } from "#functions/platform/pure/errors.ts";
@@ -19,21 +26,24 @@ import { createSweepSteps, type SweepSteps } from "./sweep-steps.ts";
 type SessionDeps = WithdrawalDeps & VoterChangeDeps & Pick<Deps, "executions" | "links" | "publicUrl">;
 
 /**
- * Reconciles unfinished sessions with their workflows: starts or restarts missing executions, and resumes those that
- * missed a cancellation or the chair's decision. A complete vote needs nothing, since its workflow counts at closing
- * time. Also marks the nominees that have left a vote, and follows a tie-breaker's seat. Returns the number of sessions
- * recovered.
+ * Reconciles unfinished sessions with their workflows: starts or restarts missing executions, and wakes those that
+ * missed an act. A complete vote needs nothing, since its workflow counts at closing time. Also marks the nominees that
+ * have left a vote, and follows the seats of voters and tie-breakers. Returns the number of sessions recovered.
  */
 export async function reconcileSessions(
   deps: SessionDeps,
-  { attemptEach }: SweepSteps = createSweepSteps(),
+  { attempt, attemptEach }: SweepSteps = createSweepSteps(),
 ): Promise<number> {
   const unfinished = await deps.sessions.listUnfinished();
-  const results = await attemptEach("Reconcile session", unfinished, ({ id }) => reconcileSession(deps, id));
+  const hasOpenVote = unfinished.some(({ state }) => state === "open");
+  const loadSeatLog = () => loadLogSince(deps, startOfReview(deps.clock.now()));
+  const seatLog = (hasOpenVote ? await attempt("Load seat log", loadSeatLog) : undefined) ?? [];
+
+  const results = await attemptEach("Reconcile session", unfinished, ({ id }) => reconcileSession(deps, id, seatLog));
   return results.filter(Boolean).length;
 }
 
-async function reconcileSession(deps: SessionDeps, id: Id): Promise<boolean> {
+async function reconcileSession(deps: SessionDeps, id: Id, seatLog: readonly SeatEvent[]): Promise<boolean> {
   const { sessions, executions, clock } = deps;
   // A session of an earlier release has no list of changed voters.
   const listed = await sessions.find(id);
@@ -41,12 +51,13 @@ async function reconcileSession(deps: SessionDeps, id: Id): Promise<boolean> {
   const stored = await sessions.find(id);
   // The session may have finished since it was listed.
   if (!stored || stored.done) return false;
-  const session = await followTieBreakerSeat(deps, await recordWithdrawals(deps, stored));
+  const seated = stored.state === "open" ? await recordMissedHandovers(deps, stored, seatLog) : stored;
+  const session = await followTieBreakerSeat(deps, await recordWithdrawals(deps, seated));
   if (session.state === "cancelled" && session.taskToken === undefined) return false;
   const seconds = secondsBetween(clock.now(), session.closesAt);
   const status = await executions.getStatus("session", session);
   if (status === "running") {
-    if (await resumeIfSettled({ executions }, session)) return true;
+    if (await wakeSession(deps, session, await hasUntoldSuccessor(deps, session))) return true;
     if (!isLateToFinish(session, clock.now())) return false;
   }
   const next = status === "absent" ? session : await sessions.save({ ...session, runs: (session.runs ?? 1) + 1 });
@@ -64,14 +75,14 @@ function isLateToFinish({ state, results, chairDecision }: Session, now: Instant
   return decidedAt !== undefined && decidedAt <= addSeconds(now, -idleThresholdSeconds);
 }
 
-/** Resumes a workflow that missed a cancellation or the chair's decision. An expired task token is harmless. */
-async function resumeIfSettled(
-  { executions }: Pick<Deps, "executions">,
-  { state, taskToken, chairDecision }: Session,
-): Promise<boolean> {
-  const outcome = state === "cancelled" ? "cancelled" : state === "tied" && chairDecision ? "settled" : undefined;
-  if (taskToken === undefined || outcome === undefined) return false;
-  return (await executions.resume(taskToken, { outcome })) === "resumed";
+/** Drafts each decision that these nominations were claimed for, once. */
+export async function finishAbandonedDrafts(
+  deps: RedraftDeps,
+  claimed: readonly Nomination[],
+  { attemptEach }: SweepSteps,
+): Promise<void> {
+  const onePerDecision = [...new Map(claimed.map((nomination) => [nomination.decisionId, nomination])).values()];
+  await attemptEach("Finish abandoned draft", onePerDecision, (nomination) => finishAbandonedDraft(deps, nomination));
 }
 
 /**

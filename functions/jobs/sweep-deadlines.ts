@@ -1,3 +1,4 @@
+import { hasAbandonedClaim } from "#functions/decisions/draft/drafting-work.rules.ts";
 import * as providers from "#functions/adapters/providers.ts";
 import { loadUnitContexts } from "#functions/nominations/concerns/load-unit-contexts.ts";
 import { refreshConcerns } from "#functions/nominations/concerns/refresh-concerns.ts";
@@ -33,7 +34,7 @@ import { createVoteObstacleMarker } from "./mark-vote-obstacles.ts";
 import { applyAllianceMergers, type ApplyMergers } from "./mergers/apply-mergers.ts";
 import { createClusterReassigner } from "./mergers/reassign-to-cluster.ts";
 import { moveFromDayOff } from "./move-from-day-off.ts";
-import { reconcileDecisions, reconcileSessions } from "./reconcile-workflows.ts";
+import { finishAbandonedDrafts, reconcileDecisions, reconcileSessions } from "./reconcile-workflows.ts";
 import { recordAwaitedApprovals } from "./record-awaited-approvals.ts";
 import { askHolders } from "./reminders/ask-holders.ts";
 import { type Findings, saveEscalations } from "./reminders/follow-up.ts";
@@ -60,6 +61,7 @@ const dependencies = [
   providers.registrySheets,
   providers.seatChanges,
   providers.sessions,
+  providers.submissions,
   providers.taskSources,
   providers.stalls,
   providers.waitingCounts,
@@ -95,7 +97,7 @@ export async function sweepDeadlines(deps: DepsFrom<typeof dependencies>): Promi
     reminders.push(await runStep(name, (steps) => followUpAll(deps, { ...steps, findings })));
   // After the reminders, which carry a link too.
   await runStep("Ask holders", (steps) => askHolders(deps, steps));
-  const scan: Scan = { outcomes: [], stalls: [], findings };
+  const scan: Scan = { outcomes: [], stalls: [], abandonedClaims: [], findings };
   await runStep("Reconcile nominations", (steps) => scanNominations(deps, { unfinished, applyMergers, scan }, steps));
   // Each person gets one email for everything, so this comes after all nominations have moved.
   const holders = await runStep("Notify holders", async ({ attempt, attemptEach }) => {
@@ -111,7 +113,10 @@ export async function sweepDeadlines(deps: DepsFrom<typeof dependencies>): Promi
   });
   const readers = await runStep("Notify readers", ({ isOutOfTime }) => sendDailyDigestsForHeldMails(deps, isOutOfTime));
   const sessions = await runStep("Reconcile sessions", (steps) => reconcileSessions(deps, steps));
-  const decisions = await runStep("Reconcile decisions", (steps) => reconcileDecisions(deps, steps));
+  const decisions = await runStep("Reconcile decisions", async (steps) => {
+    await finishAbandonedDrafts(deps, scan.abandonedClaims, steps);
+    return reconcileDecisions(deps, steps);
+  });
   const count = (outcome: ReconcileOutcome) => scan.outcomes.filter((entry) => entry === outcome).length;
   const totals = {
     looked: scan.outcomes.length,
@@ -132,6 +137,7 @@ export async function sweepDeadlines(deps: DepsFrom<typeof dependencies>): Promi
 type Scan = {
   readonly outcomes: (ReconcileOutcome | undefined)[];
   readonly stalls: FoundStall[];
+  readonly abandonedClaims: Nomination[];
   readonly findings: Findings;
 };
 
@@ -144,7 +150,7 @@ type ScanInput = {
 /** The next sweep continues after the last batch that this one finished. */
 async function scanNominations(
   deps: DepsFrom<typeof dependencies>,
-  { unfinished, applyMergers, scan: { outcomes, stalls, findings } }: ScanInput,
+  { unfinished, applyMergers, scan: { outcomes, stalls, abandonedClaims, findings } }: ScanInput,
   { attempt, isOutOfTime }: SweepSteps,
 ): Promise<void> {
   const reassignToCluster = createClusterReassigner(deps, unfinished);
@@ -161,6 +167,7 @@ async function scanNominations(
     state: NominationWorkflowState,
     dossier: DossierRecord<Nomination> | undefined,
   ): Promise<ReconcileOutcome> => {
+    if (dossier && hasAbandonedClaim(dossier, deps.clock.now())) abandonedClaims.push(dossier.nomination);
     const outcome = await reconcileNomination(deps, state);
     if (outcome !== "sound") return outcome;
     const party = await reassignToCluster(state);

@@ -1,3 +1,4 @@
+import { wakeSession } from "#functions/votes/session/manage/wake-session.ts";
 import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { log } from "#functions/platform/logger.ts";
@@ -10,7 +11,7 @@ import { countWarnedExtensions, findSilence, isTimeToWarn, silenceOf } from "#fu
 import { loadOrganisers, warnOfSilence } from "#functions/votes/turnout/warn-of-silence.ts";
 import type { Id, Instant } from "#schemas/primitives.ts";
 import { type SilentVote, WatchOperationInput, WatchOperationOutput } from "#schemas/runtime/operation.ts";
-import { addSeconds, secondsBetween } from "#schemas/values/dates.ts";
+import { addSeconds } from "#schemas/values/dates.ts";
 import { watchCertificate } from "./watch-certificate.ts";
 
 const dependencies = [
@@ -123,13 +124,10 @@ async function extend(deps: WatchDeps, id: Id): Promise<boolean> {
     const extended = session && (await extendForDowntime(deps, session));
     if (!extended) return false;
     log("warn", "Vote extended for downtime", { recordId: id, metric: "VotingOutages" });
-    if (extended.taskToken !== undefined) {
-      const secondsToAnswer = secondsBetween(deps.clock.now(), extended.closesAt);
-      await deps.executions.resume(extended.taskToken, { outcome: "extended", secondsToAnswer });
-    }
+    await wakeSession(deps, extended);
     return true;
   } catch (error) {
-    // The count makes up for it at the closing time.
+    // The sweep wakes the workflow, and the count makes up for a missing extension.
     reportFailure(error, { metric: "FollowUpFailures", operation: "Extend vote", recordId: id });
     return false;
   }

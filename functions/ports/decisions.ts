@@ -16,8 +16,8 @@ export type DecisionStore = {
   readonly find: (id: Id) => Promise<Decision | undefined>;
   readonly findByNumber: (number: DecisionNumber, year: number) => Promise<Decision | undefined>;
   readonly save: (decision: Decision, mails?: readonly Mail[]) => Promise<Decision>;
-  /** Saves several decisions atomically, each with an optimistic lock. Throws `StaleWrite` on a conflict. */
-  readonly saveMany: (decisions: readonly Decision[]) => Promise<void>;
+  /** Saves several decisions atomically, each with an optimistic lock, and a follow-up for a cancelled one. Throws `StaleWrite` on a conflict. */
+  readonly saveMany: (decisions: readonly Decision[], mails?: readonly Mail[]) => Promise<void>;
   /**
    * Saves a decision and reserves the number that the desk entered. Returns false, without saving, if another decision
    * has entered or been given it.

@@ -14,6 +14,8 @@ const Outcome = z.object({
   nomineeKind: NomineeKindSchema,
   /** Absent if it was refused. The award may differ from the proposed one. */
   granted: z.object({ award: AwardCodeSchema, earlierAwardId: Id }).optional(),
+  /** Set instead of `granted` if the dossier had left before the submission was recorded on it. */
+  hasLeft: z.literal(true).optional(),
 });
 
 /**

@@ -240,6 +240,8 @@ export const Session = SessionSummary.extend({
   /** If set, this session cannot also be cancelled after ballots are cast. */
   cancelledBefore: z.array(EarlierCancellation).optional(),
   extensions: z.array(RoundExtension).optional(),
+  /** Set by an extension, until the workflow has been woken to tell the voters. */
+  hasUntoldExtension: z.literal(true).optional(),
   reminders: z.array(RoundReminder).optional(),
   closedEarly: EarlyClosing.optional(),
   cancelled: SessionCancellation.optional(),

@@ -5,6 +5,12 @@ import { Instant } from "../primitives.ts";
 export const FollowUpKind = z.enum([
   // The id of a nomination that was withdrawn or refused while its workflow waited.
   "closed-nomination",
+  // The id of a draft decision that was cancelled, sent back or replaced.
+  "cancelled-decision",
+  // The id of a meeting whose record was sent, returned or confirmed.
+  "answered-meeting",
+  // The id of a submission whose signed copy or answer was recorded.
+  "recorded-paper",
 ]);
 export type FollowUpKind = z.infer<typeof FollowUpKind>;
 

@@ -1,3 +1,4 @@
+import { buildFollowUpWrite } from "./messaging/dynamo-follow-ups.ts";
 import * as z from "zod";
 import { StaleWrite } from "#functions/platform/pure/errors.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
@@ -46,7 +47,7 @@ const seasonQuery = (seasonId: string) => ({
 });
 
 /** Builds the writes for a decision: its item, its audit heads, and the lookup item for its file hash. */
-const buildDecisionWrites = (decision: Decision): TableWrite[] => [
+export const buildDecisionWrites = (decision: Decision): TableWrite[] => [
   buildDecisionPut(decision),
   ...buildFinalHashWrites(decision.id, endedDecisionDigest(decision, sha256Hex)),
   ...(decision.file
@@ -77,6 +78,10 @@ const buildDecisionPut = (decision: Decision): TableWrite => ({
   },
   when: decision.version === 0 ? "absent" : { version: decision.version },
 });
+
+/** The sweep does not visit a cancelled decision otherwise. */
+const buildCancellationFollowUp = ({ id, cancelled }: Decision): TableWrite[] =>
+  cancelled ? [buildFollowUpWrite({ kind: "cancelled-decision", recordId: id, at: cancelled.at })] : [];
 
 const replacementKey = (decisionId: Id) => ({ ...keys.decision(decisionId), SK: "REPLACEMENT" });
 
@@ -182,7 +187,7 @@ export function dynamoDecisions(table: WorkTable, clock: Clock): DecisionStore {
       await table.write([...reservation, ...buildDecisionWrites(decision), ...buildOutboxWrites(mails, clock.now())]);
       return true;
     },
-    saveMany: (decisions) => table.write(decisions.flatMap(buildDecisionWrites)),
+    saveMany: (decisions, mails = []) => table.write([...decisions.flatMap(buildDecisionWrites), ...decisions.flatMap(buildCancellationFollowUp), ...buildOutboxWrites(mails, clock.now())]),
     arePlacesRecovered: async () => (await table.get(z.object({}), recoveredPlacesKey)) !== undefined,
     markPlacesRecovered: () => table.write([{ put: recoveredPlacesKey }]),
     findByFileHash: async (sha256) => {

@@ -1,3 +1,4 @@
+import { buildOutboxWrites } from "./messaging/mail-outbox.ts";
 import { StaleWrite } from "#functions/platform/pure/errors.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { SessionStore } from "#functions/ports/votes/sessions.ts";
@@ -55,8 +56,8 @@ export function dynamoSessions(table: WorkTable): SessionStore {
       return { ...fields, results: [] };
     },
 
-    save: async (session) => {
-      await table.write(buildSessionWrites(session));
+    save: async (session, outbox) => {
+      await table.write([...buildSessionWrites(session), ...(outbox ? buildOutboxWrites(outbox.mails, outbox.at) : [])]);
       return { ...session, version: session.version + 1 };
     },
 

@@ -75,21 +75,23 @@ async function saveName(deps: CorrectDeps, decision: Decision, awardee: Awardee,
   if (correctedName !== undefined && (rivals.duplicate ?? rivals.namesake)) return "rival";
   if (correctedName !== undefined && conflicting.length > 0) return "signer";
 
-  // First, because it claims the award under the new name. Publication drops a name that was not printed.
-  if (before.correctedName !== correctedName) {
+  const mails = await buildMailsForOfficers(deps, before, (facts) =>
+    nameCorrectedMail(facts, decision, formerName, name),
+  );
+  const awardees = decision.awardees.map((listed) => (listed === awardee ? corrected : listed));
+  if (before.correctedName === correctedName) {
+    await deps.decisions.save({ ...decision, awardees }, mails);
+  } else {
     const saved = await saveEdit(deps, {
       before,
       after: { ...before, correctedName, updatedAt: at },
       events: [{ kind: "name-corrected", at, actor: by, facts: { formerName, name } }],
       exclusive: rivals.freeClaim,
+      decision: { ...decision, awardees },
+      mails,
     });
     await refreshConcerns(deps, [saved]);
   }
-  const mails = await buildMailsForOfficers(deps, before, (facts) =>
-    nameCorrectedMail(facts, decision, formerName, name),
-  );
-  const awardees = decision.awardees.map((listed) => (listed === awardee ? corrected : listed));
-  await deps.decisions.save({ ...decision, awardees }, mails);
   await deps.mailer.sendQueued(...mails);
   return undefined;
 }

@@ -11,7 +11,7 @@ import { cancelUnsignedDecision } from "../record/end-decision.ts";
 import { loadDecision } from "../record/find-decision.ts";
 import { loadEligibleSigners } from "../sign/ask-signer.ts";
 
-type RedraftDeps = Pick<Deps, "clock" | "decisions" | "executions" | "hasher" | "links" | "nominations" | "registry">;
+export type RedraftDeps = Pick<Deps, "clock" | "decisions" | "executions" | "hasher" | "links" | "nominations" | "registry">;
 
 /**
  * Cancels a draft and drafts it again without the names that block its signature. Returns the new draft's id, or
@@ -23,13 +23,17 @@ export async function redraftWithoutBlocked(deps: RedraftDeps, read: Decision, a
   const decision = await loadDecision(deps, read.id);
   const { cancelled, seasonId, award, sessionId, tallyDigest } = decision;
   if (!cancelled?.leftOut) return undefined;
-  const id = `d-${deps.hasher(`${decision.id} redrafted`).slice(0, 16)}`;
+  const id = deriveRedraftId(deps, decision);
   const awardees = (await deps.decisions.find(id))?.awardees ?? (await claimOthers(deps, decision, { id, actor }));
   if (awardees.length === 0) return undefined;
   const vote = { ...(sessionId !== undefined && { sessionId }), ...(tallyDigest !== undefined && { tallyDigest }) };
   const leftOut = [...(decision.leftOut ?? []), ...cancelled.leftOut];
   await startDecision(deps, { id, seasonId, award, awardees, leftOut, ...vote });
   return id;
+}
+
+export function deriveRedraftId({ hasher }: Pick<Deps, "hasher">, cancelled: Decision): Id {
+  return `d-${hasher(`${cancelled.id} redrafted`).slice(0, 16)}`;
 }
 
 async function cancelIfPartlyBlocked(deps: RedraftDeps, decision: Decision, by: Actor): Promise<void> {

@@ -30,6 +30,13 @@ export function findDrafter(
   return isBeingSaved || hasCouncilVote(route) ? "system" : "desk";
 }
 
+/** Whether a council's winner is claimed for a decision that was never saved. Any other such claim lapses. */
+export function hasAbandonedClaim(dossier: DossierRecord, now: Instant): boolean {
+  const { decisionId, route, updatedAt } = dossier.nomination;
+  const isUnsaved = currentStageName(dossier) === "decision" && decisionId !== undefined && !dossier.decision;
+  return isUnsaved && hasCouncilVote(route) && addSeconds(updatedAt, claimTimeoutSeconds) <= now;
+}
+
 export function draftingWork(dossier: DossierRecord, now: Instant): Obligation<"decision" | "takeOver">[] {
   const { nomination, season, decision } = dossier;
   if (currentStageName(dossier) !== "decision" || !season) return [];

@@ -1,3 +1,4 @@
+import type { Mail } from "#schemas/messaging/mail.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { reportResumeFailure } from "#functions/platform/report-failure.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
@@ -12,14 +13,15 @@ type CancelOutcome = "cancelled" | "already" | "signed";
 
 /**
  * Cancels an unsigned decision: voids its links, ends its workflow, and releases its nominations and any decision it
- * was to amend. Idempotent.
+ * was to amend. `mails` are queued with the cancellation. Idempotent.
  */
 export async function cancelUnsignedDecision(
   deps: Pick<Deps, "decisions" | "executions" | "links">,
   id: Id,
   cancellation: DecisionCancellation,
+  mails: readonly Mail[] = [],
 ): Promise<CancelOutcome> {
-  const { outcome, decision } = await saveCancellation(deps.decisions, id, cancellation);
+  const { outcome, decision } = await saveCancellation(deps.decisions, id, cancellation, mails);
   if (outcome === "signed") return outcome;
   await deps.links.revoke(id, "cancelled");
   await resumeDecisionWorkflow(deps, decision);
@@ -30,6 +32,7 @@ const saveCancellation = (
   decisions: Deps["decisions"],
   id: Id,
   cancelled: DecisionCancellation,
+  mails: readonly Mail[],
 ): Promise<{ readonly outcome: CancelOutcome; readonly decision: Decision }> =>
   retryOnConflict(async () => {
     const decision = await decisions.find(id);
@@ -38,7 +41,7 @@ const saveCancellation = (
     const isOpen = cancelled.why === "by-desk" ? isUnsigned(decision) : decision.state === "waiting";
     if (!isOpen) return { outcome: "signed", decision };
     const ended: Decision = { ...decision, state: "cancelled", cancelled };
-    await decisions.saveMany([ended, ...(await loadReleasedOriginal(decisions, decision))]);
+    await decisions.saveMany([ended, ...(await loadReleasedOriginal(decisions, decision))], mails);
     return { outcome: "cancelled", decision: ended };
   });
 
@@ -50,22 +53,22 @@ async function loadReleasedOriginal({ find }: Deps["decisions"], { id, amends }:
   return [withoutPending];
 }
 
-/**
- * Resumes the workflow of an approved or cancelled decision. Failures are only reported, because both cases recover:
- * the sweep repeats an approval, and a cancelled decision's workflow ends on its timeout.
- */
-export async function resumeDecisionWorkflow(
+/** Only reports a failure, because the state is saved and the sweep resumes the workflow again. */
+export async function resumeDecisionWorkflow(deps: Pick<Deps, "executions">, decision: Decision): Promise<void> {
+  try {
+    await deliverDecisionState(deps, decision);
+  } catch (error) {
+    reportResumeFailure(error, decision.id);
+  }
+}
+
+/** Resumes the workflow of an approved or cancelled decision. */
+export async function deliverDecisionState(
   { executions }: Pick<Deps, "executions">,
-  { id, state, resumed, taskToken }: Decision,
+  { state, resumed, taskToken }: Decision,
 ): Promise<void> {
   if (resumed || taskToken === undefined) return;
-  if (state !== "approved" && state !== "cancelled") return;
-  try {
-    await executions.resume(taskToken, { outcome: state });
-  } catch (error) {
-    // The state is already saved, so a failure only causes a delay.
-    reportResumeFailure(error, id);
-  }
+  if (state === "approved" || state === "cancelled") await executions.resume(taskToken, { outcome: state });
 }
 
 /**

@@ -27,10 +27,10 @@ export async function sendDraftBack(
   const deskSeat = { role: "desk", organisationId: nationalAllianceId } as const;
   const desk = await deps.registry.listSeatHolders(deskSeat, toLocalDate(at));
   const cancellation = { at, why: "by-signer", reason, by: actorFromSeat(link) } as const;
-  if ((await cancelUnsignedDecision(deps, decision.id, cancellation)) !== "cancelled") return false;
   const facts = { decision, season: { name: seasonName } };
-  await deps.mailer.send(
-    ...desk.map(({ person }) => draftSentBackMail({ ...facts, to: person }, deps.publicUrl, { signer, reason })),
-  );
+  const mails = desk.map(({ person }) => draftSentBackMail({ ...facts, to: person }, deps.publicUrl, { signer, reason }));
+  if ((await cancelUnsignedDecision(deps, decision.id, cancellation, mails)) !== "cancelled") return false;
+
+  await deps.mailer.sendQueued(...mails);
   return true;
 }

@@ -1,3 +1,5 @@
+import type { Id, Instant } from "#schemas/primitives.ts";
+import { addSeconds } from "#schemas/values/dates.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Deps } from "#functions/ports/deps.ts";
@@ -33,6 +35,22 @@ async function areStagesOpen({ nominations }: FinishDeps, listed: readonly Nomin
   return stages.filter(({ kind, answer }) => kind === "review" && !answer).length === listed.length;
 }
 
+/** Enough for the longest paper, and within the time that the sweep keeps for steps that run over. */
+const sweepBudgetSeconds = 45;
+
+/** Finishes the recording of a paper and of its answers. Throws if the time runs out, so that the next sweep goes on. */
+export async function finishPaper(deps: FinishDeps, id: Id): Promise<void> {
+  const submission = await deps.submissions.find(id);
+  if (!submission) return;
+
+  const deadline = addSeconds(deps.clock.now(), sweepBudgetSeconds);
+  if (submission.state === "issuing") await finishIssue(deps, submission, await deps.submissions.listFiles(id), deadline);
+  const answers = submission.kind ? await deps.submissions.listAnswers(id) : [];
+  for (const answer of answers) await applyAnswer(deps, submission, answer, deadline);
+
+  if (deps.clock.now() > deadline) throw new Error(`Submission ${id} was not recorded in ${sweepBudgetSeconds} seconds`);
+}
+
 /**
  * Adds an `issuing` submission to each open nomination and its audit chain, which completes a `dispatch` stage, then
  * marks it issued. It stays `issuing` if the time budget runs out. A decision's signed copy is also its answer.
@@ -41,6 +59,7 @@ export async function finishIssue(
   deps: FinishDeps,
   submission: ProvinceSubmission,
   files: readonly DossierFile[],
+  deadline: Instant = startWriteBudget(deps),
 ): Promise<void> {
   const { issue, kind, entries } = submission;
   const reference = buildSubmissionReference(submission, deps.hasher);
@@ -55,7 +74,6 @@ export async function finishIssue(
     through: issue.through,
   };
   const updateNomination = (before: Nomination) => ({ ...before, provinceSubmission: reference });
-  const deadline = startWriteBudget(deps);
   const addToNomination = async (nominationId: string) => {
     const before = await deps.nominations.find(nominationId);
     if (!before || before.state === "closed" || before.provinceSubmission) return;

@@ -42,6 +42,8 @@ export type NominationChange = {
    * incremented, so that the outdated list cannot be signed or numbered.
    */
   readonly listedIn?: Pick<Decision, "id" | "version"> | undefined;
+  /** A decision that changes together with the nomination. Its version is an optimistic lock. */
+  readonly decision?: Decision | undefined;
   readonly exclusive?: NominationClaim | undefined;
   /**
    * The owner as it was read for a first submission. The write throws `StaleWrite` if its end date has changed, and

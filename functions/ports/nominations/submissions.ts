@@ -40,6 +40,8 @@ export type SubmissionStore = {
     files?: readonly DossierFile[],
     answer?: SubmissionAnswer,
   ) => Promise<ProvinceSubmission>;
+  /** Saves several papers atomically. Throws `StaleWrite` if one has changed. */
+  readonly saveMany: (submissions: readonly ProvinceSubmission[]) => Promise<void>;
   /** Whether the alliance has issued another submission with this number in the year of `date`. */
   readonly isNumberTaken: (
     number: Pick<ProvinceSubmission, "allianceId" | "date" | "kind" | "number"> & {

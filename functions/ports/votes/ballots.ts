@@ -1,3 +1,4 @@
+import type { Session } from "#schemas/votes/session.ts";
 import type {
   BallotBox,
   ProxyCast,
@@ -52,15 +53,15 @@ export type BallotBoxStore = {
    */
   readonly close: (sessionId: Id, round: number, now: Instant) => Promise<BallotBox>;
   /**
-   * Changes the closing time of an open box and returns whether it did. With `now`, the current closing time must not
-   * have passed.
+   * Saves a session and gives its round's box the same closing time, in one transaction. Throws `StaleWrite` if the
+   * session has changed, the box is not open or, with `now`, its closing time has passed.
    */
-  readonly setClosingTime: (sessionId: Id, round: number, to: Instant, now?: Instant) => Promise<boolean>;
+  readonly setClosingTime: (session: Session, now?: Instant) => Promise<void>;
   /**
-   * Cancels a box without a count and returns its resulting state. A closed box is left unchanged, and so is a box with
-   * ballots if `onlyIfEmpty` is set.
+   * Saves a cancelled session and cancels its round's box without a count, in one transaction. Throws `StaleWrite` if
+   * the session has changed, the box is closed or, with `onlyIfEmpty`, it has a ballot.
    */
-  readonly cancel: (sessionId: Id, round: number, onlyIfEmpty?: boolean) => Promise<BallotBox>;
+  readonly cancel: (session: Session, onlyIfEmpty?: boolean) => Promise<void>;
   /** Lists the encrypted ballots, ordered by id. Call only after closing. */
   readonly listBallots: (sessionId: Id, round: number) => Promise<EncryptedBallot[]>;
   /** Lists the voter markers, which record how each ballot was cast, ordered by person. */

@@ -1,6 +1,7 @@
 import type { DossierFile } from "#schemas/files/dossier.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
-import type { Id } from "#schemas/primitives.ts";
+import type { Mail } from "#schemas/messaging/mail.ts";
+import type { Id, Instant } from "#schemas/primitives.ts";
 import type { BlocMeeting } from "#schemas/votes/bloc-meeting.ts";
 import type { Session, SessionSummary } from "#schemas/votes/session.ts";
 import type { SignedMinutes } from "#schemas/votes/signed-minutes.ts";
@@ -31,8 +32,8 @@ export type SessionStore = {
   readonly find: (id: Id) => Promise<Session | undefined>;
   /** Loads a session without its lists. Undefined if it is unknown or a round has been counted. */
   readonly findUncounted: (id: Id) => Promise<Omit<Session, "candidates" | "electorate"> | undefined>;
-  /** Saves a session with an optimistic lock on its version. Throws `StaleWrite` on a conflict. */
-  readonly save: (session: Session) => Promise<Session>;
+  /** Saves a session with an optimistic lock on its version, and queues emails with it. Throws `StaleWrite` on a conflict. */
+  readonly save: (session: Session, outbox?: { readonly mails: readonly Mail[]; readonly at: Instant }) => Promise<Session>;
   /**
    * Creates a session if the snapshot is still current. Throws `StaleWrite` if the voting body has opened another
    * session since, or a nomination has changed.
@@ -61,11 +62,11 @@ export type SessionStore = {
   readonly saveSignedMinutes: (minutes: SignedMinutes, files: readonly DossierFile[]) => Promise<void>;
   /**
    * Saves a meeting record and any changed files. With `opened` it counts as an opening of its bloc, so that no session
-   * starts at the same moment. Throws `StaleWrite` on a conflict.
+   * starts at the same moment. With `actedAt` it writes a follow-up. Throws `StaleWrite` on a conflict.
    */
   readonly saveMeeting: (
     meeting: BlocMeeting,
-    related?: { readonly files?: readonly DossierFile[]; readonly opened?: Openings },
+    related?: { readonly files?: readonly DossierFile[]; readonly opened?: Openings; readonly actedAt?: Instant },
   ) => Promise<BlocMeeting>;
   /** Lists summaries of the given bodies' sessions whose nominees still await the outcome. */
   readonly listInProgress: (

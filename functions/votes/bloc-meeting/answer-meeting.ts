@@ -28,6 +28,7 @@ import { BlocMeetingPage, type MeetingPageProps } from "./bloc-meeting.page.tsx"
 import { isMeetingCurrent, meetingAnswerForms } from "./bloc-meeting.rules.ts";
 import { mayConfirmMeeting } from "./confirmer.rules.ts";
 import {
+  areVotesOpen,
   noConfirmerIn,
   type BlocInSeason,
   hasConfirmer,
@@ -154,18 +155,15 @@ async function act(deps: MeetingDeps, context: Context): Promise<BlocMeeting | R
   if (action === "send") return send(deps, context, by);
   if (action === "return") {
     if (!returnForm.values) return show(deps, context, { returnForm }, 422);
-    return deps.sessions.saveMeeting({
-      ...meeting,
-      state: "draft",
-      returned: { ...by, ...returnForm.values },
-    });
+    const returned = { ...by, ...returnForm.values };
+    return deps.sessions.saveMeeting({ ...meeting, state: "draft", returned }, { actedAt: by.at });
   }
   const confirmForm = forms.confirm.parse(form);
   if (!confirmForm.values) return show(deps, context, { confirmForm }, 422);
   const waiting = await loadWaitingNominees(deps, meeting);
   if (waiting.some(isFrozen)) return show(deps, context, { obstacle: "frozen" }, 409);
   if (listRepeatedRanks(meeting, { waiting }).length > 0) return show(deps, context, { obstacle: "repeated" }, 409);
-  return deps.sessions.saveMeeting({ ...meeting, state: "confirming", confirmed: by });
+  return deps.sessions.saveMeeting({ ...meeting, state: "confirming", confirmed: by }, { actedAt: by.at });
 }
 
 async function loadWaitingNominees({ nominations }: MeetingDeps, { entries }: BlocMeeting) {
@@ -194,11 +192,11 @@ async function send(
     return refuse("outdated");
   }
   // As when a ballot opens, because the list above comes from an index.
-  if ((await refreshConcerns(deps, await loadWaitingNominees(deps, meeting))).some(isBlocked))
-    return refuse("outdated");
+  const waiting = await refreshConcerns(deps, await loadWaitingNominees(deps, meeting));
+  if (waiting.some(isBlocked) || !(await areVotesOpen(deps, meeting, waiting))) return refuse("outdated");
   return deps.sessions.saveMeeting(
     { ...meeting, state: "waiting", early: choices.early, authorIds, sent },
-    { opened: choices },
+    { opened: choices, actedAt: sent.at },
   );
 }
 

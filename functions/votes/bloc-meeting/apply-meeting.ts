@@ -1,3 +1,4 @@
+import type { Id } from "#schemas/primitives.ts";
 import { recordAnswerAndResume } from "#functions/nominations/lifecycle/answer-stage.ts";
 import { saveEdit } from "#functions/nominations/lifecycle/save-nomination.ts";
 import { applyReassignment } from "#functions/nominations/stages/reassignment.rules.ts";
@@ -19,7 +20,7 @@ import { findOrganiserSeat } from "../session/session-body.rules.ts";
 import { buildMeetingResultMail, buildMeetingReturnedMail } from "./bloc-meeting.mails.ts";
 import { describeEntry } from "./bloc-meeting.rules.ts";
 import { countEntry } from "./conference.rules.ts";
-import type { BlocInSeason } from "./meeting-context.ts";
+import { type BlocInSeason, loadBlocInSeason } from "./meeting-context.ts";
 import { hashMeeting } from "./meeting-hash.rules.ts";
 
 type ApplyDeps = Pick<
@@ -27,6 +28,14 @@ type ApplyDeps = Pick<
   "clock" | "executions" | "hasher" | "mailer" | "nominations" | "publicUrl" | "registry" | "sessions"
 >;
 type Entry = BlocMeeting["entries"][number];
+
+/** Finishes the sending, return or confirmation of a meeting's record. */
+export async function finishMeeting(deps: ApplyDeps, id: Id): Promise<void> {
+  const meeting = await deps.sessions.findMeeting(id);
+  if (!meeting || meeting.state === "confirmed") return;
+
+  await applyMeeting(deps, meeting, await loadBlocInSeason(deps, meeting.seasonId, meeting.clusterId));
+}
 
 /**
  * Brings a meeting's nominations in line with its state, and sends its emails. They wait for a second person while it

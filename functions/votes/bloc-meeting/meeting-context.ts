@@ -1,10 +1,11 @@
+import type { BlocMeeting } from "#schemas/votes/bloc-meeting.ts";
 import { parseWorkerCounts } from "#functions/nominations/achievement-report/reported-figures.rules.ts";
 import { loadConcerns } from "#functions/nominations/concerns/load-concerns.ts";
 import type { NomineeConcerns } from "#functions/nominations/concerns/roster.page.tsx";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { findSecondPersons } from "#functions/who-may-act/second-persons.ts";
-import type { ListedNomination } from "#schemas/nominations/nomination.ts";
+import type { ListedNomination, Nomination } from "#schemas/nominations/nomination.ts";
 import type { Cluster, Season } from "#schemas/registry/registry.ts";
 import { listConcerns } from "#schemas/rules/concerns.rules.ts";
 import { competitorIn, overseerSeat } from "#schemas/rules/registry/cluster.rules.ts";
@@ -121,6 +122,23 @@ export async function loadNomineeConcerns(
   return nominations
     .map(({ id, nominee }) => ({ name: nominee.name, concerns: concerns.get(id) ?? [] }))
     .toSorted((a, b) => compareUnitNames(a.name, b.name));
+}
+
+/**
+ * Whether these nominees wait in the very stages that the meeting will answer. A resubmitted dossier is listed before
+ * its stage opens, and a result for its answered revision would be lost.
+ */
+export async function areVotesOpen(
+  { nominations }: Pick<Deps, "nominations">,
+  { entries }: BlocMeeting,
+  nominees: readonly Nomination[],
+): Promise<boolean> {
+  const stages = await nominations.findCurrentStages(nominees);
+  return nominees.every(({ id }) => {
+    const stage = stages.find(({ nominationId }) => nominationId === id);
+    const entry = entries.find(({ nominationId }) => nominationId === id);
+    return stage !== undefined && !stage.answer && stage.visit === entry?.visit;
+  });
 }
 
 /** Whether anybody could confirm what these people wrote. */

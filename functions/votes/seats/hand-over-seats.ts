@@ -12,6 +12,7 @@ import { buildMandateEndedMail, buildSeatHandoverMail } from "./seats.mails.ts";
 import {
   exceedsHandoverLimit,
   findSuccessionObstacle,
+  listLatestHandovers,
   withSuccessors,
   type SuccessionObstacle,
 } from "./seats.rules.ts";
@@ -49,22 +50,13 @@ export async function handOverSeatInSessions(
   handOver: SeatHandOver,
 ): Promise<SessionHandoverResult[]> {
   const handOverInSession = async (session: Session): Promise<SessionHandoverResult | undefined> => {
-    const listedVoter = findListedSeat(session, handOver);
-    if (!listedVoter) return undefined;
-    const handover = await buildHandover(deps, session, listedVoter, handOver);
-    const recorded =
-      (await updateSession(deps, session, (latest) =>
-        latest.state !== "open" || currentHolderId(latest, listedVoter) === handover.personId
-          ? undefined
-          : { ...latest, passed: [...(latest.passed ?? []), handover] },
-      )) ?? (await deps.sessions.find(session.id));
-    if (recorded?.state !== "open") return undefined;
-    const transfer = (await transferSeatVotes(deps, recorded)).find(
-      (item) => item.handover.memberId === listedVoter.personId,
-    );
+    const recorded = await recordHandover(deps, session, handOver);
+    if (!recorded) return undefined;
+    const transfers = await transferSeatVotes(deps, recorded.session);
+    const transfer = transfers.find(({ handover }) => handover.memberId === recorded.memberId);
     if (!transfer) return undefined;
-    await notifySuccessor(deps, recorded, transfer);
-    return { session: recorded, outcome: transfer.outcome };
+    await notifySuccessor(deps, recorded.session, transfer);
+    return { session: recorded.session, outcome: transfer.outcome };
   };
 
   const open = (await listSessionsOfSeat(deps, handOver.seat)).filter(({ state }) => state === "open");
@@ -73,6 +65,26 @@ export async function handOverSeatInSessions(
     return session?.state === "open" ? handOverInSession(session) : undefined;
   });
   return results.filter((item) => item !== undefined);
+}
+
+/** Adds a handover to a session's record, once. Undefined if the seat has no vote there, or the vote has ended. */
+export async function recordHandover(
+  deps: Pick<Deps, "clock" | "registry" | "sessions">,
+  session: Session,
+  handOver: SeatHandOver,
+): Promise<{ readonly session: Session; readonly memberId: string } | undefined> {
+  const listedVoter = findListedSeat(session, handOver);
+  if (!listedVoter) return undefined;
+
+  const handover = await buildHandover(deps, session, listedVoter, handOver);
+  const saved = await updateSession(deps, session, (latest) =>
+    latest.state !== "open" || currentHolderId(latest, listedVoter) === handover.personId
+      ? undefined
+      : { ...latest, passed: [...(latest.passed ?? []), handover] },
+  );
+
+  const recorded = saved ?? (await deps.sessions.find(session.id));
+  return recorded?.state === "open" ? { session: recorded, memberId: listedVoter.personId } : undefined;
 }
 
 /**
@@ -127,9 +139,8 @@ export async function transferSeatVotes(
   deps: Pick<Deps, "ballotBoxes" | "clock" | "mailer" | "seating" | "sessions">,
   session: Session,
 ): Promise<VoteTransfer[]> {
-  const latestBySeat = new Map((session.passed ?? []).map((handover) => [handover.memberId, handover]));
   const transfers: VoteTransfer[] = [];
-  for (const handover of latestBySeat.values()) {
+  for (const handover of listLatestHandovers(session)) {
     transfers.push({ handover, outcome: await transferSeatVote(deps, session, handover) });
   }
   return transfers;

@@ -80,6 +80,16 @@ export const listSeatHandovers = ({
     };
   });
 
+/** Lists the last handover of each seat. */
+export function listLatestHandovers({ passed = [] }: Pick<Session, "passed">): SeatHandover[] {
+  return [...new Map(passed.map((handover) => [handover.memberId, handover])).values()];
+}
+
+/** Whether a seat was handed over since the last count. An earlier successor is invited to the round like any member. */
+export function isHandoverOfRound({ results }: Pick<Session, "results">, { at }: SeatHandover): boolean {
+  return at > (results.at(-1)?.countedAt ?? "");
+}
+
 /**
  * A seat's current voter (`member`) and a proposed successor or deputy (`next`), in the electorate of the current
  * round.

@@ -1,4 +1,4 @@
-import { StaleWrite } from "#functions/platform/pure/errors.ts";
+import { NotFound, StaleWrite } from "#functions/platform/pure/errors.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { Instant } from "#schemas/primitives.ts";
@@ -22,28 +22,39 @@ export function updateSession(
 }
 
 /**
- * Changes the closing time of the open round. The ballot box is updated first, because its conditional write settles a
- * race with the count. Returns undefined if the count won. `isOver` allows changing a closing time that has passed, and
- * is for the count only.
+ * Changes the closing time of the open round, in its box and its session at once. The box's condition settles a race
+ * with the count. Returns undefined if the count won. `isOver` allows changing a closing time that has passed, and is
+ * for the count only.
  */
-export async function changeClosingTime(
+export function changeClosingTime(
   { sessions, ballotBoxes, clock }: Pick<Deps, "ballotBoxes" | "clock" | "sessions">,
   session: Session,
-  newClosesAt: Instant,
+  closesAt: Instant,
   applyChange: (session: Session) => Session,
   isOver = false,
 ): Promise<Session | undefined> {
   const { id, round } = session;
-  const at = isOver ? undefined : clock.now();
-  if (!(await ballotBoxes.setClosingTime(id, round, newClosesAt, at))) return undefined;
-  return updateSession({ sessions }, session, (latest) =>
-    latest.state === "open" && latest.round === round ? { ...applyChange(latest), closesAt: newClosesAt } : undefined,
-  );
+  return retryOnConflict(async (attempt) => {
+    const latest = attempt === 1 ? session : await sessions.find(id);
+    const box = await ballotBoxes.find(id, round);
+    if (!latest || !box) throw new NotFound(`Ballot box of session ${id}, round ${round} was not found`);
+    if (latest.state !== "open" || latest.round !== round || box.state !== "open") return undefined;
+
+    const isRepeat = box.closesAt === closesAt;
+    if (isRepeat && latest.closesAt === closesAt) return latest;
+    const now = isOver || isRepeat ? undefined : clock.now();
+    if (now !== undefined && box.closesAt <= now) return undefined;
+
+    const isExtension = closesAt > latest.closesAt;
+    const changed: Session = { ...applyChange(latest), closesAt, ...(isExtension && { hasUntoldExtension: true }) };
+    await ballotBoxes.setClosingTime(changed, now);
+    return { ...changed, version: changed.version + 1 };
+  });
 }
 
 /**
- * Marks a session as cancelled after its ballot box was cancelled, and deletes its private keys so that the ballots can
- * never be decrypted. Idempotent.
+ * Marks a session as cancelled if an earlier release cancelled only its ballot box, and deletes its private keys so
+ * that the ballots can never be decrypted. Idempotent.
  */
 export async function finalizeCancellation(deps: Pick<Deps, "sessions">, session: Session): Promise<Session> {
   let ended = session;

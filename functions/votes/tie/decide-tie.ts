@@ -1,3 +1,4 @@
+import { tryWakeSession } from "../session/manage/wake-session.ts";
 import * as providers from "#functions/adapters/providers.ts";
 import { showDeadLink } from "#functions/auth/dead-link.ts";
 import { resolveLink } from "#functions/auth/resolve-link.ts";
@@ -6,7 +7,6 @@ import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
-import { reportResumeFailure } from "#functions/platform/report-failure.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { page, type PageRequest } from "#functions/serving/page.ts";
@@ -110,15 +110,7 @@ async function settleTie(
   decision: Omit<ChairDecision, "at">,
 ): Promise<SettleTieResult> {
   const result = await saveChairDecision(deps, sessionId, decision);
-  const { state, taskToken, chairDecision } = result.session;
-  if (state === "tied" && chairDecision && taskToken !== undefined) {
-    try {
-      await deps.executions.resume(taskToken, { outcome: "settled" });
-    } catch (error) {
-      // The decision is stored, and the scheduled sweep will resume the workflow.
-      reportResumeFailure(error, sessionId);
-    }
-  }
+  await tryWakeSession(deps, result.session);
   return result;
 }
 

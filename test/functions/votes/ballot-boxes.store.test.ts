@@ -1,5 +1,9 @@
 // @module-tag full
 
+import { dynamoSessions } from "#functions/adapters/dynamodb/dynamo-sessions.ts";
+import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
+import { tryWrite } from "#functions/platform/try-write.ts";
+
 import { randomUUID } from "node:crypto";
 import { DynamoDBClient, ScanCommand } from "@aws-sdk/client-dynamodb";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
@@ -7,7 +11,7 @@ import { openBallotTable } from "#functions/adapters/dynamodb/ballots/ballot-tab
 import { dynamoBallotBoxes } from "#functions/adapters/dynamodb/ballots/dynamo-ballot-boxes.ts";
 import { withRequestCache } from "#functions/platform/request-cache.ts";
 import type { BallotBoxStore } from "#functions/ports/votes/ballots.ts";
-import { anId } from "#test/support/a-session.ts";
+import { anId, aSession } from "#test/support/a-session.ts";
 import { startEmbeddedStores } from "#test/support/embedded-stores.ts";
 
 const now = "2022-10-12T03:00:00.000Z";
@@ -33,6 +37,20 @@ const openBox = async (members = 30) => {
       at,
     );
   return { sessionId, cast };
+};
+
+const findSession = (id: string) => dynamoSessions(dynamoWorkTable(stores.tableName)).find(id);
+
+const loadSession = async (id: string) =>
+  (await findSession(id)) ?? aSession({}, { id, version: 0 });
+
+const extend = async (id: string, to: string) =>
+  tryWrite(boxes.setClosingTime({ ...(await loadSession(id)), closesAt: to }, now));
+
+/** Returns the box as the attempt leaves it. */
+const cancel = async (id: string, onlyIfEmpty = false) => {
+  await tryWrite(boxes.cancel({ ...(await loadSession(id)), state: "cancelled" }, onlyIfEmpty));
+  return (await boxes.find(id, 1))!;
 };
 
 describe("a ballot box", () => {
@@ -101,17 +119,28 @@ describe("a ballot box", () => {
   it("stays open until the new closing time after an extension", async () => {
     const { sessionId, cast } = await openBox(2);
     const later = "2022-10-18T10:00:00.000Z";
-    expect(await boxes.setClosingTime(sessionId, 1, later, now)).toBe(true);
-    expect(await boxes.setClosingTime(sessionId, 1, later, now)).toBe(true);
+    expect(await extend(sessionId, later)).toBe(true);
+    expect(await extend(sessionId, later)).toBe(true);
     expect(await boxes.close(sessionId, 1, closesAt)).toMatchObject({ state: "open" });
     expect(await cast("lan", closesAt)).toMatchObject({ outcome: "cast" });
     expect(await boxes.close(sessionId, 1, later)).toMatchObject({ state: "closed", cast: 1 });
-    expect(await boxes.setClosingTime(sessionId, 1, "2022-10-20T10:00:00.000Z", now)).toBe(false);
+    expect(await extend(sessionId, "2022-10-20T10:00:00.000Z")).toBe(false);
+  });
+
+  it("changes together with its session, or neither does", async () => {
+    const { sessionId } = await openBox();
+    const [later, latest] = ["2022-10-18T10:00:00.000Z", "2022-10-20T10:00:00.000Z"];
+    const outdated = await loadSession(sessionId);
+    await extend(sessionId, later);
+    expect(await tryWrite(boxes.setClosingTime({ ...outdated, closesAt: latest }, now))).toBe(false);
+    expect(await boxes.close(sessionId, 1, later)).toMatchObject({ state: "closed", closesAt: later });
+    expect(await extend(sessionId, latest)).toBe(false);
+    expect(await findSession(sessionId)).toMatchObject({ closesAt: later });
   });
 
   it("closes early once every member has voted, even after an extension", async () => {
     const { sessionId, cast } = await openBox(1);
-    await boxes.setClosingTime(sessionId, 1, "2022-10-18T10:00:00.000Z", now);
+    await extend(sessionId, "2022-10-18T10:00:00.000Z");
     await cast("lan");
     expect(await boxes.close(sessionId, 1, now)).toMatchObject({ state: "closed" });
   });
@@ -119,16 +148,16 @@ describe("a ballot box", () => {
   it("ends in one state when closed and cancelled concurrently, and cannot then be extended", async () => {
     for (let times = 1; times <= 5; times += 1) {
       const { sessionId } = await openBox();
-      const [closed, cancelled] = await Promise.all([boxes.close(sessionId, 1, now), boxes.cancel(sessionId, 1)]);
+      const [closed, cancelled] = await Promise.all([boxes.close(sessionId, 1, now), cancel(sessionId)]);
       expect(closed.state).toBe(cancelled.state);
-      expect(await boxes.setClosingTime(sessionId, 1, "2022-10-18T10:00:00.000Z", now)).toBe(false);
+      expect(await extend(sessionId, "2022-10-18T10:00:00.000Z")).toBe(false);
     }
   });
 
   it("is either cancelled while empty or accepts the ballot when both race", async () => {
     for (let times = 1; times <= 5; times += 1) {
       const { sessionId, cast } = await openBox();
-      const [voted, box] = await Promise.all([cast("lan"), boxes.cancel(sessionId, 1, true)]);
+      const [voted, box] = await Promise.all([cast("lan"), cancel(sessionId, true)]);
       const ended = [voted.outcome, box.state];
       expect([
         ["cast", "open"],
@@ -139,8 +168,8 @@ describe("a ballot box", () => {
 
   it("cannot accept a ballot or be closed after cancellation", async () => {
     const { sessionId, cast } = await openBox();
-    expect(await boxes.cancel(sessionId, 1)).toMatchObject({ state: "cancelled" });
-    expect(await boxes.cancel(sessionId, 1)).toMatchObject({ state: "cancelled" });
+    expect(await cancel(sessionId)).toMatchObject({ state: "cancelled" });
+    expect(await cancel(sessionId)).toMatchObject({ state: "cancelled" });
     expect(await cast("lan")).toEqual({ outcome: "closed" });
     expect(await boxes.close(sessionId, 1, closesAt)).toMatchObject({ state: "cancelled" });
   });

@@ -1,3 +1,7 @@
+import { noteOwnWrites } from "#functions/platform/own-writes.ts";
+import type { Session } from "#schemas/votes/session.ts";
+import { listWrittenRows } from "../indexes/written-rows.ts";
+import { buildSessionWrites } from "../session-items.ts";
 import { NotFound, StaleWrite } from "#functions/platform/pure/errors.ts";
 import { tryWrite } from "#functions/platform/try-write.ts";
 import type { BallotBoxStore, CastOutcome } from "#functions/ports/votes/ballots.ts";
@@ -13,7 +17,7 @@ import { buildBoxCondition, buildMandateCondition } from "./cast-conditions.ts";
 
 type CastArgs = Parameters<BallotBoxStore["cast"]>;
 
-/** A conditional update of a box. If the condition fails, the box is returned unchanged. */
+/** A conditional update of a box. */
 type BoxUpdate = {
   readonly set: string;
   readonly when: string;
@@ -83,17 +87,30 @@ export function dynamoBallotBoxes(ballotTable: BallotTable, workTable: string): 
     });
   };
 
+  const buildBoxUpdate = (sessionId: Id, round: number, change: BoxUpdate) => ({
+    TableName,
+    Key: boxKeys(sessionId, round).box,
+    UpdateExpression: `SET ${change.set}`,
+    ConditionExpression: change.when,
+    ExpressionAttributeNames: change.names,
+    ExpressionAttributeValues: change.values,
+  });
+
+  const updateBoxWithSession = async (session: Session, change: BoxUpdate): Promise<void> => {
+    const sessionWrites = buildSessionWrites(session);
+    const TransactItems = [
+      { Update: buildBoxUpdate(session.id, session.round, change) },
+      ...sessionWrites.map((write) => toTransactItem(workTable, write)),
+    ];
+    await (client.transact({ TransactItems }));
+    noteOwnWrites(listWrittenRows(sessionWrites));
+  };
+
+  /** If the condition fails, the box is returned unchanged. */
   const updateBox = async (sessionId: Id, round: number, change: BoxUpdate): Promise<BallotBox> => {
     try {
-      const { Attributes } = await client.update({
-        TableName,
-        Key: boxKeys(sessionId, round).box,
-        UpdateExpression: `SET ${change.set}`,
-        ConditionExpression: change.when,
-        ExpressionAttributeNames: change.names,
-        ExpressionAttributeValues: change.values,
-        ReturnValues: "ALL_NEW",
-      });
+      const update = buildBoxUpdate(sessionId, round, change);
+      const { Attributes } = await (client.update({ ...update, ReturnValues: "ALL_NEW" }));
       return BallotBox.parse(Attributes);
     } catch (error) {
       if (!(error instanceof StaleWrite)) throw error;
@@ -147,18 +164,16 @@ export function dynamoBallotBoxes(ballotTable: BallotTable, workTable: string): 
         values: { ":closed": "closed", ":open": "open", ":now": now },
       }),
 
-    setClosingTime: async (sessionId, round, to, now) => {
-      const box = await updateBox(sessionId, round, {
+    setClosingTime: (session, now) =>
+      updateBoxWithSession(session, {
         set: "closesAt = :to, moved = :moved",
         when: `#state = :open${now === undefined ? "" : " AND closesAt > :now"}`,
         names: { "#state": "state" },
-        values: { ":to": to, ":moved": true, ":open": "open", ...(now && { ":now": now }) },
-      });
-      return box.state === "open" && box.closesAt === to;
-    },
+        values: { ":to": session.closesAt, ":moved": true, ":open": "open", ...(now && { ":now": now }) },
+      }),
 
-    cancel: (sessionId, round, onlyIfEmpty = false) =>
-      updateBox(sessionId, round, {
+    cancel: (session, onlyIfEmpty = false) =>
+      updateBoxWithSession(session, {
         set: "#state = :cancelled",
         when: `#state = :cancelled OR (#state = :open${onlyIfEmpty ? " AND #cast = :none" : ""})`,
         names: { "#state": "state", ...(onlyIfEmpty && { "#cast": "cast" }) },

@@ -1,3 +1,4 @@
+import { buildFollowUpWrite } from "../messaging/dynamo-follow-ups.ts";
 import type { SessionStore } from "#functions/ports/votes/sessions.ts";
 import { DossierFile } from "#schemas/files/dossier.ts";
 import { BlocMeeting } from "#schemas/votes/bloc-meeting.ts";
@@ -50,7 +51,7 @@ export const createMeetingMethods = (
       },
       ...buildFileWrites(sessionId, files),
     ]),
-  saveMeeting: async (meeting, { files = [], opened } = {}) => {
+  saveMeeting: async (meeting, { files = [], opened, actedAt } = {}) => {
     const { id, seasonId, date, version } = meeting;
     const saved = { ...meeting, version: version + 1 };
     await table.write([
@@ -64,6 +65,7 @@ export const createMeetingMethods = (
         when: version === 0 ? "absent" : { version },
       },
       ...buildFileWrites(id, files),
+      ...(actedAt === undefined ? [] : [buildFollowUpWrite({ kind: "answered-meeting", recordId: id, at: actedAt })]),
       ...(opened ? [await buildOpeningWrite(table, meeting, opened.openings)] : []),
       ...(opened?.clusterYear ? [buildClusterYearWrite(opened.clusterYear, seasonId)] : []),
     ]);

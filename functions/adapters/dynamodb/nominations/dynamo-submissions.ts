@@ -1,3 +1,4 @@
+import { buildFollowUpWrite } from "../messaging/dynamo-follow-ups.ts";
 import type { SubmissionStore } from "#functions/ports/nominations/submissions.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import { DossierFile } from "#schemas/files/dossier.ts";
@@ -103,31 +104,13 @@ export function dynamoSubmissions(table: WorkTable): SubmissionStore {
     saveBundlePart: (id, part) => table.write([{ put: { ...rowKey(id, `BUNDLE#${part.number}`), ...part } }]),
 
     save: async (submission, files = [], answer) => {
-      const { id, allianceId, createdAt, state, version } = submission;
-      const saved = { ...submission, version: version + 1 };
-      const indexKeys = state !== "replaced" && {
-        placePK: alliancePartition(allianceId),
-        placeSK: `${createdAt}#${id}`,
-      };
-      const takeNumber: TableWrite = {
-        put: { ...numberKey(submission), id },
-        when: "absent",
-      };
       await table.write([
-        {
-          put: { ...submissionKey(id), ...indexKeys, ...saved },
-          when: version === 0 ? "absent" : { version },
-        },
-        ...(state === "issuing" ? [takeNumber] : []),
-        ...buildAwaitedWrites(submission),
-        ...buildUnfinishedWrites(submission, answer),
-        ...(answer ? [buildAnswerWrite(answer)] : []),
-        ...files.map((file): TableWrite => ({
-          put: { ...rowKey(id, `FILE#${file.id}`), ...file },
-        })),
+        ...buildSubmissionWrites(submission, answer),
+        ...files.map((file): TableWrite => ({ put: { ...rowKey(submission.id, `FILE#${file.id}`), ...file } })),
       ]);
-      return saved;
+      return { ...submission, version: submission.version + 1 };
     },
+    saveMany: (submissions) => table.write(submissions.flatMap((submission) => buildSubmissionWrites(submission))),
 
     isNumberTaken: async (number) => {
       const holder = await table.get(ProvinceSubmission.pick({ id: true }), numberKey(number));
@@ -143,6 +126,25 @@ export function dynamoSubmissions(table: WorkTable): SubmissionStore {
         cursor,
       }),
   };
+}
+
+function buildSubmissionWrites(submission: ProvinceSubmission, answer?: SubmissionAnswer): TableWrite[] {
+  const { id, allianceId, createdAt, state, version } = submission;
+  const indexKeys = state !== "replaced" && { placePK: alliancePartition(allianceId), placeSK: `${createdAt}#${id}` };
+  const takeNumber: TableWrite = { put: { ...numberKey(submission), id }, when: "absent" };
+  const recordedAt = state === "issuing" ? submission.issue?.at : answer?.recorded.at;
+
+  return [
+    {
+      put: { ...submissionKey(id), ...indexKeys, ...submission, version: version + 1 },
+      when: version === 0 ? "absent" : { version },
+    },
+    ...(state === "issuing" ? [takeNumber] : []),
+    ...buildAwaitedWrites(submission),
+    ...buildUnfinishedWrites(submission, answer),
+    ...(answer ? [buildAnswerWrite(answer)] : []),
+    ...(recordedAt === undefined ? [] : [buildFollowUpWrite({ kind: "recorded-paper", recordId: id, at: recordedAt })]),
+  ];
 }
 
 export const buildAnswerWrite = (answer: SubmissionAnswer): TableWrite => ({

@@ -1,3 +1,4 @@
+import { buildDecisionWrites } from "../dynamo-decisions.ts";
 import type { NominationChange, NominationClaim } from "#functions/ports/nominations/nominations.ts";
 import { isNationalAward } from "#schemas/catalogue/awards.ts";
 import type { Decision } from "#schemas/decision.ts";
@@ -113,6 +114,7 @@ export async function prepareNominationSave(
     ...objections.map(buildObjectionWrite),
     ...(await loadOpenQuestionWrites(table, change)),
     ...(change.requestCount ? [buildRequestCountWrite(change.requestCount)] : []),
+    ...(change.decision ? buildDecisionWrites(change.decision) : []),
     ...(listedIn ? [buildDecisionVersionBump(listedIn)] : []),
     ...chained.map((event): TableWrite => ({
       put: {

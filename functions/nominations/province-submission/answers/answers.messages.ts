@@ -19,6 +19,11 @@ export const answerMessages = defineMessages({
     answer: (number: string, date: string) => `Văn bản số ${number} ngày ${date}`,
     summary: (granted: number, refused: number) => `${granted} được khen thưởng, ${refused} không được khen thưởng`,
     notGranted: "không được khen thưởng",
+    noEntry: "không ghi khen thưởng",
+    noEntryTitle: "Có tên không được ghi khen thưởng",
+    noEntryWhy:
+      "Hồ sơ của những tên này đã được rút, bị trả lại, bị từ chối hoặc tạm dừng xét đúng lúc bản đã ký đang được ghi nhận. Vì vậy hệ thống không ghi khen thưởng vào lịch sử của đơn vị.",
+    noEntryNext: "Nếu khen thưởng vẫn có hiệu lực, xin khai ở trang “Khen thưởng trước đây” của đơn vị đó.",
     recordedBy: (issuer: string, name: string) => `Của ${issuer}. Người ghi nhận: ${name}.`,
     secondPerson:
       "Khen thưởng đã vào lịch sử của từng đơn vị, và được tính khi xét điều kiện sau khi người thứ hai xác nhận.",
@@ -88,6 +93,11 @@ export const answerMessages = defineMessages({
     answer: (number, date) => `Document ${number} of ${date}`,
     summary: (granted, refused) => `${granted} granted, ${refused} not granted`,
     notGranted: "not granted",
+    noEntry: "no award entered",
+    noEntryTitle: "Some names get no award entry",
+    noEntryWhy:
+      "Their dossiers were withdrawn, returned, refused or put on hold just as the signed paper was being recorded. So no award was entered in their units’ histories.",
+    noEntryNext: "If an award stands all the same, enter it on its unit’s page of earlier awards.",
     recordedBy: (issuer, name) => `Issued by ${issuer}. Recorded by ${name}.`,
     secondPerson:
       "The awards are in each unit’s history, and count for eligibility once a second person has confirmed them.",

@@ -34,12 +34,13 @@ type NewAnswer = Pick<SubmissionAnswer, "date" | "issuer" | "number"> & {
 
 /** Builds an answer's record. Its ids follow from the submission's version, so a repeat gets the same. */
 export async function buildAnswer(
-  { clock, hasher, registry }: AnswerDeps,
+  { clock, hasher, nominations, registry }: AnswerDeps,
   submission: ProvinceSubmission,
   { actor, outcomes, scan, ...citation }: NewAnswer,
 ): Promise<SubmissionAnswer> {
   const by = actor.kind === "person" ? await registry.findPerson(actor.personId) : undefined;
   if (!by) throw new NotFound(`Nobody in the registry records the answer to ${submission.id}`);
+  const leftIds = await loadLeftDossierIds({ nominations }, submission, outcomes);
   const id = `a-${hasher(`${submission.id} ${submission.version}`).slice(0, 16)}`;
   return {
     ...citation,
@@ -49,7 +50,8 @@ export async function buildAnswer(
     // Every history lookup of a unit reads these pages with its entry.
     scan: scan.map(({ thumbnail: _thumbnail, ...page }) => page),
     outcomes: outcomes.map(({ entry, award }) => {
-      const { name, nominee } = getEntry(submission, entry);
+      const { name, nominee, nominationId = "" } = getEntry(submission, entry);
+      if (leftIds.has(nominationId)) return { entry, name, nomineeKind: nominee.kind, hasLeft: true };
       const earlierAwardId = `e-${hasher(`${id} ${entry}`).slice(0, 16)}`;
       const granted = award && { granted: { award, earlierAwardId } };
       return { entry, name, nomineeKind: nominee.kind, ...granted };
@@ -57,6 +59,17 @@ export async function buildAnswer(
     recorded: { by, as: actor, at: clock.now() },
     state: "recording",
   };
+}
+
+/** Lists the granted dossiers that do not carry the paper, because they were withdrawn or stopped during its recording. */
+async function loadLeftDossierIds(
+  { nominations }: Pick<Deps, "nominations">,
+  { id, entries }: ProvinceSubmission,
+  outcomes: readonly Outcome[],
+): Promise<ReadonlySet<string>> {
+  const grantedIds = outcomes.filter(({ award }) => award).flatMap(({ entry }) => entries[entry]?.nominationId ?? []);
+  const granted = await nominations.findMany(grantedIds);
+  return new Set(granted.filter(({ provinceSubmission }) => provinceSubmission?.id !== id).map((one) => one.id));
 }
 
 function getEntry({ id, entries, year }: ProvinceSubmission, index: number) {

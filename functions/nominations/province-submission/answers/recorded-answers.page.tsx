@@ -14,6 +14,8 @@ import { isSamePaper, type NumberAndDate } from "#schemas/submissions/submission
 import { formatShortDate } from "#schemas/values/dates.ts";
 import { answerMessages } from "./answers.messages.ts";
 
+type Line = SubmissionAnswer["outcomes"][number];
+
 type Props = {
   readonly submission: ProvinceSubmission;
   readonly answers: readonly SubmissionAnswer[];
@@ -28,14 +30,19 @@ export function RecordedAnswers({ submission, answers, units, voided }: Props) {
   const messages = answerMessages[language];
   const isProposal = submission.kind === "proposal";
   const current = mapAnsweredLines(answers);
-  const describe = ({ entry, name, granted }: SubmissionAnswer["outcomes"][number]) =>
-    `${labelLine(name, submission.entries[entry]?.nominee, units)}: ${granted ? getAward(granted.award).name[language] : messages.notGranted}`;
+  const label = ({ entry, name }: Line) => labelLine(name, submission.entries[entry]?.nominee, units);
+  const describe = (line: Line) => {
+    const refusal = line.hasLeft ? messages.noEntry : messages.notGranted;
+    return `${label(line)}: ${line.granted ? getAward(line.granted.award).name[language] : refusal}`;
+  };
+  const leftNames = [...current.values()].filter(({ hasLeft }) => hasLeft).map(label);
   const cite = ({ number, date }: NumberAndDate) => messages.answer(number, formatShortDate(date));
   const corrected = [...current.values()].filter(({ answer }) => answer.revision !== undefined);
   return (
     <section aria-labelledby="answers">
       <h2 id="answers">{isProposal ? messages.answers : messages.awards}</h2>
       {isProposal && <p>{messages.secondPerson}</p>}
+      {leftNames.length > 0 && <LeftDossiersNotice names={leftNames} />}
       {corrected.length > 0 && (
         <Notice kind="info" title={messages.corrected}>
           <ul>
@@ -81,7 +88,7 @@ export function RecordedAnswers({ submission, answers, units, voided }: Props) {
                 {lines.map((line) => (
                   <li>
                     {describe(line)} {!isSamePaper(line.answer, paper) && `(${cite(line.answer)}) `}
-                    {state === "recorded" && (
+                    {state === "recorded" && !line.hasLeft && (
                       <a href={correctionPath(submission, line.entry)}>
                         {messages.correct}
                         <span class="hidden"> – {line.name}</span>
@@ -94,5 +101,20 @@ export function RecordedAnswers({ submission, answers, units, voided }: Props) {
           );
         })}
     </section>
+  );
+}
+
+function LeftDossiersNotice({ names }: { readonly names: readonly string[] }) {
+  const messages = answerMessages[usePageContext().language];
+  return (
+    <Notice kind="warning" title={messages.noEntryTitle}>
+      <ul>
+        {names.map((name) => (
+          <li>{name}</li>
+        ))}
+      </ul>
+      <p>{messages.noEntryWhy}</p>
+      <p>{messages.noEntryNext}</p>
+    </Notice>
   );
 }

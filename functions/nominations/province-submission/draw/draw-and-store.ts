@@ -119,9 +119,7 @@ export async function drawAndStore(deps: DrawDeps, input: DrawInput): Promise<Dr
   const source = listText !== undefined && {
     listSource: await store("list", new TextEncoder().encode(listText), "text/plain"),
   };
-  await retryOnConflict(async () => {
-    if (await submissions.find(id)) return;
-    await submissions.save({
+  const paper: ProvinceSubmission = {
       id,
       allianceId: alliance.id,
       seasonId: season.id,
@@ -141,14 +139,23 @@ export async function drawAndStore(deps: DrawDeps, input: DrawInput): Promise<Dr
       state: "drawn",
       createdAt: deps.clock.now(),
       version: 0,
-    });
-  });
-  for (const { id: replacedId } of replaced)
-    await retryOnConflict(async () => {
-      const current = await submissions.find(replacedId);
-      if (current?.state === "drawn") await submissions.save({ ...current, state: "replaced" });
-    });
+  };
+  await saveDrawn(deps, paper, replaced);
   return { outcome: "drawn", id };
+}
+
+/** Saves a paper, unless a repeated form has, in the transaction that discards the papers it replaces. */
+function saveDrawn(
+  { submissions }: Pick<Deps, "submissions">,
+  paper: ProvinceSubmission,
+  replaced: readonly Pick<ProvinceSubmission, "id">[],
+): Promise<void> {
+  return retryOnConflict(async () => {
+    const [stored, ...earlier] = await Promise.all([paper, ...replaced].map(({ id }) => submissions.find(id)));
+    const discarded = earlier.flatMap((one) => (one?.state === "drawn" ? [{ ...one, state: "replaced" } as const] : []));
+    const changed = stored ? discarded : [paper, ...discarded];
+    if (changed.length > 0) await submissions.saveMany(changed);
+  });
 }
 
 /** A repeated form gets the same id, but a paper that is drawn again after it was discarded gets a new one. */

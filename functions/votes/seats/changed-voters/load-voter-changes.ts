@@ -33,7 +33,7 @@ export async function loadVoterChanges(
   }));
 }
 
-async function loadLogSince({ seatChanges }: Pick<Deps, "seatChanges">, since: Instant): Promise<SeatEvent[]> {
+export async function loadLogSince({ seatChanges }: Pick<Deps, "seatChanges">, since: Instant): Promise<SeatEvent[]> {
   const newestFirst: SeatEvent[] = [];
   let cursor: string | undefined;
   do {

@@ -1,17 +1,15 @@
+import { tryWakeSession } from "./wake-session.ts";
+import { tryWrite } from "#functions/platform/try-write.ts";
 import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
-import { StaleWrite } from "#functions/platform/pure/errors.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
-import { reportResumeFailure } from "#functions/platform/report-failure.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import type { SessionCancellation } from "#schemas/votes/session-actions.ts";
 import type { Session } from "#schemas/votes/session.ts";
 import { type CancelRestriction, findCancelRestriction } from "../cancellation.rules.ts";
 import { loadManagedSession } from "../find-session.ts";
-import { finalizeCancellation } from "../update-session.ts";
 import { cancelSessionForm } from "./session-action-forms.rules.ts";
 import { sessionActionMessages } from "./session-actions.messages.ts";
 import { CancelSessionPage, SessionActionRefusedPage } from "./session-actions.page.tsx";
@@ -81,9 +79,8 @@ export async function cancelSessionRoute(
 type CancelOutcome = "cancelled" | "counted" | CancelRestriction | "not-begun" | "changed";
 
 /**
- * Cancels a session in its first round. The ballot box's conditional write settles a race with the count. The reason is
- * stored first, so that recovery after a crash has it. A session with a counted round is never cancelled. The workflow
- * notifies the members.
+ * Cancels a session in its first round, and deletes its private keys so that the ballots can never be decrypted. The
+ * ballot box's condition settles a race with the count. The workflow notifies the members.
  */
 async function cancelSession(
   deps: Pick<Deps, "ballotBoxes" | "clock" | "executions" | "sessions">,
@@ -91,47 +88,37 @@ async function cancelSession(
   { by, restriction }: { readonly by: string; readonly restriction: CancelRestriction | undefined },
   reason: string,
 ): Promise<CancelOutcome> {
-  if (session.state === "cancelled") return resumeAsCancelled(deps, session);
+  if (session.state === "cancelled") {
+    await tryWakeSession(deps, session);
+    return "cancelled";
+  }
   if (session.state !== "open" || session.round > 1) return "counted";
-  const initialBox = await deps.ballotBoxes.find(session.id, 1);
-  if (!initialBox) return "not-begun";
-  const { cast } = initialBox;
-  const withReason = await saveCancellationIntent(deps, session, {
-    by,
-    reason,
-    ...(cast > 0 && { cast }),
-  });
-  if (!withReason) return "changed";
-  const box = await deps.ballotBoxes.cancel(session.id, 1, restriction !== undefined || cast === 0);
-  if (box.state === "open") return restriction ?? "changed";
-  if (box.state !== "cancelled") return "counted";
-  return resumeAsCancelled(deps, await finalizeCancellation(deps, withReason));
-}
+  const box = await deps.ballotBoxes.find(session.id, 1);
+  if (!box) return "not-begun";
 
-async function saveCancellationIntent(
-  { sessions, clock }: Pick<Deps, "clock" | "sessions">,
-  session: Session,
-  cancellation: Omit<SessionCancellation, "at">,
-): Promise<Session | undefined> {
-  try {
-    return await sessions.save({ ...session, cancelled: { ...cancellation, at: clock.now() } });
-  } catch (error) {
-    if (error instanceof StaleWrite) return undefined;
-    throw error;
-  }
-}
+  const { cast } = box;
+  const cancelled = { by, reason, at: deps.clock.now(), ...(cast > 0 && { cast }) };
+  const ended: Session = { ...session, state: "cancelled", cancelled, keys: [] };
+  const isSaved = await tryWrite(deps.ballotBoxes.cancel(ended, restriction !== undefined || cast === 0));
+  if (!isSaved) return explainLostCancellation(deps, ended, restriction);
 
-async function resumeAsCancelled(
-  { executions }: Pick<Deps, "executions">,
-  { id, taskToken }: Session,
-): Promise<"cancelled"> {
-  try {
-    if (taskToken !== undefined) await executions.resume(taskToken, { outcome: "cancelled" });
-  } catch (error) {
-    // The cancellation is stored, and the sweep will resume the workflow.
-    reportResumeFailure(error, id);
-  }
+  await tryWakeSession(deps, ended);
   return "cancelled";
+}
+
+async function explainLostCancellation(
+  { ballotBoxes, sessions }: Pick<Deps, "ballotBoxes" | "sessions">,
+  { id, cancelled: wanted }: Session,
+  restriction: CancelRestriction | undefined,
+): Promise<CancelOutcome> {
+  const [latest, box] = await Promise.all([sessions.find(id), ballotBoxes.find(id, 1)]);
+  const isDoubleClick =
+    latest?.state === "cancelled" && latest.cancelled?.by === wanted?.by && latest.cancelled?.reason === wanted?.reason;
+  if (isDoubleClick) return "cancelled";
+  if (box?.state === "closed") return "counted";
+
+  const hasBallots = box?.state === "open" && box.cast > 0;
+  return hasBallots && restriction ? restriction : "changed";
 }
 
 export const handler = page({

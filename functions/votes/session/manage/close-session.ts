@@ -1,8 +1,8 @@
+import { tryWakeSession } from "./wake-session.ts";
 import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
-import { reportResumeFailure } from "#functions/platform/report-failure.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { routes } from "#schemas/routes/routes.ts";
@@ -65,23 +65,19 @@ async function closeEarly(
 ): Promise<CloseEarlyOutcome> {
   if (session.state !== "open") return "counted";
   const { round } = session;
-  if (session.closedEarly?.round === round) return resumeAsClosed(deps, session);
+  if (session.closedEarly?.round === round) {
+    await tryWakeSession(deps, session);
+    return "closed";
+  }
   if (!(await loadPendingBallots(deps, session)).canCloseEarly) return "may-matter";
   const at = deps.clock.now();
   const closed = await changeClosingTime(deps, session, at, (latest) => ({
     ...latest,
     closedEarly: { by, at, round, from: latest.closesAt },
   }));
-  return closed ? resumeAsClosed(deps, closed) : "counted";
-}
+  if (!closed) return "counted";
 
-async function resumeAsClosed({ executions }: Pick<Deps, "executions">, { id, taskToken }: Session): Promise<"closed"> {
-  try {
-    if (taskToken !== undefined) await executions.resume(taskToken, { outcome: "closed-early" });
-  } catch (error) {
-    // A retry resumes the workflow, and so does the original closing time.
-    reportResumeFailure(error, id);
-  }
+  await tryWakeSession(deps, closed);
   return "closed";
 }
 

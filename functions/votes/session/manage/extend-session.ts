@@ -1,14 +1,14 @@
+import { tryWakeSession } from "./wake-session.ts";
 import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
-import { reportResumeFailure } from "#functions/platform/report-failure.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { serveForm } from "#functions/serving/serve-form.ts";
 import { Instant } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { addSeconds, toLocalDate, secondsBetween } from "#schemas/values/dates.ts";
+import { addSeconds, toLocalDate } from "#schemas/values/dates.ts";
 import { isHoliday, nextWorkingTime } from "#schemas/values/working-days.ts";
 import type { Session } from "#schemas/votes/session.ts";
 import { loadManagedSession } from "../find-session.ts";
@@ -75,8 +75,7 @@ type ExtendOutcome = "extended" | "counted" | "changed";
 
 /**
  * Extends the current round. `from` is the closing time that the form showed, and acts as an optimistic lock. The
- * workflow then restarts its wait and notifies the voters. If resuming it fails, it finds the box still open at the old
- * closing time.
+ * workflow then restarts its wait and notifies the voters.
  */
 async function extendSession(
   deps: Pick<Deps, "ballotBoxes" | "clock" | "executions" | "sessions">,
@@ -86,7 +85,10 @@ async function extendSession(
   to: Instant,
 ): Promise<ExtendOutcome> {
   if (session.state !== "open") return "counted";
-  if (session.closesAt === to) return resumeAsExtended(deps, session);
+  if (session.closesAt === to) {
+    await tryWakeSession(deps, session);
+    return "extended";
+  }
   if (session.closesAt !== from) return "changed";
   const { round } = session;
   const extended = await changeClosingTime(deps, session, to, (latest) =>
@@ -97,22 +99,9 @@ async function extendSession(
           extensions: [...(latest.extensions ?? []), { by, at: deps.clock.now(), round, from, to }],
         },
   );
-  return extended ? resumeAsExtended(deps, extended) : "counted";
-}
+  if (!extended) return "counted";
 
-async function resumeAsExtended(
-  { executions, clock }: Pick<Deps, "clock" | "executions">,
-  { id, taskToken, closesAt }: Session,
-): Promise<"extended"> {
-  try {
-    if (taskToken !== undefined) {
-      const secondsToAnswer = secondsBetween(clock.now(), closesAt);
-      await executions.resume(taskToken, { outcome: "extended", secondsToAnswer });
-    }
-  } catch (error) {
-    // The box stays open until the new time, which the workflow discovers when it tries to count.
-    reportResumeFailure(error, id);
-  }
+  await tryWakeSession(deps, extended);
   return "extended";
 }
 

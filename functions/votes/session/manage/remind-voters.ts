@@ -99,29 +99,47 @@ export async function remindVoters(
   by: string,
   number: number,
 ): Promise<Reminded> {
-  const { clock, sessions } = deps;
-  if (session.state !== "open" || session.closesAt <= clock.now()) return "closed";
+  if (session.state !== "open" || session.closesAt <= deps.clock.now()) return "closed";
   const reminders = session.reminders ?? [];
   if (number === 0 || (number !== reminders.length && number !== reminders.length + 1)) return "changed";
-  let reminder = reminders[number - 1];
-  if (reminder && reminder.round !== session.round) return "changed";
-  if (!reminder) {
-    const { sends } = await planReminder(deps, session);
-    if (sends === "nothing") return "nothing";
-    reminder = {
-      by,
-      at: clock.now(),
-      round: session.round,
-      ...(sends === "invitations" && { invitationsOnly: true }),
-    };
-    const isSaved = await tryWrite(sessions.save({ ...session, reminders: [...reminders, reminder] }));
-    if (!isSaved) return "changed";
-  }
+  const earlier = reminders[number - 1];
+  if (!earlier) return sendNewReminder(deps, session, by);
+  if (earlier.round !== session.round) return "changed";
+
+  await deps.mailer.send(...(await buildMails(deps, session, number, earlier.invitationsOnly === true)));
+  return earlier.invitationsOnly ? "invited" : "reminded";
+}
+
+/** A transaction holds 100 items, and the session needs a few. */
+const maxMailsInTransaction = 80;
+
+async function sendNewReminder(deps: DepsFrom<typeof dependencies>, session: Session, by: string): Promise<Reminded> {
+  const { sends } = await planReminder(deps, session);
+  if (sends === "nothing") return "nothing";
+
+  const at = deps.clock.now();
+  const invitationsOnly = sends === "invitations";
+  const reminder = { by, at, round: session.round, ...(invitationsOnly && { invitationsOnly }) };
+  const reminders = [...(session.reminders ?? []), reminder];
+  const mails = await buildMails(deps, session, reminders.length, invitationsOnly);
+  const queued = mails.slice(0, maxMailsInTransaction);
+  if (!(await tryWrite(deps.sessions.save({ ...session, reminders }, { mails: queued, at })))) return "changed";
+
+  await (queued.length === mails.length ? deps.mailer.sendQueued(...mails) : deps.mailer.send(...mails));
+  return invitationsOnly ? "invited" : "reminded";
+}
+
+async function buildMails(
+  deps: DepsFrom<typeof dependencies>,
+  session: Session,
+  number: number,
+  invitationsOnly: boolean,
+): Promise<Mail[]> {
   const invitations = await buildRepeatedInvitations(deps, session, number);
-  const reminderMails = reminder.invitationsOnly ? [] : await buildReminderMails(deps, session, number);
+  if (invitationsOnly) return invitations;
+
   const isReached = ({ to }: Mail) => !invitations.some((one) => one.to.personId === to.personId);
-  await deps.mailer.send(...invitations, ...reminderMails.filter(isReached));
-  return reminder.invitationsOnly ? "invited" : "reminded";
+  return [...invitations, ...(await buildReminderMails(deps, session, number)).filter(isReached)];
 }
 
 /**

@@ -16,7 +16,7 @@ import { buildBallotInvitationMail } from "../../ballot/ballot-invitation.mails.
 import { buildDeputyInvitation, ballotUrlTemplate, buildBallotLink } from "../../ballot/ballot-link.ts";
 import { transferSeatVotes, notifySuccessor } from "../../seats/hand-over-seats.ts";
 import { seatHandoverMailId } from "../../seats/seats.mails.ts";
-import { findDeputyObstacle } from "../../seats/seats.rules.ts";
+import { findDeputyObstacle, isHandoverOfRound } from "../../seats/seats.rules.ts";
 import { updateSeating, loadMandates, loadRoundElectorate } from "../../seats/seats.ts";
 import { notifyLeftOut } from "../early/left-out.ts";
 import { loadActingOpener, loadOverseerSeat } from "../find-session.ts";
@@ -55,10 +55,7 @@ export async function inviteVoters(
     return { parked: false };
   }
   const storedSession = await openRound(deps, session, taskToken);
-  // Successors to handed-over seats vote in a newly opened round. Those who cannot are notified of the reason.
-  for (const exchange of await transferSeatVotes(deps, storedSession)) {
-    if (exchange.outcome !== "exchanged") await notifySuccessor(deps, storedSession, exchange);
-  }
+  await seatSuccessors(deps, storedSession);
   const opened = await loadRoundElectorate(deps, storedSession, round);
   const deputies = await carryOverDeputies(deps, opened);
   // Notify deferred nominations now if places are limited, since none may be left after the result. For other awards,
@@ -86,10 +83,18 @@ export async function inviteVoters(
   return { parked: true };
 }
 
+/** Moves the votes of handed-over seats. A successor from an earlier round who can vote is invited like any member. */
+async function seatSuccessors(deps: DepsFrom<typeof dependencies>, session: Session): Promise<void> {
+  for (const transfer of await transferSeatVotes(deps, session)) {
+    const isInvitedAsMember = transfer.outcome === "exchanged" && !isHandoverOfRound(session, transfer.handover);
+    if (!isInvitedAsMember) await notifySuccessor(deps, session, transfer);
+  }
+}
+
 /** Stores the task token and opens the round's ballot box. The round's key is created only once. */
 async function openRound(
   { sessions, ballotBoxes, ballotKeys }: Pick<Deps, "ballotBoxes" | "ballotKeys" | "sessions">,
-  session: Session,
+  { hasUntoldExtension: _untold, ...session }: Session,
   taskToken: string,
 ): Promise<Session> {
   const { id, round, closesAt, keys } = session;

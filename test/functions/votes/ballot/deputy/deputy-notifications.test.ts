@@ -64,9 +64,7 @@ describe("a deputy's emails, in order", { shuffle: false }, () => {
       from: session.closesAt,
       to: until,
     };
-    const now = deps.clock.now();
-    await deps.ballotBoxes.setClosingTime(sessionId, 1, until, now);
-    await deps.sessions.save({ ...session, closesAt: until, extensions: [extension] });
+    await deps.ballotBoxes.setClosingTime({ ...session, closesAt: until, extensions: [extension] });
     for (const taskToken of ["two", "three"]) await deps.steps.invite({ sessionId, round: 1, taskToken });
     expect(mailsOf("ballot-extended")).toHaveLength(7);
     const [voted] = mailsTo("ballot-extended", addressOf("an-dak-nong"));

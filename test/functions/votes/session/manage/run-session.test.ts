@@ -354,7 +354,7 @@ describe("running a session, in order", { shuffle: false }, () => {
       await invite();
       const extendMeanwhile = () => extend({ from: oldClosing, date: "2022-10-18", time: "17:00" });
       const { status, text } = parsePage(
-        await loseRace(deps, [deps.sessions, "save"], extendMeanwhile, () => cancel(fields)),
+        await loseRace(deps, [deps.ballotBoxes, "cancel"], extendMeanwhile, () => cancel(fields)),
       );
       expect([status, text]).toEqual([409, expect.stringContaining(fields.reason)]);
     });

@@ -96,8 +96,7 @@ it("writes alike to the successors of a seat that has voted and of one that has 
     }),
   );
   const to = addSeconds(from, 86_400);
-  await deps.ballotBoxes.setClosingTime(sessionId, 1, to, deps.clock.now());
-  await deps.sessions.save({
+  await deps.ballotBoxes.setClosingTime({
     ...session,
     passed,
     closesAt: to,
