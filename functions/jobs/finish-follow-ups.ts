@@ -1,8 +1,8 @@
 import { finishCancellation } from "#functions/decisions/cancel/finish-cancellation.ts";
-import { finishPaper } from "#functions/nominations/province-submission/finish-issue.ts";
-import { finishMeeting } from "#functions/votes/bloc-meeting/apply-meeting.ts";
 import { finishClosedNomination } from "#functions/nominations/lifecycle/answer-stage.ts";
+import { finishPaper } from "#functions/nominations/province-submission/finish-issue.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { finishMeeting } from "#functions/votes/bloc-meeting/apply-meeting.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
 import type { FollowUp, FollowUpKind } from "#schemas/work/follow-up.ts";
 import { createSweepSteps, type SweepSteps } from "./sweep-steps.ts";

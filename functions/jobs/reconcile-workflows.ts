@@ -1,23 +1,23 @@
 import type { RedraftDeps } from "#functions/decisions/cancel/redraft-decision.ts";
 import { finishAbandonedDraft } from "#functions/decisions/draft/finish-abandoned-draft.ts";
-import type { Nomination } from "#schemas/nominations/nomination.ts";
-import { loadLogSince, startOfReview } from "#functions/votes/seats/changed-voters/load-voter-changes.ts";
-import { hasUntoldSuccessor, recordMissedHandovers } from "#functions/votes/seats/follow-seat-log.ts";
-import { wakeSession } from "#functions/votes/session/manage/wake-session.ts";
-import type { SeatEvent } from "#schemas/registry/seat-change.ts";
 import { cancelIfNoAwardeesLeft } from "#functions/decisions/record/end-decision.ts";
 import { idleThresholdSeconds } from "#functions/nominations/stages/reconcile-nomination.ts";
 import { StaleWrite } from "#functions/platform/pure/errors.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { recordWithdrawals, type WithdrawalDeps } from "#functions/votes/results/record-withdrawals.ts";
+import { loadLogSince, startOfReview } from "#functions/votes/seats/changed-voters/load-voter-changes.ts";
 import {
   refreshVoterChanges,
   type VoterChangeDeps,
 } from "#functions/votes/seats/changed-voters/refresh-voter-changes.ts";
+import { hasUntoldSuccessor, recordMissedHandovers } from "#functions/votes/seats/follow-seat-log.ts";
+import { wakeSession } from "#functions/votes/session/manage/wake-session.ts";
 import { followTieBreakerSeat } from "#functions/votes/tie/tie-breaker.ts";
 import { getStageRule } from "#schemas/catalogue/stages.ts";
 import type { Decision } from "#schemas/decision.ts";
+import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Id, Instant } from "#schemas/primitives.ts";
+import type { SeatEvent } from "#schemas/registry/seat-change.ts";
 import { addSeconds, secondsBetween } from "#schemas/values/dates.ts";
 import { workingDaysToTimeoutSeconds } from "#schemas/values/working-days.ts";
 import type { Session } from "#schemas/votes/session.ts";

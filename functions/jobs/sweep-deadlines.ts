@@ -1,5 +1,5 @@
-import { hasAbandonedClaim } from "#functions/decisions/draft/drafting-work.rules.ts";
 import * as providers from "#functions/adapters/providers.ts";
+import { hasAbandonedClaim } from "#functions/decisions/draft/drafting-work.rules.ts";
 import { loadUnitContexts } from "#functions/nominations/concerns/load-unit-contexts.ts";
 import { refreshConcerns } from "#functions/nominations/concerns/refresh-concerns.ts";
 import { mayBeOutdated } from "#functions/nominations/concerns/stored-concerns.rules.ts";

@@ -1,4 +1,3 @@
-import { wakeSession } from "#functions/votes/session/manage/wake-session.ts";
 import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { log } from "#functions/platform/logger.ts";
@@ -7,6 +6,7 @@ import { recordMetric, reportFailure } from "#functions/platform/report-failure.
 import { step } from "#functions/serving/step.ts";
 import { cutOffOutages, listOutages } from "#functions/votes/session/manage/downtime.rules.ts";
 import { extendForDowntime } from "#functions/votes/session/manage/extend-for-downtime.ts";
+import { wakeSession } from "#functions/votes/session/manage/wake-session.ts";
 import { countWarnedExtensions, findSilence, isTimeToWarn, silenceOf } from "#functions/votes/turnout/silence.rules.ts";
 import { loadOrganisers, warnOfSilence } from "#functions/votes/turnout/warn-of-silence.ts";
 import type { Id, Instant } from "#schemas/primitives.ts";

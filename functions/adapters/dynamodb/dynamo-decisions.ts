@@ -1,4 +1,3 @@
-import { buildFollowUpWrite } from "./messaging/dynamo-follow-ups.ts";
 import * as z from "zod";
 import { StaleWrite } from "#functions/platform/pure/errors.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
@@ -14,6 +13,7 @@ import { yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { listDeskNotices } from "./desk/desk-alerts.ts";
 import { indexPartitions } from "./index-partitions.ts";
 import { sha256Hex, keys } from "./keys.ts";
+import { buildFollowUpWrite } from "./messaging/dynamo-follow-ups.ts";
 import { buildOutboxWrites } from "./messaging/mail-outbox.ts";
 import { buildChainHeadWrite, buildFinalHashWrites } from "./nominations/dynamo-pending-heads.ts";
 import { buildGrantSumWrites } from "./report-sums.ts";
@@ -187,7 +187,12 @@ export function dynamoDecisions(table: WorkTable, clock: Clock): DecisionStore {
       await table.write([...reservation, ...buildDecisionWrites(decision), ...buildOutboxWrites(mails, clock.now())]);
       return true;
     },
-    saveMany: (decisions, mails = []) => table.write([...decisions.flatMap(buildDecisionWrites), ...decisions.flatMap(buildCancellationFollowUp), ...buildOutboxWrites(mails, clock.now())]),
+    saveMany: (decisions, mails = []) =>
+      table.write([
+        ...decisions.flatMap(buildDecisionWrites),
+        ...decisions.flatMap(buildCancellationFollowUp),
+        ...buildOutboxWrites(mails, clock.now()),
+      ]),
     arePlacesRecovered: async () => (await table.get(z.object({}), recoveredPlacesKey)) !== undefined,
     markPlacesRecovered: () => table.write([{ put: recoveredPlacesKey }]),
     findByFileHash: async (sha256) => {

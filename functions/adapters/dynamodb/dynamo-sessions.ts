@@ -1,4 +1,3 @@
-import { buildOutboxWrites } from "./messaging/mail-outbox.ts";
 import { StaleWrite } from "#functions/platform/pure/errors.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { SessionStore } from "#functions/ports/votes/sessions.ts";
@@ -10,6 +9,7 @@ import { buildClusterYearWrite, findClusterYear } from "./ballots/cluster-years.
 import { createMeetingMethods, meetingKey } from "./ballots/dynamo-bloc-meetings.ts";
 import { indexPartitions } from "./index-partitions.ts";
 import { keys } from "./keys.ts";
+import { buildOutboxWrites } from "./messaging/mail-outbox.ts";
 import {
   assembleSession,
   SessionItem,
@@ -57,7 +57,10 @@ export function dynamoSessions(table: WorkTable): SessionStore {
     },
 
     save: async (session, outbox) => {
-      await table.write([...buildSessionWrites(session), ...(outbox ? buildOutboxWrites(outbox.mails, outbox.at) : [])]);
+      await table.write([
+        ...buildSessionWrites(session),
+        ...(outbox ? buildOutboxWrites(outbox.mails, outbox.at) : []),
+      ]);
       return { ...session, version: session.version + 1 };
     },
 

@@ -11,7 +11,10 @@ import { cancelUnsignedDecision } from "../record/end-decision.ts";
 import { loadDecision } from "../record/find-decision.ts";
 import { loadEligibleSigners } from "../sign/ask-signer.ts";
 
-export type RedraftDeps = Pick<Deps, "clock" | "decisions" | "executions" | "hasher" | "links" | "nominations" | "registry">;
+export type RedraftDeps = Pick<
+  Deps,
+  "clock" | "decisions" | "executions" | "hasher" | "links" | "nominations" | "registry"
+>;
 
 /**
  * Cancels a draft and drafts it again without the names that block its signature. Returns the new draft's id, or

@@ -1,4 +1,3 @@
-import { draftDecisionForGroup } from "./draft-group.ts";
 import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
@@ -8,6 +7,7 @@ import { page, type AuthorisedRequest } from "#functions/serving/page.ts";
 import { AwardCodeSchema } from "#schemas/catalogue-codes.ts";
 import { Id, Slug } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { draftDecisionForGroup } from "./draft-group.ts";
 
 const dependencies = [
   providers.clock,

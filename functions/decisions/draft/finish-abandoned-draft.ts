@@ -30,7 +30,10 @@ export async function finishAbandonedDraft(deps: RedraftDeps, nomination: Listed
   await draftDecisionForGroup(deps, { id, seasonId, award, actor, before: replaced?.id, after });
 }
 
-async function findLastSaved({ decisions }: Pick<Deps, "decisions">, ids: readonly Id[]): Promise<Decision | undefined> {
+async function findLastSaved(
+  { decisions }: Pick<Deps, "decisions">,
+  ids: readonly Id[],
+): Promise<Decision | undefined> {
   const found = await Promise.all(ids.map((id) => decisions.find(id)));
   return found.findLast((decision) => decision !== undefined);
 }

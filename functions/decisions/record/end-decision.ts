@@ -1,10 +1,10 @@
-import type { Mail } from "#schemas/messaging/mail.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { reportResumeFailure } from "#functions/platform/report-failure.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { DecisionCancellation } from "#schemas/decision-cancellation.ts";
 import type { Decision } from "#schemas/decision.ts";
+import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Id } from "#schemas/primitives.ts";
 import { isUnsigned } from "../external/signing.rules.ts";
 

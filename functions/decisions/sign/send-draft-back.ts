@@ -28,7 +28,9 @@ export async function sendDraftBack(
   const desk = await deps.registry.listSeatHolders(deskSeat, toLocalDate(at));
   const cancellation = { at, why: "by-signer", reason, by: actorFromSeat(link) } as const;
   const facts = { decision, season: { name: seasonName } };
-  const mails = desk.map(({ person }) => draftSentBackMail({ ...facts, to: person }, deps.publicUrl, { signer, reason }));
+  const mails = desk.map(({ person }) =>
+    draftSentBackMail({ ...facts, to: person }, deps.publicUrl, { signer, reason }),
+  );
   if ((await cancelUnsignedDecision(deps, decision.id, cancellation, mails)) !== "cancelled") return false;
 
   await deps.mailer.sendQueued(...mails);

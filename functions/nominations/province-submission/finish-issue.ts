@@ -1,11 +1,11 @@
-import type { Id, Instant } from "#schemas/primitives.ts";
-import { addSeconds } from "#schemas/values/dates.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { DossierFile } from "#schemas/files/dossier.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
+import type { Id, Instant } from "#schemas/primitives.ts";
 import type { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
+import { addSeconds } from "#schemas/values/dates.ts";
 import { refreshConcerns } from "../concerns/refresh-concerns.ts";
 import { saveEdit } from "../lifecycle/save-nomination.ts";
 import { completeDispatch } from "../stages/complete-dispatch.ts";
@@ -44,11 +44,13 @@ export async function finishPaper(deps: FinishDeps, id: Id): Promise<void> {
   if (!submission) return;
 
   const deadline = addSeconds(deps.clock.now(), sweepBudgetSeconds);
-  if (submission.state === "issuing") await finishIssue(deps, submission, await deps.submissions.listFiles(id), deadline);
+  if (submission.state === "issuing")
+    await finishIssue(deps, submission, await deps.submissions.listFiles(id), deadline);
   const answers = submission.kind ? await deps.submissions.listAnswers(id) : [];
   for (const answer of answers) await applyAnswer(deps, submission, answer, deadline);
 
-  if (deps.clock.now() > deadline) throw new Error(`Submission ${id} was not recorded in ${sweepBudgetSeconds} seconds`);
+  if (deps.clock.now() > deadline)
+    throw new Error(`Submission ${id} was not recorded in ${sweepBudgetSeconds} seconds`);
 }
 
 /**

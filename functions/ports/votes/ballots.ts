@@ -1,4 +1,3 @@
-import type { Session } from "#schemas/votes/session.ts";
 import type {
   BallotBox,
   ProxyCast,
@@ -13,6 +12,7 @@ import type { RoundKey } from "#schemas/ballots/round-key.ts";
 import type { AgreedBallot, OpinionTranscription, WrittenOpinion } from "#schemas/ballots/written-opinion.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Id, Instant } from "#schemas/primitives.ts";
+import type { Session } from "#schemas/votes/session.ts";
 
 export type CastOutcome =
   | { readonly outcome: "cast"; readonly cast: number; readonly members: number }

@@ -1,6 +1,6 @@
 import type { DossierFile } from "#schemas/files/dossier.ts";
-import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
+import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Id, Instant } from "#schemas/primitives.ts";
 import type { BlocMeeting } from "#schemas/votes/bloc-meeting.ts";
 import type { Session, SessionSummary } from "#schemas/votes/session.ts";
@@ -33,7 +33,10 @@ export type SessionStore = {
   /** Loads a session without its lists. Undefined if it is unknown or a round has been counted. */
   readonly findUncounted: (id: Id) => Promise<Omit<Session, "candidates" | "electorate"> | undefined>;
   /** Saves a session with an optimistic lock on its version, and queues emails with it. Throws `StaleWrite` on a conflict. */
-  readonly save: (session: Session, outbox?: { readonly mails: readonly Mail[]; readonly at: Instant }) => Promise<Session>;
+  readonly save: (
+    session: Session,
+    outbox?: { readonly mails: readonly Mail[]; readonly at: Instant },
+  ) => Promise<Session>;
   /**
    * Creates a session if the snapshot is still current. Throws `StaleWrite` if the voting body has opened another
    * session since, or a nomination has changed.

@@ -1,4 +1,3 @@
-import type { Id } from "#schemas/primitives.ts";
 import { recordAnswerAndResume } from "#functions/nominations/lifecycle/answer-stage.ts";
 import { saveEdit } from "#functions/nominations/lifecycle/save-nomination.ts";
 import { applyReassignment } from "#functions/nominations/stages/reassignment.rules.ts";
@@ -8,6 +7,7 @@ import type { Deps } from "#functions/ports/deps.ts";
 import { loadPeopleWho } from "#functions/who-may-act/load-people-who.ts";
 import { findSecondPersons } from "#functions/who-may-act/second-persons.ts";
 import { getStageRule } from "#schemas/catalogue/stages.ts";
+import type { Id } from "#schemas/primitives.ts";
 import type { Cluster, Person, Seat } from "#schemas/registry/registry.ts";
 import { leaderSeat, memberSeat, overseerSeat } from "#schemas/rules/registry/cluster.rules.ts";
 import { formatShortDate, toLocalDate } from "#schemas/values/dates.ts";

@@ -1,4 +1,3 @@
-import type { BlocMeeting } from "#schemas/votes/bloc-meeting.ts";
 import { parseWorkerCounts } from "#functions/nominations/achievement-report/reported-figures.rules.ts";
 import { loadConcerns } from "#functions/nominations/concerns/load-concerns.ts";
 import type { NomineeConcerns } from "#functions/nominations/concerns/roster.page.tsx";
@@ -12,6 +11,7 @@ import { competitorIn, overseerSeat } from "#schemas/rules/registry/cluster.rule
 import { nameNominee } from "#schemas/rules/registry/nominee-name.rules.ts";
 import { isInForce, toLocalDate } from "#schemas/values/dates.ts";
 import { compareUnitNames } from "#schemas/values/name-order.ts";
+import type { BlocMeeting } from "#schemas/votes/bloc-meeting.ts";
 import { mustRepeatBallot } from "../session/cancellation.rules.ts";
 import { loadEarlyVote } from "../session/early/load-early-vote.ts";
 import { loadEarlierProposals } from "../session/open/earlier-proposals.ts";

@@ -54,7 +54,9 @@ async function loadMissedHandovers(
 }
 
 function followChain(handover: SeatEvent, departures: readonly SeatEvent[]): SeatEvent[] {
-  const next = departures.find(({ number, facts }) => number > handover.number && facts["from"] === handover.facts["to"]);
+  const next = departures.find(
+    ({ number, facts }) => number > handover.number && facts["from"] === handover.facts["to"],
+  );
   return next?.kind === "passed" ? [handover, ...followChain(next, departures)] : [handover];
 }
 

@@ -1,4 +1,3 @@
-import { tryWakeSession } from "../session/manage/wake-session.ts";
 import * as providers from "#functions/adapters/providers.ts";
 import { showDeadLink } from "#functions/auth/dead-link.ts";
 import { resolveLink } from "#functions/auth/resolve-link.ts";
@@ -16,6 +15,7 @@ import { roundPlacePools } from "#schemas/rules/votes/rounds.rules.ts";
 import type { ChairDecision } from "#schemas/votes/session-actions.ts";
 import type { Session } from "#schemas/votes/session.ts";
 import { findFinalTie } from "../results/results.rules.ts";
+import { tryWakeSession } from "../session/manage/wake-session.ts";
 import { loadExcludedNominees } from "../session/session-nominations.ts";
 import { blocTieForm, listTiedGroups, toBlocTieDecision } from "./bloc-tie.rules.ts";
 import { tieBreakForm, type TieBreakOptions } from "./chair.rules.ts";

@@ -1,7 +1,7 @@
-import { draftDecisionForGroup } from "#functions/decisions/draft/draft-group.ts";
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { loadNominationsAwaitingDraft } from "#functions/decisions/draft/awaiting-draft.ts";
+import { draftDecisionForGroup } from "#functions/decisions/draft/draft-group.ts";
 import { issueDecision } from "#functions/decisions/issue/issue-decision.ts";
 import { publishDecision } from "#functions/decisions/issue/publish-decision.ts";
 import { cancelUnsignedDecision } from "#functions/decisions/record/end-decision.ts";

@@ -1,9 +1,9 @@
 // @module-tag full
 
-import { draftDecisionForGroup } from "#functions/decisions/draft/draft-group.ts";
 import { parse } from "node-html-parser";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { writeWorkbook } from "#functions/adapters/spreadsheets/write-workbook.ts";
+import { draftDecisionForGroup } from "#functions/decisions/draft/draft-group.ts";
 import { handleBulkAction } from "#functions/desk/actions/handle-bulk-action.ts";
 import { sendReminders } from "#functions/desk/actions/remind.ts";
 import { downloadDesk } from "#functions/desk/board/download-desk.ts";

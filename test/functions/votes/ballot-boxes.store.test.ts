@@ -1,15 +1,14 @@
 // @module-tag full
 
-import { dynamoSessions } from "#functions/adapters/dynamodb/dynamo-sessions.ts";
-import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
-import { tryWrite } from "#functions/platform/try-write.ts";
-
 import { randomUUID } from "node:crypto";
 import { DynamoDBClient, ScanCommand } from "@aws-sdk/client-dynamodb";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { openBallotTable } from "#functions/adapters/dynamodb/ballots/ballot-table.ts";
 import { dynamoBallotBoxes } from "#functions/adapters/dynamodb/ballots/dynamo-ballot-boxes.ts";
+import { dynamoSessions } from "#functions/adapters/dynamodb/dynamo-sessions.ts";
+import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
 import { withRequestCache } from "#functions/platform/request-cache.ts";
+import { tryWrite } from "#functions/platform/try-write.ts";
 import type { BallotBoxStore } from "#functions/ports/votes/ballots.ts";
 import { anId, aSession } from "#test/support/a-session.ts";
 import { startEmbeddedStores } from "#test/support/embedded-stores.ts";
@@ -41,8 +40,7 @@ const openBox = async (members = 30) => {
 
 const findSession = (id: string) => dynamoSessions(dynamoWorkTable(stores.tableName)).find(id);
 
-const loadSession = async (id: string) =>
-  (await findSession(id)) ?? aSession({}, { id, version: 0 });
+const loadSession = async (id: string) => (await findSession(id)) ?? aSession({}, { id, version: 0 });
 
 const extend = async (id: string, to: string) =>
   tryWrite(boxes.setClosingTime({ ...(await loadSession(id)), closesAt: to }, now));

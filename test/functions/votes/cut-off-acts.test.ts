@@ -9,6 +9,7 @@ import { cancelSessionRoute } from "#functions/votes/session/manage/cancel-sessi
 import { closeSessionRoute } from "#functions/votes/session/manage/close-session.ts";
 import { extendSessionRoute } from "#functions/votes/session/manage/extend-session.ts";
 import { remindVotersRoute } from "#functions/votes/session/manage/remind-voters.ts";
+import { ballotReminderMailId } from "#functions/votes/turnout/ballot-reminder.mails.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
@@ -32,7 +33,11 @@ const findBox = () => deps.ballotBoxes.find(sessionId, 1);
 const listSignals = () => deps.resumed.map(({ token, result }) => [token, (result as { outcome: string }).outcome]);
 
 const post = (fields: Record<string, string>) =>
-  aSignedInRequest(signedInAs("desk"), { method: "POST", params: { id: sessionId }, form: new URLSearchParams(fields) });
+  aSignedInRequest(signedInAs("desk"), {
+    method: "POST",
+    params: { id: sessionId },
+    form: new URLSearchParams(fields),
+  });
 
 const extension = { from: "2022-10-16T10:00:00.000Z", date: "2022-10-18", time: "17:00" };
 
@@ -72,10 +77,9 @@ describe("a request that dies after its first write", () => {
 
   it("queues the reminders that it counts", async () => {
     await cutOff(deps, "sessions.save", (dying) => remindVotersRoute(dying, post({ number: "1" })));
-    const queued = await dynamoMailRecords(dynamoWorkTable(localConfig.tables.work)).listBySubject(sessionId);
-    expect(queued).toContainEqual(
-      expect.objectContaining({ kind: "ballot-reminder", personId: "an-gia-lai", state: "pending" }),
-    );
+    const mailId = ballotReminderMailId({ id: sessionId }, 1, "an-gia-lai");
+    const queued = await dynamoMailRecords(dynamoWorkTable(localConfig.tables.work)).findMany([mailId]);
+    expect(queued).toMatchObject([{ state: "pending" }]);
   });
 });
 

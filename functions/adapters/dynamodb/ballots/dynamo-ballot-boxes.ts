@@ -1,14 +1,14 @@
 import { noteOwnWrites } from "#functions/platform/own-writes.ts";
-import type { Session } from "#schemas/votes/session.ts";
-import { listWrittenRows } from "../indexes/written-rows.ts";
-import { buildSessionWrites } from "../session-items.ts";
 import { NotFound, StaleWrite } from "#functions/platform/pure/errors.ts";
 import { tryWrite } from "#functions/platform/try-write.ts";
 import type { BallotBoxStore, CastOutcome } from "#functions/ports/votes/ballots.ts";
 import { BallotBox, EncryptedBallot, VoterMarker } from "#schemas/ballots/ballot-box.ts";
 import type { Id } from "#schemas/primitives.ts";
+import type { Session } from "#schemas/votes/session.ts";
+import { listWrittenRows } from "../indexes/written-rows.ts";
 import type { ItemKey } from "../keys.ts";
 import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
+import { buildSessionWrites } from "../session-items.ts";
 import { toTransactItem } from "../table-writes.ts";
 import { getCancellationReasons } from "../write-conflicts.ts";
 import { createOpinionMethods } from "./ballot-opinions.ts";
@@ -102,7 +102,7 @@ export function dynamoBallotBoxes(ballotTable: BallotTable, workTable: string): 
       { Update: buildBoxUpdate(session.id, session.round, change) },
       ...sessionWrites.map((write) => toTransactItem(workTable, write)),
     ];
-    await (client.transact({ TransactItems }));
+    await client.transact({ TransactItems });
     noteOwnWrites(listWrittenRows(sessionWrites));
   };
 
@@ -110,7 +110,7 @@ export function dynamoBallotBoxes(ballotTable: BallotTable, workTable: string): 
   const updateBox = async (sessionId: Id, round: number, change: BoxUpdate): Promise<BallotBox> => {
     try {
       const update = buildBoxUpdate(sessionId, round, change);
-      const { Attributes } = await (client.update({ ...update, ReturnValues: "ALL_NEW" }));
+      const { Attributes } = await client.update({ ...update, ReturnValues: "ALL_NEW" });
       return BallotBox.parse(Attributes);
     } catch (error) {
       if (!(error instanceof StaleWrite)) throw error;

@@ -1,9 +1,9 @@
-import { buildFollowUpWrite } from "../messaging/dynamo-follow-ups.ts";
 import type { SessionStore } from "#functions/ports/votes/sessions.ts";
 import { DossierFile } from "#schemas/files/dossier.ts";
 import { BlocMeeting } from "#schemas/votes/bloc-meeting.ts";
 import { SignedMinutes } from "#schemas/votes/signed-minutes.ts";
 import { type ItemKey, keys } from "../keys.ts";
+import { buildFollowUpWrite } from "../messaging/dynamo-follow-ups.ts";
 import { BodySessionsRow } from "../session-items.ts";
 import type { TableWrite } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";

@@ -1,4 +1,3 @@
-import { buildFollowUpWrite } from "../messaging/dynamo-follow-ups.ts";
 import type { SubmissionStore } from "#functions/ports/nominations/submissions.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import { DossierFile } from "#schemas/files/dossier.ts";
@@ -11,6 +10,7 @@ import { maxListed } from "#schemas/work/list-limits.ts";
 import { listDeskNotices } from "../desk/desk-alerts.ts";
 import { indexPartitions } from "../index-partitions.ts";
 import { type ItemKey } from "../keys.ts";
+import { buildFollowUpWrite } from "../messaging/dynamo-follow-ups.ts";
 import type { TableWrite } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";
 

@@ -1,4 +1,3 @@
-import { buildDecisionWrites } from "../dynamo-decisions.ts";
 import type { NominationChange, NominationClaim } from "#functions/ports/nominations/nominations.ts";
 import { isNationalAward } from "#schemas/catalogue/awards.ts";
 import type { Decision } from "#schemas/decision.ts";
@@ -9,6 +8,7 @@ import { hashNominationRecords } from "#schemas/rules/record-hashes.rules.ts";
 import { chainEvents } from "#schemas/values/audit-chain.ts";
 import { buildAppraisalKeys, buildOpenReviewMark } from "../desk/task-keys.ts";
 import { buildChangeFeedKeys } from "../dynamo-changes.ts";
+import { buildDecisionWrites } from "../dynamo-decisions.ts";
 import { buildClaimWrite, forceClaims } from "../indexes/claims.ts";
 import { sha256Hex, keys } from "../keys.ts";
 import { buildFollowUpWrite } from "../messaging/dynamo-follow-ups.ts";

@@ -139,5 +139,6 @@ async function countRemaining(
 const hasOutcomes = ({ outcomes: stored }: SubmissionAnswer, outcomes: readonly Outcome[]) =>
   stored.length === outcomes.length &&
   stored.every(
-    ({ entry, granted, hasLeft }, index) => entry === outcomes[index]?.entry && (hasLeft ?? granted?.award === outcomes[index].award),
+    ({ entry, granted, hasLeft }, index) =>
+      entry === outcomes[index]?.entry && (hasLeft ?? granted?.award === outcomes[index].award),
   );

@@ -120,25 +120,25 @@ export async function drawAndStore(deps: DrawDeps, input: DrawInput): Promise<Dr
     listSource: await store("list", new TextEncoder().encode(listText), "text/plain"),
   };
   const paper: ProvinceSubmission = {
-      id,
-      allianceId: alliance.id,
-      seasonId: season.id,
-      ...(kind && { kind, year: season.year }),
-      ...(addressee !== undefined && { addressee }),
-      issuer: formatIssuerName(alliance.name),
-      number,
-      date,
-      signer,
-      ...(statute !== undefined && { statute }),
-      ...(sharedMerit !== undefined && { sharedMerit }),
-      entries,
-      ...(ballots.length > 0 && { ballots }),
-      contentHash,
-      ...files,
-      ...source,
-      state: "drawn",
-      createdAt: deps.clock.now(),
-      version: 0,
+    id,
+    allianceId: alliance.id,
+    seasonId: season.id,
+    ...(kind && { kind, year: season.year }),
+    ...(addressee !== undefined && { addressee }),
+    issuer: formatIssuerName(alliance.name),
+    number,
+    date,
+    signer,
+    ...(statute !== undefined && { statute }),
+    ...(sharedMerit !== undefined && { sharedMerit }),
+    entries,
+    ...(ballots.length > 0 && { ballots }),
+    contentHash,
+    ...files,
+    ...source,
+    state: "drawn",
+    createdAt: deps.clock.now(),
+    version: 0,
   };
   await saveDrawn(deps, paper, replaced);
   return { outcome: "drawn", id };
@@ -152,7 +152,9 @@ function saveDrawn(
 ): Promise<void> {
   return retryOnConflict(async () => {
     const [stored, ...earlier] = await Promise.all([paper, ...replaced].map(({ id }) => submissions.find(id)));
-    const discarded = earlier.flatMap((one) => (one?.state === "drawn" ? [{ ...one, state: "replaced" } as const] : []));
+    const discarded = earlier.flatMap((one) =>
+      one?.state === "drawn" ? [{ ...one, state: "replaced" } as const] : [],
+    );
     const changed = stored ? discarded : [paper, ...discarded];
     if (changed.length > 0) await submissions.saveMany(changed);
   });

@@ -1,9 +1,8 @@
-import { tryWakeSession } from "./wake-session.ts";
-import { tryWrite } from "#functions/platform/try-write.ts";
 import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
+import { tryWrite } from "#functions/platform/try-write.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { routes } from "#schemas/routes/routes.ts";
@@ -13,6 +12,7 @@ import { loadManagedSession } from "../find-session.ts";
 import { cancelSessionForm } from "./session-action-forms.rules.ts";
 import { sessionActionMessages } from "./session-actions.messages.ts";
 import { CancelSessionPage, SessionActionRefusedPage } from "./session-actions.page.tsx";
+import { tryWakeSession } from "./wake-session.ts";
 
 type ActionRequest = Pick<SignedInRequest<{ id: string }>, "method" | "params" | "form" | "pageContext" | "viewer">;
 

@@ -1,4 +1,3 @@
-import { tryWakeSession } from "./wake-session.ts";
 import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
@@ -12,6 +11,7 @@ import { loadManagedSession } from "../find-session.ts";
 import { changeClosingTime } from "../update-session.ts";
 import { sessionActionMessages } from "./session-actions.messages.ts";
 import { CloseSessionPage, SessionActionRefusedPage } from "./session-actions.page.tsx";
+import { tryWakeSession } from "./wake-session.ts";
 
 type ActionRequest = Pick<SignedInRequest<{ id: string }>, "method" | "params" | "pageContext" | "viewer">;
 

@@ -1,4 +1,3 @@
-import { tryWakeSession } from "./wake-session.ts";
 import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
@@ -17,6 +16,7 @@ import { changeClosingTime } from "../update-session.ts";
 import { extendSessionForm } from "./session-action-forms.rules.ts";
 import { sessionActionMessages } from "./session-actions.messages.ts";
 import { ExtendSessionPage, SessionActionRefusedPage } from "./session-actions.page.tsx";
+import { tryWakeSession } from "./wake-session.ts";
 
 type ActionRequest = Pick<SignedInRequest<{ id: string }>, "method" | "params" | "form" | "pageContext" | "viewer">;
 

@@ -1,9 +1,9 @@
-import { draftDecisionForGroup } from "#functions/decisions/draft/draft-group.ts";
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { editMerit } from "#functions/decisions/amend/edit-merit.ts";
 import { buildCertificatesDocument } from "#functions/decisions/document/certificates-document.rules.ts";
 import { composeDecision } from "#functions/decisions/document/compose-decision.ts";
+import { draftDecisionForGroup } from "#functions/decisions/draft/draft-group.ts";
 import { cancelUnsignedDecision } from "#functions/decisions/record/end-decision.ts";
 import { requestSignature } from "#functions/decisions/sign/request-signature.ts";
 import { signDecision } from "#functions/decisions/sign/sign-decision.ts";

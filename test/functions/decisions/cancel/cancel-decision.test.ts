@@ -1,11 +1,11 @@
 // @module-tag full
 
-import { draftDecisionForGroup } from "#functions/decisions/draft/draft-group.ts";
 import { parse } from "node-html-parser";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { cancelDecision } from "#functions/decisions/cancel/cancel-decision.ts";
 import { loadNominationsAwaitingDraft } from "#functions/decisions/draft/awaiting-draft.ts";
 import { claimNomination } from "#functions/decisions/draft/claim-nomination.ts";
+import { draftDecisionForGroup } from "#functions/decisions/draft/draft-group.ts";
 import { listDecisions } from "#functions/decisions/draft/list-decisions.ts";
 import { startDecision } from "#functions/decisions/draft/start-decision.ts";
 import { issueDecision } from "#functions/decisions/issue/issue-decision.ts";

@@ -1,10 +1,10 @@
 // @module-tag full
 
-import { draftDecisionForGroup } from "#functions/decisions/draft/draft-group.ts";
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from "vitest";
 import { loadNominationsAwaitingDraft } from "#functions/decisions/draft/awaiting-draft.ts";
 import { draftDecision } from "#functions/decisions/draft/draft-decision.ts";
+import { draftDecisionForGroup } from "#functions/decisions/draft/draft-group.ts";
 import { listDecisions } from "#functions/decisions/draft/list-decisions.ts";
 import { issueDecision } from "#functions/decisions/issue/issue-decision.ts";
 import { publishDecision } from "#functions/decisions/issue/publish-decision.ts";

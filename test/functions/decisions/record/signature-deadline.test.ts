@@ -1,7 +1,7 @@
 // @module-tag full
 
-import { draftDecisionForGroup } from "#functions/decisions/draft/draft-group.ts";
 import { afterEach, beforeEach, expect, it } from "vitest";
+import { draftDecisionForGroup } from "#functions/decisions/draft/draft-group.ts";
 import { listDecisions } from "#functions/decisions/draft/list-decisions.ts";
 import { cancelUnsignedDecision } from "#functions/decisions/record/end-decision.ts";
 import { remindSigner } from "#functions/decisions/record/remind-signer.ts";

@@ -1,5 +1,5 @@
-import { draftDecisionForGroup } from "#functions/decisions/draft/draft-group.ts";
 import { it, onTestFinished } from "vitest";
+import { draftDecisionForGroup } from "#functions/decisions/draft/draft-group.ts";
 import { requestSignature } from "#functions/decisions/sign/request-signature.ts";
 import { showDesk } from "#functions/desk/board/show-desk.ts";
 import { showDossier } from "#functions/tracking/show-dossier.ts";

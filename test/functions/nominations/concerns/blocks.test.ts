@@ -1,7 +1,7 @@
 // @module-tag full
 
-import { draftDecisionForGroup } from "#functions/decisions/draft/draft-group.ts";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
+import { draftDecisionForGroup } from "#functions/decisions/draft/draft-group.ts";
 import { listDecisions } from "#functions/decisions/draft/list-decisions.ts";
 import { alignSignatureDeadline } from "#functions/decisions/sign/align-signature-deadline.ts";
 import { resolveDuplicate } from "#functions/desk/actions/duplicate/resolve-duplicate.ts";

@@ -1,6 +1,6 @@
-import { draftDecisionForGroup } from "#functions/decisions/draft/draft-group.ts";
 import { parse } from "node-html-parser";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { draftDecisionForGroup } from "#functions/decisions/draft/draft-group.ts";
 import { showDecision } from "#functions/decisions/record/show-decision.ts";
 import { requestSignature } from "#functions/decisions/sign/request-signature.ts";
 import { showPendingSignatures } from "#functions/decisions/sign/to-sign.ts";

@@ -105,7 +105,7 @@ describe("running a session, in order", { shuffle: false }, () => {
       expect((await extend(later)).status).toBe(303);
       await run.resume();
       expect((await extend(later)).status).toBe(303);
-      await run.resume();
+      expect(deps.resumed).toHaveLength(1);
       const { closesAt, extensions } = await deps.loadSession(1);
       expect(closesAt).toBe("2022-10-18T10:00:00.000Z");
       expect(extensions).toMatchObject([{ by: "an-lam-dong", from: oldClosing, to: closesAt }]);
