@@ -139,6 +139,6 @@ const linkToUnit = /(?: (?:của|tại|thuộc))?[\s,;(–-]*$/u;
 function splitPosition(text: string, findUnits: UnitFinder): Pick<ListRow, "position" | "unit"> | undefined {
   if (text.length > 2 * maxNameChars) return undefined;
 
-  const start = text.matchAll(wordStart).find(({ index }) => findUnits(text.slice(index)).length > 0);
+  const start = [...text.matchAll(wordStart)].find(({ index }) => findUnits(text.slice(index)).length > 0);
   return start && { position: text.slice(0, start.index).replace(linkToUnit, ""), unit: text.slice(start.index) };
 }
