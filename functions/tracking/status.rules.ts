@@ -3,7 +3,7 @@ import type { Checklist } from "#functions/nominations/dossier/checklist.rules.t
 import type { AnsweredObjection } from "#functions/nominations/dossier/objections.rules.ts";
 import type { NominationObstacle } from "#functions/nominations/eligibility/eligibility.rules.ts";
 import type { OfficeConsultation } from "#functions/nominations/questions/offices.rules.ts";
-import type { Question } from "#functions/nominations/questions/questions.rules.ts";
+import { awaitsAnswer, type Question } from "#functions/nominations/questions/questions.rules.ts";
 import type { SubmitAttemptNotice } from "#functions/nominations/submit/timely-attempt.rules.ts";
 import type { StageName } from "#schemas/catalogue/stages.ts";
 import type { AmendmentSummary } from "#schemas/decision.ts";
@@ -128,7 +128,7 @@ export const hasQuestionToAnswer = ({ nomination, questions, is }: NominationVie
   is.owner &&
   (!is.writer || isPaperDossier(nomination)) &&
   nomination.state !== "closed" &&
-  questions.some(({ answer }) => !answer);
+  questions.some(awaitsAnswer);
 
 /** One step of a nomination's progress track. `prepare` is the cooperative's own preparation. */
 type TrackStep = {

@@ -19,7 +19,7 @@ export function listEventConcerns(events: readonly ReadableEvent[]): Concern[] {
   const findings = answered.map(readFinding);
   const answer = quoteAnswers(answered.filter((event) => readFinding(event) === "founded"));
   const questions = extractQuestions(events);
-  const requests = questions.filter(isCouncilRequest);
+  const requests = questions.filter((one) => isCouncilRequest(one) && !one.isSuperseded);
   const unitOwesAnswer = questions.some((one) => !one.answer && !isCouncilRequest(one));
   const until = extractQuestions(events, "office")
     .flatMap((one) => (one.answer ? [] : (one.facts["due"] ?? one.at)))

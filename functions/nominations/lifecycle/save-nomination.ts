@@ -10,7 +10,7 @@ import { checkEdit, type Edit } from "./edit.rules.ts";
 type SaveDeps = Pick<Deps, "nominations">;
 
 type MoveRequest = MoveInput &
-  Pick<NominationChange, "exclusive" | "listedIn" | "submitter"> & {
+  Pick<NominationChange, "exclusive" | "hasOpenQuestion" | "listedIn" | "submitter"> & {
     /** Receives the nomination as the move leaves it. */
     readonly buildMails?: (after: Nomination) => Promise<readonly Mail[]>;
   };
@@ -27,10 +27,13 @@ type SavedMove = {
  * must also happen on a repeated request, which makes no move.
  */
 export async function saveMove({ nominations }: SaveDeps, request: MoveRequest): Promise<SavedMove> {
-  const { before, exclusive, listedIn, submitter, buildMails } = request;
+  const { before, exclusive, hasOpenQuestion, listedIn, submitter, buildMails } = request;
   const change = applyMove(request);
   const mails = (await buildMails?.(change.after)) ?? [];
-  const nomination = await nominations.save({ ...change, before, exclusive, listedIn, submitter, mails }, savePermit);
+  const nomination = await nominations.save(
+    { ...change, before, exclusive, hasOpenQuestion, listedIn, submitter, mails },
+    savePermit,
+  );
   const { stage } = change;
   return { nomination, stage: stage && { ...stage, version: stage.version + 1 }, mails };
 }

@@ -23,7 +23,7 @@ export function RequestList({ requests, fileUrl }: Props) {
   return (
     <div class="changes">
       <ul aria-label={messages.list}>
-        {requests.map(({ text, at, answer, files }) => (
+        {requests.map(({ text, at, answer, files, isSuperseded }) => (
           <li>
             <div>
               <p class="facts">{messages.askedOn(formatRequestDay(at))}</p>
@@ -39,7 +39,8 @@ export function RequestList({ requests, fileUrl }: Props) {
                 </>
               ) : (
                 <p>
-                  <StateTag shape="half" text={questionMessages[language].waits} />
+                  {isSuperseded && messages.superseded}
+                  {!isSuperseded && <StateTag shape="half" text={questionMessages[language].waits} />}
                 </p>
               )}
               {files.map(({ id, name, pages }) => (

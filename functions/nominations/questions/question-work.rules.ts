@@ -6,7 +6,7 @@ import type { Deadline, Obligation } from "#schemas/work/obligation.ts";
 import type { WorkRecords } from "#schemas/work/work-records.ts";
 import { aboutLink, aboutNomination } from "../dossier/dossier-work.rules.ts";
 import { isVoting } from "./council-requests.rules.ts";
-import { extractQuestions } from "./questions.rules.ts";
+import { awaitsAnswer, extractQuestions } from "./questions.rules.ts";
 
 const findVoteDeadline = (session: WorkRecords["questions"]["session"], now: Instant): Deadline | undefined =>
   session && isVoting(session, now) ? { due: session.closesAt } : undefined;
@@ -20,7 +20,7 @@ export function questionWork(
   if ((kind !== "question" && kind !== "office") || !dossier) return [];
   const { nomination, events = [] } = dossier;
   const open = extractQuestions(events, kind).filter(
-    ({ number, answer }) => !answer && (kind === "question" || number === occasion),
+    (question) => awaitsAnswer(question) && (kind === "question" || question.number === occasion),
   );
   if (open.length === 0 || nomination.state === "closed") return [];
   // The return is the unit's task, and its page shows the question.
@@ -35,7 +35,7 @@ export function unitQuestionWork(
   { dossier: { nomination, events = [] }, session }: WorkRecords["questions"],
   now: Instant,
 ): Obligation<"question">[] {
-  const open = extractQuestions(events).find(({ answer }) => !answer);
+  const open = extractQuestions(events).find(awaitsAnswer);
   if (!open || nomination.state !== "in-stage") return [];
   return [
     {

@@ -18,7 +18,15 @@ type Statement = {
 export type QuestionAddressee = "office" | "question";
 
 /** A question about a nomination, with its answer if there is one. It does not pause the stage's deadline. */
-export type Question = Statement & { readonly number: number; readonly answer?: Statement };
+export type Question = Statement & {
+  readonly number: number;
+  readonly answer?: Statement;
+  /** A council's request that had no answer when the dossier was resubmitted. It can still be answered. */
+  readonly isSuperseded?: true;
+};
+
+/** Whether a question is still a task. */
+export const awaitsAnswer = ({ answer, isSuperseded }: Question): boolean => !answer && !isSuperseded;
 
 /** Extracts the questions to the unit (the default) or to outside offices from a nomination's events, oldest first. */
 export function extractQuestions(
@@ -41,6 +49,18 @@ export function extractQuestions(
     .filter(({ kind }) => kind === `${addressee}-asked`)
     .map((event, index) => {
       const answer = answers.get(index + 1);
-      return { ...toStatement(event), number: index + 1, ...(answer && { answer }) };
+      const isSuperseded = event.facts["askedIn"] !== undefined && wasOpenAtResubmission(events, event, index + 1);
+      return {
+        ...toStatement(event),
+        number: index + 1,
+        ...(answer && { answer }),
+        ...(isSuperseded && { isSuperseded }),
+      };
     });
+}
+
+function wasOpenAtResubmission(events: readonly ReadableEvent[], asked: ReadableEvent, number: number): boolean {
+  const isAnswer = ({ kind, facts }: ReadableEvent) => kind === "question-answered" && Number(facts["to"]) === number;
+  const first = events.slice(events.indexOf(asked)).find((event) => event.kind === "resubmitted" || isAnswer(event));
+  return first?.kind === "resubmitted";
 }

@@ -14,7 +14,7 @@ import { addEventConcerns } from "../concerns/stored-concerns.rules.ts";
 import { saveEdit } from "../lifecycle/save-nomination.ts";
 import { countRequests } from "./council-requests.rules.ts";
 import { questionAnsweredMail } from "./questions.mails.ts";
-import { type QuestionAddressee, type Question, extractQuestions } from "./questions.rules.ts";
+import { awaitsAnswer, type QuestionAddressee, type Question, extractQuestions } from "./questions.rules.ts";
 
 /** The person who asks or answers a question, and the seat in which they act. */
 export type QuestionParticipant = {
@@ -114,7 +114,7 @@ export async function recordQuestionOrAnswer(
       },
       events: [event],
       requestCount,
-      hasOpenQuestion: extractQuestions([...events, event]).some(({ answer }) => !answer),
+      hasOpenQuestion: extractQuestions([...events, event]).some(awaitsAnswer),
       mails,
     });
     const immediateMails = mails.filter(({ notBefore }) => notBefore === undefined);

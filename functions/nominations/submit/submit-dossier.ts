@@ -25,6 +25,8 @@ import { loadSubmitObstacles, loadSeasonAndOwner } from "../eligibility/submit-o
 import { resumeWorkflow } from "../lifecycle/answer-stage.ts";
 import { saveMove } from "../lifecycle/save-nomination.ts";
 import { submittedListId } from "../people-list/people-list.rules.ts";
+import { isCouncilRequest } from "../questions/council-requests.rules.ts";
+import { awaitsAnswer, extractQuestions } from "../questions/questions.rules.ts";
 import { assignScoreChecker } from "../scores/scoring-scale.ts";
 import { determineNextHolder } from "../stages/next-holder.ts";
 import { getStageRoute } from "../stages/routes.rules.ts";
@@ -187,6 +189,7 @@ async function saveSubmission(
       actor: actorFromSeat(seat),
       at,
       exclusive,
+      hasOpenQuestion: await keepsOpenQuestion(deps, nomination),
       submitter: isResubmission ? undefined : owner,
       // A people list shares one receipt, which is sent when the list is finished.
       buildMails: async (after) => (submittedListId(after) === undefined ? await buildSubmittedMails(deps, after) : []),
@@ -197,6 +200,14 @@ async function saveSubmission(
     if (error instanceof StaleWrite) return { outcome: "changed-meanwhile" };
     throw error;
   }
+}
+
+/** A resubmission supersedes the council's requests, but not a reviewer's questions. */
+async function keepsOpenQuestion({ nominations }: Pick<Deps, "nominations">, nomination: Nomination): Promise<boolean> {
+  if (nomination.state !== "returned" || !mayHaveEvent(nomination, ["question-asked"])) return false;
+
+  const questions = extractQuestions(await nominations.listEvents(nomination.id));
+  return questions.some((question) => awaitsAnswer(question) && !isCouncilRequest(question));
 }
 
 /** Loads the names of who wrote a dossier on its cooperative's behalf and who confirmed it. */

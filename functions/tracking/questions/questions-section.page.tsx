@@ -4,6 +4,7 @@ import {
   QuestionList,
 } from "#functions/nominations/dossier/view/questions.page.tsx";
 import { questionMessages } from "#functions/nominations/questions/questions.messages.ts";
+import { awaitsAnswer } from "#functions/nominations/questions/questions.rules.ts";
 import { Fold } from "#functions/platform/components/fold.tsx";
 import { ButtonLink } from "#functions/platform/components/forms/button.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
@@ -30,7 +31,9 @@ export function OpenQuestions({ nomination, questions }: NominationView) {
   return (
     <>
       <h3>{messages.waitsTitle}</h3>
-      {questions.map(({ text, answer }) => !answer && <p class="as-typed">“{text}”</p>)}
+      {questions.filter(awaitsAnswer).map(({ text }) => (
+        <p class="as-typed">“{text}”</p>
+      ))}
       <p>
         <a class="action" href={routes.nominationQuestions(nomination.id)}>
           {messages.goOn}
@@ -51,7 +54,7 @@ export function QuestionsSection({ nomination, questions, is, ...view }: Nominat
   const asked = [...questions, ...consulted];
   const count = asked.length + objections.length;
   if (count === 0 && !canAsk && !nomination.published) return null;
-  const openCount = asked.filter(({ answer }) => !answer).length;
+  const openCount = asked.filter(awaitsAnswer).length;
   return (
     <Fold title={folds.opinions} result={folds.open(count, openCount)}>
       {(questions.length > 0 || canAsk) && (

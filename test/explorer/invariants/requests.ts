@@ -6,7 +6,8 @@ import type { World } from "../world/world.ts";
 export async function checkOpenQuestions(world: World) {
   for (const { id, state, ownerId, eventKinds = [] } of world.records.all("nomination")) {
     const isOpen = eventKinds.includes("question-asked") && !eventKinds.includes("question-answered");
-    if (state !== "in-stage" || !isOpen) continue;
+    const mayBeSuperseded = eventKinds.includes("resubmitted");
+    if (state !== "in-stage" || !isOpen || mayBeSuperseded) continue;
     const officer = findPerson(world, `officer@${ownerId}`);
     const browser = officer && (await world.browsers.signIn(officer));
     if (!browser) continue;
