@@ -1,6 +1,6 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { returnedMail } from "#functions/nominations/dossier/nomination.mails.ts";
-import { buildMailsForOfficers } from "#functions/nominations/dossier/recipients.ts";
+import { buildMailsForRevisers } from "#functions/nominations/dossier/recipients.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { step } from "#functions/serving/step.ts";
 import { stallDependencies, recordStallOfStage } from "#functions/work/stalls/record-stalls.ts";
@@ -31,7 +31,7 @@ export async function awaitRevision(
   await deps.links.revoke(input.nominationId, "new-version");
   const { nomination } = wait;
   await deps.mailer.send(
-    ...(await buildMailsForOfficers(deps, nomination, (facts) => returnedMail(facts, input.visit))),
+    ...(await buildMailsForRevisers(deps, nomination, (facts) => returnedMail(facts, input.visit))),
   );
   await recordStallOfStage(deps, nomination, wait.stage);
   return { parked: true };

@@ -30,7 +30,7 @@ import type { NominationEvent } from "#schemas/nominations/event.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { type Language } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { isAppraisedOfficeDossier } from "#schemas/rules/provincial.rules.ts";
+import { findRevisingOfficeSeat, isAppraisedOfficeDossier } from "#schemas/rules/provincial.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { workingDaysBetween } from "#schemas/values/working-days.ts";
 import { type NominationStatus, buildProgressTrack } from "./status.rules.ts";
@@ -80,7 +80,8 @@ export async function loadStatusOf(
   language: Language,
 ): Promise<NominationStatus> {
   const { nominations, registry, clock } = deps;
-  const { id, seasonId, ownerId, holder, award, state } = nomination;
+  const { id, seasonId, ownerId, award, state } = nomination;
+  const holder = findRevisingOfficeSeat(nomination) ?? nomination.holder;
   const otherDeciders = findFreezeSeat(viewer) && (await loadOtherDeciders(deps, nomination, viewer));
   const showsGrounds = findFreezeSeat(viewer) !== undefined && !otherDeciders;
   const now = clock.now();
@@ -108,7 +109,8 @@ export async function loadStatusOf(
     : undefined;
   const lastDay = findLastDay(season, award, nomination.writing !== undefined);
   const isSeasonClosed = state === "draft" && lastDay < toLocalDate(now);
-  const recusedId = nomination.route[nomination.current]?.name === "province-review" && nomination.writing?.personId;
+  const isUnderAppraisal = state !== "returned" && nomination.route[nomination.current]?.name === "province-review";
+  const recusedId = isUnderAppraisal && nomination.writing?.personId;
   const facts = listConfirmableFacts(nomination, files, deps.hasher);
   return {
     nomination,

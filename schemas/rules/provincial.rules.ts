@@ -80,9 +80,14 @@ export const getStageTitles = (stage: StageName, { award }: Pick<Placed, "award"
 export const isOfficeDossier = (nomination: Placed & Pick<Nomination, "writing">): boolean =>
   nomination.writing !== undefined && isProvincial(nomination);
 
-/** Such a dossier returns to its writer, although its stored holder is the unit, which may have no officer. */
-export const findRevisingWriterId = (nomination: Placed & Pick<Nomination, "state" | "writing">): string | undefined =>
-  nomination.state === "returned" && isOfficeDossier(nomination) ? nomination.writing?.personId : undefined;
+/**
+ * Such a dossier returns to the office's reviewers, because its writer may leave. Its stored holder is the unit, which
+ * may have no officer.
+ */
+export function findRevisingOfficeSeat(nomination: Placed & Pick<Nomination, "state" | "writing">): Seat | undefined {
+  const isWithOffice = nomination.state === "returned" && isOfficeDossier(nomination);
+  return isWithOffice ? { role: "reviewer", organisationId: nomination.allianceId } : undefined;
+}
 
 /** The appraisal is such a dossier's first stage, and a return does not lead through it again. */
 export const isAppraisedOfficeDossier = (nomination: Placed & Pick<Nomination, "current" | "writing">): boolean =>

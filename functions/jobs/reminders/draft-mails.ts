@@ -1,3 +1,4 @@
+import { findLastDay } from "#functions/nominations/achievement-report/assisted-writing/paper-copy.rules.ts";
 import { pendingHeadName } from "#functions/nominations/dossier/checklist.rules.ts";
 import { buildMailsForOfficers, buildMailsForNextWriters } from "#functions/nominations/dossier/recipients.ts";
 import { loadSubmitObstacles } from "#functions/nominations/eligibility/submit-obstacles.ts";
@@ -6,9 +7,11 @@ import { dueOf } from "#functions/who-may-act/asked/task.rules.ts";
 import { copyLink } from "#schemas/auth/link.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { ListedNomination, Nomination } from "#schemas/nominations/nomination.ts";
-import { addSeconds, dayBefore, toLocalDate } from "#schemas/values/dates.ts";
+import { isOfficeDossier } from "#schemas/rules/provincial.rules.ts";
+import { addSeconds, dayBefore, endOfDay, toLocalDate } from "#schemas/values/dates.ts";
 import type { DossierRecord } from "#schemas/work/work-records.ts";
 import {
+  abandonedDraftMail,
   draftMissedMail,
   type DraftProgress,
   draftReminderMail,
@@ -58,6 +61,23 @@ export async function remindOfDraft(
   if (listId === undefined) return buildMails(await loadDraftProgress(deps, nomination));
   const own = await deps.nominations.listAllByOwner(ownerId, dayBefore(toLocalDate(createdAt)));
   return buildMails({ drafts: own.filter((one) => one.listId === listId && one.state === "draft").length });
+}
+
+/** Tells the reviewers that a paper draft has missed the office's last day, if its writer has left. */
+export async function reportAbandonedDraft(
+  deps: ReminderDeps,
+  { nomination: listed, season }: DossierRecord,
+  { responsible }: ReminderRound,
+): Promise<Mail[]> {
+  const hasWriter = responsible.some(({ person }) => person.id === listed.writing?.personId);
+  if (!isOfficeDossier(listed) || hasWriter || !season) return [];
+
+  const nomination = await deps.nominations.find(listed.id);
+  if (!nomination) return [];
+
+  const lastDay = findLastDay(season, nomination.award, true);
+  const notice = { id: `abandoned-${mailSubjectId(nomination)}-${lastDay}`, due: endOfDay(lastDay) };
+  return buildMailsForNextWriters(deps, nomination, (context) => abandonedDraftMail(context, notice));
 }
 
 export async function reportMissedSeason(

@@ -63,6 +63,21 @@ export function draftMissedMail(context: NominationMailContext, { id, due }: Dra
   );
 }
 
+/** Builds the email that tells a reviewer that a paper draft without a writer has missed its last day. */
+export function abandonedDraftMail(context: NominationMailContext, { id, due }: DraftNotice): Mail {
+  const { name, facts, url } = nameDraftOrList(context, context.nomination.listId);
+  return withSharedId(
+    buildNominationMail(context, "escalated", id, `Hồ sơ không còn người lập đã lỡ hạn ${formatDay(due)}: ${name}`, [
+      paragraph(
+        "Hồ sơ dưới đây chưa được nộp khi hết hạn, và người lập không còn giữ vai trò. Hồ sơ vẫn được lưu. Nếu muốn xét hồ sơ này, xin gia hạn đợt xét, rồi mở hồ sơ và nhận làm tiếp.",
+      ),
+      facts,
+      { kind: "button", label: "Xem hồ sơ", url },
+    ]),
+    id,
+  );
+}
+
 /** Builds the email that tells a season's organiser that nearly finished drafts have missed it. */
 export const seasonMissedMail = (context: NominationMailContext, { id, due }: DraftNotice): Mail => ({
   ...withSharedId(

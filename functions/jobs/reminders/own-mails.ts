@@ -7,7 +7,7 @@ import { dueOf } from "#functions/who-may-act/asked/task.rules.ts";
 import { loadPeopleWho } from "#functions/who-may-act/load-people-who.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { WorkRecords, WorkRecordType } from "#schemas/work/work-records.ts";
-import { remindHead, remindOfDraft, reportMissedSeason } from "./draft-mails.ts";
+import { remindHead, remindOfDraft, reportAbandonedDraft, reportMissedSeason } from "./draft-mails.ts";
 import { earlierAwardReminderMail } from "./earlier-award-reminders.mails.ts";
 import { appointSignerMail, joinPassedOnMail } from "./pass-on.mails.ts";
 import { buildPassOnNotices, compactDay } from "./pass-on.ts";
@@ -24,7 +24,12 @@ type BuildMails<Type extends WorkRecordType> = (
 export const ownMails: {
   readonly [Type in WorkRecordType]?: Partial<Record<WorkKind, BuildMails<Type>>>;
 } = {
-  dossier: { draft: remindOfDraft, missedSeason: reportMissedSeason, report: remindHead },
+  dossier: {
+    draft: remindOfDraft,
+    missedDraft: reportAbandonedDraft,
+    missedSeason: reportMissedSeason,
+    report: remindHead,
+  },
   decision: { sign: remindSigner },
   objection: { objection: reportUnansweredObjection },
   session: { ballot: remindVoters },

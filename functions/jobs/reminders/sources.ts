@@ -17,7 +17,7 @@ import { listWork } from "#functions/work/kinds.rules.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import type { Season } from "#schemas/registry/registry.ts";
 import { countDueReminders, deadlineFacts } from "#schemas/rules/deadline.rules.ts";
-import { isIntakeOpen } from "#schemas/rules/intake.rules.ts";
+import { endOfIntake } from "#schemas/rules/intake.rules.ts";
 import { addSeconds, endOfDay, toLocalDate } from "#schemas/values/dates.ts";
 import { sum } from "#schemas/values/sum.ts";
 import { isWorkingHour, workingDaysBetween } from "#schemas/values/working-days.ts";
@@ -142,7 +142,7 @@ async function followUpObjections(deps: ReminderDeps, { findings, attemptEach }:
   return sum(sent);
 }
 
-/** Working days after a season's end in which its drafts are still read, to allow for an outage. */
+/** Working days after the end of a season's intake in which its drafts are still read, to allow for an outage. */
 const followUpWorkingDays = 3;
 /** No season that closes further from today than this is reminded of. */
 const endingWindowSeconds = 90 * 86_400;
@@ -199,7 +199,7 @@ function isEnding(season: Season, now: Instant): boolean {
   const hasBegun = (["head", "officer"] as const).some(
     (party) => countDueReminders(deadlineFacts({ party, since: "", due }, now), now) > 0,
   );
-  return hasBegun && (isIntakeOpen(season, now) || workingDaysBetween(due, now) <= followUpWorkingDays);
+  return hasBegun && workingDaysBetween(endOfDay(endOfIntake(season)), now) <= followUpWorkingDays;
 }
 
 /** Only the history says since when a head has been asked. */

@@ -82,6 +82,20 @@ export async function buildAuthorNotices(
   return mails.filter(({ to }) => to.personId !== actorId);
 }
 
+/** Builds an email for a dossier's authors, and for the office's reviewers if its writer has left. */
+export async function buildMailsForRevisers(
+  deps: RecipientDeps,
+  nomination: Nomination,
+  buildMail: BuildMail,
+): Promise<Mail[]> {
+  const toAuthors = await buildMailsForOfficers(deps, nomination, buildMail);
+  const toldIds = toAuthors.map(({ to }) => to.personId);
+  if (!nomination.writing || toldIds.includes(nomination.writing.personId)) return toAuthors;
+
+  const toReviewers = await buildMailsForNextWriters(deps, nomination, buildMail);
+  return [...toAuthors, ...toReviewers.filter(({ to }) => !toldIds.includes(to.personId))];
+}
+
 /** Builds an email for each reviewer, if the dossier is one that they may take over. */
 export async function buildMailsForNextWriters(
   deps: RecipientDeps,

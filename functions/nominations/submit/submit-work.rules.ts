@@ -5,8 +5,8 @@ import { isWaiting } from "#schemas/nominations/submit-attempt.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import type { Season, Seat } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { draftDeadline, countDueReminders, nominationDeadline } from "#schemas/rules/deadline.rules.ts";
-import { isAppraisedOfficeDossier, isOfficeDossier } from "#schemas/rules/provincial.rules.ts";
+import { draftDeadline } from "#schemas/rules/deadline.rules.ts";
+import { findRevisingOfficeSeat } from "#schemas/rules/provincial.rules.ts";
 import { addSeconds, endOfDay } from "#schemas/values/dates.ts";
 import { deskSeat, type Obligation } from "#schemas/work/obligation.ts";
 import type { DossierRecord } from "#schemas/work/work-records.ts";
@@ -27,20 +27,18 @@ const optionalWork = <Kind extends string>(kind: Kind, nomination: ListedNominat
   isOptional: true,
 });
 
-/** The reviewers must compare an appraised dossier of their office, and may take over from a writer who needs reminding. */
-function askRevisers(nomination: ListedNomination, now: Instant) {
+/** The reviewers hold a returned dossier of their office. Its authors are asked too. */
+function askRevisers(nomination: ListedNomination) {
   // The list of nominations shows returned dossiers only to their unit's officers.
   const authors = { ...askAuthors(nomination), ...(nomination.writing && { listHref: undefined }) };
-  if (!isOfficeDossier(nomination)) return authors;
-  const { allianceId } = nomination;
-  const deadline = nominationDeadline(nomination, now);
-  const isLate = deadline !== undefined && (deadline.isOverdue || countDueReminders(deadline, now) > 0);
-  if (!isLate && !isAppraisedOfficeDossier(nomination)) return authors;
+  const office = findRevisingOfficeSeat(nomination);
+  if (!office) return authors;
+
   return {
     ...authors,
-    responsible: [...authors.responsible, { role: "reviewer", organisationId: allianceId } as const],
+    responsible: [office, ...authors.responsible],
     mayAct: (viewer: Viewer) =>
-      authors.mayAct(viewer) || findViewerSeat(viewer, ["reviewer"], allianceId) !== undefined,
+      authors.mayAct(viewer) || findViewerSeat(viewer, [office.role], office.organisationId) !== undefined,
   };
 }
 
@@ -52,7 +50,7 @@ export function revisionWork(
   if (nomination.state !== "returned" || stage?.kind !== "revision" || stage.answer) return [];
   const revision = {
     ...aboutStage(nomination, now),
-    ...askRevisers(nomination, now),
+    ...askRevisers(nomination),
     kind: "revision",
     digest: "reminders-only",
   } as const;
@@ -102,7 +100,7 @@ export function draftWork(
     group: { key: season.id, name: season.name },
   } as const;
   return [
-    { ...missed, ...askAuthors(nomination), kind: "missedDraft" },
+    { ...missed, ...askAuthors(nomination), kind: "missedDraft", deadline: { ...deadline, reminders: [deadline.due] } },
     ...(wasFinished ? [{ ...missed, ...extension }] : []),
   ];
 }

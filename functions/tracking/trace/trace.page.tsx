@@ -13,7 +13,7 @@ import { labelHelpActions } from "#functions/work/stalls/help.rules.ts";
 import { formatStallReason, stallMessages } from "#functions/work/stalls/stalls.messages.ts";
 import type { Instant, Language } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { findRevisingWriterId, getStageTitles } from "#schemas/rules/provincial.rules.ts";
+import { findRevisingOfficeSeat, getStageTitles } from "#schemas/rules/provincial.rules.ts";
 import { formatLongDate, formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
 import { workingDaysBetween } from "#schemas/values/working-days.ts";
 import type { Deadline } from "#schemas/work/obligation.ts";
@@ -32,9 +32,9 @@ export function TraceSection(view: NominationView) {
   const ownCase = ownCaseMessages[language];
   const { people, since, remindedAt, deadline, stall, session, actions } = trace;
   const stage = nomination.route[nomination.current];
-  const isWithWriter = findRevisingWriterId(nomination) !== undefined;
-  const writer =
-    nomination.state === "returned" && view.names.people.find(({ id }) => id === nomination.writing?.personId);
+  const isWithAuthors = nomination.state === "returned" && !findRevisingOfficeSeat(nomination);
+  const writer = isWithAuthors && view.names.people.find(({ id }) => id === nomination.writing?.personId);
+  const mayPassOn = !session && trace.work?.kind !== "clusterConference";
   const meetingId = nomination.clusterVotes?.meetingId;
   const offersAwardRefusal =
     findAwardRefusalSeat(viewer, nomination) !== undefined &&
@@ -53,16 +53,16 @@ export function TraceSection(view: NominationView) {
       label: messages.holder,
       value: (
         <>
-          {isWithWriter ? writingMessages[language].label : holder?.organisationName}
+          {holder?.organisationName}
           {people.length === 0 && !writer ? <div>{messages.nobody}</div> : people.map(renderContact)}
         </>
       ),
     },
-    ...(writer && !isWithWriter ? [{ label: writingMessages[language].label, value: writer.name }] : []),
+    ...(writer ? [{ label: writingMessages[language].label, value: writer.name }] : []),
     { label: messages.since, value: formatLongDate(toLocalDate(since), language) },
     ...(deadline ? deadlineRows(deadline, now, language) : []),
     ...(remindedAt === undefined ? [] : [{ label: messages.reminded, value: shortDay(remindedAt) }]),
-    ...(deadline && !session ? takeOverRows(deadline, now, language) : []),
+    ...(deadline && mayPassOn ? takeOverRows(deadline, now, language) : []),
   ];
   return (
     <section class="trace" aria-labelledby="trace">

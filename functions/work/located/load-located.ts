@@ -4,15 +4,10 @@ import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { canContactHolder } from "#functions/platform/pure/permissions.ts";
 import type { Page } from "#functions/ports/paging.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
-import { findRevisingWriterId } from "#schemas/rules/provincial.rules.ts";
 import { loadWaits, type WaitDeps } from "../stalls/load-waits.ts";
-import type { DossierWait } from "../stalls/stall.rules.ts";
 import type { LocatedDossier } from "./located.page.tsx";
 
 export const maxLocatedPerList = 15;
-
-const findPlaceId = ({ nomination, seat }: Pick<DossierWait, "nomination" | "seat">): string | undefined =>
-  findRevisingWriterId(nomination) === undefined ? seat?.organisationId : nomination.allianceId;
 
 /** Works out where each nomination is and who holds it. Those that the viewer may not open are left out. */
 export async function locateDossiers(
@@ -28,7 +23,7 @@ export async function locateDossiers(
   const closed = waits.filter(({ nomination }) => nomination.state === "closed");
   const [organisations, ...pastSeasons] = await Promise.all([
     deps.registry.findOrganisations(
-      waits.flatMap((wait) => [findPlaceId(wait) ?? [], wait.nomination.nominee.organisationId].flat()),
+      waits.flatMap((wait) => [wait.seat?.organisationId ?? [], wait.nomination.nominee.organisationId].flat()),
     ),
     ...[...new Set(closed.map(({ nomination }) => nomination.seasonId))].map((id) => deps.registry.findSeason(id)),
   ]);
@@ -38,7 +33,7 @@ export async function locateDossiers(
     voteClosesAt: vote?.session && findVoteClosing(nomination, [vote.session], deps.clock.now()),
     seasonCloses: season?.closes,
     year: pastSeasons.find((one) => one?.id === nomination.seasonId)?.year,
-    organisation: organisations.find(({ id }) => id === findPlaceId({ nomination, seat }))?.name,
+    organisation: organisations.find(({ id }) => id === seat?.organisationId)?.name,
     unit: organisations.find(({ id }) => id === nomination.nominee.organisationId),
     holders: holders.map(({ name, phone }) => (canContactHolder(viewer, nomination) ? { name, phone } : { name })),
   }));

@@ -7,9 +7,9 @@ import type { UndeliveredMails } from "#functions/ports/mail.ts";
 import { findResponsibleSeat } from "#functions/who-may-act/asked/task.rules.ts";
 import { findConflictingAwardees } from "#functions/who-may-act/signer-conflicts.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
-import type { PersonRole, SeatHolder } from "#schemas/registry/registry.ts";
+import type { PersonRole, Seat, SeatHolder } from "#schemas/registry/registry.ts";
 import { isBlocked } from "#schemas/rules/blocks.rules.ts";
-import { findRevisingWriterId } from "#schemas/rules/provincial.rules.ts";
+import { findRevisingOfficeSeat } from "#schemas/rules/provincial.rules.ts";
 import { isInForce, toLocalDate } from "#schemas/values/dates.ts";
 import { deskSeat, seatKey, administratorSeat } from "#schemas/work/obligation.ts";
 import type { DossierRecord } from "#schemas/work/work-records.ts";
@@ -35,10 +35,9 @@ export async function loadWaits<Item extends ListedNomination>(
   options: WaitOptions = {},
 ): Promise<DossierWait<Item>[]> {
   const now = deps.clock.now();
-  const [dossiers, { holders, remindedIds }, writers, undelivered] = await Promise.all([
+  const [dossiers, { holders, remindedIds }, undelivered] = await Promise.all([
     loadDossiers(deps, nominations, options),
     loadHolders(deps, nominations, options),
-    deps.registry.findPeople([...new Set(nominations.flatMap((one) => findRevisingWriterId(one) ?? []))]),
     options.undelivered,
   ]);
   const signers = (options.withReminders ?? options.withSigners) ? (holders.get(seatKey(signingSeat)) ?? []) : [];
@@ -46,7 +45,7 @@ export async function loadWaits<Item extends ListedNomination>(
   return dossiers.map((dossier) => {
     const { id, decisionId } = dossier.nomination;
     const work = findStageWork(dossier, now);
-    const seat = (work && findResponsibleSeat(work)) ?? dossier.nomination.holder;
+    const seat = (work && findResponsibleSeat(work)) ?? findHolderSeat(dossier.nomination);
     const held = (seat && holders.get(seatKey(seat))) ?? [];
     const ids = held.map(({ person }) => person.id);
     // A digest is recorded under its recipient, and covers all their nominations.
@@ -56,17 +55,20 @@ export async function loadWaits<Item extends ListedNomination>(
         work?.mayAct?.({ person, seats: [role] }) !== false &&
         !(work?.kind === "sign" && conflicts.has(`${decisionId} ${person.id}`)),
     );
-    const writer = writers.find((one) => one.id === findRevisingWriterId(dossier.nomination));
     return {
       ...dossier,
       work,
       seat,
-      holders: writer ? [writer] : held.map(({ person }) => person),
+      holders: held.map(({ person }) => person),
       eligible: eligible.map(({ person }) => person),
       unreached: findUnreachedRecipients(mails, now).filter(({ personId }) => ids.includes(personId)),
       isRemindedToday: eligible.length > 0 && eligible.every(({ person }) => remindedIds.has(person.id)),
     };
   });
+}
+
+function findHolderSeat(nomination: ListedNomination): Seat | undefined {
+  return findRevisingOfficeSeat(nomination) ?? nomination.holder;
 }
 
 /** Returns the decision's id and the person's id for each signer with a conflict of interest. */
@@ -94,7 +96,8 @@ async function loadHolders(
   const today = toLocalDate(clock.now());
   const wanted = new Map(
     nominations
-      .flatMap(({ holder }) =>
+      .map(findHolderSeat)
+      .flatMap((holder) =>
         holder?.role === "chairman" ? [...leaderSeats, deskSeat, administratorSeat] : (holder ?? []),
       )
       .map((seat) => [seatKey(seat), seat]),

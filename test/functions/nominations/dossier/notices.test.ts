@@ -19,7 +19,6 @@ import { FactName } from "#schemas/nominations/assisted-writing.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import type { Seat } from "#schemas/registry/registry.ts";
 import { nominationDeadline } from "#schemas/rules/deadline.rules.ts";
-import { addSeconds } from "#schemas/values/dates.ts";
 import { deskSeat } from "#schemas/work/obligation.ts";
 import { aProvincialSeason } from "#test/support/a-provincial-season.ts";
 import { anId } from "#test/support/a-session.ts";
@@ -117,14 +116,28 @@ describe("a draft", () => {
   });
 });
 
-it("gives a returned paper dossier to the reviewers at its first reminder, before it is overdue", async () => {
+it.each([
+  ["nobody while its writer is there", false, []],
+  ["the reviewers once if its writer has left", true, ["mai"]],
+])("a draft that misses the office's last day tells %s", async (_case, hasLeft, readers) => {
+  await office.start(lan);
+  if (hasLeft) await leave(lan);
+  for (const day of ["17", "18"]) {
+    office.deps.setNow(`2023-01-${day}T03:00:00.000Z`);
+    await sweepDeadlines(office.deps);
+  }
+  expect(listReaders("escalated")).toEqual(readers);
+  for (const { subject } of listMails("escalated")) expect(subject).toContain("đã lỡ hạn 16/01/2023");
+});
+
+it.each([
+  ["its writer while she is there", false, ["lan"]],
+  ["the reviewers once its writer has left", true, ["mai"]],
+])("a paper dossier's return is emailed to %s", async (_case, hasLeft, readers) => {
   await submitAs();
+  if (hasLeft) await leave(lan);
   await office.giveBack(mai);
-  const [first = ""] = nominationDeadline(await office.read(), office.deps.clock.now())!.reminders;
-  office.deps.setNow(addSeconds(first, -60));
-  expect(await office.listTasks(mai)).not.toContain("revision");
-  office.deps.setNow(first);
-  expect(await office.listTasks(mai)).toContain("revision");
+  expect(listReaders("returned")).toEqual(readers);
 });
 
 describe("a review that moves", () => {

@@ -1,13 +1,16 @@
 // @module-tag full
 
+import { parse } from "node-html-parser";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { freezeNomination } from "#functions/desk/actions/freeze/freeze-nomination.ts";
+import { sendReminders } from "#functions/desk/actions/remind.ts";
 import { unfrozenOwnerMail } from "#functions/nominations/eligibility/unfrozen.mails.ts";
 import { reviewDossier } from "#functions/nominations/review/serve-review.ts";
 import { showProvinceSeason } from "#functions/seasons/progress/show-province-season.ts";
 import { sendDailyDigestToHolders } from "#functions/work/digest/send-daily-digest.ts";
 import { locateDossiers } from "#functions/work/located/load-located.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
+import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
 import { aProvincialSeason } from "#test/support/a-provincial-season.ts";
 import { aReviewRequest } from "#test/support/a-request.ts";
@@ -34,15 +37,15 @@ describe("a returned paper dossier", () => {
     ["a reviewer", lan],
     ["an administrator", admin],
     ["a member of the desk", signedInAs("desk")],
-  ])("is the task of %s who wrote it, and of nobody else", async (_case, writer) => {
+  ])("is the task of %s who wrote it, and of the reviewers", async (_case, writer) => {
     await submitAs(writer);
     await office.giveBack(mai);
     expect(await office.listTasks(writer)).toContain("revision");
     expect((await loadTasks(office.deps, writer)).sent).toEqual([]);
-    expect(await office.listTasks(mai)).not.toContain("revision");
+    expect(await office.listTasks(mai)).toContain("revision");
   });
 
-  it("reminds its writer, and once overdue the other reviewers", async () => {
+  it("reminds its writer and the other reviewers", async () => {
     await submitAs();
     await office.giveBack(mai);
     office.deps.setNow(addSeconds(`${(await office.read()).due!.slice(0, 10)}T02:00:00.000Z`, 7 * 86_400));
@@ -53,20 +56,34 @@ describe("a returned paper dossier", () => {
     expect(reminded.map(({ to }) => to.personId).toSorted()).toEqual(["lan", "mai"]);
   });
 
-  it("names its writer, and not a vacant seat, as holding it", async () => {
+  async function returnAndLoseWriter() {
     await submitAs();
     await office.giveBack(mai);
-    const { text } = await office.show(admin);
-    expect(text).toMatch(/Đang ở\s*Người lập hồ sơ\s*Y Lan/u);
-    expect(text).toContain("Đang ở đây Y Lan");
-    expect(text).not.toMatch(/Chưa có ai giữ|Chờ đơn vị/u);
+    await office.deps.importRegistryFile(RegistryFile.parse({ roles: [{ ...lan.seats[0], until: "2022-10-09" }] }));
+  }
+
+  it("names the reviewers as holding it, and neither a writer who has left nor a vacant seat", async () => {
+    await returnAndLoseWriter();
+    const { html, text } = await office.show(admin);
+    const trace = parse(html).querySelector(".trace")?.textContent;
+    expect(trace).toMatch(/Đang ở\s*Liên minh.*Y Mai/u);
+    expect(trace).not.toMatch(/Y Lan|Chưa có ai giữ/u);
+    expect(text).toContain("Đang ở đây Y Mai");
   });
 
-  it("is listed as with its writer, at the alliance", async () => {
-    await submitAs();
-    await office.giveBack(mai);
+  it("lets the administrator remind the colleague of a writer who has left", async () => {
+    await returnAndLoseWriter();
+    await sendReminders(office.deps, [await office.read()], admin.seats[0]!);
+    expect(office.deps.mails.at(-1)).toMatchObject({
+      to: { personId: "mai" },
+      subject: expect.stringMatching(/^Nhắc/u),
+    });
+  });
+
+  it("is listed as with the reviewers, at the alliance", async () => {
+    await returnAndLoseWriter();
     const [located] = await locateDossiers(office.deps, mai, [await office.read()]);
-    expect(located).toMatchObject({ holders: [{ name: "Y Lan" }], organisation: expect.stringMatching(/^Liên minh/u) });
+    expect(located).toMatchObject({ holders: [{ name: "Y Mai" }], organisation: expect.stringMatching(/^Liên minh/u) });
   });
 
   it("is not the unit's turn on the season's page, or in the email that ends a hold", async () => {
