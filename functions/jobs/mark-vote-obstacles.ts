@@ -51,9 +51,10 @@ async function findObstacles(deps: ObstacleDeps, season: Season, body: SessionBo
   // Such a cluster takes no new member, so its leader must record a conference.
   const hasVoted = body.kind === "cluster" && earlier.length + meetings.length > 0;
   // Pages see for themselves that a body is too small, and so see an appointment at once.
-  if (season.allianceId === undefined && !hasVoted && electorate.length >= sessionRules.minVotersForSecrecy)
+  if (season.allianceId === undefined && electorate.length >= sessionRules.minVotersForSecrecy)
     for (const { nomination, why } of ineligible)
-      if (why.kind === "not-secret" || why.kind === "out-of-reach") obstacles.set(nomination.id, "recusals");
+      if (why.kind === "not-secret" || why.kind === "out-of-reach")
+        obstacles.set(nomination.id, hasVoted ? "conference" : "recusals");
   // A vote in another season, or a meeting that is sent back, may yet leave its places free.
   if (earlier.some(isSessionUnfinished) || meetings.some(({ confirmed }) => !confirmed)) return obstacles;
   for (const { id, award, nominee } of waiting.nominations) {

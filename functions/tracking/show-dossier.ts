@@ -7,6 +7,7 @@ import { loadUploadStatus } from "#functions/nominations/documents/pending/pendi
 import { isEditable } from "#functions/nominations/dossier/editing.rules.ts";
 import { loadReadableNomination } from "#functions/nominations/dossier/find-nomination.ts";
 import { findFullGroup } from "#functions/nominations/eligibility/flag-places.ts";
+import { willBeSubmitted } from "#functions/nominations/submit/timely-attempt.rules.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import {
@@ -96,7 +97,8 @@ export async function showDossier(
     notice: parseNotice(query.get("said")),
     remindedBefore: desk ? await loadRemindersFromQuery(deps, query) : undefined,
   };
-  if (state === "draft" && view.is.owner && !view.ownerEnded)
+  const isUnsent = state === "draft" || willBeSubmitted(view.press?.status);
+  if (isUnsent && view.is.owner && !view.ownerEnded)
     return showDraft(deps, request, routes.nomination(stored.id), view);
   const uploadOwner = { ownerId: stored.id, files: view.files, isOpen: isEditable(stored) };
   const uploadStatus = view.is.owner ? await loadUploadStatus(deps, request, uploadOwner) : undefined;

@@ -23,9 +23,10 @@ export type DeadlineExtension = z.infer<typeof DeadlineExtension>;
 
 /**
  * Why a nomination cannot be put to a vote: the body has too few members, too many of them are recused from it, or its
- * cluster or bloc has no place left. Only earlier releases stored `campaign`.
+ * cluster or bloc has no place left. `conference`: too few may vote, and the cluster takes no new member because it has
+ * voted. Only earlier releases stored `campaign`.
  */
-export const VoteObstacle = z.enum(["campaign", "voters", "recusals", "places"]);
+export const VoteObstacle = z.enum(["campaign", "voters", "recusals", "places", "conference"]);
 export type VoteObstacle = z.infer<typeof VoteObstacle>;
 
 export const isVoteObstacle = (reason: string | undefined): reason is VoteObstacle =>
@@ -40,8 +41,8 @@ export const WaitHistory = z.object({
   passedOn: z.object({ at: Instant, to: z.enum(["desk", "administrator"]) }).optional(),
   /** When it was found to be a duplicate, if that was after the stage opened. */
   duplicateSince: Instant.optional(),
-  /** Set and cleared by the sweep, because these two take more reads than a page may make. */
-  voteObstacle: VoteObstacle.extract(["recusals", "places"]).optional(),
+  /** Set and cleared by the sweep, because these take more reads than a page may make. */
+  voteObstacle: VoteObstacle.extract(["recusals", "places", "conference"]).optional(),
 });
 export type WaitHistory = z.infer<typeof WaitHistory>;
 

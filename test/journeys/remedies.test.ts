@@ -1,10 +1,11 @@
 // @module-tag full
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { postsTo } from "#infra/scenarios/demo/browser.ts";
+import { postsTo, signedInBrowser } from "#infra/scenarios/demo/browser.ts";
 import { demoUsers } from "#infra/scenarios/demo/demo-users.ts";
 import { fetchEmailsTo, findEmailedLink } from "#infra/scenarios/demo/mailbox.ts";
 import { draftDecision, signByMail } from "#infra/scenarios/demo/steps/sign.ts";
+import { createSampleScan } from "#infra/scenarios/demo/steps/submission.ts";
 import { castByMail, openSession } from "#infra/scenarios/demo/steps/vote.ts";
 import type { TestNomination } from "./create-nomination.ts";
 import { postForm, waitForReviewUrl } from "./http-helpers.ts";
@@ -243,6 +244,37 @@ describe("a cluster's vote", () => {
     await scene.remedy(desk, nomination, "Thêm thành viên cho cụm", { members: alliances });
     await scene.pass(1);
     await win(nomination, others);
+  });
+
+  async function holdConference({ id }: TestNomination, attendees: readonly string[]) {
+    const leader = await signedInBrowser(scene.url, voters["Gia Lai"]);
+    const task = (await leader.open("/")).links.find(({ text }) => text.startsWith("Ghi kết quả hội nghị"))!;
+    const result = { date: scene.day(0), consent: "yes", attendees, [`rank-${id}`]: "2", [`agree-${id}`]: "2" };
+    const draft = await leader.send(await leader.open(task.href), ({ fields }) => fields.has("date"), result);
+    const upload = draft.forms.find(({ multipart }) => multipart)!;
+    await leader.upload(upload, await createSampleScan("bien-ban-hoi-nghi"));
+    await scene.settled();
+    await leader.send(await leader.open(draft.url), ({ fields }) => fields.has("act"));
+    await scene.settled();
+  }
+
+  it("conference: the desk asks the leader of a cluster that has shrunk since its vote", async () => {
+    await win(await reachCluster(), others);
+    await setMembers(alliances.slice(0, 3));
+    const nomination = await reachCluster("htx-cong-bang-po-ko", reviewerIn["Kon Tum"]);
+    await scene.changeSeason(season, { closes: scene.day(0) });
+    await scene.pass(2 * 24);
+    await expectStall(nomination, "cần bình xét tại hội nghị");
+    expect((await scene.read(desk, nomination)).text).toContain("Xin đề nghị cụm trưởng họp hội nghị");
+
+    await scene.press(desk, nomination, "Nhắc lại");
+    expect((await fetchEmailsTo(scene.url, voters["Gia Lai"]))[0]?.text).toContain("/meetings/new");
+    await holdConference(nomination, alliances.slice(0, 3));
+
+    const { browser, page } = await scene.press(desk, nomination, "Xem kết quả họp và biên bản");
+    await browser.send(page, ({ fields }) => fields.get("act") === "confirm", { checked: "yes" });
+    await scene.settled();
+    expect(await scene.findRecord(nomination)).toMatchObject({ current: 2 });
   });
 
   it("places: the desk ends a dossier that comes after the last flag", async () => {

@@ -42,7 +42,7 @@ export async function passOnIfSilent(deps: PassOnDeps, work: Work): Promise<void
   const deadline = work.nomination && nominationDeadline(work.nomination, now);
   if (!work.nomination || isPaused(work) || !deadline?.passesOn || now < deadline.passesOn.at) return;
   // The holder is not silent, and the desk already has the stall.
-  if (isVoteObstacle(work.blockedBy)) return;
+  if (isVoteObstacle(work.blockedBy) || work.kind === "clusterConference") return;
   const { id: nominationId, visit, version } = work.nomination;
   const [nomination, stage] = await Promise.all([
     deps.nominations.find(nominationId),

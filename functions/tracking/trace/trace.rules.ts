@@ -50,9 +50,11 @@ export function describeWait(nomination: Nomination, { work, session }: Trace, l
   const stage = route[current];
   if (isFrozen(nomination)) return waitsFor.hold;
   if (isBlocked(nomination)) return formatBlock(nomination, language);
+  if (work?.kind === "revision" && work.blockedBy === "system") return waitsFor.resubmission;
   if (state === "returned" || !stage) return waitsFor.revision;
   if (stage.name === "dispatch") return waitsFor.dispatch;
   if (work?.kind === "bloc") return stallMessages[language].delays.noBloc;
+  if (work?.kind === "clusterConference") return stallMessages[language].kinds.conference();
   if (work?.kind === "blocMeeting") return waitsFor.meeting;
   if (session)
     return session.state === "open" ? waitsFor.ballots(formatDateTime(session.closesAt, language)) : waitsFor.result;

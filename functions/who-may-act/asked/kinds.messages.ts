@@ -24,6 +24,7 @@ const vi = {
   join: ["Xác nhận hợp tác xã mới", "đơn vị", "Xem và xác nhận"],
   earlierAward: ["Xác nhận khen thưởng đã tặng", "bản khai", "Xem và xác nhận"],
   clusterSession: ["Mở phiên bỏ phiếu của cụm", "hồ sơ", "Mở phiên"],
+  clusterConference: ["Họp hội nghị cụm, vì không đủ người bỏ phiếu kín", "hồ sơ", "Ghi kết quả hội nghị"],
   councilSession: ["Mở phiên bỏ phiếu của Hội đồng", "hồ sơ", "Mở phiên"],
   sessionForLeader: ["Mở phiên bỏ phiếu thay cụm trưởng", "hồ sơ", "Mở phiên"],
   cluster: ["Xếp cụm thi đua", "hồ sơ", "Xếp cụm"],
@@ -90,6 +91,7 @@ export const workLabels = defineMessages<Readonly<Record<WorkKind, Labels>>>({
     join: ["Confirm a new cooperative", "units", "See and confirm"],
     earlierAward: ["Confirm an earlier award", "entries", "See and confirm"],
     clusterSession: ["Open the cluster’s vote", "dossiers", "Open a session"],
+    clusterConference: ["Hold a conference, as too few may vote by ballot", "dossiers", "Record the conference"],
     councilSession: ["Open the council’s vote", "dossiers", "Open a session"],
     sessionForLeader: ["Open the vote for a cluster’s leader", "dossiers", "Open a session"],
     cluster: ["Assign a cluster", "dossiers", "Set up clusters"],
@@ -139,6 +141,7 @@ type DailyDigestLine = (row: Readonly<Record<"count" | "due" | "group", string>>
 /** The digest's line for a row, where it differs from the row's heading. */
 export const dailyDigestLines: Readonly<Partial<Record<WorkKind, DailyDigestLine>>> = {
   clusterSession: ({ group, due }) => `Mở phiên bỏ phiếu: ${group}${due}`,
+  clusterConference: ({ group, due }) => `Họp hội nghị cụm, vì không đủ người bỏ phiếu kín: ${group}${due}`,
   blocSession: ({ group, due }) => `Tổ chức bình xét: ${group}${due}`,
   blocMeeting: ({ group, due }) => `Xác nhận kết quả họp: ${group}${due}`,
   councilSession: ({ group, due }) => `Mở phiên bỏ phiếu: ${group}${due}`,

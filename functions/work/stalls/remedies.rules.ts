@@ -63,6 +63,7 @@ const remediesByKind: Record<StallKind, (facts: RemedyFacts) => Remedy[]> = {
   voters: (facts) => [addVoter(facts)],
   recusals: (facts) => [addVoter(facts), { name: "addVoters" }],
   places: chase,
+  conference: (facts) => [...chase(facts), { name: "askForConference" }],
   vacant: (facts) => [...appoint("appoint", facts), ...chase(facts)],
   recused: (facts) =>
     facts.wait?.work?.kind === "sign"

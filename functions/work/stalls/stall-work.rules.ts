@@ -14,8 +14,8 @@ import { administratorSeat, deskSeat, type Obligation, seatKey } from "#schemas/
 import type { DossierRecord } from "#schemas/work/work-records.ts";
 import type { HeldCount } from "./held-counts.rules.ts";
 
-/** The stalls that only the desk or an administrator can remove. */
-const obstacles: readonly StallKind[] = ["adrift", "vacant", "recused", "unreached", "short"];
+/** The stalls that only the desk or an administrator can remove, or must ask a leader to. */
+const obstacles: readonly StallKind[] = ["adrift", "vacant", "recused", "unreached", "short", "conference"];
 
 /** The desk and the administrators remove what obstructs a stage. */
 export function stallWork(

@@ -138,7 +138,11 @@ export function detectStall(wait: DossierWait, now: Instant): Stall | undefined 
     return buildStall(nomination, "unreached", first.since, { names, personId: first.personId, hasOtherSeat });
   }
   if (wait.areMailsCut && recorded?.kind === "unreached") return recorded;
-  if (isPaused(work)) return undefined;
+  const isBeingResubmitted = work.kind === "revision" && work.blockedBy === "system";
+  if (isPaused(work) || isBeingResubmitted) return undefined;
+  // Like a vote, a conference may wait until intake ends.
+  if (work.kind === "clusterConference")
+    return work.isOptional ? undefined : buildStall(nomination, "conference", since);
   if (!isProvincial(nomination)) return detectInactivity(wait, work, now);
   // Nobody chases a province's own season, until its reviewer has ignored every reminder.
   const silentSince = findProvinceSilence(nomination, now);

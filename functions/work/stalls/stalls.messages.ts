@@ -21,6 +21,7 @@ export const stallMessages = defineMessages({
       voters: () => "Chưa mở được phiên: chưa đủ thành viên để bỏ phiếu kín",
       recusals: () => "Chưa mở được phiên: không đủ thành viên được bỏ phiếu cho hồ sơ này",
       places: () => "Chưa mở được phiên: năm nay cụm không còn suất cờ cho hồ sơ này",
+      conference: () => "Cụm không đủ người bỏ phiếu kín cho hồ sơ này, nên cần bình xét tại hội nghị",
       vacant: () => "Nơi đang giữ chưa có ai phụ trách",
       recused: () => "Người đang giữ không được tự thẩm định hoặc ký",
       unreached: (names) => `Thư chưa tới ${names}`,
@@ -76,6 +77,8 @@ export const stallMessages = defineMessages({
       refuse: "Kết thúc vì hết suất",
       appointVoter: "Ghi thêm người bỏ phiếu",
       appointVoterBy: "Người quản trị danh bạ ghi thêm được người bỏ phiếu.",
+      askForConference:
+        "Xin đề nghị cụm trưởng họp hội nghị và ghi kết quả. Năm nay cụm đã bình xét, nên không thêm được thành viên.",
       addMember: "Thêm thành viên cho cụm",
       endUnplaced: "Kết thúc vì không xếp được cụm",
       draft: "Lập quyết định",
@@ -100,6 +103,7 @@ export const stallMessages = defineMessages({
       voters: () => "The vote cannot be opened: there are too few members for a secret ballot",
       recusals: () => "The vote cannot be opened: too few members may vote on this nomination",
       places: () => "The vote cannot be opened: the cluster has no flag left for it this year",
+      conference: () => "Too few of the cluster may vote on it by secret ballot, so a conference must decide",
       vacant: () => "The responsible role is vacant",
       recused: () => "The holder has a conflict of interest",
       unreached: (names) => `No mail has reached ${names}`,
@@ -157,6 +161,8 @@ export const stallMessages = defineMessages({
       refuse: "End it for lack of a place",
       appointVoter: "Appoint a voter",
       appointVoterBy: "An administrator can appoint a voter.",
+      askForConference:
+        "Please ask the cluster’s leader to hold and record a conference. The cluster has voted this year, so it takes no new member.",
       addMember: "Add a member to the cluster",
       endUnplaced: "End it for lack of a cluster",
       draft: "Draw up the decision",

@@ -177,6 +177,7 @@ const refusingEntry = { goal: "/earlier-awards/{id}", fields: { reason: ["Đã g
 /** The form that ends a task whose page offers many. */
 const goals: Readonly<Record<string, string>> = {
   bloc: "/blocs/{year}/{bloc}",
+  clusterConference: "/meetings/new",
   unanswerableRefusal: "/registry/proposals/{proposal}",
 };
 

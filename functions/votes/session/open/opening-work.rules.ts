@@ -16,7 +16,7 @@ import { endOfDay, isInForce, toLocalDate } from "#schemas/values/dates.ts";
 import { type WaitReason, deskSeat, type Obligation } from "#schemas/work/obligation.ts";
 import type { DossierRecord, VoteConditions } from "#schemas/work/work-records.ts";
 import { mayConfirmMeeting } from "../../bloc-meeting/confirmer.rules.ts";
-import { blocsPath, newBlocSessionPath } from "../bloc-paths.rules.ts";
+import { blocsPath, newBlocSessionPath, newMeetingPath } from "../bloc-paths.rules.ts";
 import { listOpenableBodies } from "../session-body.rules.ts";
 
 type OpeningKind =
@@ -24,6 +24,7 @@ type OpeningKind =
   | "blocMeeting"
   | "blocSession"
   | "cluster"
+  | "clusterConference"
   | "clusterSession"
   | "councilSession"
   | "noPlace"
@@ -51,9 +52,9 @@ export function voteOpeningWork(dossier: DossierRecord, now: Instant): Obligatio
   const own = { ...opening, takesOver: undefined };
   if (meeting && vote.cluster) {
     const { cluster } = vote;
-    const mayAct = (viewer: Viewer) =>
+    const mayConfirm = (viewer: Viewer) =>
       !meeting.authorIds.includes(viewer.person.id) && mayConfirmMeeting(viewer, cluster, meeting.authors ?? [], since);
-    return [{ ...own, kind: "blocMeeting", ...at(routes.meeting(meeting.id), vote.cluster.name), mayAct }];
+    return [{ ...own, kind: "blocMeeting", ...at(routes.meeting(meeting.id), vote.cluster.name), mayAct: mayConfirm }];
   }
   if (season.allianceId !== undefined) {
     const { cluster: bloc } = vote;
@@ -74,6 +75,13 @@ export function voteOpeningWork(dossier: DossierRecord, now: Instant): Obligatio
     return [{ ...opening, kind: "cluster", ...clusters, stalledSince: since }];
   }
   const { cluster } = vote;
+  const mayAct = (viewer: Viewer) => listOpenableBodies(viewer, cluster ? [cluster] : []).length > 0;
+  if (cluster && !own.blockedBy && needsConference(nomination, vote, now)) {
+    // Nobody takes over, because only the leader may record a conference.
+    const conference = { ...own, ...at(newMeetingPath(season, cluster), season.name), mayAct };
+    return [awaitIntake({ ...conference, kind: "clusterConference" }, season, now)];
+  }
+
   const desk = {
     seat: deskSeat,
     kind: "sessionForLeader",
@@ -85,7 +93,7 @@ export function voteOpeningWork(dossier: DossierRecord, now: Instant): Obligatio
     kind: "clusterSession",
     ...at(`${path}cluster`, season.name),
     takesOver: [desk, ...opening.takesOver],
-    mayAct: (viewer) => listOpenableBodies(viewer, cluster ? [cluster] : []).length > 0,
+    mayAct,
     // The reminders are now the desk's. The leader can still open the vote.
     digest: wait?.passedOn ? "never" : "always",
   };
@@ -113,7 +121,14 @@ function findVoteWaitReason(nomination: ListedNomination, vote: VoteConditions, 
   if (lacksCluster(nomination) || isProvincial(nomination) || nomination.blocMeeting) return undefined;
   if (nomination.published && nomination.published.until >= now) return "publication";
   const obstacle = nomination.wait?.voteObstacle;
-  return countMissingVoters(vote, now) > 0 && !vote.canOnlyMeet && obstacle !== "places" ? "voters" : obstacle;
+  if (obstacle === "places") return obstacle;
+  if (needsConference(nomination, vote, now)) return undefined;
+  return countMissingVoters(vote, now) > 0 ? "voters" : obstacle;
+}
+
+/** No ballot can decide it, and its cluster takes no new member. */
+function needsConference({ wait }: ListedNomination, vote: VoteConditions, now: Instant): boolean {
+  return wait?.voteObstacle === "conference" || (vote.canOnlyMeet === true && countMissingVoters(vote, now) > 0);
 }
 
 /** Counts how many more voters a body needs for a secret ballot. */

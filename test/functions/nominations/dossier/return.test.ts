@@ -282,6 +282,27 @@ describe("the reply", () => {
   });
 });
 
+describe("a resubmission that waits for a scan", () => {
+  async function pressDuringScan() {
+    const deps = await returnAt("council-vote");
+    deps.beginUpload();
+    await deps.resubmit();
+    return deps;
+  }
+
+  it("is named in the desk's trace", async () => {
+    const deps = await pressDuringScan();
+    const { headings } = parsePage(await showDossier(deps, aSignedInRequest(signedInAs("desk"), { params: { id } })));
+    expect(headings.join()).toContain("Đã bấm nộp lại");
+  });
+
+  it("reads as returned again once it is cancelled", async () => {
+    const deps = await pressDuringScan();
+    await deps.ask("submit", { action: "cancel" });
+    expect((await deps.ask("show")).text).toContain("được trả lại để bổ sung");
+  });
+});
+
 describe("a resubmitted dossier", () => {
   it.each(route.slice(0, 4))("is marked at a %s only if that is a vote, and only until it moves on", async (stage) => {
     const deps = await returnAt(stage);
@@ -350,13 +371,45 @@ describe("an unanswered request of the council", () => {
     expect(text).not.toMatch(/không phải nộp lại|Xin trả lời trước/u);
   });
 
-  it("is a task again after the resubmission, with a deadline only while its vote is open", async () => {
+  async function resubmitWithRequest() {
     const deps = await returnWithRequest();
     await deps.resubmit();
+    await deps.openNext(openStage);
+    return deps;
+  }
+  const listConcernKinds = async (deps: Awaited<ReturnType<typeof returnAt>>) =>
+    listConcerns(await deps.read(), { now: deps.clock.now() }).map(({ kind }) => kind);
+
+  it("is no task and no warning after the resubmission", async () => {
+    const deps = await resubmitWithRequest();
+    expect([primaryLinks(await deps.ask("show")), await deps.listQuestions()]).toEqual([[], []]);
+    expect(await listConcernKinds(deps)).not.toContain("request");
+  });
+
+  it("still takes an answer after the resubmission, which brings no warning back", async () => {
+    const deps = await resubmitWithRequest();
+    await deps.ask("questions", { to: "1", "answer-1": "Đã gửi kèm hồ sơ." });
+    expect((await deps.ask("show")).text).toContain("Đã gửi kèm hồ sơ.");
+    expect(await listConcernKinds(deps)).not.toContain("request");
+  });
+
+  it("is a task if the next vote makes it, with a deadline only while that vote is open", async () => {
+    const deps = await resubmitWithRequest();
     const closesAt = "2022-10-16T10:00:00.000Z";
+    const facts = { question: "Xin gửi ảnh.", from: "", askedIn: anId("s", 10), due: closesAt };
+    await deps.change({}, { events: [{ kind: "question-asked", at: deps.clock.now(), actor, facts }] });
     expect(await deps.listQuestions({ state: "open", closesAt })).toMatchObject([{ deadline: { due: closesAt } }]);
     expect(await deps.listQuestions({ state: "announced", closesAt })).toMatchObject([{ deadline: undefined }]);
   });
+});
+
+it("keeps a reviewer's question as a task after the resubmission", async () => {
+  const deps = await returnAt("appraisal", [{ reason: unsigned }]);
+  const facts = { question: "Còn nợ thuế không?", from: "Y Lan" };
+  await deps.change({}, { events: [{ kind: "question-asked", at: deps.clock.now(), actor, facts }] });
+  await deps.resubmit();
+  expect(await deps.taskSources.listQuestionedIds((await deps.read()).ownerId)).toEqual([id]);
+  expect(primaryLinks(await deps.ask("show"))).toEqual([`/nominations/${id}/questions`]);
 });
 
 describe("the last day", () => {

@@ -6,6 +6,7 @@ import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
 import { isRefusable } from "#functions/nominations/stages/desk-actions.rules.ts";
 import { showDossier } from "#functions/tracking/show-dossier.ts";
 import { openSessionRoute } from "#functions/votes/session/open/open-session.ts";
+import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { deskSeat } from "#schemas/work/obligation.ts";
 import { homeFixture } from "#test/functions/home/home-fixture.ts";
@@ -106,12 +107,34 @@ async function awardFirstFlag() {
   await deps.nominations.save({ before: winner, after, events: [] });
 }
 
-it.each([2, 3])("a cluster that has shrunk to %i since its vote is led to a conference", async (members) => {
+async function shrinkAfterVote(members: number) {
   await setFlags(2);
   await awardFirstFlag();
   await setMembers(members);
-  await deps.nominate(2, "lam-dong", inCluster);
-  expect(await sweepAndRead()).toEqual(waiting);
+  return deps.nominate(2, "lam-dong", inCluster);
+}
+
+const listConferenceTasks = async (who: string) =>
+  (await loadTasks(deps, signedInAs(who))).rows.filter(({ kind }) => kind === "clusterConference");
+
+it.each([2, 3])("after intake, a cluster that has shrunk to %i stalls, and stays with its leader", async (members) => {
+  const { id } = await shrinkAfterVote(members);
+  await load({ seasons: [{ ...sampleRegistry.seasons[0], flagsPerCluster: 2, closes: "2022-10-10" }] });
+  deps.setNow("2022-12-20T03:00:00.000Z");
+
+  expect(await sweepAndRead()).toEqual(stalled("cần bình xét tại hội nghị"));
+  expect(await listConferenceTasks("an-lam-dong")).toMatchObject([
+    { href: expect.stringMatching(/^\/meetings\/new/u) },
+  ]);
+  const { text } = parsePage(await showDossier(deps, aSignedInRequest(signedInAs("desk"), { params: { id } })));
+  expect(text).toContain("Xin đề nghị cụm trưởng họp hội nghị");
+  expect(text).not.toMatch(/xử lý thay|chưa mở phiên/iu);
+});
+
+it.each([2, 3])("during intake, a cluster that has shrunk to %i is led to a conference", async (members) => {
+  await shrinkAfterVote(members);
+  expect(await sweepAndRead()).toMatchObject({ board: waiting.board, isDeskAsked: false });
+  expect(await listConferenceTasks("an-lam-dong")).toMatchObject([{ isOptional: true }]);
   const query = new URLSearchParams({ season: sampleRegistry.seasons[0]!.id, body: "cluster" });
   const { links, text } = parsePage(
     await openSessionRoute(deps, aSignedInRequest(signedInAs("an-lam-dong"), { query })),
