@@ -96,6 +96,7 @@ const operations = once(() => {
     registry: providers.registry.get(),
     sessions: providers.sessions.get(),
     signingKey: providers.signingKey.get(),
+    stalls: providers.stalls.get(),
   };
   const all: readonly Operation[] = [
     describeApi({ operations: () => all, cookie: `${cookiePrefix()}session` }),

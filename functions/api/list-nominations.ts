@@ -1,30 +1,67 @@
 import * as z from "zod";
+import { loadRowsWithStalls, loadSurroundings, type RowDeps } from "#functions/desk/board/alerts/stalled-rows.ts";
 import { matchesDeskFilter, type DeskFilter } from "#functions/desk/board/desk-filter.rules.ts";
-import type { DeskRow } from "#functions/desk/board/desk.rules.ts";
-import { listDesk } from "#functions/desk/board/list-desk.ts";
+import { loadOpenNominations } from "#functions/desk/board/list-desk.ts";
 import { isFrozen } from "#functions/nominations/eligibility/freeze.rules.ts";
 import { loadNominationsToReview, loadOwnNominations } from "#functions/nominations/list/own-nominations.ts";
 import { Forbidden } from "#functions/platform/pure/errors.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { findDeskSeat, findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import type { Page } from "#functions/ports/paging.ts";
-import type { WaitDeps } from "#functions/work/stalls/load-waits.ts";
 import { NationalStageNameSchema } from "#schemas/catalogue-codes.ts";
 import { isNationalAward } from "#schemas/catalogue/awards.ts";
-import { Id, Slug } from "#schemas/primitives.ts";
+import type { ListedNomination } from "#schemas/nominations/nomination.ts";
+import { Id, Language, Slug } from "#schemas/primitives.ts";
 import { assertNationalSeason } from "./list-decisions.ts";
-import { toNominationListItem, NominationsResponse } from "./nomination-response.ts";
+import { toNominationListItem, toStallField, NominationsResponse } from "./nomination-response.ts";
 import { defineOperation, UnknownCursor } from "./operation.ts";
 import { readNonEmptyPage } from "./read-non-empty-page.ts";
 
 type ListName = NominationsResponse["list"];
-type Row = Pick<DeskRow, "nomination"> & Partial<Pick<DeskRow, "holder" | "unreached">>;
+type ItemPage = Pick<NominationsResponse, "items" | "next">;
+
+/** A page of open nominations costs three table requests, and its stalls take most of the rest. */
+const maxOpenPages = 2;
+
+const yes = z.literal("yes").optional();
+
+const Params = z
+  .strictObject({
+    list: NominationsResponse.shape.list
+      .optional()
+      .describe("The list to read. The default is the first of `own`, `waiting` and `open` that the caller may read."),
+    season: Slug.optional().describe("Keeps the nominations of the season with this id. The list `all` needs it."),
+    stage: z
+      .union([z.literal("returned"), NationalStageNameSchema])
+      .optional()
+      .describe("Keeps the nominations at this stage, or the returned ones."),
+    name: z
+      .string()
+      .max(80)
+      .optional()
+      .describe("Words of the nominee’s name or, in the list `open`, of a holder’s. Diacritics are ignored."),
+    province: z.string().max(80).optional().describe("Words of the province’s name. Diacritics are ignored."),
+    overdue: yes.describe("Keeps the overdue nominations."),
+    frozen: yes.describe("Keeps the nominations that are on hold."),
+    stalled: yes.describe("Keeps the nominations that have a `stall`. It implies the list `open`."),
+    language: Language.default("vi").describe("The language of `stall.text`."),
+    after: z.string().max(2000).optional().describe("The `next` of the previous page."),
+  })
+  .refine(({ list, season }) => list !== "all" || season !== undefined, {
+    path: ["season"],
+    error: "The list `all` needs a season",
+  })
+  .refine(({ list = "open", stalled }) => list === "open" || stalled === undefined, {
+    path: ["stalled"],
+    error: "Only the list `open` can be filtered by `stalled`",
+  });
+type Params = z.output<typeof Params>;
 
 /**
  * API operation that returns a page of nominations: the caller's own, those awaiting the caller's alliance, all open
  * ones, or all of a season.
  */
-export const listNominations = (deps: WaitDeps) =>
+export const listNominations = (deps: RowDeps) =>
   defineOperation({
     name: "listNominations",
     method: "GET",
@@ -34,63 +71,85 @@ export const listNominations = (deps: WaitDeps) =>
       en: "Lists the caller’s own nominations (`own`), those awaiting the caller’s alliance (`waiting`) or, for the desk, all open ones (`open`) or all that were submitted in `season`, also closed ones (`all`). Pass `next` as `after` until it is absent: a filtered page can be empty",
     },
     for: "signed-in",
-    params: z
-      .strictObject({
-        list: NominationsResponse.shape.list.optional(),
-        season: Slug.optional(),
-        stage: z.union([z.literal("returned"), NationalStageNameSchema]).optional(),
-        name: z.string().max(80).optional(),
-        province: z.string().max(80).optional(),
-        overdue: z.literal("yes").optional(),
-        frozen: z.literal("yes").optional(),
-        after: z.string().max(2000).optional(),
-      })
-      .refine(({ list, season }) => list !== "all" || season !== undefined, {
-        path: ["season"],
-        error: "The list `all` needs a season",
-      }),
+    params: Params,
     answer: NominationsResponse,
-    act: async ({ after, ...params }, viewer) => {
-      const list = resolveList(viewer, params.list);
-      const filter = {
-        season: params.season ?? "",
-        stage: params.stage ?? "",
-        name: params.name ?? "",
-        province: params.province ?? "",
-        overdueOnly: params.overdue === "yes",
-        frozenOnly: params.frozen === "yes",
-      } satisfies DeskFilter;
-      if (list === "all") await assertNationalSeason(deps, filter.season);
-      if (list === "all" && after && !(await isInSeason(deps, after, filter.season))) throw new UnknownCursor();
-      const [{ items, next }, seasons] = await Promise.all([
-        readNonEmptyPage(after, async (cursor) => {
-          const page = await loadPage(deps, viewer, list, filter, cursor);
-          // The board's filter also finds duplicates, which the API does not disclose.
-          const listed = page.items.filter(
-            ({ nomination }) => isNationalAward(nomination.award) && (!filter.frozenOnly || isFrozen(nomination)),
-          );
-          return { ...page, items: listed };
-        }),
-        deps.registry.listSeasons(),
-      ]);
-      const ids = items.flatMap(({ nomination: { ownerId, holder } }) =>
-        holder ? [ownerId, holder.organisationId] : [ownerId],
-      );
-      const organisations = await deps.registry.findOrganisations([...new Set(ids)]);
-      const toRow = toNominationListItem({ seasons, organisations, now: deps.clock.now() });
-      return {
-        list,
-        items: items.map(({ nomination, holder, unreached }) => ({
-          ...toRow(nomination, holder?.people),
-          ...(unreached && { unreached: unreached.map(({ name }) => name) }),
-        })),
-        ...(next !== undefined && { next }),
-      };
+    act: async (params, viewer) => {
+      const { after, season = "" } = params;
+      const list = resolveList(viewer, params.stalled ? "open" : params.list);
+      if (list === "all") await assertNationalSeason(deps, season);
+      if (list === "all" && after && !(await isInSeason(deps, after, season))) throw new UnknownCursor();
+
+      const page = list === "open" ? await loadOpenList(deps, params) : await loadOtherList(deps, viewer, list, params);
+      return { list, ...page };
     },
   });
 
+async function loadOpenList(deps: RowDeps, params: Params): Promise<ItemPage> {
+  const filter = toDeskFilter(params);
+  const readPage = async (cursor: string | undefined) =>
+    selectDisclosed(await loadOpenNominations(deps, filter, { cursor }), filter);
+  const { items, ...paging } = await readNonEmptyPage(params.after, readPage, params.stalled ? 1 : maxOpenPages);
+  const surroundings = await loadSurroundings(deps, items);
+  const [rows, toItem] = await Promise.all([
+    loadRowsWithStalls(deps, items, { ...surroundings, skipsHistories: true }),
+    loadItemMapper(deps, items),
+  ]);
+
+  const listed = rows.filter(({ cause }) => !params.stalled || cause);
+  return {
+    items: listed.map((row) => ({
+      ...toItem(row.nomination, row.holder.people),
+      unreached: row.unreached.map(({ name }) => name),
+      stall: toStallField(row, params.language),
+    })),
+    ...paging,
+  };
+}
+
+async function loadOtherList(
+  deps: RowDeps,
+  viewer: Viewer,
+  list: Exclude<ListName, "open">,
+  params: Params,
+): Promise<ItemPage> {
+  const filter = toDeskFilter(params);
+  const loadOwnList = list === "own" ? loadOwnNominations : loadNominationsToReview;
+  const readPage = async (cursor: string | undefined) => {
+    const page =
+      list === "all"
+        ? await deps.nominations.listSubmitted(filter.season, cursor)
+        : await loadOwnList(deps, viewer, cursor);
+    const matching = page.items.filter((nomination) => matchesDeskFilter(nomination, filter, deps.clock.now()));
+    return selectDisclosed({ ...page, items: matching }, filter);
+  };
+  const { items, next } = await readNonEmptyPage(params.after, readPage);
+
+  const toItem = await loadItemMapper(deps, items);
+  return { items: items.map((nomination) => toItem(nomination)), ...(next !== undefined && { next }) };
+}
+
+function toDeskFilter({ season = "", stage, name = "", province = "", overdue, frozen }: Params): DeskFilter {
+  return { season, stage: stage ?? "", name, province, overdueOnly: overdue === "yes", frozenOnly: frozen === "yes" };
+}
+
+/** The board also has State awards, and its filter also finds duplicates. The API discloses neither. */
+function selectDisclosed(page: Page<ListedNomination>, { frozenOnly }: DeskFilter): Page<ListedNomination> {
+  return { ...page, items: page.items.filter((one) => isNationalAward(one.award) && (!frozenOnly || isFrozen(one))) };
+}
+
+async function loadItemMapper({ clock, registry }: RowDeps, nominations: readonly ListedNomination[]) {
+  const ids = nominations.flatMap(({ ownerId, holder }) => (holder ? [ownerId, holder.organisationId] : [ownerId]));
+  const seasonIds = new Set(nominations.map(({ seasonId }) => seasonId));
+  const [organisations, found] = await Promise.all([
+    registry.findOrganisations([...new Set(ids)]),
+    Promise.all([...seasonIds].map((id) => registry.findSeason(id))),
+  ]);
+  const seasons = found.filter((season) => season !== undefined);
+  return toNominationListItem({ seasons, organisations, now: clock.now() });
+}
+
 /** The list `all` continues after a nomination's id. */
-const isInSeason = async ({ nominations }: WaitDeps, id: string, seasonId: string): Promise<boolean> =>
+const isInSeason = async ({ nominations }: RowDeps, id: string, seasonId: string): Promise<boolean> =>
   Id.safeParse(id).success && (await nominations.find(id))?.seasonId === seasonId;
 
 /**
@@ -106,20 +165,4 @@ function resolveList(viewer: Viewer, requested: ListName | undefined): ListName 
   const list = requested === undefined ? allowed[0] : allowed.find((name) => name === requested);
   if (list === undefined) throw new Forbidden("The caller has no role that may read this list of nominations");
   return list;
-}
-
-async function loadPage(
-  deps: WaitDeps,
-  viewer: Viewer,
-  list: ListName,
-  filter: DeskFilter,
-  after: string | undefined,
-): Promise<Page<Row>> {
-  if (list === "open") return listDesk(deps, filter, after);
-  const { items, ...paging } = await (list === "all"
-    ? deps.nominations.listSubmitted(filter.season, after)
-    : (list === "own" ? loadOwnNominations : loadNominationsToReview)(deps, viewer, after));
-  const now = deps.clock.now();
-  const matching = items.filter((nomination) => matchesDeskFilter(nomination, filter, now));
-  return { items: matching.map((nomination) => ({ nomination })), ...paging };
 }

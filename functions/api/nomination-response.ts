@@ -1,5 +1,7 @@
 import * as z from "zod";
 import { isOverdue } from "#functions/desk/board/desk-filter.rules.ts";
+import type { DeskRow } from "#functions/desk/board/desk.rules.ts";
+import { formatStallCause, type StallCause, stallCauseKinds } from "#functions/work/stalls/stall-cause.rules.ts";
 import { SlotSchema, NationalStageNameSchema, NationalAwardCodeSchema } from "#schemas/catalogue-codes.ts";
 import { FileType } from "#schemas/files/dossier.ts";
 import {
@@ -9,8 +11,9 @@ import {
   Nominee,
   ReturnReason,
 } from "#schemas/nominations/nomination.ts";
-import { Id, Instant, Slug } from "#schemas/primitives.ts";
+import { Id, Instant, type Language, Slug } from "#schemas/primitives.ts";
 import { type Organisation, RoleName, type Season } from "#schemas/registry/registry.ts";
+import { awardStanding } from "#schemas/rules/award-standing.rules.ts";
 import { onHoldSince } from "#schemas/rules/blocks.rules.ts";
 import { verifyPathForCitation } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { printedNominee } from "#schemas/rules/decisions/issued-award.rules.ts";
@@ -37,6 +40,8 @@ export const toNominationListItem =
     const frozenSince = onHoldSince(nomination);
     return {
       id,
+      reference: nomination.reference,
+      standing: awardStanding(nomination).state,
       award,
       province,
       state,
@@ -63,90 +68,179 @@ export const toNominationListItem =
     };
   };
 
+/** Maps the cause of a row to the API's `stall`. */
+export function toStallField(
+  { nomination, wait, holder, cause }: DeskRow,
+  language: Language,
+): z.input<typeof StallField> | undefined {
+  if (!cause) return undefined;
+
+  const { seat } = wait;
+  return {
+    cause: cause.kind,
+    since: cause.since,
+    text: formatStallCause(cause, nomination, language),
+    holder: seat && {
+      role: seat.role,
+      organisation: { id: seat.organisationId, name: holder.organisation },
+      people: [...holder.people],
+    },
+  };
+}
+
 const NamedRef = z.object({ id: Slug, name: z.string() });
-const { id, province, state, since, due } = Nomination.shape;
+const { id, reference, province, state, since, due } = Nomination.shape;
+
+const Holder = z.object({
+  role: RoleName.describe("The role of the seat."),
+  organisation: NamedRef.describe("The organisation at which the seat is held."),
+  people: z
+    .array(z.string())
+    .optional()
+    .describe("The names of the seat’s holders, where the web page gives them too. Empty if the seat is vacant."),
+});
+
+const causeMeanings: Record<StallCause["kind"], string> = {
+  adrift: "its workflow has failed",
+  "no-cluster": "its alliance is in no cluster",
+  "no-bloc": "its unit is in no bloc, which only a province’s own season has",
+  campaign: "its season’s campaign is not in force",
+  voters: "there are too few members for a secret ballot",
+  recusals: "too few members may vote on it",
+  places: "its cluster has no flag left",
+  vacant: "nobody holds the responsible seat",
+  recused: "every holder has a conflict of interest",
+  unreached: "an email has not reached a holder",
+  short: "too few voters were reached for a quorum",
+  undecided: "its vote decided nothing",
+  overdue: "its holder has missed the deadline",
+  begun: "its holder started and did not finish",
+  asked: "a question about it is unanswered",
+  objection: "an objection is unanswered",
+  refusal: "a proposed refusal lacks its second approval",
+};
+
+const causeList = stallCauseKinds.map((kind) => `\`${kind}\`: ${causeMeanings[kind]}`).join("; ");
+
+const StallField = z.object({
+  cause: z.enum(stallCauseKinds).describe(`The most serious cause. A release may add others. ${causeList}.`),
+  since: Instant.describe("When the cause arose. For `overdue`, it is the missed deadline."),
+  text: z.string().describe("The cause as a sentence in the requested language. Its wording may change."),
+  holder: Holder.optional().describe("The seat at which the nomination stands. Absent before its first stage opens."),
+});
 
 const commonFields = {
   id,
-  award: NationalAwardCodeSchema,
-  province,
-  state,
-  since,
-  due,
-  nominee: Nominee.pick({ kind: true, name: true, position: true }),
-  season: NamedRef,
-  /** The organisation that owns the nomination. */
-  organisation: NamedRef,
-  /** The current stage, or the stage that returned the nomination. */
-  stage: NationalStageNameSchema.optional(),
-  overdue: z.boolean(),
-  /** When the nomination was frozen pending clarification. Absent unless it is frozen. */
-  frozenSince: Instant.optional(),
-  ending: NationalEnding.optional(),
-  decision: z.object({ number: z.string(), path: z.string() }).optional(),
+  reference: reference.describe("The short number that people quote, such as `26-0412`. It may be absent on a draft."),
+  award: NationalAwardCodeSchema.describe("The code of the proposed award, as in `/awards`."),
+  province: province.describe("The province of the nominating organisation."),
+  state: state.describe(
+    "`draft` is not submitted yet, `in-stage` awaits a review, vote or decision, `returned` awaits its unit’s corrections, and `closed` has an `ending`.",
+  ),
+  standing: z
+    .enum(["awaited", "held", "refused", "revoked", "voided"])
+    .describe(
+      "What has become of the award today. `awaited` is undecided, `held` was granted and stands, `refused` ended without an award, `revoked` was taken back by a later decision, and `voided` was entered by mistake.",
+    ),
+  since: since.describe("When the nomination entered its current stage or state."),
+  due: due.describe("The deadline of the current stage, or of the corrections after a return."),
+  nominee: z
+    .object({
+      kind: Nominee.shape.kind.describe("Whether the nominee is a person or a collective."),
+      name: Nominee.shape.name,
+      position: Nominee.shape.position.describe("A person’s job title."),
+    })
+    .describe("Who is proposed for the award."),
+  season: NamedRef.describe("The season in which the award is proposed."),
+  organisation: NamedRef.describe("The organisation that owns the nomination."),
+  stage: NationalStageNameSchema.optional().describe("The current stage, or the stage that returned the nomination."),
+  overdue: z
+    .boolean()
+    .describe("Whether `due` has passed while the nomination is not on hold. It can be stalled and not overdue."),
+  frozenSince: Instant.optional().describe("When the nomination was put on hold. Absent unless it is on hold."),
+  ending: NationalEnding.optional().describe("How a closed nomination ended. Later amendments change only `standing`."),
+  decision: z
+    .object({
+      number: z.string().describe("The decision’s official number."),
+      path: z.string().describe("The path of the public page that verifies the decision."),
+    })
+    .optional()
+    .describe("The decision that granted the award."),
+  holder: Holder.optional().describe("The seat that must act next. Absent on a draft and on a closed nomination."),
+  stall: StallField.optional().describe(
+    "Why the nomination does not move, by the board’s rule. Only the desk and administrators get it, in the list `open` and for one nomination. Absent unless it is stalled.",
+  ),
 };
 
-/** The seat that must act next, and its holders where the web page names them too. */
-const Holder = z.object({
-  role: RoleName,
-  organisation: NamedRef,
-  people: z.array(z.string()).optional(),
-});
-
-/** Response of `GET /nominations`: one page of a list. `next` is the cursor of the next page. */
+/** Response of `GET /nominations`. */
 export const NominationsResponse = z.object({
-  list: z.enum(["own", "waiting", "open", "all"]),
-  items: z.array(
-    z.object({
-      ...commonFields,
-      holder: Holder.optional(),
-      /** For the desk only: holders to whom the last email was not delivered. */
-      unreached: z.array(z.string()).optional(),
-    }),
-  ),
-  next: z.string().optional(),
+  list: z.enum(["own", "waiting", "open", "all"]).describe("The list that this page belongs to."),
+  items: z
+    .array(
+      z.object({
+        ...commonFields,
+        unreached: z
+          .array(z.string())
+          .optional()
+          .describe("The names of the holders whom the last email did not reach. Only in the list `open`."),
+      }),
+    )
+    .describe("One page of nominations. A filtered page can be empty and still have `next`."),
+  next: z.string().optional().describe("Pass it as `after` for the next page. Absent on the last page."),
 });
 export type NominationsResponse = z.infer<typeof NominationsResponse>;
 
-/** Response of `GET /nominations/{id}`: the nomination's stage, holder, deadline, files and timeline. */
+const TrackStep = z.object({
+  stage: z
+    .union([z.literal("prepare"), NationalStageNameSchema])
+    .describe("A stage of the route. `prepare` is the unit’s own work on the dossier."),
+  state: z
+    .enum(["done", "current", "todo", "stopped"])
+    .describe("`stopped` marks the stage at which the nomination ended without an award."),
+});
+
+const ListedFile = z.object({
+  id: Id,
+  slot: SlotSchema.describe("The paper of the dossier that the file belongs to."),
+  name: z.string().describe("The file’s name when it was uploaded."),
+  type: FileType.describe("The type that the file’s content showed."),
+  size: z.int().nonnegative().describe("The size in bytes."),
+  pages: z.int().positive().nullable().describe("The number of pages, or null if it is unknown."),
+});
+
+const TimelineItem = z.object({
+  at: Instant.describe("When it happened."),
+  title: z.string().describe("What happened."),
+  by: z.string().optional().describe("Who did it, if a person did."),
+  lines: z.array(z.string()).describe("Further details, such as a reason."),
+});
+
+/** Response of `GET /nominations/{id}`. */
 export const NominationResponse = z.object({
   ...commonFields,
-  holder: Holder.optional(),
-  /** Working days until the deadline; negative when overdue. */
-  daysLeft: z.int().optional(),
-  /** The next stage. Absent at the last stage and after the nomination has closed. */
-  next: NationalStageNameSchema.optional(),
-  track: z.array(
-    z.object({
-      stage: z.union([z.literal("prepare"), NationalStageNameSchema]),
-      state: z.enum(["done", "current", "todo", "stopped"]),
-    }),
+  daysLeft: z.int().optional().describe("Working days until `due`. Negative once it has passed."),
+  next: NationalStageNameSchema.optional().describe(
+    "The next stage. Absent at the last stage and after the nomination has closed.",
   ),
-  endingReason: z.string().optional(),
-  /** Why the nomination was returned. Empty unless its state is `returned`. */
-  returnReasons: z.array(ReturnReason),
-  /** What must be added before submission. Present only for the owner, while the nomination is editable. */
-  missing: z.object({ fields: z.array(z.string()), papers: z.array(SlotSchema) }).optional(),
-  /** Ordered by slot, then by page within a slot. */
-  files: z.array(
-    z.object({
-      id: Id,
-      slot: SlotSchema,
-      name: z.string(),
-      type: FileType,
-      size: z.int().nonnegative(),
-      pages: z.int().positive().nullable(),
-    }),
-  ),
-  amendedBy: z.array(RelatedDecision),
-  /** Newest first, in the requested language. */
-  timeline: z.array(
-    z.object({
-      at: Instant,
-      title: z.string(),
-      by: z.string().optional(),
-      lines: z.array(z.string()),
-    }),
-  ),
+  track: z.array(TrackStep).describe("The nomination’s whole route, in order."),
+  endingReason: z.string().optional().describe("The reason that was given for `ending`."),
+  returnReasons: z
+    .array(
+      z.object({
+        slot: ReturnReason.shape.slot.describe("The paper to correct. Absent if the reason names none."),
+        reason: ReturnReason.shape.reason,
+      }),
+    )
+    .describe("Why the nomination was returned. Empty unless its state is `returned`."),
+  missing: z
+    .object({
+      fields: z.array(z.string()).describe("The texts that are still empty."),
+      papers: z.array(SlotSchema).describe("The required papers that have no accepted file."),
+    })
+    .optional()
+    .describe("What must be added before submission. Only the owner gets it, while the nomination is editable."),
+  files: z.array(ListedFile).describe("The dossier’s files, by paper and then by page."),
+  amendedBy: z.array(RelatedDecision).describe("The later decisions that corrected, changed or revoked the award."),
+  timeline: z.array(TimelineItem).describe("Events and emails, newest first, in the requested language."),
 });
 export type NominationResponse = z.infer<typeof NominationResponse>;

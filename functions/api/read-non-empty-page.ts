@@ -1,6 +1,6 @@
 import type { Page } from "#functions/ports/paging.ts";
 
-/** A page of open nominations costs three table requests, and a request may make twenty. */
+/** A page can cost several table requests, and a request may make twenty. */
 const maxReads = 4;
 
 /** Reads pages of a filtered list until one has items, the list ends, or the request has read enough. */

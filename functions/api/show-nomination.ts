@@ -1,23 +1,23 @@
 import * as z from "zod";
 import { toRelatedDecision } from "#functions/decisions/verify/published-facts.rules.ts";
+import { loadRowsWithStalls, loadSurroundings, type RowDeps } from "#functions/desk/board/alerts/stalled-rows.ts";
 import { findDossierGaps } from "#functions/nominations/dossier/checklist.rules.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
-import { findOwnerSeat } from "#functions/platform/pure/permissions.ts";
+import { findDeskSeat, findOwnerSeat } from "#functions/platform/pure/permissions.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { loadNominationStatus } from "#functions/tracking/load-status.ts";
 import type { NominationStatus } from "#functions/tracking/status.rules.ts";
 import type { NominationTimelineEntry } from "#functions/tracking/timeline/timeline.rules.ts";
 import { isNationalAward } from "#schemas/catalogue/awards.ts";
 import type { NominationEvent } from "#schemas/nominations/event.ts";
+import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { Id, Language } from "#schemas/primitives.ts";
-import { NominationResponse, toNominationListItem } from "./nomination-response.ts";
+import { NominationResponse, toNominationListItem, toStallField } from "./nomination-response.ts";
 import { defineOperation } from "./operation.ts";
 
 /** API operation that returns the status of one nomination to a caller who may read it. */
-export const showNomination = (
-  deps: Pick<Deps, "clock" | "decisions" | "hasher" | "mailRecords" | "nominations" | "registry">,
-) =>
+export const showNomination = (deps: RowDeps & Pick<Deps, "hasher">) =>
   defineOperation({
     name: "showNomination",
     method: "GET",
@@ -27,7 +27,10 @@ export const showNomination = (
       en: "Returns one nomination: its current stage and holder, when the stage began and is due, the next stage, return reasons, missing items and timeline",
     },
     for: "signed-in",
-    params: z.strictObject({ id: Id, language: Language.default("vi") }),
+    params: z.strictObject({
+      id: Id.describe("The nomination’s `id`."),
+      language: Language.default("vi").describe("The language of `timeline` and `stall.text`."),
+    }),
     answer: NominationResponse,
     act: async ({ id, language }, viewer) => {
       const status = await loadNominationStatus(deps, viewer, id, language);
@@ -49,6 +52,7 @@ export const showNomination = (
           daysLeft: holder?.daysLeft,
           next: findNextStage(status),
         }),
+        stall: await loadStall(deps, viewer, nomination, language),
         track: [...trackSteps],
         endingReason: nomination.endingReason,
         returnReasons: nomination.state === "returned" ? nomination.returnReasons : [],
@@ -59,6 +63,14 @@ export const showNomination = (
       };
     },
   });
+
+async function loadStall(deps: RowDeps, viewer: Viewer, nomination: Nomination, language: Language) {
+  const isOpen = nomination.state !== "draft" && nomination.state !== "closed";
+  if (!isOpen || !findDeskSeat(viewer)) return undefined;
+
+  const [row] = await loadRowsWithStalls(deps, [nomination], await loadSurroundings(deps, [nomination]));
+  return row && toStallField(row, language);
+}
 
 /** Clients recognise an entry by its title, so the API keeps these where pages use other words. */
 const releasedTitles: Partial<Record<NominationEvent["kind"], Record<Language, string>>> = {

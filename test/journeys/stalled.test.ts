@@ -37,6 +37,7 @@ const stalledRow = async ({ name }: Pick<TestNomination, "name">, on = season): 
   const pages = await openBoardPages(async (path) => (await desk.open(path)).html);
   const texts = pages.flatMap((page) => {
     const readText = (selector: string) => page.querySelectorAll(selector).map((one) => one.structuredText);
+    if (page.querySelector(".named")) return readText(".stalled tbody").filter((group) => group.includes(name));
     const named = readText(".cause").filter((cause) => cause.includes(name));
     const row = readText("tbody tr").find((one) => one.includes(name)) ?? "";
     const isStalled = named.length > 0 || /Quá hạn|Thư gửi/u.test(row) || page.text.includes("chưa có ai phụ trách");

@@ -1,7 +1,7 @@
+import { formatStallCause, type StallCause } from "#functions/work/stalls/stall-cause.rules.ts";
 import { areAllRecused } from "#functions/work/stalls/stall.rules.ts";
-import { formatStallReason, stallMessages } from "#functions/work/stalls/stalls.messages.ts";
+import { stallMessages } from "#functions/work/stalls/stalls.messages.ts";
 import { shortAwardName } from "#schemas/catalogue/awards.ts";
-import type { Stall, StallKind } from "#schemas/nominations/stage.ts";
 import type { Language } from "#schemas/primitives.ts";
 import { getStageTitles } from "#schemas/rules/provincial.rules.ts";
 import { lacksCluster, proposedAward } from "#schemas/rules/registry/cluster.rules.ts";
@@ -17,9 +17,9 @@ export function stageTitle({ nomination }: DeskRow, language: Language): string 
 }
 
 /** Stall kinds that a row detects from its own data, so its stall would repeat them. */
-const kindsShownByRow: ReadonlySet<StallKind> = new Set(["no-cluster", "recused", "unreached", "vacant"]);
+const kindsShownByRow: ReadonlySet<StallCause["kind"]> = new Set(["no-cluster", "recused", "unreached"]);
 
-export const formatStallSince = ({ since }: Stall, language: Language): string =>
+export const formatStallSince = ({ since }: StallCause, language: Language): string =>
   stallMessages[language].since(formatShortDate(toLocalDate(since)));
 
 /** Says for each holder without an email whether it bounced or is still being retried. */
@@ -30,7 +30,7 @@ export function describeUnreached({ unreached }: Pick<DeskRow, "unreached">, lan
 
 /** Returns localised descriptions of the problems that block a row's nomination. */
 export function describeRowProblems(row: DeskRow, language: Language): readonly string[] {
-  const { nomination, wait, stall } = row;
+  const { nomination, wait, cause } = row;
   const messages = deskMessages[language];
   return [
     ...describeUnreached(row, language),
@@ -38,8 +38,8 @@ export function describeRowProblems(row: DeskRow, language: Language): readonly 
     ...(areAllRecused(wait)
       ? [wait.work?.kind === "sign" ? stallMessages[language].kinds.recused() : messages.recused]
       : []),
-    ...(stall && !kindsShownByRow.has(stall.kind)
-      ? [`${formatStallReason(stall, nomination, language)} ${formatStallSince(stall, language)}`]
+    ...(cause && !kindsShownByRow.has(cause.kind)
+      ? [`${formatStallCause(cause, nomination, language)} ${formatStallSince(cause, language)}`]
       : []),
   ];
 }

@@ -11,7 +11,7 @@ import { toLocalDate, formatShortDate } from "#schemas/values/dates.ts";
 import { describeRowProblems, stageTitle, describeDossier } from "./desk-row.rules.ts";
 import { deskMessages } from "./desk.messages.ts";
 import type { DeskRow } from "./desk.rules.ts";
-import { Contact } from "./holders/holder-rows.page.tsx";
+import { Contact } from "./holders/cause.page.tsx";
 
 type Props = { readonly rows: readonly DeskRow[] };
 
@@ -40,7 +40,7 @@ export function DeskTable({ rows }: Props) {
               <RouteDots nomination={row.nomination} />
               {stageTitle(row, language)}
               {row.nomination.state === "returned" && row.wait.holders.map((person) => <Contact {...person} />)}
-              {row.stall?.kind !== "overdue" &&
+              {!isCauseOfHolder(row) &&
                 describeRowProblems(row, language).map((problem) => <span class="facts">{problem}</span>)}
             </td>
             <td>
@@ -52,6 +52,9 @@ export function DeskTable({ rows }: Props) {
     </table>
   );
 }
+
+/** The holder's own row says these once for all. */
+const isCauseOfHolder = ({ cause }: DeskRow): boolean => cause?.kind === "overdue" || cause?.kind === "vacant";
 
 type CellProps = { readonly row: DeskRow };
 

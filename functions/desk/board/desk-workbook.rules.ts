@@ -26,6 +26,7 @@ export function buildDeskSheet(rows: readonly DeskRow[], language: Language): Om
       columns.due,
       columns.daysLeft,
       columns.why,
+      columns.reference,
     ],
     rows: rows.map((row) => {
       const { nomination, holder, daysLeft } = row;
@@ -42,6 +43,7 @@ export function buildDeskSheet(rows: readonly DeskRow[], language: Language): Om
         due === undefined ? null : { day: toLocalDate(due) },
         blocked ? null : (daysLeft ?? null),
         [...(blocked ? [formatBlock(nomination, language)] : []), ...describeRowProblems(row, language)].join("; "),
+        nomination.reference ?? null,
       ];
     }),
   };

@@ -14,9 +14,11 @@ export const deskMessages = defineMessages({
       held: (count: number) => `${count} tạm dừng`,
     },
     holders: {
-      late: (count: number, places: number) => `${count} hồ sơ quá hạn ở ${places} nơi`,
-      stalled: (places: number) =>
-        places === 0 ? "Không có nơi nào quá hạn hay vướng mắc" : `${places} nơi có vướng mắc`,
+      allClear: "Không có nơi nào quá hạn hay vướng mắc",
+      noneLate: "Không có nơi nào quá hạn",
+      stalled: (places: number, late: number) =>
+        `${places} nơi có vướng mắc${late === 0 ? "" : `, ${late} hồ sơ quá hạn`}`,
+      onHold: (places: number, count: number) => `Tạm dừng: ${places} nơi, ${count} hồ sơ`,
       others: (places: number, late: number) => `${places} nơi khác${late === 0 ? "" : `, ${late} hồ sơ quá hạn`}`,
       onTime: (places: number, count: number) => `Đúng hạn: ${places} nơi, ${count} hồ sơ`,
       delay: (count: number, days: number) => `${count} quá hạn${days > 0 ? `, lâu nhất ${days} ngày` : ""}`,
@@ -60,6 +62,7 @@ export const deskMessages = defineMessages({
       people: "Người giữ",
       daysLeft: "Còn (ngày làm việc)",
       why: "Vướng mắc",
+      reference: "Mã hồ sơ",
     },
     returnedFrom: (stage: string) => `Chờ bổ sung (trả lại từ “${stage}”)`,
     nobody: "Chưa có ai giữ vai trò này",
@@ -69,7 +72,7 @@ export const deskMessages = defineMessages({
     recused: "Không được tự thẩm định: hãy chuyển nơi khác thẩm định",
     noCluster: "Chưa có cụm thi đua: hãy xếp cụm",
     moreObjections: "Còn ý kiến khác chưa trả lời.",
-    objections: "Có ý kiến phản đối chờ trả lời",
+    objections: "Vướng vì có ý kiến phản đối chờ trả lời",
     objected: (day: string, count: number) => (count === 1 ? `từ ${day}` : `từ ${day}, ${count} ý kiến`),
     waiting: {
       unreached: (names: string) => `Thư chưa tới: ${names}`,
@@ -123,9 +126,10 @@ export const deskMessages = defineMessages({
       held: (count) => `${count} on hold`,
     },
     holders: {
-      late: (count, places) => `${count} overdue with ${withCount(places, "holder")}`,
-      stalled: (places) =>
-        places === 0 ? "No holder is late or stalled" : `Work is stalled with ${withCount(places, "holder")}`,
+      allClear: "No holder is late or stalled",
+      noneLate: "No holder is late",
+      stalled: (places, late) => `Stalled with ${withCount(places, "holder")}${late === 0 ? "" : `, ${late} overdue`}`,
+      onHold: (places, count) => `On hold: ${count} with ${withCount(places, "holder")}`,
       others: (places, late) => `${places} more${late === 0 ? "" : `, with ${late} overdue`}`,
       onTime: (places, count) => `On time: ${count} with ${withCount(places, "holder")}`,
       delay: (count, days) => `${count} overdue${days > 0 ? `, up to ${withCount(days, "day")}` : ""}`,
@@ -169,6 +173,7 @@ export const deskMessages = defineMessages({
       people: "Person",
       daysLeft: "Working days left",
       why: "What is wrong",
+      reference: "Reference",
     },
     returnedFrom: (stage: string) => `Waiting for completion (returned from “${stage}”)`,
     nobody: "Nobody holds this role yet",
@@ -178,7 +183,7 @@ export const deskMessages = defineMessages({
     recused: "Conflict of interest: please reassign",
     noCluster: "Not in a cluster yet: please assign one",
     moreObjections: "More objections await an answer.",
-    objections: "Objections awaiting an answer",
+    objections: "Stalled by an unanswered objection",
     objected: (day: string, count: number) => (count === 1 ? `since ${day}` : `since ${day}, ${count} of them`),
     waiting: {
       unreached: (names: string) => `No mail has reached ${names}`,

@@ -29,6 +29,8 @@ import { deskMessages } from "./desk.messages.ts";
 import { countHoldersToRemind } from "./holders/holder-reminder.rules.ts";
 import { type HolderListProps, HolderRows } from "./holders/holder-rows.page.tsx";
 import { OpenedHolder, type OpenedQueue } from "./holders/holder.page.tsx";
+import { NamedDossiers } from "./named/named-dossiers.page.tsx";
+import { maxNamedDossiers } from "./named/named-dossiers.rules.ts";
 import { Pipeline } from "./pipeline.page.tsx";
 import { buildPipeline } from "./pipeline.rules.ts";
 
@@ -39,7 +41,9 @@ export type DeskNotice = (typeof deskNotices)[number];
 type Props = HolderListProps & {
   /** Set if one holder's row is opened. */
   readonly queue: OpenedQueue | undefined;
-  /** All national counters, whatever the filter. */
+  /** Whether every nomination is named, in place of the piles and the holders' rows. */
+  readonly isNamed: boolean;
+  /** All of the board's counters, whatever the filter. */
   readonly counts: readonly HeldCount[];
   /** The cursor of further recorded stalls. */
   readonly nextStalls: string | undefined;
@@ -59,7 +63,7 @@ type Props = HolderListProps & {
   readonly bulkResult: { readonly done: number; readonly left: number };
 };
 
-/** Renders the desk's board: the piles and one row per holder, or else one holder's nominations. */
+/** Renders the desk's board: every nomination, or the piles and one row per holder, or else one holder's nominations. */
 export function DeskPage(props: Props) {
   const pageContext = usePageContext();
   const { language } = pageContext;
@@ -106,12 +110,13 @@ export function DeskPage(props: Props) {
 
 function AllHolders(props: Props) {
   const { language } = usePageContext();
-  const { rows, filter, counts } = props;
-  const messages = deskMessages[language];
+  const { filter, counts, isNamed } = props;
   const isNarrowed = isFiltered(filter);
+  // The piles of a large board stay while a filter narrows it to a few names.
+  const hasPiles = sumCounts(counts) > (isNamed ? maxNamedDossiers : 0);
   return (
     <>
-      {counts.length > 0 && (
+      {hasPiles && (
         <div class="card overview compact">
           <Pipeline
             piles={buildPipeline(counts, language, (stage) => deskUrl(filter, { stage }))}
@@ -120,15 +125,11 @@ function AllHolders(props: Props) {
         </div>
       )}
       {isNarrowed && <FilterForm {...props} />}
-      {rows.length > 0 ? (
-        <HolderRows {...props} />
-      ) : (
-        <p class="empty">{isNarrowed ? messages.noMatches : messages.none}</p>
-      )}
+      <OpenNominations {...props} />
       <PageLinks
         next={props.nextStalls}
         parameter="stalled"
-        label={messages.columns.why}
+        label={deskMessages[language].columns.why}
         note={stallMessages[language].more}
       />
       {!isNarrowed && (
@@ -141,6 +142,14 @@ function AllHolders(props: Props) {
       )}
     </>
   );
+}
+
+function OpenNominations(props: Props) {
+  const messages = deskMessages[usePageContext().language];
+  if (props.rows.length === 0)
+    return <p class="empty">{isFiltered(props.filter) ? messages.noMatches : messages.none}</p>;
+  if (props.isNamed) return <NamedDossiers {...props} />;
+  return <HolderRows {...props} hasObjections={props.objections.items.length > 0} />;
 }
 
 function ActionNotice({ notice, bulkResult }: Props & { readonly notice: DeskNotice }) {

@@ -1,6 +1,7 @@
 import type { UnreachedRecipient } from "#functions/platform/mails/unreached.rules.ts";
 import type { SiteContact } from "#functions/platform/pure/page-context.ts";
 import { sameSitePath } from "#functions/platform/pure/same-site-path.ts";
+import type { StallCause } from "#functions/work/stalls/stall-cause.rules.ts";
 import type { DossierWait } from "#functions/work/stalls/stall.rules.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { Stall } from "#schemas/nominations/stage.ts";
@@ -19,8 +20,10 @@ export type DeskRow = {
   readonly daysLeft: number | undefined;
   readonly unreached: readonly UnreachedRecipient[];
   readonly wait: DossierWait;
-  /** Why the nomination is stalled, if it is. */
+  /** What `detectStall` found, which decides the remedies. */
   readonly stall?: Stall | undefined;
+  /** Why the nomination is stalled, if it is. */
+  readonly cause?: StallCause | undefined;
 };
 
 /** A desk row for a stalled nomination, with the reason. */

@@ -5,7 +5,7 @@ import { formatCsv } from "#functions/platform/pure/files/csv.ts";
 import { csvReply, xlsxReply, type Reply } from "#functions/platform/reply.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { formatDateTime, toLocalDate } from "#schemas/values/dates.ts";
-import { loadRowsWithStalls } from "./alerts/stalled-rows.ts";
+import { loadRowsWithStalls, loadSurroundings } from "./alerts/stalled-rows.ts";
 import { parseDeskFilter } from "./desk-filter.rules.ts";
 import { buildDeskSheet } from "./desk-workbook.rules.ts";
 import { deskMessages } from "./desk.messages.ts";
@@ -39,25 +39,18 @@ export async function downloadDesk(
   const messages = deskMessages[language];
   const now = deps.clock.now();
   const filter = parseDeskFilter(query);
+  const scope = getBoardScope(pageContext);
+  const undelivered = await deps.mailRecords.listUndelivered(now);
+
   const rows: DeskRow[] = [];
   let cursor: string | undefined;
   do {
-    const [batch, undelivered, sessions, seasons] = await Promise.all([
-      loadOpenNominations(deps, filter, { cursor, limit: batchSize, scope: getBoardScope(pageContext) }),
-      deps.mailRecords.listUndelivered(now),
-      deps.sessions.listUnfinished("national"),
-      deps.registry.listSeasons(),
-    ]);
-    rows.push(
-      ...(await loadRowsWithStalls(deps, batch.items, {
-        seasons,
-        sessions,
-        decisions: [],
-        undelivered,
-      })),
-    );
+    const batch = await loadOpenNominations(deps, filter, { cursor, limit: batchSize, scope });
+    const surroundings = { ...(await loadSurroundings(deps, batch.items)), undelivered, areMailsCut: false };
+    rows.push(...(await loadRowsWithStalls(deps, batch.items, surroundings)));
     cursor = batch.next;
   } while (cursor !== undefined && rows.length < limit);
+
   const isTruncated = cursor !== undefined || rows.length > limit;
   const table = buildDeskSheet(rows.slice(0, limit), language);
   const notes = isTruncated ? [messages.truncated(limit)] : [];

@@ -1,26 +1,11 @@
 import type { Deps } from "#functions/ports/deps.ts";
 import type { Page } from "#functions/ports/paging.ts";
-import type { WaitDeps } from "#functions/work/stalls/load-waits.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import { isInScope, type OpenScope } from "#schemas/rules/provincial.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { matchesDeskFilter, seatKeysByHolderName, type DeskFilter } from "./desk-filter.rules.ts";
-import { buildDeskRows } from "./desk-rows.ts";
-import type { DeskRow } from "./desk.rules.ts";
 
 type OpenPosition = { readonly cursor: string | undefined; readonly limit?: number; readonly scope?: OpenScope };
-
-/** Loads one page of desk rows: open nominations by due date, with their holders and undelivered emails. */
-export async function listDesk(deps: WaitDeps, filter: DeskFilter, cursor?: string): Promise<Page<DeskRow>> {
-  const now = deps.clock.now();
-  const [found, { undelivered }] = await Promise.all([
-    loadOpenNominations(deps, filter, { cursor }),
-    deps.mailRecords.listLatestUndelivered(now),
-  ]);
-  // This list shows no stalls, so it does not matter whether a session is running.
-  const rows = await buildDeskRows(deps, found.items, { undelivered, sessions: [] });
-  return { items: rows, ...(found.next !== undefined && { next: found.next }) };
-}
 
 /**
  * Loads one page of the open nominations by due date, and keeps those that match. It may keep none. The nominees that

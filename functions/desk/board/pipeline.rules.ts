@@ -1,5 +1,5 @@
 import type { MarkRuns } from "#functions/platform/pure/marks.ts";
-import type { HeldCount } from "#functions/work/stalls/held-counts.rules.ts";
+import { type HeldCount, isUndecided } from "#functions/work/stalls/held-counts.rules.ts";
 import { getStageRule, nationalStageNames, type StageName } from "#schemas/catalogue/stages.ts";
 import type { Language } from "#schemas/primitives.ts";
 import { sumCounts, isCountBlocked } from "#schemas/rules/open-counts.rules.ts";
@@ -28,7 +28,7 @@ export const buildPipeline = (
     const messages = deskMessages[language].pipeline;
     const here = counts.filter((count) => toFilterStage(count) === stage);
     const overdue = sumCounts(here.filter(({ isLate }) => isLate));
-    const undecided = sumCounts(here.filter(({ mark, seat }) => mark === "undecided" && seat));
+    const undecided = sumCounts(here.filter(isUndecided));
     const held = sumCounts(here.filter(isCountBlocked));
     return {
       title: formatPileTitle(stage, here, language),

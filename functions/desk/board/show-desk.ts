@@ -25,6 +25,7 @@ import { isFiltered, parseDeskFilter } from "./desk-filter.rules.ts";
 import { DeskPage, type DeskNotice, deskNotices } from "./desk.page.tsx";
 import { getBoardScope } from "./desk.rules.ts";
 import { loadAllHolders, loadOneHolder } from "./holders/load-board.ts";
+import { namesWholeBoard } from "./named/named-dossiers.rules.ts";
 
 const decisionsPerPage = 25;
 
@@ -46,7 +47,7 @@ const dependencies = [
   providers.taskSources,
 ];
 
-/** Shows who holds the open nominations and who is late, or with `holder` the nominations of one. */
+/** Shows the open nominations by name if they are few and else by holder, or with `holder` the nominations of one. */
 export async function showDesk(
   deps: DepsFrom<typeof dependencies>,
   { pageContext, query, viewer }: SignedInRequest,
@@ -82,7 +83,16 @@ export async function showDesk(
   ]);
   const seasons = [...ownSeasons, ...nationalSeasons];
   const decisions = [...new Set([...listedDecisions, ...counts.flatMap(({ decision }) => decision ?? [])])];
-  const surroundings = { seasons, sessions, decisions, seats, undelivered, areMailsCut, withReminders: true };
+  const surroundings = {
+    seasons,
+    sessions,
+    decisions,
+    counts: allCounts,
+    seats,
+    undelivered,
+    areMailsCut,
+    withReminders: true,
+  };
   const context = {
     language: pageContext.language,
     isAdministrator: findViewerSeat(viewer, ["administrator"]) !== undefined,
@@ -93,9 +103,9 @@ export async function showDesk(
     now,
   };
   const facts = { counts, filter, scope, surroundings, context };
-  const [{ rows, queue }, otherWork, objected, operation, recipients] = await Promise.all([
+  const [{ rows, dossiers, queue }, otherWork, objected, operation, recipients] = await Promise.all([
     opened === undefined
-      ? loadAllHolders(deps, facts, stalls?.items ?? []).then((all) => ({ rows: all, queue: undefined }))
+      ? loadAllHolders(deps, facts, stalls?.items ?? [])
       : loadOneHolder(deps, facts, opened, cursorOf("after")),
     loadEscalatedWork(
       deps,
@@ -119,9 +129,18 @@ export async function showDesk(
       .filter(({ personId }) => signers.includes(personId))
       .map(({ name }) => name);
   const isRecent = ({ at }: { readonly at: Instant }) => at > addSeconds(now, -failedMailDays * 86_400);
+  const hasAllStalls = stalls?.next === undefined && !query.has("stalled");
+  const isNamed = !queue && hasAllStalls && namesWholeBoard(dossiers, rows);
+  const namedIds = dossiers
+    .filter(({ cause }) => isNamed && cause?.kind === "objection")
+    .map(({ nomination }) => nomination.id);
+  const hiddenIds = new Set([...ownIds, ...namedIds]);
+
   return htmlReply(pageContext, DeskPage, {
     now,
     rows,
+    dossiers,
+    isNamed,
     queue,
     counts,
     nextStalls: stalls?.next,
@@ -131,7 +150,7 @@ export async function showDesk(
     sessions,
     decisions: listedDecisions,
     nextDecisions: decisionPage?.next,
-    objections: { ...objections, items: objections.items.filter(({ nominationId }) => !ownIds.includes(nominationId)) },
+    objections: { ...objections, items: objections.items.filter(({ nominationId }) => !hiddenIds.has(nominationId)) },
     unreached: new Map(listedDecisions.map((decision) => [decision.id, listUnreachedSigners(decision)])),
     warnings: {
       ...operation,

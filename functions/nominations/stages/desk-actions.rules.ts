@@ -23,7 +23,7 @@ export function isInReview({ state, route, current }: Progress): boolean {
 }
 
 /** `clusterId` follows a change of the blocs only at the next sweep. */
-const lacksBloc = (nomination: ListedNomination): boolean =>
+export const lacksBloc = (nomination: ListedNomination): boolean =>
   isProvincial(nomination) && awaitsVote(nomination) && nomination.clusterId === undefined;
 
 /** Before a vote, a dossier that can advance is for its reviewer or its cluster to judge. */

@@ -50,6 +50,9 @@ export function toHeldCount(count: OpenCount, { sessions, decisions, counts = [c
   return { ...heldBy(findResponsibleSeat(work) ?? deskSeat), decision, due, isLate: isLate(work, now) };
 }
 
+/** A vote has left its nominations undecided, and no other has been opened. */
+export const isUndecided = ({ mark, seat }: HeldCount): boolean => mark === "undecided" && seat !== undefined;
+
 /** Selects what the desk's reminder names. A signature has its own, and a passed-on vote has had its last. */
 export const selectOverdueToRemind = (counts: readonly HeldCount[]): HeldCount[] =>
   counts.filter(

@@ -1,7 +1,6 @@
 import { leaderSeats } from "#functions/decisions/external/signing-work.rules.ts";
 import { signingSeat } from "#functions/decisions/sign/signature-work.rules.ts";
 import { votingScopes } from "#functions/nominations/stages/desk-actions.rules.ts";
-import { findUnreachedRecipients } from "#functions/platform/mails/unreached.rules.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { UndeliveredMails } from "#functions/ports/mail.ts";
 import { findResponsibleSeat } from "#functions/who-may-act/asked/task.rules.ts";
@@ -16,7 +15,7 @@ import type { DossierRecord } from "#schemas/work/work-records.ts";
 import { manualReminderId } from "../digest/daily-digest.mails.ts";
 import { findStageWork } from "../kinds.rules.ts";
 import { type DossierDeps, type KnownRecords, loadDossiers } from "../records/load-dossiers.ts";
-import type { DossierWait } from "./stall.rules.ts";
+import { type DossierWait, findUnreachedHolders } from "./stall.rules.ts";
 
 export type WaitDeps = DossierDeps & Pick<Deps, "clock" | "mailRecords">;
 
@@ -43,13 +42,11 @@ export async function loadWaits<Item extends ListedNomination>(
   const signers = (options.withReminders ?? options.withSigners) ? (holders.get(seatKey(signingSeat)) ?? []) : [];
   const conflicts = await loadSignerConflicts(deps, dossiers, signers);
   return dossiers.map((dossier) => {
-    const { id, decisionId } = dossier.nomination;
+    const { decisionId } = dossier.nomination;
     const work = findStageWork(dossier, now);
     const seat = (work && findResponsibleSeat(work)) ?? findHolderSeat(dossier.nomination);
     const held = (seat && holders.get(seatKey(seat))) ?? [];
     const ids = held.map(({ person }) => person.id);
-    // A digest is recorded under its recipient, and covers all their nominations.
-    const mails = [id, decisionId ?? [], ids].flat().flatMap((key) => undelivered?.get(key) ?? []);
     const eligible = held.filter(
       ({ person, role }) =>
         work?.mayAct?.({ person, seats: [role] }) !== false &&
@@ -61,7 +58,7 @@ export async function loadWaits<Item extends ListedNomination>(
       seat,
       holders: held.map(({ person }) => person),
       eligible: eligible.map(({ person }) => person),
-      unreached: findUnreachedRecipients(mails, now).filter(({ personId }) => ids.includes(personId)),
+      unreached: findUnreachedHolders(dossier.nomination, ids, undelivered, now),
       isRemindedToday: eligible.length > 0 && eligible.every(({ person }) => remindedIds.has(person.id)),
     };
   });

@@ -3,7 +3,7 @@ import { listAwaitedSeats } from "#functions/decisions/external/signing-work.rul
 import { currentStageName } from "#functions/nominations/dossier/dossier-work.rules.ts";
 import { isCouncilRequest } from "#functions/nominations/questions/council-requests.rules.ts";
 import { findUnansweredQuestions } from "#functions/nominations/questions/offices.rules.ts";
-import type { UnreachedRecipient } from "#functions/platform/mails/unreached.rules.ts";
+import { findUnreachedRecipients, type UnreachedRecipient } from "#functions/platform/mails/unreached.rules.ts";
 import { countMissingVoters } from "#functions/votes/session/open/opening-work.rules.ts";
 import { isLate, isPaused, type Work } from "#functions/who-may-act/asked/task.rules.ts";
 import type { Decision } from "#schemas/decision.ts";
@@ -91,6 +91,20 @@ export type DossierWait<Item extends ListedNomination = ListedNomination> = Doss
   /** They have all had the desk's one reminder of the day. */
   readonly isRemindedToday: boolean;
 };
+
+export type MailsBySubject = ReadonlyMap<string, Parameters<typeof findUnreachedRecipients>[0]>;
+
+/** Lists the holders whom an email about a nomination has not reached. */
+export function findUnreachedHolders(
+  { id, decisionId }: ListedNomination,
+  holderIds: readonly string[],
+  undelivered: MailsBySubject | undefined,
+  now: Instant,
+): UnreachedRecipient[] {
+  // A digest is recorded under its recipient, and covers all their nominations.
+  const mails = [id, decisionId ?? [], holderIds].flat().flatMap((key) => undelivered?.get(key) ?? []);
+  return findUnreachedRecipients(mails, now).filter(({ personId }) => holderIds.includes(personId));
+}
 
 export const findCurrentStall = (stalls: readonly Stall[], nomination: ListedNomination) =>
   stalls.find((stall) => stall.nominationId === nomination.id && isStallCurrent(stall, nomination));

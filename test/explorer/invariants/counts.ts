@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
 import { addToCounters, type Counters, locateCounter } from "#functions/adapters/dynamodb/nominations/open-counts.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
+import { isBlocked } from "#schemas/rules/blocks.rules.ts";
 import { toOpenCount } from "#schemas/rules/open-counts.rules.ts";
 import { isProvincial } from "#schemas/rules/provincial.rules.ts";
 import { isInForce, toLocalDate } from "#schemas/values/dates.ts";
@@ -41,6 +42,7 @@ export async function checkLists(world: World, browser: Browser, tasks: readonly
       if (Number(textOf(figure)) !== length)
         world.fail("counts are true", "board", `The board shows ${textOf(figure)} at ${stage}, where ${length} wait`);
     }
+    checkNamedBoard(world, main, all);
     for (const link of main.querySelectorAll('.holders h3 a[href*="holder=reviewer"]')) {
       const organisationId = link.getAttribute("href")!.split("%40")[1];
       const shown = Number(/(\d+) quá hạn/u.exec(textOf(link.parentNode))?.[1] ?? 0);
@@ -61,6 +63,19 @@ export async function checkLists(world: World, browser: Browser, tasks: readonly
   const button = tasks.find(({ kind }) => kind === "review")?.button;
   const link = button && /^\/review\/[\w-]+/u.exec((await pressButton(browser, button)).url.pathname)?.[0];
   if (link) await checkQueue(world, browser, await browser.open(link));
+}
+
+/** A small board names every open national nomination, and calls none on hold on time. */
+function checkNamedBoard(world: World, main: Page["main"], all: readonly Nomination[]) {
+  if (!main.querySelector(".named")) return;
+
+  for (const nomination of all.filter((one) => !isProvincial(one) && toOpenCount(one))) {
+    const link = `th a[href$="${nomination.id}"]`;
+    if (!main.querySelector(`.named ${link}`))
+      world.fail("counts are true", "board", `The board lacks ${nomination.id}`);
+    if (isBlocked(nomination) && main.querySelector(`.onTime ${link}`))
+      world.fail("counts are true", "board", `The board calls ${nomination.id} on time, although it is on hold`);
+  }
 }
 
 function checkListed(world: World, page: Page, waiting: readonly Nomination[], excused = 0) {

@@ -30,7 +30,7 @@ const sweepOn = async (day: string) => {
 async function readRows(who: string) {
   const { html } = parsePage(await showDesk(deps, aSignedInRequest(signedInAs(who))));
   return parse(html)
-    .querySelectorAll(".holders > li")
+    .querySelectorAll(".named tbody")
     .map((row) => ({
       heading: row.querySelector(".cause p")!.textContent,
       text: row.textContent,

@@ -89,7 +89,7 @@ describe("the sweep records why a nomination is stalled", () => {
     const download = downloadDesk.bind(undefined, { ...deps, makeWorkbook: writeWorkbook });
     const asFile = async () =>
       new TextDecoder().decode((await download(aSignedInRequest(viewer, { query }))).body as Uint8Array);
-    expect(await asFile()).toContain(`,${why}\r\n`);
+    expect(await asFile()).toContain(`,${why},`);
     deps.setNow("2022-10-14T03:00:00.000Z");
     const stall = buildStall(await deps.nomination(1), "begun", "2022-10-17T03:00:00.000Z");
     await deps.stalls.saveMany([{ nominationId: stall.nominationId, stall }]);
@@ -112,7 +112,7 @@ it("keeps a nomination on the overdue list when its workflow extends the deadlin
   deps.setNow("2022-10-17T17:00:01.000Z");
   await escalateStage(deps, { nominationId: anId("n", 1), visit: 1 });
   const filtered = await renderBoard("overdue=yes");
-  for (const text of ["1 hồ sơ quá hạn ở 1 nơi", "lưu dấu trang"]) expect(filtered).toContain(text);
+  for (const text of ["Quá hạn 1 ngày làm việc", "lưu dấu trang"]) expect(filtered).toContain(text);
   await sweepAt("2022-10-18T03:00:00.000Z");
   expect(await renderBoard()).toContain("Tỉnh chưa thẩm định");
   const digest = deps.mails.findLast(({ to }) => to.personId === "desk")?.text ?? "";
@@ -123,7 +123,7 @@ describe("a decision that has not been drafted", () => {
   it("is assigned to the desk until drafted, and then gives the chairman the full period", async () => {
     await deps.nominate(3, { route: [{ name: "decision", secondsToAnswer: 1 }] });
     await sweepAt("2022-10-26T03:00:00.000Z");
-    const row = (page: string) => String(parse(page).querySelector(".holders > li"));
+    const row = (page: string) => String(parse(page).querySelector(".named tbody"));
     const stalled = row(await renderBoard("stage=decision"));
     expect(stalled).toContain("Ban Tổ chức cán bộ chưa lập quyết định");
     expect(stalled).toContain("Mở việc của tôi");

@@ -40,7 +40,7 @@ it("counts every review on the home page and the board, without a sweep", async 
   expect(await readBoard("holder=reviewer@lm-kon-tum")).toContain("75 hồ sơ đang xét, dưới đây là 50");
   deps.setNow("2022-10-24T03:00:00.000Z");
   for (const query of ["", "overdue=yes"])
-    expect(await readBoard(query)).toMatch(/75 hồ sơ quá hạn ở 1 nơi.*Nhắc cả 75 hồ sơ/su);
+    expect(await readBoard(query)).toMatch(/1 nơi có vướng mắc, 75 hồ sơ quá hạn.*Nhắc cả 75 hồ sơ/su);
 });
 
 it("counts all that lack the province's submission, beyond the rows that the home page reads", async () => {

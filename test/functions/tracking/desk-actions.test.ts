@@ -209,7 +209,7 @@ describe("a bounced email", () => {
     expect(await bounce()).toEqual({ noted: 0 });
     expect(await deps.kinds(number)).toEqual(["stage-opened", "reminded", "mail-bounced"]);
     const page = parse(String((await showBoard()).body));
-    const row = page.querySelector(".holders > li")!;
+    const row = page.querySelector(".named tbody")!;
     expect(row.textContent).toContain("Thư gửi Y Lan bị trả lại");
   });
 
@@ -251,7 +251,7 @@ describe("the desk’s list", () => {
     ]);
     for (const expected of ["Kon Tum", "Y Lan", "17/10/2022", "Quá hạn"])
       expect(pages[1]?.textContent).toContain(expected);
-    expect(pages[0]?.querySelector("main h2")?.textContent).toBe("1 hồ sơ quá hạn ở 1 nơi");
+    expect(pages[0]?.querySelector("main h2")?.textContent).toBe("Đang vướng 1");
     expect(pages.join("")).not.toContain("<img");
   });
 
@@ -266,7 +266,7 @@ describe("the desk’s list", () => {
   });
 
   it("offers one action labelled with the holder, with a CSRF token in the form", async () => {
-    const row = (await list())[0]?.querySelector(".holders > li");
+    const row = (await list())[0]?.querySelector(".named tbody");
     const form = row?.querySelector("form");
     expect(form?.querySelector("button")?.textContent).toContain("Nhắc lại – Kon Tum");
     expect(form?.querySelector("[name=nonce]")?.getAttribute("value")).toBe("n0nce");

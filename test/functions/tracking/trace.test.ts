@@ -41,7 +41,7 @@ const readTrace = async (viewer = desk) => {
 
 const readStalls = async (query = "") =>
   parse(String((await showDesk(deps, aSignedInRequest(desk, { query: new URLSearchParams(query) }))).body))
-    .querySelectorAll(".holders > li:has(.cause)")
+    .querySelectorAll(".stalled tbody")
     .map((row) => row.structuredText);
 
 const post = async (fields: Record<string, string> = {}) => {
@@ -148,7 +148,7 @@ describe("a review", () => {
   it("shares one row of the board with those stalled for the same reason and holder", async () => {
     await deps.nominate(2, { nominee: { ...(await deps.nomination(1)).nominee, name: "HTX Hai" } });
     deps.setNow("2022-10-18T03:00:00.000Z");
-    expect(await readStalls()).toEqual([expect.stringMatching(/Kon Tum.*2 quá hạn.*Nhắc cả 2 hồ sơ/s)]);
+    expect(await readStalls()).toEqual([expect.stringMatching(/Nhắc cả 2 hồ sơ.*Kon Tum.*HTX Hai.*Kon Tum/s)]);
   });
 
   it("reports that nobody was reminded when nobody holds the role", async () => {

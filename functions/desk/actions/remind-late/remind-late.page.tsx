@@ -7,7 +7,7 @@ import { keepListFilter } from "#functions/platform/pure/list-filter.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { sumCounts } from "#schemas/rules/open-counts.rules.ts";
 import { deskMessages } from "../../board/desk.messages.ts";
-import { Contact } from "../../board/holders/holder-rows.page.tsx";
+import { Contact } from "../../board/holders/cause.page.tsx";
 import { remindLateMessages } from "./remind-late.messages.ts";
 import type { LateHolder } from "./remind-late.rules.ts";
 

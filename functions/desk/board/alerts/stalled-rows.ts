@@ -1,18 +1,23 @@
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { WaitDeps, WaitOptions } from "#functions/work/stalls/load-waits.ts";
+import { findStallCause } from "#functions/work/stalls/stall-cause.rules.ts";
 import { type DossierWait, isWithinGrace, detectStall, findCurrentStall } from "#functions/work/stalls/stall.rules.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { Stall } from "#schemas/nominations/stage.ts";
 import type { Instant } from "#schemas/primitives.ts";
+import { awaitsVote } from "#schemas/rules/registry/cluster.rules.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
 import { buildDeskRows } from "../desk-rows.ts";
 import type { DeskRow } from "../desk.rules.ts";
 
 /** What the rows depend on besides their nominations. */
-export type Surroundings = Required<Pick<WaitOptions, "seasons" | "sessions" | "undelivered">> &
+export type Surroundings = Required<Pick<WaitOptions, "sessions" | "undelivered">> &
   WaitOptions &
-  Pick<DossierWait, "areMailsCut">;
+  Pick<DossierWait, "areMailsCut"> & {
+    /** Saves their requests, and leaves what only a history shows to the sweep. */
+    readonly skipsHistories?: boolean;
+  };
 
 /** The hourly sweep has seen every change that is older than this. */
 const recentSeconds = 2 * 3_600;
@@ -20,7 +25,19 @@ const recentSeconds = 2 * 3_600;
 /** Limit on the histories read for one list, at one request each. */
 const maxHistories = 4;
 
-type RowDeps = WaitDeps & Pick<Deps, "stalls">;
+export type RowDeps = WaitDeps & Pick<Deps, "stalls">;
+
+/** Loads what the stalls of some nominations depend on, so that each is judged as on the board. */
+export async function loadSurroundings(deps: RowDeps, nominations: readonly ListedNomination[]): Promise<Surroundings> {
+  const hasDecision = nominations.some(({ decisionId }) => decisionId !== undefined);
+  const [{ undelivered, isCut }, sessions, counts] = await Promise.all([
+    deps.mailRecords.listLatestUndelivered(deps.clock.now()),
+    nominations.some(awaitsVote) ? deps.sessions.listUnfinished("national") : [],
+    // They tell whether another awardee blocks a decision.
+    hasDecision ? deps.nominations.countOpen() : [],
+  ]);
+  return { undelivered, areMailsCut: isCut, sessions, counts, withSigners: true };
+}
 
 /** Builds the desk's rows for nominations, each with its stall as of now. */
 export async function loadRowsWithStalls(
@@ -33,7 +50,7 @@ export async function loadRowsWithStalls(
     known ?? deps.stalls.findMany(nominations.map(({ id }) => id)),
     buildDeskRows(deps, nominations, surroundings),
     // A record is valid only while its nomination, and so its history, is unchanged.
-    loadRecentHistories(deps, known ? [] : nominations),
+    loadRecentHistories(deps, known || surroundings.skipsHistories ? [] : nominations),
   ]);
   return rows.map((row) => {
     const { nomination, wait } = row;
@@ -43,7 +60,8 @@ export async function loadRowsWithStalls(
       areMailsCut: surroundings.areMailsCut,
       stall: findCurrentStall(stalls, nomination),
     };
-    return { ...row, stall: detectStall(facts, deps.clock.now()) };
+    const stall = detectStall(facts, deps.clock.now());
+    return { ...row, stall, cause: findStallCause({ ...wait, stall }, deps.clock.now()) };
   });
 }
 

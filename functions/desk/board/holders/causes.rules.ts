@@ -1,5 +1,5 @@
 import type { UnreachedRecipient } from "#functions/platform/mails/unreached.rules.ts";
-import { type HeldCount, selectOverdueToRemind } from "#functions/work/stalls/held-counts.rules.ts";
+import { type HeldCount, isUndecided, selectOverdueToRemind } from "#functions/work/stalls/held-counts.rules.ts";
 import { type HelpFacts, listHelpActions, offerReminder } from "#functions/work/stalls/help.rules.ts";
 import {
   type HelpAction,
@@ -8,12 +8,19 @@ import {
   offerSecondReviewer,
   offerStandIn,
 } from "#functions/work/stalls/remedies.rules.ts";
+import type { StallCause } from "#functions/work/stalls/stall-cause.rules.ts";
 import { findDelay, formatStallReason, stallMessages } from "#functions/work/stalls/stalls.messages.ts";
-import { rankStall, type StallKind } from "#schemas/nominations/stage.ts";
+import { rankStall } from "#schemas/nominations/stage.ts";
 import type { Language } from "#schemas/primitives.ts";
 import type { Person, Seat } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { awaitsReview, sumCounts, isDecisionBlocked } from "#schemas/rules/open-counts.rules.ts";
+import {
+  awaitsReview,
+  sumCounts,
+  isCountBlocked,
+  isDecisionBlocked,
+  toOpenCount,
+} from "#schemas/rules/open-counts.rules.ts";
 import { isProvincial } from "#schemas/rules/provincial.rules.ts";
 import { isOwnDeskCase } from "#schemas/rules/registry/own-case.rules.ts";
 import { bulkUrl, parseBulkAction } from "../../actions/bulk-action.rules.ts";
@@ -36,8 +43,12 @@ export type Holder = {
 
 /** One reason why a holder's nominations do not move, and what helps. */
 export type Cause = {
-  readonly kind: StallKind | "held-awardee";
+  readonly kind: StallCause["kind"] | "held-awardee";
   readonly text: string;
+  /** Names its one nomination for screen readers, if it has no example. */
+  readonly about?: string;
+  /** The decision that an awardee on hold blocks. */
+  readonly decisionId?: string;
   readonly notes?: readonly string[];
   /** The nominations that this page has read and found stalled for it. There may be more. */
   readonly examples: readonly StalledRow[];
@@ -46,7 +57,11 @@ export type Cause = {
 
 export type CauseContext = Omit<HelpFacts, "queueHead" | "stall" | "wait"> & { readonly language: Language };
 
-const rankCause = ({ kind }: Pick<Cause, "kind">): number => rankStall(kind === "held-awardee" ? "recused" : kind);
+function rankCause({ kind }: Pick<Cause, "kind">): number {
+  if (kind === "no-bloc") return rankStall("no-cluster");
+  const isHold = kind === "held-awardee" || kind === "objection" || kind === "refusal";
+  return rankStall(isHold ? "recused" : kind);
+}
 
 /** An obstacle keeps a holder from acting, whereas the other causes are the holder's own delay. */
 export const isObstacle = (cause: Pick<Cause, "kind">): boolean => rankCause(cause) < rankStall("overdue");
@@ -58,34 +73,55 @@ export function listCauses(
   stalled: readonly StalledRow[],
   context: CauseContext,
 ): Cause[] {
-  const ofSeat = shown.length === 0 ? [] : listSeatCauses(holder, context);
-  // The counters cover other lateness. A signature's reminder needs the dossier, as does one that no counter has.
-  const hasCounter = ({ nomination }: StalledRow) => !isProvincial(nomination) || holder.counts.some(isProvincial);
-  const isCounted = (row: StalledRow) =>
-    row.stall.kind === "overdue" && hasCounter(row) && (!row.wait.decision || row.wait.work?.kind === "decision");
-  const examples = stalled.filter((row) => !isCounted(row) && !ofSeat.some(({ kind }) => kind === row.stall.kind));
-  const causes = [...ofSeat, ...listHeldDecisions(shown, context), ...groupExamples(examples, context)];
-  const has = (...kinds: readonly Cause["kind"][]) => causes.some(({ kind }) => kinds.includes(kind));
-  const undecided = holder.seat !== undefined && !has("undecided") && shown.some(({ mark }) => mark === "undecided");
-  if (undecided)
-    causes.push({
-      kind: "undecided",
-      text: stallMessages[context.language].kinds.undecided(),
-      examples: [],
-      actions: [],
-    });
-  const late = shown.filter(({ isLate, decision }) => isLate && !decision);
-  const obstructed = examples.filter(
-    ({ stall, overdue }) => overdue && isObstacle(stall) && stall.kind !== "unreached",
+  // A coming lack of quorum already names the voters who were not reached.
+  const isShort = stalled.some(({ stall }) => stall.kind === "short");
+  const ofSeat = shown.length === 0 || isShort ? [] : listSeatCauses(holder, context);
+  const examples = stalled.filter(
+    (row) => !isCountedDelay(row, holder) && !ofSeat.some(({ kind }) => kind === row.stall.kind),
   );
-  if (sumCounts(late) > obstructed.length && !has("vacant", "voters", "campaign"))
-    causes.push({
-      kind: "overdue",
-      text: describeDelays(late, context.language),
-      examples: [],
-      actions: listOverdueActions(holder, context),
-    });
-  return causes.toSorted((a, b) => rankCause(a) - rankCause(b));
+  const found = [...ofSeat, ...listHeldDecisions(shown, context), ...groupExamples(examples, context)];
+  const counted = [...listVoteCauses(shown, found, context), ...listDelays(holder, shown, found, context)];
+
+  return [...found, ...counted].toSorted((a, b) => rankCause(a) - rankCause(b));
+}
+
+/** The counters cover most lateness. A signature's reminder needs the dossier, as does one that no counter has. */
+function isCountedDelay({ stall, nomination, wait }: StalledRow, { counts }: Holder): boolean {
+  const hasCounter = !isProvincial(nomination) || counts.some(isProvincial);
+  return stall.kind === "overdue" && hasCounter && (!wait.decision || wait.work?.kind === "decision");
+}
+
+/** Lists what the counters show to keep a vote from deciding, unless it was `found` in a dossier. */
+function listVoteCauses(shown: readonly HeldCount[], found: readonly Cause[], { language }: CauseContext): Cause[] {
+  const { kinds, delays } = stallMessages[language];
+  const lacksBloc = (count: HeldCount) =>
+    isProvincial(count) && count.awaited === "cluster-vote" && count.clusterId === undefined && !isCountBlocked(count);
+  const noBloc: Cause = { kind: "no-bloc", text: delays.noBloc, examples: [], actions: [{ name: "blocBy" }] };
+  const undecided: Cause = { kind: "undecided", text: kinds.undecided(), examples: [], actions: [] };
+  const isUndecidedFound = found.some(({ kind }) => kind === "undecided");
+
+  return [
+    ...(shown.some(lacksBloc) ? [noBloc] : []),
+    ...(shown.some(isUndecided) && !isUndecidedFound ? [undecided] : []),
+  ];
+}
+
+/** Lateness is a cause of its own unless an obstacle explains all of it. */
+function listDelays(
+  holder: Holder,
+  shown: readonly HeldCount[],
+  found: readonly Cause[],
+  context: CauseContext,
+): Cause[] {
+  const late = shown.filter(({ isLate, decision }) => isLate && !decision);
+  const obstructed = found
+    .flatMap(({ examples }) => examples)
+    .filter(({ stall, overdue }) => overdue && isObstacle(stall) && stall.kind !== "unreached");
+  const cannotAct = found.some(({ kind }) => kind === "vacant" || kind === "voters" || kind === "campaign");
+  if (cannotAct || sumCounts(late) <= obstructed.length) return [];
+
+  const text = describeDelays(late, context.language);
+  return [{ kind: "overdue", text, examples: [], actions: listOverdueActions(holder, context) }];
 }
 
 function listSeatCauses(holder: Holder, context: CauseContext): Cause[] {
@@ -116,6 +152,7 @@ function listHeldDecisions(shown: readonly HeldCount[], { language }: CauseConte
   );
   return [...Map.groupBy(held, ({ id }) => id)].map(([id, counts]) => ({
     kind: "held-awardee",
+    decisionId: id,
     text: stallMessages[language].heldAwardees(sumCounts(counts)),
     examples: [],
     actions: [{ name: "decision", href: routes.decision(id) }],
@@ -125,15 +162,16 @@ function listHeldDecisions(shown: readonly HeldCount[], { language }: CauseConte
 /** One button must help a whole group, so its members also share their vote or decision. */
 function groupExamples(examples: readonly StalledRow[], context: CauseContext): Cause[] {
   const sorted = examples.toSorted((a, b) => a.stall.since.localeCompare(b.stall.since));
-  const groups = Map.groupBy(sorted, ({ stall: { kind, why, names }, wait: { work, seat }, nomination }) =>
+  const groups = Map.groupBy(sorted, ({ stall: { kind, why, names, sessionId }, wait: { work, seat }, nomination }) =>
     JSON.stringify([
       kind,
       why,
       names,
       seat,
       work?.kind,
-      work?.group?.key,
-      nomination.clusterId,
+      sessionId ?? work?.group?.key,
+      // The council votes on the nominations of all clusters at once.
+      toOpenCount(nomination)?.clusterId,
       nomination.decisionId,
       isOwnDeskCase(nomination, context.judge),
     ]),
@@ -168,12 +206,15 @@ function describeDelays(late: readonly HeldCount[], language: Language): string 
 
 function listOverdueActions(holder: Holder, context: CauseContext): HelpAction[] {
   const { judge, returnTo, now } = context;
-  const { key, seat, people, counts, isRemindedToday } = holder;
+  const { key, seat, people, unreached, counts, isRemindedToday } = holder;
   if (people.some(({ id }) => id === judge.person.id)) return [{ name: "own", href: routes.home() }];
   const overdue = selectOverdueToRemind(counts);
   const { count, refusal } = planHolderReminder(overdue, isRemindedToday, now);
   const reminder = offerReminder(refusal, routes.deskBulkAction(), { act: "remind", holder: key, to: returnTo });
-  const steps = overdue.length === 0 ? [] : reminder.map((action) => ({ ...action, count }));
+  const hasBounced = ({ id }: { readonly id: string }) =>
+    unreached.some(({ personId, mail }) => personId === id && mail === "bounced");
+  const isOutOfReach = people.length > 0 && people.every(hasBounced);
+  const steps = overdue.length === 0 || isOutOfReach ? [] : reminder.map((action) => ({ ...action, count }));
   const handOvers = [
     ...offerReassignment(key, selectReassignable(overdue, context), true),
     ...(overdue.some(isProvincial) ? offerSecondReviewer(seat) : []),

@@ -25,7 +25,7 @@ export function planHolderReminder(
   return { count: sumCounts(named), refusal };
 }
 
-export const isCountRemindedToday = ({ remindedOn = [] }: HeldCount, now: Instant): boolean =>
+const isCountRemindedToday = ({ remindedOn = [] }: HeldCount, now: Instant): boolean =>
   remindedOn.includes(toLocalDate(now));
 
 /**

@@ -1,6 +1,7 @@
 import type { Deps } from "#functions/ports/deps.ts";
 import { type HeldCount, toHeldCount } from "#functions/work/stalls/held-counts.rules.ts";
 import type { WaitDeps } from "#functions/work/stalls/load-waits.ts";
+import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { Stall } from "#schemas/nominations/stage.ts";
 import { toOpenCount } from "#schemas/rules/open-counts.rules.ts";
 import { isInScope, type OpenScope } from "#schemas/rules/provincial.rules.ts";
@@ -13,6 +14,7 @@ import {
   seatKeysByHolderName,
 } from "../desk-filter.rules.ts";
 import type { DeskRow, StalledRow } from "../desk.rules.ts";
+import { maxNamedDossiers, type NamedDossier, nameDossiers } from "../named/named-dossiers.rules.ts";
 import type { CauseContext } from "./causes.rules.ts";
 import { loadQueuePage } from "./holder-queue.ts";
 import { buildHolderRows, findHolderKey, type HolderRow } from "./holder-rows.rules.ts";
@@ -31,22 +33,31 @@ export type BoardFacts = {
 /** Each late decision costs the reads that check its signers' conflicts of interest. */
 const maxLateDecisions = 5;
 
+/** Each shard of the index gives half of a page, and one shard may hold every nomination to be named. */
+const earliestLimit = 2 * maxNamedDossiers;
+
+/** The holders' rows, and those of their nominations that the board has read. */
+export type Board = {
+  readonly rows: readonly HolderRow[];
+  readonly dossiers: readonly NamedDossier[];
+  /** Set if one holder's row is opened. */
+  readonly queue?: { readonly items: readonly DeskRow[]; readonly next: string | undefined };
+};
+
 /** Loads the rows of all holders. The counters give their figures, and `stalls` some of their causes. */
-export async function loadAllHolders(
-  deps: BoardDeps,
-  facts: BoardFacts,
-  stalls: readonly Stall[],
-): Promise<HolderRow[]> {
+export async function loadAllHolders(deps: BoardDeps, facts: BoardFacts, stalls: readonly Stall[]): Promise<Board> {
   const { counts, filter, scope, surroundings, context } = facts;
   const lateDecisions = new Set(counts.flatMap(({ isLate, decision }) => (isLate && decision ? [decision] : [])));
   const awardeeIds = [...lateDecisions]
     .slice(0, maxLateDecisions)
     .flatMap(({ awardees }) => awardees[0]?.nominationId ?? []);
-  const [counted, recorded, allianceIds] = await Promise.all([
+  const [counted, recorded, allianceIds, earliest] = await Promise.all([
     loadHolders(deps, counts, surroundings, context.language),
     loadRecordedRows(deps, stalls, awardeeIds, surroundings),
     findAllianceIds(deps, facts),
+    listEarliest(deps, counts),
   ]);
+
   const stalled = selectStalled(recorded).filter(
     ({ nomination, stall }) =>
       matchesDeskFilter(nomination, { ...filter, name: "" }, context.now) &&
@@ -60,15 +71,48 @@ export async function loadAllHolders(
   const holders = [...counted, ...uncounted];
   const people = holders.flatMap(({ seat: role, people }) => (role ? people.map((person) => ({ person, role })) : []));
   const named = filter.name.trim() === "" ? undefined : seatKeysByHolderName(filter, people);
-  return buildHolderRows(
+  const isShown = (count: HeldCount) => matchesCount(count, filter, allianceIds);
+  const rows = buildHolderRows(
     holders.filter(({ key }) => named?.has(key) ?? true),
-    { isShown: (count) => matchesCount(count, filter, allianceIds), stalledByHolder },
+    { isShown, stalledByHolder },
     context,
   );
+
+  const listed = selectShown(earliest, facts, isShown);
+  const namingFacts = { ...toHolderFacts(facts), undelivered: surroundings.undelivered };
+  return { rows, dossiers: nameDossiers(rows, listed, namingFacts, context) };
+}
+
+/** Reads only the partitions in which the counters have something. */
+async function listEarliest(
+  { nominations }: BoardDeps,
+  counts: readonly HeldCount[],
+): Promise<readonly ListedNomination[]> {
+  if (counts.length === 0) return [];
+
+  const scopes = ["national", "provincial"] as const;
+  const scope = scopes.find((one) => counts.every((count) => isInScope(count, one))) ?? "all";
+  return (await nominations.listOpen(undefined, earliestLimit, scope)).items;
+}
+
+function selectShown(
+  nominations: readonly ListedNomination[],
+  facts: BoardFacts,
+  isShown: (count: HeldCount) => boolean,
+): ListedNomination[] {
+  return nominations.filter((nomination) => {
+    const count = toOpenCount(nomination);
+    return count && isInScope(count, facts.scope) && isShown(toHeldCount(count, toHolderFacts(facts)));
+  });
 }
 
 /** Loads one holder's row and a page of its nominations, in which it detects the causes afresh. */
-export async function loadOneHolder(deps: BoardDeps, facts: BoardFacts, key: string, cursor: string | undefined) {
+export async function loadOneHolder(
+  deps: BoardDeps,
+  facts: BoardFacts,
+  key: string,
+  cursor: string | undefined,
+): Promise<Board> {
   const { filter, scope, surroundings, context } = facts;
   const allianceIds = await findAllianceIds(deps, facts);
   const isShown = (count: HeldCount) => count.holder === key && matchesCount(count, filter, allianceIds);
@@ -77,10 +121,7 @@ export async function loadOneHolder(deps: BoardDeps, facts: BoardFacts, key: str
     scope,
     isOneProvince: allianceIds?.length === 1,
   });
-  const listed = items.filter((nomination) => {
-    const count = toOpenCount(nomination);
-    return count && isInScope(count, scope) && isShown(toHeldCount(count, toHolderFacts(facts)));
-  });
+  const listed = selectShown(items, facts, isShown);
   // An answered dossier stays in its stage's counter until the workflow opens the next stage.
   const own = facts.counts.filter(({ holder }) => holder === key);
   const [holders, dossiers] = await Promise.all([
@@ -88,15 +129,20 @@ export async function loadOneHolder(deps: BoardDeps, facts: BoardFacts, key: str
     loadRowsWithStalls(deps, listed, surroundings),
   ]);
   const stalledByHolder = new Map([[key, selectStalled(dossiers)]]);
-  return { rows: buildHolderRows(holders, { isShown, stalledByHolder }, context), queue: { items: dossiers, next } };
+  return {
+    rows: buildHolderRows(holders, { isShown, stalledByHolder }, context),
+    dossiers: [],
+    queue: { items: dossiers, next },
+  };
 }
 
 const selectStalled = (rows: readonly DeskRow[]): StalledRow[] =>
   rows.flatMap(({ stall, ...row }) => (stall ? [{ ...row, stall }] : []));
 
-const toHolderFacts = ({ surroundings: { sessions, decisions = [] }, context: { now } }: BoardFacts) => ({
+const toHolderFacts = ({ counts, surroundings: { sessions, decisions = [] }, context: { now } }: BoardFacts) => ({
   sessions,
   decisions,
+  counts,
   now,
 });
 

@@ -6,14 +6,13 @@ import { manualReminderId } from "#functions/work/digest/daily-digest.mails.ts";
 import { type HeldCount, returnedHolder } from "#functions/work/stalls/held-counts.rules.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { Instant, Language } from "#schemas/primitives.ts";
-import type { PersonRole, Season, Seat } from "#schemas/registry/registry.ts";
-import { toLocalDate } from "#schemas/values/dates.ts";
+import type { Cluster, PersonRole, Season, Seat } from "#schemas/registry/registry.ts";
+import { isInForce, toLocalDate } from "#schemas/values/dates.ts";
 import type { SessionSummary } from "#schemas/votes/session.ts";
 import { seatKey } from "#schemas/work/obligation.ts";
 import { deskMessages } from "../desk.messages.ts";
 import type { StalledRow } from "../desk.rules.ts";
 import type { Holder } from "./causes.rules.ts";
-import { isCountRemindedToday } from "./holder-reminder.rules.ts";
 
 export type BoardRecords = {
   readonly seasons: readonly Season[];
@@ -22,83 +21,92 @@ export type BoardRecords = {
   readonly undelivered: UndeliveredMails;
 };
 
+type HolderDeps = Pick<Deps, "clock" | "mailRecords" | "registry">;
+type HolderDetails = Omit<Holder, "counts" | "key" | "seat">;
+type HeldAtSeat = { readonly seat: Seat; readonly counts: readonly HeldCount[] };
+
 /** Loads the name and the people of each holder that the counters have. All reads share their batches. */
 export function loadHolders(
-  { clock, mailRecords, registry }: Pick<Deps, "clock" | "mailRecords" | "registry">,
+  deps: HolderDeps,
   all: readonly HeldCount[],
-  { seasons, sessions, seats, undelivered }: BoardRecords,
+  records: BoardRecords,
   language: Language,
 ): Promise<Holder[]> {
-  const now = clock.now();
-  const messages = deskMessages[language].holders;
-  const mails = [...undelivered.values()].flat();
-  const loadHolder = async ([key, counts]: readonly [string, HeldCount[]]): Promise<Holder> => {
-    const [{ seat, clusterId, seasonId } = { seat: undefined }] = counts;
-    if (!seat) {
-      const session = sessions.find(({ id }) => id === key);
-      const sent = undelivered.get(key) ?? [];
-      const names = session ? listUnreachedNames(session, sent, now) : [];
-      const unreached = findUnreachedRecipients(sent, now).filter(({ name }) => names.includes(name));
-      return {
-        key,
-        counts,
-        seat,
-        name: session?.title ?? messages.returned,
-        people: [],
-        unreached,
-        isRemindedToday: false,
-      };
-    }
-    if (seat.role === "officer") return loadBlocLeader(registry, { key, seat, counts }, now);
-    const ids = [...new Set(seats.filter((one) => seatKey(one) === key).map(({ personId }) => personId))];
-    const year = seasons.find(({ id }) => id === seasonId)?.year;
-    const isLate = counts.some((count) => count.isLate);
-    const [people, office, cluster, reminders] = await Promise.all([
-      registry.findPeople(ids),
-      registry.findOrganisation(seat.organisationId),
-      seat.role === "cluster-voter" && clusterId && year ? registry.findCluster(clusterId, year) : undefined,
-      mailRecords.findMany(isLate ? ids.map((id) => manualReminderId(id, toLocalDate(now))) : []),
-    ]);
-    const nationalName = seat.organisationId === nationalAllianceId ? messages.national(seat.role) : undefined;
-    return {
-      key,
-      counts,
-      seat,
-      name: cluster?.name ?? nationalName ?? office?.province ?? seat.organisationId,
-      people: people.map((person) => ({ ...person, phone: [person.phone, office?.phone].find(Boolean) })),
-      unreached: findUnreachedRecipients(
-        mails.filter(({ personId }) => ids.includes(personId)),
-        now,
-      ),
-      isRemindedToday: ids.length > 0 && reminders.filter(({ state }) => state !== "bounced").length === ids.length,
-      isReminderQueued: reminders.some(({ state }) => state === "pending"),
-    };
-  };
-  return Promise.all([...Map.groupBy(all, ({ holder }) => holder)].map(loadHolder));
+  const byHolder = [...Map.groupBy(all, ({ holder }) => holder)];
+  return Promise.all(
+    byHolder.map(async ([key, counts]) => {
+      const seat = counts[0]?.seat;
+      const details = seat
+        ? await loadSeatHolder(deps, { seat, counts }, records, language)
+        : describeSeatless(key, records, deps.clock.now(), language);
+      return { key, counts, seat, ...details };
+    }),
+  );
 }
 
-/** A unit's officers would cost a query for each bloc, so the leading unit itself is the contact. */
-async function loadBlocLeader(
-  registry: Deps["registry"],
-  { key, seat, counts }: Pick<Holder, "counts" | "key"> & { readonly seat: Seat },
+/** Describes a vote in progress, or else the units with a returned dossier. */
+function describeSeatless(
+  key: string,
+  { sessions, undelivered }: BoardRecords,
   now: Instant,
-): Promise<Holder> {
-  const [first] = counts;
-  const [unit, season] = await Promise.all([
-    registry.findOrganisation(seat.organisationId),
-    first && registry.findSeason(first.seasonId),
-  ]);
-  const bloc = season && first?.clusterId ? await registry.findCluster(first.clusterId, season.year) : undefined;
-
+  language: Language,
+): HolderDetails {
+  const session = sessions.find(({ id }) => id === key);
+  const sent = undelivered.get(key) ?? [];
+  const names = session ? listUnreachedNames(session, sent, now) : [];
   return {
-    key,
-    seat,
-    counts,
-    name: bloc?.name ?? unit?.name ?? seat.organisationId,
-    people: unit ? [unit] : [],
-    unreached: [],
-    isRemindedToday: counts.some((count) => isCountRemindedToday(count, now)),
+    name: session?.title ?? deskMessages[language].holders.returned,
+    people: [],
+    unreached: findUnreachedRecipients(sent, now).filter(({ name }) => names.includes(name)),
+    isRemindedToday: false,
   };
+}
+
+async function loadSeatHolder(
+  { clock, mailRecords, registry }: HolderDeps,
+  held: HeldAtSeat,
+  { seasons, seats, undelivered }: BoardRecords,
+  language: Language,
+): Promise<HolderDetails> {
+  const { seat, counts } = held;
+  const now = clock.now();
+  const today = toLocalDate(now);
+  // An officer holds the vote of the bloc that her unit leads.
+  const candidates = seat.role === "officer" ? await registry.listSeatsByOrganisation(seat.organisationId) : seats;
+  const inForce = candidates.filter((one) => seatKey(one) === seatKey(seat) && isInForce(one, today));
+  const ids = [...new Set(inForce.map(({ personId }) => personId))];
+  const isLate = counts.some((count) => count.isLate);
+  const [people, office, cluster, reminders] = await Promise.all([
+    registry.findPeople(ids),
+    registry.findOrganisation(seat.organisationId),
+    findLedCluster(registry, held, seasons),
+    mailRecords.findMany(isLate ? ids.map((id) => manualReminderId(id, today)) : []),
+  ]);
+
+  const isNational = seat.organisationId === nationalAllianceId;
+  const nationalName = isNational ? deskMessages[language].holders.national(seat.role) : undefined;
+  const officeName = seat.role === "officer" ? office?.name : office?.province;
+  const mails = [...undelivered.values()].flat().filter(({ personId }) => ids.includes(personId));
+  return {
+    name: cluster?.name ?? nationalName ?? officeName ?? seat.organisationId,
+    people: people.map((person) => ({ ...person, phone: [person.phone, office?.phone].find(Boolean) })),
+    unreached: findUnreachedRecipients(mails, now),
+    isRemindedToday: ids.length > 0 && reminders.filter(({ state }) => state !== "bounced").length === ids.length,
+    isReminderQueued: reminders.some(({ state }) => state === "pending"),
+  };
+}
+
+/** Finds the cluster or bloc whose vote a seat must open. */
+async function findLedCluster(
+  registry: HolderDeps["registry"],
+  { seat, counts: [first] }: HeldAtSeat,
+  seasons: readonly Season[],
+): Promise<Cluster | undefined> {
+  const isLeader = seat.role === "cluster-voter" || seat.role === "officer";
+  if (!isLeader || first?.clusterId === undefined) return undefined;
+
+  const season = seasons.find(({ id }) => id === first.seasonId) ?? (await registry.findSeason(first.seasonId));
+  return season && registry.findCluster(first.clusterId, season.year);
 }
 
 /** On a national board, a province's own nomination and one without a stage are in no counter, so their holder is read from them. */

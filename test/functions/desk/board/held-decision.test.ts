@@ -28,13 +28,17 @@ afterEach(() => deps.close());
 
 async function readBoard() {
   const board = parse(String((await showDesk(deps, aSignedInRequest(signedInAs("desk")))).body));
-  return { heading: board.querySelector("#stalled")?.text, cause: board.querySelector(".cause") };
+  return {
+    heading: board.querySelector("#stalled")?.text,
+    onHold: board.querySelector("#onHold")?.text,
+    cause: board.querySelector(".cause"),
+  };
 }
 
 it("shows that a name on hold blocks a decision, and leads to that decision", async () => {
   await freezeAsDesk(deps, anId("n", 2));
-  const { heading, cause } = await readBoard();
-  expect(heading).toBe("1 nơi có vướng mắc");
+  const { heading, onHold, cause } = await readBoard();
+  expect([heading, onHold]).toEqual([undefined, "Tạm dừng 2"]);
   expect(cause?.text).toContain("có 1 hồ sơ đang tạm dừng xét");
   expect(cause?.querySelector("a")?.getAttribute("href")).toBe(`/decisions/${id}`);
 });

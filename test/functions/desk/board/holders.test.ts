@@ -122,7 +122,7 @@ function restoreAfterTest() {
 
 it("gives every province its true count, worst first, and folds all after the eighth", async () => {
   const board = await openBoard();
-  expect(board.querySelector("#stalled")?.text).toBe("188 hồ sơ quá hạn ở 23 nơi");
+  expect(board.querySelector("#stalled")?.text).toBe("23 nơi có vướng mắc, 188 hồ sơ quá hạn");
   const headings = await readHeadings();
   for (const n of provinces.filter(countLate))
     expect(headings).toContain(`Tỉnh Số ${n} Bắc ${countLate(n)} quá hạn, lâu nhất ${n === 22 ? 1 : 2} ngày`);
@@ -180,7 +180,7 @@ it("offers no second reminder to the units, and a hand-over once a seat's remind
   const listSent = restoreAfterTest();
   await remind("returned");
   expect(listSent()).toMatchObject([{ to: { personId: "hoa" } }]);
-  expect((await openBoard("stage=returned")).querySelector(".holders form")).toBeNull();
+  expect((await openBoard("stage=returned")).querySelector(".help form")).toBeNull();
   deps.setNow("2022-10-25T03:00:00.000Z");
   expect((await remind("reviewer@lm-1")).headers).toEqual({ location: "/desk?said=enough" });
   const href = (await openBoard("province=so 1 bac")).querySelector(".help a")!.getAttribute("href")!;

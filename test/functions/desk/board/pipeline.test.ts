@@ -3,6 +3,7 @@ import { afterAll, beforeAll, expect, it } from "vitest";
 import { showDesk } from "#functions/desk/board/show-desk.ts";
 import { findMarkUnit, placeMarks, scaleRuns } from "#functions/platform/pure/marks.ts";
 import { showDossier } from "#functions/tracking/show-dossier.ts";
+import { aNominationInStage } from "#test/support/a-nomination.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
 import { openBoardPages } from "#test/support/board-pages.ts";
@@ -18,6 +19,12 @@ beforeAll(async () => {
   deps.setNow("2022-10-20T03:00:00.000Z");
   await deps.nominate(2);
   await deps.nominate(3, { current: 1 });
+  // Only a board of more than 25 has piles.
+  const { since, holder, due } = await deps.nomination(3);
+  for (let number = 4; number <= 26; number += 1) {
+    const after = aNominationInStage(since, ["appraisal"], { id: anId("n", number), holder, due });
+    await deps.nominations.save({ after, events: [] });
+  }
 });
 afterAll(() => deps.close());
 
@@ -28,14 +35,14 @@ async function openBoard(href = "/desk") {
 
 it("counts each stage, and each count filters the board to as many nominations", async () => {
   const piles = (await openBoard()).querySelectorAll(".pipeline li");
-  expect(piles.map(({ text }) => text)).toEqual(["2 Tỉnh thẩm định 1 quá hạn", "1 Ban Tổ chức cán bộ"]);
+  expect(piles.map(({ text }) => text)).toEqual(["2 Tỉnh thẩm định 1 quá hạn", "24 Ban Tổ chức cán bộ"]);
   for (const pile of piles) {
     const pages = await openBoardPages(
       async (path) => String(await openBoard(path)),
       pile.querySelector("a")!.getAttribute("href"),
     );
-    const listed = pages.flatMap((page) => page.querySelectorAll("tbody tr"));
-    expect(listed).toHaveLength(Number.parseInt(pile.text, 10));
+    const links = pages.flatMap((page) => page.querySelectorAll("tbody th a"));
+    expect(new Set(links.map((link) => link.getAttribute("href"))).size).toBe(Number.parseInt(pile.text, 10));
   }
 });
 

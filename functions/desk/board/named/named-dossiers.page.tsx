@@ -1,0 +1,174 @@
+import { RouteDots } from "#functions/nominations/dossier/view/route-dots.page.tsx";
+import { formatBlock } from "#functions/nominations/eligibility/freeze.messages.ts";
+import { StateTag } from "#functions/platform/components/state-tag.tsx";
+import { usePageContext } from "#functions/platform/components/use-page-context.ts";
+import { uiMessages } from "#functions/platform/messages/ui.messages.ts";
+import { returnedHolder } from "#functions/work/stalls/held-counts.rules.ts";
+import { stallMessages } from "#functions/work/stalls/stalls.messages.ts";
+import { routes } from "#schemas/routes/routes.ts";
+import { isBlocked } from "#schemas/rules/blocks.rules.ts";
+import { findRevisingWriterId } from "#schemas/rules/provincial.rules.ts";
+import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
+import { endOfDay, formatDateTime, formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
+import { workingDaysBetween } from "#schemas/values/working-days.ts";
+import { deskUrl, toFilterStage } from "../desk-filter.rules.ts";
+import { describeDossier } from "../desk-row.rules.ts";
+import { deskMessages } from "../desk.messages.ts";
+import { CauseLine, Contact } from "../holders/cause.page.tsx";
+import type { HolderListProps } from "../holders/holder-rows.page.tsx";
+import { formatPileTitle } from "../pipeline.rules.ts";
+import { type NamedDossier, type Progress, progresses } from "./named-dossiers.rules.ts";
+import { namedMessages } from "./named.messages.ts";
+
+type DossierProps = Pick<HolderListProps, "filter" | "now" | "sessions"> & { readonly dossier: NamedDossier };
+
+/** Renders a small board: every nomination by name, under "Stalled", "On hold" or "On time". */
+export function NamedDossiers(props: HolderListProps) {
+  const { language } = usePageContext();
+  const isAllClear = props.dossiers.every(({ progress, cause }) => progress !== "stalled" && !cause);
+  return (
+    <>
+      {isAllClear && (
+        <p id="stalled">
+          <StateTag shape="tick" text={deskMessages[language].holders.allClear} />
+        </p>
+      )}
+      {progresses.map((progress) => (
+        <ProgressSection {...props} progress={progress} />
+      ))}
+    </>
+  );
+}
+
+function ProgressSection({ progress, ...board }: HolderListProps & { readonly progress: Progress }) {
+  const { language } = usePageContext();
+  const { columns } = deskMessages[language];
+  const messages = namedMessages[language];
+  const dossiers = board.dossiers.filter((dossier) => dossier.progress === progress);
+  if (dossiers.length === 0) return null;
+
+  return (
+    <section aria-labelledby={progress}>
+      <h2 id={progress}>
+        {messages.progress[progress]} <span class="facts">{dossiers.length}</span>
+      </h2>
+      <table class={`open-rows named ${progress}`} aria-labelledby={progress}>
+        <thead>
+          <tr>
+            {[columns.nominee, columns.stage, columns.holder, messages.waiting].map((title) => (
+              <th scope="col">{title}</th>
+            ))}
+          </tr>
+        </thead>
+        {groupByCause(dossiers, board.rows).map((group, index) => (
+          <CauseGroup {...board} dossiers={group} isPrimary={progress === "stalled" && index === 0} />
+        ))}
+      </table>
+    </section>
+  );
+}
+
+/** The causes follow their holders' rows, worst first. The dossiers without one come first, so that none heads them. */
+function groupByCause(dossiers: readonly NamedDossier[], rows: HolderListProps["rows"]): NamedDossier[][] {
+  const rank = ({ row, cause }: NamedDossier) => (cause ? rows.indexOf(row) : -1);
+  const dueOf = ({ count }: NamedDossier) => count?.due ?? "9";
+  const sorted = dossiers.toSorted((a, b) => rank(a) - rank(b) || dueOf(a).localeCompare(dueOf(b)));
+  return [...Map.groupBy(sorted, ({ cause }) => cause).values()];
+}
+
+function CauseGroup({ isPrimary, ...board }: HolderListProps & { readonly isPrimary: boolean }) {
+  const [first] = board.dossiers;
+  return (
+    <tbody>
+      {first?.cause && (
+        <tr class="why">
+          <td colspan={4}>
+            <CauseLine cause={first.cause} row={first.row} isPrimary={isPrimary} />
+          </td>
+        </tr>
+      )}
+      {board.dossiers.map((dossier) => (
+        <DossierRow {...board} dossier={dossier} />
+      ))}
+    </tbody>
+  );
+}
+
+function DossierRow(props: DossierProps) {
+  const { language } = usePageContext();
+  const { nomination, count } = props.dossier;
+  return (
+    <tr>
+      <th scope="row">
+        <a href={routes.nomination(nomination.id)}>{labelNominee(nomination.nominee)}</a>
+        <span class="facts">{describeDossier(nomination, language)}</span>
+      </th>
+      <td>
+        {count && <p>{formatPileTitle(toFilterStage(count), [count], language)}</p>}
+        <RouteDots nomination={nomination} />
+      </td>
+      <td>
+        <HolderCell {...props} />
+      </td>
+      <td>
+        <WaitCell {...props} />
+      </td>
+    </tr>
+  );
+}
+
+/** Only a stalled dossier's holders come with their phones. */
+function HolderCell({ dossier: { nomination, row, progress }, filter, sessions }: DossierProps) {
+  const messages = namedMessages[usePageContext().language];
+  if (sessions.some(({ id }) => id === row.key))
+    return (
+      <p>
+        <a href={routes.session(row.key)}>{messages.voters}</a>
+      </p>
+    );
+
+  const author = findRevisingWriterId(nomination) === undefined ? messages.unit : messages.writer;
+  const name = row.key === returnedHolder ? author : row.name;
+  return (
+    <>
+      <p>{row.shown.length > 0 ? <a href={deskUrl(filter, { holder: row.key })}>{name}</a> : name}</p>
+      {row.people.length > 0 && (
+        <div class="facts">
+          {progress === "stalled"
+            ? row.people.map((person) => <Contact {...person} />)
+            : row.people.map((person) => person.name).join(", ")}
+        </div>
+      )}
+    </>
+  );
+}
+
+function WaitCell(props: DossierProps) {
+  const { language } = usePageContext();
+  const { nomination } = props.dossier;
+  const remindedAt = nomination.wait?.remindedAt?.at(-1);
+  return (
+    <>
+      <p>{namedMessages[language].waited(workingDaysBetween(nomination.since, props.now))}</p>
+      <Deadline {...props} />
+      {remindedAt !== undefined && (
+        <span class="facts">{stallMessages[language].reminded(formatShortDate(toLocalDate(remindedAt)))}</span>
+      )}
+    </>
+  );
+}
+
+function Deadline({ dossier: { nomination, count, row }, sessions, now }: DossierProps) {
+  const { language } = usePageContext();
+  if (isBlocked(nomination)) return <StateTag shape="pause" text={formatBlock(nomination, language)} />;
+
+  const session = sessions.find(({ id }) => id === row.key);
+  if (session)
+    return (
+      <span class="facts">{deskMessages[language].waiting.closes(formatDateTime(session.closesAt, language))}</span>
+    );
+
+  if (count?.due === undefined) return null;
+  if (!count.isLate) return <span class="facts">{uiMessages[language].due(formatShortDate(count.due))}</span>;
+  return <StateTag shape="alert" text={namedMessages[language].late(-workingDaysBetween(now, endOfDay(count.due)))} />;
+}

@@ -1,0 +1,140 @@
+import {
+  type HeldCount,
+  type HolderFacts,
+  isUndecided,
+  toHeldCount,
+} from "#functions/work/stalls/held-counts.rules.ts";
+import type { HelpAction } from "#functions/work/stalls/remedies.rules.ts";
+import { type EvidentCause, findEvidentCause, formatStallCause } from "#functions/work/stalls/stall-cause.rules.ts";
+import { findUnreachedHolders, type MailsBySubject } from "#functions/work/stalls/stall.rules.ts";
+import type { ListedNomination } from "#schemas/nominations/nomination.ts";
+import { routes } from "#schemas/routes/routes.ts";
+import { isBlocked } from "#schemas/rules/blocks.rules.ts";
+import { sumCounts, toOpenCount } from "#schemas/rules/open-counts.rules.ts";
+import { isOwnDeskCase } from "#schemas/rules/registry/own-case.rules.ts";
+import { formatStallSince } from "../desk-row.rules.ts";
+import type { Cause, CauseContext } from "../holders/causes.rules.ts";
+import type { HolderRow } from "../holders/holder-rows.rules.ts";
+
+/** A board of more nominations is shown by holder. */
+export const maxNamedDossiers = 25;
+
+export const progresses = ["stalled", "onHold", "onTime"] as const;
+export type Progress = (typeof progresses)[number];
+
+/** A nomination that the board can name, with its holder's row and the cause that heads it. */
+export type NamedDossier = {
+  readonly nomination: ListedNomination;
+  /** Undefined until the workflow has opened a stage. */
+  readonly count: HeldCount | undefined;
+  readonly row: HolderRow;
+  readonly cause: Cause | undefined;
+  readonly progress: Progress;
+};
+
+type NamingFacts = HolderFacts & { readonly undelivered: MailsBySubject };
+
+type PlacedDossier = Pick<NamedDossier, "count" | "nomination" | "row">;
+
+/** Names the `listed` nominations, and those that the rows' causes were found in. It needs no further read. */
+export function nameDossiers(
+  rows: readonly HolderRow[],
+  listed: readonly ListedNomination[],
+  facts: NamingFacts,
+  context: CauseContext,
+): NamedDossier[] {
+  const countOf = (nomination: ListedNomination) => {
+    const count = toOpenCount(nomination);
+    return count && toHeldCount(count, facts);
+  };
+  const placedExamples = rows.flatMap((row) =>
+    row.causes.flatMap(({ examples }) =>
+      examples.map(({ nomination }) => ({ nomination, count: countOf(nomination), row })),
+    ),
+  );
+  const exampleIds = new Set(placedExamples.map(({ nomination }) => nomination.id));
+  const placedOthers = listed
+    .filter(({ id }) => !exampleIds.has(id))
+    .flatMap((nomination) => {
+      const count = countOf(nomination);
+      const row = rows.find(({ key }) => key === count?.holder);
+      return row ? [{ nomination, count, row }] : [];
+    });
+
+  return [...placedExamples, ...placedOthers].map((placed) => ({ ...placed, ...judge(placed, facts, context) }));
+}
+
+function judge(
+  dossier: PlacedDossier,
+  facts: NamingFacts,
+  context: CauseContext,
+): Pick<NamedDossier, "cause" | "progress"> {
+  const { nomination, count, row } = dossier;
+  const found = row.causes.find(({ examples }) => examples.some((one) => one.nomination.id === nomination.id));
+  if (found) return { cause: found, progress: "stalled" };
+
+  const evident = findEvidentCause(nomination, facts.now);
+  if (evident) return { cause: describeEvidentCause(evident, nomination, context), progress: "stalled" };
+
+  const heldDecision = row.causes.find(({ decisionId }) => decisionId && decisionId === nomination.decisionId);
+  if (heldDecision || isBlocked(nomination)) return { cause: heldDecision, progress: "onHold" };
+
+  const causes = row.causes.filter((cause) => count && covers(cause, count));
+  // An email that a voter missed, or that was about something else, needs its remedy but stalls nothing.
+  const holderIds = row.people.map(({ id }) => id);
+  const isUnreached = findUnreachedHolders(nomination, holderIds, facts.undelivered, facts.now).length > 0;
+  const isStalled = causes.some(({ kind }) => kind !== "unreached" || isUnreached);
+  return { cause: causes[0], progress: isStalled ? "stalled" : "onTime" };
+}
+
+/** Whether a holder's cause applies to the nominations of a counter. */
+function covers({ kind, examples }: Cause, count: HeldCount): boolean {
+  // One awardee stands for a whole late decision.
+  if (examples.length > 0)
+    return count.isLate && examples.some(({ wait }) => wait.decision && wait.decision.id === count.decision?.id);
+  if (kind === "overdue") return count.isLate && !count.decision;
+  if (kind === "undecided") return isUndecided(count);
+  return kind === "vacant" || kind === "unreached";
+}
+
+function describeEvidentCause(cause: EvidentCause, nomination: ListedNomination, context: CauseContext): Cause {
+  const { language, judge: viewer } = context;
+  const actionsByKind: Record<EvidentCause["kind"], HelpAction[]> = {
+    objection: [{ name: "objection", href: routes.deskNominationObjections(nomination.id) }],
+    refusal: [{ name: "refusal", href: routes.deskNominationRefuse(nomination.id) }],
+    "no-bloc": [{ name: "blocBy" }],
+  };
+  return {
+    kind: cause.kind,
+    text: `${formatStallCause(cause, nomination, language)} ${formatStallSince(cause, language)}`,
+    about: nomination.nominee.name,
+    examples: [],
+    actions: isOwnDeskCase(nomination, viewer) ? [] : actionsByKind[cause.kind],
+  };
+}
+
+/**
+ * Whether the dossiers can stand in for the holders' rows. They come from an index that can lag, so they must agree
+ * with the counters, and each that is late or undecided must have its cause.
+ */
+export function namesWholeBoard(dossiers: readonly NamedDossier[], rows: readonly HolderRow[]): boolean {
+  if (dossiers.length > maxNamedDossiers) return false;
+
+  const named = Map.groupBy(
+    dossiers.flatMap(({ count }) => count ?? []),
+    toCounterKey,
+  );
+  const counted = Map.groupBy(
+    rows.flatMap(({ shown }) => shown),
+    toCounterKey,
+  );
+  const isComplete = [...counted].every(([key, counts]) => sumCounts(counts) === named.get(key)?.length);
+  const hasMovedOn = ({ count, cause }: NamedDossier) =>
+    count !== undefined && !counted.has(toCounterKey(count)) && !cause?.examples.length;
+  const lacksCause = ({ count, progress }: NamedDossier) =>
+    progress === "onTime" && count !== undefined && (count.isLate || isUndecided(count));
+  return isComplete && !dossiers.some(hasMovedOn) && !dossiers.some(lacksCause);
+}
+
+const toCounterKey = ({ holder, seasonId, allianceId, award, awaited, due, mark }: HeldCount): string =>
+  [holder, seasonId, allianceId, award, awaited, due, mark].join(" ");

@@ -1,0 +1,23 @@
+import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import { withCount } from "#schemas/values/plural.ts";
+
+export const namedMessages = defineMessages({
+  vi: {
+    progress: { stalled: "Đang vướng", onHold: "Tạm dừng", onTime: "Đúng hạn" },
+    waiting: "Đã chờ",
+    waited: (days: number) => (days > 0 ? `Đã chờ ${days} ngày làm việc` : "Vừa chuyển đến"),
+    late: (days: number) => (days > 0 ? `Quá hạn ${days} ngày làm việc` : "Quá hạn"),
+    voters: "Các thành viên bỏ phiếu",
+    unit: "Đơn vị",
+    writer: "Người nhập hồ sơ",
+  },
+  en: {
+    progress: { stalled: "Stalled", onHold: "On hold", onTime: "On time" },
+    waiting: "Waiting",
+    waited: (days) => (days > 0 ? `For ${withCount(days, "working day")}` : "Just arrived"),
+    late: (days) => (days > 0 ? `${withCount(days, "working day")} late` : "Overdue"),
+    voters: "The voters",
+    unit: "The unit",
+    writer: "Its writer",
+  },
+});
