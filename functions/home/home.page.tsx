@@ -42,6 +42,8 @@ type Props = HomeView & {
   /** The path of the emailed link that opened the page. Empty for a signed-in person. */
   readonly linkPath?: string;
   readonly notice?: Child;
+  /** Stands above the tasks. */
+  readonly featured?: Child;
   readonly children?: Child;
 };
 
@@ -69,6 +71,7 @@ export function TasksPage(props: Props) {
         <PageHead title={title} caption={props.caption} lead={rows.length === 0 ? messages.idle : undefined} />
       )}
       {standsInUntil !== undefined && <p>{messages.standIn(formatLongDate(standsInUntil, language))}</p>}
+      {props.featured}
       {rows.length > 0 && (
         <ol class="home-tasks">
           {rows.map((task, index) => (

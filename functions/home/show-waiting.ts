@@ -2,19 +2,24 @@ import * as providers from "#functions/adapters/providers.ts";
 import { showDeadLink } from "#functions/auth/dead-link.ts";
 import { buildQueueRows } from "#functions/nominations/review/list/review-queue.rules.ts";
 import { resolveReviewerLink } from "#functions/nominations/review/resolve-review-link.ts";
+import { isInReview } from "#functions/nominations/stages/desk-actions.rules.ts";
 import { loadPendingWork, reviewingRoles } from "#functions/nominations/stages/pending-work.ts";
 import {
   isSingleDossierLink,
   nextReviewPath,
   buildReviewPath,
+  type PendingStage,
+  type PendingWork,
   reviewPathOfLink,
 } from "#functions/nominations/stages/waiting.rules.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { pagePathname } from "#functions/platform/pure/page-context.ts";
+import { pagePathname, type Viewer } from "#functions/platform/pure/page-context.ts";
+import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { page, type PageRequest } from "#functions/serving/page.ts";
 import { workDependencies } from "#functions/work/records/work-deps.ts";
+import { Id } from "#schemas/primitives.ts";
 import { selectReviewCounts, toOpenCount } from "#schemas/rules/open-counts.rules.ts";
 import { loadHome, loadLinkRecipient } from "./load-home.ts";
 import { PendingReviewsPage } from "./waiting.page.tsx";
@@ -59,12 +64,33 @@ export async function showPendingReviews(
   const alliances = await deps.registry.findOrganisations(rows.map(({ allianceId }) => allianceId));
   return htmlReply(pageContext, PendingReviewsPage, {
     reviews,
+    named: await loadNamedReview(deps, viewer, { reviews, more }, query.get("dossier")),
     more,
     view,
     queue: { rows, alliances, now: view.now },
     query,
     acceptsAnswer: reviews.some(({ nomination }) => buildReviewPath(nomination) === reviewPath),
   });
+}
+
+/** Returns the review that the email's subject names, while it waits for this viewer. A cut list may lack it. */
+async function loadNamedReview(
+  { nominations }: Pick<Deps, "nominations">,
+  viewer: Viewer,
+  { reviews, more }: PendingWork,
+  dossier: string | null,
+): Promise<PendingStage | undefined> {
+  const id = Id.safeParse(dossier).data;
+  const listed = reviews.find(({ nomination }) => nomination.id === id);
+  if (listed || !more || id === undefined) return listed;
+
+  const nomination = await nominations.find(id);
+  if (!nomination?.holder || !isInReview(nomination)) return undefined;
+  if (!findViewerSeat(viewer, [nomination.holder.role], nomination.holder.organisationId)) return undefined;
+
+  const stage = await nominations.findStage(id, nomination.visit);
+  const isAsked = stage?.kind === "review" && !stage.recused?.includes(viewer.person.id);
+  return isAsked ? { nomination, stage } : undefined;
 }
 
 /**

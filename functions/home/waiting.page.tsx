@@ -28,6 +28,8 @@ import { type HomeView, TasksPage } from "./home.page.tsx";
 
 type Props = {
   readonly reviews: readonly PendingStage[];
+  /** The review that the email's subject names. */
+  readonly named?: PendingStage | undefined;
   /** Whether there are more reviews beyond those listed. */
   readonly more: boolean;
   readonly view: HomeView;
@@ -53,7 +55,13 @@ export function PendingReviewsPage(props: Props) {
     return task.kind === "review" && firstPath !== undefined ? { ...task, href: `${linkPath}/${firstPath}` } : task;
   });
   return (
-    <TasksPage {...view} rows={tasks} linkPath={linkPath} notice={<LastAnswerNotice query={props.query} />}>
+    <TasksPage
+      {...view}
+      rows={tasks}
+      linkPath={linkPath}
+      notice={<LastAnswerNotice query={props.query} />}
+      featured={<NamedReview {...props} />}
+    >
       {queue.rows.length > 0 && <ReviewQueue {...queue} />}
       {rows.length > 0 && (
         <details>
@@ -69,6 +77,19 @@ export function PendingReviewsPage(props: Props) {
         </form>
       )}
     </TasksPage>
+  );
+}
+
+/** The only review needs no row of its own, because its task names it. */
+function NamedReview(props: Props) {
+  const messages = pendingReviewMessages[usePageContext().language];
+  const { named, reviews } = props;
+  if (!named || reviews.length === 1) return null;
+  return (
+    <section class="card" aria-labelledby="named">
+      <h2 id="named">{messages.named}</h2>
+      <TaskList items={[toTask({ first: named, listId: undefined, people: 1 }, props)]} />
+    </section>
   );
 }
 

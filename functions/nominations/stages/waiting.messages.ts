@@ -3,6 +3,7 @@ import { withCount } from "#schemas/values/plural.ts";
 
 export const pendingReviewMessages = defineMessages({
   vi: {
+    named: "Hồ sơ nêu trong thư",
     begin: "Bắt đầu thẩm định",
     some: "Hồ sơ có hạn gần nhất và hồ sơ mới đến",
     soonNext: "Những hồ sơ vừa có ý kiến đang được chuyển đi. Xin tải lại trang sau ít giây.",
@@ -20,6 +21,7 @@ export const pendingReviewMessages = defineMessages({
     back: "Về danh sách chờ ý kiến",
   },
   en: {
+    named: "The dossier in your email",
     begin: "Start reviewing",
     some: "Those due first, and the latest arrivals",
     soonNext: "Those you have just answered are still being processed. Please reload the page in a few seconds.",

@@ -98,7 +98,7 @@ function buildPendingWorkMail({ id, to, publicUrl, now }: Addressed, digest: Dai
         ...(returned.length === 0
           ? []
           : [paragraph(`Có ${countDossiers(returned)} hồ sơ được trả lại, chờ bổ sung và nộp lại.`)]),
-        reviews.length > 0 ? listButton(publicUrl) : signedInButton(`${publicUrl}/`),
+        buildDigestButton(digest, publicUrl),
         ...buildListBlocks("Quá hạn, đề nghị xử lý trước:", thatAre("late"), maxRows),
         ...buildListBlocks("Hạn hôm nay hoặc ngày làm việc tới:", thatAre("due"), maxRows),
         ...buildListBlocks("Mới:", thatAre("open"), maxRows),
@@ -157,7 +157,7 @@ export function manualReminderMail({ id, to, publicUrl, now }: Addressed, waitin
       blocks: [
         paragraph("Xin nhắc ông/bà về hồ sơ dưới đây, đang chờ ông/bà."),
         ...buildListBlocks("", waiting),
-        reviews.length > 0 ? listButton(publicUrl) : signedInButton(publicUrl + commonPath(waiting)),
+        reviews.length > 0 ? listButton(publicUrl, findOnly(waiting)) : signedInButton(publicUrl + commonPath(waiting)),
         paragraph(`${reviews.length === 0 ? "" : personalLinkNote}${describeSilence(waiting)}`),
       ],
     }),
@@ -168,11 +168,23 @@ export function manualReminderMail({ id, to, publicUrl, now }: Addressed, waitin
 const listContacts = ({ contacts = [] }: DailyDigest["rows"][number]): string[] =>
   contacts.map(({ name, phone, email }) => `${name}: ${phone ?? email}`);
 
-const listButton = (publicUrl: string): MailBlock => ({
-  kind: "button",
-  label: "Mở danh sách và cho ý kiến",
-  url: `${publicUrl}${routes.reviewList(linkTokenPlaceholder)}`,
-});
+/** If only one dossier has news, the subject names it, so the button must show it among the others. */
+function buildDigestButton({ reviews, returned, dossiers }: DailyDigest, publicUrl: string): MailBlock {
+  const named = reviews.length + returned.length > 1 ? findOnly(dossiers) : undefined;
+  if (reviews.length > 0) return listButton(publicUrl, named);
+  return signedInButton(publicUrl + commonPath(named ? [named] : []));
+}
+
+const findOnly = (waiting: readonly Work[]): Work | undefined => (waiting.length === 1 ? waiting[0] : undefined);
+
+function listButton(publicUrl: string, named: Work | undefined): MailBlock {
+  const query = named?.kind === "review" ? `?dossier=${named.subject.id}` : "";
+  return {
+    kind: "button",
+    label: "Mở danh sách và cho ý kiến",
+    url: `${publicUrl}${routes.reviewList(linkTokenPlaceholder)}${query}`,
+  };
+}
 
 const signedInButton = (url: string): MailBlock => ({
   kind: "button",

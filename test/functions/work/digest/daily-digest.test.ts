@@ -71,6 +71,19 @@ describe("the daily digest", () => {
     expect((await openList()).text).toMatch(/hạn 17\/10\/2022\s*Quá hạn/u);
   });
 
+  it("opens at the dossier that its subject names, until that is answered", async () => {
+    await nominate(1);
+    deps.setNow("2022-10-10T04:00:00.000Z");
+    await nominate(2);
+    await sweepAt("2022-10-11T00:00:00.000Z");
+    expect(mails().at(-1)?.subject).toContain("HTX Số 2");
+
+    const query = /\/review\/[\w-]+\?(\S+)/u.exec(lastMailText())?.[1];
+    expect((await openList(query)).text).toMatch(/Hồ sơ nêu trong thư\s*HTX Số 2/u);
+    await approve(2);
+    expect((await openList(query)).headings).not.toContain("Hồ sơ nêu trong thư");
+  });
+
   it.each([
     ["at night", "2022-10-10T13:00:00.000Z", "2022-10-11T00:00:00.000Z"],
     ["on a Sunday", "2022-10-16T03:00:00.000Z", "2022-10-17T00:00:00.000Z"],
