@@ -144,9 +144,9 @@ export function withMailLayout(
 /** Most subjects read "topic: name". A prefix of one or two words, such as "Nhắc:", is not yet the topic. */
 const findHeadline = (subject: string): string => /^(\S+ \S+ .+?): /u.exec(subject)?.[1] ?? subject;
 
-/** Returns the paragraph after the greeting. A locked phone shows it, so it must not be a personal link. */
+/** Returns the opening paragraph. A locked phone shows it, so it must not be a personal link. */
 function findPreview(text: string): string {
   const afterGreeting = text.split("\n\n").slice(1);
-  const opening = afterGreeting.find((one) => !one.includes("://")) ?? "";
+  const opening = afterGreeting.find((one) => !one.includes("://") && one !== wrapText(messages.replacesLink)) ?? "";
   return opening.replaceAll(/^-+\s/gmu, "").replaceAll(/\s+/gu, " ");
 }

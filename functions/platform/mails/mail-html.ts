@@ -46,13 +46,14 @@ function renderFacts(rows: readonly MailFact[]): string {
 }
 
 function renderFact({ label, value, isCode }: MailFact): string {
-  const valueStyle = isCode ? ";font-size:30px;line-height:1.25;letter-spacing:2px" : "";
+  // At this size, a receipt's 16 characters still fit a phone's line.
+  const valueStyle = isCode ? ";font-family:Menlo,Consolas,monospace;font-size:27px;line-height:1.3" : "";
   return `<p style="margin:0;${smallText}">${escapeHtml(label)}</p><p style="margin:0 0 12px;font-weight:bold${valueStyle}">${escapeLines(value)}</p>`;
 }
 
 function renderButton({ label, url, lead }: Extract<MailBlock, { kind: "button" }>): string {
   const padding = "14px 24px";
-  const link = `<a href="${escapeHtml(url)}" style="display:block;padding:${padding};color:#ffffff;font-weight:bold;text-decoration:none">${escapeHtml(label)}</a>`;
+  const link = `<a href="${escapeHtml(url)}" style="display:block;padding:${padding};color:#ffffff;font-weight:bold;text-align:center;text-decoration:none">${escapeHtml(label)}</a>`;
   const button = `<table ${layoutTable}><tr><td bgcolor="${colours.red}" style="border-radius:9px;mso-padding-alt:${padding};${bodyText}">${link}</td></tr></table>`;
   const address = `<p style="margin:8px 0 0;${smallText};word-break:break-all">${escapeHtml(url)}</p>`;
   return (lead === undefined ? "" : renderParagraph(lead)) + renderCell('style="padding:6px 0 16px"', button + address);

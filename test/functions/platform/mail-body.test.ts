@@ -1,5 +1,11 @@
 import { expect, it } from "vitest";
-import { paragraph, withMailLayout, type MailBlock, renderMailBody } from "#functions/platform/mails/mail-body.ts";
+import {
+  paragraph,
+  withMailLayout,
+  type MailBlock,
+  renderMailBody,
+  withReplacedLinkNotice,
+} from "#functions/platform/mails/mail-body.ts";
 
 const hostile = `<img src=x onerror="alert('1')">&amp;`;
 const blocks: MailBlock[] = [
@@ -56,6 +62,10 @@ it.each([
 
 it("previews the paragraph after the greeting", () => {
   expect(readPreview(layOut("-"))).toBe("Hồ sơ được trả lại.");
+});
+
+it("previews the news, not the notice of a replaced link", () => {
+  expect(readPreview(layOut("-", withReplacedLinkNotice(renderMailBody(opening))))).toBe("Hồ sơ được trả lại.");
 });
 
 it("never previews a link", () => {

@@ -145,5 +145,5 @@ it("puts a return's reason above its button, and the dossier's facts below", () 
 
 it("keeps a receipt's code above its button", () => {
   const { html } = buildBallotReceiptMail(aSession(), aVoter(1), "ABCDEFGHJKLM2345", publicUrl);
-  expect(html).toMatch(/font-size:30px[^>]*>ABCDEFGHJKLM2345<.*<a /u);
+  expect(html).toMatch(/font-size:27px[^>]*>ABCDEFGHJKLM2345<.*<a /u);
 });
