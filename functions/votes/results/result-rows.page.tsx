@@ -1,6 +1,6 @@
 import { awardTitle } from "#functions/nominations/eligibility/past-awards.rules.ts";
 import { Bar } from "#functions/platform/components/bar.tsx";
-import { FoldedList } from "#functions/platform/components/folded-list.tsx";
+import { maxUnfoldedItems, NameFolds } from "#functions/platform/components/folded-list.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
 import { type IconName, StateTag } from "#functions/platform/components/state-tag.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
@@ -18,13 +18,13 @@ export function provinceLookup({ candidates }: Pick<Session, "candidates">) {
 
 type Props = { readonly session: Session };
 
-/** An announced result. A long one leads with the totals and those who were not chosen. */
+/** An announced result, which leads with how many were chosen. */
 export function ResultCard({ session }: Props) {
   const { language } = usePageContext();
   const messages = sessionMessages[language].show;
-  const { outcomes, noQuorum, damagedTitle, damaged } = voteMessages[language];
+  const { noQuorum, damagedTitle, damaged } = voteMessages[language];
   const results = sortChosenFirst(finalResults(session));
-  const chosen = results.filter(({ outcome }) => outcome === "chosen").length;
+  const chosen = countChosen(results);
   return (
     <div class="card winners">
       <h2>{chosen > 0 ? messages.winners(chosen) : messages.results}</h2>
@@ -43,13 +43,42 @@ export function ResultCard({ session }: Props) {
           )}
         </>
       ))}
-      <FoldedList
-        items={results}
-        countBy={(one) => `${shortAwardName(resultAward(one))[language]}: ${outcomes[one.outcome]}`}
-        isException={({ outcome }) => outcome !== "chosen"}
-        groupBy={provinceLookup(session)}
-        render={(part) => <ResultRows session={session} results={part} />}
-      />
+      {results.length > maxUnfoldedItems ? (
+        <LongResult session={session} results={results} />
+      ) : (
+        <ResultRows session={session} results={results} />
+      )}
+    </div>
+  );
+}
+
+type RowsProps = Props & { readonly results: readonly PublishedResult[] };
+
+const countChosen = (results: readonly PublishedResult[]): number =>
+  results.filter(({ outcome }) => outcome === "chosen").length;
+
+/** The share chosen for each award, then one fold for each outcome. Only a few chosen names are unfolded. */
+function LongResult({ session, results }: RowsProps) {
+  const { language } = usePageContext();
+  const { outcomes } = voteMessages[language];
+  const render = (part: readonly PublishedResult[]) => <ResultRows session={session} results={part} />;
+  return (
+    <div class="folded-list">
+      <dl class="totals">
+        {[...Map.groupBy(results, resultAward)].map(([award, all]) => (
+          <div>
+            <dt>{`${shortAwardName(award)[language]}: ${outcomes.chosen}`}</dt>
+            <dd>{`${countChosen(all)}/${all.length}`}</dd>
+          </div>
+        ))}
+      </dl>
+      {[...Map.groupBy(results, ({ outcome }) => outcome)].map(([outcome, part]) =>
+        outcome === "chosen" && part.length <= maxUnfoldedItems ? (
+          render(part)
+        ) : (
+          <NameFolds title={outcomes[outcome]} items={part} groupBy={provinceLookup(session)} render={render} />
+        ),
+      )}
     </div>
   );
 }
@@ -62,7 +91,7 @@ const outcomeShapes: Readonly<Record<PublishedResult["outcome"], IconName>> = {
   waiting: "half",
 };
 
-function ResultRows({ session, results }: Props & { readonly results: readonly PublishedResult[] }) {
+function ResultRows({ session, results }: RowsProps) {
   const { language } = usePageContext();
   const awards = results.map(resultAward);
   return (

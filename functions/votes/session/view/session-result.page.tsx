@@ -1,6 +1,5 @@
 import type { Child } from "hono/jsx";
 import { Fold } from "#functions/platform/components/fold.tsx";
-import { Notice } from "#functions/platform/components/notice.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { abridgeNames } from "#functions/platform/messages/long-list.messages.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
@@ -28,11 +27,6 @@ export function ResultDetails({ session, facts }: Props) {
   );
   return (
     <>
-      {unanimous.length > 0 && (
-        <Notice kind="warning" title={messages.unanimousTitle}>
-          <p>{messages.unanimous(abridgeNames(unanimous, language))}</p>
-        </Notice>
-      )}
       <div class="card folds">
         {anyQuorum && (
           <Fold title={messages.method}>
@@ -46,6 +40,11 @@ export function ResultDetails({ session, facts }: Props) {
               </p>
             )}
             {session.placesByKind && <p>{voteMessages[language].placesByKind(session.placesByKind)}</p>}
+          </Fold>
+        )}
+        {unanimous.length > 0 && (
+          <Fold title={messages.unanimousTitle}>
+            <p>{messages.unanimous(abridgeNames(unanimous, language))}</p>
           </Fold>
         )}
         {facts}

@@ -74,7 +74,7 @@ it("says how few of a list have a score", async () => {
   expect((await send()).text).toContain("Điểm 90 (chỉ 1 trong 14 đối tượng có điểm)");
 });
 
-it("counts group answers like single ones, and shows the exception first", async () => {
+it("counts group answers like single ones, and leads with how many were chosen", async () => {
   const exception = { [choice(5)]: "disagree" };
   await deps.cast("council-1", { ...agreeTo(...numbers), ...exception });
   for (const number of [2, 3, 4, 5])
@@ -84,8 +84,8 @@ it("counts group answers like single ones, and shows the exception first", async
   const { results } = await deps.loadSession(1);
   expect(results[0]?.candidates.map(({ agree }) => agree)).toEqual(numbers.map((number) => (number === 5 ? 0 : 5)));
   const [unfolded] = (await send()).html.split("<details");
-  expect(unfolded).toContain("Được chọn</dt><dd>15<");
-  expect(unfolded?.match(/Tổ \d+/gu)).toEqual(["Tổ 5"]);
+  expect(unfolded).toContain("Được chọn</dt><dd>15/16<");
+  expect(unfolded).not.toContain("Tổ 5");
 });
 
 it("restores the group's answer and its exception when going back from the review", async () => {

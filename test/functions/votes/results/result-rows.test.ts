@@ -37,3 +37,18 @@ it("gives withheld counts neither a bar nor a figure", () => {
     [null, "Absent 4 Needed 4/5"],
   ]);
 });
+
+it.each([
+  [2, ["HTX số 1", "HTX số 2"], ["Not chosen (18)"]],
+  [18, [], ["Chosen (18)", "Not chosen (2)"]],
+])("leads a long result with its %i chosen, and never unfolds only the others", (chosen, unfolded, folds) => {
+  const ballot = Array.from({ length: 20 }, (_, index) => (index < chosen ? "agree" : "disagree"));
+  const open = aSession({ voters: 3, nominees: 20 }, { flagPlaces: 20 });
+  const session = aSessionWithResults(open, [{ votes: [ballot, ballot, ballot] }]);
+  const card = parse(renderPage(ResultCard, { session }, { language: "en" }));
+  const listTexts = (selector: string) => card.querySelectorAll(selector).map(({ text }) => text.trim());
+
+  expect(listTexts(".totals dd")).toEqual([`${chosen}/20`]);
+  expect(listTexts(".folded-list > .result > div > strong")).toEqual(unfolded);
+  expect(listTexts(".folded-list > details > summary")).toEqual(folds);
+});
