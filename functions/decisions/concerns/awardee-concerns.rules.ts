@@ -16,14 +16,14 @@ export const selectBlocked = (listed: readonly AwardeeConcerns[]): AwardeeConcer
 export const selectHeld = (listed: readonly AwardeeConcerns[]): AwardeeConcerns[] =>
   listed.filter(({ concerns }) => concerns.some(({ kind }) => kind === "hold"));
 
-/**
- * Serialises the concerns that the signer must have seen. `unchecked` is left out, because the approval does the check.
- */
+/** `unchecked` is left out, because the approval does the check. */
+const isGrave = (concern: Concern): boolean => needsOwnAnswer(concern) && concern.kind !== "unchecked";
+
+export const hasGraveConcern = (listed: readonly AwardeeConcerns[]): boolean =>
+  listed.some(({ concerns }) => concerns.some(isGrave));
+
+/** Serialises the concerns that the signer must have seen. */
 export const serializeGraveConcerns = (listed: readonly AwardeeConcerns[]): string =>
   canonicalJson(
-    listed.flatMap(({ awardee, concerns }) =>
-      concerns
-        .filter((one) => needsOwnAnswer(one) && one.kind !== "unchecked")
-        .map((one) => [awardee.nominationId, one]),
-    ),
+    listed.flatMap(({ awardee, concerns }) => concerns.filter(isGrave).map((one) => [awardee.nominationId, one])),
   );

@@ -27,7 +27,7 @@ import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import type { UnprintableText } from "#schemas/values/printable.ts";
 import type { Session } from "#schemas/votes/session.ts";
 import { AwardeeConcernsCard, toRoster } from "../concerns/awardee-concerns.page.tsx";
-import { type AwardeeConcerns, selectBlocked } from "../concerns/awardee-concerns.rules.ts";
+import { type AwardeeConcerns, hasGraveConcern, selectBlocked } from "../concerns/awardee-concerns.rules.ts";
 import { decisionCaption, decisionLabel } from "../document/decision-names.rules.ts";
 import { DecisionText } from "../document/decision-text.page.tsx";
 import { spellingMessages } from "../document/spelling.messages.ts";
@@ -92,6 +92,7 @@ export function SignDecisionPage(props: Props) {
         title={messages.title}
         caption={`${decisionCaption(decision, language)} · ${season}`}
         lead={formatAwardeeCount(decision.awardees, language)}
+        actions={[!hasGraveConcern(props.listed) && { href: "#your-answer", text: messages.toAnswer }]}
       />
       <ExpiredCertificateNotice expiresAt={props.certificateExpiresAt} />
       {props.unproven === true && <PasskeyRejectedNotice />}
@@ -117,9 +118,11 @@ export function SignDecisionPage(props: Props) {
         </div>
         <section aria-label={messages.textTitle}>
           <p>{messages.asks(due)}</p>
-          <p class="action narrow-only">
-            <a href="#your-answer">{messages.toAnswer}</a>
-          </p>
+          {hasGraveConcern(props.listed) && (
+            <p class="action narrow-only">
+              <a href="#your-answer">{messages.toAnswer}</a>
+            </p>
+          )}
           <DecisionText paper={paper} />
         </section>
         <form

@@ -93,6 +93,15 @@ describe("an approval", () => {
     expect((await deps.getDecision(id)).awardees).toHaveLength(2);
   });
 
+  it("is linked from the page's head, unless a concern is grave", async () => {
+    const shortcut = 'class="button secondary" href="#your-answer"';
+    await present([await nominatePerson("Kế toán")]);
+    expect((await open()).html).toContain(shortcut);
+    await deps.registry.recordAwards([{ organisationId, award: "FLAG_VCA", nominee: "Lê Thị Mai", year: 2022 }]);
+    await open(await readForm());
+    expect((await open()).html).not.toContain(shortcut);
+  });
+
   it("sends the signer back to a concern that arose after the page was shown", async () => {
     await present([await nominatePerson("Kế toán")]);
     const form = await readForm();
