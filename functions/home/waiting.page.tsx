@@ -86,10 +86,10 @@ function NamedReview(props: Props) {
   const { named, reviews } = props;
   if (!named || reviews.length === 1) return null;
   return (
-    <section class="card" aria-labelledby="named">
-      <h2 id="named">{messages.named}</h2>
+    <div class="card">
+      <h2>{messages.named}</h2>
       <TaskList items={[toTask({ first: named, listId: undefined, people: 1 }, props)]} />
-    </section>
+    </div>
   );
 }
 

@@ -59,6 +59,27 @@ it.each([phoneViewport, wide])(
   },
 );
 
+it.each([phoneViewport, wide])(
+  "opens a return's reason below the answers, which stay, at $width px",
+  async (viewport) => {
+    await using visit = await openBrowserPage(browser, url, { viewport, javaScriptEnabled: false });
+    const { page } = visit;
+    await page.goto(links.ballot);
+    const nominee = page.locator("form.ballot section").first();
+    const measureAnswers = async () => {
+      const card = (await nominee.boundingBox())!;
+      const boxes = await Promise.all((await nominee.locator(".choice").all()).map((one) => one.boundingBox()));
+      return boxes.map((box) => [box!.x - card.x, box!.y - card.y].map(Math.round));
+    };
+    const before = await measureAnswers();
+    expect(await nominee.locator("textarea").isVisible()).toBe(false);
+
+    await nominee.locator("[value=return]").check();
+    expect(await nominee.locator("textarea").isVisible()).toBe(true);
+    expect(await measureAnswers()).toEqual(before);
+  },
+);
+
 it("unfolds a dossier under a short ballot's answers, with its papers", async () => {
   await using visit = await openBrowserPage(browser, url, { viewport: wide });
   const { page } = visit;

@@ -2,7 +2,7 @@
 
 import { expect, it } from "vitest";
 import { launchBrowser } from "./browser.ts";
-import { findPageProblems, preloadPageChecks } from "./find-page-problems.ts";
+import { findLargeTextProblems, findPageProblems, preloadPageChecks } from "./find-page-problems.ts";
 
 const style = `
   button { height: 44px }
@@ -47,4 +47,15 @@ it.each([
   await page.setContent(`<!doctype html><html lang="en"><title>Page</title>${body}`);
   const found = (await findPageProblems(page)).filter((text) => text.includes(problem));
   expect(found.map((text) => text.split(":")[0])).toEqual(["360 px", "1280 px"]);
+});
+
+it.each([
+  ["a box that outgrows the window", '<p style="width: 15rem">Wide</p>', "wider than the window"],
+  ["a broken word", '<p style="width: 70px; overflow-wrap: anywhere">Không đồng ý</p>', "inside a word: Không"],
+  ["a tall pinned bar", '<p style="position: sticky; bottom: 0; height: 8rem">Send</p>', "pinned over a quarter"],
+])("finds %s at double the text size", async (_fault, body, problem) => {
+  await using browser = await launchBrowser();
+  const page = await browser.newPage();
+  await page.setContent(`<!doctype html><meta charset="utf-8">${body}`);
+  expect(await findLargeTextProblems(page)).toEqual([expect.stringContaining(problem)]);
 });

@@ -3,6 +3,7 @@ import { createRequire } from "node:module";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
 import * as z from "zod";
+import { phoneViewport } from "./open-browser-page.ts";
 
 const read = (path: string) => readFileSync(path, "utf8");
 const axe = read(createRequire(import.meta.url).resolve("axe-core/axe.min.js"));
@@ -67,6 +68,14 @@ export async function findLayoutProblems(page: Page): Promise<readonly string[]>
     problems.push(...found.map((problem) => `${width} px: ${problem}`));
   }
   return problems;
+}
+
+/** Returns the problems of a page on a phone whose text is set to 200%. */
+export async function findLargeTextProblems(page: Page): Promise<readonly string[]> {
+  const isLoaded = await page.evaluate<boolean>("'largeTextProblems' in globalThis");
+  if (!isLoaded) await page.evaluate(checksScript);
+  await page.setViewportSize(phoneViewport);
+  return Strings.parse(await page.evaluate("largeTextProblems()"));
 }
 
 /**

@@ -2,7 +2,7 @@ import type { Browser, CDPSession, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, inject, it } from "vitest";
 import { demoUsers } from "#infra/scenarios/demo/demo-users.ts";
 import { launchBrowser } from "./browser.ts";
-import { findPageProblems, preloadPageChecks } from "./find-page-problems.ts";
+import { findLargeTextProblems, findPageProblems, preloadPageChecks } from "./find-page-problems.ts";
 import { openBrowserPage, phoneViewport } from "./open-browser-page.ts";
 import { productPages, type ProductPage } from "./product-pages.ts";
 import { signInAs } from "./sign-in-as.ts";
@@ -27,6 +27,27 @@ export const mainPages = new Set([
   "sign",
   "decision-verified",
   "registry",
+]);
+
+/** The pages on which a cooperative uploads, a member votes and an administrator traces also hold at 200% text. */
+export const largeTextPages = new Set([
+  "files",
+  "files-returned",
+  "show-draft",
+  "show-returned",
+  "submit",
+  "ballot",
+  "ballot-mistaken",
+  "candidate",
+  "ballot-review",
+  "ballot-receipt",
+  "ballot-cast",
+  "ballot-announced",
+  "receipt-counted",
+  "desk",
+  "desk-holder",
+  "show-in-stage",
+  "show-to-desk",
 ]);
 
 type PageGroup = "main" | "office" | "other";
@@ -67,6 +88,7 @@ export const inspectPages = (group: PageGroup) => {
       await page.goto(productPage.path);
       await productPage.act?.(page);
       expect(await findPageProblems(page, checkedMarkup)).toEqual([]);
+      if (largeTextPages.has(productPage.name)) expect(await findLargeTextProblems(page)).toEqual([]);
       expect(consoleErrors).toEqual([]);
       const origins = new Set(requestedUrls.map((url) => new URL(url).origin));
       expect([...origins].filter((origin) => origin !== stage.url)).toEqual([]);

@@ -141,6 +141,44 @@ globalThis.squeezedTextProblems = () => {
   return problems;
 };
 
+/** A longer word, or one with digits or signs, may be an address or a code, which has to break somewhere. */
+const findBrokenWords = () => {
+  const broken = new Set();
+  const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+  const range = document.createRange();
+  for (let text = texts.nextNode(); text; text = texts.nextNode()) {
+    if (!text.parentElement.checkVisibility() || text.parentElement.closest(".hidden, thead, svg, textarea")) continue;
+    for (const { 0: word, index } of text.data.matchAll(/(?<!\S)\p{L}{2,12}(?=[.,:;]?(?:\s|$))/gu)) {
+      range.setStart(text, index);
+      range.setEnd(text, index + word.length);
+      if (new Set([...range.getClientRects()].map(({ top }) => top)).size > 1) broken.add(word);
+    }
+  }
+  return [...broken];
+};
+
+const isPinned = (element) => {
+  const { position, top, bottom } = getComputedStyle(element);
+  return position === "fixed" || (position === "sticky" && [top, bottom].some((offset) => parseFloat(offset) >= 0));
+};
+
+/** Doubles the text, as a phone's setting does. Reports sideways scrolling, broken words and a tall pinned bar. */
+globalThis.largeTextProblems = () => {
+  const root = document.documentElement;
+  root.style.fontSize = `${2 * parseFloat(getComputedStyle(root).fontSize)}px`;
+  const all = listVisible("body *");
+  const overflowing = all.filter((one) => one.getBoundingClientRect().right > root.clientWidth + 1);
+  const tallBars = all.filter((one) => isPinned(one) && one.offsetHeight > innerHeight / 4);
+  const broken = findBrokenWords();
+  const problems = [
+    ...(root.scrollWidth > root.clientWidth ? [`wider than the window: ${quote(overflowing.slice(0, 3))}`] : []),
+    ...(broken.length > 0 ? [`breaks inside a word: ${broken.join(", ")}`] : []),
+    ...(tallBars.length > 0 ? [`pinned over a quarter of the screen: ${quote(tallBars)}`] : []),
+  ];
+  root.style.removeProperty("font-size");
+  return problems;
+};
+
 /** Names each kind of element by what the stylesheet can select it by, and by its ancestors. */
 globalThis.markupKinds = () => {
   const states = ["type", "role", "open", "hidden", "disabled", "aria-current", "aria-invalid"];

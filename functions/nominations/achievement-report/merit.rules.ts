@@ -1,3 +1,4 @@
+import { achievementsHeadings } from "#schemas/catalogue/documents/outline-parts.ts";
 import { maxMeritChars } from "#schemas/nominations/merit.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { Line } from "#schemas/primitives.ts";
@@ -21,6 +22,22 @@ export const isValidMerit = (merit: string): boolean => !isMeritTooLong(merit) &
 /** Checks whether nothing but the merit line has been written about the achievements. */
 export const hasOnlyMeritLine = ({ achievements, merit }: Pick<Nomination, "achievements" | "merit">): boolean =>
   achievements === "" || achievements === merit;
+
+/**
+ * Returns the first line of a report's achievements, without its bullet and no longer than a merit line. It skips
+ * headings, and the description of the unit that precedes the achievements.
+ */
+export function findFirstAchievement(report: string): string | undefined {
+  const lines = report.split("\n").map((line) => line.replace(/^\s*(?:[-+*•–]|\d{1,2}[.)])\s+/u, "").trim());
+  const headings = Object.values(achievementsHeadings).map((heading) => `${heading}:`);
+  const achievements = lines.slice(lines.findIndex((line) => headings.includes(line)) + 1);
+  const first = achievements.find((line) => line !== "" && !line.endsWith(":"));
+  if (first === undefined || !isMeritTooLong(first)) return first;
+  return `${first
+    .slice(0, maxMeritChars)
+    .replace(/\s+\S*$/u, "")
+    .toWellFormed()}…`;
+}
 
 /** Sets a record's merit line, or removes it if `merit` is empty. */
 export const withMerit = <Holder extends { readonly merit?: string | undefined }>(

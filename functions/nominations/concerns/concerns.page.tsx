@@ -14,7 +14,7 @@ const shapes: Readonly<Record<Gravity, IconName>> = {
   blocked: "pause",
   open: "info",
   dismissed: "check",
-  fact: "ring",
+  fact: "page",
 };
 
 export function ConcernTags({ concerns }: Props) {

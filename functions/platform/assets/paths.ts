@@ -2,7 +2,7 @@
 
 /** The URL paths of the stylesheet, scripts, icon and fonts. */
 export const assetPaths = {
-  stylesheet: "/assets/stylesheet.744818f8e4c7.css",
+  stylesheet: "/assets/stylesheet.c0ddad428f1c.css",
   upload: "/assets/upload.ec25deab7611.js",
   compare: "/assets/compare.87722795690f.js",
   back: "/assets/back.e9ad3fce9875.js",

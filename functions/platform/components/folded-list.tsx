@@ -30,11 +30,11 @@ type Props<Item> = FoldsProps<Item> & {
  *
  * @example
  * <FoldedList
- *   items={results}
- *   countBy={({ outcome }) => outcomes[outcome]}
- *   isException={({ outcome }) => outcome !== "chosen"}
+ *   items={candidates}
+ *   countBy={({ award }) => shortAwardName(award)[language]}
+ *   isException={({ nominationId }) => withdrawn.has(nominationId)}
  *   groupBy={({ province }) => province}
- *   render={(part) => <ResultTable results={part} />}
+ *   render={(part) => <NomineeTable candidates={part} />}
  * />
  */
 export function FoldedList<Item>(props: Props<Item>) {

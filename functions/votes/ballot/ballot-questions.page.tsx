@@ -22,6 +22,8 @@ type Props = {
   readonly paper: BallotPaper;
   readonly form: FormState;
   readonly explainNoVote: (nominationId: string) => string;
+  /** What follows the name on a nominee's card. */
+  readonly renderMerit?: (candidate: Candidate) => Child;
   /** What the voter reads before answering. A folded nominee is one of hundreds. */
   readonly renderEvidence?: (candidate: Candidate, isFolded: boolean) => Child;
   /** What unfolds under the answers of a nominee's card. */
@@ -220,6 +222,7 @@ function NomineeCard({ number, ...props }: NomineeProps & { readonly number?: nu
       <div class="about">
         {number === undefined ? <h3 id={`name-${id}`}>{name}</h3> : <h2 id={`name-${id}`}>{`${number}. ${name}`}</h2>}
         <p class="facts">{withReference(facts, candidate, language)}</p>
+        {!isWithdrawn && props.renderMerit?.(candidate)}
         {!isWithdrawn && <ConcernList concerns={concernsOf(paper, candidate)} />}
         {!isWithdrawn && props.renderEvidence?.(candidate, false)}
       </div>
@@ -229,11 +232,17 @@ function NomineeCard({ number, ...props }: NomineeProps & { readonly number?: nu
   );
 }
 
+/** A return's reason opens below all the answers, so that none moves under the voter's finger. */
 const NomineeAnswer = ({ paper, form, candidate: { nominationId: id }, explainNoVote }: NomineeProps) =>
   whyNotVotable(paper, id) ? (
     <p>
       <strong>{explainNoVote(id)}</strong>
     </p>
   ) : (
-    <FormField form={form} name={`choice-${id}`} more={{ return: <FormField form={form} name={`reason-${id}`} /> }} />
+    <>
+      <FormField form={form} name={`choice-${id}`} />
+      <div class="more">
+        <FormField form={form} name={`reason-${id}`} />
+      </div>
+    </>
   );

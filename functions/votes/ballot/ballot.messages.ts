@@ -8,8 +8,8 @@ export const ballotMessages = defineMessages({
   vi: {
     title: "Phiếu bầu",
     round: (round: number) => `Vòng ${round}`,
-    lead: (due: string) => `Hạn: ${due}.`,
-    howTitle: "Phiếu kín. Xem cách bỏ phiếu",
+    lead: (due: string) => `Phiếu kín. Hạn: ${due}.`,
+    howTitle: "Cách bỏ phiếu",
     how: "Xin trả lời cho từng đối tượng, xem lại rồi bỏ phiếu. Chưa bấm “Bỏ phiếu” ở trang sau thì chưa có gì được ghi.",
     clusterVotes: (agree: number, basis: number) => `Cụm: ${agree}/${basis} phiếu`,
     placesUsed: "Cờ thi đua đã chọn:",
@@ -120,8 +120,8 @@ export const ballotMessages = defineMessages({
   en: {
     title: "Ballot",
     round: (round: number) => `Round ${round}`,
-    lead: (due: string) => `Deadline: ${due}.`,
-    howTitle: "A secret ballot. How to vote",
+    lead: (due: string) => `Secret ballot. Deadline: ${due}.`,
+    howTitle: "How to vote",
     how: "Answer for each nominee, review your answers, then cast your ballot. Nothing is recorded until you press “Cast the ballot” on the next page.",
     clusterVotes: (agree: number, basis: number) => `Cluster: ${agree} of ${basis} agreed`,
     placesUsed: "Flags chosen:",

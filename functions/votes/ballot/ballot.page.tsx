@@ -1,7 +1,6 @@
 import { concernMessages } from "#functions/nominations/concerns/concerns.messages.ts";
 import { requestMessages } from "#functions/nominations/questions/council-requests.messages.ts";
 import { Fold } from "#functions/platform/components/fold.tsx";
-import { maxUnfoldedItems } from "#functions/platform/components/folded-list.tsx";
 import { Button } from "#functions/platform/components/forms/button.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
@@ -24,15 +23,17 @@ import {
   listUngrouped,
 } from "./ballot-questions.page.tsx";
 import { ballotMessages } from "./ballot.messages.ts";
-import { type BallotPaper, canExceedPlaces, explainNoVote } from "./ballot.rules.ts";
+import { type BallotPaper, canExceedPlaces, explainNoVote, isShortBallot } from "./ballot.rules.ts";
 import { groupMessages } from "./groups/groups.messages.ts";
-import { paneName, dossierUrl, NomineeEvidence, NomineeFolds } from "./nominee-evidence.page.tsx";
+import { paneName, dossierUrl, NomineeEvidence, NomineeFolds, NomineeMerit } from "./nominee-evidence.page.tsx";
 
 type Props = {
-  readonly session: SessionSummary & Pick<Session, "candidates" | "rules" | "voterChanges">;
+  readonly session: SessionSummary & Pick<Session, "bodyName" | "candidates" | "rules" | "voterChanges">;
   readonly paper: BallotPaper;
   readonly form: FormState;
   readonly requestCounts?: readonly RequestCount[];
+  /** By nomination id, for the nominees of a short ballot who have no merit line. */
+  readonly firstAchievements?: ReadonlyMap<string, string>;
   /** The submission contained a field or value that the form does not offer. */
   readonly notOffered?: boolean;
   /** Whether the voter may name a deputy. */
@@ -46,43 +47,33 @@ type Props = {
 /** A longer note would push the first nominee off a phone's screen. */
 const maxUnfoldedNoteChars = 200;
 
-/** Dossiers load on request, so the page reads none of them. */
+/** Whole dossiers load on request. */
 export function BallotPage(props: Props) {
   const pageContext = usePageContext();
-  const {
-    session,
-    paper,
-    form,
-    notOffered = false,
-    mayNameDeputy = false,
-    representedMember,
-    hasOpinion = false,
-  } = props;
+  const { session, paper, form, representedMember } = props;
   const messages = ballotMessages[pageContext.language];
-  const candidates = [...listUngrouped(paper), ...orderByAward(paper.candidates)];
-  const first = candidates.find(({ nominationId }) => !paper.withdrawn.has(nominationId));
-  const hasPane = paper.candidates.length > maxUnfoldedItems;
-  const isOverviewFolded = !hasPane && !hasOverviewConcern(paper);
-  const isNoteFolded = session.note.length > maxUnfoldedNoteChars;
+  const title = session.round > 1 ? `${session.title} · ${messages.round(session.round)}` : session.title;
   return (
     <Layout title={messages.title} width="board" script="viewer">
       <FormProblems form={form} />
-      {notOffered && (
+      {props.notOffered === true && (
         <Notice kind="problem" title={messages.notOffered}>
           <p>{messages.notOfferedNext}</p>
         </Notice>
       )}
-      <PageHead
-        title={messages.title}
-        caption={session.round > 1 ? `${session.title} · ${messages.round(session.round)}` : session.title}
-        lead={messages.lead(formatDateTime(session.closesAt, pageContext.language))}
-      />
+      <div class="ballot-head">
+        <PageHead
+          title={messages.title}
+          caption={session.bodyName}
+          lead={`${title}. ${messages.lead(formatDateTime(session.closesAt, pageContext.language))}`}
+        />
+      </div>
       {representedMember !== undefined && (
         <p>
           <strong>{messages.standsInFor(representedMember)}</strong>
         </p>
       )}
-      {hasOpinion && (
+      {props.hasOpinion === true && (
         <Notice kind="warning" title={messages.hasOpinion}>
           <p>{messages.opinionNext}</p>
           <p class="action">
@@ -90,68 +81,124 @@ export function BallotPage(props: Props) {
           </p>
         </Notice>
       )}
-      {!isOverviewFolded && <BallotOverview paper={paper} />}
+      {!isOverviewFolded(paper) && <BallotOverview paper={paper} />}
       <ChangedVoters voterChanges={session.voterChanges} />
-      <Fold title={messages.howTitle} result={isNoteFolded ? undefined : session.note || undefined}>
-        <p>{(paper.groups ? groupMessages[pageContext.language] : messages).how}</p>
-        {isOverviewFolded && <BallotOverview paper={paper} />}
-        <p>{concernMessages[pageContext.language].checked}</p>
-        <p>{messages.secret}</p>
-        <p>
-          {messages.asksForMore} {describeFailing(session, pageContext.language)}
-        </p>
-        {session.body === "council" && <p>{requestMessages[pageContext.language].noBallot}</p>}
-      </Fold>
-      {isNoteFolded && (
-        <Fold title={messages.note}>
-          <p class="detail">{session.note}</p>
-        </Fold>
-      )}
-      {canExceedPlaces(paper) && (
-        <p class="places">
-          <StateTag shape="info" text={(paper.inBloc ? messages.bloc : messages).places(paper.places)} />
-        </p>
-      )}
-      <div class={hasPane ? "beside" : "short"}>
-        {hasPane && first && (
-          <iframe
-            class="wide-only"
-            name={paneName}
-            title={messages.pane}
-            src={`${dossierUrl(pageContext, first)}?framed`}
-            loading="lazy"
-          ></iframe>
-        )}
-        <Form form={form} class="ballot">
-          <BallotQuestions
-            paper={paper}
-            form={form}
-            explainNoVote={(id) => explainNoVote(paper, id, pageContext.language)}
-            renderEvidence={(candidate, isFolded) => (
-              <NomineeEvidence {...props} candidate={candidate} isFolded={isFolded} hasPane={hasPane} />
-            )}
-            renderFolds={(candidate) => <NomineeFolds {...props} candidate={candidate} hasPane={hasPane} />}
-          />
-          <div class="tally">
-            <div>
-              <BallotProgress paper={paper} />
-              {paper.places !== undefined && (
-                <p>
-                  {(paper.inBloc ? messages.bloc : messages).placesUsed} <strong class="used">/{paper.places}</strong>
-                </p>
-              )}
-            </div>
-            <Button name="step" value="review">
-              {messages.review}
-            </Button>
-          </div>
-        </Form>
-      </div>
-      {mayNameDeputy && (
+      {isShortBallot(paper) ? <ShortBallot {...props} /> : <LongBallot {...props} />}
+      {props.mayNameDeputy === true && (
         <p class="action">
           <a href={`${pagePathname(pageContext)}/deputy`}>{messages.nameDeputy}</a>
         </p>
       )}
     </Layout>
+  );
+}
+
+const isOverviewFolded = (paper: BallotPaper): boolean => isShortBallot(paper) && !hasOverviewConcern(paper);
+
+/** A few nominees explain themselves, so the instructions follow them. */
+const ShortBallot = (props: Props) => (
+  <div class="short">
+    <SessionNote {...props} />
+    <PlacesLimit {...props} />
+    <BallotForm {...props} />
+    <HowToVote {...props} />
+  </div>
+);
+
+function LongBallot(props: Props) {
+  const pageContext = usePageContext();
+  const { paper } = props;
+  const candidates = [...listUngrouped(paper), ...orderByAward(paper.candidates)];
+  const first = candidates.find(({ nominationId }) => !paper.withdrawn.has(nominationId));
+  return (
+    <>
+      <SessionNote {...props} />
+      <HowToVote {...props} />
+      <PlacesLimit {...props} />
+      <div class="beside">
+        {first && (
+          <iframe
+            class="wide-only"
+            name={paneName}
+            title={ballotMessages[pageContext.language].pane}
+            src={`${dossierUrl(pageContext, first)}?framed`}
+            loading="lazy"
+          ></iframe>
+        )}
+        <BallotForm {...props} />
+      </div>
+    </>
+  );
+}
+
+function SessionNote({ session: { note } }: Props) {
+  const messages = ballotMessages[usePageContext().language];
+  if (note === "") return null;
+  if (note.length <= maxUnfoldedNoteChars) return <p class="facts session-note">{note}</p>;
+  return (
+    <Fold title={messages.note}>
+      <p class="detail">{note}</p>
+    </Fold>
+  );
+}
+
+function PlacesLimit({ paper }: Props) {
+  const messages = ballotMessages[usePageContext().language];
+  if (!canExceedPlaces(paper)) return null;
+  return (
+    <p class="places">
+      <StateTag shape="info" text={(paper.inBloc ? messages.bloc : messages).places(paper.places)} />
+    </p>
+  );
+}
+
+function HowToVote({ session, paper }: Props) {
+  const { language } = usePageContext();
+  const messages = ballotMessages[language];
+  return (
+    <Fold title={messages.howTitle}>
+      <p>{(paper.groups ? groupMessages[language] : messages).how}</p>
+      {isOverviewFolded(paper) && <BallotOverview paper={paper} />}
+      <p>{concernMessages[language].checked}</p>
+      <p>{messages.secret}</p>
+      <p>
+        {messages.asksForMore} {describeFailing(session, language)}
+      </p>
+      {session.body === "council" && <p>{requestMessages[language].noBallot}</p>}
+    </Fold>
+  );
+}
+
+function BallotForm(props: Props) {
+  const { language } = usePageContext();
+  const { paper, form, firstAchievements } = props;
+  const messages = ballotMessages[language];
+  const hasPane = !isShortBallot(paper);
+  return (
+    <Form form={form} class="ballot">
+      <BallotQuestions
+        paper={paper}
+        form={form}
+        explainNoVote={(id) => explainNoVote(paper, id, language)}
+        renderMerit={({ nominationId, merit }) => <NomineeMerit text={merit ?? firstAchievements?.get(nominationId)} />}
+        renderEvidence={(candidate, isFolded) => (
+          <NomineeEvidence {...props} candidate={candidate} isFolded={isFolded} hasPane={hasPane} />
+        )}
+        renderFolds={(candidate) => <NomineeFolds {...props} candidate={candidate} hasPane={hasPane} />}
+      />
+      <div class="tally">
+        <div>
+          <BallotProgress paper={paper} />
+          {paper.places !== undefined && (
+            <p>
+              {(paper.inBloc ? messages.bloc : messages).placesUsed} <strong class="used">/{paper.places}</strong>
+            </p>
+          )}
+        </div>
+        <Button name="step" value="review">
+          {messages.review}
+        </Button>
+      </div>
+    </Form>
   );
 }

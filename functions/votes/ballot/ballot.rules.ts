@@ -43,6 +43,11 @@ export function buildBallotPaper(session: Session, voter: Voter, round: number):
   };
 }
 
+const maxShortBallotNominees = 12;
+
+/** A short ballot shows every nominee in full, and has no frame for dossiers. */
+export const isShortBallot = ({ candidates }: BallotPaper): boolean => candidates.length <= maxShortBallotNominees;
+
 /** Returns why the voter gives no answer on a nominee, or undefined if an answer is needed. */
 export function whyNotVotable(
   { recused, withdrawn }: BallotPaper,

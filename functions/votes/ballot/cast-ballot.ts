@@ -18,7 +18,7 @@ import { BallotStatePage, namesContact, receiptMailStatuses } from "./ballot-sta
 import { buildBallotReceiptMail } from "./ballot.mails.ts";
 import { BallotPage } from "./ballot.page.tsx";
 import type { BallotPaper } from "./ballot.rules.ts";
-import { loadBallotPaper } from "./groups/load-ballot-paper.ts";
+import { loadBallotPaper, loadFirstAchievements } from "./groups/load-ballot-paper.ts";
 import { loadOtherOpenVotes, resendOtherInvitation } from "./other-ballots.ts";
 import { submitBallot, resumeIfAllVoted } from "./submit-ballot.ts";
 
@@ -127,7 +127,10 @@ async function showBallotForm(
   formProps: FormProps,
   status: number,
 ): Promise<Reply> {
-  const requestCounts = session.body === "council" ? await deps.nominations.listRequestCounts(session.id) : [];
+  const [requestCounts, firstAchievements] = await Promise.all([
+    session.body === "council" ? deps.nominations.listRequestCounts(session.id) : [],
+    loadFirstAchievements(deps, paper),
+  ]);
   const mayNameDeputy = !mandate && absenceRuleFor(session).deputies !== "none";
   const representedMember = mandate && voter.name;
   const opinion = !mandate && (await deps.ballotBoxes.findOpinion(session.id, session.round, voter.personId));
@@ -138,6 +141,7 @@ async function showBallotForm(
       session,
       paper,
       requestCounts,
+      firstAchievements,
       mayNameDeputy,
       representedMember,
       ...formProps,

@@ -28,6 +28,13 @@ type NomineeProps = {
   readonly hasPane: boolean;
 };
 
+export const NomineeMerit = ({ text }: { readonly text: string | undefined }) =>
+  text === undefined ? null : (
+    <p class="merit" lang="vi">
+      {text}
+    </p>
+  );
+
 export function NomineeEvidence(props: NomineeProps & { readonly isFolded: boolean }) {
   const { paper, candidate, isFolded, hasPane } = props;
   const pageContext = usePageContext();
@@ -39,11 +46,6 @@ export function NomineeEvidence(props: NomineeProps & { readonly isFolded: boole
   const url = dossierUrl(pageContext, candidate);
   return (
     <>
-      {!isFolded && candidate.merit !== undefined && (
-        <p class="merit" lang="vi">
-          {candidate.merit}
-        </p>
-      )}
       {candidate.clusterVotes && (
         <p>
           <StateTag

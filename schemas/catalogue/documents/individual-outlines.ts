@@ -1,5 +1,5 @@
 import type { AwardCode } from "../awards.ts";
-import { type OutlineQuestion, type ReportOutline, methods } from "./outline-parts.ts";
+import { achievementsHeadings, type OutlineQuestion, type ReportOutline, methods } from "./outline-parts.ts";
 
 const individualOutline = (
   achievements: Pick<OutlineQuestion, "ask" | "help">,
@@ -19,7 +19,7 @@ const individualOutline = (
       },
       required: false,
     },
-    { key: "achievements", heading: "Thành tích đạt được", required: true, ...achievements },
+    { key: "achievements", heading: achievementsHeadings.individual, required: true, ...achievements },
     methodsQuestion,
   ],
   figures: [],

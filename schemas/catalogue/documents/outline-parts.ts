@@ -44,3 +44,6 @@ export const methods: OutlineQuestion = {
   },
   required: true,
 };
+
+/** A submitted version holds its report as text, in which one of these headings introduces the achievements. */
+export const achievementsHeadings = { collective: "Thành tích nổi bật", individual: "Thành tích đạt được" } as const;

@@ -3,7 +3,13 @@ import type { OrganisationKind } from "../../registry/registry.ts";
 import { type AwardCode, type NomineeKind, needsOnlyMerit, grantedAs } from "../awards.ts";
 import { womenFirst } from "../votes/vote-rules.ts";
 import { individualOutlines, workerOutline } from "./individual-outlines.ts";
-import { type OutlineFigure, type OutlineQuestion, type ReportOutline, methods } from "./outline-parts.ts";
+import {
+  achievementsHeadings,
+  type OutlineFigure,
+  type OutlineQuestion,
+  type ReportOutline,
+  methods,
+} from "./outline-parts.ts";
 
 const people: Bilingual = { vi: "người", en: "people" };
 const millions: Bilingual = { vi: "triệu đồng", en: "million đồng" };
@@ -65,7 +71,7 @@ const businessOutline: ReportOutline = {
     },
     {
       key: "achievements",
-      heading: "Thành tích nổi bật",
+      heading: achievementsHeadings.collective,
       ask: {
         vi: "Trong năm, đơn vị làm được việc gì nổi bật?",
         en: "What were the unit’s main achievements this year?",
@@ -108,7 +114,7 @@ const officeOutline: ReportOutline = {
     },
     {
       key: "achievements",
-      heading: "Thành tích nổi bật",
+      heading: achievementsHeadings.collective,
       ask: {
         vi: "Trong năm, đơn vị làm được việc gì nổi bật?",
         en: "What were the unit’s main achievements this year?",

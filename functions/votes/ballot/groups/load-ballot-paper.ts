@@ -1,7 +1,8 @@
+import { findFirstAchievement } from "#functions/nominations/achievement-report/merit.rules.ts";
 import { loadCandidateAwards } from "#functions/nominations/eligibility/past-awards.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { Session, Voter } from "#schemas/votes/session.ts";
-import { type BallotPaper, buildBallotPaper } from "../ballot.rules.ts";
+import { type BallotPaper, buildBallotPaper, isShortBallot } from "../ballot.rules.ts";
 import { listCandidateConcerns } from "./candidate-concerns.rules.ts";
 import { separateNomineesField, takesGroupAnswers, withGroups } from "./groups.rules.ts";
 
@@ -22,4 +23,23 @@ export async function loadBallotPaper(
   const concerns = listCandidateConcerns(listed.candidates, { changes, histories, requests, now: deps.clock.now() });
   const paper = { ...listed, concerns };
   return takesGroupAnswers(paper) ? withGroups(paper, posted?.get(separateNomineesField)?.split(" ") ?? []) : paper;
+}
+
+/**
+ * Loads what stands in for each missing merit line of a short ballot, from the version that is voted on. It is never
+ * stored as the merit line, which decisions print.
+ */
+export async function loadFirstAchievements(
+  { nominations }: Pick<Deps, "nominations">,
+  paper: BallotPaper,
+): Promise<ReadonlyMap<string, string>> {
+  const withoutMerit = isShortBallot(paper) ? paper.candidates.filter(({ merit }) => merit === undefined) : [];
+  const entries = await Promise.all(
+    withoutMerit.map(async ({ nominationId, dossierVersion }) => {
+      const dossier = await nominations.findDossier(nominationId, dossierVersion);
+      const achievement = findFirstAchievement(dossier?.achievements ?? "");
+      return achievement === undefined ? [] : [[nominationId, achievement] as const];
+    }),
+  );
+  return new Map(entries.flat());
 }

@@ -30,3 +30,21 @@ it("mentions declared awards in the line of the dossier's fold", () => {
   const lines = renderBallot(aSession({}, { candidates })).querySelectorAll(".card summary");
   expect(lines.map(({ text }) => text.includes("tự khai"))).toEqual([true, false]);
 });
+
+it("names the voting body above the title", () => {
+  const session = aSession();
+  expect(renderBallot(session).querySelector(".page-head .over")?.text).toBe(session.bodyName);
+});
+
+it.each([
+  [12, true],
+  [13, false],
+])("with %i nominees, the instructions follow the ballot: %s", (nominees, isAfter) => {
+  const { text } = renderBallot(aSession({ nominees }));
+  expect(text.indexOf("Cách bỏ phiếu") > text.indexOf("Xem lại phiếu")).toBe(isAfter);
+});
+
+it("shows the organiser's short note unfolded, before the first nominee", () => {
+  const page = renderBallot(aSession({}, { note: "Xin đọc kỹ báo cáo." }));
+  expect(page.querySelector(".short > :first-child")?.text).toBe("Xin đọc kỹ báo cáo.");
+});

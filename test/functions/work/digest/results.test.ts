@@ -5,7 +5,6 @@ import { closeNomination } from "#functions/nomination-steps/close-nomination.ts
 import { returnedMail } from "#functions/nominations/dossier/nomination.mails.ts";
 import { nominationEndedMail } from "#functions/nominations/stages/stages.mails.ts";
 import { withMailLayout } from "#functions/platform/mails/mail-body.ts";
-import { buildBallotInvitationMail } from "#functions/votes/ballot/ballot-invitation.mails.ts";
 import { buildBallotReceiptMail } from "#functions/votes/ballot/ballot.mails.ts";
 import { buildDailyDigestMail } from "#functions/work/digest/daily-digest.mails.ts";
 import { Decision } from "#schemas/decision.ts";
