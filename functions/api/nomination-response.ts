@@ -108,6 +108,7 @@ const causeMeanings: Record<StallCause["kind"], string> = {
   voters: "there are too few members for a secret ballot",
   recusals: "too few members may vote on it",
   places: "its cluster has no flag left",
+  conference: "too few of its cluster may vote by secret ballot, so a conference must decide",
   vacant: "nobody holds the responsible seat",
   recused: "every holder has a conflict of interest",
   unreached: "an email has not reached a holder",

@@ -7,7 +7,7 @@ import { returnedHolder } from "#functions/work/stalls/held-counts.rules.ts";
 import { stallMessages } from "#functions/work/stalls/stalls.messages.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { isBlocked } from "#schemas/rules/blocks.rules.ts";
-import { findRevisingWriterId } from "#schemas/rules/provincial.rules.ts";
+import { findRevisingOfficeSeat } from "#schemas/rules/provincial.rules.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import { endOfDay, formatDateTime, formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
 import { workingDaysBetween } from "#schemas/values/working-days.ts";
@@ -127,7 +127,7 @@ function HolderCell({ dossier: { nomination, row, progress }, filter, sessions }
       </p>
     );
 
-  const author = findRevisingWriterId(nomination) === undefined ? messages.unit : messages.writer;
+  const author = findRevisingOfficeSeat(nomination) ? messages.office : messages.unit;
   const name = row.key === returnedHolder ? author : row.name;
   return (
     <>

@@ -9,7 +9,7 @@ export const namedMessages = defineMessages({
     late: (days: number) => (days > 0 ? `Quá hạn ${days} ngày làm việc` : "Quá hạn"),
     voters: "Các thành viên bỏ phiếu",
     unit: "Đơn vị",
-    writer: "Người nhập hồ sơ",
+    office: "Liên minh HTX tỉnh",
   },
   en: {
     progress: { stalled: "Stalled", onHold: "On hold", onTime: "On time" },
@@ -18,6 +18,6 @@ export const namedMessages = defineMessages({
     late: (days) => (days > 0 ? `${withCount(days, "working day")} late` : "Overdue"),
     voters: "The voters",
     unit: "The unit",
-    writer: "Its writer",
+    office: "The provincial alliance",
   },
 });
