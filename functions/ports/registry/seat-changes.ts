@@ -15,6 +15,7 @@ import type {
   SeatLogHead,
   Proposal,
 } from "#schemas/registry/seat-change.ts";
+import type { NominationChange } from "../nominations/nominations.ts";
 import type { Page } from "../paging.ts";
 import type { Precondition } from "./seat-log.ts";
 
@@ -55,6 +56,13 @@ export type RegistrySheetStore = {
 /** Stores the seat log and proposals to change a deciding seat, which need a second person's approval. */
 export type SeatChangeStore = {
   readonly find: (id: Id) => Promise<Proposal | undefined>;
+  /** Saves a proposal to refuse an award, with the hold on its nomination. Throws `StaleWrite` on a conflict. */
+  readonly saveWithHold: (
+    proposal: Proposal,
+    event: NewSeatEvent,
+    mails: readonly Mail[],
+    hold: NominationChange,
+  ) => Promise<void>;
   /** Lists unanswered proposals, including expired ones. */
   readonly listPending: () => Promise<Proposal[]>;
   /** Saves a proposal together with its log event. Throws `StaleWrite` on a conflict. */

@@ -126,7 +126,13 @@ export type SeatingStore = {
     seatingVersion: number,
     mails?: readonly Mail[],
   ) => Promise<SeatingOutcome>;
-  readonly revokeMandate: (mandate: Mandate, now: Instant, mails?: readonly Mail[]) => Promise<SeatingOutcome>;
+  /** Also revokes the deputy's links with these hashes, which would otherwise still open the dossiers. */
+  readonly revokeMandate: (
+    mandate: Mandate,
+    now: Instant,
+    mails?: readonly Mail[],
+    linkHashes?: readonly string[],
+  ) => Promise<SeatingOutcome>;
   /** Transfers a seat to its next voter and ends the mandate of the previous holder's deputy. */
   readonly transferSeat: (succession: Succession, now: Instant, seatingVersion: number) => Promise<SeatingOutcome>;
 };

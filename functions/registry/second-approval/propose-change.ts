@@ -1,6 +1,7 @@
 import { StaleWrite } from "#functions/platform/pure/errors.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import type { NominationChange } from "#functions/ports/nominations/nominations.ts";
 import { findSecondApprovers } from "#functions/who-may-act/second-approvers.ts";
 import type { SigningCapacity } from "#schemas/catalogue/documents/signing-capacities.ts";
 import { seatRules } from "#schemas/catalogue/seat-rules.ts";
@@ -44,6 +45,8 @@ type ProposalInput = {
   readonly duringVote?: Proposal["duringVote"];
   /** Builds the email to each approver, if they depend on more than the registry. */
   readonly buildRequests?: (proposal: Proposal) => Promise<Mail[]>;
+  /** Builds the change of the nomination that a refusal puts on hold, for the same transaction. */
+  readonly buildHold?: (proposal: Proposal) => NominationChange;
 };
 
 /** `nobody`: no second approver is available, so nothing was stored. */
@@ -58,7 +61,7 @@ export async function proposeChange(
   input: ProposalInput,
 ): Promise<ProposeResult> {
   const proposal = buildProposal(deps, input);
-  const { by, leaving, reason, buildRequests } = input;
+  const { by, leaving, reason, buildRequests, buildHold } = input;
   const mails = buildRequests
     ? await buildRequests(proposal)
     : await buildApprovalMails(deps, proposal, leaving, await findSecondApprovers(deps, proposal));
@@ -73,7 +76,8 @@ export async function proposeChange(
     facts: { ...proposalLogFacts(proposal, leaving), ...(!proposal.refuses && { reason }) },
   };
   try {
-    await deps.seatChanges.save(proposal, event, mails);
+    if (buildHold) await deps.seatChanges.saveWithHold(proposal, event, mails, buildHold(proposal));
+    else await deps.seatChanges.save(proposal, event, mails);
   } catch (error) {
     const earlier = error instanceof StaleWrite && (await deps.seatChanges.find(proposal.id));
     if (!earlier) throw error;

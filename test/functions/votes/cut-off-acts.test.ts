@@ -4,6 +4,7 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { dynamoMailRecords } from "#functions/adapters/dynamodb/messaging/dynamo-mail-records.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
 import { handOverSeat } from "#functions/registry/seats/hand-over/hand-over-seat.ts";
+import { nameDeputy, withdrawDeputy } from "#functions/votes/ballot/deputy/give-mandate.ts";
 import { handOverSeatInSessions } from "#functions/votes/seats/hand-over-seats.ts";
 import { cancelSessionRoute } from "#functions/votes/session/manage/cancel-session.ts";
 import { closeSessionRoute } from "#functions/votes/session/manage/close-session.ts";
@@ -73,6 +74,15 @@ describe("a request that dies after its first write", () => {
 
     await sweepLater(deps);
     expect(listSignals()).toEqual([["one", "closed-early"]]);
+  });
+
+  it("revokes a deputy's link together with her mandate", async () => {
+    const session = await deps.loadSession(1);
+    const member = session.electorate.find(({ personId }) => personId === "an-gia-lai")!;
+    await nameDeputy(deps, session, member, { name: "Lê Thị Thay", position: "Phó", email: "thay@gia-lai.example" });
+    const mandate = (await deps.seating.findMandate(sessionId, 1, member.personId))!;
+    await cutOff(deps, "seating.revokeMandate", (dying) => withdrawDeputy(dying, session, member, mandate));
+    expect(await deps.links.find(deps.ballotToken(mandate.deputyId))).toMatchObject({ void: "mandate-ended" });
   });
 
   it("queues the reminders that it counts", async () => {

@@ -3,6 +3,7 @@ import type { SeatingStore, SeatingOutcome } from "#functions/ports/votes/ballot
 import { Mandate, Succession, type BallotBox } from "#schemas/ballots/ballot-box.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Instant } from "#schemas/primitives.ts";
+import { buildRevokeWrite } from "../messaging/dynamo-links.ts";
 import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
 import { toTransactItem } from "../table-writes.ts";
 import { getCancellationReasons } from "../write-conflicts.ts";
@@ -108,7 +109,7 @@ export function dynamoSeating(ballotTable: BallotTable, workTable: string): Seat
       ]);
     },
 
-    revokeMandate: (mandate, now, mails = []) => {
+    revokeMandate: (mandate, now, mails = [], linkHashes = []) => {
       const { sessionId, round, memberId, deputyId, id } = mandate;
       const keys = boxKeys(sessionId, round);
       return runSteps([
@@ -137,6 +138,7 @@ export function dynamoSeating(ballotTable: BallotTable, workTable: string): Seat
           failureOutcome: "unchanged",
         },
         { write: { Delete: { TableName, Key: keys.deputy(deputyId) } } },
+        ...linkHashes.map((hash) => ({ write: toTransactItem(workTable, buildRevokeWrite(hash, "mandate-ended")) })),
         ...queueMails(mails, now),
       ]);
     },

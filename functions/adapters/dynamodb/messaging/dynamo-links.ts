@@ -21,7 +21,7 @@ const SubjectLinkRow = z.object({
   mailId: z.string().optional(),
 });
 
-const buildRevokeWrite = (hash: string, reason: LinkVoidReason): TableWrite => ({
+export const buildRevokeWrite = (hash: string, reason: LinkVoidReason): TableWrite => ({
   at: keys.link(hash),
   set: { void: reason },
   when: "present",

@@ -4,6 +4,7 @@ import { indexPartitions } from "../index-partitions.ts";
 import { buildLeaveWrite } from "../indexes/tracked-lists.ts";
 import { keys } from "../keys.ts";
 import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
+import { prepareNominationSave } from "../nominations/nomination-writes.ts";
 import type { TableWrite } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";
 import { loadSeatEvents, loadSeatLogHead, writeWithSeatLog } from "./dynamo-seat-log.ts";
@@ -13,6 +14,11 @@ const pendingProposals = { index: "byDue", partition: indexPartitions.dueOf("SEA
 /** Creates the DynamoDB store for the seat log and for proposals to change a deciding seat. */
 export const dynamoSeatChanges = (table: WorkTable): SeatChangeStore => ({
   find: (id) => table.get(Proposal, keys.seatProposal(id)),
+  saveWithHold: async (proposal, event, mails, hold) => {
+    const { writes: holdWrites } = await prepareNominationSave(table, hold);
+    const writes = [...buildProposalWrites(proposal), ...holdWrites, ...buildOutboxWrites(mails, event.at)];
+    await writeWithSeatLog(table, () => Promise.resolve({ event, writes }));
+  },
   listPending: () => table.queryTracked(Proposal, pendingProposals),
   save: (proposal, event, mails = [], precondition) => {
     const writes = [...buildProposalWrites(proposal), ...buildOutboxWrites(mails, event.at)];

@@ -3,11 +3,12 @@ import { closeAsRefused } from "#functions/decisions/record/close-as-refused.ts"
 import { findActiveDecision } from "#functions/decisions/record/listed-nominations.ts";
 import { signingSeat } from "#functions/decisions/sign/signature-work.rules.ts";
 import { mayEndAlone } from "#functions/nominations/lifecycle/chosen.rules.ts";
-import { saveEdit } from "#functions/nominations/lifecycle/save-nomination.ts";
+import { checkEdit } from "#functions/nominations/lifecycle/edit.rules.ts";
 import { isRefusable, votingScopes } from "#functions/nominations/stages/desk-actions.rules.ts";
 import type { DepsFrom } from "#functions/platform/inject.ts";
 import { StaleWrite } from "#functions/platform/pure/errors.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
+import type { NominationChange } from "#functions/ports/nominations/nominations.ts";
 import {
   buildAwardRefusalRequests,
   listConflictedHeads,
@@ -17,6 +18,7 @@ import { isRecusedFromRefusing } from "#functions/who-may-act/recusals.ts";
 import { shortAwardName } from "#schemas/catalogue/awards.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Person, PersonRole } from "#schemas/registry/registry.ts";
+import type { Proposal } from "#schemas/registry/seat-change.ts";
 import { isProvincial } from "#schemas/rules/provincial.rules.ts";
 import { awaitsVote, competesIn, proposedAward } from "#schemas/rules/registry/cluster.rules.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
@@ -79,21 +81,23 @@ export async function refuseDossier(
   return ending === "rejected" ? undefined : "moving";
 }
 
-/** A proposal is void until the nomination names it, so a failure between the two writes leaves nothing to approve. */
 async function proposeAwardRefusal(
   deps: AwardRefusalDeps,
   before: Nomination,
   by: Refuser,
   reason: string,
 ): Promise<AwardRefusalObstacle | undefined> {
-  const { id, reference, nominee, eventCount } = before;
+  const { id, reference, nominee, version } = before;
+  const listedIn = await findActiveDecision(deps, before);
+  if (listedIn?.approval) throw new StaleWrite(`The decision of nomination ${id} was approved`);
+
   const result = await proposeChange(deps, {
     by,
     reason,
     seat: isProvincial(before) ? { role: "reviewer", organisationId: before.allianceId } : signingSeat,
     next: by.person,
     signsAs: undefined,
-    formVersion: `${id} ${eventCount}`,
+    formVersion: `${id} version ${version}`,
     refuses: {
       nominationId: id,
       dossier: [reference, labelNominee(nominee), shortAwardName(proposedAward(before)).vi].filter(Boolean).join(", "),
@@ -101,18 +105,18 @@ async function proposeAwardRefusal(
       recused: isProvincial(before) ? [] : await listConflictedHeads(deps, before),
     },
     buildRequests: (proposal) => buildAwardRefusalRequests(deps, proposal, before),
+    buildHold: (proposal) => ({ ...buildHold(before, proposal, by), listedIn }),
   });
-  if (result.outcome === "nobody") return isProvincial(before) ? "nobodyInProvince" : "nobody";
-  const listedIn = await findActiveDecision(deps, before);
-  if (listedIn?.approval) throw new StaleWrite(`The decision of nomination ${id} was approved`);
-  const { id: proposalId, at } = result.proposal;
-  await saveEdit(deps, {
-    before,
-    after: { ...before, refusal: { proposalId, at }, updatedAt: at },
-    listedIn,
-    events: [{ kind: "refusal-proposed", at, actor: actorFromSeat(by.seat), facts: { proposal: proposalId } }],
-  });
-  return undefined;
+  if (result.outcome === "proposed") return undefined;
+  return isProvincial(before) ? "nobodyInProvince" : "nobody";
+}
+
+function buildHold(before: Nomination, { id: proposalId, at }: Proposal, by: Refuser): NominationChange {
+  const edit = { before, after: { ...before, refusal: { proposalId, at }, updatedAt: at } };
+  checkEdit(edit);
+
+  const actor = actorFromSeat(by.seat);
+  return { ...edit, events: [{ kind: "refusal-proposed", at, actor, facts: { proposal: proposalId } }] };
 }
 
 async function withCurrentBloc({ registry }: AwardRefusalDeps, nomination: Nomination): Promise<Nomination> {

@@ -111,10 +111,11 @@ export async function withdrawDeputy(
   mandate: Mandate,
 ): Promise<SeatingOutcome> {
   const mail = buildMandateEndedMail(session, mandate, { back: member.name });
-  const outcome = await seating.revokeMandate(mandate, clock.now(), [mail]);
+  const ballotLinks = await links.listUnrevoked(session.id, "ballot");
+  const linkHashes = ballotLinks.filter(({ personId }) => personId === mandate.deputyId).map(({ hash }) => hash);
+  const outcome = await seating.revokeMandate(mandate, clock.now(), [mail], linkHashes);
   if (outcome !== "done") return outcome;
-  const linkFilter = { personId: mandate.deputyId, purpose: "ballot" } as const;
-  await links.revoke(session.id, "mandate-ended", linkFilter);
+
   await mailer.sendQueued(mail);
   return outcome;
 }

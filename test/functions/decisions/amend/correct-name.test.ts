@@ -21,6 +21,7 @@ import type { Organisation } from "#schemas/registry/registry.ts";
 import { isTypoCorrection } from "#schemas/rules/decisions/typo.rules.ts";
 import { aSignedInRequest, linkRequestBuilder } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
+import { cutOff } from "#test/support/cut-off.ts";
 import { parsePage } from "#test/support/page-reader.ts";
 import { signedInAs } from "#test/support/sample-registry.ts";
 import { decisionFixture } from "../decision-fixture.ts";
@@ -67,6 +68,14 @@ const printedName = async (decisionId = id) => (await deps.getDecision(decisionI
 const isTaken = async (name: string) =>
   (await findRivals(deps, { ...nomination, id: anId("n", 99), nominee: person(name) }, "submitting")).duplicate !==
   undefined;
+
+it("corrects the dossier and the draft together, even if its request dies", async () => {
+  const query = new URLSearchParams({ nomination: nomination.id });
+  const form = new URLSearchParams({ name: right });
+  const request = aSignedInRequest(signedInAs("desk"), { method: "POST", form, query, params: { id } });
+  await cutOff(deps, "nominations.save", (dying) => correctName(dying, request));
+  expect([(await deps.nominations.find(nomination.id))?.correctedName, await printedName()]).toEqual([right, right]);
+});
 
 it.each([
   ["Nguyen van Hoa", "Nguyễn Văn Hòa", true],

@@ -24,6 +24,7 @@ import { concernsFixture, id, person } from "#test/functions/nominations/concern
 import { seatChangeDriver } from "#test/functions/registry/seat-change-fixture.ts";
 import { aSignedInRequest, linkRequestBuilder } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
+import { cutOff } from "#test/support/cut-off.ts";
 import { freezeAsDesk } from "#test/support/freezing.ts";
 import { parsePage } from "#test/support/page-reader.ts";
 import { withoutWrites } from "#test/support/refusals.ts";
@@ -86,6 +87,13 @@ async function approveDraft() {
   const shown = /name="shown" value="([^"]+)"/u.exec(String((await deps.pages.signing()).body))![1]!;
   await signDecision(deps, linkRequestBuilder("sign")(deps.mailedTokens("sign").at(-1)!, { action: "sign", shown }));
 }
+
+it("puts a dossier on hold together with the proposal to refuse it, even if the request dies", async () => {
+  await deps.nominateAt("decision");
+  await cutOff(deps, "seatChanges.saveWithHold", (dying) => refuseNomination(dying, post("desk", { reason })));
+  const { refusal } = await deps.find();
+  expect(await deps.seatChanges.listPending()).toMatchObject([{ id: refusal!.proposalId }]);
+});
 
 describe("a dossier that no council judges", () => {
   it("is refused by the desk alone, once, and counts as no stage's answer", async () => {

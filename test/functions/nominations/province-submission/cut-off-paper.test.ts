@@ -30,6 +30,20 @@ function postAndDie(fields: Record<string, string>) {
 
 const listAwardEntries = () => deps.earlierAwards.listByOrganisation("htx-po-ko");
 
+it("discards a drawn paper together with the drawing of the next", async () => {
+  const { allianceId, seasonId } = (await deps.nominations.find(nominationId))!;
+  const heading = { number: "2", date: "10/10/2022", signer: "Trần Bình", signsAs: "own" };
+  const request = aSignedInRequest(signedInAs("lan"), {
+    method: "POST",
+    path: "/submissions",
+    query: new URLSearchParams({ alliance: allianceId, season: seasonId, kind: "proposal" }),
+    form: new URLSearchParams({ ...heading, addressee: "Chủ tịch tỉnh", listed: nominationId }),
+  });
+  await cutOff(deps, "submissions.saveMany", (dying) => submitSignedIn(dying, request));
+  expect(await deps.submissions.find(id)).toMatchObject({ state: "replaced" });
+  expect(await deps.submissions.listByAlliance(allianceId)).toMatchObject([{ number: 2, state: "drawn" }]);
+});
+
 it("records a signed paper on its dossiers after a request that died", async () => {
   await postAndDie({ how: "scan" });
   await sweepLater(deps);
