@@ -13,6 +13,7 @@ import { yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { listDeskNotices } from "./desk/desk-alerts.ts";
 import { indexPartitions } from "./index-partitions.ts";
 import { sha256Hex, keys } from "./keys.ts";
+import { buildFollowUpWrite } from "./messaging/dynamo-follow-ups.ts";
 import { buildOutboxWrites } from "./messaging/mail-outbox.ts";
 import { buildChainHeadWrite, buildFinalHashWrites } from "./nominations/dynamo-pending-heads.ts";
 import { buildGrantSumWrites } from "./report-sums.ts";
@@ -46,7 +47,7 @@ const seasonQuery = (seasonId: string) => ({
 });
 
 /** Builds the writes for a decision: its item, its audit heads, and the lookup item for its file hash. */
-const buildDecisionWrites = (decision: Decision): TableWrite[] => [
+export const buildDecisionWrites = (decision: Decision): TableWrite[] => [
   buildDecisionPut(decision),
   ...buildFinalHashWrites(decision.id, endedDecisionDigest(decision, sha256Hex)),
   ...(decision.file
@@ -77,6 +78,10 @@ const buildDecisionPut = (decision: Decision): TableWrite => ({
   },
   when: decision.version === 0 ? "absent" : { version: decision.version },
 });
+
+/** The sweep does not visit a cancelled decision otherwise. */
+const buildCancellationFollowUp = ({ id, cancelled }: Decision): TableWrite[] =>
+  cancelled ? [buildFollowUpWrite({ kind: "cancelled-decision", recordId: id, at: cancelled.at })] : [];
 
 const replacementKey = (decisionId: Id) => ({ ...keys.decision(decisionId), SK: "REPLACEMENT" });
 
@@ -182,7 +187,12 @@ export function dynamoDecisions(table: WorkTable, clock: Clock): DecisionStore {
       await table.write([...reservation, ...buildDecisionWrites(decision), ...buildOutboxWrites(mails, clock.now())]);
       return true;
     },
-    saveMany: (decisions) => table.write(decisions.flatMap(buildDecisionWrites)),
+    saveMany: (decisions, mails = []) =>
+      table.write([
+        ...decisions.flatMap(buildDecisionWrites),
+        ...decisions.flatMap(buildCancellationFollowUp),
+        ...buildOutboxWrites(mails, clock.now()),
+      ]),
     arePlacesRecovered: async () => (await table.get(z.object({}), recoveredPlacesKey)) !== undefined,
     markPlacesRecovered: () => table.write([{ put: recoveredPlacesKey }]),
     findByFileHash: async (sha256) => {

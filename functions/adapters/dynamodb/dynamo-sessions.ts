@@ -9,6 +9,7 @@ import { buildClusterYearWrite, findClusterYear } from "./ballots/cluster-years.
 import { createMeetingMethods, meetingKey } from "./ballots/dynamo-bloc-meetings.ts";
 import { indexPartitions } from "./index-partitions.ts";
 import { keys } from "./keys.ts";
+import { buildOutboxWrites } from "./messaging/mail-outbox.ts";
 import {
   assembleSession,
   SessionItem,
@@ -55,8 +56,11 @@ export function dynamoSessions(table: WorkTable): SessionStore {
       return { ...fields, results: [] };
     },
 
-    save: async (session) => {
-      await table.write(buildSessionWrites(session));
+    save: async (session, outbox) => {
+      await table.write([
+        ...buildSessionWrites(session),
+        ...(outbox ? buildOutboxWrites(outbox.mails, outbox.at) : []),
+      ]);
       return { ...session, version: session.version + 1 };
     },
 

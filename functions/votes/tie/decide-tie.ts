@@ -6,7 +6,6 @@ import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
-import { reportResumeFailure } from "#functions/platform/report-failure.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { page, type PageRequest } from "#functions/serving/page.ts";
@@ -16,6 +15,7 @@ import { roundPlacePools } from "#schemas/rules/votes/rounds.rules.ts";
 import type { ChairDecision } from "#schemas/votes/session-actions.ts";
 import type { Session } from "#schemas/votes/session.ts";
 import { findFinalTie } from "../results/results.rules.ts";
+import { tryWakeSession } from "../session/manage/wake-session.ts";
 import { loadExcludedNominees } from "../session/session-nominations.ts";
 import { blocTieForm, listTiedGroups, toBlocTieDecision } from "./bloc-tie.rules.ts";
 import { tieBreakForm, type TieBreakOptions } from "./chair.rules.ts";
@@ -110,15 +110,7 @@ async function settleTie(
   decision: Omit<ChairDecision, "at">,
 ): Promise<SettleTieResult> {
   const result = await saveChairDecision(deps, sessionId, decision);
-  const { state, taskToken, chairDecision } = result.session;
-  if (state === "tied" && chairDecision && taskToken !== undefined) {
-    try {
-      await deps.executions.resume(taskToken, { outcome: "settled" });
-    } catch (error) {
-      // The decision is stored, and the scheduled sweep will resume the workflow.
-      reportResumeFailure(error, sessionId);
-    }
-  }
+  await tryWakeSession(deps, result.session);
   return result;
 }
 

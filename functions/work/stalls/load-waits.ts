@@ -1,22 +1,21 @@
 import { leaderSeats } from "#functions/decisions/external/signing-work.rules.ts";
 import { signingSeat } from "#functions/decisions/sign/signature-work.rules.ts";
 import { votingScopes } from "#functions/nominations/stages/desk-actions.rules.ts";
-import { findUnreachedRecipients } from "#functions/platform/mails/unreached.rules.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { UndeliveredMails } from "#functions/ports/mail.ts";
 import { findResponsibleSeat } from "#functions/who-may-act/asked/task.rules.ts";
 import { findConflictingAwardees } from "#functions/who-may-act/signer-conflicts.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
-import type { PersonRole, SeatHolder } from "#schemas/registry/registry.ts";
+import type { PersonRole, Seat, SeatHolder } from "#schemas/registry/registry.ts";
 import { isBlocked } from "#schemas/rules/blocks.rules.ts";
-import { findRevisingWriterId } from "#schemas/rules/provincial.rules.ts";
+import { findRevisingOfficeSeat } from "#schemas/rules/provincial.rules.ts";
 import { isInForce, toLocalDate } from "#schemas/values/dates.ts";
 import { deskSeat, seatKey, administratorSeat } from "#schemas/work/obligation.ts";
 import type { DossierRecord } from "#schemas/work/work-records.ts";
 import { manualReminderId } from "../digest/daily-digest.mails.ts";
 import { findStageWork } from "../kinds.rules.ts";
 import { type DossierDeps, type KnownRecords, loadDossiers } from "../records/load-dossiers.ts";
-import type { DossierWait } from "./stall.rules.ts";
+import { type DossierWait, findUnreachedHolders } from "./stall.rules.ts";
 
 export type WaitDeps = DossierDeps & Pick<Deps, "clock" | "mailRecords">;
 
@@ -35,38 +34,38 @@ export async function loadWaits<Item extends ListedNomination>(
   options: WaitOptions = {},
 ): Promise<DossierWait<Item>[]> {
   const now = deps.clock.now();
-  const [dossiers, { holders, remindedIds }, writers, undelivered] = await Promise.all([
+  const [dossiers, { holders, remindedIds }, undelivered] = await Promise.all([
     loadDossiers(deps, nominations, options),
     loadHolders(deps, nominations, options),
-    deps.registry.findPeople([...new Set(nominations.flatMap((one) => findRevisingWriterId(one) ?? []))]),
     options.undelivered,
   ]);
   const signers = (options.withReminders ?? options.withSigners) ? (holders.get(seatKey(signingSeat)) ?? []) : [];
   const conflicts = await loadSignerConflicts(deps, dossiers, signers);
   return dossiers.map((dossier) => {
-    const { id, decisionId } = dossier.nomination;
+    const { decisionId } = dossier.nomination;
     const work = findStageWork(dossier, now);
-    const seat = (work && findResponsibleSeat(work)) ?? dossier.nomination.holder;
+    const seat = (work && findResponsibleSeat(work)) ?? findHolderSeat(dossier.nomination);
     const held = (seat && holders.get(seatKey(seat))) ?? [];
     const ids = held.map(({ person }) => person.id);
-    // A digest is recorded under its recipient, and covers all their nominations.
-    const mails = [id, decisionId ?? [], ids].flat().flatMap((key) => undelivered?.get(key) ?? []);
     const eligible = held.filter(
       ({ person, role }) =>
         work?.mayAct?.({ person, seats: [role] }) !== false &&
         !(work?.kind === "sign" && conflicts.has(`${decisionId} ${person.id}`)),
     );
-    const writer = writers.find((one) => one.id === findRevisingWriterId(dossier.nomination));
     return {
       ...dossier,
       work,
       seat,
-      holders: writer ? [writer] : held.map(({ person }) => person),
+      holders: held.map(({ person }) => person),
       eligible: eligible.map(({ person }) => person),
-      unreached: findUnreachedRecipients(mails, now).filter(({ personId }) => ids.includes(personId)),
+      unreached: findUnreachedHolders(dossier.nomination, ids, undelivered, now),
       isRemindedToday: eligible.length > 0 && eligible.every(({ person }) => remindedIds.has(person.id)),
     };
   });
+}
+
+function findHolderSeat(nomination: ListedNomination): Seat | undefined {
+  return findRevisingOfficeSeat(nomination) ?? nomination.holder;
 }
 
 /** Returns the decision's id and the person's id for each signer with a conflict of interest. */
@@ -94,7 +93,8 @@ async function loadHolders(
   const today = toLocalDate(clock.now());
   const wanted = new Map(
     nominations
-      .flatMap(({ holder }) =>
+      .map(findHolderSeat)
+      .flatMap((holder) =>
         holder?.role === "chairman" ? [...leaderSeats, deskSeat, administratorSeat] : (holder ?? []),
       )
       .map((seat) => [seatKey(seat), seat]),

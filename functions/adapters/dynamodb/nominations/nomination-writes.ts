@@ -8,6 +8,7 @@ import { hashNominationRecords } from "#schemas/rules/record-hashes.rules.ts";
 import { chainEvents } from "#schemas/values/audit-chain.ts";
 import { buildAppraisalKeys, buildOpenReviewMark } from "../desk/task-keys.ts";
 import { buildChangeFeedKeys } from "../dynamo-changes.ts";
+import { buildDecisionWrites } from "../dynamo-decisions.ts";
 import { buildClaimWrite, forceClaims } from "../indexes/claims.ts";
 import { sha256Hex, keys } from "../keys.ts";
 import { buildFollowUpWrite } from "../messaging/dynamo-follow-ups.ts";
@@ -113,6 +114,7 @@ export async function prepareNominationSave(
     ...objections.map(buildObjectionWrite),
     ...(await loadOpenQuestionWrites(table, change)),
     ...(change.requestCount ? [buildRequestCountWrite(change.requestCount)] : []),
+    ...(change.decision ? buildDecisionWrites(change.decision) : []),
     ...(listedIn ? [buildDecisionVersionBump(listedIn)] : []),
     ...chained.map((event): TableWrite => ({
       put: {

@@ -2,7 +2,6 @@ import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
-import { reportResumeFailure } from "#functions/platform/report-failure.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { routes } from "#schemas/routes/routes.ts";
@@ -12,6 +11,7 @@ import { loadManagedSession } from "../find-session.ts";
 import { changeClosingTime } from "../update-session.ts";
 import { sessionActionMessages } from "./session-actions.messages.ts";
 import { CloseSessionPage, SessionActionRefusedPage } from "./session-actions.page.tsx";
+import { tryWakeSession } from "./wake-session.ts";
 
 type ActionRequest = Pick<SignedInRequest<{ id: string }>, "method" | "params" | "pageContext" | "viewer">;
 
@@ -65,23 +65,19 @@ async function closeEarly(
 ): Promise<CloseEarlyOutcome> {
   if (session.state !== "open") return "counted";
   const { round } = session;
-  if (session.closedEarly?.round === round) return resumeAsClosed(deps, session);
+  if (session.closedEarly?.round === round) {
+    await tryWakeSession(deps, session);
+    return "closed";
+  }
   if (!(await loadPendingBallots(deps, session)).canCloseEarly) return "may-matter";
   const at = deps.clock.now();
   const closed = await changeClosingTime(deps, session, at, (latest) => ({
     ...latest,
     closedEarly: { by, at, round, from: latest.closesAt },
   }));
-  return closed ? resumeAsClosed(deps, closed) : "counted";
-}
+  if (!closed) return "counted";
 
-async function resumeAsClosed({ executions }: Pick<Deps, "executions">, { id, taskToken }: Session): Promise<"closed"> {
-  try {
-    if (taskToken !== undefined) await executions.resume(taskToken, { outcome: "closed-early" });
-  } catch (error) {
-    // A retry resumes the workflow, and so does the original closing time.
-    reportResumeFailure(error, id);
-  }
+  await tryWakeSession(deps, closed);
   return "closed";
 }
 
