@@ -20,6 +20,7 @@ export async function inspectWord(bytes: Buffer, budget: InspectionBudget): Prom
   const entries = readZipEntries(bytes, budget);
   const types = entries.find(({ name }) => name === contentTypes);
   if (!types) throw new InvalidFile("unknown-type", "zip");
+
   checkContentTypes(readZipEntry(types, budget), wordMain, budget);
   for (const entry of entries) await checkEntry(entry, budget);
   if (!entries.some(({ name }) => name.startsWith("word/document"))) throw new InvalidFile("damaged", "no-document");
@@ -35,9 +36,11 @@ function checkContentTypes(xml: Buffer, mainType: string, budget: InspectionBudg
     if (/^(?!image\/).*xml$/i.test(type) && !isXml(name)) throw new InvalidFile("damaged", "part-name");
     types.push(type);
   }
+
   if (types.some((type) => /macroEnabled|vbaProject|vbaData/i.test(type))) throw new InvalidFile("macros");
   if (types.some((type) => /activeX/i.test(type))) throw new InvalidFile("active-content", "ActiveX");
   if (types.includes(mainType)) return;
+
   const other = otherKinds.find(([pattern]) => types.some((type) => pattern.test(type)));
   throw new InvalidFile("unknown-type", other?.[1] ?? "zip");
 }
@@ -50,6 +53,7 @@ async function checkEntry(entry: ZipEntry, budget: InspectionBudget): Promise<vo
   if (/activeX/i.test(entry.name)) throw new InvalidFile("active-content", "ActiveX");
   if (/^word\/embeddings\/.*\.xlsx$/i.test(entry.name)) return checkChartData(entry, budget);
   if (/\/embeddings\/./i.test(entry.name)) throw new InvalidFile("active-content", "EmbeddedFile");
+
   if (!isXml(entry.name)) return streamZipEntry(entry, budget);
   const xml = readZipEntry(entry, budget);
   if (/\.rels$/i.test(entry.name)) checkRelationships(entry.name, xml, budget);
@@ -67,6 +71,7 @@ async function checkChartData(workbook: ZipEntry, budget: InspectionBudget): Pro
   if (entries.some(({ name }) => /externalLinks\/.|connections\.xml/i.test(name))) {
     throw new InvalidFile("external-link", "workbook");
   }
+
   checkContentTypes(readZipEntry(types, budget), workbookMain, budget);
   for (const entry of entries) await checkEntry(entry, budget);
 }
@@ -94,29 +99,51 @@ const pastedStub = /^(?:about|blob|cid):/i;
 function checkRelationships(part: string, bytes: Buffer, budget: InspectionBudget) {
   for (const tag of iterateXmlTags(bytes, budget)) {
     if (tag.name !== "Relationship" || tag.kind === "close") continue;
-    const type = tag.attribute("Type")?.split("/").at(-1) ?? "";
-    const target = tag.attribute("Target")?.trim() ?? "";
-    const external = tag.attribute("TargetMode")?.trim().toLowerCase() === "external";
-    if (/vba|macro/i.test(type)) throw new InvalidFile("macros");
-    const isLocal = isLocalPath(target) && !isProgram(target);
-    const isChartSource =
-      type === "oleObject" && external && part.startsWith("word/charts/") && /\.xlsx?$|^[\w ]+$/i.test(target);
-    const activeLabel = Object.hasOwn(activeParts, type) ? activeParts[type] : undefined;
-    if (activeLabel !== undefined && !isChartSource) throw new InvalidFile("active-content", activeLabel);
-    if (type === "hyperlink" && safeHyperlink.test(target)) continue;
-    if (["hyperlink", "image"].includes(type) && pastedStub.test(target)) continue;
-    const mayLeavePackage =
-      isChartSource || ["hyperlink", "image", "attachedTemplate", "mailMergeSource"].includes(type);
-    if (!isLocal || (external && !mayLeavePackage)) throw new InvalidFile("external-link", type);
+    checkRelationship(part, {
+      type: tag.attribute("Type")?.split("/").at(-1) ?? "",
+      target: tag.attribute("Target")?.trim() ?? "",
+      isExternal: tag.attribute("TargetMode")?.trim().toLowerCase() === "external",
+    });
   }
+}
+
+type Relationship = { readonly type: string; readonly target: string; readonly isExternal: boolean };
+
+/** The relationship types that may point to a file on the author's disk. */
+const localFileTypes = new Set(["hyperlink", "image", "attachedTemplate", "mailMergeSource"]);
+
+function checkRelationship(part: string, relationship: Relationship): void {
+  const { type, target, isExternal } = relationship;
+  if (/vba|macro/i.test(type)) throw new InvalidFile("macros");
+
+  const isChartSource = linksChartToWorkbook(part, relationship);
+  const activeLabel = Object.hasOwn(activeParts, type) ? activeParts[type] : undefined;
+  if (activeLabel !== undefined && !isChartSource) throw new InvalidFile("active-content", activeLabel);
+
+  if (isHarmlessAddress(relationship)) return;
+  const isLocal = isLocalPath(target) && !isProgram(target);
+  const mayLeavePackage = isChartSource || localFileTypes.has(type);
+  if (!isLocal || (isExternal && !mayLeavePackage)) throw new InvalidFile("external-link", type);
+}
+
+function linksChartToWorkbook(part: string, { type, target, isExternal }: Relationship): boolean {
+  return type === "oleObject" && isExternal && part.startsWith("word/charts/") && /\.xlsx?$|^[\w ]+$/i.test(target);
+}
+
+function isHarmlessAddress({ type, target }: Relationship): boolean {
+  if (type === "hyperlink") return safeHyperlink.test(target) || pastedStub.test(target);
+  return type === "image" && pastedStub.test(target);
 }
 
 /** Fields that start a program or fetch another file. */
 const activeFieldPattern = /^\s*(DDEAUTO|DDE|INCLUDETEXT|INCLUDEPICTURE|INCLUDE|IMPORT|LINK|DATABASE|RD)\b/i;
 
+/** A field whose end has not been read yet. Its instruction comes first, and then its displayed result. */
+type OpenField = { instruction: string; inResult: boolean };
+
 /** Rejects a part with an active field, even if the field's name is split across runs or nested fields. */
 function checkFields(bytes: Buffer, budget: InspectionBudget) {
-  const openFields: { instruction: string; inResult: boolean }[] = [];
+  const openFields: OpenField[] = [];
   for (const tag of iterateXmlTags(bytes, budget)) {
     if (tag.name === "fldSimple") rejectActiveField(tag.attribute("instr") ?? "");
     if (tag.name === "instrText" && tag.kind === "open") {
@@ -124,20 +151,26 @@ function checkFields(bytes: Buffer, budget: InspectionBudget) {
       if (field) field.instruction += tag.text;
       else rejectActiveField(tag.text);
     }
-    if (tag.name !== "fldChar" || tag.kind === "close") continue;
-    const step = tag.attribute("fldCharType");
-    const field = openFields.at(-1);
-    if (step === "begin") {
-      // A field name computed by another field is only used for obfuscation.
-      if (field && !field.inResult && field.instruction.trim() === "") throw new InvalidFile("active-content", "field");
-      openFields.push({ instruction: "", inResult: false });
-    }
-    if (!field) continue;
-    if (step === "separate") field.inResult = true;
-    if (step === "separate" || step === "end") rejectActiveField(field.instruction);
-    if (step === "end") openFields.pop();
+    if (tag.name === "fldChar" && tag.kind !== "close") applyFieldMarker(tag.attribute("fldCharType"), openFields);
   }
+
   for (const { instruction } of openFields) rejectActiveField(instruction);
+}
+
+/** Opens a field, or checks the innermost one when its instruction is complete. */
+function applyFieldMarker(marker: string | undefined, openFields: OpenField[]): void {
+  const field = openFields.at(-1);
+  if (marker === "begin") {
+    // A field name computed by another field is only used for obfuscation.
+    if (field && !field.inResult && field.instruction.trim() === "") throw new InvalidFile("active-content", "field");
+    openFields.push({ instruction: "", inResult: false });
+    return;
+  }
+
+  if (!field) return;
+  if (marker === "separate") field.inResult = true;
+  if (marker === "separate" || marker === "end") rejectActiveField(field.instruction);
+  if (marker === "end") openFields.pop();
 }
 
 /** A pasted picture. Without the switch `\d` it is stored in the file, not fetched. */

@@ -37,13 +37,13 @@ export const extractWordText: WordTextReader = (bytes) => {
   }
 };
 
-const visibleTags = function* (tags: Iterable<XmlTag>): Generator<XmlTag> {
+function* visibleTags(tags: Iterable<XmlTag>): Generator<XmlTag> {
   let depth = 0;
   for (const tag of tags) {
     if (skippedElements.has(tag.name)) depth += { open: 1, close: -1, empty: 0 }[tag.kind];
     else if (depth === 0) yield tag;
   }
-};
+}
 
 const isOn = (tag: XmlTag): boolean => !["0", "false", "off"].includes(tag.attribute("val") ?? "");
 
@@ -52,11 +52,13 @@ function createTextCollector() {
   let text = "";
   let isBold = true;
   let run = { isBold: false, isHidden: false };
+
   const add = (tag: XmlTag): number => {
     if (tag.name === "r") run = { isBold: false, isHidden: false };
     if (tag.kind === "close") return 0;
     if (tag.name === "b") run.isBold = isOn(tag);
     if (tag.name === "vanish") run.isHidden = isOn(tag);
+
     const isText = tag.name === "t" && tag.kind === "open";
     const added = isText ? tag.readContent() : (characters.get(tag.name) ?? "");
     if (run.isHidden) return 0;
@@ -64,52 +66,77 @@ function createTextCollector() {
     text += added.slice(0, maxChars);
     return added.length;
   };
+
   const take = () => {
     const taken = { text: Prose.parse(text), isBold };
     [text, isBold, run] = ["", true, { isBold: false, isHidden: false }];
     return taken;
   };
+
   return { add, take };
 }
 
-/** A nested table becomes lines of the cell that holds it. */
+const countedElements = new Set(["p", "tr", "tc"]);
+
 function collectBlocks(tags: Iterable<XmlTag>): WordText {
   const blocks: WordBlock[] = [];
-  const collector = createTextCollector();
-  let rows: { lines: string[]; span: number }[][] = [];
-  let tableDepth = 0;
-  let chars = 0;
+  const text = createTextCollector();
+  const table = createTableCollector(blocks);
   const endParagraph = () => {
-    const paragraph = collector.take();
-    const cell = rows.at(-1)?.at(-1);
+    const paragraph = text.take();
     if (paragraph.text === "") return;
+    const cell = table.findCurrentCell();
     if (cell) cell.lines.push(paragraph.text);
     else blocks.push({ kind: "paragraph", ...paragraph });
   };
-  const endTable = () => {
-    if (rows.length > 0) blocks.push({ kind: "table", rows: rows.map((row) => row.map(toCell)) });
-    rows = [];
-  };
+
+  let chars = 0;
   for (const tag of tags) {
-    const { name, kind } = tag;
-    chars += collector.add(tag);
-    if (kind === "open" && ["p", "tr", "tc"].includes(name)) chars += elementChars;
+    chars += text.add(tag);
+    if (tag.kind === "open" && countedElements.has(tag.name)) chars += elementChars;
     if (chars > maxChars) break;
-    if (name === "p") endParagraph();
-    if (name === "tbl" && kind === "open") tableDepth += 1;
-    if (name === "tbl" && kind === "close" && (tableDepth -= 1) === 0) endTable();
-    if (tableDepth !== 1 || kind === "close") continue;
-    if (name === "tr" && kind === "open") rows.push([]);
-    if (name === "tc" && kind === "open") rows.at(-1)?.push({ lines: [], span: 1 });
-    const cell = rows.at(-1)?.at(-1);
-    if (name === "gridSpan" && cell) cell.span = Number(tag.attribute("val")) || 1;
+    if (tag.name === "p") endParagraph();
+    table.add(tag);
   }
+
   endParagraph();
-  endTable();
+  table.end();
   return { blocks, isTruncated: chars > maxChars };
 }
 
-const toCell = ({ lines, span }: { lines: readonly string[]; span: number }): WordCell => ({
+type OpenCell = { readonly lines: string[]; span: number };
+
+/** Appends each table to `blocks` when it ends. A nested table becomes lines of the cell that holds it. */
+function createTableCollector(blocks: WordBlock[]) {
+  let rows: OpenCell[][] = [];
+  let depth = 0;
+
+  const findCurrentCell = () => rows.at(-1)?.at(-1);
+
+  const end = () => {
+    if (rows.length > 0) blocks.push({ kind: "table", rows: rows.map((row) => row.map(toCell)) });
+    rows = [];
+  };
+
+  const add = (tag: XmlTag) => {
+    const { name, kind } = tag;
+    if (name === "tbl" && kind === "open") depth += 1;
+    if (name === "tbl" && kind === "close") {
+      depth -= 1;
+      if (depth === 0) end();
+    }
+    if (depth !== 1 || kind === "close") return;
+
+    if (name === "tr" && kind === "open") rows.push([]);
+    if (name === "tc" && kind === "open") rows.at(-1)?.push({ lines: [], span: 1 });
+    const cell = findCurrentCell();
+    if (name === "gridSpan" && cell) cell.span = Number(tag.attribute("val")) || 1;
+  };
+
+  return { add, end, findCurrentCell };
+}
+
+const toCell = ({ lines, span }: OpenCell): WordCell => ({
   text: lines.join("\n"),
   span,
 });

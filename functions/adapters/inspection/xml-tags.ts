@@ -12,7 +12,7 @@ export type XmlTag = {
 };
 
 /** Iterates over the XML tags of a Word part. Rejects a DOCTYPE, because it can define entities. */
-export const iterateXmlTags = function* (bytes: Buffer, budget: InspectionBudget): Generator<XmlTag> {
+export function* iterateXmlTags(bytes: Buffer, budget: InspectionBudget): Generator<XmlTag> {
   const xml = decodeXml(bytes);
   for (let offset = xml.indexOf("<"); offset >= 0;) {
     budget.spend();
@@ -22,25 +22,32 @@ export const iterateXmlTags = function* (bytes: Buffer, budget: InspectionBudget
       continue;
     }
     if (xml.startsWith("<!", offset)) throw new InvalidFile("doctype");
+
     const end = findTagEnd(xml, offset);
     const next = xml.indexOf("<", end);
     const inner = xml.slice(offset + 1, end - 1);
     const name = /^\/?([^\s/>]+)/.exec(inner)?.[1] ?? "";
     yield {
       name: localName(name),
-      kind: inner.startsWith("/") ? "close" : inner.endsWith("/") ? "empty" : "open",
+      kind: readTagKind(inner),
       attribute: (attributeName) => readAttribute(inner, attributeName),
       text: localName(name) === "instrText" ? readFieldText(xml, end, next) : "",
       readContent: () => decodeXmlEntities(xml.slice(end, next < 0 ? undefined : next)),
     };
     offset = next;
   }
-};
+}
+
+function readTagKind(inner: string): XmlTag["kind"] {
+  if (inner.startsWith("/")) return "close";
+  return inner.endsWith("/") ? "empty" : "open";
+}
 
 function decodeXml(bytes: Buffer): string {
   const isUtf16 = (bytes[0] === 0xff && bytes[1] === 0xfe) || bytes[1] === 0;
   const isBigEndian = (bytes[0] === 0xfe && bytes[1] === 0xff) || bytes[0] === 0;
   if (isBigEndian) throw new InvalidFile("damaged", "encoding");
+
   const xml = bytes.toString(isUtf16 ? "utf16le" : "utf8");
   const declared = /^\uFEFF?<\?xml[^>]*encoding\s*=\s*["']([^"']+)["']/.exec(xml)?.[1] ?? "utf-8";
   const expected = isUtf16 ? /^utf-16(le)?$/i : /^(utf-8|us-ascii|iso-8859-1|windows-125\d)$/i;

@@ -29,6 +29,7 @@ export function buildDataTable(table: WordTable): Table {
   const { columns, rows, total } = table;
   const isNumeric = columns.map((_, column) => rows.every((row) => typeof row[column] === "number"));
   const widths = computeColumnWidths(table, isNumeric);
+
   const buildRow = (cells: readonly SheetCell[], kind: "header" | "data" | "total"): TableRow =>
     new TableRow({
       cantSplit: true,
@@ -36,10 +37,12 @@ export function buildDataTable(table: WordTable): Table {
       children: widths.map((width, column) => {
         const cell = cells[column] ?? "";
         const text = typeof cell === "number" ? cell.toLocaleString("vi-VN") : cell;
-        const alignment = kind === "header" ? "center" : isNumeric[column] === true ? "right" : "left";
+        const bodyAlignment = isNumeric[column] === true ? "right" : "left";
+        const alignment = kind === "header" ? "center" : bodyAlignment;
         return buildCell(width, [textParagraph(text, { alignment }, { bold: kind !== "data", ...fontSize(12) })]);
       }),
     });
+
   return new Table({
     width: { size: textWidth, type: "dxa" },
     columnWidths: widths,
@@ -62,6 +65,7 @@ function computeColumnWidths({ columns, rows, shares: given }: WordTable, isNume
       const lengths = [title, ...rows.map((row) => row[column])].map((cell) => String(cell ?? "").length);
       return Math.min(40, Math.max(16, ...lengths));
     });
+
   const totalShares = shares.reduce((sum, share) => sum + share, 0);
   const remaining = textWidth - numberColumnWidth * isNumeric.filter(Boolean).length;
   return shares.map((share) => (share === 0 ? numberColumnWidth : Math.floor((remaining * share) / totalShares)));

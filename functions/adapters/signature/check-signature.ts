@@ -54,14 +54,16 @@ export async function verifyPdfSignature(pdf: Uint8Array): Promise<SignatureChec
     ...claims,
     stamp: undefined,
   };
+
   if (!range) return invalidResult;
   const contents = Buffer.from(pdf.subarray(range.start, range.end)).toString("latin1");
   if (!/^<(?:[0-9a-f]{2})+>$/u.test(contents)) return invalidResult;
-  const signed = createHash("sha256")
+
+  const signedBytesHash = createHash("sha256")
     .update(pdf.subarray(0, range.start))
     .update(pdf.subarray(range.end, range.signedLength));
   try {
-    const cms = await verifyCms(Buffer.from(contents.slice(1, -1), "hex"), signed.digest());
+    const cms = await verifyCms(Buffer.from(contents.slice(1, -1), "hex"), signedBytesHash.digest());
     const { valid, certificates } = cms;
     return {
       valid,

@@ -24,16 +24,19 @@ export const checkSignedCopy: SignedCopyChecker = async ({ signed, drawn, at }) 
     return { outcome: (await showsSamePages(signed, drawn)) ? "original" : "unsigned" };
   }
   if (ranges.length > maxSignatures) return { outcome: "unsupported" };
+
   const results = ranges.map((range) => verifyRange(signed, range));
   for (const outcome of ["broken", "unsupported"] as const)
     if (results.some((result) => result.outcome === outcome)) return { outcome };
-  const certificates = results.flatMap((result) => (result.outcome === "signed" ? [result.certificate] : []));
+  const certificates = listCertificates(results);
   if (certificates.length === 0) return { outcome: "unsigned" };
   if (ranges.at(-1)?.signedLength !== signed.length) return { outcome: "appended" };
+
   const now = new Date(at);
   if (certificates.some(({ notBefore, notAfter }) => now < notBefore.value || now > notAfter.value))
     return { outcome: "certificate-period" };
   if (!certificates.every(allowsSigning)) return { outcome: "certificate-usage" };
+
   // A signature over an earlier revision must cover these pages too, not only the final file.
   for (const { signedLength } of ranges)
     if (!(await showsSamePages(signed.subarray(0, signedLength), drawn))) return { outcome: "other-document" };
@@ -43,34 +46,48 @@ export const checkSignedCopy: SignedCopyChecker = async ({ signed, drawn, at }) 
 /** Reports everything about a signed copy, where `checkSignedCopy` stops at the first problem. */
 export const inspectSignedCopy: SignedCopyInspector = async ({ signed, drawn, isBlank }) => {
   const ranges = findByteRanges(signed);
-  const results = ranges.slice(0, maxSignatures).map((range) => verifyRange(signed, range));
-  const has = (wanted: ForeignCmsResult["outcome"]) => results.some(({ outcome }) => outcome === wanted);
-  const lengths = new Set([...ranges.slice(0, maxSignatures).map(({ signedLength }) => signedLength), signed.length]);
-  const [first = signed, ...later] = [...lengths].map((length) => signed.subarray(0, length));
-  const compare = async (revision: Uint8Array, earlier: Uint8Array) => {
-    if (await showsSamePages(revision, earlier)) return "same";
-    return isBlank && (await showsSamePages(revision, earlier, { ignoresLetterhead: true })) ? "filled-in" : "changed";
-  };
-  const atFirst = await compare(first, drawn);
-  const afterwards: (typeof atFirst)[] = [];
-  for (const revision of later) afterwards.push(await compare(revision, atFirst === "changed" ? first : drawn));
+  const checkedRanges = ranges.slice(0, maxSignatures);
+  const results = checkedRanges.map((range) => verifyRange(signed, range));
+  const hasOutcome = (wanted: ForeignCmsResult["outcome"]) => results.some(({ outcome }) => outcome === wanted);
+
+  const [first = signed, ...later] = listRevisions(signed, checkedRanges);
+  const atFirst = await comparePages(first, drawn, isBlank);
+  const hasOtherPages = atFirst === "changed";
+  const afterwards: PageComparison[] = [];
+  for (const revision of later) afterwards.push(await comparePages(revision, hasOtherPages ? first : drawn, isBlank));
+
   return {
-    isBroken: has("broken") || (ranges.length === 0 && Buffer.from(signed).includes("/ByteRange")),
-    hasUnsupported: has("unsupported") || ranges.length > maxSignatures,
+    isBroken: hasOutcome("broken") || (ranges.length === 0 && Buffer.from(signed).includes("/ByteRange")),
+    hasUnsupported: hasOutcome("unsupported") || ranges.length > maxSignatures,
     hasAppendedData: ranges.length > 0 && ranges.at(-1)?.signedLength !== signed.length,
-    isScan: atFirst === "changed" && (await isScan(first)),
-    hasOtherPages: atFirst === "changed",
+    isScan: hasOtherPages && (await isScan(first)),
+    hasOtherPages,
     isChangedAfterSigning: afterwards.includes("changed"),
     isFilledIn: [atFirst, ...afterwards].includes("filled-in"),
-    certificates: results
-      .flatMap((result) => (result.outcome === "signed" ? [result.certificate] : []))
-      .map((certificate) => ({
-        claims: readClaims(certificate),
-        validFrom: toDay(certificate.notBefore.value),
-        allowsSigning: allowsSigning(certificate),
-      })),
+    certificates: listCertificates(results).map((certificate) => ({
+      claims: readClaims(certificate),
+      validFrom: toDay(certificate.notBefore.value),
+      allowsSigning: allowsSigning(certificate),
+    })),
   };
 };
+
+/** Returns the file as it was at each signature, and as it is now. */
+function listRevisions(pdf: Uint8Array, ranges: readonly SignedRange[]): Uint8Array[] {
+  const lengths = new Set([...ranges.map(({ signedLength }) => signedLength), pdf.length]);
+  return [...lengths].map((length) => pdf.subarray(0, length));
+}
+
+/** `filled-in` means that only the letterhead differs, which the office completes on a blank document. */
+type PageComparison = "changed" | "filled-in" | "same";
+
+async function comparePages(revision: Uint8Array, earlier: Uint8Array, isBlank: boolean): Promise<PageComparison> {
+  if (await showsSamePages(revision, earlier)) return "same";
+  return isBlank && (await showsSamePages(revision, earlier, { ignoresLetterhead: true })) ? "filled-in" : "changed";
+}
+
+const listCertificates = (results: readonly ForeignCmsResult[]): Certificate[] =>
+  results.flatMap((result) => (result.outcome === "signed" ? [result.certificate] : []));
 
 function verifyRange(pdf: Uint8Array, { start, end, signedLength }: SignedRange): ForeignCmsResult {
   const gap = Buffer.from(pdf.subarray(start, end)).toString("latin1");

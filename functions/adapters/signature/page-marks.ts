@@ -38,44 +38,116 @@ export function listMarks(
   seenForms = new Set<PDFRawStream>(),
 ): Mark[] {
   const marks: Mark[] = [];
-  const saved: Matrix[] = [];
-  let [matrix, line, leading, name] = [start, identity, 0, ""];
-  let operands: number[] = [];
-  const yOf = (x: number, y: number) => multiply([1, 0, 0, 1, x, y], matrix)[5] ?? 0;
-  const lowestOf = (x: number, y: number, width: number, height: number) =>
-    Math.min(yOf(x, y), yOf(x + width, y), yOf(x, y + height), yOf(x + width, y + height));
-  const drawObject = () => {
-    const object = resources?.lookupMaybe(PDFName.of("XObject"), PDFDict)?.lookup(PDFName.of(name));
-    if (!(object instanceof PDFRawStream) || seenForms.has(object)) return;
-    const [a = 1, b = 0, c = 0, d = 1] = matrix;
-    if (object.dict.lookup(PDFName.of("Subtype")) === PDFName.of("Image")) {
-      marks.push({ y: lowestOf(0, 0, 1, 1), pictureArea: Math.abs(a * d - b * c) });
-      return;
-    }
-    const entries = object.dict.lookupMaybe(PDFName.of("Matrix"), PDFArray)?.asArray() ?? [];
-    const own = entries.map((entry) => (entry instanceof PDFNumber ? entry.asNumber() : 0));
-    const inner = object.dict.lookupMaybe(PDFName.of("Resources"), PDFDict) ?? resources;
-    for (const mark of listMarks(readOperators(object), inner, multiply(own, matrix), seenForms.add(object)))
-      marks.push(mark);
-  };
-  for (const [token] of operators.matchAll(tokenPattern)) {
-    if (token.startsWith("/")) name = token.slice(1);
-    if (/^[-+.\d]/u.test(token)) operands.push(Number(token));
-    if (!/^[a-z'"]/iu.test(token)) continue;
-    const [x = 0, y = 0, width = 0, height = 0] = operands;
-    if (token === "q") saved.push(matrix);
-    if (token === "Q") matrix = saved.pop() ?? start;
-    if (token === "cm") matrix = multiply(operands, matrix);
-    if (token === "BT" || token === "Tm") line = token === "BT" ? identity : operands;
-    if (token === "TL" || token === "TD") leading = token === "TL" ? x : -y;
-    if (token === "Td" || token === "TD") line = multiply([1, 0, 0, 1, x, y], line);
-    if (["T*", "'", '"'].includes(token)) line = multiply([1, 0, 0, 1, 0, -leading], line);
-    if (["Tj", "TJ", "'", '"'].includes(token)) marks.push({ y: yOf(line[4] ?? 0, line[5] ?? 0) });
-    if (["m", "l", "c", "v", "y"].includes(token)) marks.push({ y: yOf(operands.at(-2) ?? 0, operands.at(-1) ?? 0) });
-    if (token === "re") marks.push({ y: lowestOf(x, y, width, height) });
-    if (token === "BI" || token === "sh") marks.push({ y: lowestOf(0, 0, 1, 1) });
-    if (token === "Do") drawObject();
-    operands = [];
+  const savedMatrices: Matrix[] = [];
+  let matrix = start;
+  let text: TextPosition = { line: identity, leading: 0 };
+
+  for (const operation of iterateOperations(operators)) {
+    const { operator, operands, lastName } = operation;
+    if (operator === "q") savedMatrices.push(matrix);
+    if (operator === "Q") matrix = savedMatrices.pop() ?? start;
+    if (operator === "cm") matrix = multiply(operands, matrix);
+    text = moveText(text, operation);
+
+    const y = findDrawnY(operation, matrix, text);
+    if (y !== undefined) marks.push({ y });
+    if (operator === "Do") for (const mark of listObjectMarks(lastName, resources, matrix, seenForms)) marks.push(mark);
   }
   return marks;
 }
+
+type Operation = {
+  readonly operator: string;
+  /** Only the numeric operands. */
+  readonly operands: readonly number[];
+  /** The last PDF name before the operator, without its slash. */
+  readonly lastName: string;
+};
+
+function* iterateOperations(operators: string): Generator<Operation> {
+  let operands: number[] = [];
+  let lastName = "";
+  for (const [token] of operators.matchAll(tokenPattern)) {
+    if (token.startsWith("/")) lastName = token.slice(1);
+    if (/^[-+.\d]/u.test(token)) operands.push(Number(token));
+    if (!/^[a-z'"]/iu.test(token)) continue;
+
+    yield { operator: token, operands, lastName };
+    operands = [];
+  }
+}
+
+/** The start of the current line of text, and the distance to the next line. */
+type TextPosition = { readonly line: Matrix; readonly leading: number };
+
+function moveText(position: TextPosition, { operator, operands }: Operation): TextPosition {
+  const { line, leading } = position;
+  const [x = 0, y = 0] = operands;
+  switch (operator) {
+    case "BT":
+      return { line: identity, leading };
+    case "Tm":
+      return { line: operands, leading };
+    case "TL":
+      return { line, leading: x };
+    case "Td":
+      return { line: translate(line, x, y), leading };
+    case "TD":
+      return { line: translate(line, x, y), leading: -y };
+    case "T*":
+    case "'":
+    case '"':
+      return { line: translate(line, 0, -leading), leading };
+    default:
+      return position;
+  }
+}
+
+const textOperators = new Set(["Tj", "TJ", "'", '"']);
+const pathOperators = new Set(["m", "l", "c", "v", "y"]);
+
+/** A picture fills this rectangle of its own coordinates. */
+const unitSquare = [0, 0, 1, 1];
+
+/** Returns where on the page an operation draws text, a path, an inline picture or a shading. */
+function findDrawnY({ operator, operands }: Operation, matrix: Matrix, { line }: TextPosition): number | undefined {
+  if (textOperators.has(operator)) return toPageY(matrix, line[4] ?? 0, line[5] ?? 0);
+  if (pathOperators.has(operator)) return toPageY(matrix, operands.at(-2) ?? 0, operands.at(-1) ?? 0);
+  if (operator === "re") return findLowestY(matrix, operands);
+  if (operator === "BI" || operator === "sh") return findLowestY(matrix, unitSquare);
+  return undefined;
+}
+
+/** Returns what the picture or form with this resource name draws. */
+function listObjectMarks(
+  name: string,
+  resources: PDFDict | undefined,
+  matrix: Matrix,
+  seenForms: Set<PDFRawStream>,
+): Mark[] {
+  const object = resources?.lookupMaybe(PDFName.of("XObject"), PDFDict)?.lookup(PDFName.of(name));
+  if (!(object instanceof PDFRawStream) || seenForms.has(object)) return [];
+
+  if (object.dict.lookup(PDFName.of("Subtype")) === PDFName.of("Image")) {
+    const [a = 1, b = 0, c = 0, d = 1] = matrix;
+    return [{ y: findLowestY(matrix, unitSquare), pictureArea: Math.abs(a * d - b * c) }];
+  }
+
+  const entries = object.dict.lookupMaybe(PDFName.of("Matrix"), PDFArray)?.asArray() ?? [];
+  const formMatrix = entries.map((entry) => (entry instanceof PDFNumber ? entry.asNumber() : 0));
+  const formResources = object.dict.lookupMaybe(PDFName.of("Resources"), PDFDict) ?? resources;
+  return listMarks(readOperators(object), formResources, multiply(formMatrix, matrix), seenForms.add(object));
+}
+
+function findLowestY(matrix: Matrix, [x = 0, y = 0, width = 0, height = 0]: readonly number[]): number {
+  return Math.min(
+    toPageY(matrix, x, y),
+    toPageY(matrix, x + width, y),
+    toPageY(matrix, x, y + height),
+    toPageY(matrix, x + width, y + height),
+  );
+}
+
+const toPageY = (matrix: Matrix, x: number, y: number): number => translate(matrix, x, y)[5] ?? 0;
+
+const translate = (matrix: Matrix, x: number, y: number): Matrix => multiply([1, 0, 0, 1, x, y], matrix);

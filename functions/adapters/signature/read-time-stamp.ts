@@ -33,10 +33,12 @@ export function readTimeStamp(token: Uint8Array): TimeStamp {
   if (!info || others.length > 0 || inner.eContentType !== oid.timeStampInfo || !inner.eContent) {
     throw new TypeError("Data is not an RFC 3161 time stamp token");
   }
+
   const body = new Uint8Array(inner.eContent.getValue());
   const tokenInfo = new TSTInfo({ schema: fromBER(body).result });
   const imprint = tokenInfo.messageImprint;
   if (imprint.hashAlgorithm.algorithmId !== oid.sha256) throw new TypeError("Time stamp imprint does not use SHA-256");
+
   const certificates = (signed.certificates ?? []).filter((entry) => entry instanceof Certificate);
   const signerCertificate = certificates.find((entry) => isSignerCertificate(entry, info));
   return {

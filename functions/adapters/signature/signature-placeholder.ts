@@ -20,9 +20,29 @@ export async function addSignaturePlaceholder(
     updateMetadata: false,
     parseSpeed: ParseSpeeds.Fastest,
   });
+  addEmptySignature(document, metadata, length);
+
+  const bytes = await document.save({
+    // An incremental update must use the same cross-reference format as the original file.
+    useObjectStreams: document.context.pdfFileDetails.useObjectStreams,
+    addDefaultPage: false,
+    updateFieldAppearances: false,
+    objectsPerTick: Number.POSITIVE_INFINITY,
+  });
+
+  const contentsRange = findContentsRange(bytes, pdf.length, length);
+  setByteRange(bytes, pdf.length, contentsRange);
+  return { bytes, contentsRange };
+}
+
+const valueKey = PDFName.of("V");
+
+/** Fills the first empty signature field, or a new one. The first signature also certifies the document. */
+function addEmptySignature(document: PDFDocument, metadata: SignatureMetadata, length: number): void {
   const { context } = document;
   const fields = getSignatureFields(document);
-  const certifies = fields.every((field) => !field.has(valueKey));
+  const isFirstSignature = fields.every((field) => !field.has(valueKey));
+
   const signature = context.register(
     context.obj({
       Type: "Sig",
@@ -33,25 +53,14 @@ export async function addSignaturePlaceholder(
       M: PDFString.of(formatPdfDate(metadata.at)),
       Reason: PDFHexString.fromText(metadata.reason),
       Name: PDFHexString.fromText(metadata.name),
-      ...(certifies && { Reference: [furtherSignaturesOnly] }),
+      ...(isFirstSignature && { Reference: [furtherSignaturesOnly] }),
     }),
   );
-  if (certifies) document.catalog.set(PDFName.of("Perms"), context.obj({ DocMDP: signature }));
+  if (isFirstSignature) document.catalog.set(PDFName.of("Perms"), context.obj({ DocMDP: signature }));
+
   const emptyField = fields.find((field) => !field.has(valueKey));
   (emptyField ?? addSignatureField(document, fields.length + 1)).set(valueKey, signature);
-  const bytes = await document.save({
-    // An incremental update must use the same cross-reference format as the original file.
-    useObjectStreams: context.pdfFileDetails.useObjectStreams,
-    addDefaultPage: false,
-    updateFieldAppearances: false,
-    objectsPerTick: Number.POSITIVE_INFINITY,
-  });
-  const contentsRange = findContentsRange(bytes, pdf.length, length);
-  setByteRange(bytes, pdf.length, contentsRange);
-  return { bytes, contentsRange };
 }
-
-const valueKey = PDFName.of("V");
 
 /** DocMDP level 2: the first signature permits only form filling and further signatures. */
 const furtherSignaturesOnly = {

@@ -105,25 +105,33 @@ function validateImage(name: string, png: Uint8Array, printedSize: PrintedSize):
     return [`${name} is not a PNG: export the image as a PNG with a transparent background`];
   }
   if (file.length > maxImageBytes) return [`${name} is ${file.length} bytes; the maximum is ${maxImageBytes}`];
+
   const [width, height] = [file.readUInt32BE(16), file.readUInt32BE(20)];
   const [depth, colours, , , interlaced] = file.subarray(24, 29);
   if (depth !== 8 || colours !== 6 || interlaced !== 0) {
     return [`${name} must be RGBA with 8 bits per channel and not interlaced`];
   }
-  const ratio = (width / height) * (printedSize.height / printedSize.width);
-  const density = width / printedSize.width;
+
   return [
-    ...(ratio > 0.98 && ratio < 1.02
-      ? []
-      : [
-          `${name} is ${width} × ${height} pixels, which does not match its printed shape of ${printedSize.width} × ${printedSize.height} mm`,
-        ]),
-    ...(density >= minPixelsPerMm && density <= maxPixelsPerMm
-      ? []
-      : [
-          `${name} is ${width} pixels wide; it must be between ${minPixelWidth(printedSize)} and ${maxPixelWidth(printedSize)}`,
-        ]),
+    ...validateShape(name, width, height, printedSize),
+    ...validateResolution(name, width, printedSize),
     ...(hasTransparentCorners(file, width) ? [] : [`${name} has no transparent background`]),
+  ];
+}
+
+function validateShape(name: string, width: number, height: number, printedSize: PrintedSize): string[] {
+  const stretch = (width / height) * (printedSize.height / printedSize.width);
+  if (stretch > 0.98 && stretch < 1.02) return [];
+  return [
+    `${name} is ${width} × ${height} pixels, which does not match its printed shape of ${printedSize.width} × ${printedSize.height} mm`,
+  ];
+}
+
+function validateResolution(name: string, width: number, printedSize: PrintedSize): string[] {
+  const pixelsPerMm = width / printedSize.width;
+  if (pixelsPerMm >= minPixelsPerMm && pixelsPerMm <= maxPixelsPerMm) return [];
+  return [
+    `${name} is ${width} pixels wide; it must be between ${minPixelWidth(printedSize)} and ${maxPixelWidth(printedSize)}`,
   ];
 }
 
@@ -139,15 +147,22 @@ function hasTransparentCorners(file: Buffer, width: number): boolean {
   } catch {
     return false;
   }
+
   const [filter = 0] = row;
   const alpha: number[] = [];
   for (let offset = 4; offset < row.length; offset += 4) {
-    const left = alpha.at(-1) ?? 0;
-    // With no row above, the Paeth filter predicts the left byte, and the Average filter half of it.
-    const predicted = filter === 1 || filter === 4 ? left : filter === 3 ? left >> 1 : 0;
+    const predicted = predictInFirstRow(filter, alpha.at(-1) ?? 0);
     alpha.push(((row[offset] ?? 0) + predicted) & 0xff);
   }
   return alpha.length === width && alpha[0] === 0 && alpha.at(-1) === 0;
+}
+
+const pngFilters = { sub: 1, average: 3, paeth: 4 };
+
+/** With no row above, the Paeth filter predicts the left byte, and the Average filter half of it. */
+function predictInFirstRow(filter: number, left: number): number {
+  if (filter === pngFilters.sub || filter === pngFilters.paeth) return left;
+  return filter === pngFilters.average ? left >> 1 : 0;
 }
 
 function extractImageData(file: Buffer): Buffer {

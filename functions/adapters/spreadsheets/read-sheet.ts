@@ -27,58 +27,125 @@ const maxRanges = 200_000;
 /** Reads the displayed cells of a worksheet, with its merged and hidden ranges. */
 export async function readSheet(entry: ZipEntry, workbook: WorkbookContext, budget: TableBudget): Promise<Table> {
   const { rows, add } = budget.collectRows();
-  const merges: MergedRange[] = [];
-  const hiddenColumns: ColumnRange[] = [];
-  let [number, column, hidden, isRowStruck] = [0, -1, false, false];
-  let struck: Record<number, TableCell> | undefined;
-  const strikeRules = new Set<string>();
-  let ruleRange = "";
-  const runs = createRunCollector(budget);
-  let cells: (TableCell | undefined)[] = [];
-  let stored: StoredCell = { type: "n", style: 0, isStruck: false, hasFormula: false, value: undefined };
+  const cells = createCellReader(workbook, budget, add);
+  const ranges = createRangeReader(workbook);
+
   const open = (name: string, attribute: AttributeReader): void => {
-    runs.open(name, attribute);
-    const hasStruckStyle = (): boolean => workbook.styles[Number(attribute("s") ?? 0)]?.struck === true;
-    if (name === "c") {
-      // Programs differ on whether a cell without a style shows its row's. Leaving it out is noted; reading it is not.
-      const isStruck = hasStruckStyle() || (isRowStruck && attribute("s") === undefined);
-      column = parseAddress(attribute("r"))?.column ?? column + 1;
-      const style = Number(attribute("s") ?? 0);
-      stored = { type: attribute("t") ?? "n", style, isStruck, hasFormula: false, value: undefined };
-    } else if (name === "row") {
-      const next = Number(attribute("r") ?? number + 1);
-      if (!Number.isSafeInteger(next) || next <= number) throw new InvalidFile("damaged", "row");
-      [number, column, hidden, cells] = [next, -1, isHidden(attribute, "ht"), []];
-      [isRowStruck, struck] = [hasStruckStyle(), undefined];
-    } else if (name === "col" && isHidden(attribute, "width"))
-      hiddenColumns.push({
-        left: Number(attribute("min")) - 1,
-        right: Number(attribute("max")) - 1,
-      });
-    else if (name === "mergeCell") merges.push(...parseRange(attribute("ref")));
-    else if (name === "conditionalFormatting") ruleRange = copyCellText(attribute("sqref")?.slice(0, 80) ?? "");
-    else if (name === "cfRule" && workbook.struckConditions.has(Number(attribute("dxfId")))) strikeRules.add(ruleRange);
-    if (column >= maxColumns || hiddenColumns.length > maxColumns || merges.length + strikeRules.size > maxRanges)
-      throw new InvalidFile("decompression-bomb", "ranges");
+    cells.open(name, attribute);
+    ranges.open(name, attribute);
   };
-  const close = (name: string, text: string, parent: string): void => {
-    runs.close(name, text, parent);
-    if (name === "v") {
-      budget.spendText(text);
-      stored.value = (stored.value ?? "") + text;
-    } else if (name === "f") stored.hasFormula = true;
-    else if (name === "c") {
-      const [cell, removed] = displayCell(stored, runs.take(), workbook);
-      if (stored.type === "s") for (const part of [cell, removed]) if (typeof part === "string") budget.spendText(part);
-      if (cell !== "") cells[column] = cell;
-      if (removed !== "") (struck ??= {})[column] = removed;
-    } else if (name === "row" && (cells.length > 0 || struck))
-      // The copy has no spare capacity.
-      add({ number, cells: cells.slice(), ...(hidden && { hidden }), ...(struck && { struck }) });
-  };
-  await streamXml(entry, budget, { open, close });
+  await streamXml(entry, budget, { open, close: cells.close });
+
+  const { merges, hiddenColumns, strikeRules } = ranges;
   return { rows, merges, hiddenColumns, strikeRules: [...strikeRules], delimited: false };
 }
+
+/** The row that is being read. */
+type OpenRow = {
+  readonly number: number;
+  readonly hidden: boolean;
+  readonly isStruck: boolean;
+  readonly cells: (TableCell | undefined)[];
+  /** The struck-out text, by column. */
+  struck?: Record<number, TableCell>;
+};
+
+/** Listens to a sheet's rows and cells, and passes each row that has content to `addRow`. */
+function createCellReader(
+  workbook: WorkbookContext,
+  budget: TableBudget,
+  addRow: (row: Table["rows"][number]) => void,
+) {
+  const runs = createRunCollector(budget);
+  let row: OpenRow = { number: 0, hidden: false, isStruck: false, cells: [] };
+  let column = -1;
+  let stored: StoredCell = { type: "n", style: 0, isStruck: false, hasFormula: false, value: undefined };
+
+  const open = (name: string, attribute: AttributeReader): void => {
+    runs.open(name, attribute);
+    if (name === "row") {
+      row = startRow(attribute, row.number, workbook);
+      column = -1;
+    } else if (name === "c") {
+      column = parseAddress(attribute("r"))?.column ?? column + 1;
+      if (column >= maxColumns) throw new InvalidFile("decompression-bomb", "ranges");
+      stored = startCell(attribute, row, workbook);
+    }
+  };
+
+  const addValue = (text: string): void => {
+    budget.spendText(text);
+    stored.value = (stored.value ?? "") + text;
+  };
+
+  const endCell = (): void => {
+    const [cell, removed] = displayCell(stored, runs.take(), workbook);
+    const isSharedString = stored.type === "s";
+    if (isSharedString) for (const part of [cell, removed]) if (typeof part === "string") budget.spendText(part);
+    if (cell !== "") row.cells[column] = cell;
+    if (removed !== "") (row.struck ??= {})[column] = removed;
+  };
+
+  const endRow = (): void => {
+    const { number, cells, hidden, struck } = row;
+    if (cells.length === 0 && !struck) return;
+    // A copy takes less memory than the array that grew, because it has no spare capacity.
+    addRow({ number, cells: cells.slice(), ...(hidden && { hidden }), ...(struck && { struck }) });
+  };
+
+  const close = (name: string, text: string, parent: string): void => {
+    runs.close(name, text, parent);
+    if (name === "v") addValue(text);
+    else if (name === "f") stored.hasFormula = true;
+    else if (name === "c") endCell();
+    else if (name === "row") endRow();
+  };
+
+  return { open, close };
+}
+
+function startRow(attribute: AttributeReader, previousNumber: number, workbook: WorkbookContext): OpenRow {
+  const number = Number(attribute("r") ?? previousNumber + 1);
+  if (!Number.isSafeInteger(number) || number <= previousNumber) throw new InvalidFile("damaged", "row");
+  return { number, hidden: isHidden(attribute, "ht"), isStruck: hasStruckStyle(attribute, workbook), cells: [] };
+}
+
+function startCell(attribute: AttributeReader, row: OpenRow, workbook: WorkbookContext): StoredCell {
+  // Programs differ on whether a cell without a style shows its row's. Treating the cell as struck out is the safer
+  // choice, because the user is told about text that was left out.
+  const inheritsStrike = row.isStruck && attribute("s") === undefined;
+  return {
+    type: attribute("t") ?? "n",
+    style: Number(attribute("s") ?? 0),
+    isStruck: hasStruckStyle(attribute, workbook) || inheritsStrike,
+    hasFormula: false,
+    value: undefined,
+  };
+}
+
+/** Listens to a sheet's merged cells, its hidden columns, and the conditional formats that strike text out. */
+function createRangeReader({ struckConditions }: WorkbookContext) {
+  const merges: MergedRange[] = [];
+  const hiddenColumns: ColumnRange[] = [];
+  const strikeRules = new Set<string>();
+  let ruleRange = "";
+
+  const open = (name: string, attribute: AttributeReader): void => {
+    if (name === "col" && isHidden(attribute, "width"))
+      hiddenColumns.push({ left: Number(attribute("min")) - 1, right: Number(attribute("max")) - 1 });
+    if (name === "mergeCell") merges.push(...parseRange(attribute("ref")));
+    if (name === "conditionalFormatting") ruleRange = copyCellText(attribute("sqref")?.slice(0, 80) ?? "");
+    if (name === "cfRule" && struckConditions.has(Number(attribute("dxfId")))) strikeRules.add(ruleRange);
+
+    if (hiddenColumns.length > maxColumns || merges.length + strikeRules.size > maxRanges)
+      throw new InvalidFile("decompression-bomb", "ranges");
+  };
+
+  return { open, merges, hiddenColumns, strikeRules };
+}
+
+const hasStruckStyle = (attribute: AttributeReader, { styles }: WorkbookContext): boolean =>
+  styles[Number(attribute("s") ?? 0)]?.struck === true;
 
 const isHidden = (attribute: AttributeReader, size: "ht" | "width"): boolean =>
   isTrue(attribute("hidden")) || Number(attribute(size)) === 0;

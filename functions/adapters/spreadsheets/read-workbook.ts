@@ -4,7 +4,7 @@ import { InvalidFile } from "../inspection/invalid-file.ts";
 import { readZipEntries, readZipEntry, streamZipEntry, type ZipEntry } from "../inspection/zip-entries.ts";
 import { type CellFormatter, createCellFormatter } from "./display-cell.ts";
 import { type CellStyle, readSheet, type WorkbookContext } from "./read-sheet.ts";
-import { copyCellText, isTrue, streamXml } from "./stream-xml.ts";
+import { type AttributeReader, copyCellText, isTrue, streamXml } from "./stream-xml.ts";
 import type { TableBudget } from "./table-limits.ts";
 import { createRunCollector, isStrikeOn, type RichText } from "./text-runs.ts";
 
@@ -27,30 +27,57 @@ export async function readWorkbook(
   const byName = new Map(entries.map((entry) => [entry.name.toLowerCase(), entry]));
   const findPart: PartFinder = (path) => byName.get(path.toLowerCase());
   if (!findPart("xl/workbook.xml")) return { outcome: nameOtherArchive(findPart, budget) };
+
   const { sheets, activeIndex, ...settings } = await readSheetList(findPart, budget);
   const context = {
     ...settings,
     strings: await readSharedStrings(findPart("xl/sharedStrings.xml"), budget),
     ...(await readStyles(findPart("xl/styles.xml"), settings.uses1904Dates, budget)),
   };
-  const active = sheets[activeIndex];
-  const visible = sheets
-    .filter(({ hidden }) => !hidden)
-    .filter(({ name }, index) => index === 0 || !helpSheets.includes(name.normalize("NFC")))
-    .toSorted((one, other) => Number(other === active) - Number(one === active));
-  let best: { sheet: SheetEntry; table: Table; score: number } | undefined;
-  for (const sheet of visible) {
-    const table = await readSheet(sheet.entry, context, budget);
-    const candidate = { sheet, table, score: score(table) };
-    if (!best || candidate.score > best.score) best = candidate;
-    if (best.score === 1) break;
-  }
-  if (!best) throw new InvalidFile("damaged", "no-sheet");
+
+  const candidates = listCandidateSheets(sheets, activeIndex, helpSheets);
+  const best = await readBestSheet(candidates, score, context, budget);
+
   const otherSheets: string[] = [];
-  for (const sheet of visible)
+  for (const sheet of candidates)
     if (sheet !== best.sheet && (await hasCells(sheet.entry, budget))) otherSheets.push(sheet.name);
   const hiddenSheets = sheets.filter(({ hidden }) => hidden).map(({ name }) => name);
   return { outcome: "read", ...best.table, hiddenSheets, otherSheets };
+}
+
+/** Returns the visible sheets, the active one first. A help sheet is left out unless it is the first visible one. */
+function listCandidateSheets(
+  sheets: readonly SheetEntry[],
+  activeIndex: number,
+  helpSheets: TableSearch["helpSheets"],
+): SheetEntry[] {
+  const active = sheets[activeIndex];
+  return sheets
+    .filter(({ hidden }) => !hidden)
+    .filter(({ name }, index) => index === 0 || !helpSheets.includes(name.normalize("NFC")))
+    .toSorted((one, other) => Number(other === active) - Number(one === active));
+}
+
+type ScoredSheet = { readonly sheet: SheetEntry; readonly table: Table; readonly score: number };
+
+const perfectScore = 1;
+
+async function readBestSheet(
+  sheets: readonly SheetEntry[],
+  score: TableSearch["score"],
+  context: WorkbookContext,
+  budget: TableBudget,
+): Promise<ScoredSheet> {
+  let best: ScoredSheet | undefined;
+  for (const sheet of sheets) {
+    const table = await readSheet(sheet.entry, context, budget);
+    const candidate = { sheet, table, score: score(table) };
+    if (!best || candidate.score > best.score) best = candidate;
+    if (best.score === perfectScore) break;
+  }
+
+  if (!best) throw new InvalidFile("damaged", "no-sheet");
+  return best;
 }
 
 function nameOtherArchive(findPart: PartFinder, budget: TableBudget): "ods" | "old" | "not-a-table" {
@@ -69,6 +96,7 @@ async function readSheetList(findPart: PartFinder, budget: TableBudget) {
       parts.set(attribute("Id"), findPart(target.startsWith("/") ? target.slice(1) : `xl/${target}`));
     },
   });
+
   const sheets: SheetEntry[] = [];
   const settings = { activeIndex: 0, uses1904Dates: false, recalculatesOnLoad: false };
   await streamXml(findPart("xl/workbook.xml"), budget, {
@@ -107,33 +135,43 @@ async function readStyles(
   uses1904Dates: boolean,
   budget: TableBudget,
 ): Promise<Pick<WorkbookContext, "struckConditions" | "styles">> {
-  const codes = new Map<string, string>();
-  const byId = new Map<string, CellFormatter>();
+  const formatCodes = new Map<string, string>();
+  const formatters = new Map<string, CellFormatter>();
   const styles: CellStyle[] = [];
   const struckFonts = new Set<number>();
   const struckConditions = new Set<number>();
-  let [font, condition] = [-1, -1];
+  let fontIndex = -1;
+  let conditionIndex = -1;
+
+  // The conditional formats follow the fonts, so a strike belongs to a font until the first of them.
+  const addStrike = (): void => {
+    budget.zip.spend();
+    if (conditionIndex < 0) struckFonts.add(fontIndex);
+    else struckConditions.add(conditionIndex);
+  };
+
+  const addFormatCode = (attribute: AttributeReader): void => {
+    budget.zip.spend(styleCost);
+    const code = copyCellText(attribute("formatCode") ?? "");
+    budget.spendText(code);
+    formatCodes.set(attribute("numFmtId") ?? "0", code);
+  };
+
+  const addStyle = (attribute: AttributeReader): void => {
+    budget.zip.spend(styleCost);
+    const id = attribute("numFmtId") ?? "0";
+    const format = formatters.get(id) ?? createCellFormatter(id, formatCodes.get(id), uses1904Dates);
+    formatters.set(id, format);
+    styles.push({ format, struck: struckFonts.has(Number(attribute("fontId") ?? 0)) });
+  };
+
   await streamXml(entry, budget, {
     open: (name, attribute, parent) => {
-      if (parent === "fonts") font += 1;
-      if (parent === "dxfs") condition += 1;
-      if (name === "strike" && isStrikeOn(attribute)) {
-        budget.zip.spend();
-        if (condition < 0) struckFonts.add(font);
-        else struckConditions.add(condition);
-      }
-      if (parent !== "numFmts" && parent !== "cellXfs") return;
-      budget.zip.spend(styleCost);
-      const id = attribute("numFmtId") ?? "0";
-      if (parent === "numFmts") {
-        const code = copyCellText(attribute("formatCode") ?? "");
-        budget.spendText(code);
-        codes.set(id, code);
-        return;
-      }
-      const formatter = byId.get(id) ?? createCellFormatter(id, codes.get(id), uses1904Dates);
-      byId.set(id, formatter);
-      styles.push({ format: formatter, struck: struckFonts.has(Number(attribute("fontId") ?? 0)) });
+      if (parent === "fonts") fontIndex += 1;
+      if (parent === "dxfs") conditionIndex += 1;
+      if (name === "strike" && isStrikeOn(attribute)) addStrike();
+      if (parent === "numFmts") addFormatCode(attribute);
+      if (parent === "cellXfs") addStyle(attribute);
     },
   });
   return { styles, struckConditions };

@@ -45,6 +45,7 @@ function createParser({ open, close }: XmlListener): sax.SAXParser {
   const parser = sax.parser(true);
   const path: string[] = [];
   let text = "";
+
   const refuse = (): never => {
     throw new InvalidFile("damaged", "xml");
   };
@@ -52,6 +53,7 @@ function createParser({ open, close }: XmlListener): sax.SAXParser {
     text += more;
     if (text.length > maxTextChars) refuse();
   };
+
   parser.onopentag = ({ name, attributes }: sax.Tag): void => {
     const attribute: AttributeReader = (wanted) =>
       wanted === "id" ? Object.entries(attributes).find(([key]) => localName(key) === wanted)?.[1] : attributes[wanted];
@@ -59,11 +61,13 @@ function createParser({ open, close }: XmlListener): sax.SAXParser {
     if (path.push(localName(name)) > maxDepth) refuse();
     text = "";
   };
+
   parser.onclosetag = (): void => {
     const name = path.pop() ?? "";
     close?.(name, text, path.at(-1) ?? "");
     text = "";
   };
+
   parser.onerror = refuse;
   parser.ondoctype = refuse;
   parser.ontext = addText;

@@ -88,24 +88,41 @@ const styles = `${xmlDeclaration}<styleSheet xmlns="${spreadsheetNamespace}"><nu
 const rowsPerChunk = 200;
 const defaultColumnWidth = 9;
 
-const renderSheetChunks = function* (sheet: Sheet): Generator<string> {
-  const { notes, columns, rows, choices } = sheet;
-  const headerRow = findHeaderRow(sheet);
+function* renderSheetChunks(sheet: Sheet): Generator<string> {
   const { widths, orientation, scalePercent } = layoutSheet(sheet);
   // Notes span the table, and at least a portrait page.
   const spareColumns = Math.max(0, Math.ceil((portraitWidth - sum(widths)) / defaultColumnWidth) - 1);
   const noteWidth = sum(widths) + spareColumns * defaultColumnWidth;
-  const pane = `<pane ySplit="${headerRow}" topLeftCell="A${headerRow + 1}" activePane="bottomLeft" state="frozen"/>`;
-  yield `${xmlDeclaration}<worksheet xmlns="${spreadsheetNamespace}"><sheetPr><pageSetUpPr fitToPage="${scalePercent === undefined ? 1 : 0}"/></sheetPr><sheetViews><sheetView workbookViewId="0">${pane}</sheetView></sheetViews><cols>`;
-  yield widths
-    .map((width, index) => {
-      const style = choices ? ` style="${noteStyle}"` : "";
-      return `<col min="${index + 1}" max="${index + 1}" width="${width}" customWidth="1"${style}/>`;
-    })
-    .join("");
+
+  yield `${xmlDeclaration}<worksheet xmlns="${spreadsheetNamespace}"><sheetPr><pageSetUpPr fitToPage="${scalePercent === undefined ? 1 : 0}"/></sheetPr>${renderFrozenHeader(sheet)}<cols>`;
+  yield renderColumns(sheet, widths);
   yield "</cols><sheetData>";
+  yield* renderRows(sheet, widths, noteWidth);
+  yield "</sheetData>";
+
+  if (sheet.notes.length > 0) yield renderNoteMerges(sheet, spareColumns);
+  if (sheet.choices && sheet.choices.length > 0) yield renderChoices(sheet.choices, findHeaderRow(sheet));
+
+  const scale = scalePercent === undefined ? `fitToWidth="1" fitToHeight="0"` : `scale="${scalePercent}"`;
+  yield `<pageMargins left="0.4" right="0.4" top="0.6" bottom="0.6" header="0.3" footer="0.3"/><pageSetup paperSize="9" orientation="${orientation}" ${scale}/><headerFooter><oddFooter>&amp;C&amp;"Times New Roman,Regular"&amp;11&amp;P/&amp;N</oddFooter></headerFooter></worksheet>`;
+}
+
+function renderFrozenHeader(sheet: Sheet): string {
+  const headerRow = findHeaderRow(sheet);
+  const pane = `<pane ySplit="${headerRow}" topLeftCell="A${headerRow + 1}" activePane="bottomLeft" state="frozen"/>`;
+  return `<sheetViews><sheetView workbookViewId="0">${pane}</sheetView></sheetViews>`;
+}
+
+function renderColumns({ choices }: Sheet, widths: readonly number[]): string {
+  const style = choices ? ` style="${noteStyle}"` : "";
+  return widths
+    .map((width, index) => `<col min="${index + 1}" max="${index + 1}" width="${width}" customWidth="1"${style}/>`)
+    .join("");
+}
+
+function* renderRows({ notes, columns, rows }: Sheet, widths: readonly number[], noteWidth: number): Generator<string> {
   let number = 0;
-  const row = (cells: Sheet["rows"][number], style: number, cellWidths = widths): string => {
+  const renderRow = (cells: Sheet["rows"][number], style: number, cellWidths = widths): string => {
     number += 1;
     // LibreOffice prints rows as high as the file says. Excel would shrink a merged row to one line.
     const height = ` ht="${estimateRowHeight(cells, cellWidths)}"${style === noteStyle ? ' customHeight="1"' : ""}`;
@@ -114,27 +131,31 @@ const renderSheetChunks = function* (sheet: Sheet): Generator<string> {
     );
     return `<row r="${number}"${height}>${rendered.join("")}</row>`;
   };
-  for (const note of notes) yield row([note], noteStyle, [noteWidth]);
-  if (notes.length > 0) yield row([], textStyle, []);
-  yield row(columns, headerStyle);
-  for (const chunk of splitIntoBatches(rows, rowsPerChunk)) yield chunk.map((cells) => row(cells, textStyle)).join("");
-  yield "</sheetData>";
+
+  for (const note of notes) yield renderRow([note], noteStyle, [noteWidth]);
+  if (notes.length > 0) yield renderRow([], textStyle, []);
+
+  yield renderRow(columns, headerStyle);
+  for (const chunk of splitIntoBatches(rows, rowsPerChunk))
+    yield chunk.map((cells) => renderRow(cells, textStyle)).join("");
+}
+
+function renderNoteMerges({ notes, columns }: Sheet, spareColumns: number): string {
   const lastColumn = columnName(columns.length + spareColumns - 1);
   const merges = notes.map((_, index) => `<mergeCell ref="A${index + 1}:${lastColumn}${index + 1}"/>`);
-  if (merges.length > 0) yield `<mergeCells>${merges.join("")}</mergeCells>`;
-  if (choices && choices.length > 0) {
-    const elements = choices.map(({ column, from }) => {
-      const name = columnName(column);
-      return `<dataValidation type="list" allowBlank="1" showErrorMessage="1" sqref="${name}${headerRow + 1}:${name}1048576"><formula1>${escapeXml(from)}</formula1></dataValidation>`;
-    });
-    yield `<dataValidations count="${choices.length}">${elements.join("")}</dataValidations>`;
-  }
-  const scale = scalePercent === undefined ? `fitToWidth="1" fitToHeight="0"` : `scale="${scalePercent}"`;
-  yield `<pageMargins left="0.4" right="0.4" top="0.6" bottom="0.6" header="0.3" footer="0.3"/><pageSetup paperSize="9" orientation="${orientation}" ${scale}/><headerFooter><oddFooter>&amp;C&amp;"Times New Roman,Regular"&amp;11&amp;P/&amp;N</oddFooter></headerFooter></worksheet>`;
-};
+  return `<mergeCells>${merges.join("")}</mergeCells>`;
+}
+
+function renderChoices(choices: NonNullable<Sheet["choices"]>, headerRow: number): string {
+  const elements = choices.map(({ column, from }) => {
+    const name = columnName(column);
+    return `<dataValidation type="list" allowBlank="1" showErrorMessage="1" sqref="${name}${headerRow + 1}:${name}1048576"><formula1>${escapeXml(from)}</formula1></dataValidation>`;
+  });
+  return `<dataValidations count="${choices.length}">${elements.join("")}</dataValidations>`;
+}
 
 function renderCell(cell: SheetCell | SheetDay, address: string, style: number | undefined): string {
-  // An empty cell is only there for its rules. Without an address, thousands compress to nothing.
+  // An empty cell is only there for its borders. Without an address, thousands compress to nothing.
   if (cell === null) return `<c s="${style}"/>`;
   if (typeof cell === "object")
     return `<c r="${address}" s="${dateStyle}"><v>${Date.parse(cell.day) / 86_400_000 + daysBefore1970}</v></c>`;

@@ -51,6 +51,7 @@ export function findActiveContent(objects: PdfObjects, budget: InspectionBudget)
   for (const number of objects.numbers())
     for (const value of objects.values(number)) collectActiveContent(value, checks, found);
   for (const trailer of objects.trailers) collectActiveContent(trailer, checks, found);
+
   for (const { dictionary } of objects.streams)
     if (dictionary.entries.some(([key]) => key === "F" || key === "FFilter")) found.add("ExternalStream");
   if (found.has("EmbeddedFile") && onlyAttachesData(objects, budget)) found.delete("EmbeddedFile");
@@ -61,19 +62,31 @@ function collectActiveContent(value: PdfValue, checks: ActionChecks, found: Set<
   if (value.kind === "name" && activeNames.has(value.text)) found.add(value.text);
   if (value.kind === "array") for (const item of value.items) collectActiveContent(item, checks, found);
   if (value.kind !== "dictionary" || checks.isFieldFormat(value)) return;
+
   const isLocalLink = checks.isLocalLink(value);
   for (const [key, inner] of value.entries) {
     if (key === "S" && isLocalLink) continue;
-    const label = Object.hasOwn(activeKeys, key) ? activeKeys[key] : undefined;
-    if (label !== undefined && !checks.isEmpty(inner)) found.add(label);
-    if (key === "OpenAction" && !checks.isPassive(inner)) found.add("OpenAction");
-    if (key === "AA" && !checks.areTriggersPassive(inner)) found.add("AA");
-    if (key === "Subtype" && inner.kind === "name" && activeSubtypes.has(inner.text)) found.add(inner.text);
-    if (key === "URI" && inner.kind === "string" && isRiskyLink(inner.text)) found.add("URI");
-    if (inner.kind === "dictionary" && namingKeys.has(key))
-      for (const [, named] of inner.entries) collectActiveContent(named, checks, found);
-    else if (inner.kind !== "name" || kindKeys.has(key)) collectActiveContent(inner, checks, found);
+    const label = labelActiveEntry(key, inner, checks);
+    if (label !== undefined) found.add(label);
+    for (const child of listValuesToSearch(key, inner)) collectActiveContent(child, checks, found);
   }
+}
+
+/** Returns the label to report if a dictionary's entry is itself active content. */
+function labelActiveEntry(key: string, value: PdfValue, checks: ActionChecks): string | undefined {
+  if (Object.hasOwn(activeKeys, key) && !checks.isEmpty(value)) return activeKeys[key];
+  if (key === "OpenAction" && !checks.isPassive(value)) return "OpenAction";
+  if (key === "AA" && !checks.areTriggersPassive(value)) return "AA";
+  if (key === "Subtype" && value.kind === "name" && activeSubtypes.has(value.text)) return value.text;
+  if (key === "URI" && value.kind === "string" && isRiskyLink(value.text)) return "URI";
+  return undefined;
+}
+
+/** Leaves out the keys and names that the author chooses, which may equal those of active content by chance. */
+function listValuesToSearch(key: string, value: PdfValue): PdfValue[] {
+  if (value.kind === "dictionary" && namingKeys.has(key)) return value.entries.map(([, named]) => named);
+  if (value.kind === "name" && !kindKeys.has(key)) return [];
+  return [value];
 }
 
 /** The data of a decision with 419 awardees is a tenth of this. */
@@ -87,9 +100,11 @@ function onlyAttachesData(objects: PdfObjects, budget: InspectionBudget): boolea
   const found = findEmbeddedParts(objects);
   const [file, ...others] = found.files;
   if (!file || others.length > 0) return false;
+
   const embedded = findDataStreamNumber(file.value);
   const [stream, ...duplicates] = objects.streams.filter(({ number }) => number === embedded);
   if (embedded === undefined || !stream || duplicates.length > 0) return false;
+
   return (
     objects.values(embedded).length === 1 &&
     found.typeNames.length === 1 &&

@@ -13,11 +13,13 @@ const emptyPassword = Buffer.from("28bf4e5e4e758a4164004e56fffa01082e2e00b6d0683
  */
 export function createEmptyPasswordDecryptor(encryption: PdfValue, trailer: PdfDictionary): PdfDecryptor | undefined {
   if (encryption.kind !== "dictionary" || !hasDictName(encryption, "Filter", "Standard")) return undefined;
+
   const revision = getDictInteger(encryption, "R") ?? 0;
   const ids = getDictValue(trailer, "ID");
   const fileId = toBytes(ids?.kind === "array" ? ids.items[0] : undefined);
   const key = revision >= 5 ? deriveAes256Key(encryption, revision) : deriveMd5Key(encryption, revision, fileId);
   if (!key) return undefined;
+
   const methods = {
     stream: getCipherMethod(encryption, "StmF"),
     string: getCipherMethod(encryption, "StrF"),
@@ -51,25 +53,38 @@ function getCipherMethod(encryption: PdfDictionary, entry: "StmF" | "StrF"): str
 
 /** Revisions 2 to 4: algorithm 2 derives the key, algorithms 4 and 5 verify it. */
 function deriveMd5Key(encryption: PdfDictionary, revision: number, fileId: Buffer): Buffer | undefined {
-  const bits = revision === 4 ? 128 : revision === 3 ? (getDictInteger(encryption, "Length") ?? 40) : 40;
+  const bits = getKeyBits(encryption, revision);
   if (bits < 40 || bits > 128) return undefined;
+
   const permissions = Buffer.alloc(4);
   permissions.writeUInt32LE((getDictInteger(encryption, "P") ?? 0) >>> 0);
   const metadata = getDictValue(encryption, "EncryptMetadata");
-  const plainMetadata = revision === 4 && metadata?.kind === "word" && metadata.text === "false";
+  const hasPlainMetadata = revision === 4 && metadata?.kind === "word" && metadata.text === "false";
+  const marker = Buffer.alloc(hasPlainMetadata ? 4 : 0, 0xff);
   const owner = toBytes(getDictValue(encryption, "O")).subarray(0, 32);
-  const marker = Buffer.alloc(plainMetadata ? 4 : 0, 0xff);
+
   let key = hash("md5", emptyPassword, owner, permissions, fileId, marker).subarray(0, bits / 8);
+  if (revision >= 3) for (let round = 0; round < 50; round += 1) key = hash("md5", key).subarray(0, bits / 8);
+
   const user = toBytes(getDictValue(encryption, "U"));
-  if (revision < 3) return rc4(key, emptyPassword).equals(user.subarray(0, 32)) ? key : undefined;
-  for (let round = 0; round < 50; round += 1) key = hash("md5", key).subarray(0, bits / 8);
+  return matchesUserEntry(key, user, revision, fileId) ? key : undefined;
+}
+
+function getKeyBits(encryption: PdfDictionary, revision: number): number {
+  if (revision === 4) return 128;
+  if (revision === 3) return getDictInteger(encryption, "Length") ?? 40;
+  return 40;
+}
+
+function matchesUserEntry(key: Buffer, user: Buffer, revision: number, fileId: Buffer): boolean {
+  if (revision < 3) return rc4(key, emptyPassword).equals(user.subarray(0, 32));
+
   let expected = hash("md5", emptyPassword, fileId);
-  for (let round = 0; round < 20; round += 1)
-    expected = rc4(
-      key.map((byte) => byte ^ round),
-      expected,
-    );
-  return expected.equals(user.subarray(0, 16)) ? key : undefined;
+  for (let round = 0; round < 20; round += 1) {
+    const roundKey = key.map((byte) => byte ^ round);
+    expected = rc4(roundKey, expected);
+  }
+  return expected.equals(user.subarray(0, 16));
 }
 
 /** Revisions 5 and 6: algorithm 2.A. */
@@ -115,10 +130,12 @@ function rc4(key: Uint8Array, data: Buffer): Buffer {
     state[j] = a;
     return (a + b) & 0xff;
   };
+
   for (let i = 0, j = 0; i < 256; i += 1) {
     j = (j + (state[i] ?? 0) + (key[i % key.length] ?? 0)) & 0xff;
     swap(i, j);
   }
+
   const result = Buffer.alloc(data.length);
   for (let offset = 0, j = 0; offset < data.length; offset += 1) {
     const i = (offset + 1) & 0xff;

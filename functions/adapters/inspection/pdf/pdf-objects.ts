@@ -9,7 +9,6 @@ import {
   readPdfStatement,
   readPdfValue,
   skipWhitespace,
-  getDictValue,
   findTokenEnd,
 } from "./pdf-reader.ts";
 import { type PdfStream } from "./pdf-streams.ts";
@@ -64,6 +63,7 @@ export function findPdfObjects(bytes: Buffer, budget: InspectionBudget, decrypt?
       const { values, keyword, end } = readPdfStatement(bytes, header.end, budget);
       offset = end;
       if (keyword !== "stream") continue;
+
       const [dictionary] = values;
       if (dictionary?.kind !== "dictionary") throw new InvalidFile("damaged", "stream");
       const data = streamData(bytes, end, dictionary);
@@ -73,10 +73,11 @@ export function findPdfObjects(bytes: Buffer, budget: InspectionBudget, decrypt?
       offset = data.byteOffset - bytes.byteOffset + data.length;
       continue;
     }
+
     const end = Math.max(findTokenEnd(bytes, offset), offset + 1);
-    const trailer = bytes.toString("latin1", offset, end) === "trailer";
+    const isTrailer = bytes.toString("latin1", offset, end) === "trailer";
     offset = end;
-    if (!trailer) continue;
+    if (!isTrailer) continue;
     const dictionary = readPdfValue(bytes, end, budget);
     if (dictionary?.kind === "dictionary") trailers.push(dictionary);
   }
@@ -136,15 +137,22 @@ const endKeyword = Buffer.from("endstream");
 
 /** Uses a direct `Length` if it ends at `endstream`; otherwise searches for that keyword. */
 function streamData(bytes: Buffer, keywordEnd: number, dictionary: PdfDictionary): Buffer {
-  const isCrLf = bytes[keywordEnd] === 0x0d && bytes[keywordEnd + 1] === 0x0a;
-  const start = keywordEnd + (isCrLf ? 2 : isPdfWhitespace(bytes[keywordEnd]) ? 1 : 0);
-  const length = getDictValue(dictionary, "Length")?.kind === "number" && getDictInteger(dictionary, "Length");
-  if (typeof length === "number" && length >= 0) {
+  const start = skipLineEnd(bytes, keywordEnd);
+
+  const length = getDictInteger(dictionary, "Length");
+  if (length !== undefined && length >= 0) {
     const after = skipWhitespace(bytes.subarray(0, start + length + 16), start + length);
-    const ended = bytes.subarray(after, after + endKeyword.length).equals(endKeyword);
-    if (ended) return bytes.subarray(start, start + length);
+    const isAtEndKeyword = bytes.subarray(after, after + endKeyword.length).equals(endKeyword);
+    if (isAtEndKeyword) return bytes.subarray(start, start + length);
   }
+
   const end = bytes.indexOf(endKeyword, start);
   if (end < 0) throw new InvalidFile("damaged", "stream");
   return bytes.subarray(start, end);
+}
+
+/** Skips CR LF or a single whitespace byte. Any further whitespace belongs to the stream's data. */
+function skipLineEnd(bytes: Buffer, offset: number): number {
+  if (bytes[offset] === 0x0d && bytes[offset + 1] === 0x0a) return offset + 2;
+  return isPdfWhitespace(bytes[offset]) ? offset + 1 : offset;
 }

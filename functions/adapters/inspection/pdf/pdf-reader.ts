@@ -54,40 +54,61 @@ type Reader = {
 };
 type Terminator = "keyword" | "one" | "]" | ">>";
 
+/** Appends to `values` until the terminator. Returns the text that ended them, which is empty if none did. */
 function readValues(reader: Reader, values: PdfValue[], until: Terminator, depth: number): string {
   if (depth > maxDepth) throw new InvalidFile("damaged", "nesting");
-  const { bytes, budget } = reader;
   for (;;) {
     if (until === "one" && values.length > 0) return "";
-    budget.spend();
-    reader.valuesLeft -= 1;
-    if (reader.valuesLeft < 0) throw new InvalidFile("decompression-bomb", "objects");
-    reader.offset = skipWhitespace(bytes, reader.offset);
-    const start = reader.offset;
-    const character = String.fromCharCode(bytes[start] ?? 0);
-    const pair = character + String.fromCharCode(bytes[start + 1] ?? 0);
-    if (start >= bytes.length) {
+    chargeValue(reader);
+
+    reader.offset = skipWhitespace(reader.bytes, reader.offset);
+    if (reader.offset >= reader.bytes.length) {
       if (until === "keyword" || until === "one") return "";
       throw syntaxError();
     }
-    if (character === "/") values.push(readName(reader));
-    else if (character === "(") values.push(readString(reader));
-    else if (pair === "<<") values.push(readDictionary(reader, depth));
-    else if (character === "<") values.push(readHexadecimal(reader));
-    else if (character === "[") values.push(readArray(reader, depth));
-    else if (pair === ">>" || character === "]") {
-      if (until !== (character === "]" ? character : pair)) throw syntaxError();
-      reader.offset += until.length;
-      return until;
-    } else if ("{})>".includes(character)) throw syntaxError();
-    else {
-      const token = readToken(reader);
-      if (!pushToken(values, token)) {
-        if (until === "keyword") return token;
-        throw syntaxError();
-      }
+
+    const symbol = peekSymbol(reader);
+    if (symbol === ">>" || symbol === "]") {
+      if (symbol !== until) throw syntaxError();
+      reader.offset += symbol.length;
+      return symbol;
     }
+
+    const delimited = readDelimitedValue(reader, symbol, depth);
+    if (delimited) {
+      values.push(delimited);
+      continue;
+    }
+
+    const token = readToken(reader);
+    if (pushToken(values, token)) continue;
+    if (until === "keyword") return token;
+    throw syntaxError();
   }
+}
+
+function chargeValue(reader: Reader): void {
+  reader.budget.spend();
+  reader.valuesLeft -= 1;
+  if (reader.valuesLeft < 0) throw new InvalidFile("decompression-bomb", "objects");
+}
+
+/** Returns the next character, or both characters of `<<` and `>>`. */
+function peekSymbol({ bytes, offset }: Reader): string {
+  const character = String.fromCharCode(bytes[offset] ?? 0);
+  const pair = character + String.fromCharCode(bytes[offset + 1] ?? 0);
+  return pair === "<<" || pair === ">>" ? pair : character;
+}
+
+/** Reads the value that `symbol` opens. Returns undefined at a number or keyword. */
+function readDelimitedValue(reader: Reader, symbol: string, depth: number): PdfValue | undefined {
+  if (symbol === "/") return readName(reader);
+  if (symbol === "(") return readString(reader);
+  if (symbol === "<<") return readDictionary(reader, depth);
+  if (symbol === "<") return readHexadecimal(reader);
+  if (symbol === "[") return readArray(reader, depth);
+  if ("{})>".includes(symbol)) throw syntaxError();
+  return undefined;
 }
 
 /**

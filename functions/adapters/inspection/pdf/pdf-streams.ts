@@ -20,7 +20,9 @@ export function getStreamFilters(
   resolve: (value: PdfValue | undefined) => PdfValue | undefined,
 ): readonly string[] {
   const value = resolve(getDictValue(dictionary, "Filter"));
-  const items = value?.kind === "array" ? value.items.map(resolve) : value ? [value] : [];
+  if (!value) return [];
+
+  const items = value.kind === "array" ? value.items.map(resolve) : [value];
   if (items.length > maxFilters) throw new InvalidFile("decompression-bomb", "filters");
   return items.flatMap((item) => (item?.kind === "name" ? [item.text] : []));
 }
@@ -33,12 +35,14 @@ export async function chargeStream(
 ): Promise<void> {
   const compressionFilters = filters.filter((filter) => deflateFilters.has(filter) || filter.startsWith("LZW"));
   if (compressionFilters.length > 1) throw new InvalidFile("decompression-bomb", "filters");
+
   if (hasDictName(stream.dictionary, "Subtype", "Image")) {
     const width = getDictInteger(stream.dictionary, "Width") ?? 0;
     const height = getDictInteger(stream.dictionary, "Height") ?? 0;
     if (width * height > budget.limits.pixels) throw new InvalidFile("too-many-pixels");
     return;
   }
+
   if (!deflateFilters.has(filters[0] ?? "")) return;
   try {
     await budget.measureCharged(stream.data, "zlib");
@@ -53,11 +57,13 @@ export function decompressStream(stream: PdfStream, budget: InspectionBudget): B
   const { dictionary, data } = stream;
   const keys = dictionary.entries.map(([key]) => key);
   if (new Set(keys).size < keys.length) throw new InvalidFile("damaged", "stream");
+
   const filters = getStreamFilters(stream, (value) => value);
   const [filter] = filters;
   if (filters.length === 0 && getDictValue(dictionary, "Filter") === undefined) return data;
   if (filters.length !== 1 || filter === undefined || !deflateFilters.has(filter))
     throw new InvalidFile("damaged", ...filters);
+
   const unpacked = budget.inflate(data, "zlib");
   return undoPredictor(unpacked, getDecodeParameters(dictionary));
 }
@@ -70,35 +76,49 @@ function getDecodeParameters(dictionary: PdfDictionary): PdfDictionary | undefin
   return first;
 }
 
+const noPredictor = 1;
+const firstPngPredictor = 10;
+
 function undoPredictor(bytes: Buffer, parameters: PdfDictionary | undefined): Buffer {
-  const predictor = (parameters && getDictInteger(parameters, "Predictor")) ?? 1;
-  if (predictor === 1 || parameters === undefined) return bytes;
-  if (predictor < 10) throw new InvalidFile("damaged", "Predictor");
+  if (!parameters) return bytes;
+  const predictor = getDictInteger(parameters, "Predictor") ?? noPredictor;
+  if (predictor === noPredictor) return bytes;
+  if (predictor < firstPngPredictor) throw new InvalidFile("damaged", "Predictor");
+
   const columns = getDictInteger(parameters, "Columns") ?? 1;
-  const plain = (getDictInteger(parameters, "Colors") ?? 1) === 1;
-  const bytewise = (getDictInteger(parameters, "BitsPerComponent") ?? 8) === 8;
-  if (!plain || !bytewise || columns < 1) throw new InvalidFile("damaged", "Predictor");
+  const colours = getDictInteger(parameters, "Colors") ?? 1;
+  const bitsPerColour = getDictInteger(parameters, "BitsPerComponent") ?? 8;
+  const hasOneBytePerColumn = colours === 1 && bitsPerColour === 8;
+  if (!hasOneBytePerColumn || columns < 1) throw new InvalidFile("damaged", "Predictor");
+  return undoPngFilters(bytes, columns);
+}
+
+/** Each row begins with one more byte, which names its filter. */
+function undoPngFilters(bytes: Buffer, columns: number): Buffer {
   const rows = Math.floor(bytes.length / (columns + 1));
   const result = Buffer.alloc(rows * columns);
   for (let row = 0; row < rows; row += 1) {
-    const kind = bytes[row * (columns + 1)] ?? 0;
+    const filter = bytes[row * (columns + 1)] ?? 0;
     for (let column = 0; column < columns; column += 1) {
       const offset = row * columns + column;
       const left = column > 0 ? (result[offset - 1] ?? 0) : 0;
       const above = row > 0 ? (result[offset - columns] ?? 0) : 0;
       const corner = column > 0 && row > 0 ? (result[offset - columns - 1] ?? 0) : 0;
       const raw = bytes[row * (columns + 1) + 1 + column] ?? 0;
-      result[offset] = raw + predictByte(kind, left, above, corner);
+      result[offset] = raw + predictByte(filter, left, above, corner);
     }
   }
   return result;
 }
 
-function predictByte(kind: number, left: number, above: number, corner: number): number {
-  if (kind === 1) return left;
-  if (kind === 2) return above;
-  if (kind === 3) return (left + above) >> 1;
-  if (kind !== 4) return 0;
+const pngFilters = { sub: 1, up: 2, average: 3, paeth: 4 };
+
+function predictByte(filter: number, left: number, above: number, corner: number): number {
+  if (filter === pngFilters.sub) return left;
+  if (filter === pngFilters.up) return above;
+  if (filter === pngFilters.average) return (left + above) >> 1;
+  if (filter !== pngFilters.paeth) return 0;
+
   const guess = left + above - corner;
   const distances = [left, above, corner].map((value) => Math.abs(guess - value));
   const nearest = Math.min(...distances);

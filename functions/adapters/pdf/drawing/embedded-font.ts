@@ -39,51 +39,63 @@ export function createEmbeddedFont(face: Typeface) {
     /** Embeds a subset with the glyphs used so far. Returns undefined if none were used. */
     embed: (context: PDFContext): PDFRef | undefined => {
       if (used.size === 0) return undefined;
-      const name = `SUYTON+${face.name}`;
       const glyphs = [...used.values()].sort((a, b) => a.id - b.id);
-      const file = subset.encode();
-      const { ascent, descent, capHeight, bbox, italicAngle } = face.font;
-      const scale = (units: number) => Math.round(face.toThousandths(units));
-      const descriptor = context.obj({
-        Type: "FontDescriptor",
-        FontName: name,
-        Flags: italicAngle === 0 ? serif | symbolic : serif | symbolic | italic,
-        FontBBox: [bbox.minX, bbox.minY, bbox.maxX, bbox.maxY].map(scale),
-        ItalicAngle: italicAngle,
-        Ascent: scale(ascent),
-        Descent: scale(descent),
-        CapHeight: scale(capHeight),
-        StemV: face.name.includes("-bold") ? 140 : 80,
-        FontFile2: context.register(createCompressedStream(context, file, { Length1: file.length })),
-      });
-      const descendant = context.obj({
-        Type: "Font",
-        Subtype: "CIDFontType2",
-        CIDToGIDMap: "Identity",
-        BaseFont: name,
-        CIDSystemInfo: {
-          Registry: PDFString.of("Adobe"),
-          Ordering: PDFString.of("Identity"),
-          Supplement: 0,
-        },
-        FontDescriptor: context.register(descriptor),
-        W: [glyphs[0]?.id ?? 0, glyphs.map(({ width }) => Math.round(width * 100) / 100)],
-      });
-      return context.register(
-        context.obj({
-          Type: "Font",
-          Subtype: "Type0",
-          BaseFont: name,
-          Encoding: PDFName.of("Identity-H"),
-          DescendantFonts: [context.register(descendant)],
-          ToUnicode: context.register(createCompressedStream(context, buildToUnicodeMap(glyphs))),
-        }),
-      );
+      return registerFont(context, face, glyphs, subset.encode());
     },
   };
 }
 
+/** Writes a composite font (ISO 32000-1, section 9.7) whose character codes are the subset's glyph ids. */
+function registerFont(context: PDFContext, face: Typeface, glyphs: readonly Glyph[], file: Uint8Array): PDFRef {
+  const name = `SUYTON+${face.name}`;
+  const descendant = context.obj({
+    Type: "Font",
+    Subtype: "CIDFontType2",
+    CIDToGIDMap: "Identity",
+    BaseFont: name,
+    CIDSystemInfo: {
+      Registry: PDFString.of("Adobe"),
+      Ordering: PDFString.of("Identity"),
+      Supplement: 0,
+    },
+    FontDescriptor: registerFontDescriptor(context, face, name, file),
+    W: [glyphs[0]?.id ?? 0, glyphs.map(({ width }) => Math.round(width * 100) / 100)],
+  });
+
+  return context.register(
+    context.obj({
+      Type: "Font",
+      Subtype: "Type0",
+      BaseFont: name,
+      Encoding: PDFName.of("Identity-H"),
+      DescendantFonts: [context.register(descendant)],
+      ToUnicode: context.register(createCompressedStream(context, buildToUnicodeMap(glyphs))),
+    }),
+  );
+}
+
+/** The bits of a font descriptor's `Flags`. */
 const [serif, symbolic, italic] = [2, 4, 64] as const;
+
+function registerFontDescriptor(context: PDFContext, face: Typeface, name: string, file: Uint8Array): PDFRef {
+  const { ascent, descent, capHeight, bbox, italicAngle } = face.font;
+  const scale = (units: number) => Math.round(face.toThousandths(units));
+
+  return context.register(
+    context.obj({
+      Type: "FontDescriptor",
+      FontName: name,
+      Flags: italicAngle === 0 ? serif | symbolic : serif | symbolic | italic,
+      FontBBox: [bbox.minX, bbox.minY, bbox.maxX, bbox.maxY].map(scale),
+      ItalicAngle: italicAngle,
+      Ascent: scale(ascent),
+      Descent: scale(descent),
+      CapHeight: scale(capHeight),
+      StemV: face.name.includes("-bold") ? 140 : 80,
+      FontFile2: context.register(createCompressedStream(context, file, { Length1: file.length })),
+    }),
+  );
+}
 
 const toGlyphCode = (id: number): string => id.toString(16).padStart(4, "0");
 

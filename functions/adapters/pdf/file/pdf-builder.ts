@@ -37,7 +37,6 @@ export async function createPdfBuilder(metadata: PdfMetadata, sealImages: SealIm
   const pens: Pen[] = [];
 
   return {
-    /** Returns whether the given image was supplied. */
     hasImage: (image: keyof SealImages) => images[image] !== undefined,
 
     addPage: (size: PageSize = a4Portrait): Pen => {
@@ -48,31 +47,43 @@ export async function createPdfBuilder(metadata: PdfMetadata, sealImages: SealIm
 
     finish: async (): Promise<Uint8Array> => {
       addPdfAEntries(document, metadata);
+
       const pageResources = resources(images);
-      const elements = createStructureTree(context);
-      for (const { content, marks, fields, pageSize: size } of pens) {
-        const page = document.addPage([size.width, size.height]);
-        const entries = context.obj({
-          Contents: context.register(createCompressedStream(context, content())),
-          Resources: pageResources,
-          StructParents: elements.addMarks(page.ref, marks),
-          // Seals are transparent, so the page must declare its blending colour space.
-          Group: { Type: "Group", S: "Transparency", CS: "DeviceRGB" },
-          Tabs: "S",
-        });
-        for (const [name, value] of entries.entries()) page.node.set(name, value);
-        for (const { area, tag } of fields) {
-          const field = addSignatureField(document, page, { area, name: tag.alt ?? "" });
-          const key = elements.addAnnotation(page.ref, field.reference, tag);
-          field.dictionary.set(PDFName.of("StructParent"), PDFNumber.of(key));
-        }
-      }
-      catalog.set(PDFName.of("StructTreeRoot"), elements.finish());
+      const structure = createStructureTree(context);
+      for (const pen of pens) writePage(document, pen, pageResources, structure);
+      catalog.set(PDFName.of("StructTreeRoot"), structure.finish());
+
       await document.flush();
       const writer = PDFStreamWriter.forContext(context, Infinity, true, objectsPerStream);
       return writer.serializeToBuffer();
     },
   };
+}
+
+/** Adds a drawn page and its signature fields to the document and to its structure tree. */
+function writePage(
+  document: PDFDocument,
+  { content, marks, fields, pageSize }: Pen,
+  resources: PDFRef,
+  structure: ReturnType<typeof createStructureTree>,
+): void {
+  const { context } = document;
+  const page = document.addPage([pageSize.width, pageSize.height]);
+  const entries = context.obj({
+    Contents: context.register(createCompressedStream(context, content())),
+    Resources: resources,
+    StructParents: structure.addMarks(page.ref, marks),
+    // Seals are transparent, so the page must declare its blending colour space.
+    Group: { Type: "Group", S: "Transparency", CS: "DeviceRGB" },
+    Tabs: "S",
+  });
+  for (const [name, value] of entries.entries()) page.node.set(name, value);
+
+  for (const { area, tag } of fields) {
+    const field = addSignatureField(document, page, { area, name: tag.alt ?? "" });
+    const key = structure.addAnnotation(page.ref, field.reference, tag);
+    field.dictionary.set(PDFName.of("StructParent"), PDFNumber.of(key));
+  }
 }
 
 /** Objects per compressed stream. More gives a smaller file but slower lookups. */
@@ -107,6 +118,7 @@ function addSignatureField(
     P: page.ref,
     AP: { N: context.register(appearance) },
   });
+
   const reference = context.register(dictionary);
   page.node.addAnnot(reference);
   document.catalog.set(PDFName.of("AcroForm"), context.obj({ Fields: [reference], SigFlags: 3 }));
