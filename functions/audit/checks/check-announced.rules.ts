@@ -58,6 +58,7 @@ function diffAnnouncedResult(session: Session, result: CandidateResult, { events
   const expected = buildAnnouncement(session, result)?.event;
   const sessionEvents = events.filter((event) => isResultOfSession(event, session.id));
   const [first, ...duplicates] = sessionEvents;
+
   if (!expected) {
     return first ? [`${result.name}: the chain records a result, but none was decided`] : [];
   }
@@ -67,25 +68,28 @@ function diffAnnouncedResult(session: Session, result: CandidateResult, { events
     const mayBeAbsent = session.state !== "announced" || isWithdrawnOrLapsed(events) || expected.kind === "undecided";
     return mayBeAbsent ? [] : [`${result.name}: the result is missing from the chain`];
   }
-  const { kind, actor } = first;
-  const facts: Readonly<Record<string, string>> = first.facts;
-  const expectedFacts: typeof facts = expected.facts;
+
   return [
     ...(duplicates.length > 0 ? [`${result.name}: the chain records the result more than once`] : []),
     ...listDifferences([
-      { what: `${result.name}, in the chain`, recorded: kind, found: expected.kind },
-      {
-        what: `${result.name}, announced by`,
-        recorded: actor,
-        found: { kind: "body", name: session.bodyName },
-      },
-      ...[...new Set([...Object.keys(facts), ...Object.keys(expectedFacts)])].map((fact) => ({
-        what: `${result.name}, ${fact} in the chain`,
-        recorded: facts[fact],
-        found: expectedFacts[fact],
-      })),
+      { what: `${result.name}, in the chain`, recorded: first.kind, found: expected.kind },
+      { what: `${result.name}, announced by`, recorded: first.actor, found: { kind: "body", name: session.bodyName } },
     ]),
+    ...diffFacts(result.name, first.facts, expected.facts),
   ];
+}
+
+type Facts = Readonly<Record<string, string>>;
+
+function diffFacts(name: string, recorded: Facts, expected: Facts): string[] {
+  const facts = new Set([...Object.keys(recorded), ...Object.keys(expected)]);
+  return listDifferences(
+    [...facts].map((fact) => ({
+      what: `${name}, ${fact} in the chain`,
+      recorded: recorded[fact],
+      found: expected[fact],
+    })),
+  );
 }
 
 /** Events that remove a nomination from a pending vote. */

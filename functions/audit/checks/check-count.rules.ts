@@ -22,35 +22,11 @@ export function checkCount(
   ballots: readonly Ballot[],
   { code, sha256 }: HashFunctions,
 ): VerificationCheck[] {
-  const { round, candidates: stored, digest, ...numbers } = result;
-  const day = toLocalDate(session.opensAt);
-  const excluded = {
-    gone: idsWithReason("withdrawn", stored),
-    frozen: idsWithReason("frozen", stored),
-  };
-  const damaged = result.damage !== undefined;
-  const recount = tallyRound({ session, round, day, ballots, damaged, ...excluded });
-  const { candidates, ...found } = recount;
-  const names = Object.keys(found).filter((name) => name !== "candidates");
+  const { round, candidates: stored, digest } = result;
   return [
     {
       checked: `Count of round ${round}: ${withCount(ballots.length, "ballot")} recounted for ${withCount(stored.length, "nominee")}, every figure and result compared.`,
-      differences: [
-        ...listDifferences(
-          names.map((what) => ({
-            what,
-            recorded: readFigure(numbers, what),
-            found: readFigure(found, what),
-          })),
-        ),
-        ...listDifferences([{ what: "nominees", recorded: nominationIds(stored), found: nominationIds(candidates) }]),
-        ...candidates.flatMap((counted) => {
-          const mismatches = diffFigures(stored.find(sameNominee(counted)), counted, round);
-          return mismatches.length > 0 && (!recount.quorate || hasSecretCounts(counted))
-            ? [`${counted.name}: the result differs from the recount; its counts are secret`]
-            : mismatches;
-        }),
-      ],
+      differences: diffWithRecount(session, result, ballots),
     },
     {
       checked: `Published votes of round ${round}: the code and choice of every entry, and every reason, recomputed from the ballots.`,
@@ -63,6 +39,36 @@ export function checkCount(
       ]),
     },
   ];
+}
+
+function diffWithRecount(session: Session, result: SessionResult, ballots: readonly Ballot[]): string[] {
+  const { round, candidates: stored, digest: _digest, ...storedTotals } = result;
+  const { candidates, ...totals } = tallyRound({
+    session,
+    round,
+    day: toLocalDate(session.opensAt),
+    ballots,
+    damaged: result.damage !== undefined,
+    gone: idsWithReason("withdrawn", stored),
+    frozen: idsWithReason("frozen", stored),
+  });
+
+  const totalDifferences = listDifferences([
+    ...Object.keys(totals).map((what) => ({
+      what,
+      recorded: readFigure(storedTotals, what),
+      found: readFigure(totals, what),
+    })),
+    { what: "nominees", recorded: nominationIds(stored), found: nominationIds(candidates) },
+  ]);
+
+  const nomineeDifferences = candidates.flatMap((counted) => {
+    const mismatches = diffFigures(stored.find(sameNominee(counted)), counted, round);
+    if (mismatches.length === 0) return [];
+    const isSecret = !totals.quorate || hasSecretCounts(counted);
+    return isSecret ? [`${counted.name}: the result differs from the recount; its counts are secret`] : mismatches;
+  });
+  return [...totalDifferences, ...nomineeDifferences];
 }
 
 /**
@@ -117,6 +123,7 @@ function diffPublishedVotes(
   const found = votes.map(({ entry }) => canonicalJson(entry));
   const stored = entries.map((entry) => canonicalJson(entry));
   const returnReasons = votes.flatMap(({ answer }) => (answer.choice === "return" ? [answer.reason] : []));
+
   const added = stored.filter((entry) => !found.includes(entry)).length;
   const lost = found.filter((entry) => !stored.includes(entry)).length;
   return [

@@ -111,25 +111,30 @@ function diffAwardee(
   const record = records.find(({ nomination }) => nomination.id === nominationId);
   if (!record) return [`${nominee.name}: the nomination ${nominationId} is missing`];
   const { nomination, events } = record;
-  const decided = events.find(({ facts }) => facts["decision"] === decision.id && "number" in facts);
+
   const signedAt = decision.approval?.at;
   const wasFrozenAtSigning = signedAt !== undefined && !decision.amends && wasCertainlyFrozen(events, signedAt);
   const expectsNumber = decision.state === "published" && !hasWithdrawn(records, nominationId);
-  const freezeDifferences = wasFrozenAtSigning ? [`${nominee.name}: was frozen when the decision was signed`] : [];
-  const fieldDifferences = listDifferences([
-    { what: `${nominee.name}: nominee`, recorded: nominee, found: nomination.nominee },
-    { what: `${nominee.name}: award`, recorded: decision.award, found: nomination.award },
-    ...(expectsNumber
-      ? [
-          {
-            what: `${nominee.name}: number in the chain`,
-            recorded: decision.number && formatDecisionNumber(decision.number),
-            found: decided?.facts["number"],
-          },
-        ]
-      : []),
+
+  return [
+    ...(wasFrozenAtSigning ? [`${nominee.name}: was frozen when the decision was signed`] : []),
+    ...listDifferences([
+      { what: `${nominee.name}: nominee`, recorded: nominee, found: nomination.nominee },
+      { what: `${nominee.name}: award`, recorded: decision.award, found: nomination.award },
+    ]),
+    ...(expectsNumber ? diffNumberInChain(decision, nominee.name, events) : []),
+  ];
+}
+
+function diffNumberInChain({ id, number }: Decision, name: string, events: readonly NominationEvent[]): string[] {
+  const decided = events.find(({ facts }) => facts["decision"] === id && "number" in facts);
+  return listDifferences([
+    {
+      what: `${name}: number in the chain`,
+      recorded: number && formatDecisionNumber(number),
+      found: decided?.facts["number"],
+    },
   ]);
-  return [...freezeDifferences, ...fieldDifferences];
 }
 
 /** The decision numbers of one year, from 1 up to a given number. */

@@ -2,7 +2,7 @@ import { type DecisionNumber, Id } from "#schemas/primitives.ts";
 import { formatDecisionNumber, parseDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
 
 /** What to verify. `called` is its label in the report. */
-type AuditSubject = { readonly called: string } & (
+export type AuditSubject = { readonly called: string } & (
   | { readonly kind: "number"; readonly number: DecisionNumber; readonly year: number }
   | { readonly kind: "seal" | "seats" | "decisions" }
   | { readonly kind: "decision" | "meeting" | "nomination" | "session"; readonly id: Id }

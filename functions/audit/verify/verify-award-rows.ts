@@ -45,12 +45,32 @@ async function diffRows(
   const loadGrants = createGrantLoader(deps);
   const grants = await mapInBatches(decisions, loadGrants);
   const expected = grants.flatMap(({ rows, isPublished }) => (isPublished ? rows : []));
+
   const years = new Set([...moreYears, ...expected.map(({ year }) => year)]);
   const byYear = (await mapInBatches([...years], deps.decisions.listAwardRows)).flat();
   const unitIds = new Set(expected.map(({ organisationId }) => organisationId).filter(Boolean));
   const byUnit = (await mapInBatches([...unitIds], deps.registry.listPastAwards)).flat();
+
   const claimed = [...byYear, ...byUnit].filter(({ decidedHere }) => decidedHere === true);
-  // By decision and not by row, so that the decisions are read together.
+  const unfounded = await findUnfoundedRows(claimed, loadGrants);
+  // Before data format 8, the later of two such awards in one year overwrote the row of the earlier.
+  const missing = expected.filter((signed) => !byUnit.some((row) => holdsAward(row, signed)));
+
+  return [
+    ...new Set([
+      ...missing.map((row) => `the signed award has no row: ${describeRow(row)}`),
+      ...unfounded.map((row) => `no signed decision states this row: ${describeRow(row)}`),
+      ...findDuplicateRows(byYear).map((row) => `this row is stored more than once: ${describeRow(row)}`),
+    ]),
+  ];
+}
+
+/** Returns the rows that the decision they cite does not grant. */
+async function findUnfoundedRows(
+  claimed: readonly PastAward[],
+  loadGrants: ReturnType<typeof createGrantLoader>,
+): Promise<PastAward[]> {
+  // Each batch then holds different decisions, which are read together.
   const byCitation = Map.groupBy(claimed, ({ citation }) => citation);
   const unfounded = await mapInBatches([...byCitation.values()], async (rows) => {
     const cited = rows[0] && parseCitedDecision(rows[0]);
@@ -58,18 +78,12 @@ async function diffRows(
     if (!granted) return rows;
     return granted.isUnread ? [] : rows.filter((row) => !granted.facts.has(rowFacts(row)));
   });
-  // Before data format 8, the later of two such awards in one year overwrote the row of the earlier.
-  const missing = expected.filter((signed) => !byUnit.some((row) => holdsAward(row, signed)));
-  const copies = Map.groupBy(byYear, rowFacts).values();
-  return [
-    ...new Set([
-      ...missing.map((row) => `the signed award has no row: ${describeRow(row)}`),
-      ...unfounded.flat().map((row) => `no signed decision states this row: ${describeRow(row)}`),
-      ...[...copies].flatMap(([, copy]) =>
-        copy?.decidedHere ? `this row is stored more than once: ${describeRow(copy)}` : [],
-      ),
-    ]),
-  ];
+  return unfounded.flat();
+}
+
+function findDuplicateRows(rows: readonly PastAward[]): PastAward[] {
+  const equalRows = [...Map.groupBy(rows, rowFacts).values()];
+  return equalRows.flatMap(([, second]) => (second?.decidedHere ? [second] : []));
 }
 
 /** Creates a loader of a decision's signed awards that reads each decision once. */
@@ -87,6 +101,7 @@ function createGrantLoader(deps: RowDeps) {
       isUnread: verified !== undefined && !paper,
     };
   };
+
   const cache = new Map<string, ReturnType<typeof load>>();
   return (decision: NumberInYear): ReturnType<typeof load> => {
     const key = `${formatDecisionNumber(decision.number)}/${decision.year}`;

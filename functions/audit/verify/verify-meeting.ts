@@ -24,13 +24,15 @@ export async function verifyMeeting(
   if (read.outcome === "corrupt") return { checked, differences: [read.why] };
   const [meeting, files] = read.found;
   if (!meeting) return { checked, differences: ["the meeting is missing"] };
+
   const { confirmed, authorIds } = meeting;
+  const isConfirmedByAnother = confirmed !== undefined && !authorIds.includes(confirmed.personId);
   const minutes = currentFiles(files);
   const hash = hashMeeting(meeting, files, deps.hasher);
   return {
     checked,
     differences: [
-      ...(confirmed && !authorIds.includes(confirmed.personId) ? [] : ["no second person confirmed it"]),
+      ...(isConfirmedByAnother ? [] : ["no second person confirmed it"]),
       ...(minutes.length === 0 ? ["its minutes are missing"] : await diffStoredFiles(deps, minutes)),
       ...findConferenceProblems(meeting).map(({ kind, count, entry }) =>
         blocMeetingMessages.en.problems[kind](count, entry?.name ?? ""),
@@ -46,6 +48,7 @@ function diffResult(meeting: BlocMeeting, hash: string, { nomination, events }: 
   const { name } = nomination.nominee;
   const entry = meeting.entries.find(({ nominationId }) => nominationId === nomination.id);
   if (!entry) return [`${name}: the meeting does not list this nominee`];
+
   const isChosen = entry.rank !== undefined;
   return listDifferences([
     {

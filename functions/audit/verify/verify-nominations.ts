@@ -57,13 +57,15 @@ export async function verifyNominations(
   decisions: readonly Decision[] = [],
 ): Promise<VerifyNominationsResult> {
   const { records, checks } = await loadNominationRecords(deps, ids);
-  const listNamed = (fact: "session" | "meeting") =>
+  const listIdsInEvents = (fact: "session" | "meeting") =>
     records.flatMap(({ events }) => events.flatMap(({ facts }) => facts[fact] ?? []));
-  const sessionIds = new Set([...extraSessionIds, ...listNamed("session")]);
-  const meetingIds = [...new Set(listNamed("meeting"))];
+  const sessionIds = new Set([...extraSessionIds, ...listIdsInEvents("session")]);
+  const meetingIds = [...new Set(listIdsInEvents("meeting"))];
+
   const recounted = [];
   for (const id of sessionIds) recounted.push(await recountSession(deps, id, records));
   const sessions = recounted.flatMap(({ session }) => session ?? []);
+
   return {
     records,
     sessions,
@@ -102,6 +104,7 @@ export async function recountSession(
   if (lookup.outcome === "corrupt") return missingSessionResult(id, lookup.why);
   if (!lookup.found) return missingSessionResult(id, "the session is missing");
   const session = lookup.found;
+
   const rounds: VerificationCheck[] = [];
   for (const result of session.results) {
     rounds.push(...(await recountRound(deps, session, result)));
@@ -181,6 +184,7 @@ const unreadableBoxCheck = ({ round }: SessionResult, reason: string): Verificat
   differences: [reason],
 });
 
+/** Returns the reason instead if the box cannot be recounted. */
 async function loadBoxContents(
   deps: Pick<Deps, "ballotBoxes" | "ballotKeys" | "ballotEncryptor">,
   session: Session,
@@ -192,12 +196,15 @@ async function loadBoxContents(
   if (!box) return "the box is missing";
   if (!key) return "the key of the round is missing";
   if (box.state !== "closed") return "the box is open, but a result is recorded";
+
   const tookPart = await ballotBoxes.listMarkers(session.id, round);
   const markers = tookPart.map(({ personId }) => personId);
   const inPlace = await mapInBatches(markers, (personId) => ballotBoxes.hasVoted(session.id, round, personId));
+
   const encrypted = await ballotBoxes.listBallots(session.id, round);
   const roundBallots = encrypted.filter((item) => item.sessionId === session.id && item.round === round);
   const { ballots, refused, isSigned } = await decryptBallots(deps, session, roundBallots, key);
+
   const ids = new Set(encrypted.map(({ id }) => id));
   const ballotIdFor = (receipt: string) => deps.ballotEncryptor.deriveBallotId(session.id, round, receipt);
   return {
@@ -221,6 +228,7 @@ async function decryptBallots(
 ): Promise<DecryptedBallots> {
   const all = await tryRead("the ballots", () => ballotKeys.decryptBallots(encrypted, key, id));
   if (all.outcome === "read") return all.found;
+
   const each = await mapInBatches(encrypted, (item) =>
     tryRead("a ballot", () => ballotKeys.decryptBallots([item], key, id)),
   );

@@ -5,9 +5,9 @@ import type { Deps } from "#functions/ports/deps.ts";
 import { step } from "#functions/serving/step.ts";
 import { VerifyRecordInput, VerifyRecordOutput, type VerificationCheck } from "#schemas/audit/verification.ts";
 import type { Decision, DecisionReference } from "#schemas/decision.ts";
-import type { DecisionNumber } from "#schemas/primitives.ts";
+import type { DecisionNumber, Id } from "#schemas/primitives.ts";
 import { yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
-import { parseAuditSubject } from "./parse-subject.rules.ts";
+import { type AuditSubject, parseAuditSubject } from "./parse-subject.rules.ts";
 import { tryRead } from "./read-records.ts";
 import { verifyArchive } from "./verify-archive.ts";
 import { verifyMissingRecord } from "./verify-checkpoints.ts";
@@ -42,66 +42,84 @@ const dependencies = [
   providers.signedCopies,
   providers.submissions,
 ];
+type VerifyDeps = DepsFrom<typeof dependencies>;
+
+type Checks = readonly VerificationCheck[];
 
 /**
  * Audits a decision, nomination or session from its stored records, or checks the seat log or seal configuration.
  * Read-only.
  */
-async function verifyRecord(
-  deps: DepsFrom<typeof dependencies>,
-  { asked }: VerifyRecordInput,
-): Promise<VerifyRecordOutput> {
+async function verifyRecord(deps: VerifyDeps, { asked }: VerifyRecordInput): Promise<VerifyRecordOutput> {
   const subject = parseAuditSubject(asked);
   if (!subject) return { outcome: "unreadable" };
-  const { decisions, nominations, sessions } = deps;
-  const runChecks = async (): Promise<readonly VerificationCheck[] | undefined> => {
-    switch (subject.kind) {
-      case "number": {
-        const decision = await findDecisionByNumber(deps, subject.number, subject.year);
-        return decision
-          ? verifyWholeDecision(deps, decision)
-          : ((await verifyMissingDecision(deps, subject.number, subject.year)) ??
-              (await verifyMissingRecord(deps, `${subject.number}/${subject.year}`)));
-      }
-      case "seal":
-        return [await checkSealConfiguration(deps)];
-      case "decisions":
-        return verifyArchive(deps);
-      case "seats":
-        return verifySeats(deps);
-      case "decision": {
-        const decision = await decisions.find(subject.id);
-        return decision ? verifyWholeDecision(deps, decision) : verifyMissingRecord(deps, subject.id);
-      }
-      case "nomination": {
-        const nomination = await nominations.find(subject.id);
-        return nomination
-          ? (await verifyNominations(deps, [subject.id])).checks
-          : verifyMissingRecord(deps, subject.id);
-      }
-      case "meeting": {
-        const ids = (await sessions.findMeeting(subject.id))?.entries.map(({ nominationId }) => nominationId);
-        return ids && (await verifyNominations(deps, ids)).checks;
-      }
-      case "session": {
-        const session = await sessions.find(subject.id);
-        const ids = session?.candidates.map(({ nominationId }) => nominationId);
-        return ids ? (await verifyNominations(deps, ids, [subject.id])).checks : verifyMissingRecord(deps, subject.id);
-      }
-    }
-  };
-  const result = await tryRead(`the ${subject.called}`, runChecks);
+
+  const result = await tryRead(`the ${subject.called}`, () => verifySubject(deps, subject));
   const checks =
     result.outcome === "read"
       ? result.found
       : [{ checked: `Record of the ${subject.called}.`, differences: [result.why] }];
   if (!checks) return { outcome: "not-found", subject: subject.called };
+
   const differs = checks.some(({ differences }) => differences.length > 0);
   return {
     outcome: differs ? "differs" : "fits",
     subject: subject.called,
     checks: [...checks, ...(subject.kind === "seal" ? [] : [await reportKeyFingerprints(deps)])],
   };
+}
+
+/** Returns undefined if there is no trace of the subject. */
+async function verifySubject(deps: VerifyDeps, subject: AuditSubject): Promise<Checks | undefined> {
+  switch (subject.kind) {
+    case "number":
+      return verifyNumber(deps, subject.number, subject.year);
+    case "seal":
+      return [await checkSealConfiguration(deps)];
+    case "decisions":
+      return verifyArchive(deps);
+    case "seats":
+      return verifySeats(deps);
+    case "decision":
+      return verifyDecisionById(deps, subject.id);
+    case "nomination":
+      return verifyNominationById(deps, subject.id);
+    case "meeting":
+      return verifyMeetingById(deps, subject.id);
+    case "session":
+      return verifySessionById(deps, subject.id);
+  }
+}
+
+async function verifyNumber(deps: VerifyDeps, number: DecisionNumber, year: number): Promise<Checks | undefined> {
+  const decision = await findDecisionByNumber(deps, number, year);
+  if (decision) return verifyWholeDecision(deps, decision);
+  return (await verifyMissingDecision(deps, number, year)) ?? verifyMissingRecord(deps, `${number}/${year}`);
+}
+
+async function verifyDecisionById(deps: VerifyDeps, id: Id): Promise<Checks | undefined> {
+  const decision = await deps.decisions.find(id);
+  return decision ? verifyWholeDecision(deps, decision) : verifyMissingRecord(deps, id);
+}
+
+async function verifyNominationById(deps: VerifyDeps, id: Id): Promise<Checks | undefined> {
+  const nomination = await deps.nominations.find(id);
+  if (!nomination) return verifyMissingRecord(deps, id);
+  return (await verifyNominations(deps, [id])).checks;
+}
+
+async function verifyMeetingById(deps: VerifyDeps, id: Id): Promise<Checks | undefined> {
+  const meeting = await deps.sessions.findMeeting(id);
+  if (!meeting) return undefined;
+  const nominationIds = meeting.entries.map(({ nominationId }) => nominationId);
+  return (await verifyNominations(deps, nominationIds)).checks;
+}
+
+async function verifySessionById(deps: VerifyDeps, id: Id): Promise<Checks | undefined> {
+  const session = await deps.sessions.find(id);
+  if (!session) return verifyMissingRecord(deps, id);
+  const nominationIds = session.candidates.map(({ nominationId }) => nominationId);
+  return (await verifyNominations(deps, nominationIds, [id])).checks;
 }
 
 /** Finds the decision with a number, even if the number register points to another one. */
@@ -130,23 +148,19 @@ async function reportKeyFingerprints({
 }
 
 /** Checks that the configured seal, signing key and certificates can be used today. */
-const checkSealConfiguration = async ({
+async function checkSealConfiguration({
   sealCheck,
   clock,
   mode,
-}: Pick<Deps, "clock" | "mode" | "sealCheck">): Promise<VerificationCheck> =>
-  sealCheck
-    ? {
-        checked: "Seal, signing key and certificates, as configured.",
-        differences: [...(await sealCheck(clock.now()))],
-      }
-    : {
-        checked:
-          mode === "external"
-            ? "The office signs and seals decisions itself."
-            : "Seal and certificate are samples without legal force.",
-        differences: [],
-      };
+}: Pick<Deps, "clock" | "mode" | "sealCheck">): Promise<VerificationCheck> {
+  if (sealCheck) {
+    const problems = await sealCheck(clock.now());
+    return { checked: "Seal, signing key and certificates, as configured.", differences: [...problems] };
+  }
+
+  if (mode === "external") return { checked: "The office signs and seals decisions itself.", differences: [] };
+  return { checked: "Seal and certificate are samples without legal force.", differences: [] };
+}
 
 export const handler = step({
   name: "verify-record",

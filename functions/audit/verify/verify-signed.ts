@@ -19,6 +19,7 @@ export async function verifyAgainstSignedFile(
 ): Promise<readonly VerificationCheck[]> {
   const { number, date }: NumberAndDate = decision;
   if (number === undefined || date === undefined || decision.state === "numbered") return [];
+
   const checked =
     "Record compared with the signed file: number, date, signer, award, awardees, digests and later amendments.";
   const result = await tryRead("a signed file", () => loadVerifiedDecision(deps, number, yearOf(date), decision));
@@ -32,33 +33,32 @@ export async function verifyAgainstSignedFile(
       },
     ];
   }
+
   const { paper, contradictions, amendedBy } = result.found;
   if (!paper) {
     const reason = "the file embeds no record (data format 1), and the stored record does not reproduce its text";
     return [{ checked, differences: [reason] }];
   }
-  const listedIds = new Set((decision.amendedBy ?? []).map(({ by }) => by));
+
   const { signedCopy } = paper.record;
-  return [
-    ...(signedCopy
-      ? [await verifySignedCopy(deps, signedCopy), ...(await verifyReplacements(deps, paper.record))]
-      : []),
-    {
-      checked,
-      differences: [
-        ...listDifferences(contradictions),
-        ...amendedBy
-          .filter(({ by }) => !listedIds.has(by))
-          .map(
-            (amendment) =>
-              `the signed file of ${formatDecisionNumber(amendment.number)} amends this decision, but the record does not list it`,
-          ),
-      ],
-    },
-  ];
+  const copyChecks = signedCopy
+    ? [await verifySignedCopy(deps, signedCopy), ...(await verifyReplacements(deps, paper.record))]
+    : [];
+
+  const listedIds = new Set((decision.amendedBy ?? []).map(({ by }) => by));
+  const unlistedAmendments = amendedBy
+    .filter(({ by }) => !listedIds.has(by))
+    .map(
+      (amendment) =>
+        `the signed file of ${formatDecisionNumber(amendment.number)} amends this decision, but the record does not list it`,
+    );
+  return [...copyChecks, { checked, differences: [...listDifferences(contradictions), ...unlistedAmendments] }];
 }
 
-/** A locked entry that the table lacks is no difference, because a restore leaves it so. */
+/**
+ * Checks that each replacement in the table has its locked entry. The reverse is not required, because a table that was
+ * restored from a backup lacks the later ones.
+ */
 async function verifyReplacements(
   deps: Pick<Deps, "decisions" | "receipts" | "signedCopies">,
   record: SignedRecord,
@@ -68,9 +68,12 @@ async function verifyReplacements(
     Promise.all([loadSignedCopies(deps, record), deps.decisions.findReplacement(record.decisionId)]),
   );
   if (result.outcome === "corrupt") return [{ checked, differences: [result.why] }];
+
   const [{ replacements }, { confirmed, awaitsSigning }] = result.found;
   if (replacements.length + confirmed.length === 0) return [];
-  const unproven = (awaitsSigning ? confirmed.slice(0, -1) : confirmed).filter(
+
+  const expectedToBeLocked = awaitsSigning ? confirmed.slice(0, -1) : confirmed;
+  const unproven = expectedToBeLocked.filter(
     (entry) => canonicalJson(entry) !== canonicalJson(replacements[entry.position - 1]),
   );
   const byOnePerson = replacements.filter(({ filer, copy }) => filer.personId === copy.confirmer.personId);

@@ -7,11 +7,13 @@ import type { Deps } from "#functions/ports/deps.ts";
 import { finalResults } from "#functions/votes/results/results.rules.ts";
 import type { VerificationCheck } from "#schemas/audit/verification.ts";
 import type { Decision } from "#schemas/decision.ts";
-import type { Id } from "#schemas/primitives.ts";
+import type { Id, Instant } from "#schemas/primitives.ts";
 import { formatDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
+import type { Session } from "#schemas/votes/session.ts";
 import { checkAmendments } from "../checks/check-amendments.rules.ts";
 import { checkDecision } from "../checks/check-decision.rules.ts";
+import type { NominationRecord } from "../checks/check-nominations.rules.ts";
 import { checkArchivedPdf, type InspectedPdf } from "../checks/check-pdf.rules.ts";
 import { listDifferences } from "../checks/differences.rules.ts";
 import { tryRead, tryReadFile, loadNominationRecords } from "./read-records.ts";
@@ -55,24 +57,20 @@ export async function verifyWholeDecision(
   const sessionIds = sessionId === undefined ? [] : [sessionId];
   const underlying = await verifyNominations(deps, ids, sessionIds, [decision]);
   const session = underlying.sessions.find(({ id }) => id === sessionId);
+
   // Chosen nominees who are not awardees must have been withdrawn, refused or blocked, so load their chains too.
-  const others = (session ? finalResults(session) : [])
-    .filter(({ nominationId, outcome }) => outcome === "chosen" && !ids.includes(nominationId))
-    .map(({ nominationId }) => nominationId);
-  const { records } = await loadNominationRecords(deps, others);
-  const nominations = {
-    listEvents: (id: Id) =>
-      Promise.resolve([...(underlying.records.find(({ nomination }) => nomination.id === id)?.events ?? [])]),
-  };
+  const { records: otherRecords } = await loadNominationRecords(deps, session ? listOtherChosenIds(session, ids) : []);
+
   const decisionCheck = checkDecision({
     decision,
     session,
-    records: [...underlying.records, ...records],
-    chains: await digestAuditChains({ nominations, hasher: deps.hasher }, ids, approval?.at ?? openedAt),
+    records: [...underlying.records, ...otherRecords],
+    chains: await digestLoadedChains(deps, underlying.records, ids, approval?.at ?? openedAt),
   });
+
   return [
     decisionCheck,
-    ...(await verifyLateAwardRefusals(deps, records)),
+    ...(await verifyLateAwardRefusals(deps, otherRecords)),
     ...(await verifySeatOfSigner(deps, decision)),
     ...(await verifyDraft(deps, decision)),
     ...(await verifyArchivedPdf(deps, decision)),
@@ -82,6 +80,24 @@ export async function verifyWholeDecision(
     ...(await verifyAmendments(deps, decision)),
     ...underlying.checks,
   ];
+}
+
+function listOtherChosenIds(session: Session, awardeeIds: readonly Id[]): Id[] {
+  return finalResults(session)
+    .filter(({ nominationId, outcome }) => outcome === "chosen" && !awardeeIds.includes(nominationId))
+    .map(({ nominationId }) => nominationId);
+}
+
+/** Computes the digest from the events that were verified, without reading them again. */
+function digestLoadedChains(
+  { hasher }: Pick<Deps, "hasher">,
+  records: readonly NominationRecord[],
+  ids: readonly Id[],
+  until: Instant,
+): Promise<string> {
+  const listEvents = (id: Id) =>
+    Promise.resolve([...(records.find(({ nomination }) => nomination.id === id)?.events ?? [])]);
+  return digestAuditChains({ nominations: { listEvents }, hasher }, ids, until);
 }
 
 /** Rebuilds the draft from the records and compares its hash with that of the draft the signer approved. */
@@ -149,6 +165,7 @@ async function verifyAmendments(
     ({ id, amends, state }) =>
       referencedIds.includes(id) || (amends?.decisionId === decision.id && state === "published"),
   );
+
   const relatedChecks = await mapInBatches(related, async (other) =>
     [...(await verifyArchivedPdf(deps, other)), ...(await verifyDraft(deps, other))].map((check) =>
       prefixWithDecision(other, check),
