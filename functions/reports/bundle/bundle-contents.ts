@@ -51,17 +51,22 @@ const stored = ({ files }: ContentDeps, path: string, file: SubmissionFile): Bun
 
 /** Loads the signed minutes of a meeting or a ballot. A ballot that has none gets them drawn, unsigned. */
 async function loadMinutes(deps: ContentDeps, id: string): Promise<BundleFile[]> {
-  const isMeeting = id.startsWith("m-");
+  const isMeeting = isMeetingId(id);
   const session = isMeeting ? undefined : await deps.sessions.find(id);
   if (!isMeeting && session?.state !== "announced") return [];
+
   const body = session?.allianceId === undefined ? "bo-phieu" : toFileSlug(session.bodyName).slice(0, 50);
   const path = `bien-ban/bien-ban-${isMeeting ? "hop-khoi" : body}-${id}`;
   const pages = currentFiles(await deps.sessions.listMeetingFiles(id));
   if (!session || pages.length > 0) return pages.map((file, index) => stored(deps, `${path}-${index + 1}`, file));
+
   const facts = { leaderId: session.leader?.organisationId, voted: new Set<string>() };
   const read = () => drawSessionMinutes(deps, session, () => Promise.resolve(facts));
   return [{ name: `${path}-chua-ky.pdf`, read }];
 }
+
+/** A vote is either a meeting or a session, and the first letter of its id says which. */
+const isMeetingId = (id: string): boolean => id.startsWith("m-");
 
 async function loadDossier(deps: ContentDeps, entry: SubmissionEntry, index: number, sheet: Nomination["scoreSheet"]) {
   const { nominationId, dossierVersion, name } = entry;

@@ -9,6 +9,7 @@ import { maxDossierFileBytes } from "#schemas/files/dossier.ts";
 import { minutesUploadOwner } from "#schemas/files/upload-key.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import type { BundlePosition } from "#schemas/submissions/bundle-part.ts";
+import type { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import { type BundleFolder, listBundleFolders } from "./bundle-contents.ts";
 import { MinutesPendingPage } from "./minutes-pending.page.tsx";
 
@@ -26,6 +27,7 @@ export const bundleProviders = [
   providers.submissions,
   providers.uploadInbox,
 ];
+type BundleDeps = DepsFrom<typeof bundleProviders>;
 
 /** One upload has at most this size, so every file fits a part. */
 const maxPartBytes = maxDossierFileBytes;
@@ -37,37 +39,55 @@ const maxPartFiles = 150;
  * packs nothing.
  */
 export async function packBundle(
-  deps: DepsFrom<typeof bundleProviders>,
+  deps: BundleDeps,
   request: Pick<SenderRequest, "form" | "pageContext" | "params" | "seats">,
 ): Promise<Reply> {
   const { submission } = await loadOwnSubmission(deps, request);
   const { id, kind, state } = submission;
   if (kind !== "proposal" || state !== "issued")
     throw new IllegalMove(`Submission ${id} is not a sent proposal, and has no bundle`);
-  const backUrl = pagePathname(request.pageContext).replace(
-    routes.submissionBundle(id),
-    `${routes.submission(id)}#bundle`,
-  );
-  const back = seeOther(backUrl);
+
+  const { pageContext, form } = request;
+  const backUrl = pagePathname(pageContext).replace(routes.submissionBundle(id), `${routes.submission(id)}#bundle`);
+
   const parts = await deps.submissions.listBundleParts(id);
   const number = parts.length + 1;
   const start = number === 1 ? { folder: 0, file: 0 } : parts.at(-1)?.next;
-  if (!start || request.form.get("part") !== String(number)) return back;
-  for (const { sessionId, bloc } of submission.ballots ?? []) {
+  const isNextPartAsked = form.get("part") === String(number);
+  if (!start || !isNextPartAsked) return seeOther(backUrl);
+
+  const pendingMinutes = await findPendingMinutes(deps, submission);
+  if (pendingMinutes) return htmlReply(pageContext, MinutesPendingPage, { ...pendingMinutes, backUrl }, 409);
+
+  await storePart(deps, submission, number, start);
+  return seeOther(backUrl);
+}
+
+/** Returns the first vote with uploaded minutes that are not recorded yet, and so would be missing from the bundle. */
+async function findPendingMinutes(deps: BundleDeps, { ballots = [] }: ProvinceSubmission) {
+  for (const { sessionId, bloc } of ballots) {
     const minutes = await deps.sessions.listMeetingFiles(sessionId);
     const owner = { ownerId: minutesUploadOwner(sessionId), files: minutes, isOpen: true };
     const { pending } = await loadUnrecordedUploads(deps, owner);
-    if (pending.length > 0)
-      return htmlReply(request.pageContext, MinutesPendingPage, { sessionId, bloc, pending, backUrl }, 409);
+    if (pending.length > 0) return { sessionId, bloc, pending };
   }
+  return undefined;
+}
+
+async function storePart(
+  deps: BundleDeps,
+  submission: ProvinceSubmission,
+  number: number,
+  start: BundlePosition,
+): Promise<void> {
+  const { id } = submission;
   const { files, next } = await readPart(await listBundleFolders(deps, submission), start);
   const bytes = await deps.packFiles(files);
+
   const fileId = `f-${deps.hasher(`${id} bundle ${number}`).slice(0, 16)}`;
   const stored = await deps.files.save(id, fileId, bytes, "application/zip");
   const sha256 = await deps.files.computeHash(stored);
-  const part = { ...stored, number, sha256, size: bytes.length, ...(next && { next }) };
-  await deps.submissions.saveBundlePart(id, part);
-  return back;
+  await deps.submissions.saveBundlePart(id, { ...stored, number, sha256, size: bytes.length, ...(next && { next }) });
 }
 
 async function readPart(folders: readonly BundleFolder[], start: BundlePosition) {

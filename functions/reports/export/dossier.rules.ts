@@ -31,26 +31,22 @@ export type ExportedDossier = ReturnType<typeof describeDossier>["record"];
 
 const describeFile = ({ title, path, sha256 }: Paper) => ({ title, file: path.replace(/.*\//u, ""), sha256 });
 
-/** Names each field that leaves. Texts come from the submitted versions, because the nomination may hold a newer draft. */
+/**
+ * Lists every exported field by name, so that a new field is never exported by accident. Texts come from the submitted
+ * versions, because the nomination may hold a newer draft.
+ */
 export function describeDossier({ nomination, season, versions, files, events, names, links }: StoredDossier) {
   const { id, reference = id, award, ending, ownerId, scoreSheet } = nomination;
   const latest = versions.at(-1);
   const submittedName = latest?.nomineeName ?? "";
   const standing = awardStanding(nomination);
   const name = standing.name === nomination.nominee.name ? submittedName : standing.name;
-  const folder = `${season.year}/ho-so/${toName(reference, submittedName)}`;
   const unit = names.organisations.find((one) => one.id === ownerId);
-  // A file that several versions share is stored once.
-  const fileIds = [...new Set(versions.flatMap((version) => version.fileIds))];
-  const papers = new Map(
-    filesOfVersion({ fileIds }, files).map((file, index) => {
-      const title = slots[file.slot].vi;
-      return [file.id, toPaper(title, `${folder}/${toName(String(index + 1).padStart(2, "0"), title)}`, file)];
-    }),
-  );
-  const answerPapers = extractRequests(events).flatMap(({ number, files: answered }) =>
-    answered.map((file, index) => toPaper(file.name, `${folder}/tra-loi-${number}-${index + 1}`, file)),
-  );
+
+  const folder = `${season.year}/ho-so/${toName(reference, submittedName)}`;
+  const papers = mapSubmittedPapers(versions, files, folder);
+  const answerPapers = listAnswerPapers(events, folder);
+
   const record = {
     id,
     reference,
@@ -84,4 +80,26 @@ export function describeDossier({ nomination, season, versions, files, events, n
     })),
   };
   return { record, folder, papers: [...papers.values(), ...answerPapers] };
+}
+
+/** Returns the papers by file id, so that a file that several versions share is stored once. */
+function mapSubmittedPapers(
+  versions: readonly DossierVersion[],
+  files: readonly DossierFile[],
+  folder: string,
+): Map<string, Paper> {
+  const fileIds = [...new Set(versions.flatMap((version) => version.fileIds))];
+  return new Map(
+    filesOfVersion({ fileIds }, files).map((file, index) => {
+      const title = slots[file.slot].vi;
+      return [file.id, toPaper(title, `${folder}/${toName(String(index + 1).padStart(2, "0"), title)}`, file)];
+    }),
+  );
+}
+
+/** Returns the files that were sent in answer to the council's requests. */
+function listAnswerPapers(events: readonly NominationEvent[], folder: string): Paper[] {
+  return extractRequests(events).flatMap(({ number, files }) =>
+    files.map((file, index) => toPaper(file.name, `${folder}/tra-loi-${number}-${index + 1}`, file)),
+  );
 }

@@ -41,36 +41,40 @@ export async function exportDecision(
 ): Promise<ExportEntry[]> {
   const decision = await deps.decisions.find(id);
   if (!isIssued(decision)) return [];
-  const { date, amendedBy = [] } = decision;
   const awardeeIds = await listAwardeesInScope(deps, context, decision);
   if (awardeeIds.length === 0) return [];
-  const number = formatDecisionNumber(decision.number);
-  const title = decisionLabel(decision, "vi");
+
   const folderYear = context.year ?? season.year;
   const papers = await listPapers(deps, decision, folderYear);
   const units = await deps.registry.findOrganisations([
     ...new Set(decision.awardees.map(({ nominee }) => nominee.organisationId)),
   ]);
   const awards = describeAwardees(decision, units, papers).filter((one) => awardeeIds.includes(one.id));
-  const key = `${yearOf(date)} ${toNumberKey(decision.number)}`;
-  const row = {
-    id,
-    number,
+  const grantedAwards = decision.amends ? [] : awards;
+
+  const row = describeDecision(decision, season, papers);
+  const key = `${yearOf(decision.date)} ${toNumberKey(decision.number)}`;
+  const text = `${row.number} · ${formatShortDate(decision.date)} · ${row.title}`;
+  return [
+    ...buildPaperEntries(id, papers),
+    buildRow("decisions", { id, ...row }, key),
+    ...awards.map(buildNameLine),
+    ...grantedAwards.flatMap((award) => [buildAwardRow(award, award.id), buildWorkbookRow(award)]),
+    ...(folderYear === season.year ? buildSeasonLine(season, { section: "decisions", key, text, links: papers }) : []),
+  ];
+}
+
+function describeDecision(decision: IssuedDecision, season: Season, papers: readonly Paper[]) {
+  const { number, date, approval, amendedBy = [] } = decision;
+  return {
+    number: formatDecisionNumber(number),
     date: { day: date },
-    title,
+    title: decisionLabel(decision, "vi"),
     season: season.name,
-    signer: decision.approval?.name,
+    signer: approval?.name,
     amendedBy: amendedBy.map((one) => `${formatDecisionNumber(one.number)} (${formatShortDate(one.date)})`).join("; "),
     path: papers[0]?.path,
   };
-  const text = `${number} · ${formatShortDate(date)} · ${title}`;
-  return [
-    ...buildPaperEntries(id, papers),
-    buildRow("decisions", row, key),
-    ...awards.map(buildNameLine),
-    ...(decision.amends ? [] : awards).flatMap((award) => [buildAwardRow(award, award.id), buildWorkbookRow(award)]),
-    ...(folderYear === season.year ? buildSeasonLine(season, { section: "decisions", key, text, links: papers }) : []),
-  ];
 }
 
 type IssuedDecision = Decision & { readonly [Field in "date" | "file" | "number"]: NonNullable<Decision[Field]> };
@@ -78,7 +82,7 @@ type IssuedDecision = Decision & { readonly [Field in "date" | "file" | "number"
 const isIssued = (decision: Decision | undefined): decision is IssuedDecision =>
   decision?.file !== undefined && decision.number !== undefined && decision.date !== undefined;
 
-/** An amendment's lines say what it did, and bear the name that it left. */
+/** For an amendment, `state` is the amendment's own title, and `name` is the name after its correction. */
 function describeAwardees(
   decision: IssuedDecision,
   units: readonly Organisation[],
@@ -116,6 +120,7 @@ export async function linkDecisions(deps: ExportDeps, season: Season, nomination
   if (!grant?.awardees.some(({ nominationId }) => nominationId === nomination.id)) return [];
   const amendments = (grant.amendedBy ?? []).filter(({ nominationIds }) => nominationIds.includes(nomination.id));
   const decisions = [grant, ...(await Promise.all(amendments.map(({ by }) => deps.decisions.find(by))))];
+
   const links = decisions.filter(isIssued).map(async (decision) => {
     const title = `${formatBriefCitation(decision)}, ${formatShortDate(decision.date)}: ${decisionLabel(decision, "vi")}`;
     return (await listPapers(deps, decision, season.year)).slice(0, 1).map(({ path }) => ({ path, title }));
@@ -136,6 +141,7 @@ async function listPapers(deps: ExportDeps, decision: IssuedDecision, folderYear
   const path = `${folderYear}/quyet-dinh/${name}`;
   const { papers } = messages;
   if (!signedCopy) return [toPaper(papers.decision, path, { ...file, type: "pdf" })];
+
   const { replacements } = await loadSignedCopies(deps, { decisionId: id, signedCopy });
   const copies = [signedCopy, ...replacements.map(({ copy }) => copy)].map(({ sha256 }, index): Paper => ({
     title: index === replacements.length ? papers.signedCopy : papers.replaced,

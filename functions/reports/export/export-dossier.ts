@@ -32,13 +32,19 @@ export async function exportDossier(
   const links = [...decisions, ...submission];
   const versions = newestFirst.toReversed();
   const names = await loadEventNames(deps.registry)(events, [ownerId]);
+
   const { record, folder, papers } = describeDossier({ nomination, season, versions, files, events, names, links });
   const { reference, name, state, history } = record;
-  const intact = versions.filter(
+
+  const intactVersions = versions.filter(
     (version) => hashDossier({ ...version, files: filesOfVersion(version, files) }, deps.hasher) === version.hash,
   );
-  const problem = `${folder}: a submitted version is missing or does not match its hash`;
-  const first = toLocalDate(versions[0]?.submittedAt ?? nomination.createdAt);
+  const faults: ExportEntry[] =
+    intactVersions.length < dossierVersion
+      ? [{ kind: "fault", text: `${folder}: a submitted version is missing or does not match its hash` }]
+      : [];
+
+  const firstDay = toLocalDate(versions[0]?.submittedAt ?? nomination.createdAt);
   const row = {
     id,
     reference,
@@ -49,15 +55,16 @@ export async function exportDossier(
     province,
     state,
     decision: record.decision,
-    first: { day: first },
-    last: { day: history.at(-1)?.day ?? first },
+    first: { day: firstDay },
+    last: { day: history.at(-1)?.day ?? firstDay },
     documents: papers.length,
     path: folder,
   };
-  const path = `${folder}/ho-so.html`;
+
+  const pagePath = `${folder}/ho-so.html`;
   return [
-    ...(intact.length < dossierVersion ? [{ kind: "fault", text: problem } as const] : []),
-    buildGeneratedFile(path, renderDossierPage(record, seasonPagePath(season))),
+    ...faults,
+    buildGeneratedFile(pagePath, renderDossierPage(record, seasonPagePath(season))),
     buildGeneratedFile(`${folder}/ho-so.json`, `${JSON.stringify(record, null, 2)}\n`),
     ...buildPaperEntries(id, papers),
     buildRow("dossiers", row, reference),
@@ -69,7 +76,7 @@ export async function exportDossier(
       section: "dossiers",
       key: reference,
       text: `${shortAwardName(nomination.award).vi} · ${state}`,
-      links: [{ path, title: `${reference} ${name}` }],
+      links: [{ path: pagePath, title: `${reference} ${name}` }],
     }),
   ];
 }

@@ -33,12 +33,13 @@ export async function readEarlierAwards(
   const { items, next } = await (source === "declared" ? listDeclared : listImported)(deps, after);
   const units = await deps.registry.findOrganisations([...new Set(items.map(({ organisationId }) => organisationId))]);
   const owners = await mapInBatches(allianceId === undefined ? [] : units, (one) => findResponsibleAlliance(deps, one));
-  const own = units.filter((_, index) => owners[index]?.allianceId === allianceId);
+  const unitsInScope = units.filter((_, index) => owners[index]?.allianceId === allianceId);
+
   const awards = items.flatMap((row) => {
-    const unit = own.find(({ id }) => id === row.organisationId);
+    const unit = unitsInScope.find(({ id }) => id === row.organisationId);
     return unit || allianceId === undefined ? [buildEntries(row, unit)] : [];
   });
-  return { records: awards.length, entries: [...awards.flat(), ...own.map(buildUnitRow)], next };
+  return { records: awards.length, entries: [...awards.flat(), ...unitsInScope.map(buildUnitRow)], next };
 }
 
 /** An entry with a source is exported with its paper. */
@@ -66,6 +67,7 @@ function buildEntries(row: EarlierAward | PastAward, unit: Organisation | undefi
   const source = messages.sources[isDeclared ? "declared" : "imported"];
   const state =
     isDeclared || row.revokedBy === undefined ? messages.grantStates.confirmed : messages.revokedBy(row.revokedBy);
+
   const exported: ExportedAward = {
     key: [code, namesake, paper?.number, paper?.date].join(" "),
     year,
@@ -77,6 +79,7 @@ function buildEntries(row: EarlierAward | PastAward, unit: Organisation | undefi
     state: `${state} (${source})`,
     papers: [],
   };
+
   const cells = {
     year,
     award: exported.award,

@@ -14,6 +14,7 @@ import {
   type WorkbookRow,
 } from "#schemas/documents/export.ts";
 import type { Id } from "#schemas/primitives.ts";
+import type { Season } from "#schemas/registry/registry.ts";
 import { secondsBetween } from "#schemas/values/dates.ts";
 import { buildAwardWorkbook } from "./awards.rules.ts";
 import { buildTableHeaders } from "./entries.rules.ts";
@@ -46,6 +47,7 @@ export async function exportRecords(
   if (input.action === "sign")
     return { urls: await Promise.all(input.sources.map(async (source) => (await deps.signDownload(source)) ?? null)) };
   if (input.action === "workbook") return exportWorkbook(deps, input.number, input.rows);
+
   const context = await loadExportContext(deps, input.scope);
   if (input.action === "plan") return planExport(deps, context);
   const { part, after } = input;
@@ -57,30 +59,51 @@ export async function exportRecords(
 async function planExport(deps: ExportDeps, context: ExportContext): Promise<ExportPlan> {
   const { alliances, allianceId, successor, year } = context;
   const lists = await mapInBatches([undefined, ...alliances], (alliance) => deps.registry.listSeasons(alliance?.id));
-  const seasons = lists.flat().filter((season) => season.year === (year ?? season.year));
-  const others = lists.flat().filter((season) => season.allianceId === undefined && !seasons.includes(season));
-  const amended = await mapInBatches(others, async (season): Promise<ExportPart[]> =>
-    (await listExportedDecisions(deps, context, season)).length > 0 ? [{ section: "decisions", id: season.id }] : [],
+  const allSeasons = lists.flat();
+  const seasons = allSeasons.filter((season) => year === undefined || season.year === year);
+
+  const otherNationalSeasons = allSeasons.filter(
+    (season) => season.allianceId === undefined && !seasons.includes(season),
   );
-  if (year !== undefined && seasons.length === 0 && amended.flat().length === 0)
+  const amendmentParts = await listAmendmentParts(deps, context, otherNationalSeasons);
+  if (year !== undefined && seasons.length === 0 && amendmentParts.length === 0)
     throw new NotFound(`No season is of ${year}`);
-  const parts = seasons.flatMap(({ id, allianceId: ownerId }): ExportPart[] => [
-    ...(ownerId === undefined ? [{ section: "decisions", id } as const] : []),
-    // A national vote is about other provinces too.
-    ...(ownerId !== undefined || allianceId === undefined ? [{ section: "votes", id } as const] : []),
-    { section: "dossiers", id },
-  ]);
+
   const allianceName = alliances.find(({ id }) => id === allianceId)?.name;
   return {
     parts: [
-      ...parts,
-      ...amended.flat(),
+      ...seasons.flatMap((season) => listSeasonParts(context, season)),
+      ...amendmentParts,
       ...listIssuerIds(context).map((id): ExportPart => ({ section: "submissions", id })),
       ...(year === undefined ? earlierAwardParts : []),
     ],
     entries: [...buildTableHeaders(year), ...buildIndexPages({ at: deps.clock.now(), seasons, allianceName, year })],
     successor: successor && { id: successor.id, province: successor.province },
   };
+}
+
+/** Returns a part for each season of another year that had a decision amended in the exported year. */
+async function listAmendmentParts(
+  deps: ExportDeps,
+  context: ExportContext,
+  seasons: readonly Season[],
+): Promise<ExportPart[]> {
+  const parts = await mapInBatches(seasons, async (season): Promise<ExportPart[]> => {
+    const amendments = await listExportedDecisions(deps, context, season);
+    return amendments.length > 0 ? [{ section: "decisions", id: season.id }] : [];
+  });
+  return parts.flat();
+}
+
+function listSeasonParts(context: ExportContext, { id, allianceId }: Season): ExportPart[] {
+  const isNationalSeason = allianceId === undefined;
+  // A province's export leaves out national votes, because they are about other provinces too.
+  const includesVotes = !isNationalSeason || context.allianceId === undefined;
+  return [
+    ...(isNationalSeason ? [{ section: "decisions", id } as const] : []),
+    ...(includesVotes ? [{ section: "votes", id } as const] : []),
+    { section: "dossiers", id },
+  ];
 }
 
 async function exportWorkbook(deps: ExportDeps, number: number, rows: readonly WorkbookRow[]): Promise<ExportPage> {
@@ -93,6 +116,7 @@ async function exportWorkbook(deps: ExportDeps, number: number, rows: readonly W
 async function readPage(deps: ExportDeps, context: ExportContext, part: ExportPart, after = ""): Promise<ExportPage> {
   const startedAt = deps.clock.now();
   const { items, next } = await listRecords(deps, context, part, after);
+
   const loaded: ExportEntry[][] = [];
   const toPage = (cursor: Id | undefined) => ({ records: loaded.length, entries: loaded.flat(), next: cursor });
   let sizeBytes = 0;
@@ -111,31 +135,41 @@ async function listRecords(
   { section, id }: ExportPart,
   after: string,
 ): Promise<Page<ExportRecord>> {
-  const toRecords = <Item extends { readonly id: Id }>(items: Item[], load: (item: Item) => Promise<ExportEntry[]>) =>
-    items.map((item) => ({ id: item.id, load: () => load(item) }));
-  if (section === "submissions")
-    return {
-      items: toRecords(await deps.submissions.listByAlliance(id), (one) => exportSubmission(deps, context, one)),
-    };
+  if (section === "submissions") {
+    const submissions = await deps.submissions.listByAlliance(id);
+    return { items: toRecords(submissions, (one) => exportSubmission(deps, context, one)) };
+  }
+
   const season = await deps.registry.findSeason(id);
   if (!season) throw new NotFound(`Season ${id} was not found`);
   if (section === "decisions") {
     const decisions = await listExportedDecisions(deps, context, season);
     return { items: toRecords(decisions, (one) => exportDecision(deps, context, season, one.id)) };
   }
-  if (section === "votes") {
-    const [sessions, meetings] = await Promise.all([deps.sessions.listBySeason(id), deps.sessions.listMeetings(id)]);
-    const confirmed = meetings.filter((one) => one.confirmed);
-    return {
-      items: [
-        ...toRecords(sessions, (one) => exportSession(deps, season, one.id)),
-        ...toRecords(confirmed, (one) => exportMeeting(deps, season, one)),
-      ],
-    };
-  }
+  if (section === "votes") return { items: await listVoteRecords(deps, season) };
+
   const page = await deps.nominations.listSubmitted(id, after);
   const readable = page.items.filter((one) => isInScope(context, one));
   return { ...page, items: toRecords(readable, (one) => exportDossier(deps, context, season, one)) };
+}
+
+async function listVoteRecords(deps: ExportDeps, season: Season): Promise<ExportRecord[]> {
+  const [sessions, meetings] = await Promise.all([
+    deps.sessions.listBySeason(season.id),
+    deps.sessions.listMeetings(season.id),
+  ]);
+  const confirmed = meetings.filter((one) => one.confirmed);
+  return [
+    ...toRecords(sessions, (one) => exportSession(deps, season, one.id)),
+    ...toRecords(confirmed, (one) => exportMeeting(deps, season, one)),
+  ];
+}
+
+function toRecords<Item extends { readonly id: Id }>(
+  items: readonly Item[],
+  load: (item: Item) => Promise<ExportEntry[]>,
+): ExportRecord[] {
+  return items.map((item) => ({ id: item.id, load: () => load(item) }));
 }
 
 export const handler = step({

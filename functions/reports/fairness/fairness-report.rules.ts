@@ -63,21 +63,23 @@ export function buildFairnessReport(data: FairnessData): FairnessReport {
   const endOfPeriod = `${period.to}-12-31`;
   const asOf = endOfPeriod < today ? endOfPeriod : today;
   const lines = resolveAllianceLineages(alliances, asOf);
+
   const matchesAward = (award: string) => period.award === undefined || award === period.award;
   const nominated = data.nominated
     .filter(({ award }) => matchesAward(award))
     .map((entry) => ({ ...entry, member: lines.currentIdOf(entry.allianceId) }));
   const awards = data.awards.filter(({ award }) => matchesAward(award));
-  const periodAwards = awards.filter(({ year }) => years.includes(year));
+  const periodAwardCount = sum(awards.filter(({ year }) => years.includes(year)).map(({ awarded }) => awarded));
   const wins = expandWins(awards, lines);
   const periodWins = wins.filter(({ year }) => years.includes(year));
+
   return {
     period,
     years,
     asOf,
     nominated: sum(nominated.map((entry) => entry.nominated)),
-    awards: sum(periodAwards.map(({ awarded }) => awarded)),
-    withoutProvince: sum(periodAwards.map(({ awarded }) => awarded)) - periodWins.length,
+    awards: periodAwardCount,
+    withoutProvince: periodAwardCount - periodWins.length,
     rotations: buildClusterRotations(data.clusters, lines, years, wins),
     comparisons: sortByDisagreement(compared.filter(({ award }) => matchesAward(award))),
     sessionsOmitted,
@@ -107,6 +109,7 @@ function buildClusterRotations(
     .map(({ name, members }) => ({ name, members: new Set(members.map(currentIdOf)) }));
   const inCluster = (id: string) => listed.some(({ members }) => members.has(id));
   const winners = new Set(wins.filter(({ year }) => years.includes(year)).map(({ member }) => member));
+
   const groups = [
     ...listed.map(({ name, members }) => ({
       name,
@@ -114,6 +117,7 @@ function buildClusterRotations(
     })),
     { name: undefined, lines: lines.filter(({ id }) => winners.has(id) && !inCluster(id)) },
   ];
+
   return groups
     .filter((group) => group.lines.length > 0)
     .map((group) => {

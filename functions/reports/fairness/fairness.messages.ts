@@ -52,12 +52,12 @@ export const fairnessMessages = defineMessages({
           : `${count} trên ${of} khen thưởng về tỉnh không có khen thưởng nào trong ${years} năm trước đó.`,
       run: (years: number, names: string) =>
         years <= 1 ? "Không tỉnh nào được hai năm liền." : `Dài nhất là ${years} năm liền: ${names}.`,
-      turns: (strict: boolean | undefined, { count, of }: Part) =>
-        strict === undefined
-          ? "Chưa đủ năm để nói có theo lượt hay không."
-          : strict
-            ? `Đúng như theo lượt: trong ${of} năm so được, không tỉnh nào được lần nữa khi còn tỉnh chưa được. Nên đối chiếu với điểm thẩm định.`
-            : `Không theo lượt chặt chẽ: ${count} trên ${of} năm so được là giữ lượt.`,
+      turns: (strict: boolean | undefined, { count, of }: Part) => {
+        if (strict === undefined) return "Chưa đủ năm để nói có theo lượt hay không.";
+        return strict
+          ? `Đúng như theo lượt: trong ${of} năm so được, không tỉnh nào được lần nữa khi còn tỉnh chưa được. Nên đối chiếu với điểm thẩm định.`
+          : `Không theo lượt chặt chẽ: ${count} trên ${of} năm so được là giữ lượt.`;
+      },
       how: (restYears: number, minimum: number) =>
         `Cách tính: một khen thưởng chỉ được so khi trong ${restYears} năm trước đó cả cụm có ít nhất một khen thưởng đã ghi. Một năm giữ lượt khi không tỉnh nào được lần nữa trong lúc còn tỉnh khác chưa được; cần ít nhất ${minimum} năm có khen thưởng.`,
       measure: "Chỉ số",
@@ -109,12 +109,12 @@ export const fairnessMessages = defineMessages({
       firstTimeMeans: (years: number) =>
         `Lần đầu: trong ${years} năm trước năm xét, chưa ghi khen thưởng nào cho đối tượng ấy dưới bất cứ tên cũ nào.`,
       cooperativeMeans: "Hợp tác xã: hợp tác xã, liên hiệp hợp tác xã, quỹ tín dụng nhân dân và người làm việc ở đó.",
-      compared: (more: boolean | undefined, part: Part, percent: number) =>
-        more === undefined
-          ? `Chưa có hồ sơ nào được khen để so với mức trên ${percent} %.`
-          : more
-            ? `${part.count} trên ${part.of} khen thưởng là của hợp tác xã: trên ${percent} %, như báo cáo dưới đây đã nêu.`
-            : `${part.count} trên ${part.of} khen thưởng là của hợp tác xã: chưa trên ${percent} % như báo cáo dưới đây đã nêu.`,
+      compared: (more: boolean | undefined, part: Part, percent: number) => {
+        if (more === undefined) return `Chưa có hồ sơ nào được khen để so với mức trên ${percent} %.`;
+        return more
+          ? `${part.count} trên ${part.of} khen thưởng là của hợp tác xã: trên ${percent} %, như báo cáo dưới đây đã nêu.`
+          : `${part.count} trên ${part.of} khen thưởng là của hợp tác xã: chưa trên ${percent} % như báo cáo dưới đây đã nêu.`;
+      },
       source: (source: string, quoted: string) => `Nguồn của mức so sánh: ${source}: “${quoted}”.`,
       sourceAll: "Mức ấy nói về mọi danh hiệu cộng lại; xem với lựa chọn “Tất cả danh hiệu”.",
       mark: (percent: number) => `Vạch đứng là mức ${percent} %.`,
@@ -202,12 +202,12 @@ export const fairnessMessages = defineMessages({
         years <= 1
           ? "No province had one two years running."
           : `The longest run is ${withCount(years, "year")}: ${names}.`,
-      turns: (strict, { count, of }) =>
-        strict === undefined
-          ? "Too few years to say whether turns were taken."
-          : strict
-            ? `Consistent with strict turns: in ${withCount(of, "comparable year")}, no province got a second award while others had none. Compare with the appraised scores.`
-            : `No strict turns: ${count} of ${withCount(of, "comparable year")} ${agreeWith(count, "follows", "follow")} them.`,
+      turns: (strict, { count, of }) => {
+        if (strict === undefined) return "Too few years to say whether turns were taken.";
+        return strict
+          ? `Consistent with strict turns: in ${withCount(of, "comparable year")}, no province got a second award while others had none. Compare with the appraised scores.`
+          : `No strict turns: ${count} of ${withCount(of, "comparable year")} ${agreeWith(count, "follows", "follow")} them.`;
+      },
       how: (restYears, minimum) =>
         `How it is counted: an award is compared only when the cluster has one on record in the previous ${withCount(restYears, "year")}. A year follows turns when no province gets a second award while others have none; at least ${withCount(minimum, "year")} with awards are needed.`,
       measure: "Measure",
@@ -259,12 +259,13 @@ export const fairnessMessages = defineMessages({
       firstTimeMeans: (years) =>
         `First time: nothing on record for the nominee, under any earlier name, in the ${withCount(years, "year")} before.`,
       cooperativeMeans: "Cooperatives: cooperatives, their unions, people’s credit funds, and their staff.",
-      compared: (more, part, percent) =>
-        more === undefined
-          ? `No dossier was honoured yet that could be compared with the share of over ${percent}%.`
-          : more
-            ? `${part.count} of ${withCount(part.of, "award")} ${agreeWith(part.count, "is", "are")} of cooperatives: over ${percent}%, as the report below says.`
-            : `${part.count} of ${withCount(part.of, "award")} ${agreeWith(part.count, "is", "are")} of cooperatives: not over ${percent}% as the report below says.`,
+      compared: (more, part, percent) => {
+        if (more === undefined)
+          return `No dossier was honoured yet that could be compared with the share of over ${percent}%.`;
+        return more
+          ? `${part.count} of ${withCount(part.of, "award")} ${agreeWith(part.count, "is", "are")} of cooperatives: over ${percent}%, as the report below says.`
+          : `${part.count} of ${withCount(part.of, "award")} ${agreeWith(part.count, "is", "are")} of cooperatives: not over ${percent}% as the report below says.`;
+      },
       source: (source, quoted) => `Where the share comes from: ${source}: “${quoted}”.`,
       sourceAll: "That figure covers all awards together; choose “All awards” to compare.",
       mark: (percent) => `The vertical line is at ${percent}%.`,

@@ -27,7 +27,9 @@ export async function showFairnessReport(
   const thisYear = Number(today.slice(0, 4));
   const period = parseFairnessPeriod(query, thisYear);
   const report = buildFairnessReport(await loadFairnessData(deps, period));
-  if (path.split("?")[0]?.endsWith("/sheet.xlsx")) {
+
+  const isDownload = path.split("?")[0]?.endsWith("/sheet.xlsx");
+  if (isDownload) {
     const { language } = pageContext;
     const bytes = await deps.makeWorkbook(buildFairnessWorkbook(report, today, language));
     const name = fairnessMessages[language].sheetFile(period.from, period.to);
@@ -54,9 +56,11 @@ export async function loadFairnessData(
     reportSums.listAwardSums(period.from - restYears, period.to),
     reportSums.listComparedSessions(period.to, maxSessions),
   ]);
+
   const seasonIds = new Set(seasons.filter(({ year }) => years.includes(year)).map(({ id }) => id));
   const nominated = await mapInBatches([...seasonIds], (id) => reportSums.listNominationSums(id, period.award));
   const inPeriod = ({ seasonId }: { readonly seasonId: string }) => seasonIds.has(seasonId);
+
   return {
     period,
     today: toLocalDate(clock.now()),

@@ -26,6 +26,7 @@ export function buildStatisticalSheets(
 ): Sheet[] {
   const forms = getStatisticalForms(asOf);
   if (!forms || period.part !== "year") return [];
+
   const sheet = (code: string, title: string): Pick<Sheet, "name" | "notes"> => ({
     name: code,
     notes: [
@@ -37,6 +38,7 @@ export function buildStatisticalSheets(
   const activeCampaigns = campaigns.filter(
     ({ from, until }) => from <= `${period.year}-12-31` && (until === undefined || until >= `${period.year}-01-01`),
   );
+
   return [
     {
       ...sheet(forms.codes.campaigns, "Số phong trào thi đua còn hiệu lực"),
@@ -70,6 +72,7 @@ function fillAwardForm(
       .filter(({ kind }) => !isSeasonKind(counts) || kind === counts)
       .flatMap((season) => season.awards.filter(({ award }) => awards.includes(award)))
       .reduce((sum, entry) => sum + selectCount(entry, counts), 0);
+
   return {
     columns: ["", "Mã số", "Đơn vị tính", "Tổng số", ...columns.map(({ title }) => title)],
     rows: lines.map(({ title, code, unit, counts }) => {
@@ -95,5 +98,8 @@ const isWithin = (months: number | undefined, [from, before]: readonly [number, 
 
 const isSeasonKind = (counts: StatisticalCount) => counts === "annual" || counts === "thematic" || counts === "ad-hoc";
 
-const selectCount = (granted: GrantedAward, counts: StatisticalCount): number =>
-  counts === "collective" ? granted.collectives : counts === "individual" ? granted.individuals : totalGranted(granted);
+function selectCount(granted: GrantedAward, counts: StatisticalCount): number {
+  if (counts === "collective") return granted.collectives;
+  if (counts === "individual") return granted.individuals;
+  return totalGranted(granted);
+}

@@ -28,79 +28,103 @@ type Props = {
 };
 
 export function ForecastPage({ season, year, late, today, nameOf }: Props) {
-  const { language, viewer } = usePageContext();
+  const { language } = usePageContext();
   const messages = seasonMessages[language].late;
-  const overdue = sum((late ?? []).filter(({ due }) => due < today).map(({ count }) => count));
-  const worst = (late ?? [])
-    .filter(({ due }) => due >= today)
-    .toSorted((entry, other) => other.expected - entry.expected)
-    .at(0);
-  const topHolders = worst ? topLateHolders(worst) : [];
-  const round = (number: number) => Math.round(number);
-  const topHoldersCount = sum(topHolders.map((entry) => entry.late));
+  const yearTitle = year === undefined ? undefined : seasonMessages[language].title(year);
+  const yearPath = routes.deskSeason() + (year === undefined ? "" : `?year=${year}`);
+
   return (
     <Layout title={messages.title} width="board">
-      <PageHead
-        title={messages.title}
-        caption={season?.name ?? (year === undefined ? undefined : seasonMessages[language].title(year))}
-      />
-      {late === undefined ? (
-        <p>{messages.unknown}</p>
-      ) : (
-        <>
-          {overdue > 0 && (
-            <p>
-              <strong>{messages.overdue(overdue)}</strong>
-            </p>
-          )}
-          <p>
-            {worst && round(worst.expected) > 0 ? (
-              <strong>
-                {messages.summary(round(worst.expected), worst.count, formatShortDate(worst.due))}{" "}
-                {topHoldersCount > 0 && messages.held(topHolders.length, topHoldersCount)}
-              </strong>
-            ) : (
-              messages.noneLate
-            )}
-          </p>
-          {late.length > 0 && (
-            <DataTable
-              caption={messages.caption}
-              columns={[
-                { key: "due", title: messages.due },
-                { key: "count", title: messages.count, numeric: true },
-                { key: "expected", title: messages.expected, numeric: true },
-                { key: "range", title: messages.between, numeric: true },
-                { key: "places", title: messages.places },
-              ]}
-              rows={late.map((day) => ({
-                due: <span class="date">{formatShortDate(day.due)}</span>,
-                count: day.count,
-                expected: day.due < today ? messages.isOverdue : round(day.expected),
-                range: day.low === day.high || day.due < today ? "" : `${day.low}–${day.high}`,
-                places: (
-                  <ul>
-                    {topLateHolders(day).map((place) => {
-                      const { name, people } = nameOf(place);
-                      const [first] = people;
-                      const label = messages.place(name, people.join(", "), place.late);
-                      const query = new URLSearchParams({ name: first ?? "" }).toString();
-                      const isLink = first !== undefined && findDeskSeat(viewer);
-                      return <li>{isLink ? <a href={`${routes.desk()}?${query}`}>{label}</a> : label}</li>;
-                    })}
-                  </ul>
-                ),
-              }))}
-            />
-          )}
-          <p class="hint">{messages.how}</p>
-        </>
-      )}
+      <PageHead title={messages.title} caption={season?.name ?? yearTitle} />
+      {late === undefined ? <p>{messages.unknown}</p> : <Forecast days={late} today={today} nameOf={nameOf} />}
       <div class="acts">
-        <a href={season ? seasonPath(season) : routes.deskSeason() + (year === undefined ? "" : `?year=${year}`)}>
-          {messages.back}
-        </a>
+        <a href={season ? seasonPath(season) : yearPath}>{messages.back}</a>
       </div>
     </Layout>
+  );
+}
+
+type ForecastProps = Pick<Props, "nameOf" | "today"> & { readonly days: readonly DueDayForecast[] };
+
+function Forecast(props: ForecastProps) {
+  const { days, today } = props;
+  const messages = seasonMessages[usePageContext().language].late;
+  const overdue = sum(days.filter(({ due }) => due < today).map(({ count }) => count));
+
+  return (
+    <>
+      {overdue > 0 && (
+        <p>
+          <strong>{messages.overdue(overdue)}</strong>
+        </p>
+      )}
+      <WorstDay {...props} />
+      {days.length > 0 && <ForecastTable {...props} />}
+      <p class="hint">{messages.how}</p>
+    </>
+  );
+}
+
+/** Names the coming deadline that most dossiers are expected to miss. */
+function WorstDay({ days, today }: ForecastProps) {
+  const messages = seasonMessages[usePageContext().language].late;
+  const [worst] = days.filter(({ due }) => due >= today).toSorted((day, other) => other.expected - day.expected);
+  const expectsLateness = worst !== undefined && Math.round(worst.expected) > 0;
+  if (!expectsLateness) return <p>{messages.noneLate}</p>;
+
+  const topHolders = topLateHolders(worst);
+  const lateAtTopHolders = sum(topHolders.map(({ late }) => late));
+  return (
+    <p>
+      <strong>
+        {messages.summary(Math.round(worst.expected), worst.count, formatShortDate(worst.due))}{" "}
+        {lateAtTopHolders > 0 && messages.held(topHolders.length, lateAtTopHolders)}
+      </strong>
+    </p>
+  );
+}
+
+function ForecastTable({ days, today, nameOf }: ForecastProps) {
+  const messages = seasonMessages[usePageContext().language].late;
+  return (
+    <DataTable
+      caption={messages.caption}
+      columns={[
+        { key: "due", title: messages.due },
+        { key: "count", title: messages.count, numeric: true },
+        { key: "expected", title: messages.expected, numeric: true },
+        { key: "range", title: messages.between, numeric: true },
+        { key: "places", title: messages.places },
+      ]}
+      rows={days.map((day) => ({
+        due: <span class="date">{formatShortDate(day.due)}</span>,
+        count: day.count,
+        expected: day.due < today ? messages.isOverdue : Math.round(day.expected),
+        range: day.low === day.high || day.due < today ? "" : `${day.low}–${day.high}`,
+        places: <LateHolders day={day} nameOf={nameOf} />,
+      }))}
+    />
+  );
+}
+
+function LateHolders({ day, nameOf }: Pick<Props, "nameOf"> & { readonly day: DueDayForecast }) {
+  const { language, viewer } = usePageContext();
+  const messages = seasonMessages[language].late;
+  return (
+    <ul>
+      {topLateHolders(day).map((place) => {
+        const { name, people } = nameOf(place);
+        const [firstPerson] = people;
+        const label = messages.place(name, people.join(", "), place.late);
+        if (firstPerson === undefined || !findDeskSeat(viewer)) return <li>{label}</li>;
+
+        const query = new URLSearchParams({ name: firstPerson }).toString();
+        return (
+          <li>
+            <a href={`${routes.desk()}?${query}`}>{label}</a>
+          </li>
+        );
+      })}
+    </ul>
   );
 }

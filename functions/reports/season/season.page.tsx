@@ -34,6 +34,7 @@ export function SeasonPage(props: Props) {
   const { season } = view;
   const messages = seasonMessages[language];
   const { notices, seasons: labels } = registryMessages[language];
+
   const isDesk = findDeskSeat(viewer) !== undefined;
   const edits = [
     { href: routes.registrySeason(season.id), text: labels.changeDates },
@@ -41,9 +42,7 @@ export function SeasonPage(props: Props) {
   ];
   const published = { href: `${routes.nominees()}#${season.id}`, text: labels.published };
   const forecast = view.counts.length > 0 && { href: `${seasonPath(season)}&forecast=yes`, text: messages.late.title };
-  const boardOf = (province: string) =>
-    isDesk ? `${routes.desk()}?${new URLSearchParams({ province, season: season.id }).toString()}` : undefined;
-  const provinces = picture.places.filter(({ province, nominated }) => province !== undefined && nominated > 0);
+
   return (
     <SeasonLayout
       view={view}
@@ -58,18 +57,28 @@ export function SeasonPage(props: Props) {
       }
       aside={<Decisions {...props} />}
     >
-      {picture.total.nominated > 0 && (
-        <div class="card overview">
-          <Fold
-            title={messages.provinces.fold}
-            result={messages.provinces.result(provinces.length, provinces.filter(({ late }) => late > 0).length)}
-          >
-            <ProvinceGrid places={picture.places} unit={findMarkUnit(picture.total.nominated)} hrefOf={boardOf} />
-            <ProvinceTable {...picture} />
-          </Fold>
-        </div>
-      )}
+      {picture.total.nominated > 0 && <Provinces {...props} />}
     </SeasonLayout>
+  );
+}
+
+function Provinces({ view: { season }, picture }: Props) {
+  const { language, viewer } = usePageContext();
+  const messages = seasonMessages[language].provinces;
+  const nominating = picture.places.filter(({ province, nominated }) => province !== undefined && nominated > 0);
+  const withLateDossiers = nominating.filter(({ late }) => late > 0);
+
+  const isDesk = findDeskSeat(viewer) !== undefined;
+  const boardOf = (province: string) =>
+    isDesk ? `${routes.desk()}?${new URLSearchParams({ province, season: season.id }).toString()}` : undefined;
+
+  return (
+    <div class="card overview">
+      <Fold title={messages.fold} result={messages.result(nominating.length, withLateDossiers.length)}>
+        <ProvinceGrid places={picture.places} unit={findMarkUnit(picture.total.nominated)} hrefOf={boardOf} />
+        <ProvinceTable {...picture} />
+      </Fold>
+    </div>
   );
 }
 

@@ -29,7 +29,7 @@ import { YearPage } from "./year.page.tsx";
 /** Each season's totals take one of the page's 20 requests. */
 const seasonsPerPage = 8;
 
-/** Far more than wait at once. */
+/** Far more decisions than are ever unfinished at the same time. */
 const maxUnfinishedDecisions = 50;
 
 /** The index has decisions in the order of their drafting, so this many are read and sorted by number. */
@@ -54,9 +54,11 @@ export async function showSeason(deps: SeasonDeps, request: SignedInRequest): Pr
     deps.registry.listSeasons(),
     deps.nominations.countOpen().then((open) => loadHeldCounts(deps, open)),
   ]);
+
   const chosen = seasons.find(({ id }) => id === query.get("season"));
   if (!query.has("forecast"))
     return chosen ? showOneSeason(deps, request, chosen, counts) : showYear(deps, request, seasons, counts);
+
   const year = readYear(query);
   const covered = chosen ? [chosen] : seasons.filter((season) => season.year === (year ?? season.year));
   const waiting = counts.filter(({ seasonId }) => covered.some(({ id }) => id === seasonId));
@@ -81,12 +83,14 @@ async function showYear(
   const papers = seasons.some(hasPapers) ? await deps.submissions.listByAlliance(nationalAllianceId) : [];
   const { year, listed, isPast } = selectYearSeasons(seasons, counts, today, readYear(query), papers);
   const { items, next } = slicePage(listed, seasonsPerPage, query.get("after"));
+
   const reader = { language: pageContext.language, viewer };
   const [picture, preparation, campaignYears] = await Promise.all([
     loadPicture(deps, items, counts),
     findDeskSeat(viewer) && !isPast ? loadYearPreparation(deps, reader, year) : [],
     findDeskSeat(viewer) ? deps.registry.listCampaignYears() : [],
   ]);
+
   return htmlReply(pageContext, YearPage, {
     today,
     year,
@@ -120,6 +124,7 @@ async function showOneSeason(
     loadDecisionPage(deps, season, query.get("decisions") ?? ""),
     findPublicationEnd(deps, season, counts),
   ]);
+
   const mayRemind = findDeskSeat(viewer) !== undefined && countHoldersToRemind(counts, now) > 0;
   const { remind } = progressMessages[pageContext.language].buttons;
   const view = await loadSeasonView(deps, request, season, {
@@ -129,6 +134,7 @@ async function showOneSeason(
     amendment: unfinished.items.find(({ seasonId, amends }) => seasonId === season.id && amends),
     reminder: mayRemind ? { text: remind(countHoldersToRemind(allCounts, now)), href: routes.deskRemind() } : undefined,
   });
+
   return htmlReply(pageContext, SeasonPage, {
     view,
     picture,
@@ -138,7 +144,7 @@ async function showOneSeason(
   });
 }
 
-/** The cursor is an offset among the sorted decisions, and after a dot the index's cursor for them. */
+/** The cursor is `<offset>.<index cursor>`: the second part selects a batch of decisions, the first a page within it. */
 async function loadDecisionPage({ decisions }: SeasonDeps, season: Season, cursor: string) {
   const [offset, from = ""] = cursor.split(".");
   const read = await decisions.listBriefPageBySeason(season.id, maxSortedDecisions, from);
@@ -148,7 +154,7 @@ async function loadDecisionPage({ decisions }: SeasonDeps, season: Season, curso
   return { items, next: next === undefined ? read.next && `0.${read.next}` : `${next}.${from}` };
 }
 
-/** No counter knows of a publication. The dossier that has waited longest is the first whose publication ends. */
+/** The counters do not store a publication's end, so this reads the oldest waiting dossier, whose end comes first. */
 async function findPublicationEnd({ clock, nominations }: SeasonDeps, season: Season, counts: readonly HeldCount[]) {
   if (!counts.some(({ awaited }) => awaited === "council-vote")) return undefined;
   const [first] = (await nominations.listByStage(season.id, "council-vote", { limit: 1 })).items;

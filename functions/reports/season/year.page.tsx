@@ -21,7 +21,7 @@ import { findReportPath } from "#functions/seasons/progress/step-links.rules.ts"
 import { StepList } from "#functions/seasons/progress/step-list.page.tsx";
 import type { Step } from "#functions/seasons/progress/step.rules.ts";
 import type { HeldCount } from "#functions/work/stalls/held-counts.rules.ts";
-import type { LocalDate } from "#schemas/primitives.ts";
+import type { Language, LocalDate } from "#schemas/primitives.ts";
 import { awardsPath } from "#schemas/routes/awards-path.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { seasonPath } from "#schemas/routes/season-path.ts";
@@ -54,12 +54,9 @@ type Props = {
 export function YearPage(props: Props) {
   const { language } = usePageContext();
   const { today, year, seasonCount, picture, preparation } = props;
-  const { total } = picture;
   const messages = seasonMessages[language];
   const removed = registryMessages[language].notices.seasonRemoved;
-  const headline = total.nominated > 0 ? messages.headline(total.awarded, total.nominated, total.open) : undefined;
-  const { report } = progressMessages[language];
-  const isCut = picture.seasons.length < seasonCount;
+
   return (
     <Layout title={messages.title(year)} width="board">
       {props.isSeasonRemoved && (
@@ -70,27 +67,35 @@ export function YearPage(props: Props) {
       <PageHead
         title={messages.title(year)}
         caption={messages.asOf(formatShortDate(today))}
-        lead={seasonCount === 0 ? messages.none : isCut ? messages.cut(seasonCount) : headline}
+        lead={describeYear(props, language)}
         actions={listActions(props)}
       />
       {seasonCount > 0 && <Seasons {...props} />}
-      {preparation.length > 0 && (
-        <section class="preparation">
-          <h2>{messages.preparation(year)}</h2>
-          <div class="card">
-            <StepList
-              id="preparation"
-              steps={[
-                ...preparation,
-                { title: report.title(year), hint: report.hint, href: findReportPath(year, today) },
-              ]}
-              isAcross
-            />
-          </div>
-        </section>
-      )}
-      {total.nominated > 0 && <Overview {...props} />}
+      {preparation.length > 0 && <Preparation {...props} />}
+      {picture.total.nominated > 0 && <Overview {...props} />}
     </Layout>
+  );
+}
+
+function describeYear({ seasonCount, picture: { seasons, total } }: Props, language: Language): string | undefined {
+  const messages = seasonMessages[language];
+  if (seasonCount === 0) return messages.none;
+  if (seasons.length < seasonCount) return messages.cut(seasonCount);
+  return total.nominated > 0 ? messages.headline(total.awarded, total.nominated, total.open) : undefined;
+}
+
+function Preparation({ year, today, preparation }: Props) {
+  const { language } = usePageContext();
+  const { report } = progressMessages[language];
+  const reportStep = { title: report.title(year), hint: report.hint, href: findReportPath(year, today) };
+
+  return (
+    <section class="preparation">
+      <h2>{seasonMessages[language].preparation(year)}</h2>
+      <div class="card">
+        <StepList id="preparation" steps={[...preparation, reportStep]} isAcross />
+      </div>
+    </section>
   );
 }
 
@@ -119,33 +124,42 @@ const Seasons = ({ picture: { seasons }, papers, nextSeasons, today }: Props) =>
 
 type StateProps = { readonly season: SeasonTally; readonly today: LocalDate; readonly awaited: number };
 
-/** Until a season has finished, its dates, its fullest stage or an awaited answer give its state. */
-function SeasonState({ season, today, awaited }: StateProps) {
+function SeasonState(props: StateProps) {
   const { language } = usePageContext();
-  const { phases, open, awarded } = seasonMessages[language];
-  const { counts, opens, closes } = season;
-  const [fullest] = [...Map.groupBy(counts, ({ awaited }) => awaited)].toSorted(
-    ([, a], [, b]) => sumCounts(b) - sumCounts(a),
-  );
+  const { season, awaited } = props;
+  const { open, awarded } = seasonMessages[language];
+  const { counts } = season;
+
   const late = sumCounts(counts.filter(({ isLate }) => isLate));
-  const stage = fullest ? titleStage(fullest[0], false, language) : awaited > 0 ? phases.awaited : undefined;
-  const running = today <= closes ? phases.intake : stage;
+  const hasOpenDossiers = counts.length > 0;
+  const showsAwards = hasOpenDossiers ? season.awarded > 0 : season.nominated > 0;
   const figures = [
-    counts.length > 0 && open(sumCounts(counts)),
+    hasOpenDossiers && open(sumCounts(counts)),
     awaited > 0 && progressMessages[language].answer.awaited(awaited),
-    (counts.length > 0 ? season.awarded : season.nominated) > 0 && awarded(season.awarded, season.nominated),
+    showsAwards && awarded(season.awarded, season.nominated),
   ];
+
   return (
     <p class="hint">
-      {today < opens ? (
-        <StateTag shape="ring" text={phases.future} />
-      ) : (
-        <StateTag shape={running === undefined ? "tick" : "half"} text={running ?? phases.finished} />
-      )}{" "}
+      <PhaseTag {...props} />{" "}
       {late > 0 && <StateTag shape="alert" text={deskMessages[language].pipeline.overdue(late)} />}{" "}
       {figures.filter(Boolean).join(" · ")}
     </p>
   );
+}
+
+/** After its intake, a season is named after the stage that holds most of its open dossiers. */
+function PhaseTag({ season, today, awaited }: StateProps) {
+  const { language } = usePageContext();
+  const { phases } = seasonMessages[language];
+  if (today < season.opens) return <StateTag shape="ring" text={phases.future} />;
+  if (today <= season.closes) return <StateTag shape="half" text={phases.intake} />;
+
+  const countsByStage = Map.groupBy(season.counts, (count) => count.awaited);
+  const [fullest] = [...countsByStage].toSorted(([, a], [, b]) => sumCounts(b) - sumCounts(a));
+  if (fullest) return <StateTag shape="half" text={titleStage(fullest[0], false, language)} />;
+  if (awaited > 0) return <StateTag shape="half" text={phases.awaited} />;
+  return <StateTag shape="tick" text={phases.finished} />;
 }
 
 function listActions({ year, otherYears, picture, campaignYearId, seasonCount, isYearAsked }: Props): ActionLinks {
@@ -154,6 +168,7 @@ function listActions({ year, otherYears, picture, campaignYearId, seasonCount, i
   const isDesk = findDeskSeat(viewer) !== undefined;
   const { nav } = uiMessages[language];
   const messages = seasonMessages[language];
+
   const own = picture.seasons.filter((season) => season.year === year);
   // The decisions' page shows one season at a time.
   const decided = own.find(({ awarded }) => awarded > 0) ?? own[0];
@@ -162,6 +177,7 @@ function listActions({ year, otherYears, picture, campaignYearId, seasonCount, i
       ? { href: path, text: messages.ofOtherYears(title) }
       : { href: `${path}?${parameter}=${id}`, text: title };
   const forecast = `${routes.deskSeason()}?forecast=yes${isYearAsked ? `&year=${year}` : ""}`;
+
   return [
     isDesk && {
       href: keepListFilter(routes.newSeason(), pageContext),
@@ -181,13 +197,18 @@ function Overview({ picture, year, allOpen }: Props) {
   const { language, viewer } = usePageContext();
   const { total, counts, places } = picture;
   const messages = seasonMessages[language];
+
   // The board shows one season or all, so it is linked only if one of these matches the figure.
   const linkBoard = (filter: Readonly<Record<string, string>>, counted: readonly HeldCount[]) => {
     const [season, ...others] = new Set(counted.map(({ seasonId }) => seasonId));
-    const scope = season !== undefined && others.length === 0 ? { season } : sumCounts(counts) === allOpen && {};
-    if (!scope || !findDeskSeat(viewer)) return undefined;
+    const isOneSeason = season !== undefined && others.length === 0;
+    const showsAllOpen = sumCounts(counts) === allOpen;
+    if (!(isOneSeason || showsAllOpen) || !findDeskSeat(viewer)) return undefined;
+
+    const scope: Record<string, string> = isOneSeason ? { season } : {};
     return `${routes.desk()}?${new URLSearchParams({ ...filter, ...scope }).toString()}`;
   };
+
   const piles: Pile[] = [
     ...buildPipeline(counts, language, (stage) =>
       linkBoard(
@@ -199,6 +220,7 @@ function Overview({ picture, year, allOpen }: Props) {
     { title: messages.states.notAwarded, href: undefined, runs: [["not-awarded", total.notAwarded]] },
   ];
   const unit = findMarkUnit(total.nominated);
+
   return (
     <div class="card overview">
       <div class="slot-head">
