@@ -101,7 +101,7 @@ export function awardRowStanding(row: ListedEntry | PastAward): AwardStanding<Ro
   if ("issuer" in row) {
     const { state, number, date, issuer } = row;
     return {
-      state: state === "confirmed" ? "held" : state === "withdrawn" ? state : "unconfirmed",
+      state: toRowState(state),
       name: nominee,
       award,
       paper: { number, date, issuer },
@@ -113,6 +113,11 @@ export function awardRowStanding(row: ListedEntry | PastAward): AwardStanding<Ro
     award,
     paper: row.citation === undefined ? undefined : parseCitation(row.citation),
   };
+}
+
+function toRowState(entryState: ListedEntry["state"]): RowAwardState {
+  if (entryState === "confirmed") return "held";
+  return entryState === "withdrawn" ? "withdrawn" : "unconfirmed";
 }
 
 /** Reads what `buildPastAward` writes, such as `12/QĐ-LMHTXVN, 2022-10-03`. */

@@ -18,11 +18,9 @@ export function toOpenCount(nomination: ListedNomination): OpenCount | undefined
   const { seasonId, allianceId, award, holder, route, current, state, wait } = nomination;
   const stage = route[current]?.name;
   if (!holder || !stage || state === "closed" || state === "draft") return undefined;
+
   const block = findBlock(nomination);
-  const isUndecided = wait?.extensions?.some(({ reason }) => reason === "vote-undecided");
-  // A vote cannot be opened, and so is not late, while the public may still object.
-  const publishedUntil = awaitsVote(nomination) ? nomination.published?.until : undefined;
-  const due = nomination.due && publishedUntil && publishedUntil > nomination.due ? publishedUntil : nomination.due;
+  const due = findCountedDeadline(nomination);
   const seat = awaitedSeat(nomination, holder);
   return {
     seasonId,
@@ -34,12 +32,26 @@ export function toOpenCount(nomination: ListedNomination): OpenCount | undefined
     clusterId: stage === "cluster-vote" ? nomination.clusterId : undefined,
     since: toLocalDate(nomination.since),
     due: due === undefined || block ? undefined : toLocalDate(due),
-    mark: block === "hold" ? "held" : (block ?? (isUndecided ? "undecided" : undefined)),
+    mark: toMark(block, wait),
     blockedId: awaitsUnblocking(nomination) ? nomination.id : undefined,
     decisionId: nomination.decisionId,
     remindedOn: wait?.remindedAt?.length ? wait.remindedAt.map(toLocalDate) : undefined,
     count: 1,
   };
+}
+
+/** A vote cannot be opened, and so is not late, while the public may still object. */
+function findCountedDeadline(nomination: ListedNomination): Instant | undefined {
+  const { due, published } = nomination;
+  const publishedUntil = awaitsVote(nomination) ? published?.until : undefined;
+  return due && publishedUntil && publishedUntil > due ? publishedUntil : due;
+}
+
+function toMark(block: ReturnType<typeof findBlock>, wait: ListedNomination["wait"]): OpenCount["mark"] {
+  if (block === "hold") return "held";
+  if (block) return block;
+  const isUndecided = wait?.extensions?.some(({ reason }) => reason === "vote-undecided");
+  return isUndecided ? "undecided" : undefined;
 }
 
 export const sumCounts = (counts: readonly Pick<OpenCount, "count">[]): number =>

@@ -52,6 +52,7 @@ export function hashNominationRecords(
 ): Readonly<Record<string, Digest>> {
   const parsed = Nomination.parse(nomination);
   const digests = new Map<string, Digest>();
+
   if (parsed.amended) digests.set(amendmentHashKey, digestWithout(parsed.amended, [], sha256));
   if (parsed.grantorAnswer) digests.set("answer of the grantor", digestWithout(parsed.grantorAnswer, [], sha256));
   if (parsed.state === "closed")
@@ -60,17 +61,20 @@ export function hashNominationRecords(
       digestWithout(parsed, [...bookkeepingFields, "amended", "grantorAnswer"], sha256),
     );
   else digests.set(openNominationHashKey, digestWithout(parsed, [...bookkeepingFields, ...positionFields], sha256));
+
   for (const stage of stages) {
     if (stage.answer === undefined) continue;
     const answered = StageRecord.parse(stage);
     const digest = digestWithout(answered, ["version", "taskToken"], sha256);
     digests.set(`answer ${stage.visit}`, digest);
   }
+
   for (const file of files) {
     const digest = digestWithout(DossierFile.parse(file), ["removed"], sha256);
     digests.set(fileHashKey(file.id), digest);
     if (file.removed) digests.set(`removal of ${file.id}`, digest);
   }
+
   for (const dossier of dossiers)
     digests.set(`dossier ${dossier.number}`, digestWithout(DossierVersion.parse(dossier), [], sha256));
   return Object.fromEntries(digests);

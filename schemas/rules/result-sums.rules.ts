@@ -23,18 +23,19 @@ export function grantSumDeltas(
 ): GrantSum[] {
   const grantDate = amends ? amends.date : date;
   if (grantDate === undefined || (amends && amends.act !== "revoke")) return [];
+
   const byId = new Map(organisations.map((organisation) => [organisation.id, organisation]));
   const delta = amends ? -1 : 1;
   return mergeGrantSums(
     awardees.map(({ nominee, province }) => {
       const kind = byId.get(nominee.organisationId)?.kind;
-      const national = kind === "unit" || kind === "national-alliance";
+      const isNational = kind === "unit" || kind === "national-alliance";
       return GrantSum.parse({
         half: halfYearOf(grantDate),
         seasonId,
         award,
         [nominee.kind]: delta,
-        ...(!national && { province }),
+        ...(!isNational && { province }),
         ...(kind && { [kind]: delta }),
       });
     }),
@@ -88,11 +89,13 @@ export function stageSumDelta(
   if (!answer || answeredAt === undefined || !isNationalAward(award)) return undefined;
   const { outcome } = answer;
   if (outcome === "withdrawn" || outcome === "lapsed" || isAwardRefusalByOverseer(record)) return undefined;
-  const missingSlots = outcome === "returned" ? answer.reasons.map(({ slot = "text" }) => slot) : [];
+
   // A holder may return a dossier while it is still blocked.
   const stillHeldDays = countHeldDays(nomination, openedAt, answeredAt);
   const heldDays = (wait?.extensions ?? []).reduce((days, one) => days + (one.heldDays ?? 0), stillHeldDays);
   const isLate = answeredAt > (stillHeldDays > 0 ? dueAfterWorkingDays(due, stillHeldDays) : due);
+
+  const missingSlots = outcome === "returned" ? answer.reasons.map(({ slot = "text" }) => slot) : [];
   return StageSum.parse({
     half: halfYearOf(toLocalDate(answeredAt)),
     allianceId,

@@ -17,36 +17,34 @@ export function compareVotesWithScores(session: Session): RankComparison[] {
   if (session.state !== "announced" || session.allianceId !== undefined) return [];
   const firstRound = session.results.find(({ round }) => round === 1);
   if (firstRound?.quorate !== true) return [];
+
+  const { id, title, bodyName, closesAt } = session;
+  const awards = [...new Set(session.candidates.map(({ award }) => award))];
+  return awards.flatMap((award) => {
+    const entries = listEntries(session, award, firstRound.candidates);
+    if (entries.length < 2) return [];
+    const nominees = rankEntries(entries);
+    return [{ sessionId: id, title, bodyName, closedAt: closesAt, award, nominees, pairs: countPairs(entries) }];
+  });
+}
+
+function listEntries(session: Session, award: Candidate["award"], firstResults: readonly CandidateResult[]): Entry[] {
   const finalOutcomes = new Map(
     session.results.flatMap(({ candidates }) =>
       candidates.map((result) => [result.nominationId, result.outcome] as const),
     ),
   );
-  const { heldBack: held } = session;
-  const awards = [...new Set(session.candidates.map(({ award }) => award))];
-  return awards.flatMap((award) => {
-    const entries = session.candidates.flatMap((candidate) => {
-      const result = firstRound.candidates.find((entryResult) => entryResult.nominationId === candidate.nominationId);
-      const entry = candidate.award === award && result && toEntry(candidate, result, session.rules?.[award]);
-      const { nominationId: id } = candidate;
-      const chosen = finalOutcomes.get(id) === "chosen" && held?.nominationIds.includes(id) !== true;
-      return entry ? [{ ...entry, chosen }] : [];
+
+  return session.candidates
+    .filter((candidate) => candidate.award === award)
+    .flatMap((candidate) => {
+      const result = firstResults.find(({ nominationId }) => nominationId === candidate.nominationId);
+      const entry = result && toEntry(candidate, result, session.rules?.[award]);
+      if (!entry) return [];
+
+      const isHeldBack = session.heldBack?.nominationIds.includes(candidate.nominationId) === true;
+      return [{ ...entry, chosen: finalOutcomes.get(candidate.nominationId) === "chosen" && !isHeldBack }];
     });
-    if (entries.length < 2) return [];
-    const { id, title, bodyName, closesAt } = session;
-    const nominees = rankEntries(entries);
-    return [
-      {
-        sessionId: id,
-        title,
-        bodyName,
-        closedAt: closesAt,
-        award,
-        nominees,
-        pairs: countPairs(entries),
-      },
-    ];
-  });
 }
 
 /**
@@ -54,11 +52,16 @@ export function compareVotesWithScores(session: Session): RankComparison[] {
  * later session.
  */
 export const sortByDisagreement = (comparisons: readonly RankComparison[]): RankComparison[] =>
-  comparisons.toSorted(
-    (a, b) =>
-      b.pairs.opposite * Math.max(1, a.pairs.all) - a.pairs.opposite * Math.max(1, b.pairs.all) ||
-      (a.closedAt < b.closedAt ? 1 : a.closedAt > b.closedAt ? -1 : 0),
-  );
+  comparisons.toSorted((a, b) => compareOppositeShares(a, b) || compareClosingTimes(a, b));
+
+/** Cross-multiplies, so that equal shares compare as exactly equal. */
+const compareOppositeShares = ({ pairs: a }: RankComparison, { pairs: b }: RankComparison): number =>
+  b.opposite * Math.max(1, a.all) - a.opposite * Math.max(1, b.all);
+
+function compareClosingTimes(a: RankComparison, b: RankComparison): number {
+  if (a.closedAt === b.closedAt) return 0;
+  return a.closedAt < b.closedAt ? 1 : -1;
+}
 
 function toEntry(
   { nominationId, name, appraisedScore }: Candidate,
