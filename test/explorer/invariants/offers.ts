@@ -31,7 +31,7 @@ export async function checkHome(
 }
 
 /** Pages show what the last sweep found, so an outdated offer is a fault only if it outlasts the next one. */
-async function sweep({ host }: World) {
+export async function sweep({ host }: World) {
   await host.invoke("SweepDeadlines", {
     "detail-type": "Scheduled Event",
     source: "aws.events",

@@ -2,6 +2,7 @@ import { subChooser } from "../chooser.ts";
 import { type Fields, fillForm, isRefused } from "../forms/fill.ts";
 import { type Form, type Link, listWrongFields, type Page, readForms, readLinks, summarise } from "../forms/page.ts";
 import { checkOfferedForm, checkOfferedLinks, checkRepeat } from "../invariants/offers.ts";
+import { pressAndCutOff } from "../invariants/whole-acts.ts";
 import { listWaiting } from "../plan/waiting.ts";
 import type { Browser } from "../world/browser.ts";
 import { isDownload, isLeftOut, needsLink, withoutTokens } from "../world/routes.ts";
@@ -167,8 +168,8 @@ async function send(play: Play, browser: Browser, first: Form, intent: Intent) {
     const { url, route, isUpload }: Form = form;
     const filling = { world, browser, form, chooser, isDutiful };
     const { body, description } = await fillForm(filling, { number, wrong, fields });
-    const post = async (verb: string) => {
-      const page = await browser.post(url, body);
+    const press = () => browser.post(url, body);
+    const follow = async (verb: string, page: Page) => {
       world.tell(
         `${verb} ${description} → ${page.status} ${page.url.pathname.replace(/-\w{64}$/, "…")} “${summarise(page)}”`,
       );
@@ -182,18 +183,22 @@ async function send(play: Play, browser: Browser, first: Form, intent: Intent) {
     const isWorthKeeping = !isUpload && !/^\/open$|\/ballot$/.test(route);
     if (sending?.endsWith("later") && isWorthKeeping) {
       world.tabs.set(tab, async () => {
-        await post(`in the old tab of ${browser.person?.email ?? "a visitor"}, press`);
+        await follow(`in the old tab of ${browser.person?.email ?? "a visitor"}, press`, await press());
       });
       world.tell(`keep a tab with the form ${description}`);
       if (sending === "later") return undefined;
     }
-    const page = await post("press");
+    const mayBeCut = world.traits.includes("cut-off") && !isUpload;
+    const pressed = mayBeCut ? await pressAndCutOff(play, route, press) : { page: await press(), wasCut: false };
+    const page = await follow("press", pressed.page);
     wrong = listWrongFields(page);
     if (page.status < 400 && wrong.length === 0) {
       if (isUpload) noteUpload(world, browser, page.path, body);
-      if (sending === "twice") await checkRepeat(world, route, () => post("press again"));
+      if (sending === "twice") await checkRepeat(world, route, async () => follow("press again", await press()));
       return page;
     }
+    // The act is done, so its second press may rightly be refused.
+    if (pressed.wasCut) return undefined;
     if (wrong.length === 0) checkOfferedForm(world, browser, form, page);
     const names: string[] = form.controls.map(({ name }) => name);
     const overlap = ({ controls }: Form) => controls.filter(({ name }) => names.includes(name)).length;

@@ -2,11 +2,12 @@ import * as z from "zod";
 import { createChooser } from "../chooser.ts";
 
 /** What sets a world apart from the plain one. The README describes each. */
-export const Trait = z.enum(["two-people", "new-year", "long-list", "scan-lag", "office-signs"]);
+export const Trait = z.enum(["two-people", "new-year", "long-list", "scan-lag", "office-signs", "cut-off"]);
 export type Trait = z.infer<typeof Trait>;
 
-/** By the seed's remainder, so that any three consecutive seeds meet every trait. */
+/** By the seed's remainder, so that any four consecutive seeds meet every trait. */
 const rotation: readonly (readonly Trait[])[] = [
+  ["cut-off"],
   ["scan-lag", "office-signs"],
   ["two-people"],
   ["new-year", "long-list"],

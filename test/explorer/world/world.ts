@@ -10,6 +10,7 @@ import { createCoverage } from "../coverage.ts";
 import type { Link } from "../forms/page.ts";
 import { findFlaw } from "../invariants/texts.ts";
 import { type Browser, createBrowsers } from "./browser.ts";
+import { createCutOffs } from "./cut-offs.ts";
 import { createRecords } from "./records.ts";
 import { yearOf, buildRegistryFiles } from "./registry.ts";
 import { routeOf, withoutTokens } from "./routes.ts";
@@ -33,6 +34,7 @@ export type Invariant =
   | "a vote stands"
   | "ends are final"
   | "a form acts once"
+  | "an act is whole"
   | "counts are true"
   | "work is on the first page"
   | "ended seats stay ended"
@@ -84,6 +86,7 @@ export async function startWorld({ seed, indexLagMs, traits }: Setting) {
   });
   const ids = cleanup.use(seedIds());
   const records = createRecords();
+  const cutOffs = createCutOffs();
   // The length of a step, so that waiting for a check keeps clear of the schedules.
   const scanLagMs = traits.includes("scan-lag") ? 120_000 : 0;
   let sealMode = traits.includes("office-signs") ? "external" : "mock";
@@ -98,7 +101,8 @@ export async function startWorld({ seed, indexLagMs, traits }: Setting) {
         SCAN_LAG_MS: String(scanLagMs),
         ...(traits.includes("two-people") && { PROVINCE: "Đắk Lắk" }),
       },
-      wrapDatabase: records.watch,
+      wrapDatabase: (send, functionName) =>
+        traits.includes("cut-off") ? cutOffs.watch(records.watch(send), functionName) : records.watch(send),
     });
   let running = await start({
     clockStart: traits.includes("new-year") ? Date.parse("2026-12-28T01:30:00Z") : demoStartMs,
@@ -130,6 +134,7 @@ export async function startWorld({ seed, indexLagMs, traits }: Setting) {
       const reply = await invokeRoute();
       const route = `${method} ${routeOf(url, method)}`;
       if (method === "POST") postedRoutes.add(routeOf(url, method));
+      if (cutOffs.hasCut()) return reply;
       coverage.countAnswer(route, reply);
       if (reply.status >= 500) fail("no server error", route, `${method} ${url} answered ${reply.status}`);
       const isPage = reply.headers["content-type"]?.includes("html") ?? false;
@@ -148,6 +153,7 @@ export async function startWorld({ seed, indexLagMs, traits }: Setting) {
     year: yearOf(traits),
     ids,
     records,
+    cutOffs,
     coverage,
     browsers: createBrowsers(host, finishScans),
     finishScans,

@@ -1,0 +1,67 @@
+import { type Page, summarise } from "../forms/page.ts";
+import type { Play } from "../moves/play.ts";
+import type { World } from "../world/world.ts";
+import { sweep } from "./offers.ts";
+
+/** The sweep leaves younger work to the request that began it. */
+const sweepGraceMs = 120_000;
+
+/** These may stop between their items, so a second press does the rest. */
+const bulkRoutes = new Set([
+  "/desk/remind",
+  "/desk/several",
+  "/nominations/lists/{list}",
+  "/registry/sheet/{sheet}",
+  "/units/{unit}/earlier-awards",
+]);
+
+/** Each press of these asks for a new email. */
+const resendingRoutes = new Set(["/resend", "/review/{link}/resend", "/sessions/{id}/link", "/sign"]);
+
+/** A press, which returns the page that it leads to. */
+type Press = () => Promise<Page>;
+
+/**
+ * Presses a form's button, and lets the request die after its first or second write. After one sweep the act must be
+ * whole, so a second press must change nothing. Returns the page that the person ends on, and whether it is that of
+ * the second press.
+ */
+export async function pressAndCutOff(play: Play, route: string, press: Press) {
+  const { world, chooser, settle } = play;
+  const writeCount = chooser.chance(`${route} writes twice`, 0.25) ? 2 : 1;
+  const undisturbed = await world.cutOffs.cutAfter(writeCount, press);
+  if (undisturbed) return { page: undisturbed, wasCut: false };
+
+  world.tell(`a request to ${route} dies after write ${writeCount}, and the sweep runs`);
+  await world.host.settled();
+  await world.host.clock.advance(sweepGraceMs);
+  await sweep(world);
+  await settle();
+
+  const { page, changes } = await probe(world, press);
+  if (showsHalfDoneAct(route, changes)) {
+    const detail = `${route} died after write ${writeCount}. A second press (“${summarise(page)}”) changed`;
+    world.fail("an act is whole", route, `${detail} ${changes.slice(0, 8).join(", ")}`);
+  }
+  return { page, wasCut: true };
+}
+
+function showsHalfDoneAct(route: string, changes: readonly string[]): boolean {
+  if (bulkRoutes.has(route) || resendingRoutes.has(route)) return false;
+  // The last ballot only brings the count forward, which otherwise waits for the closing time.
+  if (route === "/ballot/{link}" && changes.some((key) => key.includes(" SESSION#RESULTS#"))) return false;
+  // The sweep sends the daily digest only in working hours.
+  return changes.some((key) => !key.startsWith("MAIL#daily-"));
+}
+
+/** Lists the rows and workflows that a press changes. */
+async function probe({ cutOffs, host }: World, press: Press) {
+  const listWorkflows = () => new Set(host.executions().map(({ name, status }) => `${name} ${status}`));
+  const before = listWorkflows();
+  cutOffs.takeChangedKeys();
+
+  const page = await press();
+  await host.settled();
+
+  return { page, changes: [...cutOffs.takeChangedKeys(), ...listWorkflows().difference(before)] };
+}

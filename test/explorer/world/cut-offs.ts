@@ -1,0 +1,95 @@
+import type { AttributeValue } from "@aws-sdk/client-dynamodb";
+import { type FunctionName, manifest } from "#functions/manifest.ts";
+import type { SendDynamodbRequest } from "#infra/local/emulators/dynamodb/authorizer.ts";
+import { currentInvocation } from "#infra/local/host/functions/current-invocation.ts";
+
+type Item = Record<string, AttributeValue>;
+type Write = { Item?: Item; Key?: Item; UpdateExpression?: string; TransactItems?: Record<string, Write>[] };
+
+/** Sign-ins, rate limits and links. None of them is an act. */
+const bookkeepingKey = /^(COOKIE|LINKS?)#/;
+
+const keyOf = ({ Item, Key }: Write) => `${(Item ?? Key)?.["PK"]?.S} ${(Item ?? Key)?.["SK"]?.S}`;
+
+/** Queuing an email is a write of a record. Claiming it and noting its delivery are not. */
+function isRecordWrite(write: Write): boolean {
+  const key = keyOf(write);
+  if (key.startsWith("MAIL#")) return write.Item?.["waiting"] !== undefined;
+  return !bookkeepingKey.test(key);
+}
+
+function listRecordWrites(input: Write): Write[] {
+  const writes = input.TransactItems?.flatMap(({ ConditionCheck: _check, ...one }) => Object.values(one)) ?? [input];
+  return writes.some(isPreparation) ? [] : writes.filter(isRecordWrite);
+}
+
+/** A unit's names are indexed, and a scale is marked as used, before the act that needs it. */
+function isPreparation(write: Write): boolean {
+  const key = keyOf(write);
+  return key.startsWith("SEARCH-NAMES#") || (key.startsWith("SCALES#") && write.UpdateExpression !== undefined);
+}
+
+/** Leaves out what differs when the same values are saved again. */
+const describeContent = ({ Item, ...update }: Write): string =>
+  JSON.stringify(Item ? { ...Item, version: undefined } : update).replaceAll(/\d{4}-\d\d-\d\dT[\d:.]+Z/g, "");
+
+/** Ends requests in the middle, as Lambda does at a timeout or a crash, and notes which rows change. */
+export function createCutOffs() {
+  const contents = new Map<string, string>();
+  const changedKeys = new Set<string>();
+  const deadRequestIds = new Set<string>();
+  let writesLeft = Infinity;
+
+  function noteChanges(writes: readonly Write[]) {
+    for (const write of writes) {
+      const [key, content] = [keyOf(write), describeContent(write)];
+      if (contents.get(key) !== content) changedKeys.add(key);
+      contents.set(key, content);
+    }
+  }
+
+  function watch(send: SendDynamodbRequest, functionName: string): SendDynamodbRequest {
+    const isPage = "routes" in manifest[functionName as FunctionName];
+    return async (operation, input) => {
+      const invocation = currentInvocation.getStore()!;
+      const isDead = () => deadRequestIds.has(invocation.requestId);
+      if (isDead()) return neverAnswer();
+
+      const response = await send(operation, input);
+      const hasWritten = response.status === 200 && !/Get|Query|Scan/.test(operation);
+      const writes = hasWritten ? listRecordWrites(input as Write) : [];
+      noteChanges(writes);
+
+      if (isPage && writes.length > 0 && --writesLeft === 0) {
+        deadRequestIds.add(invocation.requestId);
+        invocation.fail(new Error("The explorer cut this request off"));
+      }
+      return isDead() ? neverAnswer() : response;
+    };
+  }
+
+  return {
+    watch,
+    /** Whether the current request has been cut off. */
+    hasCut: () => writesLeft <= 0,
+    wasCutOff: (requestId: string) => deadRequestIds.has(requestId),
+    /** Ends the request after so many writes of records. Returns its answer if it made fewer. */
+    async cutAfter<Answer>(writeCount: number, request: () => Promise<Answer>): Promise<Answer | undefined> {
+      writesLeft = writeCount;
+      try {
+        const answer = await request();
+        return writesLeft > 0 ? answer : undefined;
+      } finally {
+        writesLeft = Infinity;
+      }
+    },
+    /** Returns the keys of the rows that have changed since the last call. */
+    takeChangedKeys(): string[] {
+      const keys = [...changedKeys];
+      changedKeys.clear();
+      return keys;
+    },
+  };
+}
+
+const neverAnswer = () => Promise.withResolvers<never>().promise;
