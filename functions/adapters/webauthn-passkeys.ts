@@ -5,6 +5,8 @@ import type { Clock } from "#functions/ports/system.ts";
 import { Passkey } from "#schemas/auth/passkey.ts";
 import { Slug } from "#schemas/primitives.ts";
 import { sha256Hex, keys } from "./dynamodb/keys.ts";
+import { buildOutboxWrites } from "./dynamodb/messaging/mail-outbox.ts";
+import { buildPasskeyRemovalWrites } from "./dynamodb/seats/passkey-writes.ts";
 import type { WorkTable } from "./dynamodb/work-table.ts";
 import type { RecordSigning } from "./kms/kms-record-signing.ts";
 import type { LockedMarks } from "./s3/s3-locked-marks.ts";
@@ -79,7 +81,7 @@ export function webauthnPasskeys(
       await table.write([{ at: keys.passkey(personId, id), set: { counter: newCounter }, when: "present" }]);
       return passkey;
     },
-    register: async ({ personId, name }, responseJson, challenge) => {
+    register: async ({ personId, name }, responseJson, challenge, mails = []) => {
       const response = tryParseJson(RegistrationResponse, responseJson);
       if (!response) return false;
       const { verifyRegistrationResponse } = await loadWebAuthn();
@@ -97,15 +99,14 @@ export function webauthnPasskeys(
         ...passkey,
         stamp: await sign(signedFields(passkey)),
       };
-      await table.write([{ put }]);
+      await table.write([{ put }, ...buildOutboxWrites(mails, passkey.addedAt)]);
       return true;
     },
-    remove: async (passkeys) => {
+    remove: async (passkeys, mails = []) => {
+      if (passkeys.length === 0) return;
       const removedAt = clock.now();
-      for (const { personId, id } of passkeys) {
-        await removals.add(removalScope(id), personId, removedAt);
-        await table.write([{ at: keys.passkey(personId, id), set: { removedAt }, when: "present" }]);
-      }
+      for (const { personId, id } of passkeys) await removals.add(removalScope(id), personId, removedAt);
+      await table.write([...buildPasskeyRemovalWrites(passkeys, removedAt), ...buildOutboxWrites(mails, removedAt)]);
     },
   };
 }

@@ -1,3 +1,4 @@
+import { excludeStoredMails } from "#functions/platform/exclude-stored-mails.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { linkTokenPlaceholder, type Mail } from "#schemas/messaging/mail.ts";
 import type { CampaignYear } from "#schemas/registry/pledge.ts";
@@ -42,8 +43,7 @@ export async function buildOfficerInvitations(
     const units = [first, ...others].map(({ unit }) => unit.name);
     return officerInvitationMail(year, { office, units, to: first.to, url: `${publicUrl}${path}` });
   });
-  const isStored = await Promise.all(mails.map(({ id }) => mailer.has(id)));
-  return mails.filter((_mail, index) => !isStored[index]);
+  return excludeStoredMails({ mailer }, mails);
 }
 
 /**

@@ -7,11 +7,13 @@ import { isVoided } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import { listGrantedEntries } from "#schemas/submissions/submission-answer.ts";
 
+type VoidDeps = Pick<
+  Deps,
+  "clock" | "earlierAwards" | "mailer" | "nominations" | "publicUrl" | "registry" | "submissions"
+>;
+
 /** Marks the nomination whose recorded grant was refused or withdrawn, and tells its authors. Idempotent. */
-export async function markVoidedGrant(
-  deps: Pick<Deps, "clock" | "earlierAwards" | "mailer" | "nominations" | "publicUrl" | "registry" | "submissions">,
-  entry: EarlierAward,
-): Promise<void> {
+export async function markVoidedGrant(deps: VoidDeps, entry: EarlierAward): Promise<void> {
   const voided = entry.withdrawn ?? entry.answered;
   if (!entry.source || !isVoided(entry) || !voided) return;
   const { submissionId, answerId } = entry.source;
@@ -32,4 +34,9 @@ export async function markVoidedGrant(
     await saveEdit(deps, { before, after: { ...before, voidedGrantId: entry.id }, events: [], mails });
     await deps.mailer.sendQueued(...mails);
   });
+}
+
+export async function finishVoidedGrant(deps: VoidDeps, entryId: string): Promise<void> {
+  const entry = await deps.earlierAwards.find(entryId);
+  if (entry) await markVoidedGrant(deps, entry);
 }

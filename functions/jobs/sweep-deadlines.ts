@@ -55,6 +55,7 @@ const dependencies = [
   providers.mailRecords,
   providers.mode,
   providers.nominations,
+  providers.ownAlliance,
   providers.peopleLists,
   providers.publicUrl,
   providers.registry,
@@ -64,6 +65,7 @@ const dependencies = [
   providers.submissions,
   providers.taskSources,
   providers.stalls,
+  providers.submissions,
   providers.waitingCounts,
 ];
 

@@ -1,6 +1,7 @@
 import type { Link, LinkPurpose, LinkVoidReason } from "#schemas/auth/link.ts";
 import type { Passkey } from "#schemas/auth/passkey.ts";
 import type { OneTimeCredential, WebSession } from "#schemas/auth/web-session.ts";
+import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Id } from "#schemas/primitives.ts";
 import type { Person } from "#schemas/registry/registry.ts";
 
@@ -13,15 +14,17 @@ export type PasskeyStore = {
    */
   readonly verify: (personId: string | undefined, response: string, challenge: string) => Promise<Passkey | undefined>;
   /**
-   * Verifies a registration response against the challenge and stores the new passkey. Returns false if verification
+   * Verifies a registration response against the challenge and stores the new passkey with its emails. Returns false if verification
    * fails.
    */
   readonly register: (
     owner: Pick<Passkey, "personId" | "name">,
     response: string,
     challenge: string,
+    mails?: readonly Mail[],
   ) => Promise<boolean>;
-  readonly remove: (passkeys: readonly Passkey[]) => Promise<void>;
+  /** Marks the passkeys as removed for good, and then queues the emails with their rows. */
+  readonly remove: (passkeys: readonly Passkey[], mails?: readonly Mail[]) => Promise<void>;
 };
 
 /**

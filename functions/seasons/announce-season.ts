@@ -5,15 +5,25 @@ import { routes } from "#schemas/routes/routes.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { seasonOpenedMail } from "./edit/season-changes.mails.ts";
 
+type AnnounceDeps = Pick<Deps, "clock" | "hasher" | "mailer" | "publicUrl" | "registrySheets">;
+
+export async function finishSeasonOpening(
+  deps: AnnounceDeps & Pick<Deps, "registry" | "seatChanges">,
+  eventNumber: string,
+): Promise<void> {
+  const { season: seasonId, ownedBy } = (await deps.seatChanges.findEvent(Number(eventNumber)))?.facts ?? {};
+  if (seasonId === undefined || ownedBy === undefined) return;
+
+  const [season, alliance] = await Promise.all([
+    deps.registry.findSeason(seasonId),
+    deps.registry.findOrganisation(ownedBy),
+  ]);
+  if (season && !season.removed && alliance) await announceSeason(deps, season, alliance);
+}
+
 /** Tells each officer of a province's active units its season's dates, once. Idempotent. */
 export async function announceSeason(
-  {
-    clock,
-    hasher,
-    mailer,
-    publicUrl,
-    registrySheets,
-  }: Pick<Deps, "clock" | "hasher" | "mailer" | "publicUrl" | "registrySheets">,
+  { clock, hasher, mailer, publicUrl, registrySheets }: AnnounceDeps,
   season: Season,
   alliance: Organisation,
 ): Promise<void> {

@@ -75,6 +75,7 @@ export function openProvinceSeason(deps: DepsFrom<typeof dependencies>, request:
             kind: "added",
             actor: actorFromSeat(seat),
             facts: seasonLogFacts(season),
+            followUp: isServedAlone ? "opened-season" : undefined,
             precondition: assertUnchanged(undefined, () => registry.findSeason(id)),
           },
         );

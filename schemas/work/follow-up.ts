@@ -11,6 +11,20 @@ export const FollowUpKind = z.enum([
   "answered-meeting",
   // The id of a submission whose signed copy or answer was recorded.
   "recorded-paper",
+  // The id of a nomination whose unit answered a request of the council.
+  "answered-request",
+  // The id of a recorded grant that was refused or withdrawn.
+  "voided-grant",
+  // The id of a campaign year.
+  "opened-pledges",
+  "extended-pledges",
+  // The id of a proposal for which the council was asked.
+  "answered-proposal",
+  // The number of an event in the seat log.
+  "changed-address",
+  "changed-seat",
+  "opened-season",
+  "rescheduled-season",
 ]);
 export type FollowUpKind = z.infer<typeof FollowUpKind>;
 

@@ -1,6 +1,10 @@
 import { expect } from "vitest";
+import { indexPartitions } from "#functions/adapters/dynamodb/index-partitions.ts";
+import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
 import { followUpDelaySeconds } from "#functions/jobs/finish-follow-ups.ts";
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
+import { localConfig } from "#infra/local/host/local-config.ts";
+import { type Mail, MailRecord } from "#schemas/messaging/mail.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
 import type { StoredFixture } from "./stored-fixture.ts";
 
@@ -53,4 +57,16 @@ export const cutOff = async <Fixture extends object>(
 export const sweepLater = async (deps: StoredFixture): Promise<void> => {
   deps.setNow(addSeconds(deps.clock.now(), followUpDelaySeconds));
   expect(await sweepDeadlines(deps)).toMatchObject({ failed: 0 });
+};
+
+/** Lists the recipients of the emails of one kind that transactions have queued. The fixture's mailer leaves them there. */
+export const listQueuedRecipients = async (kind: Mail["kind"]): Promise<string[]> => {
+  const table = dynamoWorkTable(localConfig.tables.work);
+  const queues = await Promise.all(
+    (["MAILS", "NEWS"] as const).map((name) =>
+      table.queryAllLagging(MailRecord, { index: "byDue", partition: indexPartitions.dueOf(name) }),
+    ),
+  );
+  const queued = queues.flat().filter((record) => record.kind === kind);
+  return queued.map(({ personId }) => personId).toSorted();
 };

@@ -7,6 +7,7 @@ import type { Deps } from "#functions/ports/deps.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { serveForm } from "#functions/serving/serve-form.ts";
 import { loadJudge } from "#functions/who-may-act/own-case.ts";
+import type { Mail } from "#schemas/messaging/mail.ts";
 import { Line } from "#schemas/primitives.ts";
 import type { CampaignYear, Pledge } from "#schemas/registry/pledge.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
@@ -80,8 +81,12 @@ export async function admitLate(deps: AdmitLateDeps, request: SignedInRequest<{ 
         titles: [],
         targets: [],
       };
-      if (!existing) await registry.savePledge(pledge, undefined);
-      await notifyUnit(deps, year, unit, { reason: late.reason, office: pageContext.ownAlliance?.name });
+      const mails = await buildAdmissionMails(deps, year, unit, {
+        reason: late.reason,
+        office: pageContext.ownAlliance?.name,
+      });
+      if (!existing) await registry.savePledge(pledge, undefined, mails);
+      await deps.mailer.send(...mails);
       return `${routes.campaigns()}?year=${year.id}&alliance=${responsibleAlliance.allianceId}`;
     },
   });
@@ -114,16 +119,16 @@ async function searchUnits(
   return { found, more: officers.hasMore || total > names.length };
 }
 
-async function notifyUnit(
-  { registry, clock, mailer, publicUrl }: AdmitLateDeps,
+async function buildAdmissionMails(
+  { registry, clock, publicUrl }: AdmitLateDeps,
   year: CampaignYear,
   unit: Organisation,
   { reason, office }: { readonly reason: string; readonly office: string | undefined },
-): Promise<void> {
+): Promise<Mail[]> {
   const holders = await registry.listHoldersByOrganisation(unit.id, toLocalDate(clock.now()));
   const signers = holders.filter(({ role }) => ["officer", "cluster-voter"].includes(role.role));
   const url = `${publicUrl}${routes.campaignUnit(year.id, unit.id)}`;
-  await mailer.send(...signers.map(({ person }) => lateAdmissionMail(year, { unit, to: person, url, reason }, office)));
+  return signers.map(({ person }) => lateAdmissionMail(year, { unit, to: person, url, reason }, office));
 }
 
 export const handler = page({

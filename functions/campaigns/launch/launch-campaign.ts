@@ -12,7 +12,7 @@ import { toCampaignYearId } from "#schemas/registry/pledge.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { toLocalDate, formatShortDate } from "#schemas/values/dates.ts";
 import { getChosenCampaign } from "../choose-campaign.rules.ts";
-import { buildPledgeInvitations, buildOfficerInvitations } from "../pledge-invitations.ts";
+import { inviteToPledge } from "./invite-to-pledge.ts";
 import { launchMessages } from "./launch.messages.ts";
 import { LaunchCampaignPage } from "./launch.page.tsx";
 import { defaultLaunchForm, toLaunchForm, launchForm } from "./launch.rules.ts";
@@ -90,13 +90,8 @@ async function serveLaunchForm(deps: DepsFrom<typeof dependencies>, request: Aut
           throw error;
         }
       }
-      const round = { name: `until-${year.until}`, again: existing !== undefined };
-      const mails = [
-        ...(await buildPledgeInvitations(deps, launched, round)),
-        ...(ownAlliance ? await buildOfficerInvitations(deps, launched, ownAlliance) : []),
-      ];
-      await deps.mailer.send(...mails);
-      return `${routes.campaigns()}?year=${id}&asked=${mails.length}`;
+      const mailCount = await inviteToPledge(deps, launched, { isExtended: existing !== undefined, ownAlliance });
+      return `${routes.campaigns()}?year=${id}&asked=${mailCount}`;
     },
   });
 }

@@ -2,6 +2,7 @@ import { buildMovedReviewNotices } from "#functions/nominations/dossier/recipien
 import { saveEdit } from "#functions/nominations/lifecycle/save-nomination.ts";
 import { reviewingRoles } from "#functions/nominations/stages/pending-work.ts";
 import { applyReassignment } from "#functions/nominations/stages/reassignment.rules.ts";
+import { excludeStoredMails } from "#functions/platform/exclude-stored-mails.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { loadRecusalCheck, loadRecusedHolders } from "#functions/who-may-act/recusals.ts";
@@ -34,15 +35,16 @@ export async function reassignReview(
     reason,
   });
   const recused = await loadRecusedHolders(deps, nomination, stage.stage, to.seat);
-  const notices = await buildMovedReviewNotices(deps, stage, next);
+  // The dossiers of a people list share one notice.
+  const mails = await excludeStoredMails(deps, await buildMovedReviewNotices(deps, stage, next));
   await saveEdit(deps, {
     before: nomination,
     after: next.after,
     events: [next.event],
     stage: { ...next.stage, recused },
+    mails,
   });
-  // Not in the transaction, because the dossiers of a people list share one notice and move at once.
-  await deps.mailer.send(...notices);
+  await deps.mailer.sendQueued(...mails);
   await sendDailyDigestToHolders(deps, to.seat);
 }
 

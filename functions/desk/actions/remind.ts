@@ -1,4 +1,5 @@
 import { saveEdit } from "#functions/nominations/lifecycle/save-nomination.ts";
+import { excludeStoredMails } from "#functions/platform/exclude-stored-mails.ts";
 import { StaleWrite } from "#functions/platform/pure/errors.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
@@ -6,6 +7,7 @@ import type { Deps } from "#functions/ports/deps.ts";
 import { manualReminderMail } from "#functions/work/digest/daily-digest.mails.ts";
 import { wasRemindedToday } from "#functions/work/stalls/help.rules.ts";
 import { recordStallOfStage } from "#functions/work/stalls/record-stalls.ts";
+import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import type { PersonRole } from "#schemas/registry/registry.ts";
@@ -38,8 +40,7 @@ type RemindOptions = {
 
 /**
  * Reminds the holders of the given nominations, with at most one email per person per day, and anyone consulted who has
- * not answered. The `reminded` event is saved first, on condition that the nomination is unchanged; a failed send is
- * retried from the outbox.
+ * not answered. The `reminded` event is saved on condition that the nomination is unchanged.
  */
 export async function sendReminders(
   deps: RemindDeps,
@@ -53,13 +54,20 @@ export async function sendReminders(
   if (isStale) return result;
 
   await mapInBatches(unheld, (plan) => saveRecusals(deps, plan));
+  const mailsByPlan = await buildReminderMails(deps, planned, total);
+  const listMails = (plan: ReminderPlan) => mailsByPlan.get(plan) ?? [];
+  const unsent = new Set(await excludeStoredMails(deps, due.flatMap(listMails)));
+  // An email that several nominations share joins the transaction of the first.
+  const takeMails = (plan: ReminderPlan) => listMails(plan).filter((mail) => unsent.delete(mail));
+
   const hasTime = (plan: ReminderPlan) => plan === due[0] || deadline === undefined || deps.clock.now() <= deadline;
   const recorded = (
-    await mapInBatches(due, async (plan) => (hasTime(plan) ? recordReminder(deps, plan, seat) : []))
+    await mapInBatches(due, async (plan) => (hasTime(plan) ? recordReminder(deps, plan, seat, takeMails(plan)) : []))
   ).flat();
   if (recorded.length === 0) return result;
 
-  await emailRecipients(deps, planned, recorded, total);
+  // Not `sendQueued`, because the transaction that had a shared email may have lost a race.
+  await deps.mailer.send(...recorded.flatMap(listMails));
   // The first in a vote's queue also records the reminder, but was not asked for.
   return {
     ...result,
@@ -75,40 +83,52 @@ export function buildOutcomeUrl({ count, earlier, unheld, hasReachedLimit }: Rem
   return deskReturnUrl(to, earlier.length > 0 ? "before" : "changed", [...new Set(earlier.map(({ id }) => id))]);
 }
 
-/** An email also names its recipient's nominations that did not record this reminder, or have none left. */
-async function emailRecipients(
+/**
+ * Builds the emails of each plan. A person has one for all plans, which also names the nominations that do not record
+ * this reminder, or have none left.
+ */
+async function buildReminderMails(
   deps: RemindDeps,
   { due, spent, mailIdFor }: PlannedReminders,
-  recorded: readonly ReminderPlan[],
   total: number | undefined,
-): Promise<void> {
+): Promise<ReadonlyMap<ReminderPlan, readonly Mail[]>> {
+  if (due.length === 0) return new Map();
+
   const named = [...(await mapInBatches(spent, (nomination) => planReminder(deps, nomination))).flat(), ...due];
-  const people = new Map(recorded.flatMap((plan) => plan.people.map((person) => [person.id, person])));
+  const people = new Map(due.flatMap((plan) => plan.people.map((person) => [person.id, person])));
   const mails = [...people.values()].map((to) =>
     manualReminderMail(
       { id: mailIdFor(to), to, publicUrl: deps.publicUrl, now: deps.clock.now() },
       named
-        .filter((plan) => plan.people.some(({ id }) => id === to.id))
+        .filter((plan) => isAsked(plan, to.id))
         .map(({ work }) => ({ ...work, total, hasMore: total !== undefined })),
     ),
   );
-  await deps.mailer.send(...mails, ...recorded.flatMap(({ others }) => others));
+  return new Map(due.map((plan) => [plan, [...mails.filter(({ to }) => isAsked(plan, to.personId)), ...plan.others]]));
 }
 
+const isAsked = ({ people }: ReminderPlan, personId: string): boolean => people.some(({ id }) => id === personId);
+
 /** Saves the `reminded` event. Returns an empty list if the nomination has changed in the meantime. */
-async function recordReminder(deps: RemindDeps, plan: ReminderPlan, seat: PersonRole): Promise<ReminderPlan[]> {
+async function recordReminder(
+  deps: RemindDeps,
+  plan: ReminderPlan,
+  seat: PersonRole,
+  mails: readonly Mail[],
+): Promise<ReminderPlan[]> {
   const { nomination: before, stage } = plan;
   const at = deps.clock.now();
   const remindedAt = [...(before.wait?.remindedAt ?? []), ...(wasRemindedToday(before, at) ? [] : [at])];
   const facts = { stage: stage.stage, organisation: stage.holder.organisationId };
   try {
-    const nomination = await saveEdit(deps, {
+    await saveEdit(deps, {
       before,
       after: { ...before, wait: { ...before.wait, remindedAt }, updatedAt: at },
       stage,
       events: [{ kind: "reminded", at, actor: actorFromSeat(seat), facts }],
+      mails,
     });
-    return [{ ...plan, nomination }];
+    return [plan];
   } catch (error) {
     if (!(error instanceof StaleWrite)) throw error;
     return [];

@@ -3,6 +3,7 @@ import { pendingHeadName } from "#functions/nominations/dossier/checklist.rules.
 import { buildMailsForOfficers, buildMailsForNextWriters } from "#functions/nominations/dossier/recipients.ts";
 import { loadSubmitObstacles } from "#functions/nominations/eligibility/submit-obstacles.ts";
 import { emptyGeneratedSlots } from "#functions/nominations/letters/report-documents.rules.ts";
+import { excludeStoredMails } from "#functions/platform/exclude-stored-mails.ts";
 import { dueOf } from "#functions/who-may-act/asked/task.rules.ts";
 import { copyLink } from "#schemas/auth/link.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
@@ -19,7 +20,6 @@ import {
   seasonMissedMail,
 } from "./draft-reminders.mails.ts";
 import type { ReminderDeps, ReminderRound } from "./reminder-round.ts";
-import { excludeStoredMails } from "./send-new-mails.ts";
 
 const linkGraceSeconds = 60 * 86_400;
 

@@ -7,6 +7,7 @@ import {
 import { saveEdit } from "#functions/nominations/lifecycle/save-nomination.ts";
 import { submittedListId } from "#functions/nominations/people-list/people-list.rules.ts";
 import { applyReassignment } from "#functions/nominations/stages/reassignment.rules.ts";
+import { excludeStoredMails } from "#functions/platform/exclude-stored-mails.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { NominationChange } from "#functions/ports/nominations/nominations.ts";
 import { isPaused, type Work } from "#functions/who-may-act/asked/task.rules.ts";
@@ -22,7 +23,6 @@ import { isVoteObstacle } from "#schemas/values/wait.ts";
 import { extendedDueDate } from "#schemas/values/working-days.ts";
 import { administratorSeat, deskSeat } from "#schemas/work/obligation.ts";
 import { passedOnMail, type PassOnNotice, takeOverMail } from "./pass-on.mails.ts";
-import { excludeStoredMails } from "./send-new-mails.ts";
 
 type PassOnDeps = Pick<Deps, "clock" | "mailer" | "mailRecords" | "nominations" | "publicUrl" | "registry">;
 

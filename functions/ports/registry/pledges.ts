@@ -1,3 +1,4 @@
+import type { Mail } from "#schemas/messaging/mail.ts";
 import type { CampaignYear, Pledge, PledgeSum, CampaignYearKey } from "#schemas/registry/pledge.ts";
 import type { Campaign } from "#schemas/registry/registry.ts";
 import type { SeatEventContent } from "#schemas/registry/seat-change.ts";
@@ -23,7 +24,7 @@ export type PledgeStore = {
   /**
    * Saves a pledge with an optimistic lock on `before` (undefined for a new pledge). Throws `StaleWrite` on a conflict.
    */
-  readonly savePledge: (pledge: Pledge, before: Pledge | undefined) => Promise<void>;
+  readonly savePledge: (pledge: Pledge, before: Pledge | undefined, mails?: readonly Mail[]) => Promise<void>;
   /** Lists one page of the pledges in an alliance, ordered by unit name. */
   readonly listPledgesByAlliance: (
     campaignYear: CampaignYearKey,

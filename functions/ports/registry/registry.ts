@@ -20,6 +20,7 @@ import type { SeatEventContent, Proposal } from "#schemas/registry/seat-change.t
 import type { HandOverFacts, SeatEventFacts } from "#schemas/registry/seat-event-facts.ts";
 import type { UnitNamePart } from "#schemas/registry/unit-search.ts";
 import type { VoteRegulation } from "#schemas/votes/vote-regulation.ts";
+import type { FollowUpKind } from "#schemas/work/follow-up.ts";
 import type { SubmitCount } from "../nominations/nominations.ts";
 import type { Lagging, Page } from "../paging.ts";
 import type { PledgeStore } from "./pledges.ts";
@@ -32,6 +33,8 @@ export type RegistryRows = Partial<Omit<RegistryFile, "pastAwards">>;
 type RegistryEditContext = SeatEventContent<"added" | "appointed" | "corrected" | "season-removed" | "withdrawn"> & {
   readonly precondition?: Precondition | undefined;
   readonly mails?: readonly Mail[];
+  /** What the sweep finishes if the request dies after this change. Its record is the logged event. */
+  readonly followUp?: FollowUpKind | undefined;
   readonly proposal?: Proposal | undefined;
   /**
    * The cooperative whose join request this edit answers. The write throws `StaleWrite` if the request changed

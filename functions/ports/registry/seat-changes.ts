@@ -1,3 +1,4 @@
+import type { Passkey } from "#schemas/auth/passkey.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Id, LocalDate } from "#schemas/primitives.ts";
 import type {
@@ -71,7 +72,10 @@ export type SeatChangeStore = {
     event: NewSeatEvent,
     mails?: readonly Mail[],
     precondition?: Precondition,
+    /** Those that the proposal's approval removes. */
+    lostPasskeys?: readonly Passkey[],
   ) => Promise<void>;
+  readonly findEvent: (number: number) => Promise<SeatEvent | undefined>;
   /** Lists the events of the hash-chained seat log, oldest first: all of them, or only the last `latest`. */
   readonly listEvents: (latest?: number) => Promise<SeatEvent[]>;
   /** Newest first. */

@@ -1,6 +1,7 @@
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Actor } from "#schemas/nominations/event.ts";
 import type { Proposal } from "#schemas/registry/seat-change.ts";
+import type { FollowUpKind } from "#schemas/work/follow-up.ts";
 
 /** A check that throws to abort a registry write. No other logged change can happen between the check and the write. */
 export type Precondition = () => Promise<void>;
@@ -13,4 +14,6 @@ export type SeatChangeContext<Facts> = {
   readonly proposal?: Proposal | undefined;
   /** Queued in the same transaction, so that a seat never changes without a notification. */
   readonly mails?: readonly Mail[];
+  /** What the sweep finishes if the request dies after this change. Its record is the logged event. */
+  readonly followUp?: FollowUpKind | undefined;
 };

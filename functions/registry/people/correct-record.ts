@@ -1,14 +1,17 @@
 import { refreshRecusalsOfPeople } from "#functions/nominations/stages/refresh-recusals.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { SeatChangeContext } from "#functions/ports/registry/seat-log.ts";
-import { refreshVoterChangesAtSeats } from "#functions/votes/seats/changed-voters/refresh-voter-changes.ts";
+import {
+  refreshVoterChangesAtSeats,
+  type VoterChangeDeps,
+} from "#functions/votes/seats/changed-voters/refresh-voter-changes.ts";
 import { inviteAtNewAddress } from "#functions/votes/seats/invite-at-new-address.ts";
 import type { DailyDigestDeps } from "#functions/work/digest/send-daily-digest.ts";
 import { affiliationsOfCorrection, withAffiliations } from "#schemas/rules/registry/affiliations.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { forwardPendingWork } from "./forward-pending-work.ts";
 import { type PersonCorrection, recordCorrectedMails } from "./people.mails.ts";
-import { resendMovedLinks } from "./resend-moved-links.ts";
+import { type ReissueDeps, resendMovedLinks } from "./resend-moved-links.ts";
 
 /** Stores a correction of a person's record and queues the notification emails to the old and the new address. */
 export function saveCorrection(
@@ -41,7 +44,7 @@ export function saveCorrection(
       : [];
   return registry.saveEdit(
     { people: [withAffiliations(now, affiliations)] },
-    { kind: "corrected", facts, mails, ...audit },
+    { kind: "corrected", facts, mails, followUp: was.email === now.email ? undefined : "changed-address", ...audit },
   );
 }
 
@@ -61,6 +64,21 @@ export async function followUpOnCorrection(
   await refreshVoterChangesAtSeats(deps, seats);
   for (const seat of seats) await forwardPendingWork(deps, seat, now, `c${occasion}`);
   await inviteAtNewAddress(deps, now.id, occasion);
-  await resendMovedLinks(deps, now, was.email, occasion);
+  await resendMovedLinks(deps, now, was.email);
   await deps.mailRecords.resolveBounces(now.id);
+}
+
+/**
+ * Finishes a change of address. Every request that still has its link at the former address gets a new one, reviews and
+ * signatures included.
+ */
+export async function finishAddressChange(deps: ReissueDeps & VoterChangeDeps, eventNumber: string): Promise<void> {
+  const { person: personId, fromEmail } = (await deps.seatChanges.findEvent(Number(eventNumber)))?.facts ?? {};
+  const person = personId === undefined ? undefined : await deps.registry.findPerson(personId);
+  if (!person || fromEmail === undefined || fromEmail === person.email) return;
+
+  const seats = await deps.registry.listSeatsByPerson(person.id, toLocalDate(deps.clock.now()));
+  await refreshVoterChangesAtSeats(deps, seats);
+  await inviteAtNewAddress(deps, person.id, `e${eventNumber}`);
+  await resendMovedLinks(deps, person, fromEmail);
 }

@@ -14,14 +14,9 @@ export type ReissueDeps = WorkDeps & Pick<Deps, "hasher" | "links" | "mailer" | 
 
 /**
  * Emails a person new links for the open tasks whose links went to their former address. A member's own ballot is left
- * to `inviteAtNewAddress`. `occasion` is the idempotency key.
+ * to `inviteAtNewAddress`. Idempotent.
  */
-export async function resendMovedLinks(
-  deps: ReissueDeps,
-  person: Person,
-  formerEmail: string,
-  occasion: string,
-): Promise<void> {
+export async function resendMovedLinks(deps: ReissueDeps, person: Person, formerEmail: string): Promise<void> {
   const now = deps.clock.now();
   const [sent, seats] = await Promise.all([
     deps.taskSources.listAllLinksSentTo(formerEmail, now),
@@ -30,7 +25,7 @@ export async function resendMovedLinks(
   const moved = selectCurrentLinks(sent, seats).filter(
     ({ personId, purpose, deputyFor }) => personId === person.id && (purpose !== "ballot" || deputyFor !== undefined),
   );
-  await reissueLinks(deps, person, moved, occasion);
+  await reissueLinks(deps, person, moved, formerEmail);
 }
 
 /** Reviews, ballots, ties and pledges have their own ways to a seat's holder. */

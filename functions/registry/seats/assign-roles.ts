@@ -61,7 +61,7 @@ export async function assignRoles(
       people: [next],
       roles: [...endLimitedTerms(held, assignment, today), ...roles.map((role) => ({ role, ...term }))],
     },
-    { kind: "appointed", actor, facts, mails, proposal, precondition },
+    { kind: "appointed", actor, facts, mails, proposal, precondition, followUp: "changed-seat" },
   );
   await mailer.sendQueued(...mails);
 }

@@ -8,11 +8,12 @@ import { IllegalMove, InvalidInput, NotFound, StaleWrite } from "#functions/plat
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { page, type PageRequest } from "#functions/serving/page.ts";
 import { findSecondApprovers } from "#functions/who-may-act/second-approvers.ts";
+import type { Link } from "#schemas/auth/link.ts";
 import type { Person, SeatHolder } from "#schemas/registry/registry.ts";
 import type { Proposal } from "#schemas/registry/seat-change.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { simulateRegulation } from "../vote-regulations/simulate-regulation.ts";
-import { type ProposalAnswerDeps, applyProposal, followUpOnProposal, recordProposalAnswer } from "./apply-proposal.ts";
+import { type ProposalAnswerDeps, applyProposal, followUpOnProposal, buildAnswerEvent } from "./apply-proposal.ts";
 import { findAwardRefusalApprovers } from "./ask-for-award-refusal.ts";
 import { notifyCouncilOfResult } from "./lapse-proposal.ts";
 import { proposalForm } from "./proposal-form.rules.ts";
@@ -104,23 +105,40 @@ export async function answerProposal(deps: ProposalAnswerDeps, request: LinkRequ
     by: toPersonRef(approver.person),
     at: deps.clock.now(),
   } as const;
+  const answered = { ...proposal, answer };
   try {
-    if (verdict === "agreed") await applyProposal(deps, { ...proposal, answer }, link, holding);
-    else await recordProposalAnswer(deps, "refused", { ...proposal, answer }, link, from);
+    if (verdict === "agreed") await applyProposal(deps, answered, link, holding);
+    else await declineProposal(deps, { proposal: answered, ...facts }, { link, person: approver.person }, from);
   } catch (error) {
     // Another approver answered concurrently; the redirect shows the recorded answer.
     if (!(error instanceof StaleWrite || error instanceof IllegalMove)) throw error;
     return seeOther(pageContext.path);
   }
-  await notifyCouncilOfResult(deps, { ...proposal, answer });
-  await followUpOnProposal(deps, { ...proposal, answer }, from);
-  if (verdict === "refused") {
-    const proposer = await registry.findPerson(proposal.by.personId);
-    const mailContext = { proposal, ...facts };
-    const { declined } = mailsByKind[changeKind(proposal)];
-    if (proposer) await deps.mailer.send(declined(mailContext, proposer, approver.person.name));
-  }
+  await notifyCouncilOfResult(deps, answered);
+  await followUpOnProposal(deps, answered, from);
   return seeOther(pageContext.path);
+}
+
+/** What the emails about a proposal say of it. */
+type ProposalFacts = {
+  readonly proposal: Proposal;
+  readonly organisation: string;
+  readonly fromName: string | undefined;
+};
+
+async function declineProposal(
+  deps: ProposalAnswerDeps,
+  facts: ProposalFacts,
+  approver: { readonly link: Link; readonly person: Person },
+  from: Person | undefined,
+): Promise<void> {
+  const { proposal } = facts;
+  const proposer = await deps.registry.findPerson(proposal.by.personId);
+  const { declined } = mailsByKind[changeKind(proposal)];
+  const mails = proposer ? [declined(facts, proposer, approver.person.name)] : [];
+
+  await deps.seatChanges.save(proposal, buildAnswerEvent("refused", proposal, approver.link, from), mails);
+  await deps.mailer.sendQueued(...mails);
 }
 
 async function findApprovers(deps: ProposalAnswerDeps, proposal: Proposal): Promise<SeatHolder[]> {

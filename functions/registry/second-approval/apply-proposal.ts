@@ -3,8 +3,10 @@ import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { Precondition } from "#functions/ports/registry/seat-log.ts";
 import type { Link } from "#schemas/auth/link.ts";
+import type { Passkey } from "#schemas/auth/passkey.ts";
+import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Person, SeatHolder } from "#schemas/registry/registry.ts";
-import type { Proposal } from "#schemas/registry/seat-change.ts";
+import type { NewSeatEvent, Proposal } from "#schemas/registry/seat-change.ts";
 import { mergerLogFacts } from "#schemas/rules/registry/merger.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { followUpOnCorrection, saveCorrection } from "../people/correct-record.ts";
@@ -63,10 +65,14 @@ export async function applyProposal(
     if (state !== "waiting") throw new IllegalMove(`Proposal ${proposal.id} is ${state}`);
   };
   const audit = { actor: actorFromSeat(link), proposal, precondition };
-  if (proposal.refuses) return recordProposalAnswer(deps, "refusal-approved", proposal, link, undefined, precondition);
-  if (proposal.removes === "passkeys") {
-    return recordProposalAnswer(deps, "passkeys-removed", proposal, link, holding?.person, precondition);
-  }
+  if (proposal.refuses)
+    return deps.seatChanges.save(
+      proposal,
+      buildAnswerEvent("refusal-approved", proposal, link, undefined),
+      [],
+      precondition,
+    );
+  if (proposal.removes === "passkeys") return removeLostPasskeys(deps, proposal, link, holding?.person, precondition);
   if (proposal.corrects) {
     return saveCorrection(deps, toCorrection(proposal, proposal.corrects), audit);
   }
@@ -81,7 +87,8 @@ export async function applyProposal(
   if (proposal.regulates) {
     const regulation = { ...proposal.regulates, proposal: proposal.id };
     const facts = { ...regulationLogFacts(regulation), ...approval };
-    return deps.registry.saveRegulation(regulation, { ...audit, facts });
+    const mails = await buildRegulationAgreedMails(deps, proposal);
+    return deps.registry.saveRegulation(regulation, { ...audit, facts, mails });
   }
   if (proposal.ends !== undefined) {
     if (!holding) throw new IllegalMove(`Proposal ${proposal.id} ends a seat that the person does not hold`);
@@ -114,26 +121,49 @@ const toCorrection = (proposal: Proposal, was: NonNullable<Proposal["corrects"]>
   occasion: proposal.id.slice(2),
 });
 
-/** Stores the answer to a proposal that changes no registry entry. */
-export const recordProposalAnswer = (
-  { seatChanges }: Pick<Deps, "seatChanges">,
+/** The answer's transaction disables the passkeys, because the sweep may not write their permanent marks. */
+async function removeLostPasskeys(
+  deps: ProposalAnswerDeps,
+  proposal: Proposal,
+  link: Link,
+  owner: Person | undefined,
+  precondition: Precondition,
+): Promise<void> {
+  const { lost, mails } = await loadLostPasskeys(deps, proposal, owner);
+  const event = buildAnswerEvent("passkeys-removed", proposal, link, owner);
+
+  await deps.seatChanges.save(proposal, event, mails, precondition, lost);
+  await deps.passkeys.remove(lost);
+  await deps.mailer.sendQueued(...mails);
+}
+
+/** Loads the passkeys that their owner had at the answer, with the notice of their removal. */
+async function loadLostPasskeys(
+  { passkeys }: Pick<Deps, "passkeys">,
+  { id, answer }: Proposal,
+  owner: Person | undefined,
+): Promise<{ readonly lost: Passkey[]; readonly mails: Mail[] }> {
+  if (!owner || !answer) return { lost: [], mails: [] };
+  const lost = (await passkeys.listByPerson(owner.id)).filter(({ addedAt }) => addedAt < answer.at);
+  const names = lost.map(({ name }) => name).join("; ");
+  return { lost, mails: lost.length > 0 ? [passkeysRemovedMail(owner, names, id)] : [] };
+}
+
+async function buildRegulationAgreedMails({ registry }: Pick<Deps, "registry">, proposal: Proposal): Promise<Mail[]> {
+  const proposer = await registry.findPerson(proposal.by.personId);
+  return proposer && proposal.answer ? [regulationAgreedMail({ proposal }, proposer, proposal.answer.by.name)] : [];
+}
+
+/** Builds the log event of an answer that changes no registry entry. */
+export function buildAnswerEvent(
   kind: "refused" | "passkeys-removed" | "refusal-approved",
   proposal: Proposal,
   link: Link,
   from: Person | undefined,
-  precondition?: Precondition,
-): Promise<void> =>
-  seatChanges.save(
-    proposal,
-    {
-      kind,
-      at: proposal.answer?.at ?? proposal.at,
-      actor: actorFromSeat(link),
-      facts: proposalLogFacts(proposal, from),
-    },
-    [],
-    precondition,
-  );
+): NewSeatEvent {
+  const at = proposal.answer?.at ?? proposal.at;
+  return { kind, at, actor: actorFromSeat(link), facts: proposalLogFacts(proposal, from) };
+}
 
 /**
  * Runs the follow-up of an approved proposal: notifies the people involved, removes lost passkeys, or sends the seat's
@@ -147,21 +177,16 @@ export async function followUpOnProposal(
   const { answer, id, seat, to, corrects } = proposal;
   if (proposal.refuses) await settleAwardRefusal(deps, proposal.refuses.nominationId);
   if (answer?.given !== "agreed") return;
-  if (proposal.regulates) {
-    const proposer = await deps.registry.findPerson(proposal.by.personId);
-    if (proposer) await deps.mailer.send(regulationAgreedMail({ proposal }, proposer, answer.by.name));
-    return;
-  }
+  if (proposal.regulates) return deps.mailer.send(...(await buildRegulationAgreedMails(deps, proposal)));
   // A merger's follow-up runs on its effective date, and an ended seat needs none.
   if (!traitsOf(proposal).isAboutSeat || proposal.ends !== undefined) return;
   if (!from) return notifyNewHolder(deps, seat.organisationId, [seat.role], proposedHolder(proposal));
   if (corrects) return followUpOnCorrection(deps, toCorrection(proposal, corrects));
   if (proposal.removes === "passkeys") {
-    const lost = (await deps.passkeys.listByPerson(from.id)).filter(({ addedAt }) => addedAt < answer.at);
-    if (lost.length === 0) return;
+    // An earlier release stored the answer alone.
+    const { lost, mails } = await loadLostPasskeys(deps, proposal, from);
     await deps.passkeys.remove(lost);
-    const names = lost.map(({ name }) => name).join("; ");
-    return deps.mailer.send(passkeysRemovedMail(from, names, id));
+    return deps.mailer.send(...mails);
   }
   const holders = await deps.registry.listSeatHolders(seat, toLocalDate(deps.clock.now()));
   const next = holders.find(({ person }) => person.id === to.personId)?.person;

@@ -72,3 +72,11 @@ export async function notifyCouncilOfResult(
   const members = await registry.listHoldersByRole("council-member", toLocalDate(clock.now()));
   await mailer.send(...members.map(({ person }) => proposalResultMail(proposal, answer, person)));
 }
+
+export async function finishProposalAnswer(
+  deps: Pick<Deps, "clock" | "mailer" | "registry" | "seatChanges">,
+  proposalId: string,
+): Promise<void> {
+  const proposal = await deps.seatChanges.find(proposalId);
+  if (proposal) await notifyCouncilOfResult(deps, proposal);
+}

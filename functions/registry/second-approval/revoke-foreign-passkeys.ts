@@ -22,7 +22,8 @@ export async function revokeForeignPasskeys(
   );
   const foreign = registered.filter(({ addedAt }) => change !== undefined && addedAt <= change.at);
   if (foreign.length === 0) return;
-  await passkeys.remove(foreign);
   const names = foreign.map(({ name }) => name).join("; ");
-  await mailer.send(passkeysRemovedMail(recipient, names, proposalId));
+  const mail = passkeysRemovedMail(recipient, names, proposalId);
+  await passkeys.remove(foreign, [mail]);
+  await mailer.sendQueued(mail);
 }

@@ -18,10 +18,26 @@ export const listDrafts = ({ nominations }: Pick<Deps, "nominations">, season: S
 const listOfficers = ({ clock, registry }: DraftDeps, organisationId: string) =>
   registry.listSeatHolders({ role: "officer", organisationId }, toLocalDate(clock.now()));
 
-/** Tells the reviewers and the authors of drafts, once each. Idempotent. */
+/** A later change of the last day has its own follow-up, and its own author. */
+export async function finishRescheduling(
+  deps: DraftDeps & Pick<Deps, "seatChanges">,
+  eventNumber: string,
+): Promise<void> {
+  const event = await deps.seatChanges.findEvent(Number(eventNumber));
+  const seasonId = event?.facts["season"];
+  if (seasonId === undefined || event?.actor.kind !== "person") return;
+
+  const season = await deps.registry.findSeason(seasonId);
+  if (!season || season.removed || season.closes !== event.facts["closes"]) return;
+  await announceLastDay(deps, season, event.actor.personId);
+}
+
+/** Tells the reviewers and the authors of the drafts that existed at the change, once each. Idempotent. */
 export async function announceLastDay(deps: DraftDeps, season: Season, authorId: string): Promise<void> {
   const now = deps.clock.now();
-  const drafts = (await listDrafts(deps, season)).filter(({ award }) => offersAward(season, award));
+  const drafts = (await listDrafts(deps, season)).filter(
+    ({ award, createdAt }) => offersAward(season, award) && createdAt <= (season.rescheduledAt ?? now),
+  );
   const ownerIds = new Set(drafts.map(({ ownerId }) => ownerId));
   const officers = await mapInBatches([...ownerIds], (id) => listOfficers(deps, id));
   const reviewers = (await deps.registry.listHoldersByRole("reviewer", toLocalDate(now))).filter(

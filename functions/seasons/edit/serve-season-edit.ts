@@ -140,6 +140,7 @@ async function saveSeasonEdit(
           ...(reason !== undefined && { reason }),
           ...seasonChangeFacts(from, to, [...known, ...campaigns]),
         },
+        followUp: to.rescheduledAt === before.rescheduledAt ? undefined : "rescheduled-season",
         precondition: assertUnchanged(from, () => deps.registry.findSeason(from.id)),
       },
     );

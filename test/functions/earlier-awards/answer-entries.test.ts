@@ -19,6 +19,7 @@ import {
 import { aNominationAtDispatch, aProvincialSeason } from "#test/support/a-provincial-season.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
+import { cutOff, sweepLater } from "#test/support/cut-off.ts";
 import { secondReviewerFile } from "#test/support/one-province.ts";
 import { parsePage } from "#test/support/page-reader.ts";
 import { withoutWrites } from "#test/support/refusals.ts";
@@ -213,4 +214,13 @@ it("removes no page of an entry that was already sent", async () => {
   const [id = ""] = await commendThree();
   const { files } = (await deps.earlierAwards.find(id))!;
   expect((await withoutWrites(deps, () => answer(id, { remove: files[0]!.id }))).status).toBe(409);
+});
+
+it("lets the sweep void a nomination's grant if the refusal died after its save", async () => {
+  const { entryId, nomination } = await grantNomination();
+  const form = new URLSearchParams({ action: "refuse", reason: "Đánh dấu nhầm tên này" });
+  const request = aSignedInRequest(signedInAs("desk"), { method: "POST", params: { id: entryId }, form });
+  await cutOff(deps, "earlierAwards.save", (dying) => answerEntry(dying, request));
+  await sweepLater(deps);
+  expect(await deps.nominations.find(nomination.id)).toMatchObject({ voidedGrantId: entryId });
 });

@@ -7,6 +7,7 @@ import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { aProvincialSeason } from "#test/support/a-provincial-season.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
+import { cutOff, sweepLater } from "#test/support/cut-off.ts";
 import { visitProvince } from "#test/support/one-province.ts";
 import { parsePage } from "#test/support/page-reader.ts";
 import { sampleRegistry, signedInAs } from "#test/support/sample-registry.ts";
@@ -156,4 +157,10 @@ it("the sweep finds a province's closing season without a query for each allianc
   );
   expect(listByStage.mock.calls.map(([seasonId]) => seasonId)).toEqual([id]);
   expect(listSeasons).toHaveBeenCalledOnce();
+});
+
+it("lets the sweep announce a season whose request died after its save", async () => {
+  await cutOff(deps, "registry.saveEdit", (dying) => openProvinceSeason(dying, visitProvince("lan", { form: valid })));
+  await sweepLater(deps);
+  expect(deps.mails.filter(({ kind }) => kind === "season-opened").map(({ to }) => to.personId)).toContain("hoa");
 });

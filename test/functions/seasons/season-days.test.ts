@@ -1,17 +1,18 @@
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterEach, beforeEach, expect, it } from "vitest";
 import { showSeason } from "#functions/reports/season/show-season.ts";
 import { serveSeasonEdit } from "#functions/seasons/edit/serve-season-edit.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
+import { cutOff, sweepLater } from "#test/support/cut-off.ts";
 import { parsePage } from "#test/support/page-reader.ts";
 import { signedInAs } from "#test/support/sample-registry.ts";
 import { storedFixture } from "#test/support/stored-fixture.ts";
 
 let deps: Awaited<ReturnType<typeof storedFixture>>;
-beforeAll(async () => {
+beforeEach(async () => {
   deps = await storedFixture();
   deps.setNow("2022-10-10T03:00:00.000Z");
 });
-afterAll(() => deps.close());
+afterEach(() => deps.close());
 
 const requestDays = async (fields?: Record<string, string>, who = "desk", season = "nam-2022") =>
   parsePage(
@@ -85,4 +86,14 @@ it("confirms a change of the pledge setting by name", async () => {
   };
   expect(await confirm("optional")).toContain("đợt xét: không bắt buộc ký giao ước");
   expect(await confirm("required")).toContain("đợt xét: bắt buộc ký giao ước");
+});
+
+it("lets the sweep announce a new last day if the request died after its save", async () => {
+  const form = new URLSearchParams({ closes: "2026-01-15", reason: "Các tỉnh đề nghị" });
+  const request = aSignedInRequest(signedInAs("desk"), { method: "POST", params: { season: "nam-2022" }, form });
+  await cutOff(deps, "registry.saveEdit", (dying) => serveSeasonEdit(dying, request));
+  await sweepLater(deps);
+  expect(deps.mails.filter(({ lastDay }) => lastDay?.closes === "2026-01-15").map(({ to }) => to.personId)).toContain(
+    "lan",
+  );
 });

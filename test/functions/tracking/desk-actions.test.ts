@@ -12,6 +12,7 @@ import { showDossier } from "#functions/tracking/show-dossier.ts";
 import { aReviewRequest, aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
 import { listBoardNominees, openBoardPages } from "#test/support/board-pages.ts";
+import { cutOff, listQueuedRecipients } from "#test/support/cut-off.ts";
 import { deskFixture } from "#test/support/desk-fixture.ts";
 import { signedInAs } from "#test/support/sample-registry.ts";
 
@@ -271,5 +272,21 @@ describe("the desk’s list", () => {
     expect(form?.querySelector("button")?.textContent).toContain("Nhắc lại – Kon Tum");
     expect(form?.querySelector("[name=nonce]")?.getAttribute("value")).toBe("n0nce");
     expect(row?.querySelectorAll(".help :is(a, button)")).toHaveLength(1);
+  });
+});
+
+describe("a request that dies after its save", () => {
+  it("has queued the reminder", async () => {
+    const request = aSignedInRequest(desk, postOptions({ form: await currentFormId() }));
+    await cutOff(deps, "nominations.save", (dying) => remindHolder(dying, request));
+    expect(await listQueuedRecipients("reminder")).toEqual(["lan"]);
+  });
+
+  it("has queued the former reviewer's notice of a reassignment", async () => {
+    const fields = { form: await currentFormId(), to: "reviewer@lm-gia-lai", reason: "Đi công tác." };
+    await cutOff(deps, "nominations.save", (dying) =>
+      reassignStage(dying, aSignedInRequest(desk, postOptions(fields))),
+    );
+    expect(await listQueuedRecipients("notice")).toEqual(["lan"]);
   });
 });

@@ -1,9 +1,11 @@
 import type { EarlierAwardStore } from "#functions/ports/registry/earlier-awards.ts";
 import type { Clock } from "#functions/ports/system.ts";
+import { isVoided } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import { earlierAwardDigest } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import { Organisation } from "#schemas/registry/registry.ts";
 import { keys, sha256Hex } from "../keys.ts";
+import { buildFollowUpWrite } from "../messaging/dynamo-follow-ups.ts";
 import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
 import { buildAnswerWrite } from "../nominations/dynamo-submissions.ts";
 import { prepareNominationSave } from "../nominations/nomination-writes.ts";
@@ -74,6 +76,9 @@ export const dynamoEarlierAwards = (table: WorkTable, clock: Clock): EarlierAwar
         ...(replaced ? await buildWrites(table, replaced) : []),
         ...(answer ? [buildAnswerWrite(answer)] : []),
         ...(dossier ? (await prepareNominationSave(table, dossier)).writes : []),
+        ...(entry.source && isVoided(entry)
+          ? [buildFollowUpWrite({ kind: "voided-grant", recordId: entry.id, at })]
+          : []),
         ...buildOutboxWrites(mails, at),
       ],
     };

@@ -22,7 +22,7 @@ export function createSeatTermMethods(table: WorkTable, clock: Clock): Pick<Regi
       from,
       to,
       successor,
-      { actor, facts, proposal, mails, precondition }: HandOverContext = systemContext,
+      { actor, facts, proposal, mails, precondition, followUp }: HandOverContext = systemContext,
     ) =>
       writeWithSeatLog(
         table,
@@ -47,6 +47,7 @@ export function createSeatTermMethods(table: WorkTable, clock: Clock): Pick<Regi
               actor,
               facts: { ...facts, ...(seats && { seats: serialiseSeats(seats) }) },
             },
+            followUp,
             writes: [
               ...buildSeatWrites(from),
               ...buildSeatWrites(to),
@@ -58,7 +59,7 @@ export function createSeatTermMethods(table: WorkTable, clock: Clock): Pick<Regi
         },
         precondition,
       ),
-    endSeat: (seat, { actor, facts, proposal, mails = [], precondition }) =>
+    endSeat: (seat, { actor, facts, proposal, mails = [], precondition, followUp }) =>
       writeWithSeatLog(
         table,
         async () => {
@@ -75,6 +76,7 @@ export function createSeatTermMethods(table: WorkTable, clock: Clock): Pick<Regi
               actor,
               facts: { ...facts, ...(seats !== undefined && { seats }) },
             },
+            followUp,
             writes: [
               ...buildSeatWrites(seat),
               ...buildProposalWrites(proposal),

@@ -61,6 +61,13 @@ function buildClosingFollowUp({ id, state }: Nomination, stage: StageRecord | un
   return [buildFollowUpWrite({ kind: "closed-nomination", recordId: id, at: stage.answeredAt })];
 }
 
+/** A council may have more members than a transaction has items, so a follow-up tells them of a unit's answer. */
+function buildRequestFollowUp({ after, events, requestCount }: NominationChange): TableWrite[] {
+  const answer = events.find(({ kind }) => kind === "question-answered");
+  if (!requestCount || !answer) return [];
+  return [buildFollowUpWrite({ kind: "answered-request", recordId: after.id, at: answer.at })];
+}
+
 /** Builds the writes that save a nomination, for a transaction that may hold other records too. */
 export async function prepareNominationSave(
   table: WorkTable,
@@ -147,6 +154,7 @@ export async function prepareNominationSave(
         ]
       : []),
     ...buildClosingFollowUp(saved, stage),
+    ...buildRequestFollowUp(change),
     ...buildOutboxWrites(mails, after.updatedAt),
   ];
   return { saved, writes };

@@ -5,6 +5,8 @@ import { CampaignYear, type CampaignYearKey, Pledge, PledgeSum, toCampaignYearId
 import { toUnitSortKey } from "#schemas/values/name-order.ts";
 import { indexPartitions } from "../index-partitions.ts";
 import { keys, sha256Hex } from "../keys.ts";
+import { buildFollowUpWrite } from "../messaging/dynamo-follow-ups.ts";
+import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
 import { writeWithSeatLog } from "../seats/dynamo-seat-log.ts";
 import type { WorkTable } from "../work-table.ts";
 import { buildEditedRowWrites } from "./edited-rows.ts";
@@ -44,11 +46,13 @@ export const createPledgeMethods = (
         throw new IllegalMove(`Campaign year ${year.id} is already open until that date or later`);
       if (isCorrected && (await listPledgeSums(table, year)).some(({ pledged }) => pledged > 0))
         throw new IllegalMove(`The pledge of campaign year ${year.id} has been signed`);
+      const at = clock.now();
       return {
-        event: { ...context, kind: existing ? "corrected" : "added", at: clock.now() },
+        event: { ...context, kind: existing ? "corrected" : "added", at },
         writes: [
           { put: { ...keys.campaignYear(year.id), ...year } },
           ...buildEditedRowWrites({ campaigns: campaign ? [campaign] : [] }),
+          buildFollowUpWrite({ kind: existing ? "extended-pledges" : "opened-pledges", recordId: year.id, at }),
         ],
       };
     }),
@@ -57,7 +61,7 @@ export const createPledgeMethods = (
       Pledge,
       ids.map((id) => keys.pledge(campaignYear, id)),
     ),
-  savePledge: async (pledge, before) => {
+  savePledge: async (pledge, before, mails = []) => {
     const { organisationId, allianceId, name, signed } = pledge;
     const version = (before?.version ?? 0) + 1;
     const put = {
@@ -74,6 +78,7 @@ export const createPledgeMethods = (
         set: { allianceId },
         add: { pledged: signed && !before?.signed ? 1 : 0 },
       },
+      ...buildOutboxWrites(mails, clock.now()),
     ]);
   },
   listPledgesByAlliance: (campaignYear, allianceId, cursor) =>

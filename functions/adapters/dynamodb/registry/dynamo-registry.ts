@@ -149,7 +149,10 @@ export function dynamoRegistry(table: WorkTable, clock: Clock): Registry {
         ...buildOutboxWrites(mails, clock.now()),
       ]),
     savePhone: (id, phone) => table.write([{ at: keys.person(id), set: { phone }, when: "present" }]),
-    saveEdit: async (rows, { mails = [], answeredRequest, proposal, precondition, seenSubmitCount, ...context }) => {
+    saveEdit: async (
+      rows,
+      { mails = [], answeredRequest, proposal, precondition, seenSubmitCount, followUp, ...context },
+    ) => {
       await writeWithSeatLog(
         table,
         async () => {
@@ -166,8 +169,11 @@ export function dynamoRegistry(table: WorkTable, clock: Clock): Registry {
             keepFormerFacts(table, rows, at),
           ]);
           const seats = [...changedEmails, ...filled];
+          // Before the edit, because the search ignores a name that the unit does not have.
+          await indexEditedUnits(table, rows.organisations);
           return {
             event: { ...withSeats(context, seats), at },
+            followUp,
             writes: [
               ...buildJoinRequestWrites(answeredRequest),
               ...buildEditedRowWrites(editedRows),
@@ -180,7 +186,6 @@ export function dynamoRegistry(table: WorkTable, clock: Clock): Registry {
         precondition,
         await findEditedProvinces(table, rows),
       );
-      await indexEditedUnits(table, rows.organisations);
     },
     saveMergerEffects: async (organisations) => {
       const writes = forceClaims(organisations.flatMap(buildMergerEffectWrites));

@@ -3,11 +3,13 @@ import { SeatEvent, Proposal } from "#schemas/registry/seat-change.ts";
 import { indexPartitions } from "../index-partitions.ts";
 import { buildLeaveWrite } from "../indexes/tracked-lists.ts";
 import { keys } from "../keys.ts";
+import { buildFollowUpWrite } from "../messaging/dynamo-follow-ups.ts";
 import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
 import { prepareNominationSave } from "../nominations/nomination-writes.ts";
 import type { TableWrite } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";
 import { loadSeatEvents, loadSeatLogHead, writeWithSeatLog } from "./dynamo-seat-log.ts";
+import { buildPasskeyRemovalWrites } from "./passkey-writes.ts";
 
 const pendingProposals = { index: "byDue", partition: indexPartitions.dueOf("SEATS") } as const;
 
@@ -20,10 +22,16 @@ export const dynamoSeatChanges = (table: WorkTable): SeatChangeStore => ({
     await writeWithSeatLog(table, () => Promise.resolve({ event, writes }));
   },
   listPending: () => table.queryTracked(Proposal, pendingProposals),
-  save: (proposal, event, mails = [], precondition) => {
-    const writes = [...buildProposalWrites(proposal), ...buildOutboxWrites(mails, event.at)];
+  save: (proposal, event, mails = [], precondition, lostPasskeys = []) => {
+    const writes = [
+      ...buildProposalWrites(proposal),
+      ...buildPasskeyRemovalWrites(lostPasskeys, event.at),
+      ...buildOutboxWrites(mails, event.at),
+    ];
     return writeWithSeatLog(table, () => Promise.resolve({ event, writes }), precondition);
   },
+  findEvent: (number) => table.get(SeatEvent, keys.seatEvent(number)),
+
   listEvents: async (latest) => {
     if (latest === undefined) return loadSeatEvents(table);
     return (await listEventPage(table, latest)).items.toReversed();
@@ -49,5 +57,9 @@ export function buildProposalWrites(proposal: Proposal | undefined): TableWrite[
       when: version === 0 ? "absent" : { version },
     },
     ...(answer ? [buildLeaveWrite(pendingProposals, key, expires)] : []),
+    // A council may have more members than a transaction has items.
+    ...(answer && proposal.renewal === "council"
+      ? [buildFollowUpWrite({ kind: "answered-proposal", recordId: id, at: answer.at })]
+      : []),
   ];
 }

@@ -9,7 +9,9 @@ import { Person, PersonRole } from "#schemas/registry/registry.ts";
 import { type NewSeatEvent, SeatEvent, SeatLogHead } from "#schemas/registry/seat-change.ts";
 import { isDecidingRole, type LoggedSeat, seatsInLog, serialiseSeats } from "#schemas/rules/registry/seat-log.rules.ts";
 import { canonicalJson, chainEntries, genesisHash } from "#schemas/values/audit-chain.ts";
+import type { FollowUpKind } from "#schemas/work/follow-up.ts";
 import { sha256Hex, keys } from "../keys.ts";
+import { buildFollowUpWrite } from "../messaging/dynamo-follow-ups.ts";
 import { buildChainHeadWrite } from "../nominations/dynamo-pending-heads.ts";
 import { buildRoleQuery, SeatListRow } from "../registry/registry-writes.ts";
 import { applyPendingSheetParts } from "../registry/sheet-parts.ts";
@@ -40,6 +42,8 @@ export async function writeWithSeatLog(
   change: () => Promise<{
     readonly event: NewSeatEvent;
     readonly writes: readonly TableWrite[];
+    /** Written with the event's number as its record. */
+    readonly followUp?: FollowUpKind | undefined;
     /** A spreadsheet import that this event commits. Its rows are written afterwards. */
     readonly sheet?: Pick<RegistryImport, "id" | "provinces">;
   }>,
@@ -65,7 +69,7 @@ export async function writeWithSeatLog(
         invalidateRequestCache();
         await precondition();
       }
-      const { event, writes, sheet } = await change();
+      const { event, writes, followUp, sheet } = await change();
       const first = logHead.version === 0 ? [await buildInitialEvent(table, event.at)] : [];
       const events = chainEntries(
         { eventCount: logHead.version, chainHead: logHead.chainHead },
@@ -98,6 +102,9 @@ export async function writeWithSeatLog(
                 head: last.hash,
               }),
             ]
+          : []),
+        ...(followUp && last
+          ? [buildFollowUpWrite({ kind: followUp, recordId: String(last.number), at: last.at })]
           : []),
         ...writes,
       ]);

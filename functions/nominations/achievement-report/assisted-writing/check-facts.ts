@@ -5,6 +5,7 @@ import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { PageRequest } from "#functions/serving/page.ts";
 import { serveForm } from "#functions/serving/serve-form.ts";
+import type { Mail } from "#schemas/messaging/mail.ts";
 import { FactName } from "#schemas/nominations/assisted-writing.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Person, PersonRole } from "#schemas/registry/registry.ts";
@@ -41,7 +42,7 @@ export async function handleFactConfirmation(
   { person, seat, filesUrl }: ConfirmingOfficer,
 ): Promise<Reply> {
   const { pageContext, method, form, query } = request;
-  const { nominations, registry, hasher, clock } = deps;
+  const { nominations, registry, hasher } = deps;
   const files = await nominations.listFiles(nomination.id);
   const facts = listConfirmableFacts(nomination, files, hasher);
   const [unit, writer] = await Promise.all([
@@ -71,37 +72,47 @@ export async function handleFactConfirmation(
       const answers = toFactAnswers(values, form);
       if (answers.length === 0) return { errors: { nominee: confirmMessages[pageContext.language].errors.choose } };
 
-      const by = { personId: person.id, at: clock.now() };
-      const changed = await changeDraft(deps, nomination.id, async (latest) => {
-        const currentFacts = listConfirmableFacts(latest, await nominations.listFiles(latest.id), hasher);
-        const checked = selectNewFactAnswers(answers, currentFacts, by);
-        if (!latest.writing || Object.keys(checked).length === 0) return undefined;
-        const writing = { ...latest.writing, checked: { ...latest.writing.checked, ...checked } };
-        const wrong = formatDisputes(FactName.options.map((name) => ({ name, wrong: checked[name]?.wrong })));
-        return {
-          after: { ...latest, writing, updatedAt: by.at },
-          events: [
-            {
-              kind: wrong.length > 0 ? "facts-disputed" : "facts-confirmed",
-              at: by.at,
-              actor: actorFromSeat(seat),
-              facts: {
-                facts: FactName.options.filter((name) => checked[name] && checked[name].wrong === undefined).join(" "),
-                ...(wrong.length > 0 && { reason: wrong.join("; ") }),
-              },
-            },
-          ],
-        };
-      });
+      const changed = await changeDraft(deps, nomination.id, (latest) =>
+        buildAnswerChange(deps, latest, answers, { person, seat }),
+      );
       if (changed.outcome === "not-editable")
         return htmlReply(pageContext, ConfirmFactsPage, { ...pageProps, notice: "notEditable" });
-      await notifyWriter(deps, changed.nomination, person);
+      await deps.mailer.sendQueued(...(changed.mails ?? []));
       const stale = answers.some(({ name, seen }) => facts.find((fact) => fact.name === name)?.digest !== seen);
       return stale
         ? htmlReply(pageContext, ConfirmFactsPage, { ...pageProps, notice: "changed" }, 409)
         : `${pagePathname(pageContext)}?said=yes`;
     },
   });
+}
+
+/** Returns undefined if the answers add nothing. */
+async function buildAnswerChange(
+  deps: ConfirmationDeps,
+  nomination: Nomination,
+  answers: ReturnType<typeof toFactAnswers>,
+  { person, seat }: Pick<ConfirmingOfficer, "person" | "seat">,
+) {
+  const at = deps.clock.now();
+  const files = await deps.nominations.listFiles(nomination.id);
+  const listFacts = (one: Nomination) => listConfirmableFacts(one, files, deps.hasher);
+  const checked = selectNewFactAnswers(answers, listFacts(nomination), { personId: person.id, at });
+  if (!nomination.writing || Object.keys(checked).length === 0) return undefined;
+
+  const writing = { ...nomination.writing, checked: { ...nomination.writing.checked, ...checked } };
+  const after = { ...nomination, writing, updatedAt: at };
+  const confirmed = FactName.options.filter((name) => checked[name] && checked[name].wrong === undefined);
+  const wrong = formatDisputes(FactName.options.map((name) => ({ name, wrong: checked[name]?.wrong })));
+  const event = {
+    kind: wrong.length > 0 ? "facts-disputed" : "facts-confirmed",
+    at,
+    actor: actorFromSeat(seat),
+    facts: { facts: confirmed.join(" "), ...(wrong.length > 0 && { reason: wrong.join("; ") }) },
+  } as const;
+
+  // The email's id has the version that this change will get.
+  const mails = await buildWriterMails(deps, { ...after, version: after.version + 1 }, listFacts(after), person);
+  return { after, events: [event], mails };
 }
 
 /** Formats the officer's comment on each disputed fact. */
@@ -114,17 +125,16 @@ function chooseNotice(facts: ReturnType<typeof listConfirmableFacts>, answered: 
   return facts.some(({ state }) => state === "open") ? "part" : "told";
 }
 
-/** Emails the outcome to the writer once every fact has been answered. */
-async function notifyWriter(deps: ConfirmationDeps, nomination: Nomination, officer: Person): Promise<void> {
-  const files = await deps.nominations.listFiles(nomination.id);
-  const facts = listConfirmableFacts(nomination, files, deps.hasher);
-  if (facts.some(({ state }) => state === "open")) return;
+/** The writer hears the outcome once every fact has been answered. */
+async function buildWriterMails(
+  deps: ConfirmationDeps,
+  nomination: Nomination,
+  facts: readonly ConfirmableFact[],
+  officer: Person,
+): Promise<Mail[]> {
+  if (facts.some(({ state }) => state === "open")) return [];
   const wrong = formatDisputes(facts);
-  // Agreeing with a declaration records nothing.
-  if (wrong.length === 0 && facts.every(isDeclared)) return;
-  await deps.mailer.send(
-    ...(await buildMailsForWriter(deps, nomination, (mailContext) =>
-      factsAnsweredMail(mailContext, { by: officer.name, wrong }),
-    )),
+  return await buildMailsForWriter(deps, nomination, (context) =>
+    factsAnsweredMail(context, { by: officer.name, wrong }),
   );
 }

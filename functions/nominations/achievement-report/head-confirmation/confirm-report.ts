@@ -1,11 +1,13 @@
 import { showDeadLink } from "#functions/auth/dead-link.ts";
 import { resolveLink } from "#functions/auth/resolve-link.ts";
+import { excludeStoredMails } from "#functions/platform/exclude-stored-mails.ts";
 import type { StateOf } from "#functions/platform/forms/form.rules.ts";
 import { inject } from "#functions/platform/inject.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { page, type PageRequest } from "#functions/serving/page.ts";
+import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { changeDraft } from "../../dossier/change-draft.ts";
 import { isEditable } from "../../dossier/editing.rules.ts";
@@ -65,9 +67,10 @@ export async function confirmReport(
       actor: { kind: "body", name: by },
       confirmed: { by, email, at: deps.clock.now() },
       through: "mailed-link",
+      buildMails: (confirmed) => buildConfirmedMails(deps, confirmed, by),
     });
     if (result.outcome === "changed") return showReport(deps, pageContext, result.nomination, "changed");
-    if (result.outcome === "kept") await notifyOfficers(deps, result.nomination, by);
+    await deps.mailer.sendQueued(...result.mails);
   }
   return seeOther(pagePathname(pageContext));
 }
@@ -75,7 +78,7 @@ export async function confirmReport(
 /** Records the head's reason and tells the officers. Documents already confirmed stay confirmed. */
 async function returnReport(deps: ConfirmationDeps, { id }: Nomination, reason: string) {
   const at = deps.clock.now();
-  const { nomination } = await changeDraft(deps, id, async (current) => {
+  const { mails = [] } = await changeDraft(deps, id, async (current) => {
     const { head } = current;
     if (!head || head.returned === reason) return undefined;
     if (emptyGeneratedSlots(await deps.nominations.listFiles(id)).length === 0) return undefined;
@@ -83,22 +86,31 @@ async function returnReport(deps: ConfirmationDeps, { id }: Nomination, reason: 
     return {
       after: { ...current, head: { ...head, answered: true, returned: reason }, updatedAt: at },
       events: [{ kind: "report-returned", at, actor, facts: { reason } }],
+      mails: await buildReturnedMails(deps, current, head.name, reason),
     };
   });
-  if (nomination.head?.returned !== reason) return;
-  const by = nomination.head.name;
+  await deps.mailer.sendQueued(...mails);
+}
+
+/** The email's id includes the hash of the text and the reason, so the same return is told once. */
+async function buildReturnedMails(
+  deps: ConfirmationDeps,
+  nomination: Nomination,
+  by: string,
+  reason: string,
+): Promise<Mail[]> {
   const occasion = deps.hasher(hashReportContent(nomination, deps.hasher) + reason).slice(0, 16);
   const mails = await buildMailsForOfficers(deps, nomination, (facts) =>
     reportReturnedMail(facts, { by, reason, occasion }),
   );
-  await deps.mailer.send(...mails);
+  return excludeStoredMails(deps, mails);
 }
 
 /** The email's id includes the text's hash, so confirming the same text twice sends one email. */
-async function notifyOfficers(deps: ConfirmationDeps, nomination: Nomination, by: string): Promise<void> {
+async function buildConfirmedMails(deps: ConfirmationDeps, nomination: Nomination, by: string): Promise<Mail[]> {
   const occasion = hashReportContent(nomination, deps.hasher).slice(0, 16);
   const mails = await buildMailsForOfficers(deps, nomination, (facts) => reportConfirmedMail(facts, { by, occasion }));
-  await deps.mailer.send(...mails);
+  return excludeStoredMails(deps, mails);
 }
 
 async function showReport(

@@ -1,3 +1,4 @@
+import { excludeStoredMails } from "#functions/platform/exclude-stored-mails.ts";
 import type { StateOf } from "#functions/platform/forms/form.rules.ts";
 import { inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
@@ -109,20 +110,25 @@ async function requestHeadConfirmation(
 ): Promise<void> {
   const at = deps.clock.now();
   const { name, email } = head;
-  const changed = await changeDraft(deps, id, (current) =>
-    Promise.resolve(
-      current.version !== shownVersion && current.head?.email.toLowerCase() === email
-        ? undefined
-        : {
-            after: { ...current, head, updatedAt: at },
-            events: [{ kind: "report-asked", at, actor: actorFromSeat(seat), facts: { head: name } }],
-          },
-    ),
-  );
+  const changed = await changeDraft(deps, id, async (current) => {
+    const isRepeat = current.version !== shownVersion && current.head?.email.toLowerCase() === email;
+    if (isRepeat) return undefined;
+
+    const after = { ...current, head, updatedAt: at };
+    // The link names the version that this change will get.
+    const mail = await buildHeadMail(deps, { ...after, version: after.version + 1 }, head, shownVersion);
+    return {
+      after,
+      events: [{ kind: "report-asked", at, actor: actorFromSeat(seat), facts: { head: name } }],
+      mails: await excludeStoredMails(deps, [mail]),
+    };
+  });
   if (changed.outcome === "not-editable") return;
+  // The page refuses a former head's link even if the request dies before this.
   if (previousHead && previousHead.email !== changed.nomination.head?.email) {
     await deps.links.revoke(id, "superseded", { purpose: "report" });
   }
+  // Not `sendQueued`, because a stale form that names the same head asks her again without a change.
   await deps.mailer.send(await buildHeadMail(deps, changed.nomination, head, shownVersion));
 }
 

@@ -1,6 +1,7 @@
 import type { Deps } from "#functions/ports/deps.ts";
 import type { GeneratedSlot } from "#schemas/catalogue/documents/slots.ts";
 import type { AcceptedFile, DocumentConfirmation } from "#schemas/files/dossier.ts";
+import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Actor } from "#schemas/nominations/event.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { addCheckedFile } from "../../documents/files.rules.ts";
@@ -26,6 +27,13 @@ export type StoreDocumentsDeps = Pick<
  */
 type StoreOutcome = "changed" | "kept" | "not-editable";
 
+type StoreResult = {
+  readonly outcome: StoreOutcome;
+  readonly nomination: Nomination;
+  /** Those that were queued with the documents. */
+  readonly mails: readonly Mail[];
+};
+
 /**
  * Generates the confirmed report and letter as PDFs and stores them in whichever of their slots are empty. Idempotent:
  * confirming twice creates no further files.
@@ -33,10 +41,10 @@ type StoreOutcome = "changed" | "kept" | "not-editable";
 export async function storeConfirmedDocuments(
   deps: StoreDocumentsDeps,
   nomination: Nomination,
-  { seen, confirmed, through, actor }: Confirmation,
-): Promise<{ readonly outcome: StoreOutcome; readonly nomination: Nomination }> {
+  { seen, confirmed, through, actor, buildMails }: Confirmation,
+): Promise<StoreResult> {
   const { hasher, nominations } = deps;
-  if (hashReportContent(nomination, hasher) !== seen) return { outcome: "changed", nomination };
+  if (hashReportContent(nomination, hasher) !== seen) return { outcome: "changed", nomination, mails: [] };
   const open = emptyGeneratedSlots(await nominations.listFiles(nomination.id));
   const generated = await generateDocuments(deps, nomination, { confirmed, through, open });
   const result = await changeDraft(deps, nomination.id, async (current) => {
@@ -62,11 +70,13 @@ export async function storeConfirmedDocuments(
           facts: { head: `${confirmed.by}, ${confirmed.email}` },
         },
       ],
+      mails: (await buildMails?.(current)) ?? [],
     };
   });
-  if (result.outcome === "not-editable") return { outcome: "not-editable", nomination: result.nomination };
+  const { mails = [] } = result;
+  if (result.outcome === "not-editable") return { outcome: "not-editable", nomination: result.nomination, mails };
   const isUnchanged = hashReportContent(result.nomination, hasher) === seen;
-  return { outcome: isUnchanged ? "kept" : "changed", nomination: result.nomination };
+  return { outcome: isUnchanged ? "kept" : "changed", nomination: result.nomination, mails };
 }
 
 /** A confirmation of the documents, with the hash of the text that was read (`seen`). */
@@ -75,6 +85,7 @@ type Confirmation = {
   readonly confirmed: DocumentConfirmation;
   readonly through: PrintedConfirmation["through"];
   readonly actor: Actor;
+  readonly buildMails?: (nomination: Nomination) => Promise<readonly Mail[]>;
 };
 
 async function generateDocuments(

@@ -1,4 +1,5 @@
 import * as providers from "#functions/adapters/providers.ts";
+import { excludeStoredMails } from "#functions/platform/exclude-stored-mails.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { derivePasskeyChallenge } from "#functions/platform/pure/challenge.ts";
 import { InvalidInput } from "#functions/platform/pure/errors.ts";
@@ -79,15 +80,19 @@ async function addPasskey(
 ): Promise<Reply> {
   const proof = form.get("proof") ?? "";
   if (ownPasskeys.length > 0 && !(await passkeys.verify(person.id, proof, challenge))) return refuse("proof");
-  const owner = { personId: person.id, name };
-  if (!(await passkeys.register(owner, form.get("made") ?? "", challenge))) return refuse("proof");
+
   const occasion = challenge.slice(0, 16);
   // The first passkey needs only an emailed code, so an attacker with access to the mailbox could have added it.
   const watchers = ownPasskeys.length > 0 ? [] : await findPasskeyWatchers({ registry, clock }, person);
-  await mailer.send(
+  const mails = [
     passkeyAddedMail(person, name, occasion, publicUrl),
     ...watchers.map((other) => firstPasskeyMail(person, other, occasion)),
-  );
+  ];
+
+  const owner = { personId: person.id, name };
+  if (!(await passkeys.register(owner, form.get("made") ?? "", challenge, await excludeStoredMails({ mailer }, mails))))
+    return refuse("proof");
+  await mailer.sendQueued(...mails);
   return seeOther(`${routes.passkeys()}?said=added`);
 }
 
@@ -119,8 +124,10 @@ async function removePasskey(
   if (!target) return seeOther(`${routes.passkeys()}?said=removed`);
   const provenPasskey = await passkeys.verify(person.id, form.get("proof") ?? "", challenge);
   if (!provenPasskey || provenPasskey.id === target.id) return refuse("proof");
-  await passkeys.remove([target]);
-  await mailer.send(passkeysRemovedMail(person, target.name, challenge.slice(0, 16)));
+
+  const mail = passkeysRemovedMail(person, target.name, challenge.slice(0, 16));
+  await passkeys.remove([target], [mail]);
+  await mailer.sendQueued(mail);
   return seeOther(`${routes.passkeys()}?said=removed`);
 }
 

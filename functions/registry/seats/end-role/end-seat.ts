@@ -45,7 +45,10 @@ export async function endSeat(
     reason,
     ...(proposal && { proposal: proposal.id, proposedBy: proposal.by.name }),
   };
-  await registry.endSeat({ ...role, until: lastDay }, { actor, facts, proposal, mails, precondition });
+  await registry.endSeat(
+    { ...role, until: lastDay },
+    { actor, facts, proposal, mails, precondition, followUp: "changed-seat" },
+  );
   await mailer.sendQueued(...mails);
   await refreshVoterChangesAtSeats(deps, [role]);
   await refreshRecusalsOfPeople(deps, [person.id]);

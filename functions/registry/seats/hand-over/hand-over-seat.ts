@@ -57,7 +57,7 @@ export async function handOverSeat(
     ...(proposal && { proposal: proposal.id, proposedBy: proposal.by.name }),
   };
   const mails = await buildHandOverMails(deps, { seat: role, from: person, next, occasion });
-  const auditWithMails = { ...audit, facts, mails };
+  const auditWithMails = { ...audit, facts, mails, followUp: "changed-seat" } as const;
   await deps.registry.handOverSeat(termEndingBefore(role, today), nextTerm, next, auditWithMails);
 }
 

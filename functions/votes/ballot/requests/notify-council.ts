@@ -1,4 +1,4 @@
-import type { CouncilRequest } from "#functions/nominations/questions/council-requests.rules.ts";
+import { type CouncilRequest, extractRequests } from "#functions/nominations/questions/council-requests.rules.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { linkTokenPlaceholder } from "#schemas/messaging/mail.ts";
 import type { Id } from "#schemas/primitives.ts";
@@ -7,12 +7,22 @@ import { loadSeatedNoticeRecipients } from "../../session/seated-members.ts";
 import { buildBallotLink } from "../ballot-link.ts";
 import { requestAnsweredMail } from "./requests.mails.ts";
 
+type NotifyDeps = Pick<Deps, "clock" | "mailer" | "publicUrl" | "registry" | "sessions">;
+
+export async function finishRequestAnswers(
+  deps: NotifyDeps & Pick<Deps, "nominations">,
+  nominationId: Id,
+): Promise<void> {
+  const requests = extractRequests(await deps.nominations.listEvents(nominationId));
+  for (const request of requests) if (request.answer) await notifyCouncilOfAnswer(deps, nominationId, request);
+}
+
 /**
  * Emails a unit's answer to every member, while they can still vote. Idempotent. A council can have more members than a
  * transaction has items, so the emails are not saved with the answer.
  */
 export async function notifyCouncilOfAnswer(
-  deps: Pick<Deps, "clock" | "mailer" | "publicUrl" | "registry" | "sessions">,
+  deps: NotifyDeps,
   nominationId: Id,
   request: CouncilRequest,
 ): Promise<void> {

@@ -9,6 +9,7 @@ import { showDossier } from "#functions/tracking/show-dossier.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
+import { cutOff, listQueuedRecipients } from "#test/support/cut-off.ts";
 import { parsePage } from "#test/support/page-reader.ts";
 import { withoutWrites } from "#test/support/refusals.ts";
 import { signedInAs } from "#test/support/sample-registry.ts";
@@ -169,4 +170,13 @@ describe("a late admission", () => {
     expect(html).toContain('value="htx-po-ko"');
     expect([status, alerts.join()]).toEqual([422, expect.stringContaining(errors.noAlliance)]);
   });
+});
+
+it("queues the unit's email with its late admission", async () => {
+  const { year } = await setUpCampaign(deps);
+  deps.setNow("2022-10-10T03:00:00.000Z");
+  const form = new URLSearchParams({ q: "po ko", unit: "htx-po-ko", reason: "Bão lụt" });
+  const request = aSignedInRequest(signedInAs("desk"), { method: "POST", params: { campaign: year.id }, form });
+  await cutOff(deps, "registry.savePledge", (dying) => admitLate(dying, request));
+  expect(await listQueuedRecipients("pledge-admitted")).toEqual(["hoa"]);
 });

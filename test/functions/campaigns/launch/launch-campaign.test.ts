@@ -3,6 +3,7 @@ import { launchCampaign } from "#functions/campaigns/launch/launch-campaign.ts";
 import { showRegistered } from "#functions/campaigns/register/show-registered.ts";
 import { showRegistry } from "#functions/registry/show/show-registry.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
+import { cutOff, sweepLater } from "#test/support/cut-off.ts";
 import { parsePage } from "#test/support/page-reader.ts";
 import { signedInAs } from "#test/support/sample-registry.ts";
 import { storedFixture, type StoredFixture } from "#test/support/stored-fixture.ts";
@@ -123,5 +124,27 @@ describe("correcting the pledge's text", () => {
     expect((await campaign.byLink("an-kon-tum", { ...registrationForm, correctedAt: deps.clock.now() })).status).toBe(
       303,
     );
+  });
+});
+
+describe("a request that dies after its save", () => {
+  const launchAndDie = (fields: Readonly<Record<string, string>>) => {
+    const request = aSignedInRequest(signedInAs("desk"), { method: "POST", form: new URLSearchParams(fields) });
+    return cutOff(deps, "registry.launchCampaignYear", (dying) => launchCampaign(dying, request));
+  };
+  const countInvitations = (until: string) => deps.mails.filter(({ id }) => id.includes(`until-${until}`)).length;
+
+  it("leaves an opening's invitations to the sweep", async () => {
+    await launchAndDie(await loadFormDefaults());
+    await sweepLater(deps);
+    expect([countInvitations("2022-02-28"), deps.mailedTokens("pledge").length]).toEqual([5, 5]);
+  });
+
+  it("leaves an extension's reminders to the sweep", async () => {
+    const form = await loadFormDefaults();
+    await launch(form);
+    await launchAndDie({ ...form, until: "2022-03-31" });
+    await sweepLater(deps);
+    expect(countInvitations("2022-03-31")).toBe(5);
   });
 });

@@ -5,7 +5,11 @@ import { parse } from "node-html-parser";
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 import { keys } from "#functions/adapters/dynamodb/keys.ts";
 import { dynamoMailRecords } from "#functions/adapters/dynamodb/messaging/dynamo-mail-records.ts";
-import { buildOutboxWrites } from "#functions/adapters/dynamodb/messaging/mail-outbox.ts";
+import {
+  buildMailItem,
+  buildOutboxWrites,
+  buildPendingMailRecord,
+} from "#functions/adapters/dynamodb/messaging/mail-outbox.ts";
 import {
   buildCountRowWrite,
   type Counters,
@@ -237,7 +241,10 @@ it.each([
   const mail = listSent().find(({ to }) => to.personId === (situation.includes("reviewer") ? "p-1" : "hoa"))!;
   const table = dynamoWorkTable(localConfig.tables.work);
   const mailRecords = dynamoMailRecords(table);
-  await table.write(buildOutboxWrites([mail], deps.clock.now()));
+  // The fixture's mailer leaves every email queued in the table.
+  const others = listSent().filter(({ id }) => id !== mail.id);
+  const sent = others.map((one) => ({ ...buildPendingMailRecord(one, deps.clock.now()), state: "sent" }) as const);
+  await table.write(sent.map((record) => ({ put: buildMailItem(record) })));
   if (situation.includes("bounced")) await mailRecords.markBounced(mail.id);
   if (situation.includes("backlog")) {
     const earlier = Array.from({ length: 60 }, (_, index) => ({ ...mail, id: `earlier-mail-${index}` }));

@@ -2,6 +2,7 @@ import { afterEach, expect, it } from "vitest";
 import { resolveLink } from "#functions/auth/resolve-link.ts";
 import { askHolders } from "#functions/jobs/reminders/ask-holders.ts";
 import { createSweepSteps } from "#functions/jobs/sweep-steps.ts";
+import { correctPerson } from "#functions/registry/people/correct-person.ts";
 import { appointPerson } from "#functions/registry/seats/appoint/appoint-person.ts";
 import { endRole } from "#functions/registry/seats/end-role/end-role.ts";
 import { handOverRole } from "#functions/registry/seats/hand-over/hand-over-role.ts";
@@ -9,6 +10,7 @@ import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { sampleCriteria } from "#test/functions/nominations/scores/scale-fixture.ts";
 import { aBloc, blocFixture, type BlocFixture, range } from "#test/support/bloc-fixture.ts";
+import { cutOff, sweepLater } from "#test/support/cut-off.ts";
 
 let deps: BlocFixture;
 afterEach(() => deps.close());
@@ -101,4 +103,29 @@ it("asks no new holder to check the scores of their own other unit", async () =>
   await handOverRole(deps, post(2, { name, email }));
   expect(await deps.registry.listSeatsByPerson("can-bo-1", "2022-10-10")).toHaveLength(2);
   expect(await readRequests("scores", email)).toEqual({ isTask: false, links: [] });
+});
+
+it.each([
+  ["a hand-over", handOverRole, "registry.handOverSeat"],
+  ["an appointment", appointPerson, "registry.saveEdit"],
+] as const)("gives the new holder an open question after %s that died", async (_act, form, lastCall) => {
+  await start();
+  await cutOff(deps, lastCall, (dying) => form(dying, post(1, newcomer)));
+  await sweepLater(deps);
+  expect(await readRequests("question")).toEqual({ isTask: true, links: ["live"] });
+});
+
+const correctAddress = (using: BlocFixture) => {
+  const fields = { name: deps.viewer("can-bo-1").person.name, email: newcomer.email, reason: "Đổi hộp thư" };
+  return correctPerson(using, deps.request("admin", "/", fields, { person: "can-bo-1" }));
+};
+
+it.each([
+  ["died", () => cutOff(deps, "registry.saveEdit", correctAddress)],
+  ["finished", () => correctAddress(deps)],
+])("moves an open question to a new address once, after a correction that %s", async (_outcome, correct) => {
+  await start();
+  await correct();
+  await sweepLater(deps);
+  expect(await readRequests("question")).toEqual({ isTask: true, links: ["live"] });
 });

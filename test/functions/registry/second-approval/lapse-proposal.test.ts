@@ -6,6 +6,7 @@ import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
 import { withdrawProposal } from "#functions/registry/second-approval/withdraw-proposal.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
+import { cutOff, sweepLater } from "#test/support/cut-off.ts";
 import { parsePage } from "#test/support/page-reader.ts";
 import { signedInAs } from "#test/support/sample-registry.ts";
 import { type StoredFixture, storedFixture } from "#test/support/stored-fixture.ts";
@@ -140,4 +141,12 @@ it("renews no correction of an address, but tells its proposer", async () => {
   await forms.correct("admin", "chu-tich", { email: newcomer.email });
   expect(await lapse()).toEqual([]);
   expect(newsFor("admin")).toHaveLength(1);
+});
+
+it("lets the sweep tell the council the result if the answer died after its save", async () => {
+  await forms.handOver("admin", "chairman", "chu-tich", signedInAs("council-1").person);
+  await lapse();
+  await cutOff(deps, "seatChanges.save", (dying) => registryFormDriver(dying).answer("council-3", "refused"));
+  await sweepLater(deps);
+  for (const member of members) expect(newsFor(member)[0]?.text).toContain("Ủy viên 3 không đồng ý");
 });

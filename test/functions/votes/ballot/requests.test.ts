@@ -27,6 +27,7 @@ import { addSeconds } from "#schemas/values/dates.ts";
 import { aBallotRequest, aSignedInRequest, linkRequestBuilder } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
 import { captureLog } from "#test/support/captured-log.ts";
+import { cutOff, sweepLater } from "#test/support/cut-off.ts";
 import { filesInMemory } from "#test/support/officer-fixture.ts";
 import { parsePage } from "#test/support/page-reader.ts";
 import { signedInAs } from "#test/support/sample-registry.ts";
@@ -71,9 +72,9 @@ const ask = async (member: string, request?: string) =>
       params: { id },
     }),
   );
-const answer = async (fields?: Record<string, string>, query = "") =>
+const answer = async (fields?: Record<string, string>, query = "", using = deps) =>
   parsePage(
-    await answerQuestionsByLink(deps, {
+    await answerQuestionsByLink(using, {
       ...linkRequestBuilder("question")(deps.mailedTokens("question", "hoa")[0]!, fields),
       query: new URLSearchParams(query),
     }),
@@ -329,4 +330,12 @@ it("sends a unit's answer to no member whose seat has ended", async () => {
   await answer({ to: "1", "answer-1": "Đã gửi." });
   const recipients = deps.mails.slice(mailsBefore).map(({ to }) => to.personId);
   expect(recipients.toSorted()).toEqual(members.slice(0, 4));
+});
+
+it("lets the sweep tell the council of an answer whose request died after its save", async () => {
+  await ask("council-1", text);
+  await cutOff(deps, "nominations.save", (dying) => answer({ to: "1", "answer-1": "Xin gửi kèm." }, "", dying));
+  await sweepLater(deps);
+  const mails = deps.mails.filter(({ kind }) => kind === "council-answered");
+  expect(mails.map(({ to }) => to.personId).toSorted()).toEqual(members);
 });

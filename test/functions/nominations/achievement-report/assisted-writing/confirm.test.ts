@@ -15,6 +15,7 @@ import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { anAcceptedFile, requiredFlagSlots } from "#test/support/a-nomination.ts";
 import { aSignedInRequest, linkRequestBuilder } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
+import { cutOff, listQueuedRecipients } from "#test/support/cut-off.ts";
 import { deskFixture } from "#test/support/desk-fixture.ts";
 import { signedInAs } from "#test/support/sample-registry.ts";
 
@@ -68,7 +69,7 @@ const requestConfirmation = async () => {
 const factsRequest = linkRequestBuilder("facts");
 
 /** Submits the confirmation form with the hidden hashes from the rendered page. */
-const answer = async (token: string, verdicts: Partial<Record<FactName, string>>) => {
+const answer = async (token: string, verdicts: Partial<Record<FactName, string>>, using = deps) => {
   const body = String((await confirmByLink(deps, factsRequest(token))).body);
   const fields = new URLSearchParams();
   for (const [name, verdict] of Object.entries(verdicts)) {
@@ -77,7 +78,7 @@ const answer = async (token: string, verdicts: Partial<Record<FactName, string>>
     const seen = new RegExp(`name="${name}-seen" value="(\\w+)"`).exec(body)?.[1];
     fields.set(`${name}-seen`, seen ?? "");
   }
-  return confirmByLink(deps, factsRequest(token, fields));
+  return confirmByLink(using, factsRequest(token, fields));
 };
 const allConfirmed = Object.fromEntries(FactName.options.map((name) => [name, "right"]));
 const submit = async (who = "lan") => post(submitNomination, who, { seen: String((await deps.nomination(1)).version) });
@@ -200,4 +201,11 @@ it("offers confirmation only to an officer who is independent of the writer", as
   });
   expect(affiliatedWithWriter).not.toContain(`/nominations/${id}/confirm`);
   expect(affiliatedWithWriter).toContain("không xác nhận được hồ sơ này");
+});
+
+it("queues the writer's email with the officer's answers", async () => {
+  await createCompleteDossier();
+  const token = await requestConfirmation();
+  await cutOff(deps, "nominations.save", (dying) => answer(token, allConfirmed, dying));
+  expect(await listQueuedRecipients("facts-answered")).toEqual(["lan"]);
 });

@@ -15,6 +15,7 @@ import type { Organisation } from "#schemas/registry/registry.ts";
 import { aDraft, anAcceptedFile } from "#test/support/a-nomination.ts";
 import { aSignedInRequest, linkRequestBuilder } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
+import { cutOff, listQueuedRecipients } from "#test/support/cut-off.ts";
 import { deskFixture } from "#test/support/desk-fixture.ts";
 import { filesInMemory } from "#test/support/officer-fixture.ts";
 import { parsePage } from "#test/support/page-reader.ts";
@@ -364,5 +365,27 @@ describe("the report and the letter of a unit", () => {
     await expect(callPage(manageReportConfirmation, undefined, { who: "lan" })).rejects.toMatchObject({
       name: "NotFound",
     });
+  });
+});
+
+describe("a request that dies after its save", () => {
+  beforeEach(() => callPage(describeNomination, answers));
+
+  it("has queued the request to the head", async () => {
+    const options = { method: "POST", params: { id }, form: new URLSearchParams(director) } as const;
+    const request = aSignedInRequest(signedInAs("hoa"), options);
+    await cutOff(deps, "nominations.save", (dying) => manageReportConfirmation(dying, request));
+    expect(await listQueuedRecipients("report-asked")).toEqual([expect.stringMatching(/^head-/)]);
+  });
+
+  it.each([
+    ["report-confirmed", { consent: "yes" }],
+    ["facts-answered", { answer: "return", reason: "Sai doanh thu" }],
+  ] as const)("has queued the officer's email %s", async (kind, fields) => {
+    await callPage(manageReportConfirmation, director);
+    const [token = ""] = tokens();
+    const request = reportLinkRequest(token, { ...fields, seen: readSeenField(await openLink(token)) });
+    await cutOff(deps, "nominations.save", (dying) => confirmReport(dying, request));
+    expect(await listQueuedRecipients(kind)).toEqual(["hoa"]);
   });
 });

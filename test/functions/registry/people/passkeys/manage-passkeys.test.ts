@@ -5,6 +5,7 @@ import { ownPasskeysMessages } from "#functions/registry/people/passkeys/passkey
 import { showSeatLog } from "#functions/registry/seats/log/show-seat-log.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { anAuthenticator } from "#test/support/an-authenticator.ts";
+import { cutOff, listQueuedRecipients } from "#test/support/cut-off.ts";
 import { parsePage } from "#test/support/page-reader.ts";
 import { vacateSeats, withoutWrites } from "#test/support/refusals.ts";
 import { signedInAs } from "#test/support/sample-registry.ts";
@@ -14,9 +15,9 @@ import { seatChangeDriver } from "../../seat-change-fixture.ts";
 let deps: Awaited<ReturnType<typeof storedFixture>>;
 
 const chairman = signedInAs("chu-tich");
-const post = (fields: Record<string, string>, session = "cookie") =>
+const post = (fields: Record<string, string>, session = "cookie", using = deps) =>
   managePasskeys(
-    deps,
+    using,
     aSignedInRequest(chairman, {
       method: "POST",
       cookies: { session },
@@ -180,5 +181,33 @@ describe("a request to remove lost passkeys", () => {
     const request = aSignedInRequest({ ...chairman, seats: [] }, { method: "POST", form: new URLSearchParams(fields) });
     const { status, alerts } = parsePage(await withoutWrites(deps, () => managePasskeys(deps, request)));
     expect([status, alerts[0]]).toEqual([409, ownPasskeysMessages.vi.nobody]);
+  });
+});
+
+describe("a request that dies after its save", () => {
+  it("has queued the warnings about a first passkey", async () => {
+    const fields = { act: "add", name: "Điện thoại", made: anAuthenticator().register(await loadChallenge()) };
+    await cutOff(deps, "passkeys.register", (dying) => post(fields, "cookie", dying));
+    expect(await listQueuedRecipients("passkeys-changed")).toEqual(["admin", "chu-tich"]);
+  });
+
+  it("has removed the lost passkeys and queued their owner's notice", async () => {
+    await addPasskey("Điện thoại");
+    await post({ act: "ask", reason: "Mất điện thoại." });
+    deps.setNow("2022-10-11T03:00:00.000Z");
+    await cutOff(deps, "seatChanges.save", (dying) => seatChangeDriver(dying).answer("admin", "agreed"));
+    expect(await passkeyNames()).toEqual([]);
+    expect(await listQueuedRecipients("passkeys-changed"), "after two about the addition").toEqual([
+      "admin",
+      "chu-tich",
+      "chu-tich",
+    ]);
+  });
+
+  it("has queued the proposer's notice of a refusal", async () => {
+    await addPasskey("Điện thoại");
+    await post({ act: "ask", reason: "Mất điện thoại." });
+    await cutOff(deps, "seatChanges.save", (dying) => seatChangeDriver(dying).answer("admin", "refused"));
+    expect(await listQueuedRecipients("seat-refused")).toEqual(["chu-tich"]);
   });
 });
