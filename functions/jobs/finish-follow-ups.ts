@@ -1,16 +1,16 @@
-import { finishCancellation } from "#functions/decisions/cancel/finish-cancellation.ts";
 import { finishPledgeExtension, finishPledgeOpening } from "#functions/campaigns/launch/invite-to-pledge.ts";
+import { finishCancellation } from "#functions/decisions/cancel/finish-cancellation.ts";
 import { finishVoidedGrant } from "#functions/earlier-awards/void-grant.ts";
 import { finishClosedNomination } from "#functions/nominations/lifecycle/answer-stage.ts";
 import { finishPaper } from "#functions/nominations/province-submission/finish-issue.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import { finishMeeting } from "#functions/votes/bloc-meeting/apply-meeting.ts";
 import { finishAddressChange } from "#functions/registry/people/correct-record.ts";
 import { finishSeatChange } from "#functions/registry/seats/finish-seat-change.ts";
 import { finishProposalAnswer } from "#functions/registry/second-approval/lapse-proposal.ts";
 import { finishSeasonOpening } from "#functions/seasons/announce-season.ts";
 import { finishRescheduling } from "#functions/seasons/edit/season-drafts.ts";
 import { finishRequestAnswers } from "#functions/votes/ballot/requests/notify-council.ts";
+import { finishMeeting } from "#functions/votes/bloc-meeting/apply-meeting.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
 import type { FollowUp, FollowUpKind } from "#schemas/work/follow-up.ts";
 import { createSweepSteps, type SweepSteps } from "./sweep-steps.ts";

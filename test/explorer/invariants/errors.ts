@@ -2,8 +2,6 @@ import { existsSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import type { World } from "../world/world.ts";
 
-type LogLine = Record<"level" | "name" | "requestId" | "text", string>;
-
 /** Returns a function that reports failed workflows, and the errors that were logged since its last call. */
 export function watchErrors(world: World) {
   const path = join(world.host.folder, "logs", "functions.jsonl");
@@ -27,9 +25,9 @@ export function watchErrors(world: World) {
       world.fail("no failed workflow", `${name.split("-")[0]} ${status}`, `${name} ended ${status}`);
     }
     for (const line of readNewLines().split("\n")) {
-      if (!line.includes("ERROR")) continue;
-      const { name, level, requestId, text }: LogLine = JSON.parse(line);
-      if (level === "ERROR" && !world.cutOffs.wasCutOff(requestId))
+      if (!line.includes("ERROR") || world.cutOffs.isAboutDeadRequest(line)) continue;
+      const { name, level, text }: Record<"name" | "level" | "text", string> = JSON.parse(line);
+      if (level === "ERROR")
         world.fail("no logged error", name, `${name}: ${text.slice(0, 900)}`);
     }
   };

@@ -6,8 +6,8 @@ import { currentInvocation } from "#infra/local/host/functions/current-invocatio
 type Item = Record<string, AttributeValue>;
 type Write = { Item?: Item; Key?: Item; UpdateExpression?: string; TransactItems?: Record<string, Write>[] };
 
-/** Sign-ins, rate limits and links. None of them is an act. */
-const bookkeepingKey = /^(COOKIE|LINKS?)#/;
+/** Sign-ins, rate limits, links and the rows that track a list. None of them is an act. */
+const bookkeepingKey = /^(COOKIE|LINKS?|LIST)#/;
 
 const keyOf = ({ Item, Key }: Write) => `${(Item ?? Key)?.["PK"]?.S} ${(Item ?? Key)?.["SK"]?.S}`;
 
@@ -72,7 +72,7 @@ export function createCutOffs() {
     watch,
     /** Whether the current request has been cut off. */
     hasCut: () => writesLeft <= 0,
-    wasCutOff: (requestId: string) => deadRequestIds.has(requestId),
+    isAboutDeadRequest: (logLine: string) => deadRequestIds.values().some((id) => logLine.includes(id)),
     /** Ends the request after so many writes of records. Returns its answer if it made fewer. */
     async cutAfter<Answer>(writeCount: number, request: () => Promise<Answer>): Promise<Answer | undefined> {
       writesLeft = writeCount;
