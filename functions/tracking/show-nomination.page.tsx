@@ -38,7 +38,6 @@ import { formatDateTime, toLocalDate, formatLongDate } from "#schemas/values/dat
 import { AwardActions } from "./award-actions.page.tsx";
 import { registerMessages } from "./award-register/register.messages.ts";
 import { AwardCeremony } from "./award.page.tsx";
-import { NextCorrectionButton, DossierTasksFold } from "./dossier-tasks.page.tsx";
 import { DocumentsCard, NominationFacts } from "./nomination-facts.page.tsx";
 import { QuestionsSection, OpenQuestionNotice } from "./questions/questions-section.page.tsx";
 import { ActionNotice, StatusSummary } from "./status.page.tsx";
@@ -63,7 +62,7 @@ export function ShowNominationPage(view: Props) {
   const { nomination, season, is, award } = view;
   const messages = nominationMessages[language];
   const isReturned = nomination.state === "returned";
-  const hasTasks = is.owner && !view.ownerEnded && isReturned;
+  const mayCorrect = is.owner && !view.ownerEnded && isReturned;
   if (view.decision && (is.desk || !is.owner || is.writer))
     return <StaffAwardPage {...view} decision={view.decision} />;
   return (
@@ -95,14 +94,13 @@ export function ShowNominationPage(view: Props) {
         {!award && (
           <div class={`status ${isReturned ? "is-returned" : isAlarming(view.trace?.stall) ? "is-stalled" : ""}`}>
             <StatusSummary {...view} />
-            {hasTasks && <NextCorrectionButton {...view} />}
           </div>
         )}
         <DossierTrack {...view} />
       </div>
       <div class="dossier">
         <div>
-          {(hasTasks || (view.comparers && !view.ownerEnded)) && <FactConfirmationSection {...view} />}
+          {(mayCorrect || (view.comparers && !view.ownerEnded)) && <FactConfirmationSection {...view} />}
           <TakeOverCard {...view} />
           <ConcernNotice concerns={view.concerns} />
           <SummaryCard
@@ -113,7 +111,6 @@ export function ShowNominationPage(view: Props) {
           />
           <DocumentsCard {...view} />
           <div class="card">
-            {hasTasks && <DossierTasksFold {...view} />}
             <NominationFacts {...view} />
             <QuestionsSection {...view} />
             <SubmittedVersions {...view} />

@@ -1,21 +1,17 @@
-import { isOpenPoint } from "#functions/nominations/dossier/checklist.rules.ts";
 import {
   amendmentMessages,
   describeLapse,
   formatCurrentEnding,
   nominationMessages,
 } from "#functions/nominations/dossier/nomination.messages.ts";
-import { findLapseDay, listReturnRequests } from "#functions/nominations/dossier/return.rules.ts";
 import { offersAward } from "#functions/nominations/eligibility/eligibility.rules.ts";
 import { freezeMessages } from "#functions/nominations/eligibility/freeze.messages.ts";
 import { isFrozen } from "#functions/nominations/eligibility/freeze.rules.ts";
 import { formatObstacle } from "#functions/nominations/eligibility/start.messages.ts";
 import { Fold } from "#functions/platform/components/fold.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
-import { StateTag } from "#functions/platform/components/state-tag.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { MissedVoteNotice } from "#functions/votes/session/early/early-vote.page.tsx";
-import { slots } from "#schemas/catalogue/documents/slots.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { awardStanding } from "#schemas/rules/award-standing.rules.ts";
 import { verifyPathForCitation, formatDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
@@ -24,10 +20,10 @@ import { lacksCluster } from "#schemas/rules/registry/cluster.rules.ts";
 import { toLocalDate, formatLongDate, formatShortDate } from "#schemas/values/dates.ts";
 import { DispatchActions, Proposed } from "./dispatch.page.tsx";
 import { missedSeasonMessages } from "./missed-season.messages.ts";
-import { OpenQuestions } from "./questions/questions-section.page.tsx";
+import { ReturnedStatus } from "./returned.page.tsx";
 import { hasQuestionToAnswer, type NominationView } from "./status.rules.ts";
 import { traceMessages } from "./trace/trace.messages.ts";
-import { DueDate, TraceSection } from "./trace/trace.page.tsx";
+import { TraceSection } from "./trace/trace.page.tsx";
 
 /** Renders a nomination's status: its state, holder, due date and next stage. */
 export function StatusSummary(view: NominationView) {
@@ -42,7 +38,7 @@ export function StatusSummary(view: NominationView) {
     case "draft":
       return <Draft {...view} />;
     case "returned":
-      return <Returned {...view} />;
+      return <ReturnedStatus {...view} />;
     case "in-stage":
       return <InStage {...view} />;
     case "closed":
@@ -90,53 +86,6 @@ const Draft = (view: NominationView) =>
   ) : (
     <h2>{nominationMessages[usePageContext().language].prepare}</h2>
   );
-
-function Returned(view: NominationView) {
-  const { language } = usePageContext();
-  const { nomination, history, trace, is, now } = view;
-  const messages = nominationMessages[language];
-  const { route, current } = nomination;
-  const { ofWhole, ofParts } = listReturnRequests(nomination);
-  const lapseDay = findLapseDay(nomination);
-  const stage = route[current];
-  const returned = history.find(({ kind }) => kind === "returned");
-  const open = ofParts.filter((point) => isOpenPoint(view.checklist, point));
-  const { toFix, allChanged, changed } = traceMessages[language];
-  const returnedOn = formatLongDate(toLocalDate(nomination.since), language);
-  return (
-    <>
-      {(!is.owner || is.desk) && <TraceSection {...view} />}
-      <section aria-labelledby="returned">
-        <h2 id="returned">
-          {messages.returnedTitle}
-          {ofParts.length > 0 && `. ${open.length > 0 ? toFix(open.length) : allChanged}`}
-        </h2>
-        {ofWhole.map((reason) => (
-          <p class="as-typed">“{reason}”</p>
-        ))}
-        {ofParts.map((point) => (
-          <p class="as-typed">
-            {point.slot !== undefined && <strong>{slots[point.slot][language]}: </strong>}“{point.reason}”{" "}
-            {!open.includes(point) && <StateTag shape="tick" text={changed} />}
-          </p>
-        ))}
-        <p class="facts">{returned?.by ? `${returned.by}, ${returnedOn}` : returnedOn}</p>
-        {hasQuestionToAnswer(view) && <OpenQuestions {...view} />}
-        {is.owner && trace?.deadline && (
-          <p>
-            {traceMessages[language].due} <DueDate deadline={trace.deadline} now={now} />
-          </p>
-        )}
-        {lapseDay && <p>{messages.lapsesAfter(formatLongDate(lapseDay, language))}</p>}
-        {is.owner && stage && <p>{messages.returnedLead(getStageTitles(stage.name, nomination).title[language])}</p>}
-        <p class="action">
-          <a href={routes.nominationReturnNoticePdf(nomination.id, nomination.visit)}>{messages.returnNotice}</a>
-        </p>
-      </section>
-      {trace?.missedVote && <MissedVoteNotice {...trace.missedVote} />}
-    </>
-  );
-}
 
 function InStage(view: NominationView) {
   const { language, viewer } = usePageContext();

@@ -13,6 +13,7 @@ import { CsrfField } from "#functions/platform/components/forms/field.tsx";
 import { type TaskListItem, TaskList } from "#functions/platform/components/task-list.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { isPaperDossier } from "#schemas/nominations/assisted-writing.ts";
+import type { Language } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { acceptsPaperCopy } from "#schemas/rules/provincial.rules.ts";
 import { formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
@@ -23,25 +24,38 @@ const states = { open: "waiting", confirmed: "done", wrong: "fix" } as const sat
   TaskListItem["state"]
 >;
 
-/**
- * Renders the confirmation status of a dossier written on a cooperative's behalf, with a button to request or give
- * confirmation.
- */
-export function FactConfirmationSection(view: NominationView) {
+/** The confirmation of a dossier that was written on a cooperative's behalf, as a card of its own. */
+export const FactConfirmationSection = (view: NominationView) =>
+  view.facts.length === 0 ? null : (
+    <section class="card" aria-labelledby="written">
+      <h2 id="written">{getConfirmationTitle(view, usePageContext().language)}</h2>
+      <FactConfirmation {...view} />
+    </section>
+  );
+
+export function getConfirmationTitle(view: NominationView, language: Language): string {
+  const { title, paper } = nominationMessages[language].writing;
+  return describeConfirmation(view).isPaper ? paper.title : title;
+}
+
+function describeConfirmation({ nomination, season, files, now }: NominationView) {
+  // After the last day, only the writer's declaration counts.
+  const isLate = isTypedLate(season, nomination, toLocalDate(now));
+  const needsDeclaration = isLate || hasWholeScan(files);
+  return { isLate, needsDeclaration, isPaper: needsDeclaration || isPaperDossier(nomination) };
+}
+
+/** Renders the status of each fact, with a button to request or give confirmation. */
+export function FactConfirmation(view: NominationView) {
   const { nomination, facts, is } = view;
   const { language } = usePageContext();
   const messages = nominationMessages[language].writing;
   const confirmUrl = routes.nominationConfirm(nomination.id);
-  // After the last day, only the writer's declaration counts.
-  const isLate = isTypedLate(view.season, nomination, toLocalDate(view.now));
+  const { isLate, needsDeclaration, isPaper } = describeConfirmation(view);
   const isOpen = listOpenFacts(facts, view.files, isLate).length > 0;
-  const needsDeclaration = isLate || hasWholeScan(view.files);
   const hasUnconfirmed = isOpen && !needsDeclaration;
-  const isPaper = needsDeclaration || isPaperDossier(nomination);
-  if (facts.length === 0) return null;
   return (
-    <section class="card" aria-labelledby="written">
-      <h2 id="written">{isPaper ? messages.paper.title : messages.title}</h2>
+    <>
       {(isPaper || is.owner) && (
         <p>{isPaper ? messages.paper.rule : is.writer ? messages.forWriter : messages.forOfficer}</p>
       )}
@@ -71,7 +85,7 @@ export function FactConfirmationSection(view: NominationView) {
         </form>
       )}
       {isOpen && acceptsPaperCopy(nomination) && <PaperDeclaration {...view} isLate={isLate} />}
-    </section>
+    </>
   );
 }
 

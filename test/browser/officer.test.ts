@@ -48,7 +48,7 @@ it("takes an officer with the papers at hand from the home page to the submissio
   expect(await findPageProblems(page)).toEqual([]);
   await click(page.locator("#merit"));
   await page.keyboard.type("Liên kết 45 hộ trồng cà phê");
-  await click(page.getByRole("button", { name: "Lưu và xem lại hồ sơ" }));
+  await click(page.getByRole("button", { name: "Xem lại và nộp" }));
   await click(page.getByRole("button", { name: "Nộp hồ sơ" }));
   await page.getByRole("heading", { name: "Đã nộp hồ sơ" }).waitFor();
   expect(clicks).toBeLessThanOrEqual(10);

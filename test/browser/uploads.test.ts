@@ -43,7 +43,7 @@ it("uploads a file when it is chosen, shows progress, then the page with the acc
   expect(await page.locator("#evidence-file").isDisabled()).toBe(true);
   expect(await findPageProblems(page)).toEqual([]);
   held.resolve(undefined);
-  await page.locator("#minutes .file").waitFor();
+  await page.locator("#minutes .notice.done:focus").waitFor();
   expect(await page.locator("#minutes .file").textContent()).toContain("Biên bản “họp” số 1 – bản đẹp.pdf");
   expect(consoleErrors).toEqual([]);
 });
@@ -51,13 +51,13 @@ it("uploads a file when it is chosen, shows progress, then the page with the acc
 it("explains why a file was rejected and offers the upload field again", async () => {
   await using visit = await openBrowserPage(browser, stage.url, { as });
   const { page } = visit;
-  await page.goto(files);
+  await page.goto(`${files}?open=tax-confirmation`);
   await page.locator("#tax-confirmation-file").setInputFiles({
     name: "xac-nhan.pdf",
     mimeType: "application/pdf",
     buffer: Buffer.from("<html><script>alert(1)</script></html>"),
   });
-  const notice = page.locator("#tax-confirmation .notice.problem");
+  const notice = page.locator("#tax-confirmation .notice.problem:focus");
   await notice.waitFor();
   expect(await notice.textContent()).toMatch(/xac-nhan\.pdf.*PDF/s);
   expect(await page.locator("#tax-confirmation-file").count()).toBe(1);
@@ -66,7 +66,7 @@ it("explains why a file was rejected and offers the upload field again", async (
 it("uploads several pages in name order, even after the presigned form expired, and turns one", async () => {
   await using visit = await openBrowserPage(browser, stage.url, { as });
   const { page } = visit;
-  await page.goto(files);
+  await page.goto(`${files}?open=tax-confirmation`);
   await page.route(
     stage.store,
     (route) => route.fulfill({ status: 403, headers: { "access-control-allow-origin": "*" } }),
@@ -121,7 +121,7 @@ it("without script, warns of a chosen file and offers no way past it", async () 
   await page.goto(files);
   await page.getByText("Giấy tờ khác, nếu có").click();
   const warning = page.locator("form:has(#evidence-file) [role=alert]");
-  const done = page.locator("form:has([name=merit]) .button");
+  const done = page.locator(".submit-panel .button");
   expect([await warning.isVisible(), await done.isVisible()]).toEqual([false, true]);
   await page
     .locator("#evidence-file")
@@ -146,7 +146,7 @@ it("rejects an oversized file without uploading it", async () => {
     document.querySelector("#evidence-file").files = chosen.files;
     document.querySelector("#evidence-file").dispatchEvent(new Event("change"));
   }`);
-  await page.getByText("Tệp này lớn hơn 20 MB nên chưa được gửi").waitFor();
+  await page.locator(":focus", { hasText: "Tệp này lớn hơn 20 MB nên chưa được gửi" }).waitFor();
   expect(await page.locator("#evidence-file").isEnabled()).toBe(true);
   expect(sent).not.toContain("POST");
 });

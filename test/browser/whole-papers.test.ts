@@ -84,7 +84,7 @@ it.each([
     await press("Lưu điểm");
   }
   await page.locator("[name=merit]").fill("Dẫn đầu về liên kết tiêu thụ");
-  await press("Lưu và xem lại hồ sơ");
+  await press("Xem lại và nộp");
   await press("Xác nhận và nộp hồ sơ");
   expect(page.url()).toContain("said=submitted");
   expect(watched.count).toBe(forms);

@@ -49,7 +49,6 @@ it("lets an officer nominate on a phone using only the keyboard, without JavaScr
   for (let step = 0; step < seasons.indexOf("bang-khen-2022"); step += 1) await page.keyboard.press("ArrowDown");
   await page.keyboard.press("Space");
   await press(page, page.locator("main form button"));
-  const nomination = /\/nominations\/(n-\w+)/.exec(page.url())?.[1] ?? "";
   await press(page, page.locator("#achievement-report p > a"));
 
   const next = () => press(page, page.locator("main form button").first());
@@ -70,8 +69,9 @@ it("lets an officer nominate on a phone using only the keyboard, without JavaScr
   for (const paper of minutes ? [minutes] : []) {
     await uploadFile(page, paper);
     expect(new URL(page.url()).origin).toBe(stage.url);
+    await page.locator("#minutes .notice.done:focus").waitFor();
   }
-  await press(page, page.locator(`form[action='/nominations/${nomination}/details'] button`));
+  await press(page, page.getByRole("button", { name: "Xem lại và nộp" }));
   await press(page, page.locator("form.confirm button, main form button").last());
   expect(await page.locator(".notice.done").count()).toBe(1);
   expect(await page.locator(".track [aria-current=step]").textContent()).toContain("Tỉnh thẩm định");

@@ -1,17 +1,17 @@
-import type { Child } from "hono/jsx";
 import { ButtonLink } from "#functions/platform/components/forms/button.tsx";
 import { UploadExpiryNote } from "#functions/platform/components/forms/upload-form.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
-import { type IconName, StateTag } from "#functions/platform/components/state-tag.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
-import { slots } from "#schemas/catalogue/documents/slots.ts";
+import type { Slot } from "#schemas/catalogue/documents/slots.ts";
 import type { DossierFile } from "#schemas/files/dossier.ts";
-import { type ChecklistEntryState, countMissingDocuments, type SlotEntry } from "../dossier/checklist.rules.ts";
-import { dossierMessages } from "../dossier/dossier.messages.ts";
+import type { Language } from "#schemas/primitives.ts";
+import { countMissingDocuments, type SlotEntry } from "../dossier/checklist.rules.ts";
+import { ChecklistCard, SlotRow } from "./checklist-row.page.tsx";
 import { filesMessages } from "./files.messages.ts";
 import type { UploadStatus } from "./files.rules.ts";
 import { PendingUploads } from "./pending/pending-uploads.page.tsx";
+import { getSlotRowState } from "./rows.rules.ts";
 import { SlotFiles } from "./slot-files.page.tsx";
 import { type SlotUploadForm, SlotUploads } from "./slot-uploads.page.tsx";
 
@@ -29,6 +29,7 @@ type Props = {
   readonly forms: readonly SlotUploadForm[];
   readonly uploadStatus: UploadStatus;
   readonly received: readonly DossierFile[];
+  readonly openSlot: Slot | undefined;
   readonly removed: boolean;
 };
 
@@ -37,32 +38,23 @@ export function CollectFilesPage(props: Props) {
   const { language } = usePageContext();
   const { pageInfo, uploadStatus, removed } = props;
   const messages = filesMessages[language];
-  const missing = countMissingDocuments(props.slots);
-  const toFix = props.slots.filter(({ state, filled }) => state === "fix" || (state === "refused" && filled)).length;
-  const pending = uploadStatus.pending.length > 0 || uploadStatus.refresh !== undefined;
+  const isComplete = countMissingDocuments(props.slots) === 0 && countDocumentsToFix(props.slots) === 0;
   return (
     <Layout title={messages.title} script="upload" refresh={uploadStatus.refresh}>
       <PendingUploads status={uploadStatus} />
-      <ReceivedNotice files={props.received} />
-      {removed && <Notice kind="done" title={messages.removed} />}
+      {removed && <Notice kind="done" title={messages.removed} takesFocus />}
       <PageHead title={messages.title} caption={pageInfo.over} lead={pageInfo.lead} />
       <p>
-        <strong>
-          {missing > 0
-            ? messages.stillMissing(missing)
-            : toFix > 0
-              ? messages.stillToFix(toFix)
-              : pending
-                ? messages.checking
-                : messages.complete}
-        </strong>
+        <strong>{formatProgress(props, language)}</strong>
       </p>
       <UploadExpiryNote />
-      {props.slots.map((entry) => (
-        <SlotSection {...props} entry={entry} />
-      ))}
+      <ChecklistCard>
+        {props.slots.map((entry) => (
+          <ListSlot {...props} entry={entry} />
+        ))}
+      </ChecklistCard>
       <div class="acts">
-        <ButtonLink href={pageInfo.back.href} kind={missing + toFix === 0 ? "primary" : "secondary"}>
+        <ButtonLink href={pageInfo.back.href} kind={isComplete ? "primary" : "secondary"}>
           {pageInfo.back.label}
         </ButtonLink>
       </div>
@@ -70,76 +62,27 @@ export function CollectFilesPage(props: Props) {
   );
 }
 
-function SlotSection({ entry, ...props }: Props & { readonly entry: SlotEntry }) {
-  const { pageInfo, forms, uploadStatus } = props;
+const countDocumentsToFix = (entries: readonly SlotEntry[]): number =>
+  entries.filter(({ state, filled }) => state === "fix" || (state === "refused" && filled)).length;
+
+function formatProgress({ slots, uploadStatus }: Props, language: Language): string {
+  const messages = filesMessages[language];
+  const missing = countMissingDocuments(slots);
+  if (missing > 0) return messages.stillMissing(missing);
+  const toFix = countDocumentsToFix(slots);
+  if (toFix > 0) return messages.stillToFix(toFix);
+  const isChecking = uploadStatus.pending.length > 0 || uploadStatus.refresh !== undefined;
+  return isChecking ? messages.checking : messages.complete;
+}
+
+function ListSlot({ entry, ...props }: Props & { readonly entry: SlotEntry }) {
+  const { pageInfo, forms, uploadStatus, received, openSlot } = props;
   // The page reloads itself just after an upload, which would lose a chosen file.
   const slotForms = uploadStatus.refresh ? undefined : forms.filter(({ slot }) => slot === entry.slot);
   return (
-    <SlotCard entry={entry} uploadStatus={uploadStatus}>
-      <SlotFiles uploadUrl={pageInfo.uploadUrl} entry={entry} forms={slotForms} />
+    <SlotRow entry={entry} state={getSlotRowState(entry, uploadStatus)} isOpen={entry.slot === openSlot}>
+      <SlotFiles uploadUrl={pageInfo.uploadUrl} entry={entry} forms={slotForms} received={received} />
       {slotForms && <SlotUploads uploadUrl={pageInfo.uploadUrl} entry={entry} forms={slotForms} />}
-    </SlotCard>
-  );
-}
-
-type SlotCardProps = Pick<Props, "uploadStatus"> & {
-  readonly entry: SlotEntry;
-  readonly children?: Child;
-};
-
-export const SlotCard = ({ entry: { slot, state }, uploadStatus, children }: SlotCardProps) => (
-  <section class="slot-of-dossier" id={slot} aria-labelledby={`${slot}-title`}>
-    <div class="slot-head">
-      <h2 id={`${slot}-title`}>{slots[slot][usePageContext().language]}</h2>
-      <EntryTag state={state} checking={uploadStatus.pending.some((upload) => upload.slot === slot)} />
-    </div>
-    {children}
-  </section>
-);
-
-const shapes: Readonly<Record<ChecklistEntryState, IconName>> = {
-  done: "tick",
-  missing: "ring",
-  asked: "half",
-  refused: "alert",
-  fix: "back",
-  optional: "half",
-  covered: "tick",
-};
-
-type EntryTagProps = {
-  readonly state: ChecklistEntryState;
-  /** A file for this slot was just uploaded and is being checked. */
-  readonly checking: boolean;
-};
-
-function EntryTag({ state, checking }: EntryTagProps) {
-  const { language } = usePageContext();
-  return checking ? (
-    <StateTag shape="info" text={dossierMessages[language].checking} />
-  ) : (
-    <StateTag shape={shapes[state]} text={dossierMessages[language].states[state]} />
-  );
-}
-
-/** Reports the result of the latest upload. The reason for a refusal is shown at its slot. */
-export function ReceivedNotice({ files }: { readonly files: readonly DossierFile[] }) {
-  const { language } = usePageContext();
-  const messages = filesMessages[language];
-  const slot = files[0]?.slot;
-  if (slot === undefined) return null;
-  const refused = files.find(({ state }) => state === "refused");
-  const link = <a href={`#${slot}`}>{slots[slot][language]}</a>;
-  return refused ? (
-    <Notice kind="problem" title={messages.refused(refused.name)}>
-      <p>{link}</p>
-    </Notice>
-  ) : (
-    <Notice kind="done" title={messages.received}>
-      <p>
-        {link}: {files.map(({ name }) => name).join(", ")}
-      </p>
-      <p>{messages.receivedNext}</p>
-    </Notice>
+    </SlotRow>
   );
 }

@@ -5,6 +5,7 @@ import { agreeWith, withCount } from "#schemas/values/plural.ts";
 export const filesMessages = defineMessages({
   vi: {
     title: "Giấy tờ của hồ sơ",
+    dropHint: "Ông/bà cũng có thể kéo tệp thả vào dòng của một giấy tờ, để thêm tệp vào đó.",
     send: "Gửi tệp",
     replace: "Gửi tệp khác thay tệp này",
     replaceOne: "Thay",
@@ -50,6 +51,7 @@ export const filesMessages = defineMessages({
   },
   en: {
     title: "Documents in the dossier",
+    dropHint: "You can also drop files onto a document’s row, to add them to it.",
     send: "Send the file",
     replace: "Send another file in its place",
     replaceOne: "Replace",

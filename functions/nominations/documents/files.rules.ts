@@ -38,9 +38,8 @@ type FileEdit = {
  * as on a repeated request.
  */
 export function parseFileEdit(form: URLSearchParams, files: readonly DossierFile[]): FileEdit | undefined {
-  const id = form.get("turn") ?? form.get("move") ?? form.get("remove");
-  const file = files.find((candidate) => candidate.id === id && !candidate.removed);
-  if (!file) return undefined;
+  const file = findEditedFile(form, files);
+  if (!file || file.removed) return undefined;
   if (form.has("turn")) return turnPhoto(file, form.get("to"));
   // Soft delete, because earlier versions of the dossier still show the file.
   if (!form.has("move")) return { kind: "file-removed", file, changed: [{ ...file, removed: true }] };
@@ -65,14 +64,19 @@ export const isDisplayablePhoto = ({ type }: Pick<AcceptedFile, "type">): boolea
 export const asRequested = (file: AcceptedFile, query: URLSearchParams): AcceptedFile =>
   query.has("original") ? { ...file, turned: undefined } : file;
 
-/** Returns the query or fragment to redirect to after a file edit. After a move, it points at the same slot. */
+/** Chrome 88 does not unfold a row for a fragment, so the query names the row too. */
+export const openRowSuffix = (slot: Slot, anchor: string = slot): string => `?open=${slot}#${anchor}`;
+
+/** Returns the query and fragment to redirect to after a file edit, which keep the file's row unfolded. */
 export function fileEditRedirectSuffix(form: URLSearchParams, files: readonly DossierFile[]): string {
-  const turned = files.find(({ id }) => id === form.get("turn"));
-  if (form.has("turn")) return turned ? `#${turned.id}` : "";
-  if (!form.has("move")) return "?said=removed";
-  const slot = files.find(({ id }) => id === form.get("move"))?.slot;
-  return slot === undefined ? "" : `#${slot}`;
+  const file = findEditedFile(form, files);
+  if (form.has("turn")) return file ? openRowSuffix(file.slot, file.id) : "";
+  if (form.has("move")) return file ? openRowSuffix(file.slot) : "";
+  return file ? `?said=removed&open=${file.slot}` : "?said=removed";
 }
+
+const findEditedFile = (form: URLSearchParams, files: readonly DossierFile[]): DossierFile | undefined =>
+  files.find(({ id }) => id === (form.get("turn") ?? form.get("move") ?? form.get("remove")));
 
 /** An upload that is not among its record's files. A written opinion's has no slot. */
 export type UnrecordedUpload = {

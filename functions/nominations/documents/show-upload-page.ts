@@ -8,6 +8,7 @@ import { CollectFilesPage, type UploadPageInfo } from "./collect-files.page.tsx"
 import { uploadReturnQuery, findJustReceived } from "./files.rules.ts";
 import { remainingSlotCapacity } from "./pages.rules.ts";
 import { loadUploadStatus } from "./pending/pending-uploads.ts";
+import { findOpenSlot } from "./rows.rules.ts";
 import type { SlotUploadForm } from "./slot-uploads.page.tsx";
 
 type UploadTarget = {
@@ -43,6 +44,7 @@ export async function prepareUploads(
   return {
     uploadStatus: await loadUploadStatus(deps, request, { ownerId, files, isOpen: true }),
     received: findJustReceived(query, files),
+    openSlot: findOpenSlot(query, target.slots),
     forms: await signUploadForms(deps, target, query.get("replace")),
   };
 }

@@ -3,7 +3,7 @@ import { CsrfField } from "#functions/platform/components/forms/field.tsx";
 import { UploadForm } from "#functions/platform/components/forms/upload-form.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
-import type { AcceptedFile } from "#schemas/files/dossier.ts";
+import type { AcceptedFile, DossierFile } from "#schemas/files/dossier.ts";
 import type { Language } from "#schemas/primitives.ts";
 import type { RefusedFile, SlotEntry } from "../dossier/checklist.rules.ts";
 import { ReturnReasonsNotice } from "../dossier/view/dossier-parts.page.tsx";
@@ -20,15 +20,23 @@ type Props = {
   readonly forms: readonly SlotUploadForm[] | undefined;
 };
 
-/** Renders a slot's files, its refused uploads with their reasons, and any return reasons. */
-export function SlotFiles(props: Props) {
+/** Renders a slot's return reasons, its refused uploads and its files. The latest upload's outcome takes the focus. */
+export function SlotFiles({ received, ...props }: Props & { readonly received: readonly DossierFile[] }) {
   const { uploadUrl, entry } = props;
+  const messages = filesMessages[usePageContext().language];
+  const isNew = (file: DossierFile) => received.some(({ id }) => id === file.id);
+  const justRefused = entry.refused.find(isNew);
   return (
     <>
       <ReturnReasonsNotice reasons={entry.reasons} />
       {entry.refused.map((file) => (
-        <FileRefusalNotice uploadUrl={uploadUrl} file={file} />
+        <FileRefusalNotice uploadUrl={uploadUrl} file={file} takesFocus={file === justRefused} />
       ))}
+      {!justRefused && entry.files.some(isNew) && (
+        <Notice kind="done" title={messages.received} takesFocus>
+          <p>{messages.receivedNext}</p>
+        </Notice>
+      )}
       {entry.files.length > 0 && (
         <FileList>
           {entry.files.map((file) => (
@@ -124,11 +132,13 @@ type FileActionProps = {
   readonly file: { readonly id: string; readonly name: string };
 };
 
-export function FileRefusalNotice({ file, ...props }: FileActionProps & { readonly file: RefusedFile }) {
+type RefusalProps = FileActionProps & { readonly file: RefusedFile; readonly takesFocus?: boolean };
+
+export function FileRefusalNotice({ file, takesFocus = false, ...props }: RefusalProps) {
   const { language } = usePageContext();
   const { why, next } = describeFileRefusal(file.reason, language, file.details);
   return (
-    <Notice kind="problem" title={filesMessages[language].refused(file.name)}>
+    <Notice kind="problem" title={filesMessages[language].refused(file.name)} takesFocus={takesFocus}>
       <p>
         {why} {next}
       </p>

@@ -31,13 +31,12 @@ export function SlotUploads(props: Props) {
   const { slot, files, several } = entry;
   const messages = filesMessages[language];
   const replace = forms.find(({ replaces }) => replaces === "all");
-  return (
-    <>
-      {/* Only the officer knows whether a returned paper lacks a page or needs replacing. */}
-      <AddFiles {...props} isNext={props.isNext === true && !replace} />
-      {replace && (
-        <>
-          <p class="hint">{messages.replaceAllHint(files.length)}</p>
+  // Only the officer knows whether a returned paper lacks a page or needs replacing.
+  if (replace)
+    return (
+      <>
+        <div class="either">
+          <AddFiles {...props} isNext={false} />
           <SlotUpload
             name={`${slot}-all`}
             label={slots[slot][language]}
@@ -45,9 +44,14 @@ export function SlotUploads(props: Props) {
             target={replace}
             submitLabel={messages.replaceAll}
           />
-        </>
-      )}
-      {!replace && !several && files.length > 1 && (
+        </div>
+        <p class="hint">{messages.replaceAllHint(files.length)}</p>
+      </>
+    );
+  return (
+    <>
+      <AddFiles {...props} />
+      {!several && files.length > 1 && (
         <div class="file-acts">
           <a href={`${uploadUrl}?replace=${slot}#${slot}`}>
             {messages.replaceAll}

@@ -8,6 +8,7 @@ import { acceptsPaperCopy } from "#schemas/rules/provincial.rules.ts";
 import { hasOnlyMeritLine } from "../achievement-report/merit.rules.ts";
 import { meritEditPath } from "../achievement-report/parts.rules.ts";
 import { currentFiles } from "../documents/file-order.rules.ts";
+import { openRowSuffix } from "../documents/files.rules.ts";
 import { hasWholeScan } from "../documents/whole-scan.rules.ts";
 import { isSelfScored } from "../scores/scores.rules.ts";
 import { toDossierContent } from "../submit/dossier-version.rules.ts";
@@ -70,10 +71,10 @@ export function slotEditPath(
   { slot, byScale, isCovered, files: [file] = [], state }: Pick<SlotEntry, "slot"> & Partial<SlotEntry>,
 ): string {
   if (byScale === true) return routes.nominationScores(id);
-  if (isCovered === true) return `${routes.nominationFiles(id)}#whole-dossier`;
+  if (isCovered === true) return routes.nominationFiles(id) + openRowSuffix("whole-dossier");
   if (!file && dossierState === "draft") return `${routes.nomination(id)}#${slot}`;
   // Generated documents come from the text, unless the unit uploaded its own file.
-  if (!isGeneratedSlot(slot) || (file && !file.confirmed)) return `${routes.nominationFiles(id)}#${slot}`;
+  if (!isGeneratedSlot(slot) || (file && !file.confirmed)) return routes.nominationFiles(id) + openRowSuffix(slot);
   return file && state === "fix" ? routes.nominationDetails(id) : routes.nominationReport(id);
 }
 

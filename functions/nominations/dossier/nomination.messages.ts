@@ -5,7 +5,6 @@ import type { Instant, Language } from "#schemas/primitives.ts";
 import type { Season } from "#schemas/registry/registry.ts";
 import { awardStanding, type StandingFields } from "#schemas/rules/award-standing.rules.ts";
 import { formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
-import { withCount } from "#schemas/values/plural.ts";
 import { formatProposalOutcome } from "./submission-facts.messages.ts";
 
 /** Messages for a nomination's page: its status, its holder and the next step. */
@@ -52,13 +51,9 @@ export const nominationMessages = defineMessages({
     seeDecision: (number: string) => `Xem quyết định số ${number}`,
     returnNotice: "Xem Thông báo trả hồ sơ (PDF)",
     certificate: "Tải bản in để trao tặng (PDF, khổ A4 ngang)",
-    complete: "Hồ sơ đã đủ, có thể nộp",
-    completeNext: "Bước sau cho ông/bà xem lại tất cả trước khi gửi đi.",
-    gaps: (count: number) => `Còn thiếu ${count} mục`,
-    continue: "Làm tiếp",
+    correct: "Sửa hồ sơ",
+    whoReturned: "Người trả lại và thông báo",
     answer: "Xem lại và nộp lại hồ sơ",
-    notYet: "Chưa đủ để nộp",
-    mendFirst: "Sửa xong rồi nộp lại",
     withdraw: "Rút đề nghị này",
     discard: "Bỏ hồ sơ này",
     about: "Về đề nghị này",
@@ -197,13 +192,9 @@ export const nominationMessages = defineMessages({
     seeDecision: (number: string) => `See decision ${number}`,
     returnNotice: "See the return notice (PDF)",
     certificate: "Download the certificate to print (PDF, A4 landscape)",
-    complete: "The dossier is complete and can be submitted",
-    completeNext: "You can review everything on the next page before it is submitted.",
-    gaps: (count: number) => `${withCount(count, "part is", "parts are")} missing`,
-    continue: "Continue",
+    correct: "Correct the dossier",
+    whoReturned: "Who returned it, and the notice",
     answer: "Check and submit again",
-    notYet: "Not complete yet",
-    mendFirst: "Correct it first, then submit",
     withdraw: "Withdraw this nomination",
     discard: "Discard this dossier",
     about: "About this nomination",

@@ -177,7 +177,8 @@
     input.dispatchEvent(new Event("input", { bubbles: true }));
   });
 
-  document.querySelector("form[action='/sign-out']")?.addEventListener("submit", () => {
+  addEventListener("submit", ({ target }) => {
+    if (!target.matches("[action='/sign-out']")) return;
     for (const id of idsStartingWith("")) localStorage.removeItem(prefix + id);
   });
   for (const id of idsStartingWith("")) if (Date.now() - load(id).at > lifetimeMs) localStorage.removeItem(prefix + id);

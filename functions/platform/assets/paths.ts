@@ -2,13 +2,13 @@
 
 /** The URL paths of the stylesheet, scripts, icon and fonts. */
 export const assetPaths = {
-  stylesheet: "/assets/stylesheet.c0ddad428f1c.css",
-  upload: "/assets/upload.ec25deab7611.js",
+  stylesheet: "/assets/stylesheet.e2a47b5fb64d.css",
+  upload: "/assets/upload.9458002bf37f.js",
   compare: "/assets/compare.87722795690f.js",
   back: "/assets/back.e9ad3fce9875.js",
-  draft: "/assets/draft.96fa46a7ef83.js",
+  draft: "/assets/draft.6d8d753bd44f.js",
   passkey: "/assets/passkey.4afd56fb0160.js",
-  pending: "/assets/pending.d00f34ccb9b7.js",
+  pending: "/assets/pending.ba35960d02ff.js",
   points: "/assets/points.53998647550f.js",
   viewer: "/assets/viewer.0b44fca72a87.js",
   icon: "/assets/icon.dbb6f9855ca9.svg",

@@ -3,6 +3,9 @@
   const listPending = (page) =>
     Array.from(page.querySelectorAll("[data-pending]"), ({ dataset }) => dataset.pending).join();
 
+  /** With the query of an upload, the page shows that upload's outcome. */
+  const uploadQuery = new URLSearchParams(location.search).has("sent") ? location.search : "";
+
   /** Reloads the page once a check has finished, unless that would interrupt the user. */
   const watchPendingUploads = async () => {
     // The reply to a refused form shows its input again.
@@ -19,7 +22,7 @@
         .catch(() => "");
       if (isInUse) return;
       if (html && listPending(new DOMParser().parseFromString(html, "text/html")) !== listPending(document))
-        return location.replace(location.pathname);
+        return location.replace(location.pathname + uploadQuery);
     }
   };
   void watchPendingUploads();

@@ -52,8 +52,34 @@ const shrinkPhoto = async (file) => {
   }
 };
 
+/**
+ * Resolves to what is sent for a file, or to nothing if the device cannot read it. That is a copy in memory, because
+ * Chrome refuses to send a file whose time stamp has changed since it was picked, as one from a cloud drive may.
+ */
+const prepareFile = async (file, maxBytes) => {
+  let copy;
+  try {
+    // Only a photo can still become small enough, and a film would not fit in memory.
+    if (file.size > maxBytes && !(await isJpeg(file))) return { content: file };
+    copy = new File([await file.arrayBuffer()], file.name, { type: file.type });
+  } catch (error) {
+    if (error instanceof DOMException) return undefined;
+    throw error;
+  }
+  // A photo that cannot be decoded is sent as it is, and `notShrunk` tells the user.
+  return shrinkPhoto(copy).then(
+    (content) => ({ content }),
+    () => ({ content: copy, isNotShrunk: true }),
+  );
+};
+
+const moveFocusTo = (element) => {
+  element.tabIndex = -1;
+  element.focus();
+};
+
 document.querySelectorAll("form[data-upload]").forEach((form) => {
-  const { atOnce, uploading, notShrunk, uploaded, failed, expired } = form.dataset;
+  const { atOnce, uploading, notShrunk, uploaded, failed, expired, unreadable } = form.dataset;
   const { largest, tooLarge, maxFiles, tooMany } = form.dataset;
   const input = form.querySelector("input[type=file]");
   const button = form.querySelector("button");
@@ -69,21 +95,35 @@ document.querySelectorAll("form[data-upload]").forEach((form) => {
 
   // After a lost connection, pressing the button again sends only the files that did not arrive.
   const sent = new Set();
+  const prepared = new WeakMap();
 
   const showStatus = (text) => {
     form.append(status);
     status.textContent = text;
   };
 
-  const refuse = (text) => {
-    input.value = "";
-    showStatus(text);
-  };
-
   // The page reloads after an upload, which would lose a file chosen in another form meanwhile.
   const setBusy = (isBusy) => {
     for (const control of document.querySelectorAll("[data-upload] [type=file], [data-upload] button"))
       control.disabled = isBusy;
+  };
+
+  const stop = (text) => {
+    bar.remove();
+    setBusy(false);
+    showStatus(text);
+  };
+
+  const refuse = (text) => {
+    input.value = "";
+    stop(text);
+    moveFocusTo(status);
+  };
+
+  const offerRetry = (text) => {
+    stop(text);
+    button.hidden = false;
+    button.focus();
   };
 
   // Resolves to the HTTP status, or 0 when the connection failed.
@@ -128,6 +168,45 @@ document.querySelectorAll("form[data-upload]").forEach((form) => {
     return true;
   };
 
+  // Resolves like `send`.
+  const sendSigned = async (file, text) => {
+    const code = await send(file, text);
+    // A new signature starts a new batch, which could replace the files that were already sent.
+    const isRenewed = code === 403 && sent.size === 0 && (await renewSignature());
+    return isRenewed ? send(file, text) : code;
+  };
+
+  // Photos shrink while earlier ones are sent, but one at a time: decoded, each is very large.
+  const startPreparing = (files) => {
+    let queue = Promise.resolve();
+    for (const file of files) {
+      if (!prepared.has(file))
+        prepared.set(
+          file,
+          queue.then(() => prepareFile(file, Number(largest))),
+        );
+      queue = prepared.get(file);
+    }
+  };
+
+  // S3 would reject such a file too, but only after the whole upload.
+  const findOversized = async (files) => {
+    const isOversized = ({ size }) => size > Number(largest);
+    for (const file of files.filter(isOversized)) {
+      if (isOversized((await prepared.get(file))?.content ?? file)) return file;
+    }
+    return undefined;
+  };
+
+  const showOutcome = () => {
+    status.textContent = uploaded;
+    const next = new URL(form.elements.success_action_redirect.value);
+    if (sent.size > 1) next.searchParams.set("count", sent.size);
+    input.value = "";
+    setBusy(false);
+    location.assign(next);
+  };
+
   const sendChosen = async () => {
     // Pickers report files in no fixed order. Cameras and scanners number theirs.
     const files = Array.from(input.files).sort((a, b) => a.name.localeCompare(b.name, "vi", { numeric: true }));
@@ -139,47 +218,20 @@ document.querySelectorAll("form[data-upload]").forEach((form) => {
     form.append(bar);
     showStatus(uploading);
     setBusy(true);
-    // Photos shrink while earlier ones are sent, but one at a time: decoded, each is very large.
-    let queue = Promise.resolve();
-    const uploads = files
-      .filter((file) => !sent.has(file))
-      .map((file) => {
-        // A photo that cannot be decoded is sent as it is, and `notShrunk` tells the user.
-        queue = queue.then(() => shrinkPhoto(file)).catch(() => undefined);
-        return { file, shrunk: queue };
-      });
-    // S3 would reject it too, but only after the whole upload.
-    const isOversized = ({ size }) => size > Number(largest);
-    for (const { file, shrunk } of uploads) {
-      if (!isOversized(file) || !isOversized((await shrunk) ?? file)) continue;
-      bar.remove();
-      setBusy(false);
-      return refuse(withFileName(file, tooLarge));
-    }
+    startPreparing(files);
+    const oversized = await findOversized(files);
+    if (oversized) return refuse(withFileName(oversized, tooLarge));
 
-    for (const { file, shrunk } of uploads) {
-      const content = (await shrunk) ?? file;
-      const note = (await shrunk) ? "" : `${notShrunk} `;
+    for (const file of files.filter((one) => !sent.has(one))) {
+      const upload = await prepared.get(file);
+      if (!upload) return refuse(withFileName(file, unreadable));
+      const note = upload.isNotShrunk ? `${notShrunk} ` : "";
       const count = files.length > 1 ? ` (${files.indexOf(file) + 1}/${files.length})` : "";
-      const text = note + uploading + count;
-      let code = await send(content, text);
-      // A new signature starts a new batch, which could replace the files that were already sent.
-      if (code === 403 && sent.size === 0 && (await renewSignature())) code = await send(content, text);
-      if (code === 0 || code >= 400) {
-        bar.remove();
-        setBusy(false);
-        button.hidden = false;
-        button.focus();
-        return showStatus(withFileName(file, code === 403 ? expired : failed));
-      }
+      const code = await sendSigned(upload.content, note + uploading + count);
+      if (code === 0 || code >= 400) return offerRetry(withFileName(file, code === 403 ? expired : failed));
       sent.add(file);
     }
-    status.textContent = uploaded;
-    const next = new URL(form.elements.success_action_redirect.value);
-    if (sent.size > 1) next.searchParams.set("count", sent.size);
-    input.value = "";
-    setBusy(false);
-    location.assign(next);
+    showOutcome();
   };
 
   const restorePlainForm = () => {
@@ -219,3 +271,52 @@ document.querySelectorAll("form[data-upload]").forEach((form) => {
   // On a slow connection a file can be chosen before this script has loaded.
   void trySending();
 });
+
+/** Lets files be dropped onto a row of the checklist, as if they had been chosen with its button. */
+const acceptDrops = (hint) => {
+  let marked;
+  const mark = (row) => {
+    marked?.classList.remove("is-target");
+    marked = row;
+    marked?.classList.add("is-target");
+  };
+
+  const follow = (event) => {
+    if (!event.dataTransfer.types.includes("Files")) return;
+    // Beside a row, the browser would open the file in place of the page.
+    event.preventDefault();
+    const row = event.target.closest?.(".need");
+    const input = row?.querySelector(`[id="${row.id}-file"][multiple]:enabled`);
+    event.dataTransfer.dropEffect = input ? "copy" : "none";
+    mark(input && event.type === "dragover" ? row : undefined);
+    if (!input || event.type !== "drop") return;
+
+    input.closest("details")?.setAttribute("open", "");
+    input.files = event.dataTransfer.files;
+    input.dispatchEvent(new Event("change", { bubbles: true }));
+    input.dispatchEvent(new Event("input", { bubbles: true }));
+  };
+
+  addEventListener("dragover", follow);
+  addEventListener("drop", follow);
+  addEventListener("dragleave", () => mark(undefined));
+  hint.hidden = false;
+};
+
+/** Finds what a page says about the upload that led to it. The checklist marks that itself. */
+const findOutcome = (slot) => {
+  const notice = document.querySelector("[autofocus]") ?? document.querySelector("[data-pending]")?.closest(".notice");
+  if (notice) return notice;
+  // Other pages list a document's refusals and files above its form.
+  const shown = [...document.querySelectorAll("main :is(.notice, .file, [name=success_action_redirect])")];
+  const formAt = shown.findIndex(({ value }) => value?.includes?.(`sent=${slot}&`));
+  const above = shown.slice(0, formAt < 0 ? undefined : formAt).filter(({ type }) => type !== "hidden");
+  return above.filter((one) => one.matches(".problem")).pop() ?? above.pop();
+};
+
+const dropHint = document.querySelector("[data-drop-hint]");
+if (dropHint) acceptDrops(dropHint);
+
+const sentSlot = new URLSearchParams(location.search).get("sent");
+const outcome = sentSlot && findOutcome(sentSlot);
+if (outcome) moveFocusTo(outcome);

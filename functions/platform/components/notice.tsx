@@ -11,11 +11,21 @@ const icons: Readonly<Record<NoticeKind, IconName>> = {
   problem: "cross",
 };
 
-type Props = { readonly kind: NoticeKind; readonly title: string; readonly children?: Child };
+type Props = {
+  readonly kind: NoticeKind;
+  readonly title: string;
+  /** For the outcome of the act that loaded the page. At most one notice on a page may take it. */
+  readonly takesFocus?: boolean;
+  readonly children?: Child;
+};
 
 /** A status banner. The title says what happened; the children say what was saved and what comes next. */
-export const Notice = ({ kind, title, children }: Props) => (
-  <section class={`notice ${kind}`} role={kind === "problem" ? "alert" : "status"}>
+export const Notice = ({ kind, title, takesFocus = false, children }: Props) => (
+  <section
+    class={`notice ${kind}`}
+    role={kind === "problem" ? "alert" : "status"}
+    {...(takesFocus && { tabindex: -1, autofocus: true })}
+  >
     <h2>
       <Icon name={icons[kind]} />
       {title}

@@ -24,6 +24,8 @@ import { formatDateForInput } from "./typed-values.rules.ts";
 type StateProps = { readonly form: FormState };
 
 type FormProps = StateProps & {
+  /** For a button that stands outside the form. */
+  readonly id?: string;
   /** The default is the page's own path. */
   readonly action?: string;
   readonly class?: string;
@@ -36,6 +38,7 @@ type FormProps = StateProps & {
 
 /** A form that posts, with its CSRF token and version. The children are its fields and buttons. */
 export function Form({
+  id,
   form,
   action: givenAction,
   class: className,
@@ -47,6 +50,7 @@ export function Form({
   const action = keepListFilter(givenAction ?? pagePathname(pageContext), pageContext);
   return (
     <form
+      id={id}
       method="post"
       action={action}
       class={className}

@@ -5,6 +5,9 @@ export const problemMessages = defineMessages({
   vi: {
     contact: "Cần giúp đỡ, hãy hỏi Ban Tổ chức cán bộ, Liên minh Hợp tác xã Việt Nam.",
     home: "Về trang đầu",
+    signedInAs: "Người đang đăng nhập:",
+    otherAccount:
+      "Nếu đường dẫn dành cho tài khoản khác, hãy đăng xuất, mở lại đường dẫn rồi đăng nhập bằng địa chỉ thư của tài khoản đó.",
     done: {
       title: "Việc ông/bà vừa làm đã được ghi",
       lead: "Sau việc này, trang vừa rồi không còn thuộc phần việc của ông/bà. Không phải gửi lại.",
@@ -65,6 +68,9 @@ export const problemMessages = defineMessages({
   en: {
     contact: "For help, ask the Organisation and Personnel Board of the Vietnam Cooperative Alliance.",
     home: "Go to the home page",
+    signedInAs: "You are signed in as",
+    otherAccount:
+      "If the link is meant for another account, sign out, open the link again and sign in with that account’s email address.",
     done: {
       title: "Your action has been recorded",
       lead: "After it, that page is no longer part of your work. There is no need to send it again.",

@@ -74,6 +74,8 @@ export const uiMessages = defineMessages({
       "Chưa tải lên được. Nếu tệp trống hoặc lớn hơn 20 MB, hãy chọn tệp khác; nếu không, kiểm tra mạng rồi gửi lại. Chỗ đã nhập vẫn còn.",
     uploadMayExpire:
       "Nếu trang này đã mở hơn một giờ, hãy tải lại trước khi gửi tệp. Nếu gửi xong mà gặp dòng báo lỗi tiếng Anh có chữ “expired”, tệp chưa được gửi: hãy quay lại, tải lại trang rồi gửi lại.",
+    uploadUnreadable:
+      "Máy không đọc được tệp này, nên tệp chưa được gửi. Hãy chọn lại. Nếu tệp ở trên Drive hoặc Zalo, hãy lưu về máy trước.",
     uploadExpired: "Trang này đã mở quá lâu nên tệp chưa được gửi. Hãy tải lại trang rồi chọn lại tệp.",
     uploadTooLarge: (megabytes: number) =>
       `Tệp này lớn hơn ${megabytes} MB nên chưa được gửi. Hãy chụp hoặc quét lại với chất lượng thấp hơn, rồi chọn tệp mới.`,
@@ -153,6 +155,8 @@ export const uiMessages = defineMessages({
       "The upload failed. If the file is empty or larger than 20 MB, choose another; otherwise check your connection and try again. What you entered has been kept.",
     uploadMayExpire:
       "If this page has been open for over an hour, reload it before sending a file. An error with the word “expired” means that the file was not sent: go back, reload and send it again.",
+    uploadUnreadable:
+      "This device could not read the file, so it was not sent. Choose it again. If it is on a cloud drive, save it to the device first.",
     uploadExpired:
       "This page has been open too long, so the file was not sent. Reload the page and choose the file again.",
     uploadTooLarge: (megabytes: number) =>

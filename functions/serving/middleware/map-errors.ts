@@ -4,14 +4,16 @@ import { ActDonePage } from "#functions/platform/act-done.page.tsx";
 import type { KeptInput } from "#functions/platform/forms/kept-input.rules.ts";
 import { keepInput } from "#functions/platform/forms/kept-input.ts";
 import { InvalidInput } from "#functions/platform/pure/errors.ts";
-import { minimalPageContext } from "#functions/platform/pure/page-context.ts";
+import { minimalPageContext, type PageContext } from "#functions/platform/pure/page-context.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
-import { parseHttpEvent } from "#functions/platform/request.ts";
+import { parseCookies, parseHttpEvent } from "#functions/platform/request.ts";
 import { prefersJson } from "#schemas/runtime/prefers-json.ts";
 import { retryAfterSeconds } from "#schemas/runtime/retry-after.ts";
 import { followsOwnAct } from "../http/after-act.ts";
+import { createCsrfToken } from "../http/authentication.ts";
 import { toHttpResponse, type HttpResponse } from "../http/http-response.ts";
 import { problemDetails } from "../http/problem-details.ts";
+import { viewerOf } from "../http/request-viewer.ts";
 import { siteContactOf } from "../http/site-contact.ts";
 import { ProblemPage, type Problem } from "./problem.page.tsx";
 
@@ -55,11 +57,20 @@ async function errorPage(event: APIGatewayProxyEventV2, { status, problem }: Map
   const { cookies = [] } = event;
   const language = cookies.some((cookie) => cookie.endsWith("language=en")) ? "en" : "vi";
   const input = await readPostedForm(event);
-  const pageContext = minimalPageContext(language, siteContactOf(event));
   const isRefused = status === 403 || status === 404;
+  const pageContext = {
+    ...minimalPageContext(language, siteContactOf(event)),
+    ...(isRefused && describeSession(event)),
+  };
   if (isRefused && followsOwnAct(event)) return htmlReply(pageContext, ActDonePage, {});
   // Our own page offered the form, so its address is right.
   return htmlReply(pageContext, ProblemPage, { problem: isRefused && input ? "role-changed" : problem, input }, status);
+}
+
+/** A refusal often means the wrong account. The path stays out, so that the page is the same for every record. */
+function describeSession(event: APIGatewayProxyEventV2): Partial<PageContext> {
+  const viewer = viewerOf(event);
+  return viewer ? { viewer, path: "", csrfToken: createCsrfToken(parseCookies(event)["session"] ?? "") } : {};
 }
 
 async function readPostedForm(event: APIGatewayProxyEventV2): Promise<KeptInput | undefined> {

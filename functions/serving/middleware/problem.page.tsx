@@ -1,10 +1,12 @@
-import { ButtonLink } from "#functions/platform/components/forms/button.tsx";
+import { Button, ButtonLink } from "#functions/platform/components/forms/button.tsx";
+import { CsrfField } from "#functions/platform/components/forms/field.tsx";
 import { ResendForm, TypedTexts } from "#functions/platform/components/forms/kept-input.tsx";
 import { Contact } from "#functions/platform/components/help-line.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import type { KeptInput } from "#functions/platform/forms/kept-input.rules.ts";
 import { problemMessages } from "#functions/platform/messages/problems.messages.ts";
+import { uiMessages } from "#functions/platform/messages/ui.messages.ts";
 import { routes } from "#schemas/routes/routes.ts";
 
 /** The kind of failure that an error page reports. */
@@ -28,7 +30,7 @@ type Props = {
 };
 
 /**
- * The error page: what happened, what was saved, what to do next and whom to contact. It shows no stored data. A
+ * The error page: what happened, what was saved, what to do next and whom to contact. It shows no record. A
  * submission is shown back, and can be sent again after a failure on our side.
  */
 export function ProblemPage({ problem, input }: Props) {
@@ -38,6 +40,7 @@ export function ProblemPage({ problem, input }: Props) {
   return (
     <Layout title={title}>
       <PageHead title={title} lead={kept} />
+      <SignedInAs isLink={!input} />
       <p>{next}</p>
       {input && (problem === "unavailable" || problem === "unexpected") && <ResendForm kept={input} />}
       <TypedTexts form={input?.fields} />
@@ -50,5 +53,21 @@ export function ProblemPage({ problem, input }: Props) {
         </ButtonLink>
       </div>
     </Layout>
+  );
+}
+
+function SignedInAs({ isLink }: { readonly isLink: boolean }) {
+  const { language, viewer } = usePageContext();
+  if (!viewer) return null;
+  const { signedInAs, otherAccount } = problemMessages[language];
+  return (
+    <form class="card" method="post" action={routes.signOut()}>
+      <CsrfField />
+      <p>
+        {signedInAs} <strong>{viewer.person.name}</strong> ({viewer.person.email}).
+      </p>
+      {isLink && <p>{otherAccount}</p>}
+      <Button kind="secondary">{uiMessages[language].signOut}</Button>
+    </form>
   );
 }

@@ -5,6 +5,7 @@ import type { ParsedRequest } from "#functions/platform/request.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { loadViewer } from "../http/authentication.ts";
 import { buildPageContext } from "../http/build-page-context.ts";
+import { rememberViewer } from "../http/request-viewer.ts";
 import { loadSiteContact, siteContactOf } from "../http/site-contact.ts";
 import { refreshCalendar } from "../refresh-calendar.ts";
 import { ProblemPage } from "./problem.page.tsx";
@@ -22,6 +23,7 @@ export const loadSession = (): RouteMiddleware => ({
       loadSiteContact(request.event),
       refreshCalendar(),
     ]);
+    rememberViewer(request.event, viewer);
     request.event = { ...request.event, viewer };
   },
 });

@@ -1,6 +1,7 @@
 import { writingMessages } from "#functions/nominations/achievement-report/writing.messages.ts";
-import { SlotCard } from "#functions/nominations/documents/collect-files.page.tsx";
+import { SlotRow } from "#functions/nominations/documents/checklist-row.page.tsx";
 import type { UploadStatus } from "#functions/nominations/documents/files.rules.ts";
+import type { RowState } from "#functions/nominations/documents/rows.rules.ts";
 import { SlotFiles } from "#functions/nominations/documents/slot-files.page.tsx";
 import { type SlotUploadForm, SlotUploads } from "#functions/nominations/documents/slot-uploads.page.tsx";
 import { nameScannedPapers } from "#functions/nominations/documents/whole-scan.rules.ts";
@@ -11,49 +12,94 @@ import { getScaleMessages, scoreMessages } from "#functions/nominations/scores/s
 import { sumScoreColumn } from "#functions/nominations/scores/scores.rules.ts";
 import { ButtonLink } from "#functions/platform/components/forms/button.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
-import { isGeneratedSlot, slots } from "#schemas/catalogue/documents/slots.ts";
+import { isGeneratedSlot, type Slot, slots } from "#schemas/catalogue/documents/slots.ts";
+import type { DossierFile } from "#schemas/files/dossier.ts";
+import type { Language } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { formatDateTime } from "#schemas/values/dates.ts";
 import type { NominationView } from "../status.rules.ts";
+import { draftMessages } from "./draft.messages.ts";
 
 export type DraftDocumentsProps = NominationView & {
   readonly forms: readonly SlotUploadForm[];
   readonly uploadStatus: UploadStatus;
+  readonly received: readonly DossierFile[];
+  readonly openSlot: Slot | undefined;
 };
 
 type Props = DraftDocumentsProps & {
   readonly entry: SlotEntry;
+  readonly state: RowState;
   /** Its button is the page's primary one. */
   readonly isNext: boolean;
 };
 
 export function DraftSlot(props: Props) {
-  const { nomination, entry, uploadStatus } = props;
+  const { nomination, entry, state, received, openSlot } = props;
   const { slot, byScale } = entry;
   const { language } = usePageContext();
   const { whole } = writingMessages[language];
   const isScored = props.checklist.slots.some((one) => one.byScale);
   const uploadUrl = routes.nominationFiles(nomination.id);
-  // The page reloads itself just after an upload, which would lose a chosen file.
-  const takesFiles = !uploadStatus.refresh && !byScale && !entry.files[0]?.confirmed;
-  // A second replacement would discard the first page of the new version.
-  const isPending = uploadStatus.pending.some((upload) => upload.slot === slot);
-  const forms = takesFiles
-    ? props.forms.filter((form) => form.slot === slot && !(isPending && form.replaces === "all"))
-    : undefined;
-  // Who is awaited comes before the alternative of a signed paper.
-  const isAwaited = entry.state === "asked";
   return (
-    <SlotCard entry={entry} uploadStatus={uploadStatus}>
-      {slot === "whole-dossier" && <p>{whole.upload(nameScannedPapers(nomination.award, isScored, language))}</p>}
-      {entry.isCovered && <p>{whole.covered}</p>}
-      <SlotFiles uploadUrl={uploadUrl} entry={entry} forms={forms} />
-      {isAwaited && <Generation {...props} />}
-      {forms && <SlotUploads uploadUrl={uploadUrl} entry={entry} forms={forms} isNext={props.isNext} />}
-      {isGeneratedSlot(slot) && !isAwaited && <Generation {...props} />}
-      {byScale && <Points {...props} />}
-    </SlotCard>
+    <SlotRow entry={entry} state={state} summary={formatPoints(props, language)} isOpen={slot === openSlot}>
+      {slot === "whole-dossier" && (
+        <p class="hint">{whole.upload(nameScannedPapers(nomination.award, isScored, language))}</p>
+      )}
+      {entry.isCovered && <p class="hint">{whole.covered}</p>}
+      <SlotFiles uploadUrl={uploadUrl} entry={entry} forms={selectForms(props)} received={received} />
+      {byScale ? <Points {...props} /> : <WaysToFill {...props} />}
+    </SlotRow>
   );
+}
+
+function selectForms({ entry, state, forms, uploadStatus }: Props): SlotUploadForm[] | undefined {
+  // The page reloads itself just after an upload, which would lose a chosen file.
+  if (uploadStatus.refresh || entry.byScale || entry.files[0]?.confirmed) return undefined;
+  // A second replacement would discard the first page of the new version.
+  const mayReplace = state !== "checking";
+  return forms.filter(({ slot, replaces }) => slot === entry.slot && (mayReplace || replaces !== "all"));
+}
+
+/** A unit that has chosen the generated papers meets them before the alternative of a signed one. */
+function WaysToFill(props: Props) {
+  const { nomination, files, entry, isNext } = props;
+  const { language } = usePageContext();
+  if (!isGeneratedSlot(entry.slot)) return <Uploads {...props} />;
+  if (entry.state === "asked")
+    return (
+      <>
+        <Generation {...props} />
+        <Uploads {...props} />
+      </>
+    );
+  const wasGenerated = files.some((file) => file.slot === entry.slot && file.state === "accepted" && file.confirmed);
+  if (!entry.filled && (wasGenerated || nomination.head))
+    return (
+      <>
+        {nomination.head && <p class="hint">{reportStatusHint(nomination, language)}</p>}
+        <div class="either">
+          <ButtonLink href={generationPath(nomination, files)} kind={isNext ? "primary" : "secondary"}>
+            {draftMessages[language].openGenerated}
+          </ButtonLink>
+          <Uploads {...props} isNext={false} />
+        </div>
+      </>
+    );
+  return (
+    <>
+      <Uploads {...props} />
+      <Generation {...props} />
+    </>
+  );
+}
+
+function Uploads(props: Props) {
+  const { nomination, entry, isNext } = props;
+  const forms = selectForms(props);
+  return forms ? (
+    <SlotUploads uploadUrl={routes.nominationFiles(nomination.id)} entry={entry} forms={forms} isNext={isNext} />
+  ) : null;
 }
 
 function Generation({ nomination, files, entry, isNext }: Props) {
@@ -77,14 +123,20 @@ function Generation({ nomination, files, entry, isNext }: Props) {
   ) : null;
 }
 
-function Points({ nomination, entry, isNext }: Props) {
+function formatPoints({ nomination, entry }: Props, language: Language): string | undefined {
+  const points = sumScoreColumn(nomination.scoreSheet?.lines ?? [], "self");
+  return entry.byScale && entry.filled && points !== undefined ? scoreMessages[language].points(points) : undefined;
+}
+
+function Points(props: Props) {
+  const { nomination, isNext } = props;
   const { language } = usePageContext();
   const messages = scoreMessages[language];
-  const points = sumScoreColumn(nomination.scoreSheet?.lines ?? [], "self");
+  const points = formatPoints(props, language);
   return (
     <>
       <p class="hint">{getScaleMessages(language, nomination.award).task}</p>
-      {entry.filled && points !== undefined && <p>{messages.points(points)}</p>}
+      {points !== undefined && <p>{points}</p>}
       <ButtonLink href={routes.nominationScores(nomination.id)} kind={isNext ? "primary" : "secondary"}>
         {messages.title}
       </ButtonLink>

@@ -59,8 +59,6 @@ export const traceMessages = defineMessages({
     folds: {
       holder: "Ai đang giữ, từ bao giờ",
       earlier: (count: number) => `${count} việc khi lập hồ sơ`,
-      tasks: "Các mục của hồ sơ",
-      tasksDone: (count: number) => `${count} mục đã đủ, không phải làm lại`,
       about: "Thành tích, khen thưởng đã nhận",
       scores: (self: string, checked: string | undefined) =>
         `Tự chấm ${self}${checked === undefined ? "" : `, kiểm tra chéo ${checked}`}`,
@@ -127,8 +125,6 @@ export const traceMessages = defineMessages({
     folds: {
       holder: "Who has it, and since when",
       earlier: (count: number) => `While drafting: ${count} more`,
-      tasks: "Parts of the dossier",
-      tasksDone: (count) => `${count} complete, with nothing to redo`,
       about: "Achievements and earlier awards",
       scores: (self, checked) => `Self-scored ${self}${checked === undefined ? "" : `, cross-checked ${checked}`}`,
       opinions: "Questions and opinions",

@@ -86,7 +86,7 @@ export function OpinionScanSection({ href, scan, upload, addPage, received }: Pr
 function ReceivedNotice({ scan }: { readonly scan: OpinionScan }) {
   const { language } = usePageContext();
   const messages = opinionMessages[language];
-  if (scan.state === "accepted") return <Notice kind="done" title={messages.received} />;
+  if (scan.state === "accepted") return <Notice kind="done" title={messages.received} takesFocus />;
   const { why, next } = describeFileRefusal(scan.reason, language);
   return (
     <Notice kind="problem" title={messages.refused(scan.name)}>

@@ -67,13 +67,13 @@ export function addTourToPage(
   return { ...reply, body: isGzipped ? gzipSync(body) : body };
 }
 
-/** The tour opens the draft at the missing paper, and an upload returns to the top of the page. */
+/** The tour opens the draft at the row of the missing paper, and an upload returns to that row. */
 function addDraftHint(request: IncomingMessage, html: string, run: TourRun): string {
   const draftPath = `/nominations/${run.nominationId}`;
   const isDraft = [draftPath, `${draftPath}/files`].includes(pathOf(request)) && html.includes(`id="${sampleSlot}"`);
   if (!isDraft || html.includes("data-pending")) return html;
   const next = hasSamplePaper(html) ? "submit" : "upload";
-  const place = next === "submit" ? /<main[^>]*>/u : new RegExp(`<section[^>]* id="${sampleSlot}"[^>]*>`, "u");
+  const place = new RegExp(`<section[^>]* id="${sampleSlot}"[^>]*>`, "u");
   return html.replace(place, (tag) => tag + renderDraftHint(readLanguage(request), run, next).html);
 }
 

@@ -33,7 +33,7 @@ html:has(.preparation), .preparation { display: block; min-block-size: 0; backgr
 .card > .tour-hint { margin-block-start: var(--step); }
 .tour-hint p { margin-block-end: var(--step); }
 .tour-hint a { color: var(--gold-light); font-weight: 600; }
-.ballot input:target, .slot-of-dossier:target { scroll-margin-block-start: 55vh; }
+.ballot input:target, .need:target { scroll-margin-block-start: 55vh; }
 .tour-bar p { flex: 1 1 0; margin: 0; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
 .tour-bar :is(a, .plain):hover { color: var(--gold-light); }
 @media (max-width: 59.99rem) {

@@ -90,7 +90,7 @@ export const readForms = (page: Page, scope = page.main): Form[] =>
     const url = new URL(element.getAttribute("action") ?? page.path, page.url);
     const isUpload = url.origin !== page.url.origin;
     const controls = readControls(element);
-    const buttons = element.querySelectorAll("button").flatMap(readButton);
+    const buttons = listButtons(page, element).flatMap(readButton);
     const slot = controls.find(({ name }) => name === "key")?.values[0]?.split("/") ?? [];
     const identity = isUpload
       ? slot.filter((part) => /^[a-z-]+$/.test(part))
@@ -114,6 +114,12 @@ export const readForms = (page: Page, scope = page.main): Form[] =>
       buttons,
     };
   });
+
+/** A button may stand outside its form, and name it. */
+const listButtons = ({ main }: Page, form: HTMLElement): HTMLElement[] => [
+  ...form.querySelectorAll("button"),
+  ...(form.id ? main.querySelectorAll(`button[form="${form.id}"]`) : []),
+];
 
 function readButton(element: HTMLElement): Button[] {
   if (["reset", "button"].includes(element.getAttribute("type") ?? "")) return [];

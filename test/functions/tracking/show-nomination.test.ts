@@ -8,7 +8,7 @@ import { signedInAs } from "#test/support/sample-registry.ts";
 const hostile = `<script>alert(1)</script>"'=HYPERLINK("x")`;
 
 describe("the page of a nomination", () => {
-  it("shows each return reason next to its document", async () => {
+  it("shows each return reason with its document, and one button to the checklist", async () => {
     const { ask } = await officerRoutes({
       state: "returned",
       since: "2022-10-05T02:00:00.000Z",
@@ -20,12 +20,10 @@ describe("the page of a nomination", () => {
       returnReasons: [{ slot: "minutes", reason: `Thiếu chữ ký ${hostile}` }],
     });
     const page = await ask("show");
-    expect(page.tasks.find((task) => task.startsWith("Biên bản"))).toContain("Thiếu chữ ký");
-    expect(page.tasks.find((task) => task.startsWith("Biên bản"))).toContain("Cần sửa");
+    expect(page.text).toMatch(/Biên bản bình xét của đơn vị: “Thiếu chữ ký.*Sửa hồ sơ .*đề nghị hết hạn/u);
     expect(page.html).not.toContain("<script>alert");
     expect(page.headings.join()).toContain("trả lại để bổ sung. Cần sửa 1 chỗ");
-    const continueLink = page.links.find(({ text }) => text === "Làm tiếp");
-    expect(continueLink?.href).toBe(`/nominations/${id}/files#minutes`);
+    expect(page.links).toContainEqual({ text: "Sửa hồ sơ", href: `/nominations/${id}/files` });
   });
 
   it("does not ask a unit that has merged to submit its draft", async () => {
@@ -35,7 +33,7 @@ describe("the page of a nomination", () => {
     vi.spyOn(registry, "findOrganisation").mockResolvedValue({ ...unit, until: "2022-10-01" });
     const { text, links } = await ask("show");
     expect(text).toContain("chỉ hoạt động đến");
-    expect(text).not.toContain("Lưu và xem lại hồ sơ");
+    expect(text).not.toContain("Xem lại và nộp");
     expect(links.map(({ href }) => href)).not.toContain(`/nominations/${id}/submit`);
   });
 

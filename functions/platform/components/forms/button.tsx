@@ -9,6 +9,8 @@ type Props = {
   /** Posted with `value` when this button submits the form. */
   readonly name?: string;
   readonly value?: string;
+  /** The id of its form, if it stands outside it. */
+  readonly form?: string;
   readonly children?: Child;
 };
 
@@ -33,8 +35,15 @@ export function SubmitScope({ action, children }: SubmitScopeProps) {
 }
 
 /** A submit button. Its label names the action ("Trả lại hồ sơ"), never "OK". */
-export const Button = ({ kind = "primary", name, value, children }: Props) => (
-  <button class={`button ${kind}`} type="submit" name={name} value={value} formaction={useContext(SubmitUrl)}>
+export const Button = ({ kind = "primary", name, value, form, children }: Props) => (
+  <button
+    class={`button ${kind}`}
+    type="submit"
+    name={name}
+    value={value}
+    form={form}
+    formaction={useContext(SubmitUrl)}
+  >
     {children}
   </button>
 );

@@ -58,6 +58,7 @@ export function UploadForm({
       data-uploaded={messages.uploaded}
       data-failed={messages.uploadFailed}
       data-expired={messages.uploadExpired}
+      data-unreadable={messages.uploadUnreadable}
       data-max-files={several?.max}
       data-too-many={several?.tooMany}
       data-largest={form.maxBytes}

@@ -123,11 +123,16 @@ describe("a vote's reasons", () => {
     },
   );
 
-  it("lead to the documents until something changes, and then to the final check", async () => {
+  it("lead to the checklist, whose button offers the resubmission once something has changed", async () => {
     const deps = await returnAt("council-vote");
     expect(primaryLinks(await deps.ask("show"))).toEqual([`/nominations/${id}/files`]);
+    expect((await deps.ask("files")).buttons).not.toContain("Nộp lại");
     await deps.upload();
-    expect(primaryLinks(await deps.ask("show"))).toEqual([`/nominations/${id}/submit`]);
+    expect((await deps.ask("show")).links).toContainEqual({
+      text: "Xem lại và nộp lại hồ sơ",
+      href: `/nominations/${id}/files`,
+    });
+    expect((await deps.ask("files")).buttons).toContain("Nộp lại");
   });
 
   it("cause a warning at the final check only while nothing has changed and no upload is being checked", async () => {

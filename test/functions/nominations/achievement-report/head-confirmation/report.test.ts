@@ -1,3 +1,4 @@
+import { parse } from "node-html-parser";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 // @module-tag full
 import { inspectFile } from "#functions/adapters/inspection/inspect-file.ts";
@@ -319,17 +320,17 @@ describe("the report and the letter of a unit", () => {
       events: [],
       dossier: buildDossierVersion(sent, deps.hasher),
     });
-    const next = async () => (await callPage(showDossier)).links.find(({ text }) => text === "Làm tiếp");
-    expect((await next())?.href).toBe(`${nominationPath}/details`);
+    const next = async () => parse((await callPage(collectFiles)).html).querySelector(".button.primary");
+    expect((await next())?.getAttribute("href")).toBe(`${nominationPath}/details`);
     expect((await callPage(describeNomination)).statuses.join()).toContain("Chưa nêu cách làm.");
     deps.setNow("2022-10-11T03:00:00.000Z");
     await callPage(describeNomination, { methods: "Tưới nhỏ giọt cho 12 ha." });
-    expect((await next())?.href).toBe(`${nominationPath}/report`);
+    expect((await next())?.getAttribute("href")).toBe(`${nominationPath}/report`);
     await callPage(manageReportConfirmation, {
       who: "me",
       seen: readSeenField(await callPage(manageReportConfirmation)),
     });
-    expect((await next())?.href).toBe(`${nominationPath}/files#minutes`);
+    expect((await next())?.getAttribute("for")).toBe("minutes-file");
   });
 
   it("cannot be confirmed by the requester posing as the head, or by a replaced head", async () => {

@@ -1,0 +1,120 @@
+import type { Child } from "hono/jsx";
+import { Icon, type IconName } from "#functions/platform/components/state-tag.tsx";
+import { usePageContext } from "#functions/platform/components/use-page-context.ts";
+import { slots } from "#schemas/catalogue/documents/slots.ts";
+import type { SlotEntry } from "../dossier/checklist.rules.ts";
+import { dossierMessages } from "../dossier/dossier.messages.ts";
+import { filesMessages } from "./files.messages.ts";
+import type { RowState } from "./rows.rules.ts";
+
+/** The card that holds the rows. The script reveals the hint, because dropping a file needs it. */
+export const ChecklistCard = ({ children }: { readonly children?: Child }) => (
+  <>
+    <div class="card needs">{children}</div>
+    <p class="facts wide-only" data-drop-hint="" hidden>
+      {filesMessages[usePageContext().language].dropHint}
+    </p>
+  </>
+);
+
+type RowProps = {
+  readonly id: string;
+  readonly title: string;
+  readonly state: RowState;
+  /** What a complete row shows while it is folded. */
+  readonly summary: string;
+  /** Unfolds a complete row. */
+  readonly isOpen?: boolean;
+  /** The row holds only hints and one button, which a wide screen shows beside them. */
+  readonly isBrief?: boolean;
+  readonly children?: Child;
+};
+
+/** One thing that a dossier needs. It folds once it is complete. */
+export function ChecklistRow({ id, title, state, summary, isOpen = false, isBrief = false, children }: RowProps) {
+  const { states, checking } = dossierMessages[usePageContext().language];
+  const heading = (
+    <>
+      <Mark state={state} />
+      <h2 id={`${id}-title`}>{title}</h2>{" "}
+    </>
+  );
+  return (
+    <section class={`need is-${state}`} id={id} aria-labelledby={`${id}-title`}>
+      {state === "done" || state === "unjudged" ? (
+        <details open={isOpen}>
+          <summary>
+            {heading}
+            {state === "done" && <span class="hidden">{states.done}: </span>}
+            <span class="facts">{summary}</span>
+          </summary>
+          {children}
+        </details>
+      ) : (
+        <div class={isBrief ? "is-brief" : undefined}>
+          <header>
+            {heading}
+            <span class="tag">{state === "checking" ? checking : states[state]}</span>
+          </header>
+          {children}
+        </div>
+      )}
+    </section>
+  );
+}
+
+const markIcons: Readonly<Partial<Record<RowState, IconName>>> = {
+  done: "check",
+  unjudged: "dot",
+  covered: "check",
+  asked: "half",
+  checking: "half",
+  refused: "alert",
+  fix: "back",
+};
+
+function Mark({ state }: Pick<RowProps, "state">) {
+  const icon = markIcons[state];
+  return <span class="mark">{icon && <Icon name={icon} />}</span>;
+}
+
+type SlotRowProps = Pick<RowProps, "children" | "isOpen" | "state"> & {
+  readonly entry: SlotEntry;
+  /** Defaults to the names of its files. */
+  readonly summary?: string | undefined;
+};
+
+export function SlotRow({ entry: { slot, files, refused, reasons }, summary, ...row }: SlotRowProps) {
+  const { language } = usePageContext();
+  return (
+    <ChecklistRow
+      {...row}
+      id={slot}
+      title={slots[slot][language]}
+      summary={summary ?? files.map(({ name }) => name).join(", ")}
+      isBrief={[files, refused, reasons].every((list) => list.length === 0)}
+    />
+  );
+}
+
+type RowGroupProps = {
+  readonly title: string;
+  readonly entries: readonly SlotEntry[];
+  readonly children?: Child;
+};
+
+/** Folds the rows of documents that the dossier can do without. */
+export function RowGroup({ title, entries, children }: RowGroupProps) {
+  const { language } = usePageContext();
+  return entries.length === 0 ? null : (
+    <div class="need">
+      <details>
+        <summary>
+          <strong>{title}</strong>{" "}
+          <span class="facts">{entries.map(({ slot }) => slots[slot][language]).join(" · ")}</span>
+        </summary>
+        {children}
+      </details>
+    </div>
+  );
+}

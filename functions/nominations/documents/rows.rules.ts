@@ -1,0 +1,20 @@
+import type { Slot } from "#schemas/catalogue/documents/slots.ts";
+import type { DossierFile } from "#schemas/files/dossier.ts";
+import type { ChecklistEntryState, SlotEntry } from "../dossier/checklist.rules.ts";
+import type { UploadStatus } from "./files.rules.ts";
+
+/**
+ * The state of a row of the checklist. `checking`: a file for it is being checked. `unjudged`: it is there, but a vote
+ * returned the dossier for a reason that may concern it.
+ */
+export type RowState = ChecklistEntryState | "checking" | "unjudged";
+
+export const getSlotRowState = ({ slot, state }: SlotEntry, { pending }: UploadStatus): RowState =>
+  pending.some((upload) => upload.slot === slot) ? "checking" : state;
+
+/** Returns the slot that the query names, by itself or by one of its files. Its row is then unfolded. */
+export function findOpenSlot(query: URLSearchParams, entries: readonly SlotEntry[]): Slot | undefined {
+  const named = query.get("open") ?? query.get("replace") ?? query.get("sent");
+  const isNamed = ({ id }: DossierFile) => id === named;
+  return entries.find(({ slot, files }) => slot === named || files.some(isNamed))?.slot;
+}
