@@ -73,6 +73,7 @@ export const deskMessages = defineMessages({
     noCluster: "Chưa có cụm thi đua: hãy xếp cụm",
     moreObjections: "Còn ý kiến khác chưa trả lời.",
     objections: "Vướng vì có ý kiến phản đối chờ trả lời",
+    refusals: "Vướng vì đề nghị không khen thưởng",
     objected: (day: string, count: number) => (count === 1 ? `từ ${day}` : `từ ${day}, ${count} ý kiến`),
     waiting: {
       unreached: (names: string) => `Thư chưa tới: ${names}`,
@@ -184,6 +185,7 @@ export const deskMessages = defineMessages({
     noCluster: "Not in a cluster yet: please assign one",
     moreObjections: "More objections await an answer.",
     objections: "Stalled by an unanswered objection",
+    refusals: "Stalled by a proposed refusal",
     objected: (day: string, count: number) => (count === 1 ? `since ${day}` : `since ${day}, ${count} of them`),
     waiting: {
       unreached: (names: string) => `No mail has reached ${names}`,

@@ -26,6 +26,7 @@ import { OperationNotices, type OperationWarnings } from "./alerts/operation.pag
 import { FilterForm } from "./desk-filter.page.tsx";
 import { deskUrl, isFiltered } from "./desk-filter.rules.ts";
 import { deskMessages } from "./desk.messages.ts";
+import { CauseLine } from "./holders/cause.page.tsx";
 import { countHoldersToRemind } from "./holders/holder-reminder.rules.ts";
 import { type HolderListProps, HolderRows } from "./holders/holder-rows.page.tsx";
 import { OpenedHolder, type OpenedQueue } from "./holders/holder.page.tsx";
@@ -40,7 +41,7 @@ export type DeskNotice = (typeof deskNotices)[number];
 
 type Props = HolderListProps & {
   /** Set if one holder's row is opened. */
-  readonly queue: OpenedQueue | undefined;
+  readonly queue?: OpenedQueue;
   /** Whether every nomination is named, in place of the piles and the holders' rows. */
   readonly isNamed: boolean;
   /** All of the board's counters, whatever the filter. */
@@ -149,7 +150,21 @@ function OpenNominations(props: Props) {
   if (props.rows.length === 0)
     return <p class="empty">{isFiltered(props.filter) ? messages.noMatches : messages.none}</p>;
   if (props.isNamed) return <NamedDossiers {...props} />;
-  return <HolderRows {...props} hasObjections={props.objections.items.length > 0} />;
+
+  const refused = props.dossiers.filter(({ cause }) => cause?.kind === "refusal");
+  return (
+    <>
+      <HolderRows {...props} hasOtherStalls={props.objections.items.length + refused.length > 0} />
+      {refused.length > 0 && (
+        <Fold title={messages.refusals} open>
+          {refused.map(
+            ({ nomination, row, cause }) =>
+              cause && <CauseLine cause={cause} row={row} nominations={[nomination]} isPrimary={false} />,
+          )}
+        </Fold>
+      )}
+    </>
+  );
 }
 
 function ActionNotice({ notice, bulkResult }: Props & { readonly notice: DeskNotice }) {

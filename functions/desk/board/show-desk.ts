@@ -5,6 +5,7 @@ import { findUnreachedRecipients } from "#functions/platform/mails/unreached.rul
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import { htmlReply, type Reply, seeOther } from "#functions/platform/reply.ts";
+import type { Page } from "#functions/ports/paging.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { listLateWork } from "#functions/who-may-act/asked/task.rules.ts";
 import { loadJudge } from "#functions/who-may-act/own-case.ts";
@@ -13,18 +14,20 @@ import { loadEscalatedWork } from "#functions/work/records/load-escalated.ts";
 import { listSessionsInScope, loadHeldCounts } from "#functions/work/stalls/load-held-counts.ts";
 import { loadRemindersFromQuery } from "#functions/work/stalls/reminded-today.ts";
 import type { Decision } from "#schemas/decision.ts";
+import type { Objection } from "#schemas/nominations/objection.ts";
 import type { OpenCount } from "#schemas/nominations/stage.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import type { Season } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { isProvincial } from "#schemas/rules/provincial.rules.ts";
-import { isOwnDeskCase } from "#schemas/rules/registry/own-case.rules.ts";
+import { isOwnDeskCase, type Judge } from "#schemas/rules/registry/own-case.rules.ts";
 import { toLocalDate, addSeconds } from "#schemas/values/dates.ts";
 import { seatKey } from "#schemas/work/obligation.ts";
+import type { OperationWarnings } from "./alerts/operation.page.tsx";
 import { isFiltered, parseDeskFilter } from "./desk-filter.rules.ts";
 import { DeskPage, type DeskNotice, deskNotices } from "./desk.page.tsx";
 import { getBoardScope } from "./desk.rules.ts";
-import { loadAllHolders, loadOneHolder } from "./holders/load-board.ts";
+import { type Board, type BoardFacts, loadAllHolders, loadOneHolder } from "./holders/load-board.ts";
 import { namesWholeBoard } from "./named/named-dossiers.rules.ts";
 
 const decisionsPerPage = 25;
@@ -47,129 +50,194 @@ const dependencies = [
   providers.taskSources,
 ];
 
+type DeskDeps = DepsFrom<typeof dependencies>;
+type ShownBoard = Board & { readonly isNamed: boolean };
+type Lists = Awaited<ReturnType<typeof loadLists>>;
+
 /** Shows the open nominations by name if they are few and else by holder, or with `holder` the nominations of one. */
-export async function showDesk(
-  deps: DepsFrom<typeof dependencies>,
-  { pageContext, query, viewer }: SignedInRequest,
-): Promise<Reply> {
-  const filter = parseDeskFilter(query);
-  const opened = query.get("holder") ?? undefined;
-  const cursorOf = (parameter: string) => query.get(parameter) ?? undefined;
-  const now = deps.clock.now();
-  const scope = getBoardScope(pageContext);
-  const showsOverview = opened === undefined && !isFiltered(filter);
-  const [allCounts, stalls, nationalSeasons, sessions, decisionPage, seats, mails, failed, delayed, ...others] =
-    await Promise.all([
-      deps.nominations.countOpen(),
-      opened === undefined ? deps.stalls.listBySeverity(maxStalled, cursorOf("stalled")) : undefined,
-      deps.registry.listSeasons(),
-      listSessionsInScope(deps, scope),
-      showsOverview ? deps.decisions.listUnfinishedPage(decisionsPerPage, cursorOf("decisions")) : undefined,
-      deps.registry.listNonOfficerSeats(toLocalDate(now)),
-      deps.mailRecords.listLatestUndelivered(now),
-      deps.mailRecords.listFailed(cursorOf("failed")),
-      deps.mailRecords.listDelayed(now, cursorOf("delayed")),
-      showsOverview ? deps.taskSources.listOpenObjections(cursorOf("objections")) : { items: [] },
-      showsOverview ? deps.stalls.listEscalations() : [],
-      loadRemindersFromQuery(deps, query),
-      deps.stalls.listAwaitedApprovals(),
-    ]);
-  const [objections, escalations, remindedBefore, approvals] = others;
-  const { undelivered, isCut: areMailsCut } = mails;
-  const listedDecisions = decisionPage?.items ?? [];
-  const [counts, ownSeasons] = await Promise.all([
-    loadHeldCounts(deps, allCounts, { sessions, decisions: listedDecisions }, scope),
-    scope === "national" ? [] : loadProvincialSeasons(deps, allCounts),
-  ]);
-  const seasons = [...ownSeasons, ...nationalSeasons];
-  const decisions = [...new Set([...listedDecisions, ...counts.flatMap(({ decision }) => decision ?? [])])];
-  const surroundings = {
-    seasons,
-    sessions,
-    decisions,
-    counts: allCounts,
-    seats,
-    undelivered,
-    areMailsCut,
-    withReminders: true,
-  };
-  const context = {
-    language: pageContext.language,
-    isAdministrator: findViewerSeat(viewer, ["administrator"]) !== undefined,
-    judge: await loadJudge(deps, viewer),
-    approvals,
-    hasDesk: seats.some(({ role }) => role === "desk"),
-    returnTo: pageContext.path,
-    now,
-  };
-  const facts = { counts, filter, scope, surroundings, context };
-  const [{ rows, dossiers, queue }, otherWork, objected, operation, recipients] = await Promise.all([
-    opened === undefined
-      ? loadAllHolders(deps, facts, stalls?.items ?? [])
-      : loadOneHolder(deps, facts, opened, cursorOf("after")),
-    loadEscalatedWork(
-      deps,
-      escalations.filter(({ isListed }) => isListed),
-      surroundings,
-    ),
-    loadObjectionWork(deps, objections.items, context.judge),
-    // Here they join the rows' batch read.
-    deps.operation.load(),
-    deps.registry.findPeople([...new Set(failed.items.map(({ personId }) => personId))]),
+export async function showDesk(deps: DeskDeps, request: SignedInRequest): Promise<Reply> {
+  const { pageContext, query } = request;
+  const [lists, remindedBefore] = await Promise.all([loadLists(deps, request), loadRemindersFromQuery(deps, query)]);
+  const facts = await loadBoardFacts(deps, request, lists);
+  const { counts, filter, surroundings, context } = facts;
+  const { now } = context;
+
+  const lateEscalations = lists.escalations.filter(({ isListed }) => isListed);
+  // All of these share their batch reads.
+  const [board, otherWork, objections, warnings] = await Promise.all([
+    loadBoard(deps, query, facts, lists),
+    loadEscalatedWork(deps, lateEscalations, surroundings),
+    loadAnswerableObjections(deps, lists.objections.items, context.judge),
+    loadWarnings(deps, lists, now),
   ]);
   // `name` may also be a nominee's, whom the search finds.
-  if (rows.length === 0 && filter.name.trim() !== "")
+  if (board.rows.length === 0 && filter.name.trim() !== "")
     return seeOther(`${routes.search()}?${new URLSearchParams({ q: filter.name }).toString()}`);
-  const ownIds = objected.flatMap(({ decides, subject }) =>
-    decides && isOwnDeskCase(decides, context.judge) ? subject.id : [],
-  );
-  const signers = seats.filter((seat) => seatKey(seat) === seatKey(signingSeat)).map(({ personId }) => personId);
-  const listUnreachedSigners = ({ id }: Decision) =>
-    findUnreachedRecipients(undelivered.get(id) ?? [], now)
-      .filter(({ personId }) => signers.includes(personId))
-      .map(({ name }) => name);
-  const isRecent = ({ at }: { readonly at: Instant }) => at > addSeconds(now, -failedMailDays * 86_400);
-  const hasAllStalls = stalls?.next === undefined && !query.has("stalled");
-  const isNamed = !queue && hasAllStalls && namesWholeBoard(dossiers, rows);
-  const namedIds = dossiers
-    .filter(({ cause }) => isNamed && cause?.kind === "objection")
-    .map(({ nomination }) => nomination.id);
-  const hiddenIds = new Set([...ownIds, ...namedIds]);
 
+  const decisions = lists.decisions.items;
   return htmlReply(pageContext, DeskPage, {
+    ...board,
     now,
-    rows,
-    dossiers,
-    isNamed,
-    queue,
     counts,
-    nextStalls: stalls?.next,
-    lateWork: listLateWork(otherWork, now),
     filter,
-    seasons,
-    sessions,
-    decisions: listedDecisions,
-    nextDecisions: decisionPage?.next,
-    objections: { ...objections, items: objections.items.filter(({ nominationId }) => !hiddenIds.has(nominationId)) },
-    unreached: new Map(listedDecisions.map((decision) => [decision.id, listUnreachedSigners(decision)])),
-    warnings: {
-      ...operation,
-      undelivered: [...undelivered.values()].flat().filter(isRecent),
-      failuresCursor: query.get("failures"),
-      failed: failed.items.every(isRecent) ? failed : { items: failed.items.filter(isRecent) },
-      delayed,
-      recipients,
-    },
+    seasons: surroundings.seasons,
+    sessions: lists.sessions,
+    nextStalls: lists.stalls.next,
+    lateWork: listLateWork(otherWork, now),
+    decisions,
+    nextDecisions: lists.decisions.next,
+    objections: { ...lists.objections, items: objections.filter((one) => !isNamedOnBoard(one, board)) },
+    unreached: new Map(decisions.map((decision) => [decision.id, listUnreachedSigners(decision, lists, now)])),
+    warnings: { ...warnings, failuresCursor: query.get("failures") },
     notice: parseNotice(query.get("said")),
     remindedBefore,
     bulkResult: { done: parseCount(query.get("done")), left: parseCount(query.get("left")) },
   });
 }
 
-async function loadProvincialSeasons(
-  { registry }: DepsFrom<typeof dependencies>,
-  counts: readonly OpenCount[],
-): Promise<Season[]> {
+/** Loads the lists that depend on no other. Only the unfiltered board has decisions, objections and other late work. */
+async function loadLists(deps: DeskDeps, { pageContext, query }: SignedInRequest) {
+  const now = deps.clock.now();
+  const cursorOf = (parameter: string) => query.get(parameter) ?? undefined;
+  const isOpened = query.has("holder");
+  const showsOverview = !isOpened && !isFiltered(parseDeskFilter(query));
+  const none: Page<never> = { items: [] };
+
+  const [[counts, stalls, seasons, sessions, seats, approvals], [mails, failed, delayed], overview] = await Promise.all(
+    [
+      Promise.all([
+        deps.nominations.countOpen(),
+        isOpened ? none : deps.stalls.listBySeverity(maxStalled, cursorOf("stalled")),
+        deps.registry.listSeasons(),
+        listSessionsInScope(deps, getBoardScope(pageContext)),
+        deps.registry.listNonOfficerSeats(toLocalDate(now)),
+        deps.stalls.listAwaitedApprovals(),
+      ]),
+      Promise.all([
+        deps.mailRecords.listLatestUndelivered(now),
+        deps.mailRecords.listFailed(cursorOf("failed")),
+        deps.mailRecords.listDelayed(now, cursorOf("delayed")),
+      ]),
+      Promise.all([
+        showsOverview ? deps.decisions.listUnfinishedPage(decisionsPerPage, cursorOf("decisions")) : none,
+        showsOverview ? deps.taskSources.listOpenObjections(cursorOf("objections")) : none,
+        showsOverview ? deps.stalls.listEscalations() : [],
+      ]),
+    ],
+  );
+  const [decisions, objections, escalations] = overview;
+  return {
+    counts,
+    stalls,
+    seasons,
+    sessions,
+    seats,
+    approvals,
+    mails,
+    failed,
+    delayed,
+    decisions,
+    objections,
+    escalations,
+  };
+}
+
+async function loadBoardFacts(
+  deps: DeskDeps,
+  { pageContext, query, viewer }: SignedInRequest,
+  lists: Lists,
+): Promise<BoardFacts> {
+  const { sessions, seats, approvals, mails } = lists;
+  const scope = getBoardScope(pageContext);
+  const [counts, ownSeasons, judge] = await Promise.all([
+    loadHeldCounts(deps, lists.counts, { sessions, decisions: lists.decisions.items }, scope),
+    scope === "national" ? [] : loadProvincialSeasons(deps, lists.counts),
+    loadJudge(deps, viewer),
+  ]);
+
+  const surroundings = {
+    seasons: [...ownSeasons, ...lists.seasons],
+    sessions,
+    decisions: [...new Set([...lists.decisions.items, ...counts.flatMap(({ decision }) => decision ?? [])])],
+    counts: lists.counts,
+    seats,
+    undelivered: mails.undelivered,
+    areMailsCut: mails.isCut,
+    withReminders: true,
+  };
+  const context = {
+    language: pageContext.language,
+    isAdministrator: findViewerSeat(viewer, ["administrator"]) !== undefined,
+    judge,
+    approvals,
+    hasDesk: seats.some(({ role }) => role === "desk"),
+    returnTo: pageContext.path,
+    now: deps.clock.now(),
+  };
+  return { counts, filter: parseDeskFilter(query), scope, surroundings, context };
+}
+
+async function loadBoard(
+  deps: DeskDeps,
+  query: URLSearchParams,
+  facts: BoardFacts,
+  { stalls, escalations }: Lists,
+): Promise<ShownBoard> {
+  const opened = query.get("holder");
+  if (opened !== null)
+    return { ...(await loadOneHolder(deps, facts, opened, query.get("after") ?? undefined)), isNamed: false };
+
+  const escalatedIds = escalations.filter(({ type }) => type === "dossier").map(({ id }) => id);
+  const board = await loadAllHolders(deps, facts, stalls.items, escalatedIds);
+  const hasAllStalls = stalls.next === undefined && !query.has("stalled");
+  return { ...board, isNamed: hasAllStalls && namesWholeBoard(board.dossiers, board.rows) };
+}
+
+/** Leaves out the objections in the viewer's own case. */
+async function loadAnswerableObjections(
+  deps: DeskDeps,
+  open: readonly Objection[],
+  judge: Judge,
+): Promise<Objection[]> {
+  const work = await loadObjectionWork(deps, open, judge);
+  const ownIds = work.flatMap(({ decides, subject }) => (decides && isOwnDeskCase(decides, judge) ? subject.id : []));
+  return open.filter(({ nominationId }) => !ownIds.includes(nominationId));
+}
+
+function isNamedOnBoard({ nominationId }: Objection, { isNamed, dossiers }: ShownBoard): boolean {
+  return (
+    isNamed && dossiers.some(({ nomination, cause }) => nomination.id === nominationId && cause?.kind === "objection")
+  );
+}
+
+async function loadWarnings(
+  deps: DeskDeps,
+  { mails, failed, delayed }: Lists,
+  now: Instant,
+): Promise<OperationWarnings> {
+  const [operation, recipients] = await Promise.all([
+    deps.operation.load(),
+    deps.registry.findPeople([...new Set(failed.items.map(({ personId }) => personId))]),
+  ]);
+
+  const isRecent = ({ at }: { readonly at: Instant }) => at > addSeconds(now, -failedMailDays * 86_400);
+  return {
+    ...operation,
+    undelivered: [...mails.undelivered.values()].flat().filter(isRecent),
+    failed: failed.items.every(isRecent) ? failed : { items: failed.items.filter(isRecent) },
+    delayed,
+    recipients,
+  };
+}
+
+function listUnreachedSigners({ id }: Decision, { seats, mails }: Lists, now: Instant): string[] {
+  const signers = seats.filter((seat) => seatKey(seat) === seatKey(signingSeat)).map(({ personId }) => personId);
+  return findUnreachedRecipients(mails.undelivered.get(id) ?? [], now)
+    .filter(({ personId }) => signers.includes(personId))
+    .map(({ name }) => name);
+}
+
+async function loadProvincialSeasons({ registry }: DeskDeps, counts: readonly OpenCount[]): Promise<Season[]> {
   const ids = new Set(counts.filter(isProvincial).map(({ seasonId }) => seasonId));
   const seasons = await Promise.all([...ids].map((id) => registry.findSeason(id)));
   return seasons.filter((season) => season !== undefined);

@@ -128,8 +128,10 @@ function listSeatCauses(holder: Holder, context: CauseContext): Cause[] {
   const { language, now } = context;
   const { seat, people, unreached } = holder;
   const [first] = unreached;
-  const kind = seat && people.length === 0 ? "vacant" : first ? "unreached" : undefined;
-  if (!kind) return [];
+  const isVacant = seat !== undefined && people.length === 0;
+  if (!isVacant && !first) return [];
+
+  const kind = isVacant ? "vacant" : "unreached";
   const handOvers = offerReassignment(holder.key, selectReassignable(holder.counts, context), false);
   return [
     {

@@ -31,13 +31,13 @@ export type HolderListProps = {
 const maxUnfoldedRows = 8;
 
 /** Renders the holders that are late or obstructed, worst first, and folds the others. */
-export function HolderRows(props: HolderListProps & { readonly hasObjections: boolean }) {
+export function HolderRows(props: HolderListProps & { readonly hasOtherStalls: boolean }) {
   const { language } = usePageContext();
   const messages = deskMessages[language].holders;
   const stalled = props.rows.filter(needsAttention);
   const folded = stalled.slice(maxUnfoldedRows);
   const countLate = (rows: readonly HolderRow[]) => sum(rows.map((row) => row.late));
-  const nothingStalled = props.hasObjections ? messages.noneLate : messages.allClear;
+  const nothingStalled = props.hasOtherStalls ? messages.noneLate : messages.allClear;
 
   return (
     <section aria-labelledby="stalled">

@@ -45,17 +45,24 @@ export type Board = {
 };
 
 /** Loads the rows of all holders. The counters give their figures, and `stalls` some of their causes. */
-export async function loadAllHolders(deps: BoardDeps, facts: BoardFacts, stalls: readonly Stall[]): Promise<Board> {
+export async function loadAllHolders(
+  deps: BoardDeps,
+  facts: BoardFacts,
+  stalls: readonly Stall[],
+  escalatedIds: readonly string[],
+): Promise<Board> {
   const { counts, filter, scope, surroundings, context } = facts;
   const lateDecisions = new Set(counts.flatMap(({ isLate, decision }) => (isLate && decision ? [decision] : [])));
   const awardeeIds = [...lateDecisions]
     .slice(0, maxLateDecisions)
     .flatMap(({ awardees }) => awardees[0]?.nominationId ?? []);
-  const [counted, recorded, allianceIds, earliest] = await Promise.all([
+  const [counted, recorded, allianceIds, earliest, escalated] = await Promise.all([
     loadHolders(deps, counts, surroundings, context.language),
     loadRecordedRows(deps, stalls, awardeeIds, surroundings),
     findAllianceIds(deps, facts),
     listEarliest(deps, counts),
+    // The sweep points to each late refusal, which no counter tells from another hold.
+    deps.nominations.findMany([...new Set(escalatedIds)]),
   ]);
 
   const stalled = selectStalled(recorded).filter(
@@ -78,7 +85,8 @@ export async function loadAllHolders(deps: BoardDeps, facts: BoardFacts, stalls:
     context,
   );
 
-  const listed = selectShown(earliest, facts, isShown);
+  const known = new Map([...earliest, ...escalated].map((nomination) => [nomination.id, nomination]));
+  const listed = selectShown([...known.values()], facts, isShown);
   const namingFacts = { ...toHolderFacts(facts), undelivered: surroundings.undelivered };
   return { rows, dossiers: nameDossiers(rows, listed, namingFacts, context) };
 }

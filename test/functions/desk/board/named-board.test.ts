@@ -128,6 +128,14 @@ describe("the board", () => {
     for (const title of ["Tạm dừng: 1 nơi, 1 hồ sơ", "Đúng hạn: 1 nơi, 25 hồ sơ"]) expect(board.text).toContain(title);
   });
 
+  it("names a late refusal when it is large", async () => {
+    await storeMany(25);
+    await deps.waitAt(26, "appraisal", { refusal });
+    const { text } = await openBoard();
+    expect(text).toMatch(/Vướng vì đề nghị không khen thưởng.*HTX Số 26/su);
+    expect(text).not.toContain("hay vướng mắc");
+  });
+
   it.each(["", "holder=reviewer@lm-kon-tum"])("offers no reminder to an address that bounced (%s)", async (query) => {
     await deps.waitAt(1, "province-review", { due: "2022-10-07T16:59:59.999Z", since: "2022-09-30T03:00:00.000Z" });
     expect((await openBoard(query)).querySelector('[value="remind"]')).not.toBeNull();
