@@ -7,6 +7,7 @@ import type { UploadStatus } from "#functions/nominations/documents/files.rules.
 import { getSlotRowState, type RowState } from "#functions/nominations/documents/rows.rules.ts";
 import { findDossierGaps, isOpenPoint, type SlotEntry } from "#functions/nominations/dossier/checklist.rules.ts";
 import { listReturnRequests } from "#functions/nominations/dossier/return.rules.ts";
+import { willBeSubmitted } from "#functions/nominations/submit/timely-attempt.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import type { NominationView } from "../status.rules.ts";
 
@@ -109,8 +110,9 @@ export function countReadyRows(view: DraftView, { listed }: DraftRows): { ready:
 }
 
 /** Whether a returned dossier can go back without the final check, which would have nothing to warn of. */
-const isReadyToResubmit = ({ nomination, checklist, facts, files, uploadStatus }: DraftView): boolean =>
+const isReadyToResubmit = ({ nomination, checklist, facts, files, uploadStatus, press }: DraftView): boolean =>
   nomination.state === "returned" &&
+  !willBeSubmitted(press?.status) &&
   uploadStatus.pending.length === 0 &&
   findDossierGaps(checklist).length === 0 &&
   listOpenFacts(facts, files).length === 0 &&

@@ -114,6 +114,7 @@ function DraftChecklist(props: Props) {
   const { nomination, checklist, uploadStatus } = props;
   const rows = planDraftRows(props);
   const isDraft = nomination.state === "draft";
+  const isBeingResubmitted = !isDraft && willBeSubmitted(props.press?.status);
   const hasReply = rows.listed.some(({ kind }) => kind === "reply");
   const hasMoreToRead = isDraft && (!hasOnlyMeritLine(nomination) || nomination.scoreSheet !== undefined);
 
@@ -137,12 +138,14 @@ function DraftChecklist(props: Props) {
           </div>
         )}
       </div>
-      <SubmitPanel
-        {...props}
-        count={countReadyRows(props, rows)}
-        hasForm={isDraft ? !uploadStatus.refresh : hasReply}
-        isNext={isComplete && !isBlocked && !next}
-      />
+      {!isBeingResubmitted && (
+        <SubmitPanel
+          {...props}
+          count={countReadyRows(props, rows)}
+          hasForm={isDraft ? !uploadStatus.refresh : hasReply}
+          isNext={isComplete && !isBlocked && !next}
+        />
+      )}
     </div>
   );
 }

@@ -10,6 +10,7 @@ import { printReturnNotice } from "#functions/nominations/letters/print-return-n
 import { recordAnswerAndResume } from "#functions/nominations/lifecycle/answer-stage.ts";
 import { buildDossierVersion } from "#functions/nominations/submit/dossier-version.rules.ts";
 import { submitNomination } from "#functions/nominations/submit/submit-nomination.ts";
+import { submitMessages } from "#functions/nominations/submit/submit.messages.ts";
 import { buildExportedHistory } from "#functions/reports/export/history.rules.ts";
 import { collectFiles } from "#functions/tracking/draft/collect-files.ts";
 import { handleQuestionsPage } from "#functions/tracking/questions/handle-questions-page.ts";
@@ -294,6 +295,17 @@ describe("a resubmission that waits for a scan", () => {
     await deps.resubmit();
     return deps;
   }
+
+  it.each(["show", "files"] as const)(
+    "says on the page %s that it will be sent, and is not offered again",
+    async (name) => {
+      const { text, html } = await (await pressDuringScan()).ask(name);
+      const buttons = parse(html).querySelectorAll("main .button, main button");
+      expect(text).toContain(submitMessages.vi.press.waiting);
+      expect(buttons.map((button) => button.textContent).join()).not.toMatch(/nộp lại/iu);
+      expect(text).not.toMatch(/chưa nộp lại|được trả lại để bổ sung/iu);
+    },
+  );
 
   it("is named in the desk's trace", async () => {
     const deps = await pressDuringScan();
