@@ -25,9 +25,10 @@ export function watchErrors(world: World) {
       world.fail("no failed workflow", `${name.split("-")[0]} ${status}`, `${name} ended ${status}`);
     }
     for (const line of readNewLines().split("\n")) {
-      if (!line.includes("ERROR")) continue;
+      if (!line.includes("ERROR") || world.cutOffs.isAboutDeadRequest(line)) continue;
       const { name, level, text }: Record<"name" | "level" | "text", string> = JSON.parse(line);
-      if (level === "ERROR") world.fail("no logged error", name, `${name}: ${text.slice(0, 900)}`);
+      if (level === "ERROR")
+        world.fail("no logged error", name, `${name}: ${text.slice(0, 900)}`);
     }
   };
 }

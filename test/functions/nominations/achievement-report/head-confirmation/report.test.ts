@@ -1,3 +1,4 @@
+import { parse } from "node-html-parser";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 // @module-tag full
 import { inspectFile } from "#functions/adapters/inspection/inspect-file.ts";
@@ -15,6 +16,7 @@ import type { Organisation } from "#schemas/registry/registry.ts";
 import { aDraft, anAcceptedFile } from "#test/support/a-nomination.ts";
 import { aSignedInRequest, linkRequestBuilder } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
+import { cutOff, listQueuedRecipients } from "#test/support/cut-off.ts";
 import { deskFixture } from "#test/support/desk-fixture.ts";
 import { filesInMemory } from "#test/support/officer-fixture.ts";
 import { parsePage } from "#test/support/page-reader.ts";
@@ -318,17 +320,17 @@ describe("the report and the letter of a unit", () => {
       events: [],
       dossier: buildDossierVersion(sent, deps.hasher),
     });
-    const next = async () => (await callPage(showDossier)).links.find(({ text }) => text === "Làm tiếp");
-    expect((await next())?.href).toBe(`${nominationPath}/details`);
+    const next = async () => parse((await callPage(collectFiles)).html).querySelector(".button.primary");
+    expect((await next())?.getAttribute("href")).toBe(`${nominationPath}/details`);
     expect((await callPage(describeNomination)).statuses.join()).toContain("Chưa nêu cách làm.");
     deps.setNow("2022-10-11T03:00:00.000Z");
     await callPage(describeNomination, { methods: "Tưới nhỏ giọt cho 12 ha." });
-    expect((await next())?.href).toBe(`${nominationPath}/report`);
+    expect((await next())?.getAttribute("href")).toBe(`${nominationPath}/report`);
     await callPage(manageReportConfirmation, {
       who: "me",
       seen: readSeenField(await callPage(manageReportConfirmation)),
     });
-    expect((await next())?.href).toBe(`${nominationPath}/files#minutes`);
+    expect((await next())?.getAttribute("for")).toBe("minutes-file");
   });
 
   it("cannot be confirmed by the requester posing as the head, or by a replaced head", async () => {
@@ -364,5 +366,27 @@ describe("the report and the letter of a unit", () => {
     await expect(callPage(manageReportConfirmation, undefined, { who: "lan" })).rejects.toMatchObject({
       name: "NotFound",
     });
+  });
+});
+
+describe("a request that dies after its save", () => {
+  beforeEach(() => callPage(describeNomination, answers));
+
+  it("has queued the request to the head", async () => {
+    const options = { method: "POST", params: { id }, form: new URLSearchParams(director) } as const;
+    const request = aSignedInRequest(signedInAs("hoa"), options);
+    await cutOff(deps, "nominations.save", (dying) => manageReportConfirmation(dying, request));
+    expect(await listQueuedRecipients("report-asked")).toEqual([expect.stringMatching(/^head-/)]);
+  });
+
+  it.each([
+    ["report-confirmed", { consent: "yes" }],
+    ["facts-answered", { answer: "return", reason: "Sai doanh thu" }],
+  ] as const)("has queued the officer's email %s", async (kind, fields) => {
+    await callPage(manageReportConfirmation, director);
+    const [token = ""] = tokens();
+    const request = reportLinkRequest(token, { ...fields, seen: readSeenField(await openLink(token)) });
+    await cutOff(deps, "nominations.save", (dying) => confirmReport(dying, request));
+    expect(await listQueuedRecipients(kind)).toEqual(["hoa"]);
   });
 });
