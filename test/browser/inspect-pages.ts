@@ -33,6 +33,8 @@ export const mainPages = new Set([
 export const largeTextPages = new Set([
   "files",
   "files-returned",
+  "many-papers",
+  "show-written",
   "show-draft",
   "show-returned",
   "submit",
