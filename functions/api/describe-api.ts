@@ -2,11 +2,13 @@ import * as z from "zod";
 import { ApiProblem } from "#functions/serving/http/problem-details.ts";
 import { WebhookPayload } from "#schemas/messaging/webhook.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { type Operation, defineOperation } from "./operation.ts";
+import { examples, webhookExample } from "./examples.ts";
+import { toJsonSchema } from "./json-schema.ts";
+import { defineOperation, maxBodyBytes, type OperationDescription } from "./operation.ts";
 
 type DescribeApiOptions = {
   /** Returns all API operations, including this one. */
-  readonly operations: () => readonly Operation[];
+  readonly operations: () => readonly OperationDescription[];
   /** Name of the session cookie. */
   readonly cookie: string;
 };
@@ -24,27 +26,44 @@ export const describeApi = ({ operations, cookie }: DescribeApiOptions) =>
     for: "everyone",
     cacheSeconds: 300,
     params: z.strictObject({}),
-    answer: z.looseObject({ openapi: z.string() }),
+    answer: z.looseObject({ openapi: z.string().describe("The version of the OpenAPI specification") }),
     act: () => Promise.resolve(buildOpenApiDocument(operations(), cookie)),
   });
 
+const introduction = `Submits and traces nominations for the awards of the Vietnam Cooperative Alliance.
+
+A person makes an API key at \`${routes.apiKeys()}\`. It reads what she may read, and an officer’s key may also submit. A session cookie only reads.
+
+To submit, create a draft, set its merit line and upload its papers. Then read it until nothing is being checked, and submit the version that you read. Every request may be repeated. A body is JSON of at most ${maxBodyBytes} bytes. Every error is a problem document. Ignore unknown fields and codes in an answer, because a release may add some.
+
+The API leaves out provincial and State awards, downloading a dossier’s files, and every review, vote and signature. These stay on the pages too: questions about namesakes, points on a scoring scale, typed reports, earlier awards, removing a file, withdrawal, and writing for another unit. So do the warnings about doubtful figures and about flags that are already given.
+
+An administrator can register webhooks. None reports a stall, so poll \`/nominations?stalled=yes\`.`;
+
 /** Builds the OpenAPI 3.1 document from the same zod schemas that validate the responses. */
-const buildOpenApiDocument = (operations: readonly Operation[], cookie: string) => ({
+const buildOpenApiDocument = (operations: readonly OperationDescription[], cookie: string) => ({
   openapi: "3.1.0",
   info: {
     title: "Suy Tôn",
     version: "1",
-    description:
-      "A read-only API. Signed-in users authenticate with the website's session cookie and can read the same data as on the website. An administrator can register webhooks that are called when a nomination's status changes.",
+    description: introduction,
   },
   servers: [{ url: routes.api() }],
   paths: buildPaths(operations),
   webhooks: { nominationMoved: nominationMovedWebhook },
   components: {
-    securitySchemes: { session: { type: "apiKey", in: "cookie", name: cookie } },
+    securitySchemes: {
+      key: { type: "http", scheme: "bearer" },
+      session: { type: "apiKey", in: "cookie", name: cookie },
+    },
     schemas: {
       ...Object.fromEntries(
         operations.map((endpoint) => [responseSchemaName(endpoint), toJsonSchema(endpoint.answer)]),
+      ),
+      ...Object.fromEntries(
+        operations.flatMap(({ body, ...endpoint }) =>
+          body ? [[bodySchemaName(endpoint), toJsonSchema(body, "input")]] : [],
+        ),
       ),
       HookCall: toJsonSchema(WebhookPayload),
       Problem: toJsonSchema(ApiProblem),
@@ -64,7 +83,7 @@ const webhookHeaders = {
 const nominationMovedWebhook = {
   post: {
     operationId: "nominationMoved",
-    summary: "Gọi tới địa chỉ của cơ quan khác khi một hồ sơ chuyển bước",
+    summary: "Tells another system that a nomination has moved",
     description:
       "Events are delivered in order, with Standard Webhooks headers. A failed delivery is retried every five minutes until the endpoint returns a 2xx status. Use `webhook-id` to detect duplicates: it is the same for every delivery of an event.",
     // The receiver checks the signature, for which OpenAPI has no security scheme.
@@ -76,12 +95,12 @@ const nominationMovedWebhook = {
       description,
       schema: { type: "string" },
     })),
-    requestBody: { content: { "application/json": { schema: schemaRef("HookCall") } } },
+    requestBody: { content: { "application/json": { schema: schemaRef("HookCall"), example: webhookExample } } },
     responses: { "2XX": { description: "The event was accepted" } },
   },
 };
 
-const buildPaths = (operations: readonly Operation[]) =>
+const buildPaths = (operations: readonly OperationDescription[]) =>
   Object.fromEntries(
     [...new Set(operations.map(({ path }) => path))].map((path) => [
       path,
@@ -93,49 +112,54 @@ const buildPaths = (operations: readonly Operation[]) =>
     ]),
   );
 
-const describeOperation = (endpoint: Operation) => ({
-  operationId: endpoint.name,
-  summary: endpoint.summary.vi,
-  description: endpoint.summary.en,
-  security: endpoint.for === "signed-in" ? [{ session: [] }] : [],
-  parameters: describeParameters(endpoint),
-  responses: {
-    200: {
-      description: "OK",
-      content: { "application/json": { schema: schemaRef(responseSchemaName(endpoint)) } },
-    },
-    default: {
-      description: "Error, in problem details format",
-      content: { "application/problem+json": { schema: schemaRef("Problem") } },
-    },
-  },
-});
+const securityOf = { everyone: [], "signed-in": [{ key: [] }, { session: [] }], "submitting-key": [{ key: [] }] };
 
-const describeParameters = ({ params, path }: Operation) =>
-  Object.entries(params.shape).map(([name, param]) => {
+function describeOperation(endpoint: OperationDescription) {
+  const { name, summary, body } = endpoint;
+  const example = examples[name];
+  const toContent = (schema: string, value: unknown) => ({
+    "application/json": { schema: schemaRef(schema), example: value },
+  });
+  return {
+    operationId: name,
+    summary: summary.en.split(/[.:] /u)[0],
+    description: summary.en,
+    "x-summary-vi": summary.vi,
+    security: securityOf[endpoint.for],
+    parameters: describeParameters(endpoint),
+    ...(body && { requestBody: { required: true, content: toContent(bodySchemaName(endpoint), example?.body) } }),
+    responses: {
+      200: { description: "OK", content: toContent(responseSchemaName(endpoint), example?.answer) },
+      default: {
+        description: "Error, in problem details format",
+        content: { "application/problem+json": { schema: schemaRef("Problem") } },
+      },
+    },
+  };
+}
+
+function describeParameters({ name: operationName, params, path }: OperationDescription) {
+  return Object.entries(params.shape).map(([name, param]) => {
     const inPath = path.includes(`{${name}}`);
     return {
       name,
       in: inPath ? "path" : "query",
+      description: param.description,
       required: inPath || !z.safeParse(param, undefined).success,
       schema: toJsonSchema(param, "input"),
+      example: examples[operationName]?.params?.[name],
     };
   });
+}
 
-const responseSchemaName = ({ name }: Operation) => `${name.charAt(0).toUpperCase()}${name.slice(1)}Answer`;
+function responseSchemaName({ name }: OperationDescription): string {
+  return `${capitalise(name)}Answer`;
+}
 
-/**
- * Converts a zod schema to JSON Schema. Custom checks cannot be converted, so the catalogue's key schemas declare their
- * JSON Schema themselves.
- */
-function toJsonSchema(schema: z.core.$ZodType, io: "input" | "output" = "output") {
-  const { $schema: _dialect, ...rest } = z.toJSONSchema(schema, {
-    io,
-    unrepresentable: "any",
-    // A later release may add a field, which must not break a client that validates.
-    override: ({ jsonSchema }) => {
-      if (jsonSchema.additionalProperties === false) delete jsonSchema.additionalProperties;
-    },
-  });
-  return rest;
+function bodySchemaName({ name }: OperationDescription): string {
+  return `${capitalise(name)}Body`;
+}
+
+function capitalise(name: string): string {
+  return name.charAt(0).toUpperCase() + name.slice(1);
 }

@@ -15,6 +15,7 @@ import { Bilingual, LocalDate } from "#schemas/primitives.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { VoteRegulation } from "#schemas/votes/vote-regulation.ts";
 import { VoteRule } from "#schemas/votes/vote-rule.ts";
+import { describeFields } from "./json-schema.ts";
 import { defineOperation } from "./operation.ts";
 
 /** API operation that returns the award catalogue, with the voting rules in force on a given day. */
@@ -29,7 +30,7 @@ export const listAwards = ({ clock, registry }: Pick<Deps, "clock" | "registry">
     },
     for: "everyone",
     cacheSeconds: 300,
-    params: z.strictObject({ day: LocalDate.optional() }),
+    params: z.strictObject({ day: LocalDate.optional().describe("The day whose voting rules are returned") }),
     answer: AwardsResponse,
     act: async ({ day = toLocalDate(clock.now()) }) => ({
       day,
@@ -76,39 +77,99 @@ const VoteRuleResponse = z.object({
   rounds: z.int().positive(),
   source: z.string(),
   decree: z.string(),
-  /** Describes any part of the rule that has not been checked against the legal text. */
   unconfirmed: z.string().optional(),
 });
 
+const awardTexts = {
+  day: "The day whose rules these are",
+  regulations: "Regulations that the office has entered. They override `voteRule` and `clusterRule`",
+  number: "The regulation's official number",
+  issuer: "The body that issued it",
+  date: "The day of issue",
+  subject: "Its subject line",
+  note: "Where to find its text, or other remarks",
+  bodies: "The voting bodies that it applies to",
+  clusters: "The clusters that it applies to. If absent, all of them",
+  changes: "The parts of the voting rule that it overrides",
+  passingShare: "Set instead of `passing` for a share that is no whole percentage",
+  awards: "The awards of the national Alliance",
+  code: "The identifier that other operations use",
+  for: "The kinds of nominee that may receive it",
+  required: "The papers that a dossier must have",
+  optional: "The papers that a dossier may have",
+  routes: "The stages that a dossier passes, by the kind of season",
+  annual: "The stages in a yearly season",
+  thematic: "The stages in a campaign's season",
+  "ad-hoc": "The stages in a season for single achievements",
+  signedFor: "The body in whose name the decision is signed",
+  once: "Whether a nominee can receive it only once",
+  perCluster: "Whether each cluster has a limited number",
+  voteRule: "The council's voting rule",
+  clusterRule: "The clusters' default voting rule. Only for an award that they vote on",
+  from: "The first day in force",
+  until: "The last day in force",
+  passing: "The agreeing votes that a nominee needs: more than half of the basis, or at least a share of it",
+  percent: "A share in whole percent",
+  parts: "The share's numerator",
+  of: "The share's denominator",
+  quorum: "The share of the members that must vote",
+  returning: "The share of the basis that sends a dossier back",
+  basis: "Whether recused members count among those of whom shares are taken",
+  absent: "Whether a member who does not vote stays in the basis",
+  minBallots: "With fewer ballots nothing is decided, because the outcome would reveal them",
+  rounds: "The rounds that are held before the chair breaks a tie for the last place",
+  ranking: "If set, fewer ballots that do not agree rank higher. Otherwise more that agree do",
+  secondChance:
+    "If set, a nominee is also returned if agreements and returns together would pass it and a place is free. In the council it waits if only silence failed it",
+  ties: "Whether the appraised score separates nominees with equal support",
+  placesByKind: "How a cluster's places are split",
+  alliance: "The places for provincial alliances",
+  cooperative: "The places for all other collectives",
+  womenFirst: "In a tie for the last place, collectives with at least this share of women go first",
+  citation: "The legal source, as documents cite it",
+  source: "Where the rule comes from",
+  decree: "The decree in force",
+  unconfirmed: "What has not been checked against the legal text",
+  papers: "The papers that dossiers consist of",
+  stages: "The stages that routes consist of",
+  kind: "How the stage is answered",
+  workingDays: "The stage's deadline, in working days",
+};
+
 /** Response of `GET /awards`: every award with its documents, approval routes and voting rule on a given day. */
-export const AwardsResponse = z.object({
-  day: LocalDate,
-  /** Manually entered regulations that override the awards' voting rules for the bodies they name. */
-  regulations: z.array(VoteRegulation.omit({ proposal: true, withdrawn: true })),
-  awards: z.array(
-    z.object({
-      code: NationalAwardCodeSchema,
-      name: Bilingual,
-      for: z.array(NomineeKindSchema),
-      required: z.array(SlotSchema),
-      optional: z.array(SlotSchema),
-      routes: z.object({ annual: route, thematic: route, "ad-hoc": route }),
-      signedFor: z.enum(["executive-committee", "chairman"]),
-      once: z.boolean(),
-      perCluster: z.boolean(),
-      voteRule: VoteRuleResponse,
-      /** The default cluster voting rule. Present only for awards that clusters vote on. */
-      clusterRule: VoteRule.optional(),
-    }),
-  ),
-  papers: z.array(z.object({ code: SlotSchema, name: Bilingual })),
-  stages: z.array(
-    z.object({
-      code: NationalStageNameSchema,
-      name: Bilingual,
-      kind: z.enum(["review", "vote", "signature"]),
-      workingDays: z.int().positive(),
-    }),
-  ),
-});
+export const AwardsResponse = describeFields(
+  z.object({
+    day: LocalDate,
+    regulations: z.array(
+      describeFields(VoteRegulation.omit({ proposal: true, withdrawn: true }), {
+        awards: "The codes of the awards that it applies to",
+      }),
+    ),
+    awards: z.array(
+      z.object({
+        code: NationalAwardCodeSchema,
+        name: Bilingual,
+        for: z.array(NomineeKindSchema),
+        required: z.array(SlotSchema),
+        optional: z.array(SlotSchema),
+        routes: z.object({ annual: route, thematic: route, "ad-hoc": route }),
+        signedFor: z.enum(["executive-committee", "chairman"]),
+        once: z.boolean(),
+        perCluster: z.boolean(),
+        voteRule: VoteRuleResponse,
+        clusterRule: VoteRule.optional(),
+      }),
+    ),
+    papers: z.array(z.object({ code: SlotSchema, name: Bilingual })),
+    stages: z.array(
+      z.object({
+        code: NationalStageNameSchema,
+        name: Bilingual,
+        kind: z.enum(["review", "vote", "signature"]),
+        workingDays: z.int().positive(),
+      }),
+    ),
+  }),
+  awardTexts,
+);
 export type AwardsResponse = z.infer<typeof AwardsResponse>;

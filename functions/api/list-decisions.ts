@@ -9,6 +9,7 @@ import { AmendingAct } from "#schemas/nominations/nomination.ts";
 import { LocalDate, Slug } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { formatDecisionNumber, yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
+import { describeFields } from "./json-schema.ts";
 import { defineOperation, UnknownCursor } from "./operation.ts";
 import { readNonEmptyPage } from "./read-non-empty-page.ts";
 
@@ -25,7 +26,10 @@ export const listDecisions = (deps: Pick<Deps, "decisions" | "registry">) =>
       en: "Lists a season’s issued decisions for the desk, newest first. Pass `next` as `after` until it is absent",
     },
     for: "signed-in",
-    params: z.strictObject({ season: Slug, after: z.string().max(2000).optional() }),
+    params: z.strictObject({
+      season: Slug.describe("The id of a season from `/seasons`"),
+      after: z.string().max(2000).optional().describe("The `next` of the previous page"),
+    }),
     answer: DecisionsResponse,
     act: async ({ season, after }, viewer) => {
       if (!findDeskSeat(viewer)) throw new Forbidden("Only the desk may list decisions");
@@ -61,20 +65,34 @@ function toListItem(decision: Decision): z.input<typeof DecisionsResponse>["item
   ];
 }
 
-/** Response of `GET /decisions`. Only an item's `path` checks the signature and gives the legal status. */
-export const DecisionsResponse = z.object({
-  items: z.array(
-    z.object({
-      number: z.string(),
-      date: LocalDate,
-      award: NationalAwardCodeSchema,
-      title: z.string(),
-      /** Set if it amends another decision. */
-      act: AmendingAct.optional(),
-      awardeeCount: z.int().positive(),
-      path: z.string(),
-      page: z.string(),
-    }),
-  ),
-  next: z.string().optional(),
-});
+const decisionTexts = {
+  number: "The decision's official number",
+  date: "The day of issue",
+  award: "The award's code, as in `/awards`",
+  title: "What it decides, in Vietnamese",
+  act: "What it does to an earlier decision, if it amends one",
+  awardeeCount: "How many people or collectives it names",
+  path: "Its path in this API, which checks the signature and gives the legal status",
+  page: "The path of its public page",
+  next: "Pass it as `after` for the next page. Absent on the last page",
+};
+
+/** Response of `GET /decisions`. */
+export const DecisionsResponse = describeFields(
+  z.object({
+    items: z.array(
+      z.object({
+        number: z.string(),
+        date: LocalDate,
+        award: NationalAwardCodeSchema,
+        title: z.string(),
+        act: AmendingAct.optional(),
+        awardeeCount: z.int().positive(),
+        path: z.string(),
+        page: z.string(),
+      }),
+    ),
+    next: z.string().optional(),
+  }),
+  decisionTexts,
+);

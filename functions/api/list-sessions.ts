@@ -16,7 +16,7 @@ export const listSessions = (deps: Pick<Deps, "clock" | "registry" | "sessions">
       en: "Lists the voting sessions visible to the caller, newest season first. Pass `next` as `after` until it is absent: a page can be empty",
     },
     for: "signed-in",
-    params: z.strictObject({ after: z.string().max(2000).optional() }),
+    params: z.strictObject({ after: z.string().max(2000).optional().describe("The `next` of the previous page") }),
     answer: SessionsResponse,
     act: async ({ after }, viewer) => {
       const now = deps.clock.now();

@@ -1,11 +1,29 @@
 import type * as z from "zod";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
+import type { ApiProblem } from "#functions/serving/http/problem-details.ts";
+import type { ApiKey } from "#schemas/auth/api-key.ts";
 import type { Bilingual } from "#schemas/primitives.ts";
 
-type OperationResult =
-  | { readonly outcome: "answered"; readonly answer: unknown }
-  | { readonly outcome: "signed-out" }
-  | { readonly outcome: "bad-parameter"; readonly parameter: string; readonly detail: string };
+/** Who calls. `key` is absent for a session cookie. */
+export type Caller = Viewer & { readonly key?: Pick<ApiKey, "maySubmit"> };
+
+type ProblemFacts = Pick<ApiProblem, "detail" | "page" | "parameter">;
+
+/** An answer that becomes a problem document. */
+export class Refusal {
+  readonly outcome = "refused";
+  readonly status: number;
+  readonly title: ApiProblem["title"];
+  readonly facts: ProblemFacts;
+
+  constructor(status: number, title: ApiProblem["title"], facts: ProblemFacts) {
+    this.status = status;
+    this.title = title;
+    this.facts = facts;
+  }
+}
+
+type OperationResult = Refusal | { readonly outcome: "answered"; readonly answer: unknown };
 
 /** Ignoring such a cursor would repeat a list, or end it early. */
 export class UnknownCursor extends Error {
@@ -13,10 +31,13 @@ export class UnknownCursor extends Error {
   override readonly message = "Expected a `next` that this list returned";
 }
 
-/** The path and query parameters of a request, and a lazy lookup of the caller. */
+export type RequestBody = { readonly contentType: string; readonly bytes: Uint8Array };
+
+/** The path and query parameters of a request, its body, and a lazy lookup of the caller. */
 type OperationInput = {
   readonly params: Readonly<Record<string, unknown>>;
-  readonly viewer: () => Promise<Viewer | undefined>;
+  readonly body?: RequestBody | undefined;
+  readonly viewer: () => Promise<Caller | undefined>;
 };
 
 /** A parameter schema that rejects unknown keys, because ignoring a misspelt filter would return too much. */
@@ -25,9 +46,9 @@ type StrictParams = z.ZodObject<Readonly<Record<string, z.ZodType>>, z.core.$str
 type OperationSpec<Params, Output> = {
   /** The OpenAPI `operationId`. Used only in the OpenAPI document. */
   readonly name: string;
-  readonly method: "GET";
+  readonly method: "GET" | "POST";
   /** Relative to `/api/v1`. Path parameters are written in braces; all others come from the query string. */
-  readonly path: `/${string}`;
+  readonly path: string;
   readonly summary: Bilingual;
   readonly params: Params;
   readonly answer: Output;
@@ -35,61 +56,96 @@ type OperationSpec<Params, Output> = {
   readonly cacheSeconds?: number;
 };
 
+/** What the OpenAPI document says of an operation. */
+export type OperationDescription = OperationSpec<StrictParams, z.ZodType> & {
+  readonly for: "everyone" | "signed-in" | "submitting-key";
+  readonly body?: z.ZodType;
+};
+
 /** One endpoint of the JSON API: its route, schemas, access level and handler. */
-export type Operation = OperationSpec<StrictParams, z.ZodType> & {
-  readonly for: "everyone" | "signed-in";
+export type Operation = OperationDescription & {
   readonly serve: (input: OperationInput) => Promise<OperationResult>;
 };
 
-type OperationHandler<Params extends z.ZodType, Output extends z.ZodType> =
+type Outcome<Output extends z.ZodType> = Promise<Refusal | z.input<Output>>;
+
+type OperationHandler<Params extends z.ZodType, Output extends z.ZodType, Body extends z.ZodType> =
+  | { readonly for: "everyone"; readonly act: (params: z.output<Params>) => Outcome<Output> }
+  | { readonly for: "signed-in"; readonly act: (params: z.output<Params>, viewer: Viewer) => Outcome<Output> }
   | {
-      readonly for: "everyone";
-      readonly act: (params: z.output<Params>) => Promise<z.input<Output>>;
-    }
-  | {
-      readonly for: "signed-in";
-      readonly act: (params: z.output<Params>, viewer: Viewer) => Promise<z.input<Output>>;
+      /** A cookie never writes, so that no other site can make a browser do so. */
+      readonly for: "submitting-key";
+      readonly body: Body;
+      readonly act: (params: z.output<Params>, viewer: Viewer, body: z.output<Body>) => Outcome<Output>;
     };
 
+/** Far more than the longest valid body. Papers go straight to S3. */
+export const maxBodyBytes = 64 * 1024;
+
 /**
- * Defines an API endpoint that checks sign-in, validates its parameters and strips response fields that are not in its
+ * Defines an API endpoint that checks its caller, validates its input and strips response fields that are not in its
  * schema.
  */
-export const defineOperation = <Params extends StrictParams, Output extends z.ZodType>(
-  spec: OperationSpec<Params, Output> & OperationHandler<Params, Output>,
-): Operation => ({
-  ...spec,
-  serve: async ({ params, viewer }) => {
+export function defineOperation<Params extends StrictParams, Output extends z.ZodType, Body extends z.ZodType>(
+  spec: OperationSpec<Params, Output> & OperationHandler<Params, Output, Body>,
+): Operation {
+  async function serve({ params, body, viewer }: OperationInput): Promise<OperationResult> {
     if (spec.for === "everyone") return runOperation(spec, params, spec.act);
+
     const caller = await viewer();
-    if (!caller) return { outcome: "signed-out" };
-    return runOperation(spec, params, (parsed) => spec.act(parsed, caller));
-  },
-});
+    if (!caller) return refuseStranger("Send an API key that has not expired, been revoked or lost its roles");
+    if (spec.for === "signed-in") return runOperation(spec, params, (parsed) => spec.act(parsed, caller));
+
+    if (!caller.key) return refuseStranger("This operation takes an API key, and no cookie");
+    if (!caller.key.maySubmit) return new Refusal(403, "forbidden", { detail: "This key was made for reading only" });
+    const json = parseJsonBody(body);
+    if (json instanceof Refusal) return json;
+    const fields = spec.body.safeParse(json);
+    if (!fields.success) return refuseInput(fields.error);
+    return runOperation(spec, params, (parsed) => spec.act(parsed, caller, fields.data));
+  }
+  return { ...spec, serve };
+}
+
+function refuseStranger(detail: string): Refusal {
+  return new Refusal(401, "signed-out", { detail });
+}
+
+function parseJsonBody(body: RequestBody | undefined): unknown {
+  if (!body || !/^application\/json\s*(;|$)/iu.test(body.contentType))
+    return new Refusal(415, "unsupported-media-type", { detail: "Send the header Content-Type: application/json" });
+  if (body.bytes.length > maxBodyBytes)
+    return new Refusal(413, "too-large", { detail: `The body exceeds ${maxBodyBytes} bytes` });
+
+  try {
+    return JSON.parse(new TextDecoder("utf-8", { fatal: true }).decode(body.bytes));
+  } catch (error) {
+    const cause = error instanceof SyntaxError ? error.message : "it is not UTF-8";
+    return new Refusal(400, "invalid-input", { detail: `The body is not valid JSON: ${cause}` });
+  }
+}
 
 async function runOperation<Params extends StrictParams, Output extends z.ZodType>(
   spec: Pick<OperationSpec<Params, Output>, "params" | "answer">,
   params: OperationInput["params"],
-  act: (parsed: z.output<Params>) => Promise<z.input<Output>>,
+  act: (parsed: z.output<Params>) => Outcome<Output>,
 ): Promise<OperationResult> {
   const parsed = spec.params.safeParse(params);
-  if (!parsed.success) return toBadParameter(parsed.error);
+  if (!parsed.success) return refuseInput(parsed.error);
   try {
-    return { outcome: "answered", answer: spec.answer.parse(await act(parsed.data)) };
+    const outcome = await act(parsed.data);
+    return outcome instanceof Refusal ? outcome : { outcome: "answered", answer: spec.answer.parse(outcome) };
   } catch (error) {
-    if (error instanceof UnknownCursor) return { outcome: "bad-parameter", parameter: "after", detail: error.message };
+    if (error instanceof UnknownCursor)
+      return new Refusal(400, "invalid-input", { parameter: "after", detail: error.message });
     throw error;
   }
 }
 
-function toBadParameter({ issues }: z.ZodError): OperationResult {
+function refuseInput({ issues }: z.ZodError): Refusal {
   const [issue] = issues;
   const parameter = issue?.code === "unrecognized_keys" ? issue.keys.at(0) : issue?.path.at(0)?.toString();
-  return {
-    outcome: "bad-parameter",
-    parameter: parameter ?? "",
-    detail: issue?.message ?? "",
-  };
+  return new Refusal(400, "invalid-input", { parameter, detail: issue?.message });
 }
 
 /** The result of routing: the operation with its path parameters, the methods the path allows, or no match. */
@@ -102,7 +158,7 @@ type RouteMatch =
   | { readonly outcome: "other-methods"; readonly methods: readonly string[] }
   | { readonly outcome: "nothing" };
 
-const allowedMethods = { GET: ["GET", "HEAD"] } as const;
+const allowedMethods = { GET: ["GET", "HEAD"], POST: ["POST"] } as const;
 
 const parseParamName = (segment: string) => /^\{(\w+)\}$/u.exec(segment)?.[1];
 

@@ -14,6 +14,7 @@ import {
 } from "#schemas/rules/votes/rounds.rules.ts";
 import { SessionCancellation } from "#schemas/votes/session-actions.ts";
 import { Candidate, CandidateResult, type Session, SessionSummary, SessionResult } from "#schemas/votes/session.ts";
+import { describeFields } from "./json-schema.ts";
 import { defineOperation } from "./operation.ts";
 
 /** API operation that returns one voting session to a caller who may see it. */
@@ -27,7 +28,7 @@ export const showSession = (deps: Pick<Deps, "ballotBoxes" | "clock" | "registry
       en: "Returns one voting session: only the turnout while it is open, and the result once it is announced. Individual votes are never included",
     },
     for: "signed-in",
-    params: z.strictObject({ id: Id, language: Language.default("vi") }),
+    params: z.strictObject({ id: Id, language: Language.default("vi").describe("The language of each `sentence`") }),
     answer: SessionResponse,
     act: async ({ id, language }, viewer) => {
       const { session, season } = await loadVisibleSession(deps, viewer, id);
@@ -72,10 +73,18 @@ const buildResult = (session: Session, language: Language) => ({
     })),
 });
 
-/**
- * Fields shared by the list and detail responses. State `called` means that invitations were sent but voting has not
- * begun.
- */
+const sessionTexts = {
+  title: "The title that the voters see",
+  body: "Who votes: a cluster of provincial alliances, or the national council",
+  bodyName: "The voting body's name in documents",
+  seasonId: "The season's id, as in `/seasons`",
+  opensAt: "When voting starts",
+  closesAt: "When the current round ends",
+  round: "The round's number, from 1",
+  state: "`called`: the invitations are sent, but voting has not begun. `tied`: the chair must break a tie",
+  next: "Pass it as `after` for the next page. Absent on the last page",
+};
+
 const commonFields = {
   ...SessionSummary.pick({
     id: true,
@@ -91,11 +100,13 @@ const commonFields = {
 };
 
 /** Response of `GET /sessions`: the sessions visible to the caller, grouped by season, newest first. */
-export const SessionsResponse = z.object({
-  items: z.array(z.object(commonFields)),
-  /** Cursor of the next page. Absent on the last page. */
-  next: z.string().optional(),
-});
+export const SessionsResponse = describeFields(
+  z.object({
+    items: z.array(z.object(commonFields)),
+    next: z.string().optional(),
+  }),
+  sessionTexts,
+);
 export type SessionsResponse = z.infer<typeof SessionsResponse>;
 
 /** A nominee's result. Holds totals only, never voters or individual ballots. */
@@ -117,46 +128,83 @@ const NomineeResult = z.object({
     why: true,
   }).shape,
   award: NationalAwardCodeSchema,
-  /**
-   * Set if the round had no quorum, fewer than three ballots voted on the nominee, or it waits because members were
-   * silent. `agree`, `disagree`, `returned` and `abstain` are then always 0.
-   */
   withheld: z.literal(true).optional(),
-  /** One sentence that explains the outcome, in the requested language. */
   sentence: z.string(),
 });
 
+const resultTexts = {
+  ...sessionTexts,
+  note: "The organiser's note to the voters",
+  agenda: "The meeting's agenda, one item each",
+  members: "The number of members of the voting body",
+  turnout: "How many have voted in the current round",
+  cast: "The ballots received",
+  of: "The members who were invited",
+  nominees: "The nominees of national awards",
+  nominationId: "The id in `/nominations/{id}`",
+  award: "The award's code, as in `/awards`",
+  province: "The province of the nominating unit",
+  withdrawn: "Set if the nominee has left the vote",
+  cancelled: "Set if the session was cancelled",
+  at: "When it was cancelled",
+  result: "Present once it is announced",
+  rounds: "The counted rounds, oldest first",
+  present: "The members who voted",
+  mayVote: "The members who could vote",
+  quorum: "The members who had to vote",
+  quorate: "Whether enough did",
+  digest: "The SHA-256 of the count, which the decision prints",
+  countedAt: "When the round was counted",
+  ranking: "Whether fewer ballots that do not agree, or more that do, rank higher. Absent without limited places",
+  rank: "The position among those who compete for limited places, from 1",
+  agree: "The ballots in favour",
+  disagree: "The ballots against",
+  returned: "The ballots that ask for a revised dossier",
+  abstain: "The ballots that abstain",
+  recused: "The members who may not vote on this nominee",
+  absent: "The members who cast no ballot",
+  basis: "The number of members of which the required share is taken",
+  needed: "The ballots in favour that were needed",
+  outcome: "`waiting` means that nothing was decided, and a later session votes again",
+  why: "The code of the outcome's cause",
+  withheld:
+    "Set if the counts are secret and given as 0: there was no quorum, fewer than three ballots voted on it, or it waits because members were silent",
+  sentence: "The outcome and its cause, in the requested language",
+};
+
 /** Response of `GET /sessions/{id}`: the turnout while the session is open, and the result once it is announced. */
-export const SessionResponse = z.object({
-  ...commonFields,
-  note: z.string(),
-  agenda: z.array(z.string()),
-  members: z.int().nonnegative(),
-  turnout: z.object({ cast: z.int().nonnegative(), of: z.int().nonnegative() }),
-  nominees: z.array(
-    Candidate.pick({ nominationId: true, name: true, award: true, province: true }).extend({
-      award: NationalAwardCodeSchema,
-      withdrawn: z.literal(true).optional(),
-    }),
-  ),
-  cancelled: z.object({ at: Instant, reason: SessionCancellation.shape.reason }).optional(),
-  result: z
-    .object({
-      rounds: z.array(
-        SessionResult.pick({
-          round: true,
-          present: true,
-          mayVote: true,
-          quorum: true,
-          quorate: true,
-          digest: true,
-          countedAt: true,
-        }),
-      ),
-      /** Whether fewer ballots that do not agree, or more that do, rank higher. Absent without limited places. */
-      ranking: z.enum(["least-dissent", "most-votes"]).optional(),
-      nominees: z.array(NomineeResult),
-    })
-    .optional(),
-});
+export const SessionResponse = describeFields(
+  z.object({
+    ...commonFields,
+    note: z.string(),
+    agenda: z.array(z.string()),
+    members: z.int().nonnegative(),
+    turnout: z.object({ cast: z.int().nonnegative(), of: z.int().nonnegative() }),
+    nominees: z.array(
+      Candidate.pick({ nominationId: true, name: true, award: true, province: true }).extend({
+        award: NationalAwardCodeSchema,
+        withdrawn: z.literal(true).optional(),
+      }),
+    ),
+    cancelled: z.object({ at: Instant, reason: SessionCancellation.shape.reason }).optional(),
+    result: z
+      .object({
+        rounds: z.array(
+          SessionResult.pick({
+            round: true,
+            present: true,
+            mayVote: true,
+            quorum: true,
+            quorate: true,
+            digest: true,
+            countedAt: true,
+          }),
+        ),
+        ranking: z.enum(["least-dissent", "most-votes"]).optional(),
+        nominees: z.array(NomineeResult),
+      })
+      .optional(),
+  }),
+  resultTexts,
+);
 export type SessionResponse = z.infer<typeof SessionResponse>;

@@ -21,6 +21,7 @@ import { SearchPage, DataSubjectPage } from "./request.page.tsx";
 
 const dependencies = [
   ...workDependencies,
+  providers.apiKeys,
   providers.earlierAwards,
   providers.passkeys,
   providers.personalData,

@@ -1,3 +1,4 @@
+import type { ApiKey } from "#schemas/auth/api-key.ts";
 import type { Passkey } from "#schemas/auth/passkey.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
@@ -19,6 +20,7 @@ export type DataSubject = {
   readonly terms: readonly PersonRole[];
   readonly organisations: readonly Organisation[];
   readonly passkeys: readonly Passkey[];
+  readonly apiKeys: readonly ApiKey[];
   readonly corrections: readonly SeatEvent[];
   readonly objections: readonly Objection[];
   readonly nominations: readonly { nomination: Nomination; fileNames: readonly string[] }[];

@@ -50,6 +50,7 @@ export function buildExport(subject: DataSubject, language: Language): Export {
       until,
     })),
     passkeys: passkeys.map((passkey) => ({ device: passkey.name, at: passkey.addedAt })),
+    apiKeys: subject.apiKeys.map((key) => ({ program: key.name, at: key.createdAt, until: key.expires })),
     joinRequests: listJoinRequests(subject).map(({ joining }) => ({
       unit: joining?.unit,
       position: joining?.position,

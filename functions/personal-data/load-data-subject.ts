@@ -14,12 +14,13 @@ import { matchesSearch } from "#schemas/values/normalise-text.ts";
 import { findStoredObstacle, type Obstacle, type DataSubject } from "./data-subject.rules.ts";
 import type { Match } from "./request-forms.rules.ts";
 
-type DataSubjectDeps = Pick<Deps, "earlierAwards" | "passkeys" | "personalData" | "seatChanges"> & WorkDeps;
+type DataSubjectDeps = Pick<Deps, "apiKeys" | "earlierAwards" | "passkeys" | "personalData" | "seatChanges"> & WorkDeps;
 
 const noRecords = {
   terms: [],
   organisations: [],
   passkeys: [],
+  apiKeys: [],
   corrections: [],
   objections: [],
   nominations: [],
@@ -83,9 +84,10 @@ export async function loadDataSubject(
   const ownIds = objected.flatMap((one) => (judge && isOwnDeskCase(one, judge) ? one.id : []));
   const objections = sent.filter(({ nominationId }) => !ownIds.includes(nominationId));
   if (!person) return { ...noRecords, key, name: objections[0]?.name ?? "", email, objections };
-  const [terms, passkeys, events] = await Promise.all([
+  const [terms, passkeys, apiKeys, events] = await Promise.all([
     registry.listTermsByPerson(person.id),
     deps.passkeys.listByPerson(person.id),
+    deps.apiKeys.listByPerson(person.id),
     deps.seatChanges.listEvents(),
   ]);
   const [organisations, affiliates] = await Promise.all([
@@ -103,6 +105,7 @@ export async function loadDataSubject(
     affiliates,
     represented: organisations.filter(({ representative }) => representative === person.name),
     passkeys,
+    apiKeys,
     corrections: events.filter(({ kind, facts }) => kind === "corrected" && facts["person"] === person.id),
     objections,
   };

@@ -13,7 +13,7 @@ export const noticeMessages = defineMessages({
       title: "Lưu những gì, để làm gì",
       items: [
         "Người được đề nghị khen thưởng: họ tên, chức vụ, đơn vị, thành tích và giấy tờ do đơn vị nộp, để xét khen thưởng.",
-        "Người giữ vai trò, người đứng đầu đơn vị, người bỏ phiếu thay và người được hỏi ý kiến: họ tên, địa chỉ thư, số điện thoại nếu có và những việc đã làm, để đăng nhập, nhận việc và biết ai đã quyết định điều gì.",
+        "Người giữ vai trò, người đứng đầu đơn vị, người bỏ phiếu thay và người được hỏi ý kiến: họ tên, địa chỉ thư, số điện thoại nếu có, tên các khóa API đã tạo và những việc đã làm, để đăng nhập, nhận việc và biết ai đã quyết định điều gì.",
         "Người bỏ phiếu: đã bỏ phiếu hay chưa. Lá phiếu kín được mã hóa và lưu tách khỏi tên. Ý kiến gửi bằng văn bản được lưu cùng bản chụp.",
         "Người đăng ký hợp tác xã: họ tên, chức vụ, địa chỉ thư và số điện thoại, để xác nhận đăng ký.",
         "Người đại diện của đơn vị: họ tên và số điện thoại, để liên minh liên hệ.",
@@ -32,7 +32,7 @@ export const noticeMessages = defineMessages({
     periods: {
       title: "Lưu trong bao lâu",
       items: [
-        "Mã đăng nhập hết hạn sau 10 phút, phiên đăng nhập sau 12 giờ, danh sách cá nhân tải lên mà chưa lập hồ sơ sau 180 ngày. Chúng được xóa ít ngày sau đó.",
+        "Mã đăng nhập hết hạn sau 10 phút, phiên đăng nhập sau 12 giờ, khóa API sau tối đa 365 ngày, danh sách cá nhân tải lên mà chưa lập hồ sơ sau 180 ngày. Chúng được xóa ít ngày sau đó.",
         "Quyết định đã ký và dấu ghi nhận đã bỏ phiếu được lưu ít nhất 70 năm.",
         "Các dữ liệu khác không tự xóa. Bản sao lưu giữ dữ liệu cũ cho tới khi người vận hành bỏ bản đó.",
       ],
@@ -66,7 +66,7 @@ export const noticeMessages = defineMessages({
       title: "What is stored, and why",
       items: [
         "Nominated people: name, position, unit, achievements and the papers that the unit submits, to consider the award.",
-        "Role holders, heads of units, deputies and people who are consulted: name, email address, any phone number and what they did, to sign in, receive work and show who decided what.",
+        "Role holders, heads of units, deputies and people who are consulted: name, email address, any phone number, the names of their API keys and what they did, to sign in, receive work and show who decided what.",
         "Voters: whether they voted. A secret ballot is encrypted and stored apart from the name. A written opinion is stored with its scan.",
         "People who register a cooperative: name, position, email address and phone number, to confirm the registration.",
         "A unit’s representative: name and phone number, so that the alliance can call.",
@@ -85,7 +85,7 @@ export const noticeMessages = defineMessages({
     periods: {
       title: "How long it is kept",
       items: [
-        "A sign-in code expires after 10 minutes, a session after 12 hours, and an uploaded list of people that led to no dossiers after 180 days. They are deleted a few days later.",
+        "A sign-in code expires after 10 minutes, a session after 12 hours, an API key after at most 365 days, and an uploaded list of people that led to no dossiers after 180 days. They are deleted a few days later.",
         "Signed decisions and the marks of who voted are kept for at least 70 years.",
         "Other data is not deleted automatically. A backup keeps old data until the operator discards it.",
       ],

@@ -24,7 +24,7 @@ export const requestMessages = defineMessages({
     downloadJson: "Tải bản JSON",
     eraseTitle: "Xóa dữ liệu liên hệ",
     consequence:
-      "Địa chỉ thư và số điện thoại sẽ bị xóa, cùng tên ghi trên các ý kiến đã gửi. Phiên đăng nhập, đường dẫn và khóa truy cập của người này hết hiệu lực. Việc này không hoàn tác được.",
+      "Địa chỉ thư và số điện thoại sẽ bị xóa, cùng tên ghi trên các ý kiến đã gửi. Phiên đăng nhập, đường dẫn, khóa truy cập và khóa API của người này hết hiệu lực. Việc này không hoàn tác được.",
     consent: "Người này đã yêu cầu xóa, và tôi đã đọc những gì còn lại",
     consentError: "Đánh dấu ô này để xóa",
     erase: "Xóa địa chỉ thư và số điện thoại",
@@ -63,7 +63,7 @@ export const requestMessages = defineMessages({
     downloadJson: "Download as JSON",
     eraseTitle: "Erase contact data",
     consequence:
-      "The email address and phone number will be erased, as will the name on any objection. This person’s sessions, links and passkeys stop working. This cannot be undone.",
+      "The email address and phone number will be erased, as will the name on any objection. This person’s sessions, links, passkeys and API keys stop working. This cannot be undone.",
     consent: "This person has asked for erasure, and I have read what remains",
     consentError: "Tick this box to erase",
     erase: "Erase the address and phone number",

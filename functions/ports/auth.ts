@@ -1,9 +1,23 @@
+import type { ApiKey } from "#schemas/auth/api-key.ts";
 import type { Link, LinkPurpose, LinkVoidReason } from "#schemas/auth/link.ts";
 import type { Passkey } from "#schemas/auth/passkey.ts";
 import type { OneTimeCredential, WebSession } from "#schemas/auth/web-session.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Id } from "#schemas/primitives.ts";
 import type { Person } from "#schemas/registry/registry.ts";
+
+/**
+ * Stores API keys. Reads return only keys that work: one ends when it expires or is revoked, when its owner's address
+ * changes or is erased, and when the data is restored or declared live.
+ */
+export type ApiKeyStore = {
+  /** Queues the email in the same transaction. Throws `StaleWrite` if a key has or had this id. */
+  readonly create: (key: ApiKey, owner: Person, mail: Mail) => Promise<void>;
+  readonly find: (personId: string, id: string) => Promise<ApiKey | undefined>;
+  /** Oldest first. */
+  readonly listByPerson: (personId: string) => Promise<ApiKey[]>;
+  readonly revoke: (key: ApiKey) => Promise<void>;
+};
 
 /** Registers and verifies WebAuthn passkeys, which prove identity more strongly than an emailed link or code. */
 export type PasskeyStore = {

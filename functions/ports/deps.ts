@@ -6,7 +6,7 @@ import type { MinutesDocument } from "#schemas/documents/minutes-document.ts";
 import type { SubmissionDocument } from "#schemas/documents/submission-document.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import type { CheckpointStore, PendingHeadStore, AuditKeyFingerprintLoader } from "./audit.ts";
-import type { LinkStore, PasskeyStore, WebSessionStore } from "./auth.ts";
+import type { ApiKeyStore, LinkStore, PasskeyStore, WebSessionStore } from "./auth.ts";
 import type {
   ClaimedDocumentReader,
   DecisionArchive,
@@ -71,6 +71,7 @@ import type { WorkflowClient } from "./workflows.ts";
  * `Pick<Deps, "clock" | "links">`, and receives no others.
  */
 export type Deps = {
+  readonly apiKeys: ApiKeyStore;
   readonly archive: DecisionArchive;
   readonly ballotBoxes: BallotBoxStore;
   readonly ballotKeys: BallotKeys;

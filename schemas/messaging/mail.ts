@@ -59,6 +59,7 @@ export const MailKind = z.enum([
   "proposal-news",
   "seat-changed",
   "passkeys-changed",
+  "api-key-made",
   "sign-in-code",
   "join-code",
   "unit-asked",

@@ -45,18 +45,21 @@ export type ChangeFeedEntry = z.infer<typeof ChangeFeedEntry>;
 
 /** The body of a webhook delivery, in the format of https://www.standardwebhooks.com. */
 export const WebhookPayload = z.object({
-  type: z.templateLiteral(["nomination.", WebhookEventKind]).or(z.literal("test")),
-  timestamp: Instant,
-  data: z.object({
-    nomination: Id.optional(),
-    award: z.string().optional(),
-    season: Slug.optional(),
-    organisation: Slug.optional(),
-    /** The stage that opened, or that returned the dossier. */
-    stage: NationalStageNameSchema.optional(),
-    ending: NationalEnding.optional(),
-    /** The decision number, in the format that `/verify` accepts. */
-    decision: z.string().optional(),
-  }),
+  type: z
+    .templateLiteral(["nomination.", WebhookEventKind])
+    .or(z.literal("test"))
+    .describe("What happened. An administrator can send a `test`"),
+  timestamp: Instant.describe("When it happened"),
+  data: z
+    .object({
+      nomination: Id.optional().describe("The id in `/nominations/{id}`"),
+      award: z.string().optional().describe("The award's code, as in `/awards`"),
+      season: Slug.optional().describe("The season's id"),
+      organisation: Slug.optional().describe("The nominating unit's id"),
+      stage: NationalStageNameSchema.optional().describe("The stage that opened, or that returned the dossier"),
+      ending: NationalEnding.optional().describe("How the nomination ended"),
+      decision: z.string().optional().describe("The decision's number, in the format that `/verify` accepts"),
+    })
+    .describe("The nomination's facts. Empty in a test"),
 });
 export type WebhookPayload = z.infer<typeof WebhookPayload>;

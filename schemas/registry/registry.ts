@@ -80,6 +80,8 @@ export const Person = z.object({
   phone: z.string().max(30).optional(),
   formerly: FormerFacts.optional(),
   ties: z.array(Affiliation).optional(),
+  /** API keys are bound to this count, so that one stays ended if the address is changed back. */
+  addressChanges: z.int().positive().optional(),
 });
 export type Person = z.infer<typeof Person>;
 

@@ -10,6 +10,11 @@ import { defineRoute } from "./define-route.ts";
 export const routes = {
   home: defineRoute("/"),
   api: defineRoute("/api/v1"),
+  apiDraft: defineRoute("/api/v1/drafts/{id}"),
+  apiDraftSubmit: defineRoute("/api/v1/drafts/{id}/submit"),
+  apiDraftUploads: defineRoute("/api/v1/drafts/{id}/uploads"),
+  apiDrafts: defineRoute("/api/v1/drafts"),
+  apiKeys: defineRoute("/api-keys"),
   apiResource: defineRoute("/api/v1/{path+}"),
   asset: defineRoute("/assets/{name}"),
   awards: defineRoute("/awards"),

@@ -69,12 +69,16 @@ const calls = (): readonly (readonly [described: string, asked: string, as?: str
     ["/nominations/{id}", `/nominations/${nominations.returned}`, officerOf("htx-dan-len-quy-anh")],
     ["/nominations/{id}", `/nominations/${nominations.inStage}`, demoUsers.reviewerIn["Gia Lai"]],
     ["/nominations/{id}", `/nominations/${nominations.closed}?language=en`, demoUsers.desk],
+    ["/drafts/{id}", `/drafts/${nominations.draft}`, officerOf("htx-van-tai-dien-hong")],
+    ["/drafts/{id}", `/drafts/${nominations.returned}`, officerOf("htx-dan-len-quy-anh")],
     ["/sessions", "/sessions", leader],
     ["/sessions", "/sessions", demoUsers.desk],
     ["/sessions/{id}", `/sessions/${sessions.open}`, leader],
     ["/sessions/{id}", `/sessions/${sessions.announced}?language=en`, demoUsers.desk],
   ];
 };
+
+const listReadPaths = () => Object.entries(document.paths).filter(([, { get }]) => get !== undefined);
 
 /** Returns a zod schema for the documented 200 response of a path. */
 const responseSchema = (path: string): z.ZodType => {
@@ -86,9 +90,9 @@ const responseSchema = (path: string): z.ZodType => {
 };
 
 describe("the OpenAPI document", () => {
-  it("lists every operation with its parameters and authentication", () => {
+  it("lists every reading operation with its parameters and authentication", () => {
     expect(document.openapi).toBe("3.1.0");
-    const described = Object.entries(document.paths).map(([path, { get }]) => [
+    const described = listReadPaths().map(([path, { get }]) => [
       path,
       get!.operationId,
       get!.security.length > 0,
@@ -109,19 +113,20 @@ describe("the OpenAPI document", () => {
       ["/sessions", "listSessions", true, ["query after"]],
       ["/sessions/{id}", "showSession", true, ["path id", "query language"]],
       ["/seasons", "listSeasons", true, []],
+      ["/drafts/{id}", "showDraft", true, ["path id"]],
     ]);
     expect(document.components.securitySchemes.session.name).toBe("session");
   });
 
   it("leaves no response field untyped", () => {
     const { DescribeApiAnswer: _itself, ...answers } = document.components.schemas;
-    expect(Object.keys(answers)).toHaveLength(10);
+    expect(Object.keys(answers)).toHaveLength(19);
     expect(JSON.stringify(answers)).not.toMatch(/(?<!"additionalProperties"):\{\}/u);
   });
 
   it("matches every response of the running API", async () => {
     const asked = calls();
-    expect(new Set(asked.map(([path]) => path))).toEqual(new Set(Object.keys(document.paths)));
+    expect(new Set(asked.map(([path]) => path))).toEqual(new Set(listReadPaths().map(([path]) => path)));
     for (const [path, address, as] of asked) {
       const { status, type, body } = await call(address, as);
       expect([address, status, type]).toEqual([address, 200, "application/json"]);

@@ -414,6 +414,8 @@ export const productPages = (stage: BrowserSeason): readonly ProductPage[] => {
     { name: "own-province", path: "/registry/province", as: administrator },
     { name: "operation", path: "/registry/operation", as: administrator },
     { name: "personal-data", path: "/registry/personal-data", as: administrator },
+    { name: "api-keys", path: "/api-keys", as: administrator },
+    { name: "api-keys-mistaken", path: "/api-keys", as: administrator, act: submitConfirmForm },
     { name: "hooks", path: "/registry/hooks", as: administrator },
     { name: "hooks-mistaken", path: "/registry/hooks", as: administrator, act: submitConfirmForm },
     { name: "log-of-roles", path: "/registry/log", as: administrator },

@@ -13,7 +13,7 @@ export async function openPage(url: string, { path, as }: Visit): Promise<Browse
   });
 }
 
-const OpenApi = z.object({ paths: z.record(z.string(), z.unknown()) });
+const OpenApi = z.object({ paths: z.record(z.string(), z.object({ get: z.unknown().optional() })) });
 
 /**
  * Finds a visit that succeeds for each GET route of the manifest and each operation of the API: by
@@ -53,8 +53,16 @@ export async function findEveryPage(url: string, starts: readonly Visit[]) {
   const unreached: string[] = [];
   for (const { key, method, path } of Object.values(manifest).flatMap(expandRoutes))
     if (method === "GET" && !isReached(key) && !(await guess(path))) unreached.push(path);
+  // Only its own officer reads a draft, so guessing would seldom find one.
+  for (const { path, as } of starts) {
+    const id = /^\/nominations\/(n-\w+)$/u.exec(path)?.[1];
+    if (id !== undefined) await visit({ path: `/api/v1/drafts/${id}`, as });
+  }
   const api = await openPage(url, { path: "/api/v1/openapi.json" });
-  for (const path of Object.keys(OpenApi.parse(JSON.parse(api.html)).paths))
-    if (!knownPaths.has(`/api/v1${path}`) && !(await guess(`/api/v1${path}`))) unreached.push(`/api/v1${path}`);
+  for (const [name, { get }] of Object.entries(OpenApi.parse(JSON.parse(api.html)).paths)) {
+    const path = `/api/v1${name}`;
+    const isKnown = knownPaths.has(path) || isReached(`ANY ${path}`);
+    if (get !== undefined && !isKnown && !(await guess(path))) unreached.push(path);
+  }
   return { visits, unreached };
 }

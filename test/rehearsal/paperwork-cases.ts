@@ -19,6 +19,7 @@ import { aSealPicture } from "#test/support/a-picture.ts";
 import { signAsProvince } from "#test/support/a-submission.ts";
 import { playBlocMeeting } from "./bloc-case.ts";
 import { accepted, submit } from "./cases.ts";
+import { playProgram } from "./program-case.ts";
 
 const { desk } = demoUsers;
 const reviewer = demoUsers.reviewerIn["Gia Lai"];
@@ -138,4 +139,6 @@ export const paperworkCases: Readonly<Record<string, (host: SeasonHost) => Promi
       from: "01/11/2022",
       until: "05/11/2022",
     }),
+
+  "submit a dossier with an API key": playProgram,
 };

@@ -18,6 +18,7 @@ import { dynamoSeating } from "#functions/adapters/dynamodb/ballots/dynamo-seati
 import { dynamoStalls } from "#functions/adapters/dynamodb/desk/dynamo-stalls.ts";
 import { dynamoTaskSources } from "#functions/adapters/dynamodb/desk/dynamo-task-sources.ts";
 import { dynamoWaitingCounts } from "#functions/adapters/dynamodb/desk/dynamo-waiting-counts.ts";
+import { dynamoApiKeys } from "#functions/adapters/dynamodb/dynamo-api-keys.ts";
 import { dynamoChangeFeed } from "#functions/adapters/dynamodb/dynamo-changes.ts";
 import { dynamoDecisions } from "#functions/adapters/dynamodb/dynamo-decisions.ts";
 import { dynamoOperation } from "#functions/adapters/dynamodb/dynamo-operation.ts";
@@ -180,6 +181,7 @@ export const realStores = (clock: Clock) => {
     clock,
     random: systemRandom,
     hasher: sha256Hex,
+    apiKeys: dynamoApiKeys(table, clock, dynamoOperation(table, "test"), access),
     callWebhook: sendWebhook,
     changes: dynamoChangeFeed(table),
     webhooks: dynamoWebhooks(table),

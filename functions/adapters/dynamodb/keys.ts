@@ -29,6 +29,7 @@ export const keys = {
     SK: `AWARD#${year}#${award}#${sha256Hex(nominee).slice(0, 16)}`,
   }),
   person: (id: string): ItemKey => ({ PK: `PERSON#${id}`, SK: "PERSON" }),
+  apiKey: (personId: string, hash: string): ItemKey => ({ PK: `PERSON#${personId}`, SK: `API-KEY#${hash}` }),
   passkey: (personId: string, id: string): ItemKey => ({
     PK: `PERSON#${personId}`,
     SK: `PASSKEY#${sha256Hex(id)}`,

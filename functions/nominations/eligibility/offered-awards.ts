@@ -15,11 +15,8 @@ export const placeOwners = (deps: OfferDeps, owners: readonly Organisation[]) =>
     allianceId: (await findResponsibleAlliance(deps, owner))?.allianceId,
   }));
 
-/** Returns the season if it exists and lists the award. Throws `NotFound` otherwise. */
-export function requireOfferingSeason(season: Season | undefined, award: AwardCode): Season {
-  if (!season?.awards.includes(award) || season.removed)
-    throw new NotFound(`The requested season was not found or does not offer award ${award}`);
-  return season;
+export function offersAward(season: Season, award: AwardCode): boolean {
+  return season.awards.includes(award) && !season.removed;
 }
 
 /** Returns those of a user's organisations to which an award is offered. Throws `NotFound` if none. */

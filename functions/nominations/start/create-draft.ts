@@ -67,8 +67,15 @@ export async function createDraftNomination(deps: DraftDeps, input: DraftInput):
   if (result.outcome === "begun") return result;
 
   // A repeat may be refused because of its own draft, or because the season has closed since.
-  const existing = await deps.nominations.find(input.id);
-  return existing?.ownerId === input.owner.id ? { outcome: "begun", nomination: existing } : result;
+  return (await findOwnDraft(deps, input)) ?? result;
+}
+
+async function findOwnDraft(
+  { nominations }: DraftDeps,
+  { id, owner }: DraftInput,
+): Promise<CreateDraftResult | undefined> {
+  const existing = await nominations.find(id);
+  return existing?.ownerId === owner.id ? { outcome: "begun", nomination: existing } : undefined;
 }
 
 /** Most names are new to the season. For those the index suffices, and the name's claim confirms it. */
@@ -146,13 +153,15 @@ async function tryToCreateDraft(deps: DraftDeps, input: DraftInput, isRetry: boo
     { actor: actorFromSeat(seat), at },
   );
   const exclusive = isPerson ? buildNameClaim(season, draft.after, seasonNominations) : undefined;
+
+  // Even a save that fails uses up a reference, and a program may repeat its request every night.
+  const repeated = await findOwnDraft(deps, input);
+  if (repeated) return repeated;
   try {
     return { outcome: "begun", nomination: await saveDraft(deps, { ...draft, exclusive }) };
   } catch (error) {
-    const existing = await deps.nominations.find(input.id);
-    if (error instanceof StaleWrite && existing?.ownerId === owner.id) {
-      return { outcome: "begun", nomination: existing };
-    }
+    const concurrent = error instanceof StaleWrite && (await findOwnDraft(deps, input));
+    if (concurrent) return concurrent;
     throw error;
   }
 }

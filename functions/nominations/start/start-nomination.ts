@@ -20,7 +20,7 @@ import { toLocalDate } from "#schemas/values/dates.ts";
 import { lacksAppraiser } from "../achievement-report/assisted-writing/load-office.ts";
 import { findSharedCompetenceObstacle } from "../eligibility/competence.rules.ts";
 import { findFullGroup } from "../eligibility/flag-places.ts";
-import { requireOfferedOwners, requireOfferingSeason } from "../eligibility/offered-awards.ts";
+import { offersAward, requireOfferedOwners } from "../eligibility/offered-awards.ts";
 import { startMessages } from "../eligibility/start.messages.ts";
 import { loadScoringScale } from "../scores/scoring-scale.ts";
 import { listSeasonsOffering } from "./award-offers.rules.ts";
@@ -57,8 +57,9 @@ export async function startNomination(deps: DepsFrom<typeof dependencies>, reque
   const asksSeason = seasonId === null || (request.query.has("award") && !request.query.has("season"));
   const choices = asksSeason ? listSeasonsOffering((await loadOfferedSeasons(deps, seats, unit)).seasons, award) : [];
   if (seasonId === null && choices.length === 0) return chooseAward(deps, request, seats, unit);
-  const named = seasonId === null ? choices[0] : await deps.registry.findSeason(seasonId);
-  const season = requireOfferingSeason(named, award);
+  const season = seasonId === null ? choices[0] : await deps.registry.findSeason(seasonId);
+  if (!season || !offersAward(season, award))
+    throw new NotFound(`The requested season was not found or does not offer award ${award}`);
   return request.method === "POST"
     ? submitStartForm(deps, request, { season, choices, award, seats, unit })
     : showForm(deps, request, { season, choices, award, seats, unit });

@@ -17,7 +17,7 @@ const problemCodeByStatus: Readonly<Record<number, string>> = {
 export const problemDetails = (
   status: number,
   kind: string,
-  extra: Pick<ApiProblem, "detail" | "parameter"> = {},
+  extra: Pick<ApiProblem, "detail" | "page" | "parameter"> = {},
   headers: Readonly<Record<string, string>> = {},
 ): Reply => ({
   status,
@@ -34,21 +34,29 @@ export function toApiReply(reply: Reply): Reply {
   return cookies ? { ...details, cookies } : details;
 }
 
-/** Problem details (RFC 9457). `title` is the error code, and `parameter` names the invalid parameter. */
+/** Problem details (RFC 9457). */
 export const ApiProblem = z.object({
-  type: z.string(),
-  title: z.enum([
-    "invalid-input",
-    "signed-out",
-    "forbidden",
-    "not-found",
-    "method-not-allowed",
-    "stale",
-    "unavailable",
-    "unexpected",
-  ]),
-  status: z.int(),
-  detail: z.string().optional(),
-  parameter: z.string().optional(),
+  type: z.string().describe("`about:blank#` and the title"),
+  title: z
+    .enum([
+      "invalid-input",
+      "signed-out",
+      "forbidden",
+      "not-found",
+      "method-not-allowed",
+      "stale",
+      "too-large",
+      "unsupported-media-type",
+      "refused",
+      "unavailable",
+      "unexpected",
+    ])
+    .describe(
+      "The error's code. Repeat the request later after `unavailable`, and read the record again after `stale`",
+    ),
+  status: z.int().describe("The HTTP status"),
+  detail: z.string().optional().describe("The cause, in English"),
+  parameter: z.string().optional().describe("The parameter or field that is at fault"),
+  page: z.string().optional().describe("The path of the page on which a person can resolve it"),
 });
 export type ApiProblem = z.infer<typeof ApiProblem>;

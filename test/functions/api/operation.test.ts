@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import * as z from "zod";
-import { handleApiRequest } from "#functions/api/handle-api-request.ts";
 import { defineOperation } from "#functions/api/operation.ts";
+import { handleApiRequest } from "#functions/api/serve-operations.ts";
 import { aViewer } from "#test/support/a-request.ts";
 
 const summary = { vi: "Thử", en: "Try" };

@@ -62,7 +62,7 @@ it("lists a season's issued decisions and no draft", async () => {
 });
 
 it.each(["nonsense", "zzz", anId("n", 9999), "e30"])("refuses to continue either list after %s", async (after) => {
-  const refusal = { outcome: "bad-parameter", parameter: "after" };
+  const refusal = { status: 400, facts: { parameter: "after" } };
   expect(await call(listDecisions(deps), { season: "nam-2022", after })).toMatchObject(refusal);
   expect(await call(listNominations(deps), { list: "all", season: "nam-2022", after })).toMatchObject(refusal);
 });
@@ -74,7 +74,9 @@ it("continues the decisions after an empty cursor and its own, but not after ano
   expect(next).not.toBe("");
   for (const after of ["", next])
     expect(await call(listDecisions(deps), { season: "dot-xuat", after })).toHaveProperty("items");
-  expect(await call(listDecisions(deps), { season: "nam-2022", after: next })).toMatchObject({ parameter: "after" });
+  expect(await call(listDecisions(deps), { season: "nam-2022", after: next })).toMatchObject({
+    facts: { parameter: "after" },
+  });
 });
 
 it("keeps both lists of a season to the desk, and names a missing or unknown season", async () => {
@@ -86,6 +88,6 @@ it("keeps both lists of a season to the desk, and names a missing or unknown sea
       name: "Forbidden",
     });
     await expect(call(operation, { ...params, season: "nam-1999" })).rejects.toMatchObject({ name: "NotFound" });
-    expect(await call(operation, params)).toMatchObject({ outcome: "bad-parameter", parameter: "season" });
+    expect(await call(operation, params)).toMatchObject({ status: 400, facts: { parameter: "season" } });
   }
 });

@@ -59,6 +59,7 @@ export async function seedProvince(host: SeasonHost): Promise<ProvinceRecords> {
   return {
     byParameter: {
       "nominations/{id}": nominations,
+      "drafts/{id}": nominations,
       "{nomination}": [...nominations, list],
       "{file}": parts.map(([file = ""]) => file),
       "{seen}": parts.map(([, seen = ""]) => seen),

@@ -76,7 +76,7 @@ export async function keepFormerFacts<Rows extends Partial<RegistryFile>>(
     organisations: merge(organisations, storedOrganisations).map((unit) =>
       withReplacedFacts(unit, storedUnits.get(unit.id), sha256Hex),
     ),
-    people: merge(keepPhonesAndAffiliations(affiliated, storedPeople), storedPeople),
+    people: countAddressChanges(merge(keepPhonesAndAffiliations(affiliated, storedPeople), storedPeople), storedPeople),
     clusters: merge(clusters, storedClusters).map((next) =>
       withReplacedParts(
         next,
@@ -84,6 +84,15 @@ export async function keepFormerFacts<Rows extends Partial<RegistryFile>>(
       ),
     ),
   };
+}
+
+function countAddressChanges(people: readonly Person[], stored: readonly Person[]): Person[] {
+  const byId = new Map(stored.map((person) => [person.id, person]));
+  return people.map(({ addressChanges: _given, ...person }) => {
+    const { email = person.email, addressChanges: before = 0 } = byId.get(person.id) ?? {};
+    const addressChanges = email === person.email ? before : before + 1;
+    return addressChanges === 0 ? person : { ...person, addressChanges };
+  });
 }
 
 /** Returns the provinces whose imports an edit can conflict with. People belong to none, so to all. */

@@ -51,6 +51,9 @@ export function PasskeysPage(props: Props) {
           <a href={routes.standIn()}>{standInMessages[language].title}</a>
         </p>
       )}
+      <p class="action">
+        <a href={routes.apiKeys()}>{messages.apiKeys}</a>
+      </p>
     </Layout>
   );
 }

@@ -14,7 +14,7 @@ import { type HealthProblem, healthProblems } from "./health-problems.ts";
 import { buildHttpEvent } from "./http-event.ts";
 import { parseHttpResult } from "./http-result.ts";
 import { maxBodyBytes, maxFileFormBytes, readReservedBody } from "./limited-body.ts";
-import { problemReply } from "./problem.ts";
+import { problemReply, tooLargeReply } from "./problem.ts";
 import { jsonReply, type Reply } from "./reply.ts";
 import { createRouter, parsePathSegments, type RouteResult } from "./route-table.ts";
 import { sendReply } from "./send-reply.ts";
@@ -130,7 +130,7 @@ export function createGateway(deps: GatewayDeps) {
     using reservation = buffers.reserveBody();
     // Read before queueing, so that a slow client occupies no slot.
     const body = await readReservedBody(request, limit, reservation);
-    if (body === "too large") return problemReply(413, accept);
+    if (body === "too large") return tooLargeReply(request.url ?? "", accept);
     if (body === "no room") return refuse(exchange);
     const work = () => invokeRoute(request, match, method, body);
     const queue = async () => (await runInTurn(match.name, body.length, work)) ?? refuse(exchange, body);

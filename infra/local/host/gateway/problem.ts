@@ -1,3 +1,4 @@
+import { routes } from "#schemas/routes/routes.ts";
 import { prefersJson } from "#schemas/runtime/prefers-json.ts";
 import { markup, renderPlainPage, plainPageHeaders } from "../../emulators/plain-page.ts";
 import type { Reply } from "./reply.ts";
@@ -29,6 +30,12 @@ const inEnglish: Readonly<Record<ProblemStatus, string>> = {
 
 /** A status that the gateway returns without a function's response. */
 type ProblemStatus = keyof typeof problems;
+
+/** A client of the API gets the API's own error code, whatever it accepts. */
+export function tooLargeReply(url: string, accept: string | undefined): Reply {
+  if (!url.startsWith(`${routes.api()}/`)) return problemReply(413, accept);
+  return problemReply(413, "application/json", {}, ["too-large", "The body is too large, and nothing was recorded"]);
+}
 
 /** Builds a gateway error reply: an HTML page for browsers, or problem details for JSON clients. */
 export function problemReply(

@@ -2,7 +2,9 @@ import { createHash, randomBytes } from "node:crypto";
 import type { IncomingMessage } from "node:http";
 import * as z from "zod";
 import { sameSitePath } from "#functions/platform/pure/same-site-path.ts";
+import { apiSecretPattern } from "#schemas/auth/api-key.ts";
 import { oneTimeCredentialKey, type OneTimeCredential } from "#schemas/auth/web-session.ts";
+import { routes } from "#schemas/routes/routes.ts";
 import type { Access } from "../../../access.ts";
 import { createAwsCaller } from "../../../aws-call.ts";
 import { plainPageHeaders } from "../../../emulators/plain-page.ts";
@@ -16,7 +18,7 @@ import { jsonReply, seeOther, type Reply } from "../reply.ts";
 import { readLocale } from "../request-language.ts";
 import { renderPeoplePage, type SignInUser } from "./people-page.ts";
 
-const SignInInput = z.object({ email: z.email().toLowerCase() });
+const SignInInput = z.object({ email: z.email().toLowerCase(), key: z.string().optional() });
 
 /** The dependencies of the local sign-in page, including the users that it offers. */
 export type LocalSignInDeps = {
@@ -30,7 +32,7 @@ export type LocalSignInDeps = {
 /**
  * Creates the handler that signs in a registered user without an email: it stores a sign-in code as the product would,
  * then redeems it. A form is redirected to the path in `?to=`, or with `?to=vote` to the form that opens a vote; a JSON
- * client gets the cookie.
+ * client gets the cookie, or a new API key if it names one.
  */
 export const createSignInHandler =
   ({ access, clock, endpoints, publicUrl, people }: LocalSignInDeps) =>
@@ -46,9 +48,10 @@ export const createSignInHandler =
         : jsonReply(status, { title: "Sign-in failed", status, detail });
     if (!input.success) return reject(400, 'say {"email":"ten@example.vn"}');
 
+    const { email, key: keyName } = input.data;
     const code = randomBytes(32).toString("base64url");
     const expires = new Date(clock.now() + 60_000).toISOString();
-    await storeSignInCode({ access, endpoints }, code, { ...input.data, returnTo: "/", expires });
+    await storeSignInCode({ access, endpoints }, code, { email, returnTo: "/", expires });
     const { headers, status } = await fetch(`${publicUrl}/sign-in/code`, {
       method: "POST",
       redirect: "manual",
@@ -58,13 +61,35 @@ export const createSignInHandler =
     const cookies = headers.getSetCookie();
     const jar = createCookieJar();
     jar.store({ headers });
-    const user = people.find(({ email }) => email === input.data.email);
+    if (keyName !== undefined) {
+      const key = await makeApiKey(publicUrl, jar.header(), keyName);
+      return key === undefined
+        ? reject(409, `no key was made: try at ${routes.apiKeys()} to see why`)
+        : jsonReply(200, { key });
+    }
+
+    const user = people.find((person) => person.email === email);
     const path = readTarget(request) === "vote" ? user?.voteFormPath : sameSitePath(readTarget(request));
     return { ...(isForm ? seeOther(path ?? "/") : jsonReply(200, jar.header())), cookies };
   };
 
 function readTarget({ url = "" }: IncomingMessage): string | null {
   return new URL(url, "http://localhost").searchParams.get("to");
+}
+
+/** Sends the page's own form, so that its rules apply. Returns undefined if it refuses. */
+async function makeApiKey(
+  publicUrl: string,
+  headers: Record<string, string>,
+  name: string,
+): Promise<string | undefined> {
+  const url = publicUrl + routes.apiKeys();
+  const form = await (await fetch(url, { headers })).text();
+  const nonce = /name="nonce" value="([^"]+)"/u.exec(form)?.[1] ?? "";
+
+  const body = new URLSearchParams({ nonce, name, days: "365", maySubmit: "yes" });
+  const answer = await fetch(url, { method: "POST", headers, body });
+  return apiSecretPattern.exec(await answer.text())?.[0];
 }
 
 async function storeSignInCode(

@@ -1,0 +1,103 @@
+import type { APIGatewayProxyEventV2 } from "aws-lambda";
+import * as providers from "#functions/adapters/providers.ts";
+import { inject } from "#functions/platform/inject.ts";
+import { NotFound } from "#functions/platform/pure/errors.ts";
+import type { Reply } from "#functions/platform/reply.ts";
+import { parseCookies } from "#functions/platform/request.ts";
+import { loadViewer } from "#functions/serving/http/authentication.ts";
+import { httpHandler, type HttpHandler } from "#functions/serving/http/http-handler.ts";
+import { problemDetails } from "#functions/serving/http/problem-details.ts";
+import { refreshCalendar } from "#functions/serving/refresh-calendar.ts";
+import { apiKeyPrefix } from "#schemas/auth/api-key.ts";
+import { loadKeyCaller } from "./keys/load-key-caller.ts";
+import { type Caller, findOperation, type Operation, Refusal, type RequestBody } from "./operation.ts";
+
+type ApiRequest = {
+  /** `HEAD` is mapped to `GET`; its response is sent without a body. */
+  readonly method: string;
+  /** URL-decoded path segments. */
+  readonly path: readonly string[];
+  readonly query: URLSearchParams;
+  readonly body?: RequestBody;
+  /** Loads the caller. Lazy, so that public operations skip the lookup. */
+  readonly viewer: () => Promise<Caller | undefined>;
+};
+
+/** Makes the Lambda handler of some of the API's operations. */
+export function apiHandler(name: string, listOperations: () => readonly Operation[]): HttpHandler {
+  return httpHandler({
+    name,
+    errors: "json",
+    middlewares: [{ before: refreshCalendar }],
+    run: (event) => handleApiRequest(listOperations())(parseApiRequest(event)),
+  });
+}
+
+/** Routes an API request to its operation and returns JSON or a problem details response. */
+export function handleApiRequest(operations: readonly Operation[]) {
+  return async ({ method, path, query, body, viewer }: ApiRequest): Promise<Reply> => {
+    const [, , ...operationPath] = path; // Skips the `api` and version segments.
+    const found = findOperation(operations, method, operationPath);
+    if (found.outcome === "nothing") throw new NotFound("No API operation matches the request path");
+    if (found.outcome === "other-methods") {
+      return problemDetails(405, "method-not-allowed", {}, { allow: found.methods.join(", ") });
+    }
+
+    const { operation } = found;
+    const result = await operation.serve({ params: { ...parseQuery(query), ...found.params }, body, viewer });
+    return result instanceof Refusal ? problemResponse(result) : jsonResponse(operation, result.answer);
+  };
+}
+
+function problemResponse({ status, title, facts }: Refusal): Reply {
+  return problemDetails(status, title, facts, status === 401 ? { "www-authenticate": 'Bearer realm="suy-ton"' } : {});
+}
+
+/**
+ * Converts a query string to an object. A repeated parameter becomes an array, which every parameter schema rejects.
+ */
+const parseQuery = (query: URLSearchParams) =>
+  Object.fromEntries(
+    [...new Set(query.keys())].map((name) => {
+      const [first, ...rest] = query.getAll(name);
+      return [name, rest.length === 0 ? first : [first, ...rest]];
+    }),
+  );
+
+const jsonResponse = ({ cacheSeconds }: Operation, answer: unknown): Reply => ({
+  status: 200,
+  headers: {
+    "content-type": "application/json",
+    ...(cacheSeconds !== undefined && { "cache-control": `public, max-age=${cacheSeconds}` }),
+  },
+  body: JSON.stringify(answer),
+});
+
+function parseApiRequest(event: APIGatewayProxyEventV2): ApiRequest {
+  const { method } = event.requestContext.http;
+  return {
+    method: method === "HEAD" ? "GET" : method,
+    path: parsePathSegments(event.rawPath),
+    query: new URLSearchParams(event.rawQueryString),
+    body: {
+      contentType: event.headers["content-type"] ?? "",
+      bytes: Buffer.from(event.body ?? "", event.isBase64Encoded ? "base64" : "utf8"),
+    },
+    viewer: () => loadCaller(event),
+  };
+}
+
+/** Other credentials in the header may be those of a proxy, in front of a client that has a cookie. */
+function loadCaller(event: APIGatewayProxyEventV2): Promise<Caller | undefined> {
+  const secret = /^Bearer +(\S+)/iu.exec(event.headers["authorization"] ?? "")?.[1] ?? "";
+  if (!secret.startsWith(apiKeyPrefix)) return loadViewer(parseCookies(event)["session"]);
+  return inject([providers.apiKeys, providers.clock, providers.hasher, providers.registry], loadKeyCaller)(secret);
+}
+
+function parsePathSegments(path: string): string[] {
+  try {
+    return path.slice(1).split("/").map(decodeURIComponent);
+  } catch (cause) {
+    throw new NotFound("The request path has invalid percent-encoding", { cause });
+  }
+}

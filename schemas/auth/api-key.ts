@@ -1,0 +1,28 @@
+import * as z from "zod";
+import { Digest, Instant, Slug } from "../primitives.ts";
+import { PersonRole } from "../registry/registry.ts";
+
+/** A program's credential for `/api/v1`. `id` is the SHA-256 of its secret, which is never stored. */
+export const ApiKey = z.object({
+  id: Digest,
+  personId: Slug,
+  name: z.string(),
+  /** The terms that its owner held when making it. */
+  seats: z.array(PersonRole.pick({ role: true, organisationId: true, from: true })),
+  maySubmit: z.boolean(),
+  createdAt: Instant,
+  expires: Instant,
+});
+export type ApiKey = z.infer<typeof ApiKey>;
+
+export const maxApiKeys = 20;
+
+/** Lets people and secret scanners recognise a key. */
+export const apiKeyPrefix = "suyton_";
+
+/** The secret names its owner, so that the key's row can lie in her partition. */
+export function formatApiSecret(token: Digest, personId: Slug): string {
+  return `${apiKeyPrefix}${token}.${personId}`;
+}
+
+export const apiSecretPattern = new RegExp(`${apiKeyPrefix}[\\da-f]{64}\\.([\\da-z-]{1,80})`, "u");

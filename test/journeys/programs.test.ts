@@ -1,0 +1,71 @@
+// @module-tag full
+
+import { execFile } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import { afterAll, beforeAll, expect, it } from "vitest";
+import { codeRoot } from "#infra/installation.ts";
+import { maxBodyBytes } from "#infra/local/host/gateway/limited-body.ts";
+import { apiKeyPrefix } from "#schemas/auth/api-key.ts";
+import { playProgram } from "#test/rehearsal/program-case.ts";
+import { minimalEnv } from "#test/support/child-env.ts";
+import { type SeasonHost, startSeasonHost } from "./season-host.ts";
+
+let host: SeasonHost;
+beforeAll(async () => {
+  host = await startSeasonHost();
+});
+afterAll(() => host[Symbol.asyncDispose]());
+
+async function runExample(): Promise<unknown[]> {
+  const readme = readFileSync(join(codeRoot, "functions/api/README.md"), "utf8");
+  const script = /```bash\n(.*?)```/su.exec(readme)?.[1] ?? "";
+  const env = { ...minimalEnv, SITE: host.url };
+  const { stdout } = await promisify(execFile)("bash", ["-c", script], { cwd: codeRoot, env });
+  return stdout
+    .trim()
+    .split("\n")
+    .map((line): unknown => JSON.parse(line));
+}
+
+async function fetchKey(email: string): Promise<string> {
+  const body = JSON.stringify({ email, key: "Thử" });
+  const response = await fetch(`${host.url}/_local/sign-in`, { method: "POST", body });
+  return ((await response.json()) as { key: string }).key;
+}
+
+it("runs the README's script twice, and finds one dossier", async () => {
+  const [submitted] = await runExample();
+  expect(submitted).toMatchObject({ state: "in-stage", reference: expect.any(String) });
+  const { id, reference } = submitted as { id: string; reference: string };
+
+  await host.advanceTime(10 * 86_400_000);
+  const [again, ...stalled] = await runExample();
+  expect(again).toEqual(submitted);
+  expect(stalled).toContainEqual({ reference, stall: expect.objectContaining({ cause: "overdue" }) });
+
+  const rows = await host.items("work");
+  const dossiers = rows.filter(
+    (row) => "chainHead" in row && JSON.stringify(row["nominee"] ?? "").includes("Siu Thị Mai"),
+  );
+  expect(dossiers).toMatchObject([{ id, dossierVersion: 1 }]);
+  expect(JSON.stringify(rows)).not.toContain(apiKeyPrefix);
+  expect(readFileSync(join(host.folder, "logs/functions.jsonl"), "utf8")).not.toContain(apiKeyPrefix);
+});
+
+it("submits with a key from the page, until it is revoked", async () => {
+  await expect(playProgram(host)).resolves.toBeUndefined();
+});
+
+it("opens no page with a key", async () => {
+  const headers = { authorization: `Bearer ${await fetchKey("tccb@lmhtxvn.example")}` };
+  expect((await fetch(`${host.url}/api/v1/seasons`, { headers })).status).toBe(200);
+  const page = await fetch(`${host.url}/desk`, { headers, redirect: "manual" });
+  expect(page.headers.get("location")).toContain("/sign-in");
+});
+
+it("answers a body beyond the host's own limit with a problem document", async () => {
+  const response = await fetch(`${host.url}/api/v1/drafts`, { method: "POST", body: " ".repeat(maxBodyBytes) });
+  expect(await response.json()).toMatchObject({ status: 413, title: "too-large" });
+});
