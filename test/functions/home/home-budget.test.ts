@@ -103,3 +103,22 @@ it("the desk's home page and queue stay within the budget when long queues hide 
   // A link needs no session lookup.
   expect(requests).toBeLessThanOrEqual(pageReadBudget.requests + 1);
 });
+
+it("the desk's queue stays within the budget when its email names a dossier beyond the list", async () => {
+  const unlisted = await deps.waitAt(30, "appraisal", { due: "2022-10-25T16:59:59.999Z" });
+  for (let number = 31; number <= 150; number += 1)
+    await deps.waitAt(number, "appraisal", { due: `2022-10-${number % 2 === 0 ? 20 : 28}T16:59:59.999Z` });
+  await sendDailyDigestNow(deps, signedInAs("desk").person, "again");
+  const request = aReviewRequest(deps.mailedTokens("review", "desk").at(-1)!);
+  const open = async (dossier: string) => {
+    const query = new URLSearchParams({ dossier });
+    return String((await withRequestCache(() => showPendingReviews(deps, { ...request, query }))).body);
+  };
+  // Nothing lists this one, because it is at neither end of the queue.
+  expect(await open("")).not.toContain(unlisted.id);
+
+  const { requests } = await meter.measure(async () => {
+    expect(await open(unlisted.id)).toContain("Hồ sơ nêu trong thư");
+  });
+  expect(requests).toBeLessThanOrEqual(pageReadBudget.requests + 1);
+});

@@ -2,6 +2,7 @@
 
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { showDesk } from "#functions/desk/board/show-desk.ts";
+import { showPendingReviews } from "#functions/home/show-waiting.ts";
 import { ListMembers } from "#functions/nominations/list/list-members.page.tsx";
 import { listNominations } from "#functions/nominations/list/list-nominations.ts";
 import { loadOwnNominations } from "#functions/nominations/list/own-nominations.ts";
@@ -11,7 +12,7 @@ import { sendDailyDigestNow } from "#functions/work/digest/send-daily-digest.ts"
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { deskSeat } from "#schemas/work/obligation.ts";
 import { aDraft } from "#test/support/a-nomination.ts";
-import { aSignedInRequest } from "#test/support/a-request.ts";
+import { aReviewRequest, aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
 import { parsePage } from "#test/support/page-reader.ts";
 import { renderPage } from "#test/support/render-component.tsx";
@@ -41,6 +42,20 @@ it("counts every review on the home page and the board, without a sweep", async 
   deps.setNow("2022-10-24T03:00:00.000Z");
   for (const query of ["", "overdue=yes"])
     expect(await readBoard(query)).toMatch(/1 nơi có vướng mắc, 75 hồ sơ quá hạn.*Nhắc cả 75 hồ sơ/su);
+});
+
+it("shows the dossier that an email names beyond a cut list, but never another holder's", async () => {
+  await storeMany(75, "province-review");
+  await deps.waitAt(76, "appraisal");
+  await sendDailyDigestNow(deps, signedInAs("lan").person);
+  const request = aReviewRequest(deps.mailedTokens("review", "lan").at(-1)!);
+  const open = async (dossier: string) =>
+    parsePage(await showPendingReviews(deps, { ...request, query: new URLSearchParams({ dossier }) }));
+  const { html } = await open("");
+  const unlisted = Array.from({ length: 75 }, (_, index) => index + 1).find((one) => !html.includes(anId("n", one)))!;
+
+  expect((await open(anId("n", unlisted))).text).toMatch(new RegExp(`Hồ sơ nêu trong thư\\s*HTX Số ${unlisted}`, "u"));
+  expect((await open(anId("n", 76))).text).not.toContain("HTX Số 76");
 });
 
 it("counts all that lack the province's submission, beyond the rows that the home page reads", async () => {
