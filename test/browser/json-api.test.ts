@@ -107,7 +107,9 @@ describe("the OpenAPI document", () => {
         "/nominations",
         "listNominations",
         true,
-        ["list", "season", "stage", "name", "province", "overdue", "frozen", "after"].map((one) => `query ${one}`),
+        ["list", "season", "stage", "name", "province", "overdue", "frozen", "stalled", "language", "after"].map(
+          (one) => `query ${one}`,
+        ),
       ],
       ["/nominations/{id}", "showNomination", true, ["path id", "query language"]],
       ["/sessions", "listSessions", true, ["query after"]],
