@@ -1,7 +1,6 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { readCarriedInput } from "#functions/platform/forms/kept-input.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { sameSitePath } from "#functions/platform/pure/same-site-path.ts";
 import { htmlReply, seeOther, type Reply } from "#functions/platform/reply.ts";
 import { signInForm } from "#functions/platform/site/sign-in-form.rules.ts";
 import { buildBrowserCookie, readBrowserId, withBrowserCookie } from "#functions/serving/http/browser-cookie.ts";
@@ -9,6 +8,7 @@ import { ResendPage } from "#functions/serving/middleware/resend.page.tsx";
 import { page, type PageRequest } from "#functions/serving/page.ts";
 import { serveForm } from "#functions/serving/serve-form.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { sameSitePath } from "#schemas/routes/same-site-path.ts";
 import { sendOneTimeCode, sendPublicMail, checkCodeLimits } from "../one-time-code.ts";
 import { resendGuestLinks } from "./resend-guest-links.ts";
 import { notRegisteredMail, signInCodeMail } from "./sign-in.mails.ts";

@@ -1,9 +1,9 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { sameSitePath } from "#functions/platform/pure/same-site-path.ts";
 import { htmlReply, type Reply, seeOther } from "#functions/platform/reply.ts";
 import { buildBrowserCookie, readBrowserId } from "#functions/serving/http/browser-cookie.ts";
 import { page, type PageRequest } from "#functions/serving/page.ts";
+import { sameSitePath } from "#schemas/routes/same-site-path.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
 import { startWebSession } from "../start-web-session.ts";
 import { PasskeySignInPage } from "./sign-in.page.tsx";

@@ -1,11 +1,11 @@
 import type { UnreachedRecipient } from "#functions/platform/mails/unreached.rules.ts";
 import type { SiteContact } from "#functions/platform/pure/page-context.ts";
-import { sameSitePath } from "#functions/platform/pure/same-site-path.ts";
 import type { StallCause } from "#functions/work/stalls/stall-cause.rules.ts";
 import type { DossierWait } from "#functions/work/stalls/stall.rules.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { Stall } from "#schemas/nominations/stage.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { sameSitePath } from "#schemas/routes/same-site-path.ts";
 import type { OpenScope } from "#schemas/rules/provincial.rules.ts";
 
 /** A national board leaves out the provinces' own seasons, which are all that a server for one province has. */

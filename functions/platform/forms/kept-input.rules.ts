@@ -1,4 +1,4 @@
-import { sameSitePath } from "../pure/same-site-path.ts";
+import { sameSitePath } from "#schemas/routes/same-site-path.ts";
 
 /** A submission that was not acted on. Pages carry it in hidden fields; the server stores nothing. */
 export type KeptInput = {

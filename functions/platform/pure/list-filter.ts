@@ -1,6 +1,6 @@
 import { routes } from "#schemas/routes/routes.ts";
+import { sameSitePath } from "#schemas/routes/same-site-path.ts";
 import type { PageContext } from "./page-context.ts";
-import { sameSitePath } from "./same-site-path.ts";
 
 /** The lists whose rows lead to a page with a way back, and the query parameters that filter each. */
 const filtersByList: Readonly<Record<string, readonly string[]>> = {

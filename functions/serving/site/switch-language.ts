@@ -1,7 +1,7 @@
-import { sameSitePath } from "#functions/platform/pure/same-site-path.ts";
 import { languageCookie, seeOther, type Reply } from "#functions/platform/reply.ts";
 import type { ParsedRequest } from "#functions/platform/request.ts";
 import { Language } from "#schemas/primitives.ts";
+import { sameSitePath } from "#schemas/routes/same-site-path.ts";
 import { openRoute } from "../http/open-route.ts";
 
 /** Stores the chosen language in a cookie and redirects back to the page, on this site only. */

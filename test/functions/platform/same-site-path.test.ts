@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { sameSitePath } from "#functions/platform/pure/same-site-path.ts";
+import { sameSitePath } from "#schemas/routes/same-site-path.ts";
 
 const siteOrigin = "https://suyton.example";
 

@@ -1,10 +1,10 @@
 import { createHash, randomBytes } from "node:crypto";
 import type { IncomingMessage } from "node:http";
 import * as z from "zod";
-import { sameSitePath } from "#functions/platform/pure/same-site-path.ts";
 import { apiSecretPattern } from "#schemas/auth/api-key.ts";
 import { oneTimeCredentialKey, type OneTimeCredential } from "#schemas/auth/web-session.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { sameSitePath } from "#schemas/routes/same-site-path.ts";
 import type { Access } from "../../../access.ts";
 import { createAwsCaller } from "../../../aws-call.ts";
 import { plainPageHeaders } from "../../../emulators/plain-page.ts";
