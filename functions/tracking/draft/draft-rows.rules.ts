@@ -41,10 +41,12 @@ export function planDraftRows(view: DraftView): DraftRows {
   // The submit button is always in view, so the reply must be met before the rows that need no work.
   const reply: DraftRow[] = isReadyToResubmit(view) ? [{ kind: "reply", state: "optional" }] : [];
   const listed = [...rows.filter(isAskedFor), ...reply, ...rows.filter((row) => !isAskedFor(row))];
-  return { listed: ofWhole.length > 0 ? listed.map(withoutTick) : listed, covered, unused };
+  if (ofWhole.length === 0) return { listed, covered, unused };
+  return { listed: listed.map(withoutTick), covered: covered.map(withoutTick), unused };
 }
 
-const withoutTick = (row: DraftRow): DraftRow => (row.state === "done" ? { ...row, state: "unjudged" } : row);
+const withoutTick = <Row extends DraftRow>(row: Row): Row =>
+  row.state === "done" || row.state === "covered" ? { ...row, state: "unjudged" } : row;
 
 function listDocumentRows({ checklist, is, uploadStatus }: DraftView): DocumentRow[] {
   // Only the writer can declare a whole scan, so nobody else is asked for one.
