@@ -27,8 +27,7 @@ export function watchErrors(world: World) {
     for (const line of readNewLines().split("\n")) {
       if (!line.includes("ERROR") || world.cutOffs.isAboutDeadRequest(line)) continue;
       const { name, level, text }: Record<"name" | "level" | "text", string> = JSON.parse(line);
-      if (level === "ERROR")
-        world.fail("no logged error", name, `${name}: ${text.slice(0, 900)}`);
+      if (level === "ERROR") world.fail("no logged error", name, `${name}: ${text.slice(0, 900)}`);
     }
   };
 }

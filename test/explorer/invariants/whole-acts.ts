@@ -18,6 +18,9 @@ const bulkRoutes = new Set([
 /** Each press of these asks for a new email. */
 const resendingRoutes = new Set(["/resend", "/review/{link}/resend", "/sessions/{id}/link", "/sign"]);
 
+/** Each press of these stores a new preview, which decides nothing. */
+const previewRoutes = new Set(["/nominations/lists/new", "/registry/sheet"]);
+
 /** A press, which returns the page that it leads to. */
 type Press = () => Promise<Page>;
 
@@ -47,7 +50,7 @@ export async function pressAndCutOff(play: Play, route: string, press: Press) {
 }
 
 function showsHalfDoneAct(route: string, changes: readonly string[]): boolean {
-  if (bulkRoutes.has(route) || resendingRoutes.has(route)) return false;
+  if (bulkRoutes.has(route) || resendingRoutes.has(route) || previewRoutes.has(route)) return false;
   // The last ballot only brings the count forward, which otherwise waits for the closing time.
   if (route === "/ballot/{link}" && changes.some((key) => key.includes(" SESSION#RESULTS#"))) return false;
   // The sweep sends the daily digest only in working hours.
