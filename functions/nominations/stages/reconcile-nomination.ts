@@ -19,13 +19,17 @@ export type NominationWorkflowState = {
 /** Time within which a healthy workflow takes its next step. */
 export const idleThresholdSeconds = 600;
 
+/** By then the request that submitted a dossier has started its workflow, or has died. */
+const startThresholdSeconds = 120;
+
 /**
  * Returns whether the workflow is late in opening the stage, processing an answer or recording a missed deadline. Other
  * workflows are assumed to be running, which saves a status call.
  */
 function isIdle({ nomination, stage }: Pick<NominationWorkflowState, "nomination" | "stage">, now: Instant): boolean {
-  if (stage && !stage.answer && stage.escalations > 0) return false;
-  const expectedAt = !stage ? nomination.since : stage.answer ? stage.answeredAt : stage.due;
+  if (!stage) return nomination.since <= addSeconds(now, -startThresholdSeconds);
+  if (!stage.answer && stage.escalations > 0) return false;
+  const expectedAt = stage.answer ? stage.answeredAt : stage.due;
   return (expectedAt ?? "") <= addSeconds(now, -idleThresholdSeconds);
 }
 

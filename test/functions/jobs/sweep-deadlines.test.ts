@@ -76,6 +76,14 @@ describe("the sweep reconciles records and workflows", () => {
     expect(deps.started).toMatchObject([{ id: anId("n", 2) }]);
   });
 
+  it("starts the workflow of a submission that died two minutes ago", async () => {
+    const since = "2022-10-10T03:58:00.000Z";
+    const after = { ...(await deps.nomination(1)), id: anId("n", 2), visit: 0, eventCount: 0, since };
+    await deps.nominations.save({ after, events: [] });
+    deps.engine.states.set(after.id, "absent");
+    expect(await sweepAt("2022-10-10T04:00:00.000Z")).toMatchObject({ started: 1 });
+  });
+
   it("restarts a failed workflow from the nomination's current stage", async () => {
     const started: Parameters<typeof deps.executions.startNomination>[0][] = [];
     const executions = {
