@@ -2,6 +2,7 @@ import type { AttributeValue } from "@aws-sdk/client-dynamodb";
 import { type FunctionName, manifest } from "#functions/manifest.ts";
 import type { SendDynamodbRequest } from "#infra/local/emulators/dynamodb/authorizer.ts";
 import { currentInvocation } from "#infra/local/host/functions/current-invocation.ts";
+import { canonicalJson } from "#schemas/values/audit-chain.ts";
 
 type Item = Record<string, AttributeValue>;
 type Write = { Item?: Item; Key?: Item; UpdateExpression?: string; TransactItems?: Record<string, Write>[] };
@@ -31,7 +32,7 @@ function isPreparation(write: Write): boolean {
 
 /** Leaves out what differs when the same values are saved again. */
 const describeContent = ({ Item, ...update }: Write): string =>
-  JSON.stringify(Item ? { ...Item, version: undefined } : update).replaceAll(/\d{4}-\d\d-\d\dT[\d:.]+Z/g, "");
+  canonicalJson(Item ? { ...Item, version: "" } : update).replaceAll(/\d{4}-\d\d-\d\dT[\d:.]+Z/g, "");
 
 /** Ends requests in the middle, as Lambda does at a timeout or a crash, and notes which rows change. */
 export function createCutOffs() {
