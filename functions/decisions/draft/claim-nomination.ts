@@ -24,20 +24,21 @@ export async function claimNomination(
     deps.nominations.findStage(listed.id, listed.visit),
   ]);
   if (nomination?.state !== "in-stage" || nomination.visit !== listed.visit) return undefined;
-  if (![listed.decisionId, id].includes(nomination.decisionId)) return undefined;
-  if (isBlocked(nomination)) return undefined;
+
+  const isClaimedAlready = nomination.decisionId === id;
+  const isTakenByAnother = !isClaimedAlready && nomination.decisionId !== listed.decisionId;
+  if (isTakenByAnother || isBlocked(nomination)) return undefined;
+
   const at = deps.clock.now();
   const due = dueAfterWorkingDays(at, getStageRule("decision").workingDays);
-  const extended =
-    nomination.decisionId === id && nomination.due === due
-      ? nomination
-      : extendDeadline(nomination, { to: due, at, reason: "decision-drafted" });
+  const keepsDeadline = isClaimedAlready && nomination.due === due;
+  const extended = keepsDeadline ? nomination : extendDeadline(nomination, { to: due, at, reason: "decision-drafted" });
+
   try {
     return await saveEdit(deps, {
       before: nomination,
       after: { ...extended, decisionId: id, updatedAt: at },
-      events:
-        nomination.decisionId === id ? [] : [{ kind: "decision-drafted", at, actor, facts: { decision: id, due } }],
+      events: isClaimedAlready ? [] : [{ kind: "decision-drafted", at, actor, facts: { decision: id, due } }],
       ...(stage && !stage.answer && { stage: { ...stage, due } }),
     });
   } catch (error) {

@@ -120,19 +120,23 @@ function State({ decision, now }: CellProps & { readonly now: string }) {
 
 function Day({ decision }: CellProps) {
   const { language } = usePageContext();
-  const messages = decisionListMessages[language];
-  const { approval, cancelled, date } = decision;
-  const [label, day] = cancelled
-    ? [messages.cancelledOn, toLocalDate(cancelled.at)]
-    : approval
-      ? [date === undefined ? messages.approvedOn : messages.date, date ?? toLocalDate(approval.at)]
-      : [messages.due, toLocalDate(signatureDue(decision))];
+  const { approval, cancelled } = decision;
+  const { label, day } = findListedDay(decision);
   return (
     <>
-      <span>{`${label}: ${formatLongDate(day, language)}`}</span>{" "}
+      <span>{`${decisionListMessages[language][label]}: ${formatLongDate(day, language)}`}</span>{" "}
       {approval && !cancelled && <span class="facts">{formatSigner(approval)}</span>}
     </>
   );
+}
+
+/** The day of the decision's latest step or, while it waits for its signer, the due date. */
+function findListedDay(decision: Decision) {
+  const { approval, cancelled, date } = decision;
+  if (cancelled) return { label: "cancelledOn", day: toLocalDate(cancelled.at) } as const;
+  if (!approval) return { label: "due", day: toLocalDate(signatureDue(decision)) } as const;
+  if (date === undefined) return { label: "approvedOn", day: toLocalDate(approval.at) } as const;
+  return { label: "date", day: date } as const;
 }
 
 function Numbered({ decision }: CellProps) {

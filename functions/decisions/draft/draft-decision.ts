@@ -7,6 +7,7 @@ import { page, type AuthorisedRequest } from "#functions/serving/page.ts";
 import { AwardCodeSchema } from "#schemas/catalogue-codes.ts";
 import { Id, Slug } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { parseDecisionId } from "./decision-id.rules.ts";
 import { draftDecisionForGroup } from "./draft-group.ts";
 
 const dependencies = [
@@ -27,14 +28,15 @@ export async function draftDecision(
 ): Promise<Reply> {
   const season = Slug.safeParse(form.get("season"));
   const award = AwardCodeSchema.safeParse(form.get("award"));
-  const id = Id.safeParse(form.get("decision"));
+  const id = parseDecisionId(form.get("decision"));
   const before = Id.optional().safeParse(form.get("before") ?? undefined);
-  if (!season.success || !before.success || !award.success || !id.data?.startsWith("d-")) {
+  if (!season.success || !before.success || !award.success || id === undefined) {
     throw new InvalidInput('Form field "season", "award", "decision" or "before" is invalid');
   }
+
   const { personId, role, organisationId } = seat;
   const outcome = await draftDecisionForGroup(deps, {
-    id: id.data,
+    id,
     seasonId: season.data,
     award: award.data,
     before: before.data,

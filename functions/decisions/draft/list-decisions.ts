@@ -5,6 +5,7 @@ import { slicePage } from "#functions/platform/pure/slice-page.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
+import type { Decision } from "#schemas/decision.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { Season } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
@@ -44,18 +45,17 @@ export async function listDecisions(
   ]);
   const chosen = seasons.find(({ id }) => id === query.get("season"));
   const season = chosen ?? seasons.find(({ id }) => id === latest?.seasonId) ?? seasons[0];
+
+  const seasonsToDraft = listSeasonsToDraft(seasons, counts, chosen);
+  const listedSeasons = slicePage(seasonsToDraft, seasonsPerPage, query.get("seasons"));
   const after = query.get("after") ?? undefined;
   const earlier = query.get("earlier") ?? undefined;
-  const withWork = seasons.filter(({ id }) =>
-    counts.some(({ seasonId, awaited }) => seasonId === id && awaited === "decision"),
-  );
-  const chosenFirst = [...new Set([...(chosen ? [chosen] : []), ...withWork])];
-  const listedSeasons = slicePage(chosenFirst, seasonsPerPage, query.get("seasons"));
   const [undecided, waiting, seasonPage] = await Promise.all([
     loadUndecided(deps, listedSeasons.items, (one) => (one === chosen ? after : undefined)),
     deps.decisions.listUnfinishedPage(decisionsPerPage, query.get("waiting") ?? undefined),
     season && deps.decisions.listPageBySeason(season.id, decisionsPerPage, earlier),
   ]);
+
   const result = query.get("result");
   return htmlReply(pageContext, DecisionsPage, {
     now: deps.clock.now(),
@@ -63,23 +63,43 @@ export async function listDecisions(
     nextPages: undecided.flatMap(({ season: { id, name }, next }) =>
       next === undefined ? [] : [{ name, href: decisionsUrl({ season: id, after: next }) }],
     ),
-    nextSeasons: slicePage(chosenFirst, undecided.length, query.get("seasons")).next,
+    nextSeasons: slicePage(seasonsToDraft, undecided.length, query.get("seasons")).next,
     waiting: waiting.items,
     blockedIds: waiting.items.filter((one) => isDecisionBlocked(one, counts)).map(({ id }) => id),
     nextWaiting: waiting.next,
     seasons,
     season,
-    signed: (seasonPage?.items ?? []).filter(({ state }) => state === "published").sort(compareLatestFirst),
-    cancelled: (seasonPage?.items ?? []).filter(({ state }) => state === "cancelled"),
-    earlierHref:
-      season && seasonPage?.next !== undefined
-        ? `${decisionsUrl({ season: season.id, earlier: seasonPage.next })}#signed`
-        : undefined,
+    ...toEndedLists(season, seasonPage),
     result: result === "drafted" || result === "nothing" ? result : undefined,
   });
 }
 
-/** In January, the latest is last year's. */
+/** The season that the desk chose comes first, then the others in which a nomination awaits a decision. */
+function listSeasonsToDraft(
+  seasons: readonly Season[],
+  counts: Awaited<ReturnType<Deps["nominations"]["countOpen"]>>,
+  chosen: Season | undefined,
+): Season[] {
+  const awaitsDecision = ({ id }: Season) =>
+    counts.some(({ seasonId, awaited }) => seasonId === id && awaited === "decision");
+  const others = seasons.filter((season) => season !== chosen && awaitsDecision(season));
+  return chosen ? [chosen, ...others] : others;
+}
+
+/** Splits a page of a season's decisions into the published and the cancelled, with the link to the next page. */
+function toEndedLists(
+  season: Season | undefined,
+  { items, next }: { readonly items: readonly Decision[]; readonly next?: string | undefined } = { items: [] },
+) {
+  return {
+    signed: items.filter(({ state }) => state === "published").sort(compareLatestFirst),
+    cancelled: items.filter(({ state }) => state === "cancelled"),
+    earlierHref:
+      season && next !== undefined ? `${decisionsUrl({ season: season.id, earlier: next })}#signed` : undefined,
+  };
+}
+
+/** Until a year has its first decision, the latest is last year's. */
 async function findLatestDecision({ clock, decisions }: Pick<Deps, "clock" | "decisions">) {
   const year = yearOf(toLocalDate(clock.now()));
   return (await decisions.findLatest(year)) ?? decisions.findLatest(year - 1);
@@ -119,10 +139,10 @@ function groupUndecided(
   const blocked: ListedNomination[] = [];
   for (const { season, from, items: all } of seasons) {
     blocked.push(...all.map(({ nomination }) => nomination).filter(isBlocked));
+
     const undecided = all.filter(({ nomination }) => !isBlocked(nomination));
     const keyOf = ({ nomination, before }: NominationAwaitingDraft) => `${nomination.award} ${before?.id ?? ""}`;
-    for (const key of new Set(undecided.map(keyOf))) {
-      const members = undecided.filter((item) => keyOf(item) === key);
+    for (const members of Map.groupBy(undecided, keyOf).values()) {
       const [first] = members;
       if (!first) continue;
       groups.push({

@@ -48,109 +48,51 @@ const dependencies = [
   providers.signedCopies,
 ];
 
+type IssueDeps = DepsFrom<typeof dependencies>;
+type DecisionToIssue = NumberedDecision & { readonly approval: DecisionApproval };
+
 /**
  * Numbers, renders, signs and archives an approved decision. Each part is idempotent: the audit digest is fixed before
  * numbering, number and date are assigned once, and the first archived file wins. If an awardee is frozen before
  * numbering, the decision is cancelled instead.
  */
-export async function issueDecision(
-  deps: DepsFrom<typeof dependencies>,
-  { decisionId }: IssueDecisionInput,
-): Promise<IssueDecisionOutput> {
-  const numbered = await assignNumberUnlessFrozen(deps, decisionId);
+export async function issueDecision(deps: IssueDeps, { decisionId }: IssueDecisionInput): Promise<IssueDecisionOutput> {
+  const numbered = await retryOnConflict(() => assignNumberUnlessFrozen(deps, decisionId));
   if (numbered === "held") return {};
+
   const { number, date, approval } = numbered;
   if (number === undefined || date === undefined || !approval)
     throw new IllegalMove(`Decision ${decisionId} has no number, date or approval`);
-  if (!numbered.file) {
-    const numberInYear = { number, year: yearOf(date) };
-    if (!(await deps.numbers.claim(numberInYear, decisionId)))
-      throw new IllegalMove(`Number ${number} of ${numberInYear.year} belongs to another decision than ${decisionId}`);
-    const signed = { ...numbered, number, date };
-    const until = addSeconds(deps.clock.now(), retentionSeconds);
-    const { bytes, paper } =
-      (await findArchivedFile(deps, signed)) ?? (await createFile(deps, signed, approval, until));
-    await writeFileReceipt(deps, bytes);
-    const file = await archiveFile(deps, numbered, { bytes, until });
-    await indexDecision(deps, numberInYear, (numbered.signedCopy ?? file).sha256, numbered);
-    await deps.decisions.save({ ...numbered, state: "issued", file, signedMode: paper.mode });
-  }
+  if (!numbered.file) await issueFile(deps, { ...numbered, number, date, approval });
+
   await tryWriteAuditCheckpoint(deps);
   return { number: formatDecisionNumber(number) };
-}
-
-/** Finds the file of an earlier attempt, or from before a restore. */
-async function findArchivedFile(deps: ArchiveDeps, { id, number, date }: NumberedDecision) {
-  const files = await deps.archive.listByPrefix(decisionArchiveFolder(number, yearOf(date)));
-  const own = files.find(({ key }) => key.endsWith(`/${id}.pdf`));
-  return own && readSignedFile(deps, own);
-}
-
-/** For a decision that was signed elsewhere, locks that file and makes an unsealed record copy. */
-async function createFile(
-  deps: DepsFrom<typeof dependencies>,
-  decision: NumberedDecision,
-  approval: DecisionApproval,
-  retainUntil: Instant,
-) {
-  const { id, number, signedCopy } = decision;
-  const mode = signedCopy ? "external" : deps.mode;
-  const isRecordCopy = mode === "external";
-  if (isRecordCopy) {
-    const upload = findCurrentUpload(decision.external);
-    if (!upload || !signedCopy)
-      throw new IllegalMove(`Decision ${id} has no signed copy: finish it in the seal mode that numbered it`);
-    await deps.signedCopies.lock(upload, signedCopy.sha256, retainUntil);
-  }
-  const paper = await composeDecision(deps, decision, {
-    signer: approval,
-    day: toLocalDate(approval.at),
-    mode,
-  });
-  const bytes = await deps.drawDecision(paper);
-  const reason = `${isRecordCopy ? "Bản lưu của" : "Ban hành"} Quyết định số ${formatDecisionNumber(number)}, đã được phê duyệt lúc ${approval.at}`;
-  return { paper, bytes: await deps.sign({ bytes, at: deps.clock.now(), reason, isRecordCopy }) };
 }
 
 /**
  * Numbers a signed decision, or cancels it and returns `held` if an awardee is frozen. A concurrent freeze takes effect
  * strictly before or after the numbering.
  */
-const assignNumberUnlessFrozen = (
+async function assignNumberUnlessFrozen(
   deps: NumberingDeps & Pick<Deps, "clock" | "hasher" | "nominations">,
   id: Id,
-): Promise<Decision | "held"> =>
-  retryOnConflict(async () => {
-    const decision = await deps.decisions.find(id);
-    if (!decision) throw new NotFound(id);
-    const { approval } = decision;
-    if (decision.cancelled?.why === "frozen") return "held";
-    if (decision.state === "signing") throw new IllegalMove(`Decision ${id} has no confirmed copy`);
-    // A confirmed paper may have been sent out, so only a revocation can undo it.
-    const mayCancel = decision.number === undefined && !decision.external;
-    if (mayCancel && (await loadFrozenAwardees(deps, decision)).length > 0) {
-      await cancelAsFrozen(deps, decision);
-      return "held";
-    }
-    if (!approval) throw new IllegalMove(`Decision ${id} is not signed`);
+): Promise<Decision | "held"> {
+  const decision = await deps.decisions.find(id);
+  if (!decision) throw new NotFound(id);
+  if (decision.cancelled?.why === "frozen") return "held";
+  if (decision.state === "signing") throw new IllegalMove(`Decision ${id} has no confirmed copy`);
 
-    const digested = await ensureChainDigest(deps, decision, approval);
-    return numberDecision(deps, digested, toLocalDate(approval.at));
-  });
+  // A confirmed paper may have been sent out, so only a revocation can undo it.
+  const mayCancel = decision.number === undefined && !decision.external;
+  if (mayCancel && (await loadFrozenAwardees(deps, decision)).length > 0) {
+    await cancelAsFrozen(deps, decision);
+    return "held";
+  }
 
-/**
- * Archives the file in its number's folder. An amendment is also copied to the original's folder, so that it can be
- * found without the table.
- */
-async function archiveFile(
-  { archive }: Pick<Deps, "archive">,
-  { id, number = 0, date = "", amends }: Decision,
-  { bytes, until }: { readonly bytes: Uint8Array; readonly until: Instant },
-): Promise<IssuedFile> {
-  const archiveKey = (folderNumber: DecisionNumber, day: LocalDate) =>
-    `${decisionArchiveFolder(folderNumber, yearOf(day))}/${id}.pdf`;
-  if (amends) await archive.saveIfAbsent(archiveKey(amends.number, amends.date), bytes, until);
-  return archive.saveIfAbsent(archiveKey(number, date), bytes, until);
+  const { approval } = decision;
+  if (!approval) throw new IllegalMove(`Decision ${id} is not signed`);
+  const digested = await ensureChainDigest(deps, decision, approval);
+  return numberDecision(deps, digested, toLocalDate(approval.at));
 }
 
 /** Cancels the decision. The signature covers the whole list, so the remaining awardees need a new draft. */
@@ -171,8 +113,10 @@ async function ensureChainDigest(
   { at }: DecisionApproval,
 ): Promise<Decision> {
   if (decision.chainHead !== undefined) return decision;
+
   // Must precede the digest: an event written later with the same timestamp would change it.
   await recordSignedEvents(deps, decision);
+
   const ids = decision.awardees.map(({ nominationId }) => nominationId);
   const chainHead = await digestAuditChains(deps, ids, at);
   return deps.decisions.save({ ...decision, resumed: true, chainHead });
@@ -183,16 +127,79 @@ async function ensureChainDigest(
  * publication.
  */
 async function recordSignedEvents(deps: Pick<Deps, "clock" | "nominations">, decision: Decision): Promise<void> {
-  const event = {
-    kind: "signed",
-    actor: signerActor(decision),
-    facts: { decision: decision.id },
-  } as const;
+  const event = { kind: "signed", actor: signerActor(decision), facts: { decision: decision.id } } as const;
   await mapInBatches(decision.awardees, ({ nominationId }) =>
     recordDecisionEvent(deps, nominationId, event, (nomination) =>
       nomination.state === "closed" ? undefined : nomination,
     ),
   );
+}
+
+/** Puts the signed PDF in the archive and the index. The decision is saved last, so a retry repeats every part. */
+async function issueFile(deps: IssueDeps, decision: DecisionToIssue): Promise<void> {
+  const { id, number, date, signedCopy } = decision;
+  const numberInYear = { number, year: yearOf(date) };
+  if (!(await deps.numbers.claim(numberInYear, id)))
+    throw new IllegalMove(`Number ${number} of ${numberInYear.year} belongs to another decision than ${id}`);
+
+  const retainUntil = addSeconds(deps.clock.now(), retentionSeconds);
+  const { bytes, paper } = (await findArchivedFile(deps, decision)) ?? (await createFile(deps, decision, retainUntil));
+
+  await writeFileReceipt(deps, bytes);
+  const file = await archiveFile(deps, decision, bytes, retainUntil);
+  await indexDecision(deps, numberInYear, (signedCopy ?? file).sha256, decision);
+  await deps.decisions.save({ ...decision, state: "issued", file, signedMode: paper.mode });
+}
+
+/** Finds the file of an earlier attempt, or from before a restore. */
+async function findArchivedFile(deps: ArchiveDeps, { id, number, date }: NumberedDecision) {
+  const files = await deps.archive.listByPrefix(decisionArchiveFolder(number, yearOf(date)));
+  const own = files.find(({ key }) => key.endsWith(`/${id}.pdf`));
+  return own && readSignedFile(deps, own);
+}
+
+/** Draws and signs the PDF. If the office has signed the decision elsewhere, the PDF is an unsealed record copy. */
+async function createFile(deps: IssueDeps, decision: DecisionToIssue, retainUntil: Instant) {
+  const { number, approval, signedCopy } = decision;
+  const mode = signedCopy ? "external" : deps.mode;
+  const isRecordCopy = mode === "external";
+  if (isRecordCopy) await lockSignedCopy(deps, decision, retainUntil);
+
+  const paper = await composeDecision(deps, decision, { signer: approval, day: toLocalDate(approval.at), mode });
+  const unsigned = await deps.drawDecision(paper);
+
+  const purpose = isRecordCopy ? "Bản lưu của" : "Ban hành";
+  const reason = `${purpose} Quyết định số ${formatDecisionNumber(number)}, đã được phê duyệt lúc ${approval.at}`;
+  const bytes = await deps.sign({ bytes: unsigned, at: deps.clock.now(), reason, isRecordCopy });
+  return { paper, bytes };
+}
+
+async function lockSignedCopy(
+  { signedCopies }: Pick<Deps, "signedCopies">,
+  { id, external, signedCopy }: Decision,
+  retainUntil: Instant,
+): Promise<void> {
+  const upload = findCurrentUpload(external);
+  if (!upload || !signedCopy)
+    throw new IllegalMove(`Decision ${id} has no signed copy: finish it in the seal mode that numbered it`);
+  await signedCopies.lock(upload, signedCopy.sha256, retainUntil);
+}
+
+/**
+ * Archives the file in its number's folder. An amendment is also copied to the original's folder, so that it can be
+ * found without the table.
+ */
+async function archiveFile(
+  { archive }: Pick<Deps, "archive">,
+  { id, number, date, amends }: NumberedDecision,
+  bytes: Uint8Array,
+  retainUntil: Instant,
+): Promise<IssuedFile> {
+  const archiveKey = (folderNumber: DecisionNumber, day: LocalDate) =>
+    `${decisionArchiveFolder(folderNumber, yearOf(day))}/${id}.pdf`;
+
+  if (amends) await archive.saveIfAbsent(archiveKey(amends.number, amends.date), bytes, retainUntil);
+  return archive.saveIfAbsent(archiveKey(number, date), bytes, retainUntil);
 }
 
 /** Only this function may sign with the decisions' key, so it also signs the request for its certificate. */

@@ -8,6 +8,7 @@ import type { Deps } from "#functions/ports/deps.ts";
 import { step } from "#functions/serving/step.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { Awardee, Decision } from "#schemas/decision.ts";
+import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { formatDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { type NumberedDecision, buildDecidedRow } from "#schemas/rules/decisions/issued-award.rules.ts";
 import { PublishDecisionInput, PublishDecisionOutput } from "#schemas/runtime/steps.ts";
@@ -42,71 +43,80 @@ export async function publishDecision(
     await notifyDesk(deps, found, decisionNotIssuedMail);
     return { published: 0 };
   }
+
   const decision = requireIssued(found);
   if (decision.amends) await publishAmendment(deps, decision, decision.amends);
-  else await applyToNominations(deps, decision);
-  await refreshUnitConcerns(
-    deps,
-    decision.awardees.map(({ nominee }) => nominee.organisationId),
-    decision.awardees.map(({ nominationId }) => nominationId),
-  );
+  else await grantAwards(deps, decision);
+
+  const unitIds = decision.awardees.map(({ nominee }) => nominee.organisationId);
+  const nominationIds = decision.awardees.map(({ nominationId }) => nominationId);
+  await refreshUnitConcerns(deps, unitIds, nominationIds);
+
   await notifyDesk(deps, decision, decisionPublishedMail, decision.approval?.personId);
   await notifyProvinces(deps, decision);
-  if (decision.state !== "published") {
-    await deps.decisions.save({
-      ...decision,
-      state: "published",
-      publishedAt: deps.clock.now(),
-    });
-  }
+
+  if (decision.state !== "published")
+    await deps.decisions.save({ ...decision, state: "published", publishedAt: deps.clock.now() });
   return { published: decision.awardees.length };
 }
 
 function requireIssued(decision: Decision | undefined): NumberedDecision {
   if (!decision) throw new NotFound("The decision to publish was not found");
+
   const { number, date, file } = decision;
   if (number === undefined || date === undefined || !file)
     throw new IllegalMove(`Decision ${decision.id} has not been issued`);
   return { ...decision, number, date };
 }
 
-async function applyToNominations(
+/** Enters the awards in the register, and answers the decision stage of each nomination. */
+async function grantAwards(
   deps: Pick<Deps, "clock" | "executions" | "nominations" | "registry">,
   decision: NumberedDecision,
 ): Promise<void> {
   await deps.registry.recordAwards(decision.awardees.map((awardee) => buildDecidedRow(decision, awardee)));
-  const outcomes = await mapInBatches(decision.awardees, (awardee) => applyToNomination(deps, decision, awardee));
-  const pendingCount = outcomes.filter((outcome) => outcome === "not there yet").length;
+
+  const outcomes = await mapInBatches(decision.awardees, (awardee) => answerDecisionStage(deps, decision, awardee));
+  const pendingCount = outcomes.filter((outcome) => outcome === "stage-not-reached").length;
   if (pendingCount > 0) throw new Unavailable(`${pendingCount} nominations have not reached the decision yet`);
 }
 
-async function applyToNomination(
+async function answerDecisionStage(
   deps: Pick<Deps, "clock" | "executions" | "nominations">,
   decision: NumberedDecision,
-  { nominationId, respelled }: Awardee,
-): Promise<"served" | "not there yet"> {
-  const number = formatDecisionNumber(decision.number);
+  awardee: Awardee,
+): Promise<"answered" | "closed" | "stage-not-reached"> {
+  const { nominationId } = awardee;
   const nomination = await deps.nominations.find(nominationId);
   // Closed by an earlier attempt, or withdrawn after signing. The decision remains valid.
-  if (!nomination || nomination.state === "closed") return "served";
+  if (!nomination || nomination.state === "closed") return "closed";
+
   const isAtDecisionStage =
     nomination.state === "in-stage" && nomination.route[nomination.current]?.name === "decision";
-  if (!isAtDecisionStage) return "not there yet";
+  if (!isAtDecisionStage) return "stage-not-reached";
+
+  const number = formatDecisionNumber(decision.number);
   await recordAnswerAndResume(deps, {
     nominationId,
     visit: nomination.visit,
     actor: signerActor(decision),
     move: { name: "advance", event: { kind: "decided", facts: { stage: "decision", number, decision: decision.id } } },
-    updateNomination: ({ correctedName, ...before }) => ({
-      ...before,
-      ...(correctedName !== undefined && correctedName === respelled?.line.name && { correctedName }),
+    updateNomination: (before) => ({
+      ...dropUnprintedCorrection(before, awardee),
       decisionId: decision.id,
       decisionNumber: number,
     }),
   });
-  return "served";
+  return "answered";
 }
 
+/** A nomination keeps its corrected name only if the decision prints that name. */
+function dropUnprintedCorrection({ correctedName, ...nomination }: Nomination, { respelled }: Awardee): Nomination {
+  const isPrinted = correctedName !== undefined && correctedName === respelled?.line.name;
+  return isPrinted ? { ...nomination, correctedName } : nomination;
+}
+
+/** Emails the national desk, and also the signer if `signerId` is given. */
 async function notifyDesk(
   { registry, mailer, clock, publicUrl }: Pick<Deps, "clock" | "mailer" | "publicUrl" | "registry">,
   decision: Decision,
@@ -117,6 +127,7 @@ async function notifyDesk(
   const season = await registry.findSeason(decision.seasonId);
   const desk = await registry.listSeatHolders(seat, toLocalDate(clock.now()));
   const signer = signerId === undefined ? undefined : await registry.findPerson(signerId);
+
   const people = [...desk.map(({ person }) => person), ...(signer ? [signer] : [])];
   const facts = { decision, season: { name: season?.name ?? decision.seasonId } };
   await mailer.send(...people.map((to) => buildMail({ ...facts, to }, publicUrl)));

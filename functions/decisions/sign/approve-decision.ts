@@ -5,7 +5,9 @@ import type { Deps } from "#functions/ports/deps.ts";
 import { findConflictingAwardees } from "#functions/who-may-act/signer-conflicts.ts";
 import type { Link } from "#schemas/auth/link.ts";
 import type { DecisionApproval, Awardee, Decision } from "#schemas/decision.ts";
+import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
+import type { Person } from "#schemas/registry/registry.ts";
 import { mayHaveEvent } from "#schemas/rules/history-summary.rules.ts";
 import { withoutAcademicTitles } from "#schemas/values/academic-titles.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
@@ -19,7 +21,7 @@ import { signingSeat } from "./signature-work.rules.ts";
 import type { Signer } from "./signer.rules.ts";
 
 /** The current state of a decision that awaits signature. */
-type SignableDecision = {
+export type SignableDecision = {
   readonly outcome: "waiting";
   readonly link: Link;
   /** Lists only the awardees whose nominations are still open, and cites their submissions. */
@@ -35,39 +37,44 @@ type SignLinkResult =
   | { readonly outcome: "signed"; readonly decision: Decision }
   | SignableDecision;
 
+type SignLinkDeps = LinkDeps & Pick<Deps, "decisions" | "nominations">;
+
 /** Resolves an emailed signing link to its decision. Withdrawn nominations are removed from the returned awardees. */
-export async function resolveSignLink(
-  deps: LinkDeps & Pick<Deps, "decisions" | "nominations">,
-  token: string,
-): Promise<SignLinkResult> {
+export async function resolveSignLink(deps: SignLinkDeps, token: string): Promise<SignLinkResult> {
   const resolved = await resolveLink(deps, token, "sign");
   if (resolved.outcome === "dead") return { outcome: "dead", why: resolved.why };
+
   const { link } = resolved;
   const [decision, person] = await Promise.all([
     deps.decisions.find(link.subjectId),
     deps.registry.findPerson(link.personId),
   ]);
   if (!decision) throw new NotFound(`Decision ${link.subjectId} of the signing link was not found`);
+
   if (decision.state === "cancelled") return { outcome: "dead", why: "cancelled" };
   if (decision.state !== "waiting") return { outcome: "signed", decision };
+  return { outcome: "waiting", link, ...(await loadCurrentList(deps, decision, person)) };
+}
+
+/** Brings a stored draft up to date: a nomination may have ended since it was drafted. */
+async function loadCurrentList(
+  deps: SignLinkDeps,
+  decision: Decision,
+  signer: Person | undefined,
+): Promise<Pick<SignableDecision, "changes" | "conflicting" | "decision">> {
   // An amendment's nominations are all closed, and all of them stay on the list.
   const listedIds = decision.amends ? [] : decision.awardees.map(({ nominationId }) => nominationId);
-  const [conflicting, found, { decision: current }] = await Promise.all([
-    person ? findConflictingAwardees(deps, decision, person) : [],
+  const [conflicting, listed, { decision: current }] = await Promise.all([
+    signer ? findConflictingAwardees(deps, decision, signer) : [],
     deps.nominations.findMany(listedIds),
     loadCurrentText(deps, decision),
   ]);
-  if (decision.amends)
-    return { outcome: "waiting", link, decision, changes: { withdrawn: [], refused: [], refusing: [] }, conflicting };
-  // A nomination that has lapsed stays open until its workflow's next step.
-  const stages = await deps.nominations.findCurrentStages(found.filter((one) => mayHaveEvent(one, ["lapsed"])));
-  const lapsedIds = stages.filter(({ answer }) => answer?.outcome === "lapsed").map(({ nominationId }) => nominationId);
-  const open = found.filter(({ id, state }) => state !== "closed" && !lapsedIds.includes(id));
+  if (decision.amends) return { decision, changes: { withdrawn: [], refused: [], refusing: [] }, conflicting };
+
+  const open = await findStillOpen(deps, listed);
   const isStillOpen = ({ nominationId }: Awardee) => open.some(({ id }) => id === nominationId);
   const submissions = listSubmissionCitations(open);
   return {
-    outcome: "waiting",
-    link,
     decision: {
       ...current,
       awardees: current.awardees.filter(isStillOpen),
@@ -75,11 +82,18 @@ export async function resolveSignLink(
     },
     conflicting: conflicting.filter(isStillOpen),
     changes: {
-      withdrawn: found.filter((one) => !open.includes(one) && one.ending !== "rejected"),
-      refused: found.filter(({ ending }) => ending === "rejected"),
+      withdrawn: listed.filter((one) => !open.includes(one) && one.ending !== "rejected"),
+      refused: listed.filter(({ ending }) => ending === "rejected"),
       refusing: open.filter(({ refusal }) => refusal),
     },
   };
+}
+
+/** Also leaves out a nomination that has lapsed, although it is only closed by its workflow's next step. */
+async function findStillOpen({ nominations }: SignLinkDeps, listed: readonly Nomination[]): Promise<Nomination[]> {
+  const stages = await nominations.findCurrentStages(listed.filter((one) => mayHaveEvent(one, ["lapsed"])));
+  const lapsedIds = stages.filter(({ answer }) => answer?.outcome === "lapsed").map(({ nominationId }) => nominationId);
+  return listed.filter(({ id, state }) => state !== "closed" && !lapsedIds.includes(id));
 }
 
 /**
@@ -94,6 +108,7 @@ export async function loadSignerForLink(
   const holders = await registry.listSeatHolders(signingSeat, day);
   const holder = holders.find(({ person }) => person.id === personId);
   if (!holder) throw new NotFound(`Person ${personId} does not hold the signing seat`);
+
   const { person, role } = holder;
   return {
     name: withoutAcademicTitles(person.name),
@@ -112,9 +127,11 @@ export async function approveDecision(
   approval: DecisionApproval,
 ): Promise<void> {
   if (decision.state !== "waiting") throw new StaleWrite(`Decision ${decision.id} is ${decision.state}, not waiting`);
+
   const legalTerms = await loadLegalTerms(deps.registry, decision, toLocalDate(approval.at));
   const approved = { ...decision, approval, legalTerms };
   if (deps.mode !== "external" || (await findEarlierIssue(deps, approved))) return releaseForIssue(deps, approved);
+
   // A paper may have been signed after an approval that the restore has lost.
   const { isHeld, liveSince = "" } = await deps.operation.load();
   const wasRestored = isHeld || liveSince > decision.openedAt;

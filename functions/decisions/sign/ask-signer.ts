@@ -29,9 +29,11 @@ export async function buildSignatureRequestMails(
   const { registry, clock, publicUrl } = deps;
   const due = signatureDue(decision);
   const occasion = [toLocalDate(due), reminder].filter((part) => part !== undefined).join("-");
+
   const storedSeason = await registry.findSeason(decision.seasonId);
   const season = { name: storedSeason?.name ?? decision.seasonId };
   const { eligible, conflictingNames } = await loadEligibleSigners(deps, decision);
+
   if (conflictingNames.length > 0) {
     const seat = { role: "desk", organisationId: nationalAllianceId } as const;
     const desk = await registry.listSeatHolders(seat, toLocalDate(clock.now()));
@@ -39,8 +41,10 @@ export async function buildSignatureRequestMails(
       noEligibleSignerMail({ decision, season, to }, publicUrl, conflictingNames, occasion),
     );
   }
+
+  const signUrl = `${publicUrl}${routes.signLink(linkTokenPlaceholder)}`;
   return eligible.map(({ person: to }) => ({
-    ...signatureRequestMail({ decision, season, to }, `${publicUrl}${routes.signLink(linkTokenPlaceholder)}`, {
+    ...signatureRequestMail({ decision, season, to }, signUrl, {
       // A new address gets the request again, but not the reminders.
       occasion: reminder === undefined ? `${occasion}-${deps.hasher(to.email).slice(0, 6)}` : occasion,
       again: isReminder,
@@ -75,6 +79,7 @@ export async function loadEligibleSigners(
   const conflictsByHolder = await Promise.all(
     holders.map(({ person }) => findConflictingAwardees(deps, decision, person)),
   );
+
   const eligible = holders.filter((_, index) => conflictsByHolder[index]?.length === 0);
   const conflicting = eligible.length > 0 ? [] : conflictsByHolder.flat();
   return { eligible, conflicting, conflictingNames: [...new Set(conflicting.map(({ nominee }) => nominee.name))] };

@@ -76,33 +76,13 @@ export function EvidenceCard({ decision, session, absent }: Props) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = signMessages[language];
-  const results = session?.results.flatMap(publishedResults) ?? [];
   const count = `${decision.amends ? messages.concerned : messages.count}: ${formatAwardeeCount(decision.awardees, language)}`;
   const voted = (session && !decision.amends ? finalResults(session) : []).filter(
     ({ award }) => award === decision.award,
   );
   const chosenCount = voted.filter(({ outcome }) => outcome === "chosen").length;
-  const describeVotes = (nominationId: string) => {
-    const result = results.findLast((one) => one.nominationId === nominationId);
-    if (!result || !session) return undefined;
-    const text = summaryCardMessages[language].result({
-      sessionId: session.id,
-      ...(!result.withheld && { votes: result }),
-    });
-    return <StateTag shape="tick" text={`${text} · ${messages.needed(result.needed)}`} />;
-  };
-  const list = (
-    <ul class="nominees">
-      {decision.awardees.map(({ nominationId, nominee }) => (
-        <li>
-          <a href={dossierUrlFor(pageContext)(nominationId)} target="_blank">
-            {labelNominee(nominee)}
-          </a>
-          {describeVotes(nominationId)}
-        </li>
-      ))}
-    </ul>
-  );
+  const list = <AwardeeList decision={decision} session={session} />;
+
   return (
     <div class="card">
       <h2>{voted.length > 0 ? messages.counts(chosenCount, voted.length) : messages.dossiers}</h2>
@@ -126,5 +106,34 @@ export function EvidenceCard({ decision, session, absent }: Props) {
         </li>
       </ul>
     </div>
+  );
+}
+
+function AwardeeList({ decision, session }: Pick<Props, "decision" | "session">) {
+  const pageContext = usePageContext();
+  const { language } = pageContext;
+  const results = session?.results.flatMap(publishedResults) ?? [];
+  const describeVotes = (nominationId: string) => {
+    const result = results.findLast((one) => one.nominationId === nominationId);
+    if (!result || !session) return undefined;
+
+    const text = summaryCardMessages[language].result({
+      sessionId: session.id,
+      ...(!result.withheld && { votes: result }),
+    });
+    return <StateTag shape="tick" text={`${text} · ${signMessages[language].needed(result.needed)}`} />;
+  };
+
+  return (
+    <ul class="nominees">
+      {decision.awardees.map(({ nominationId, nominee }) => (
+        <li>
+          <a href={dossierUrlFor(pageContext)(nominationId)} target="_blank">
+            {labelNominee(nominee)}
+          </a>
+          {describeVotes(nominationId)}
+        </li>
+      ))}
+    </ul>
   );
 }

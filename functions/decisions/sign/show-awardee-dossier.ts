@@ -40,15 +40,18 @@ export async function showAwardeeDossier(deps: DepsFrom<typeof dependencies>, re
   const { token, params, pageContext } = request;
   const resolved = await resolveLink(deps, token, "sign");
   if (resolved.outcome === "dead") return showDeadLink(deps, pageContext, resolved.why);
+
   const decision = await deps.decisions.find(resolved.link.subjectId);
   const awardee = decision?.awardees.find(({ nominationId }) => nominationId === params.id);
   const nomination = awardee && (await deps.nominations.find(awardee.nominationId));
   if (!awardee || !nomination)
     throw new NotFound(`The requested awardee is not in decision ${resolved.link.subjectId}`);
+
   const { id, dossierVersion, nominee, provinceSubmission } = nomination;
   const open = fileOpenerFor(deps, request);
   const submissionFile = parseSubmissionFileName(params.file);
   if (submissionFile) return redirectToSubmissionFile(deps, provinceSubmission, submissionFile, open);
+
   const [dossier, allFiles, events] = await Promise.all([
     deps.nominations.findDossier(id, dossierVersion),
     deps.nominations.listFiles(id),
@@ -58,6 +61,7 @@ export async function showAwardeeDossier(deps: DepsFrom<typeof dependencies>, re
   if (addendum) return open(addendum, await deps.files.createViewUrl(addendum));
   const files = dossier ? filesOfVersion(dossier, allFiles) : [];
   if (params.file !== undefined) return redirectToSubmittedFile(deps, dossier, files, params.file, open);
+
   const histories = await loadAwardHistories(deps, [{ nominationId: id, ...nominee }]);
   return htmlReplyWithFrames(pageContext, AwardeeDossierPage, {
     nomination,

@@ -73,7 +73,7 @@ type Props = {
 /** Renders the draft decision, the effect of signing and the signing form, or the reason why it cannot be signed. */
 export function SignDecisionPage(props: Props) {
   const pageContext = usePageContext();
-  const { decision, season, paper, changes, changed, proof } = props;
+  const { decision, season, paper, proof } = props;
   const { language } = pageContext;
   const messages = signWording(language, props.isExternal);
   const due = formatDeadline(signatureDue(decision), pageContext);
@@ -84,7 +84,10 @@ export function SignDecisionPage(props: Props) {
       </Layout>
     );
   }
-  if (selectBlocked(props.listed).length + props.unprintable.length > 0) return <BlockedPage {...props} />;
+
+  const isBlocked = selectBlocked(props.listed).length > 0 || props.unprintable.length > 0;
+  if (isBlocked) return <BlockedPage {...props} />;
+
   return (
     <Layout title={messages.title} width="board" {...(proof && { script: "passkey" })}>
       <FormProblems form={props.form} />
@@ -94,23 +97,7 @@ export function SignDecisionPage(props: Props) {
         lead={formatAwardeeCount(decision.awardees, language)}
         actions={[!hasGraveConcern(props.listed) && { href: "#your-answer", text: messages.toAnswer }]}
       />
-      <ExpiredCertificateNotice expiresAt={props.certificateExpiresAt} />
-      {props.unproven === true && <PasskeyRejectedNotice />}
-      {changed && (
-        <Notice kind="problem" title={messages.changedTitle}>
-          <p>{messages.changed(changed.map((part) => messages.parts[part]).join("; "))}</p>
-        </Notice>
-      )}
-      {changes.withdrawn.length + changes.refused.length > 0 && (
-        <Notice kind="warning" title={messages.withdrawnTitle}>
-          {(["withdrawn", "refused"] as const).map(
-            (kind) => changes[kind].length > 0 && <p>{messages[kind](listNames(changes[kind]))}</p>,
-          )}
-        </Notice>
-      )}
-      <LateRequestsNotice late={props.lateRequests ?? []} />
-      {props.lacksPrize && <UnconfirmedPrizeNotice />}
-      <UnconfirmedTextsNotice texts={props.unconfirmedTexts} />
+      <DraftNotices {...props} />
       <div class="beside signing">
         <div>
           <AwardeeConcernsCard decision={decision} listed={props.listed} dossierUrl={dossierUrlFor(pageContext)} />
@@ -125,38 +112,73 @@ export function SignDecisionPage(props: Props) {
           )}
           <DecisionText paper={paper} />
         </section>
-        <form
-          class="card"
-          method="post"
-          action={pagePathname(pageContext)}
-          {...(proof && passkeyFormAttributes(language, "sign"))}
-        >
-          <h2 id="your-answer">{messages.actTitle}</h2>
-          <CsrfField />
-          <input type="hidden" name="shown" value={props.shown} />
-          <input type="hidden" name="concerns" value={props.concernsShown} />
-          <FormField
-            form={props.form}
-            name="action"
-            more={{
-              sign: (
-                <>
-                  <p>{messages.consequence}</p>
-                  {proof && <PasskeyFields proof={proof} />}
-                </>
-              ),
-              return: (
-                <>
-                  <p>{messages.sendBack.consequence}</p>
-                  <FormField form={props.form} name="reason" />
-                </>
-              ),
-            }}
-          />
-          <ChoiceButton label={messages.send} labels={{ sign: messages.act, return: messages.sendBack.act }} />
-        </form>
+        <AnswerForm {...props} />
       </div>
     </Layout>
+  );
+}
+
+function DraftNotices(props: Props) {
+  const { certificateExpiresAt, unproven, changed, changes, lateRequests, lacksPrize, unconfirmedTexts } = props;
+  const messages = signWording(usePageContext().language, props.isExternal);
+  return (
+    <>
+      <ExpiredCertificateNotice expiresAt={certificateExpiresAt} />
+      {unproven === true && <PasskeyRejectedNotice />}
+      {changed && (
+        <Notice kind="problem" title={messages.changedTitle}>
+          <p>{messages.changed(changed.map((part) => messages.parts[part]).join("; "))}</p>
+        </Notice>
+      )}
+      {changes.withdrawn.length + changes.refused.length > 0 && (
+        <Notice kind="warning" title={messages.withdrawnTitle}>
+          {(["withdrawn", "refused"] as const).map(
+            (kind) => changes[kind].length > 0 && <p>{messages[kind](listNames(changes[kind]))}</p>,
+          )}
+        </Notice>
+      )}
+      <LateRequestsNotice late={lateRequests ?? []} />
+      {lacksPrize && <UnconfirmedPrizeNotice />}
+      <UnconfirmedTextsNotice texts={unconfirmedTexts} />
+    </>
+  );
+}
+
+function AnswerForm({ form, shown, concernsShown, proof, isExternal }: Props) {
+  const pageContext = usePageContext();
+  const { language } = pageContext;
+  const messages = signWording(language, isExternal);
+  return (
+    <form
+      class="card"
+      method="post"
+      action={pagePathname(pageContext)}
+      {...(proof && passkeyFormAttributes(language, "sign"))}
+    >
+      <h2 id="your-answer">{messages.actTitle}</h2>
+      <CsrfField />
+      <input type="hidden" name="shown" value={shown} />
+      <input type="hidden" name="concerns" value={concernsShown} />
+      <FormField
+        form={form}
+        name="action"
+        more={{
+          sign: (
+            <>
+              <p>{messages.consequence}</p>
+              {proof && <PasskeyFields proof={proof} />}
+            </>
+          ),
+          return: (
+            <>
+              <p>{messages.sendBack.consequence}</p>
+              <FormField form={form} name="reason" />
+            </>
+          ),
+        }}
+      />
+      <ChoiceButton label={messages.send} labels={{ sign: messages.act, return: messages.sendBack.act }} />
+    </form>
   );
 }
 

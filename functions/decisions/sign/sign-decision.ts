@@ -1,37 +1,32 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { deadLinkReply } from "#functions/auth/dead-link.ts";
+import type { StateOf } from "#functions/platform/forms/form.rules.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { derivePasskeyChallenge } from "#functions/platform/pure/challenge.ts";
 import { InvalidInput } from "#functions/platform/pure/errors.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import { page, type PageRequest } from "#functions/serving/page.ts";
-import { loadLateRequests } from "#functions/votes/ballot/requests/late-requests.ts";
-import type { Link } from "#schemas/auth/link.ts";
 import type { Decision, DecisionApproval } from "#schemas/decision.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { archiveDependencies } from "../archive/archived-decisions.ts";
-import { selectBlocked, serializeGraveConcerns } from "../concerns/awardee-concerns.rules.ts";
-import { loadAwardeeConcerns } from "../concerns/load-awardee-concerns.ts";
+import { selectBlocked } from "../concerns/awardee-concerns.rules.ts";
 import { composeDecision } from "../document/compose-decision.ts";
 import { loadUnconfirmedLaw } from "../document/load-draft.ts";
-import { findSigningObstacles } from "../document/spelling.rules.ts";
 import { resumeDecisionWorkflow } from "../record/end-decision.ts";
 import { approveDecision, resolveSignLink, loadSignerForLink } from "./approve-decision.ts";
 import {
   changedDraftParts,
   parseDraftFingerprint,
-  fingerprintDraft,
   serializeDraftFingerprint,
   type DraftPart,
 } from "./draft-fingerprint.rules.ts";
+import { type DraftToSign, type PendingSignature, prepareDraftToSign, type SigningContext } from "./draft-to-sign.ts";
 import { loadAbsentNominees } from "./load-absent-nominees.ts";
 import { sendDraftBack } from "./send-draft-back.ts";
 import { SignDecisionPage } from "./sign-decision.page.tsx";
 import { signForm } from "./sign-form.rules.ts";
 import { DecisionSignedPage, DraftSentBackPage } from "./signed.page.tsx";
-import type { Signer } from "./signer.rules.ts";
 
 type LinkRequest = Pick<PageRequest, "method" | "form" | "pageContext"> & {
   readonly token: string;
@@ -55,139 +50,187 @@ const dependencies = [
   providers.sessions,
 ];
 
+type SignDeps = DepsFrom<typeof dependencies>;
+
 /** Handles the chairman's signing link: shows the draft on GET and on POST signs it or sends it back. */
-export function signDecision(deps: DepsFrom<typeof dependencies>, request: LinkRequest): Promise<Reply> {
-  return retryOnConflict(() => serveSignForm(deps, request));
+export function signDecision(deps: SignDeps, request: LinkRequest): Promise<Reply> {
+  return retryOnConflict(() => serveSignLink(deps, request));
 }
 
-async function serveSignForm(deps: DepsFrom<typeof dependencies>, request: LinkRequest): Promise<Reply> {
-  const { pageContext, method, form, token } = request;
-  const { clock, hasher, registry } = deps;
+async function serveSignLink(deps: SignDeps, request: LinkRequest): Promise<Reply> {
+  const { pageContext, token } = request;
   const resolved = await resolveSignLink(deps, token);
-  if (resolved.outcome === "dead") {
-    return deadLinkReply(pageContext, resolved.why);
-  }
-  const isPost = method === "POST";
-  const isExternal = deps.mode === "external";
-  const listedAwardees = resolved.decision.amends ? [] : resolved.decision.awardees;
-  const correctedNames = listedAwardees.flatMap(({ respelled }) => respelled?.line.name ?? []);
-  const definition = signForm(pageContext.language, isExternal, correctedNames);
-  const parsed = definition.parse(form);
-  const unticked = isPost && !form.has("action");
-  const action = form.getAll("action").join();
-  if (isPost && !unticked && action !== "sign" && action !== "return")
-    throw new InvalidInput('Form field "action" must be "sign" or "return"');
-  const signPath = routes.signLink(token);
-  const { decision } = resolved;
-  const [storedSeason, { certificateExpiresAt }] = await Promise.all([
-    registry.findSeason(decision.seasonId),
-    deps.operation.load(),
-  ]);
-  const season = storedSeason?.name ?? decision.seasonId;
-  if (resolved.outcome === "signed") {
-    if (isPost) await resumeDecisionWorkflow(deps, decision);
-    if (isPost) return seeOther(signPath);
-    const { approval } = decision;
-    const signerPasskeys = approval ? await deps.passkeys.listByPerson(approval.personId) : [];
-    return htmlReply(pageContext, DecisionSignedPage, {
-      decision,
-      season,
-      certificateExpiresAt,
-      passkeyCount: signerPasskeys.length,
-      issued: await loadIssuedDecision(deps, decision, pageContext.mock),
-      now: clock.now(),
-    });
-  }
+  if (resolved.outcome === "dead") return deadLinkReply(pageContext, resolved.why);
 
-  const { link, changes, conflicting } = resolved;
-  const at = clock.now();
-  const signer = await loadSignerForLink(registry, link, toLocalDate(at));
-  const reason = parsed.values?.reason;
-  if (isPost && reason !== undefined) {
-    const sentBack = { decision, link, seasonName: season, signer: signer.name, reason };
-    return (await sendDraftBack(deps, sentBack))
-      ? htmlReply(pageContext, DraftSentBackPage, { season, reason })
-      : seeOther(signPath);
-  }
-  const isIncomplete = unticked || action === "return";
-  const session = decision.sessionId === undefined ? undefined : await deps.sessions.find(decision.sessionId);
-  const awardeeIds = decision.awardees.map(({ nominationId }) => nominationId);
-  const lateRequests = session && (await loadLateRequests(deps, session, awardeeIds));
-  const options = { signer, day: toLocalDate(at), mode: "draft" } as const;
-  const hasNoAwardees = decision.awardees.length === 0;
-  const paper = hasNoAwardees ? undefined : await composeDecision(deps, decision, options);
-  const draft = paper && fingerprintDraft(paper, hasher);
-  const unprintable = findSigningObstacles(decision, paper);
-  const listed = await loadAwardeeConcerns(deps, decision, { conflicting, isRefreshed: isPost && !isIncomplete });
-  const concernsShown = hasher(serializeGraveConcerns(listed));
-  const allow = (await deps.passkeys.listByPerson(link.personId)).map(({ id }) => id);
-  const challengeParts = [decision.id, decision.version, draft?.digest ?? ""];
-  const proof = { challenge: derivePasskeyChallenge(hasher, token, challengeParts), allow };
-  const showForm = async (changed?: readonly (DraftPart | "concerns")[], unproven = false) => {
-    const shown = draft ? serializeDraftFingerprint(draft) : "";
-    const facts = {
-      decision,
-      season,
-      paper,
-      session,
-      lateRequests,
-      shown,
-      changes,
-      listed,
-      concernsShown,
-      isExternal,
-      certificateExpiresAt,
-      unprintable,
-      ...(await loadUnconfirmedLaw(deps, decision)),
-      absent: await loadAbsentNominees(deps, decision, session),
-      changed,
-    };
-    const passkeyProps = allow.length > 0 ? { proof, unproven } : {};
-    const status = changed || unproven ? 409 : isIncomplete ? 422 : 200;
-    // After any other refusal nothing is selected, so that the signer chooses again.
-    const state = isIncomplete ? parsed : definition.blank();
-    return htmlReply(pageContext, SignDecisionPage, { ...facts, ...passkeyProps, form: state }, status);
-  };
-  if (!isPost || action === "return") return showForm();
+  const action = parseAction(request);
+  const context = await loadSigningContext(deps, resolved.decision);
+  if (resolved.outcome === "signed") return serveSignedDecision(deps, request, resolved.decision, context);
 
-  const submitted = parseDraftFingerprint(form.getAll("shown").join());
-  if (!submitted) throw new InvalidInput('Form field "shown" is not a valid draft fingerprint');
-  if (!draft || selectBlocked(listed).length + unprintable.length > 0) return showForm(["list"]);
-  if (draft.digest !== submitted.digest) return showForm(changedDraftParts(submitted, draft));
-  // The forms of earlier releases lack this field.
-  if ((form.get("concerns") ?? concernsShown) !== concernsShown) return showForm(["concerns"]);
-  if (!parsed.values) return showForm();
-  const assertion = form.getAll("proof").join();
-  const proven = allow.length > 0 && (await deps.passkeys.verify(link.personId, assertion, proof.challenge));
-  if (allow.length > 0 && !proven) return showForm(undefined, true);
-  const by = proven ? "passkey" : "mailed-link";
-  const approval = buildApproval(signer, link, { at, draft: draft.digest, by });
-  await approveDecision(deps, decision, approval);
-  return seeOther(signPath);
+  const at = deps.clock.now();
+  const signer = await loadSignerForLink(deps.registry, resolved.link, toLocalDate(at));
+  const pending = { ...resolved, ...context, token, signer, at };
+
+  if (action === "sign") return sign(deps, request, pending);
+  if (action === "return") return sendBack(deps, request, pending);
+  if (action === "unanswered") return askForAnswer(deps, request, pending);
+  return showDraft(deps, request, await prepareDraftToSign(deps, pending, { isRefreshed: false }));
 }
 
-/** Builds the document from the same data as its PDF; undefined until that PDF exists. */
-async function loadIssuedDecision(deps: DepsFrom<typeof dependencies>, decision: Decision, isMock: boolean) {
-  const { approval, date, file } = decision;
-  if (!approval || date === undefined || !file) return undefined;
-  const mode = decision.signedMode ?? (isMock ? "mock" : "configured");
-  const options = { signer: approval, day: date, mode };
-  const paper = await composeDecision(deps, decision, options);
-  const { verifyUrl: url = deps.publicUrl } = paper;
-  return { paper, url, code: deps.drawCode(url) };
+function parseAction({ method, form }: LinkRequest): "return" | "show" | "sign" | "unanswered" {
+  if (method !== "POST") return "show";
+  if (!form.has("action")) return "unanswered";
+
+  const action = form.getAll("action").join();
+  if (action === "sign" || action === "return") return action;
+  throw new InvalidInput('Form field "action" must be "sign" or "return"');
+}
+
+async function loadSigningContext({ registry, operation }: SignDeps, { seasonId }: Decision): Promise<SigningContext> {
+  const [season, { certificateExpiresAt }] = await Promise.all([registry.findSeason(seasonId), operation.load()]);
+  return { seasonName: season?.name ?? seasonId, certificateExpiresAt };
+}
+
+/** Approves the draft, if it is still the one that the signer read. A signer who has a passkey must use it. */
+async function sign(deps: SignDeps, request: LinkRequest, pending: PendingSignature): Promise<Reply> {
+  const draft = await prepareDraftToSign(deps, pending, { isRefreshed: true });
+  const { digest, changed } = compareWithShown(draft, request.form);
+  if (changed) return showDraft(deps, request, draft, { status: 409, changed });
+
+  const { proof } = draft;
+  const assertion = request.form.getAll("proof").join();
+  if (proof && !(await deps.passkeys.verify(pending.link.personId, assertion, proof.challenge)))
+    return showDraft(deps, request, draft, { status: 409, unproven: true });
+
+  const approval = buildApproval(pending, { draft: digest, by: proof ? "passkey" : "mailed-link" });
+  await approveDecision(deps, pending.decision, approval);
+  return seeOther(routes.signLink(request.token));
+}
+
+/** Cancels the draft and tells the desk why. Without a valid reason, shows the form again. */
+async function sendBack(deps: SignDeps, request: LinkRequest, pending: PendingSignature): Promise<Reply> {
+  const { decision, link, seasonName, signer } = pending;
+  const form = defineSignForm(deps, request, decision).parse(request.form);
+  const reason = form.values?.reason;
+  if (reason === undefined) {
+    const draft = await prepareDraftToSign(deps, pending, { isRefreshed: false });
+    return showDraft(deps, request, draft, { status: 422, form });
+  }
+
+  const isSentBack = await sendDraftBack(deps, { decision, link, seasonName, signer: signer.name, reason });
+  if (!isSentBack) return seeOther(routes.signLink(request.token));
+  return htmlReply(request.pageContext, DraftSentBackPage, { season: seasonName, reason });
+}
+
+/** The signer posted the form without choosing an answer. The page also says if the draft has changed meanwhile. */
+async function askForAnswer(deps: SignDeps, request: LinkRequest, pending: PendingSignature): Promise<Reply> {
+  const form = defineSignForm(deps, request, pending.decision).parse(request.form);
+  const draft = await prepareDraftToSign(deps, pending, { isRefreshed: false });
+  const { changed } = compareWithShown(draft, request.form);
+  return showDraft(deps, request, draft, { status: changed ? 409 : 422, form, changed });
+}
+
+type ChangedParts = readonly (DraftPart | "concerns")[];
+
+/** The digest to sign, or the parts that are no longer as the signer read them. */
+type DraftComparison =
+  | { readonly digest: string; readonly changed?: undefined }
+  | { readonly digest?: undefined; readonly changed: ChangedParts };
+
+function compareWithShown(draft: DraftToSign, posted: URLSearchParams): DraftComparison {
+  const shown = parseDraftFingerprint(posted.getAll("shown").join());
+  if (!shown) throw new InvalidInput('Form field "shown" is not a valid draft fingerprint');
+
+  const { fingerprint, listed, unprintable, concernsShown } = draft;
+  const isBlocked = selectBlocked(listed).length > 0 || unprintable.length > 0;
+  if (!fingerprint || isBlocked) return { changed: ["list"] };
+  if (fingerprint.digest !== shown.digest) return { changed: changedDraftParts(shown, fingerprint) };
+
+  // The forms of earlier releases lack this field.
+  const hasOtherConcerns = posted.has("concerns") && posted.get("concerns") !== concernsShown;
+  return hasOtherConcerns ? { changed: ["concerns"] } : { digest: fingerprint.digest };
 }
 
 /** Builds the evidence of a signature: the person, the emailed link and the digest of the draft that was read. */
-const buildApproval = (
-  signer: Signer,
-  { personId, role, organisationId, email, hash, issuedAt }: Link,
-  evidence: Pick<DecisionApproval, "at" | "draft" | "by">,
-): DecisionApproval => ({
-  personId,
-  ...signer,
-  link: { role, organisationId, email, hash, mailedAt: issuedAt },
-  ...evidence,
-});
+function buildApproval(
+  { signer, link, at }: PendingSignature,
+  evidence: Pick<DecisionApproval, "by" | "draft">,
+): DecisionApproval {
+  const { personId, role, organisationId, email, hash, issuedAt } = link;
+  return { personId, ...signer, link: { role, organisationId, email, hash, mailedAt: issuedAt }, at, ...evidence };
+}
+
+/** Why a posted answer was not accepted. */
+type Refusal = {
+  readonly status: 409 | 422;
+  /** The posted input with its errors. Without it nothing is selected, so that the signer chooses again. */
+  readonly form?: StateOf<typeof signForm>;
+  readonly changed?: ChangedParts | undefined;
+  /** The passkey's verification failed. */
+  readonly unproven?: boolean;
+};
+
+async function showDraft(deps: SignDeps, request: LinkRequest, draft: DraftToSign, refusal?: Refusal): Promise<Reply> {
+  const { pending, fingerprint, proof, ...content } = draft;
+  const { decision, seasonName, changes, certificateExpiresAt } = pending;
+  const unconfirmedLaw = await loadUnconfirmedLaw(deps, decision);
+  const absent = await loadAbsentNominees(deps, decision, draft.session);
+
+  const props = {
+    ...content,
+    ...unconfirmedLaw,
+    decision,
+    season: seasonName,
+    changes,
+    absent,
+    certificateExpiresAt,
+    isExternal: deps.mode === "external",
+    shown: fingerprint ? serializeDraftFingerprint(fingerprint) : "",
+    changed: refusal?.changed,
+    form: refusal?.form ?? defineSignForm(deps, request, decision).blank(),
+    ...(proof && { proof, unproven: refusal?.unproven === true }),
+  };
+  return htmlReply(request.pageContext, SignDecisionPage, props, refusal?.status ?? 200);
+}
+
+function defineSignForm({ mode }: SignDeps, { pageContext }: LinkRequest, { amends, awardees }: Decision) {
+  const correctedNames = amends ? [] : awardees.flatMap(({ respelled }) => respelled?.line.name ?? []);
+  return signForm(pageContext.language, mode === "external", correctedNames);
+}
+
+/** A repeated POST resumes the workflow, because the first one may have failed after it saved the approval. */
+async function serveSignedDecision(
+  deps: SignDeps,
+  { method, pageContext, token }: LinkRequest,
+  decision: Decision,
+  { seasonName, certificateExpiresAt }: SigningContext,
+): Promise<Reply> {
+  if (method === "POST") {
+    await resumeDecisionWorkflow(deps, decision);
+    return seeOther(routes.signLink(token));
+  }
+
+  const { approval } = decision;
+  const signerPasskeys = approval ? await deps.passkeys.listByPerson(approval.personId) : [];
+  return htmlReply(pageContext, DecisionSignedPage, {
+    decision,
+    season: seasonName,
+    certificateExpiresAt,
+    passkeyCount: signerPasskeys.length,
+    issued: await loadIssuedDecision(deps, decision, pageContext.mock),
+    now: deps.clock.now(),
+  });
+}
+
+/** Builds the document from the same data as its PDF; undefined until that PDF exists. */
+async function loadIssuedDecision(deps: SignDeps, decision: Decision, isMock: boolean) {
+  const { approval, date, file } = decision;
+  if (!approval || date === undefined || !file) return undefined;
+
+  const mode = decision.signedMode ?? (isMock ? "mock" : "configured");
+  const paper = await composeDecision(deps, decision, { signer: approval, day: date, mode });
+  const { verifyUrl: url = deps.publicUrl } = paper;
+  return { paper, url, code: deps.drawCode(url) };
+}
 
 export const handler = page({
   name: "sign-decision",

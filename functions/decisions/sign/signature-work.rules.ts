@@ -17,7 +17,7 @@ import {
 } from "#schemas/work/obligation.ts";
 import type { DossierRecord, WorkRecords } from "#schemas/work/work-records.ts";
 import { findDrafter } from "../draft/drafting-work.rules.ts";
-import { signingWork, toSubject } from "../external/signing-work.rules.ts";
+import { signingWork, toSubject, withPassingOn } from "../external/signing-work.rules.ts";
 
 /** The seat that signs every decision of the Alliance. */
 export const signingSeat: Seat = { role: "chairman", organisationId: nationalAllianceId };
@@ -29,9 +29,7 @@ export function signatureWork({ decision, isBlocked }: WorkRecords["decision"], 
   const { state, amends, openedAt } = decision;
   if (state === "cancelled" || state === "published") return [];
   if (state === "signing") return [signingWork({ decision, isBlocked: isBlocked === true }, now)];
-  const deadline = signatureDeadline(decision, now);
-  const { passesOn } = deadline;
-  const passedOn = passesOn && passesOn.at <= now ? ({ at: passesOn.at, to: "administrator" } as const) : undefined;
+
   return [
     {
       kind: "sign",
@@ -39,8 +37,8 @@ export function signatureWork({ decision, isBlocked }: WorkRecords["decision"], 
       responsible: [signingSeat],
       takesOver: [{ seat: administratorSeat, kind: "standIn", href: standInPath(signingSeat) }],
       since: openedAt,
-      deadline: { ...deadline, passedOn },
-      blockedBy: isBlocked ? "hold" : state === "waiting" ? undefined : "system",
+      deadline: withPassingOn(signatureDeadline(decision, now), now),
+      blockedBy: findSignatureBlocker(decision, isBlocked === true),
       href: routes.toSign(),
       digest: "never",
       isStage: !amends,
@@ -48,11 +46,18 @@ export function signatureWork({ decision, isBlocked }: WorkRecords["decision"], 
   ];
 }
 
+/** Once the chairman has signed, the decision waits for the system to issue it. */
+function findSignatureBlocker({ state }: Decision, isBlocked: boolean): "hold" | "system" | undefined {
+  if (isBlocked) return "hold";
+  return state === "waiting" ? undefined : "system";
+}
+
 /** The signature as one of its nominations waits for it, with the decision's dates. */
 export function awaitedSignatureWork(dossier: DossierRecord, now: Instant): SignatureWork[] {
   const { nomination, decision } = dossier;
   if (currentStageName(dossier) !== "decision" || !decision) return [];
   if (findDrafter(nomination, decision, now) !== "drafted") return [];
+
   const isBlocked = dossier.isDecisionBlocked === true || blocksDecision(decision, findBlock(nomination));
   return signatureWork({ decision, isBlocked }, now).map((signature) => ({
     ...signature,
@@ -63,7 +68,7 @@ export function awaitedSignatureWork(dossier: DossierRecord, now: Instant): Sign
 /** Nobody can sign until the desk ends the block, or drafts again without the name. */
 export const blockedDecisionWork = (decision: Decision): Obligation<"blockedDecision"> => ({
   kind: "blockedDecision",
-  // Its first name would be taken for the blocked one.
+  // No name is shown, because a reader would take the first awardee for the blocked one.
   subject: { id: decision.id, name: "", award: decision.award },
   responsible: [deskSeat],
   since: decision.openedAt,
@@ -87,8 +92,10 @@ export function findSignerReminderRefusal(
   if (decision.state !== "waiting") return "changed";
   if (isBlocked) return "onHold";
   if (!hasSigner) return "unheld";
+
   const byHand = listManualReminders(decision);
   if (byHand.some((at) => toLocalDate(at) === toLocalDate(now))) return hasBounced ? undefined : "before";
+
   const automatic = countDueReminders(signatureDeadline(decision, now), now);
   return automatic + byHand.length >= maxReminders && !hasBounced ? "enough" : undefined;
 }

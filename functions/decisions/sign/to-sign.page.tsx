@@ -45,12 +45,12 @@ type Props = {
  */
 export function PendingSignaturesPage({ email, waiting, next, seasonName, now, notice }: Props) {
   const pageContext = usePageContext();
-  const { language } = pageContext;
-  const messages = pendingSignatureMessages[language];
+  const messages = pendingSignatureMessages[pageContext.language];
   const isPart = next !== undefined || /[?&]after=/u.test(pageContext.path);
   const isEmpty = waiting.length === 0 && !isPart;
   const count = isEmpty ? messages.none : messages.title(waiting.length);
   const title = isPart ? messages.titleOfPart : count;
+
   return (
     <Layout title={title}>
       {notice && (
@@ -60,32 +60,42 @@ export function PendingSignaturesPage({ email, waiting, next, seasonName, now, n
       )}
       <PageHead title={title} caption={seasonName} lead={isEmpty ? messages.noneLead : messages.lead(email)} />
       {waiting.map(({ decision, missed }, index) => (
-        <section aria-labelledby={decision.id}>
-          <h2 id={decision.id}>{decisionLabel(decision, language)}</h2>
-          <SummaryList
-            rows={[
-              { label: messages.concerned, value: formatAwardeeCount(decision.awardees, language) },
-              { label: messages.since, value: formatDateTime(decision.openedAt, language) },
-              {
-                label: messages.due,
-                value: formatDeadline(signatureDue(decision), { language, now }),
-              },
-              ...(missed ? [{ label: messages.mail, value: messages.missed[missed] }] : []),
-            ]}
-          />
-          <form method="post" action={routes.toSign()}>
-            <CsrfField />
-            <input type="hidden" name="decision" value={decision.id} />
-            <div class="acts">
-              <Button kind={index === 0 ? "primary" : "secondary"}>
-                {messages.ask}
-                <span class="hidden">{`: ${decisionLabel(decision, language)}`}</span>
-              </Button>
-            </div>
-          </form>
-        </section>
+        <PendingDecision decision={decision} missed={missed} now={now} isFirst={index === 0} />
       ))}
-      <PageLinks next={next} note={pagingMessages[language].mayBeCut} />
+      <PageLinks next={next} note={pagingMessages[pageContext.language].mayBeCut} />
     </Layout>
+  );
+}
+
+type PendingDecisionProps = PendingSignature & { readonly now: Instant; readonly isFirst: boolean };
+
+function PendingDecision({ decision, missed, now, isFirst }: PendingDecisionProps) {
+  const { language } = usePageContext();
+  const messages = pendingSignatureMessages[language];
+  return (
+    <section aria-labelledby={decision.id}>
+      <h2 id={decision.id}>{decisionLabel(decision, language)}</h2>
+      <SummaryList
+        rows={[
+          { label: messages.concerned, value: formatAwardeeCount(decision.awardees, language) },
+          { label: messages.since, value: formatDateTime(decision.openedAt, language) },
+          {
+            label: messages.due,
+            value: formatDeadline(signatureDue(decision), { language, now }),
+          },
+          ...(missed ? [{ label: messages.mail, value: messages.missed[missed] }] : []),
+        ]}
+      />
+      <form method="post" action={routes.toSign()}>
+        <CsrfField />
+        <input type="hidden" name="decision" value={decision.id} />
+        <div class="acts">
+          <Button kind={isFirst ? "primary" : "secondary"}>
+            {messages.ask}
+            <span class="hidden">{`: ${decisionLabel(decision, language)}`}</span>
+          </Button>
+        </div>
+      </form>
+    </section>
   );
 }

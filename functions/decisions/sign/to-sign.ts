@@ -35,19 +35,19 @@ const decisionsPerPage = 20;
  * Lists the decisions awaiting the signed-in chairman's signature. Signing requires the emailed link, because a session
  * is weaker proof of identity. POST resends that link to the viewer only.
  */
-export async function showPendingSignatures(
-  deps: PendingSignaturesDeps,
-  { pageContext, viewer, method, query, form }: SignedInRequest,
-): Promise<Reply> {
-  const { role, organisationId } = signingSeat;
-  if (!findViewerSeat(viewer, [role], organisationId))
+export async function showPendingSignatures(deps: PendingSignaturesDeps, request: SignedInRequest): Promise<Reply> {
+  const { viewer, method, form } = request;
+  if (!findViewerSeat(viewer, [signingSeat.role], signingSeat.organisationId))
     throw new Forbidden("Only a holder of the signing seat may list pending signatures");
-  if (method === "POST") {
-    const id = Id.safeParse(form.get("decision")).data;
-    const decision = id === undefined ? undefined : await deps.decisions.find(id);
-    const outcome = await resendSigningLink(deps, decision, viewer.person);
-    return seeOther(`${routes.toSign()}?said=${outcome}`);
-  }
+  if (method !== "POST") return showList(deps, request);
+
+  const id = Id.safeParse(form.get("decision")).data;
+  const decision = id === undefined ? undefined : await deps.decisions.find(id);
+  const outcome = await resendSigningLink(deps, decision, viewer.person);
+  return seeOther(`${routes.toSign()}?said=${outcome}`);
+}
+
+async function showList(deps: PendingSignaturesDeps, { pageContext, viewer, query }: SignedInRequest): Promise<Reply> {
   const now = deps.clock.now();
   const seasonId = Slug.safeParse(query.get("season")).data;
   const [{ items, next }, { undelivered }, asked] = await Promise.all([
@@ -55,11 +55,13 @@ export async function showPendingSignatures(
     deps.mailRecords.listLatestUndelivered(now),
     seasonId === undefined ? undefined : deps.registry.findSeason(seasonId),
   ]);
+
   // A province's own season is hidden from the chairman.
   const season = asked?.allianceId === undefined ? asked : undefined;
   const waiting = items.filter((one) => one.state === "waiting" && (!season || one.seasonId === season.id));
   const conflictingIds = await listConflictingDecisionIds(deps, waiting, viewer.person);
   const signable = waiting.filter(({ id }) => !conflictingIds.includes(id));
+
   return htmlReply(pageContext, PendingSignaturesPage, {
     email: viewer.person.email,
     now,
@@ -82,6 +84,7 @@ async function resendSigningLink(
   { id }: Person,
 ): Promise<(typeof resendLinkOutcomes)[number]> {
   if (decision?.state !== "waiting") return "gone";
+
   const hour = deps.clock.now().slice(0, 13).replace("T", "-");
   const mails = await buildSignatureRequestMails(deps, decision, false, `own-${hour}`);
   const viewerMails = mails.filter(({ to, link }) => to.personId === id && link !== undefined);
