@@ -9,10 +9,10 @@ import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { page, type AuthorisedRequest } from "#functions/serving/page.ts";
 import { amendingProvisions } from "#schemas/catalogue/amending-provisions.ts";
-import type { Awardee, Decision } from "#schemas/decision.ts";
+import type { Decision } from "#schemas/decision.ts";
 import type { DecisionDocument } from "#schemas/documents/document.ts";
 import { AmendingAct } from "#schemas/nominations/nomination.ts";
-import { Id, type LocalDate } from "#schemas/primitives.ts";
+import type { Id, LocalDate } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { formatDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { withoutAcademicTitles } from "#schemas/values/academic-titles.ts";
@@ -21,6 +21,7 @@ import { unrevokedAwardees, findAmendmentObstacle } from "../archive/legal-statu
 import { currentAwardeeLines } from "../document/awardee-lines.rules.ts";
 import { composeDecision } from "../document/compose-decision.ts";
 import { decisionSubject } from "../document/decision-names.rules.ts";
+import { parseDecisionId } from "../draft/decision-id.rules.ts";
 import { decisionDetailMessages } from "../record/decision.messages.ts";
 import { loadDecision } from "../record/find-decision.ts";
 import { signingSeat } from "../sign/signature-work.rules.ts";
@@ -30,7 +31,7 @@ import { amendMessages } from "./amend.messages.ts";
 import { correctName } from "./correct-name.ts";
 import { editMerit } from "./edit-merit.ts";
 import { respellAwardees } from "./respell-awardees.ts";
-import { buildAmendment, isRepeatOf, startAmendment } from "./start-amendment.ts";
+import { type AmendmentInput, buildAmendment, isRepeatOf, startAmendment } from "./start-amendment.ts";
 
 type AmendRequest = Pick<
   AuthorisedRequest<{ id: string; act: string }>,
@@ -49,73 +50,120 @@ const dependencies = [
   providers.sessions,
 ];
 
+type AmendDeps = DepsFrom<typeof dependencies>;
+
+/** What the URL asks to amend. With `onlyId`, the form is for one awardee. */
+type AmendTarget = { readonly decision: Decision; readonly act: AmendingAct; readonly onlyId: Id | undefined };
+
 /** Handles the form that amends an issued decision: editing, previewing the draft and sending it to the chairman. */
-export async function amendDecision(
-  deps: DepsFrom<typeof dependencies>,
-  { pageContext, params, method, form: posted, query }: AmendRequest,
-): Promise<Reply> {
-  const decision = await loadDecision(deps, params.id);
+export async function amendDecision(deps: AmendDeps, request: AmendRequest): Promise<Reply> {
+  const { pageContext, params, method } = request;
+  const target = parseTarget(request, await loadDecision(deps, params.id));
+  const form = target.onlyId === undefined ? request.form : withOneAwardee(request.form, target.onlyId);
+  if (method === "GET") return showNewForm(deps, pageContext, target, form);
+
+  const formId = parseDecisionId(form.get("decision"));
+  if (formId === undefined) throw new InvalidInput('Form field "decision" is not a valid decision id');
+  const view = await loadAmendView(deps, pageContext, target, form, formId);
+  const posted = parsePostedAmendment(view, form);
+
+  const action = form.get("action");
+  const saved = action === "send" ? await deps.decisions.find(formId) : undefined;
+  if (saved) {
+    const isRepeat = posted.amendment !== undefined && isRepeatOf(saved, posted.amendment);
+    return isRepeat ? redirectToDraft(formId) : refuseAsChanged(pageContext, view);
+  }
+  if (!isAmendable(target)) return refuseAsChanged(pageContext, view);
+
+  if (action === "more" || action === "edit") return htmlReply(pageContext, AmendDecisionPage, view);
+  if (!posted.amendment) return htmlReply(pageContext, AmendDecisionPage, { ...view, form: posted.form }, 422);
+  if (action === "preview") return showPreview(deps, pageContext, view, posted.amendment);
+  if (action === "send") return sendToSigner(deps, pageContext, view, posted.amendment);
+  throw new InvalidInput('Form field "action" must be more, edit, preview or send');
+}
+
+function parseTarget({ params, query }: AmendRequest, decision: Decision): AmendTarget {
   const act = AmendingAct.safeParse(params.act);
   if (!act.success) throw new NotFound("The URL does not name a valid kind of amendment");
-  const decisionPath = routes.decision(decision.id);
+
   const onlyId = query.get("nomination") ?? undefined;
-  const isOnly = ({ nominationId }: Awardee) => nominationId === onlyId;
-  if (onlyId !== undefined && !decision.awardees.some(isOnly))
+  if (onlyId !== undefined && !decision.awardees.some(({ nominationId }) => nominationId === onlyId))
     throw new NotFound(`The URL names no awardee of decision ${decision.id}`);
-  const form = onlyId === undefined ? posted : withOneAwardee(posted, onlyId);
-  const isBlocked =
-    findAmendmentObstacle(decision) !== undefined ||
-    (onlyId !== undefined && !unrevokedAwardees(decision).some(isOnly));
-  const subject = { decision, act: act.data, onlyId };
-  if (method === "GET") {
-    if (isBlocked) return seeOther(onlyId === undefined ? decisionPath : routes.nomination(onlyId));
-    const view = await loadAmendView(deps, pageContext, subject, form, deps.random.id("d"));
-    return htmlReply(pageContext, AmendDecisionPage, view);
-  }
-  const formId = Id.safeParse(form.get("decision"));
-  if (!formId.success || !formId.data.startsWith("d-"))
-    throw new InvalidInput('Form field "decision" is not a valid decision id');
-  const view = await loadAmendView(deps, pageContext, subject, form, formId.data);
-  const refuse = () => {
-    const { language } = pageContext;
-    const lead = decisionDetailMessages[language].notices.changed.title;
-    const back = { href: decisionPath, label: amendMessages[language].back };
-    return htmlReply(pageContext, UnsavedInputPage, { form: view.form, lead, back }, 409);
-  };
-  const action = form.get("action");
-  const parsed = parseAmendForm(view, form);
-  const amendment = parsed.values && { ...parsed.values, id: formId.data, original: decision.id, act: act.data };
-  const drafted = seeOther(`${routes.decision(formId.data)}?said=drafted`);
-  const saved = action === "send" ? await deps.decisions.find(formId.data) : undefined;
-  if (saved) return amendment && isRepeatOf(saved, amendment) ? drafted : refuse();
-  if (isBlocked) return refuse();
-  if (action === "more" || action === "edit") return htmlReply(pageContext, AmendDecisionPage, view);
-  if (!amendment) return htmlReply(pageContext, AmendDecisionPage, { ...view, form: parsed.form }, 422);
-  if (action === "preview") {
-    const built = await buildAmendment(deps, amendment);
-    if (built.outcome !== "drafted") return refuse();
-    return htmlReply(pageContext, AmendPreviewPage, {
-      ...view,
-      paper: await composeDraft(deps, built.decision),
-    });
-  }
-  if (action !== "send") throw new InvalidInput('Form field "action" must be more, edit, preview or send');
-  return (await startAmendment(deps, amendment)) === "drafted" ? drafted : refuse();
+  return { decision, act: act.data, onlyId };
+}
+
+function isAmendable({ decision, onlyId }: AmendTarget): boolean {
+  if (findAmendmentObstacle(decision) !== undefined) return false;
+  return onlyId === undefined || unrevokedAwardees(decision).some(({ nominationId }) => nominationId === onlyId);
+}
+
+async function showNewForm(
+  deps: AmendDeps,
+  pageContext: PageContext,
+  target: AmendTarget,
+  form: URLSearchParams,
+): Promise<Reply> {
+  const { decision, onlyId } = target;
+  if (!isAmendable(target))
+    return seeOther(onlyId === undefined ? routes.decision(decision.id) : routes.nomination(onlyId));
+
+  const view = await loadAmendView(deps, pageContext, target, form, deps.random.id("d"));
+  return htmlReply(pageContext, AmendDecisionPage, view);
+}
+
+/** `amendment` is undefined if the form has errors. */
+function parsePostedAmendment(view: AmendView, posted: URLSearchParams) {
+  const { form, values } = parseAmendForm(view, posted);
+  return { form, amendment: values && { ...values, id: view.formId, original: view.decisionId, act: view.act } };
+}
+
+async function showPreview(
+  deps: AmendDeps,
+  pageContext: PageContext,
+  view: AmendView,
+  amendment: AmendmentInput,
+): Promise<Reply> {
+  const built = await buildAmendment(deps, amendment);
+  if (built.outcome !== "drafted") return refuseAsChanged(pageContext, view);
+  return htmlReply(pageContext, AmendPreviewPage, { ...view, paper: await composeDraft(deps, built.decision) });
+}
+
+async function sendToSigner(
+  deps: AmendDeps,
+  pageContext: PageContext,
+  view: AmendView,
+  amendment: AmendmentInput,
+): Promise<Reply> {
+  const outcome = await startAmendment(deps, amendment);
+  return outcome === "drafted" ? redirectToDraft(amendment.id) : refuseAsChanged(pageContext, view);
+}
+
+function redirectToDraft(id: Id): Reply {
+  return seeOther(`${routes.decision(id)}?said=drafted`);
+}
+
+/** The decision has changed since the form was opened. The page shows the input, so that it is not lost. */
+function refuseAsChanged(pageContext: PageContext, { decisionId, form }: AmendView): Promise<Reply> {
+  const { language } = pageContext;
+  const lead = decisionDetailMessages[language].notices.changed.title;
+  const back = { href: routes.decision(decisionId), label: amendMessages[language].back };
+  return htmlReply(pageContext, UnsavedInputPage, { form, lead, back }, 409);
 }
 
 async function loadAmendView(
   { registry, clock: { now } }: Pick<Deps, "clock" | "registry">,
   pageContext: PageContext,
-  { decision, act, onlyId }: { decision: Decision; act: AmendingAct; onlyId: Id | undefined },
+  { decision, act, onlyId }: AmendTarget,
   form: URLSearchParams,
   formId: string,
 ): Promise<AmendView> {
-  const ids = decision.awardees
+  const unitIds = decision.awardees
     .filter(({ nominationId }) => onlyId === undefined || nominationId === onlyId)
     .map(({ nominee }) => nominee.organisationId);
   const season = await registry.findSeason(decision.seasonId);
   if (!season) throw new NotFound(`Season ${decision.seasonId} was not found`);
-  const lines = currentAwardeeLines(decision, await registry.findOrganisations(ids));
+  const lines = currentAwardeeLines(decision, await registry.findOrganisations(unitIds));
+
   const spec = {
     language: pageContext.language,
     act,
@@ -154,14 +202,12 @@ const findProvisionCitation = (act: AmendingAct, day: LocalDate): string | undef
   amendingProvisions.find((provision) => provision.acts.includes(act) && isInForce(provision, day))?.citation;
 
 /** The acts `merit`, `name` and `spelling` edit a draft; every other act amends an issued decision. */
-function routeByAct(
-  deps: DepsFrom<typeof dependencies>,
-  request: AuthorisedRequest<{ id: string; act: string }>,
-): Promise<Reply> {
+function routeByAct(deps: AmendDeps, request: AuthorisedRequest<{ id: string; act: string }>): Promise<Reply> {
   const { act } = request.params;
   if (act === "name") return correctName(deps, request);
   if (act === "spelling") return respellAwardees(deps, request);
-  return (act === "merit" ? editMerit : amendDecision)(deps, request);
+  if (act === "merit") return editMerit(deps, request);
+  return amendDecision(deps, request);
 }
 
 export const handler = page({

@@ -13,6 +13,8 @@ import type { AuthorisedRequest } from "#functions/serving/page.ts";
 import { serveForm } from "#functions/serving/serve-form.ts";
 import type { Awardee, Decision } from "#schemas/decision.ts";
 import type { Actor } from "#schemas/nominations/event.ts";
+import type { Nomination } from "#schemas/nominations/nomination.ts";
+import type { Instant } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { isTypoCorrection } from "#schemas/rules/decisions/typo.rules.ts";
 import { isFormerUnitName } from "#schemas/rules/registry/nominee-name.rules.ts";
@@ -28,57 +30,101 @@ type CorrectDeps = Pick<Deps, "clock" | "decisions" | "mailer" | "nominations" |
 
 /** Corrects a typo in one name of a waiting draft. The signer, who sees both spellings, is the second person. */
 export function correctName(deps: CorrectDeps, request: AuthorisedRequest<{ id: string }>): Promise<Reply> {
-  return retryOnConflict(async () => {
-    const { language } = request.pageContext;
-    const decision = await loadDecision(deps, request.params.id);
-    const awardee = findAwardee(decision, request.query.get("nomination"));
-    const { typo: texts } = spellingMessages[language];
-    const { nominee, respelled, nominationId } = awardee;
-    const current = respelled?.line.name ?? nominee.name;
-    const action = `${routes.decisionAmendment(decision.id, "name")}?nomination=${nominationId}`;
-    return serveForm(request, {
-      form: defineForm(language, {
-        name: field.line({ label: texts.label, hint: texts.hint(nominee.name), maxChars: 200 }),
-      }),
-      stored: { name: current },
-      render: (form) => RespellAwardeesPage({ decisionId: decision.id, form, texts, action }),
-      save: async ({ name }) => {
-        const refusal =
-          name === current ? undefined : await saveName(deps, decision, awardee, name, actorFromSeat(request.seat));
-        if (!refusal) return routes.decision(decision.id);
-        return { errors: { name: texts.refusals[refusal] }, status: refusal === "closed" ? 409 : 422 };
-      },
-    });
+  return retryOnConflict(() => serveNameForm(deps, request));
+}
+
+async function serveNameForm(deps: CorrectDeps, request: AuthorisedRequest<{ id: string }>): Promise<Reply> {
+  const { language } = request.pageContext;
+  const decision = await loadDecision(deps, request.params.id);
+  const awardee = findAwardee(decision, request.query.get("nomination"));
+
+  const { typo: texts } = spellingMessages[language];
+  const current = getDraftedName(awardee);
+  const action = `${routes.decisionAmendment(decision.id, "name")}?nomination=${awardee.nominationId}`;
+  return serveForm(request, {
+    form: defineForm(language, {
+      name: field.line({ label: texts.label, hint: texts.hint(awardee.nominee.name), maxChars: 200 }),
+    }),
+    stored: { name: current },
+    render: (form) => RespellAwardeesPage({ decisionId: decision.id, form, texts, action }),
+    save: async ({ name }) => {
+      if (name === current) return routes.decision(decision.id);
+
+      const refusal = await saveName(deps, decision, awardee, name, actorFromSeat(request.seat));
+      if (!refusal) return routes.decision(decision.id);
+      return { errors: { name: texts.refusals[refusal] }, status: refusal === "closed" ? 409 : 422 };
+    },
   });
 }
 
+function getDraftedName({ nominee, respelled }: Awardee): string {
+  return respelled?.line.name ?? nominee.name;
+}
+
+/** A new spelling of one awardee's name. It may also be the submitted name, which undoes an earlier correction. */
+type Correction = { readonly awardee: Awardee; readonly name: string; readonly at: Instant; readonly by: Actor };
+
+/** Saves the name, or returns the reason why it is refused. */
 async function saveName(deps: CorrectDeps, decision: Decision, awardee: Awardee, name: string, by: Actor) {
-  const { nominee, respelled, nominationId } = awardee;
-  const before = await deps.nominations.find(nominationId);
-  if (decision.state !== "waiting" || before?.state !== "in-stage") return "closed";
+  const nomination = await deps.nominations.find(awardee.nominationId);
+  if (decision.state !== "waiting" || nomination?.state !== "in-stage") return "closed";
+  const spellingRefusal = await findSpellingRefusal(deps, awardee, name);
+  if (spellingRefusal) return spellingRefusal;
+
+  const correction = { awardee, name, at: deps.clock.now(), by };
+  const { rivals, conflicting } = await loadClashes(deps, decision, nomination, correction);
+  // Going back to the submitted name is always possible.
+  const isNewName = name !== awardee.nominee.name;
+  if (isNewName && (rivals.duplicate ?? rivals.namesake)) return "rival";
+  if (isNewName && conflicting.length > 0) return "signer";
+
+  await saveCorrection(deps, decision, nomination, correction, rivals.freeClaim);
+  return undefined;
+}
+
+async function findSpellingRefusal({ registry }: CorrectDeps, { nominee }: Awardee, name: string) {
   const becomesTeam = nominee.kind === "individual" && namesTeam(name) && !namesTeam(nominee.name);
   if (!isTypoCorrection(nominee.name, name) || becomesTeam) return "notATypo";
-  const unit = await deps.registry.findOrganisation(nominee.organisationId);
-  if (name !== nominee.name && isFormerUnitName(nominee, unit)) return "registered";
-  const at = deps.clock.now();
-  const correctedName = name === nominee.name ? undefined : name;
-  const { name: formerName = nominee.name, ...otherParts } = respelled?.line ?? {};
-  const line = { ...otherParts, ...(correctedName !== undefined && { name }) };
-  const corrected = { ...awardee, respelled: Object.keys(line).length > 0 ? { at, by, line } : undefined };
+
+  const unit = await registry.findOrganisation(nominee.organisationId);
+  return name !== nominee.name && isFormerUnitName(nominee, unit) ? "registered" : undefined;
+}
+
+/** Looks for other holders of the award under the new name, and for signers whose own case it would become. */
+async function loadClashes(deps: CorrectDeps, decision: Decision, nomination: Nomination, correction: Correction) {
+  const { nominee } = correction.awardee;
   const units = await loadAwardsByUnit(deps, [nominee.organisationId]);
-  const renamed = { ...before, nominee: { ...nominee, name }, correctedName: undefined };
+  const renamed = { ...nomination, nominee: { ...nominee, name: correction.name }, correctedName: undefined };
   const [rivals, { conflicting }] = await Promise.all([
     findRivals(deps, renamed, units.get(nominee.organisationId) ?? "submitting"),
-    loadEligibleSigners(deps, { ...decision, awardees: [corrected] }),
+    loadEligibleSigners(deps, { ...decision, awardees: [applyCorrection(correction)] }),
   ]);
-  // Going back to the submitted name is always possible.
-  if (correctedName !== undefined && (rivals.duplicate ?? rivals.namesake)) return "rival";
-  if (correctedName !== undefined && conflicting.length > 0) return "signer";
+  return { rivals, conflicting };
+}
 
+/** The other respelled parts of the awardee's line stay. */
+function applyCorrection({ awardee, name, at, by }: Correction): Awardee {
+  const { name: _formerName, ...otherParts } = awardee.respelled?.line ?? {};
+  const line = name === awardee.nominee.name ? otherParts : { ...otherParts, name };
+  return { ...awardee, respelled: Object.keys(line).length > 0 ? { at, by, line } : undefined };
+}
+
+/** Saves the name in the draft and in the nomination, where it survives a redraft, and tells the unit. */
+async function saveCorrection(
+  deps: CorrectDeps,
+  decision: Decision,
+  before: Nomination,
+  correction: Correction,
+  freeClaim: Awaited<ReturnType<typeof findRivals>>["freeClaim"],
+): Promise<void> {
+  const { awardee, name, at, by } = correction;
+  const formerName = getDraftedName(awardee);
   const mails = await buildMailsForOfficers(deps, before, (facts) =>
     nameCorrectedMail(facts, decision, formerName, name),
   );
-  const awardees = decision.awardees.map((listed) => (listed === awardee ? corrected : listed));
+
+  const awardees = decision.awardees.map((listed) => (listed === awardee ? applyCorrection(correction) : listed));
+  const correctedName = name === awardee.nominee.name ? undefined : name;
   if (before.correctedName === correctedName) {
     await deps.decisions.save({ ...decision, awardees }, mails);
   } else {
@@ -86,12 +132,12 @@ async function saveName(deps: CorrectDeps, decision: Decision, awardee: Awardee,
       before,
       after: { ...before, correctedName, updatedAt: at },
       events: [{ kind: "name-corrected", at, actor: by, facts: { formerName, name } }],
-      exclusive: rivals.freeClaim,
+      exclusive: freeClaim,
       decision: { ...decision, awardees },
       mails,
     });
     await refreshConcerns(deps, [saved]);
   }
+
   await deps.mailer.sendQueued(...mails);
-  return undefined;
 }

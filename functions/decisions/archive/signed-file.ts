@@ -43,47 +43,80 @@ export async function loadVerifiedDecision(
   year: number,
   decision: Decision | undefined,
 ): Promise<VerifiedDecision | undefined> {
-  const candidates = await mapInBatches(await deps.archive.listByPrefix(decisionArchiveFolder(number, year)), (each) =>
-    readSignedFile(deps, each),
-  );
-  const files = candidates.filter((file) => file !== undefined);
-  const hasNumber = ({ paper }: SignedFile) => paper.number === number && yearOf(paper.date) === year;
-  const readRecordedFile = async () => decision?.file && (await readSignedFile(deps, decision.file));
-  const [match, ...duplicates] = files.filter(hasNumber);
-  const recorded = match ?? (await readRecordedFile());
-  const file = recorded && hasNumber(recorded) ? recorded : (await loadLegacyFiles(deps, year)).find(hasNumber);
-  // If two files have the same number, neither can be trusted.
-  if (!file || duplicates.length > 0) return undefined;
+  const folder = await deps.archive.listByPrefix(decisionArchiveFolder(number, year));
+  const files = (await mapInBatches(folder, (each) => readSignedFile(deps, each))).filter((file) => file !== undefined);
+  const file = await findNumberedFile(deps, { number, year }, files, decision);
+  if (!file) return undefined;
+
+  const unread = { file, paper: undefined, amendedBy: [], contradictions: [] };
   const paper = await attachSignedRecord(deps, file, decision);
-  if (!paper) return { file, paper, amendedBy: [], contradictions: [] };
-  const amendmentDocuments = files.flatMap(({ paper: { record, ...content } }) =>
+  if (!paper) return unread;
+
+  const amendedBy = await loadSignedAmendments(deps, paper, files, decision);
+  const isDataFormat1 = !file.paper.record;
+  if (isDataFormat1 && (await hasUnlistedLegacyAmendment(deps, paper, amendedBy))) return unread;
+
+  const contradictions = decision ? listContradictions(decision, file, paper, amendedBy) : [];
+  return { file, paper, amendedBy, contradictions };
+}
+
+/** Looks in the number's folder, then at the file that the table names, then among the files of data format 1. */
+async function findNumberedFile(
+  deps: ArchiveDeps,
+  { number, year }: { readonly number: DecisionNumber; readonly year: number },
+  folderFiles: readonly SignedFile[],
+  decision: Decision | undefined,
+): Promise<SignedFile | undefined> {
+  const hasNumber = ({ paper }: SignedFile) => paper.number === number && yearOf(paper.date) === year;
+  const matches = folderFiles.filter(hasNumber);
+  // If two files have the same number, neither can be trusted.
+  if (matches.length > 1) return undefined;
+  if (matches.length === 1) return matches[0];
+
+  const recorded = decision?.file && (await readSignedFile(deps, decision.file));
+  if (recorded && hasNumber(recorded)) return recorded;
+  return (await loadLegacyFiles(deps, year)).find(hasNumber);
+}
+
+/** Lists the amendments of a decision that a signed file proves, oldest first. */
+async function loadSignedAmendments(
+  deps: SignedFileDeps & Pick<Deps, "decisions">,
+  paper: SignedDocument,
+  folderFiles: readonly SignedFile[],
+  decision: Decision | undefined,
+): Promise<AmendmentSummary[]> {
+  const documents = folderFiles.flatMap(({ paper: { record, ...content } }) =>
     record?.amends?.decisionId === paper.record.decisionId ? { ...content, record } : [],
   );
-  const legacyMarks = await mapInBatches(
-    (decision?.amendedBy ?? []).filter(({ by }) => !amendmentDocuments.some(({ record }) => record.decisionId === by)),
-    (amendment) => loadLegacyAmendment(deps, paper, amendment),
+  const notInFolder = (decision?.amendedBy ?? []).filter(
+    ({ by }) => !documents.some(({ record }) => record.decisionId === by),
   );
-  const amendedBy = [
-    ...amendmentDocuments.flatMap((a) => amendmentFromSignedDocument(a) ?? []),
-    ...legacyMarks.flat(),
-  ].sort((a, b) => (a.date === b.date ? compareDecisionNumbers(a.number, b.number) : a.date < b.date ? -1 : 1));
-  if (!file.paper.record && (await hasUnlistedLegacyAmendment(deps, paper, amendedBy)))
-    return { file, paper: undefined, amendedBy: [], contradictions: [] };
-  return {
-    file,
-    paper,
-    amendedBy,
-    contradictions: [
-      ...(decision ? findSignedMismatches(decision, paper) : []),
-      ...(decision?.file && decision.file.sha256 !== file.sha256
-        ? [{ what: "SHA-256 of the file", recorded: decision.file.sha256, found: file.sha256 }]
-        : []),
-      ...(decision?.amendedBy ?? []).flatMap((recorded) => {
-        const found = amendedBy.find(({ by }) => by === recorded.by);
-        return canonicalJson(found) === canonicalJson(recorded) ? [] : [{ what: "what was amended", recorded, found }];
-      }),
-    ],
-  };
+  const legacy = await mapInBatches(notInFolder, (amendment) => loadLegacyAmendment(deps, paper, amendment));
+
+  const inFolder = documents.flatMap((document) => amendmentFromSignedDocument(document) ?? []);
+  return [...inFolder, ...legacy.flat()].sort(compareOldestFirst);
+}
+
+function compareOldestFirst(a: AmendmentSummary, b: AmendmentSummary): number {
+  if (a.date === b.date) return compareDecisionNumbers(a.number, b.number);
+  return a.date < b.date ? -1 : 1;
+}
+
+function listContradictions(
+  decision: Decision,
+  file: SignedFile,
+  paper: SignedDocument,
+  amendedBy: readonly AmendmentSummary[],
+): VerifiedDecision["contradictions"] {
+  const ofFile =
+    decision.file && decision.file.sha256 !== file.sha256
+      ? [{ what: "SHA-256 of the file", recorded: decision.file.sha256, found: file.sha256 }]
+      : [];
+  const ofAmendments = (decision.amendedBy ?? []).flatMap((recorded) => {
+    const found = amendedBy.find(({ by }) => by === recorded.by);
+    return canonicalJson(found) === canonicalJson(recorded) ? [] : [{ what: "what was amended", recorded, found }];
+  });
+  return [...findSignedMismatches(decision, paper), ...ofFile, ...ofAmendments];
 }
 
 /** Whether a file of data format 1 cites the decision in its subject, as only an amendment does. */
@@ -118,29 +151,40 @@ async function loadLegacyAmendment(
  * the stored one. If the text is identical, the signature vouches for that record.
  */
 async function attachSignedRecord(
-  { registry, sessions }: Pick<Deps, "registry" | "sessions">,
+  deps: Pick<Deps, "registry" | "sessions">,
   { paper }: SignedFile,
   decision: Decision | undefined,
 ): Promise<SignedDocument | undefined> {
   const { record, ...content } = paper;
   if (record) return { ...content, record };
-  const { approval } = decision ?? {};
-  if (!decision || !approval) return undefined;
-  const path = routes.verifyDecision(content.number, yearOf(content.date));
-  const publicUrl = (content.verifyUrl ?? "").slice(0, -path.length);
-  const recomposed = await composeDecision({ registry, sessions, publicUrl }, decision, {
-    signer: approval,
-    day: content.date,
-    mode: content.mode,
-  }).catch((error: unknown) => {
-    // A record that names a missing season cannot be compared. Other errors, such as an outage, must propagate.
-    if (error instanceof NotFound) return undefined;
-    throw error;
-  });
+
+  const recomposed = decision && (await recomposeDocument(deps, decision, paper));
   const { record: recomposedRecord, ...text } = recomposed ?? {};
+  if (!recomposedRecord) return undefined;
   const isIdentical = canonicalJson(IssuedDocument.safeParse(text).data) === canonicalJson(content);
-  if (!recomposedRecord || !isIdentical) return undefined;
+  if (!isIdentical) return undefined;
+
   // The text shows no unit ids, so the signature does not vouch for them.
   const awardees = recomposedRecord.awardees.map(({ organisationId: _id, ...line }) => line);
   return { ...content, record: { ...recomposedRecord, awardees } };
+}
+
+/** Composes the stored decision with the date, seal mode and site address of its signed file. */
+async function recomposeDocument(
+  { registry, sessions }: Pick<Deps, "registry" | "sessions">,
+  decision: Decision,
+  { number, date, mode, verifyUrl }: SignedFile["paper"],
+) {
+  const { approval } = decision;
+  if (!approval) return undefined;
+
+  const path = routes.verifyDecision(number, yearOf(date));
+  const publicUrl = (verifyUrl ?? "").slice(0, -path.length);
+  try {
+    return await composeDecision({ registry, sessions, publicUrl }, decision, { signer: approval, day: date, mode });
+  } catch (error) {
+    // A record that names a missing season cannot be compared. Other errors, such as an outage, must propagate.
+    if (error instanceof NotFound) return undefined;
+    throw error;
+  }
 }

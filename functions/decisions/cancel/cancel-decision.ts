@@ -7,6 +7,7 @@ import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { page, type AuthorisedRequest } from "#functions/serving/page.ts";
 import { serveForm } from "#functions/serving/serve-form.ts";
+import type { Decision } from "#schemas/decision.ts";
 import { Line } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { amendMessages } from "../amend/amend.messages.ts";
@@ -33,52 +34,73 @@ const dependencies = [
   providers.registry,
 ];
 
+type CancelDeps = DepsFrom<typeof dependencies>;
+
 /**
  * Shows the cancellation form on GET and cancels the draft on POST, or replaces it. Responds with 409 if it has already
  * been signed.
  */
-export async function cancelDecision(deps: DepsFrom<typeof dependencies>, request: CancelRequest): Promise<Reply> {
-  const { pageContext, seat, params } = request;
-  const decision = await loadDecision(deps, params.id);
+export async function cancelDecision(deps: CancelDeps, request: CancelRequest): Promise<Reply> {
+  const decision = await loadDecision(deps, request.params.id);
   const ownCase = await findOwnAmendedCase(deps, decision, request.viewer);
   const refusal = ownCase && (await refuseOwnCase(deps, request, ownCase));
   if (refusal) return refusal;
-  if (request.method === "POST" && request.form.get("without") === "blocked") {
-    const id = await redraftWithoutBlocked(deps, decision, actorFromSeat(seat));
-    // The page of a draft that no longer waits says what became of it.
-    const said = id === undefined && decision.state === "waiting" ? "changed" : "redrafted";
-    return seeOther(`${routes.decision(id ?? decision.id)}?said=${said}`);
-  }
-  const cancelled = `${routes.decision(decision.id)}?said=cancelled`;
-  const definition = cancelDecisionForm(pageContext.language, decision.state === "signing");
-  if (decision.state === "cancelled") {
-    const { by, reason } = decision.cancelled ?? {};
-    const form = definition.parse(request.form);
-    const isRepeat =
-      by?.kind === "person" && by.personId === seat.personId && reason === Line.parse(form.values?.reason ?? "");
-    if (request.method === "GET" || isRepeat) return seeOther(cancelled);
-    const { notices } = decisionDetailMessages[pageContext.language];
-    const back = { href: routes.decision(decision.id), label: amendMessages[pageContext.language].back };
-    return htmlReply(pageContext, UnsavedInputPage, { form, lead: notices.changed.title, back }, 409);
-  }
-  const showTooLate = () => {
-    const form = request.method === "GET" ? definition.blank() : definition.parse(request.form);
-    return htmlReply(pageContext, TooLateToCancelPage, { decision, form }, 409);
-  };
-  if (!isUnsigned(decision)) return showTooLate();
+
+  if (request.method === "POST" && request.form.get("without") === "blocked") return redraft(deps, request, decision);
+  if (decision.state === "cancelled") return showAlreadyCancelled(request, decision);
+  if (!isUnsigned(decision)) return showTooLate(request, decision);
+  return serveCancelForm(deps, request, decision);
+}
+
+async function redraft(deps: CancelDeps, { seat }: CancelRequest, decision: Decision): Promise<Reply> {
+  const newId = await redraftWithoutBlocked(deps, decision, actorFromSeat(seat));
+  // The page of a draft that no longer waits says what became of it.
+  const said = newId === undefined && decision.state === "waiting" ? "changed" : "redrafted";
+  return seeOther(`${routes.decision(newId ?? decision.id)}?said=${said}`);
+}
+
+/** A repeat of the recorded cancellation succeeds again. Any other reason is shown as unsaved. */
+async function showAlreadyCancelled(request: CancelRequest, decision: Decision): Promise<Reply> {
+  const { pageContext, method, seat } = request;
+  const { by, reason } = decision.cancelled ?? {};
+  const form = defineCancelForm(request, decision).parse(request.form);
+  const isRepeat =
+    by?.kind === "person" && by.personId === seat.personId && reason === Line.parse(form.values?.reason ?? "");
+  if (method === "GET" || isRepeat) return redirectToCancelled(decision);
+
+  const { notices } = decisionDetailMessages[pageContext.language];
+  const back = { href: routes.decision(decision.id), label: amendMessages[pageContext.language].back };
+  return htmlReply(pageContext, UnsavedInputPage, { form, lead: notices.changed.title, back }, 409);
+}
+
+function showTooLate(request: CancelRequest, decision: Decision): Promise<Reply> {
+  const definition = defineCancelForm(request, decision);
+  const form = request.method === "GET" ? definition.blank() : definition.parse(request.form);
+  return htmlReply(request.pageContext, TooLateToCancelPage, { decision, form }, 409);
+}
+
+function serveCancelForm(deps: CancelDeps, request: CancelRequest, decision: Decision): Promise<Reply> {
   return serveForm(request, {
-    form: definition,
+    form: defineCancelForm(request, decision),
     render: (form) => CancelDecisionPage({ decision, form }),
     save: async ({ reason }) => {
       const outcome = await cancelUnsignedDecision(deps, decision.id, {
         at: deps.clock.now(),
         why: "by-desk",
         reason: Line.parse(reason),
-        by: actorFromSeat(seat),
+        by: actorFromSeat(request.seat),
       });
-      return outcome === "signed" ? showTooLate() : cancelled;
+      return outcome === "signed" ? showTooLate(request, decision) : redirectToCancelled(decision);
     },
   });
+}
+
+function defineCancelForm({ pageContext }: CancelRequest, { state }: Decision) {
+  return cancelDecisionForm(pageContext.language, state === "signing");
+}
+
+function redirectToCancelled({ id }: Decision): Reply {
+  return seeOther(`${routes.decision(id)}?said=cancelled`);
 }
 
 export const handler = page({

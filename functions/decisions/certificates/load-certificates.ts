@@ -23,14 +23,17 @@ export async function loadCertificates(
 ): Promise<CertificatesDocument | undefined> {
   const decision = decisionId === undefined ? undefined : await decisions.find(decisionId);
   if (!decision) return undefined;
+
   const [season, organisations, paper] = await Promise.all([
     registry.findSeason(decision.seasonId),
     registry.findOrganisations(decision.awardees.map(({ nominee }) => nominee.organisationId)),
     decision.file && readSignedDocument?.(decision.file),
   ]);
   if (!season) throw new NotFound(`Season ${decision.seasonId} was not found`);
+
   const signedMode = paper?.mode ?? decision.signedMode;
-  const mode = (signedMode === undefined ? isMock : signedMode === "mock") ? "mock" : "configured";
+  const isSample = signedMode === undefined ? isMock : signedMode === "mock";
+  const mode = isSample ? "mock" : "configured";
   const signedPlaces = paper ? readSignedPlaces(paper, decision, season.kind) : decision.signedPlaces;
   const facts = {
     decision: { ...decision, signedPlaces },

@@ -12,6 +12,8 @@ import { loadCurrentText } from "../document/load-draft.ts";
 import { isUnsigned } from "../external/signing.rules.ts";
 import type { AwardeeConcerns } from "./awardee-concerns.rules.ts";
 
+const signerConflict: Concern = { kind: "signer-conflict" };
+
 type Options = {
   /** The awardees with whom the signer is connected. */
   readonly conflicting?: readonly Awardee[];
@@ -31,33 +33,38 @@ export async function loadAwardeeConcerns(
   { conflicting = [], isRefreshed = false, viewer }: Options = {},
 ): Promise<AwardeeConcerns[]> {
   if (!isUnsigned(decision)) return [];
-  const conflict = [{ kind: "signer-conflict" }] as const;
-  if (decision.amends) return conflicting.map((awardee) => ({ awardee, concerns: conflict }));
+  if (decision.amends) return conflicting.map((awardee) => ({ awardee, concerns: [signerConflict] }));
+
   const { awardees } = decision;
   const [stored, { decision: current, lines }] = await Promise.all([
     deps.nominations.findMany(awardees.map(({ nominationId }) => nominationId)),
     loadCurrentText(deps, decision),
   ]);
   const open = (isRefreshed ? await refreshConcerns(deps, stored) : stored).filter(({ state }) => state !== "closed");
-  const common = await loadConcerns(deps, open, listFormerWorkplaces(decision));
-  const conflictingIds = new Set(conflicting.map(({ nominationId }) => nominationId));
+  const concernsByNomination = await loadConcerns(deps, open, listFormerWorkplaces(decision));
+
   const judge = viewer && (await loadJudge(deps, viewer));
-  const ownIds = open.flatMap((one) => (judge && isOwnDeskCase(one, judge) ? one.id : []));
+  const ownCaseIds = open.filter((one) => judge && isOwnDeskCase(one, judge)).map(({ id }) => id);
+  const conflictingIds = new Set(conflicting.map(({ nominationId }) => nominationId));
+
   return awardees.flatMap((awardee, index) => {
-    const own = common.get(awardee.nominationId);
+    const { nominationId, nominee } = awardee;
+    const ofNomination = concernsByNomination.get(nominationId);
+    if (!ofNomination) return [];
+
+    const concerns: Concern[] = [...ofNomination];
     const name = current.awardees[index]?.respelled?.line.name;
-    const atSigning: Concern[] = [
-      ...(name === undefined ? [] : [{ kind: "corrected-name", before: awardee.nominee.name, name } as const]),
-      ...(conflictingIds.has(awardee.nominationId) ? conflict : []),
-      ...(findUnprintableTexts(lines[index]?.line).length > 0 ? [{ kind: "unprintable" } as const] : []),
-    ];
-    return own
-      ? { awardee, concerns: sortConcerns([...own, ...atSigning]), isOwnCase: ownIds.includes(awardee.nominationId) }
-      : [];
+    if (name !== undefined) concerns.push({ kind: "corrected-name", before: nominee.name, name });
+    if (conflictingIds.has(nominationId)) concerns.push(signerConflict);
+    if (findUnprintableTexts(lines[index]?.line).length > 0) concerns.push({ kind: "unprintable" });
+    return { awardee, concerns: sortConcerns(concerns), isOwnCase: ownCaseIds.includes(nominationId) };
   });
 }
 
-/** Before the approval, the name that the vote or the draft had. After it, the name that is printed. */
+/**
+ * Maps each individual's nomination to the name of the workplace: before the approval, the name that the vote or the
+ * draft had, and after it, the name that is printed.
+ */
 const listFormerWorkplaces = ({ awardees, approval }: Decision): Map<string, string> =>
   new Map(
     awardees

@@ -38,24 +38,17 @@ type CertificateFacts = {
  * no matching awardee.
  */
 export function buildCertificatesDocument(
-  { decision, season, organisations, signedLines, mode, publicUrl }: CertificateFacts,
+  facts: CertificateFacts,
   only?: readonly Id[],
 ): CertificatesDocument | undefined {
+  const { decision, season, mode, publicUrl } = facts;
   const { award, number, date, approval, file } = decision;
   if (!file || number === undefined || date === undefined || !approval) return undefined;
   if (decision.amends) return undefined;
-  const holders = currentAwardeeLines(decision, organisations, signedLines).flatMap((current, index) => {
-    const { nominationId, line, revokedBy } = current;
-    if (revokedBy !== undefined || (only && !only.includes(nominationId))) return [];
-    const about = [line.kind, line.place].filter((part) => part !== undefined).join(", ");
-    return {
-      name: addressHolder(line.name, decision.awardees[index]?.nominee),
-      ...(about !== "" && { about }),
-      ...(line.merit !== undefined && { merit: line.merit }),
-      rollNumber: formatRollNumber(number, index + 1, yearOf(date)),
-    };
-  });
+
+  const holders = listHolders(facts, number, yearOf(date), only);
   if (holders.length === 0) return undefined;
+
   const { authority } = signingBodies[getAward(award).signedFor];
   const meritText = decisionWording(decision, season.kind, date).merits;
   const headline = certificateHeadline(award, printedAwardName(decision));
@@ -78,6 +71,28 @@ export function buildCertificatesDocument(
     },
     holders,
   };
+}
+
+function listHolders(
+  { decision, organisations, signedLines }: CertificateFacts,
+  number: DecisionNumber,
+  year: number,
+  only: readonly Id[] | undefined,
+) {
+  return currentAwardeeLines(decision, organisations, signedLines).flatMap(
+    ({ nominationId, line, revokedBy }, index) => {
+      const isAskedFor = !only || only.includes(nominationId);
+      if (revokedBy !== undefined || !isAskedFor) return [];
+
+      const about = [line.kind, line.place].filter((part) => part !== undefined).join(", ");
+      return {
+        name: addressHolder(line.name, decision.awardees[index]?.nominee),
+        ...(about !== "" && { about }),
+        ...(line.merit !== undefined && { merit: line.merit }),
+        rollNumber: formatRollNumber(number, index + 1, year),
+      };
+    },
+  );
 }
 
 /**

@@ -48,7 +48,10 @@ export async function drawUnsealed(
   return deps.drawDecision(await composeDecision(deps, { ...decision, ...entry }, options));
 }
 
-/** Decisions of data formats 1 to 3 have no claim, and a restored table may lack any decision. */
+/**
+ * Looks in the claims, the table and the archive, because decisions of data formats 1 to 3 have no claim on their
+ * number, and a restored table may lack any decision.
+ */
 export async function isNumberUsed(
   { archive, decisions, numbers }: Pick<Deps, "archive" | "decisions" | "numbers">,
   id: string,
@@ -75,6 +78,7 @@ async function listChangesSinceApproval(
     registry.listRegulations(),
     registry.listTermsByPerson(decision.approval.personId),
   ]);
+
   const own = seats.filter(({ role }) => role === signingSeat.role);
   return [
     ...(seatDays.every((day) => own.some((seat) => isInForce(seat, day))) ? [] : ["former-signer" as const]),
@@ -82,7 +86,10 @@ async function listChangesSinceApproval(
   ];
 }
 
-/** Says why no new copy to sign may be made. A blank one is judged as of today, and an earlier date hides nothing. */
+/**
+ * Says why no new copy to sign may be made. The legal terms are those of the copy's date, or of today if it is blank.
+ * The signer must hold the seat today, even if the copy has an earlier date.
+ */
 export async function findCopyObstacle(
   deps: CheckDeps,
   decision: ExternalDecision,
@@ -104,9 +111,11 @@ export async function loadFindings(
     listChangesSinceApproval(deps, decision, entry.date, seatDays),
     deps.issued.findDocument(upload.sha256),
   ]);
+
   // After a restore, the index may already name this decision.
-  const isOthers = known?.kind === "decision" && (known.number !== entry.number || known.year !== yearOf(entry.date));
-  const reuse: CopyFinding[] = isOthers
+  const isFiledForAnother =
+    known?.kind === "decision" && (known.number !== entry.number || known.year !== yearOf(entry.date));
+  const reuse: CopyFinding[] = isFiledForAnother
     ? [{ kind: "filed-before", decision: { number: known.number, year: known.year } }]
     : [];
   return { kind, findings: [...reuse, ...findings, ...changes.map((change) => ({ kind: change }))] };
@@ -126,15 +135,19 @@ export async function checkUpload(
   const isBlank = embedded?.number === null;
   const drawn = await loadDrawn(deps, decision, isBlank ? undefined : entry);
   const inspection = await deps.inspectSignedCopy({ signed, drawn, isBlank });
+
   const isSigned = inspection.certificates.length > 0 || inspection.hasUnsupported;
   const isDownload = !isSigned && (isSystemFile || !inspection.hasOtherPages);
   const findings = listFileFindings(inspection, { isSystemFile, from: earliestDate(decision), until: toLocalDate(at) });
   const mismatch = isSystemFile ? findEmbeddedMismatch(decision, entry, embedded) : undefined;
-  return {
-    refusal: mismatch ?? (inspection.isBroken ? "broken" : isDownload ? "original" : undefined),
+  const results = {
     checked: { kind: isSigned ? "digital" : "scan", findings },
     signers: inspection.certificates.map(({ claims }) => claims),
-  };
+  } as const;
+
+  if (mismatch) return { ...results, refusal: mismatch };
+  if (inspection.isBroken) return { ...results, refusal: "broken" };
+  return { ...results, refusal: isDownload ? "original" : undefined };
 }
 
 /** Prefers the stored download, because a unit's address or the site's address may have changed since. */

@@ -1,5 +1,6 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { loadUnrecordedUploads } from "#functions/nominations/documents/pending/pending-uploads.ts";
+import type { StateOf, ValuesOf } from "#functions/platform/forms/form.rules.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
@@ -12,11 +13,14 @@ import { type SignedInRequest, page } from "#functions/serving/page.ts";
 import { serveForm } from "#functions/serving/serve-form.ts";
 import { toTask } from "#functions/who-may-act/asked/task.rules.ts";
 import type { Decision } from "#schemas/decision.ts";
+import type { ReplacementProgress } from "#schemas/documents/copy-replacement.ts";
+import type { CheckedCopy } from "#schemas/documents/external-signing.ts";
+import type { AcceptedFile } from "#schemas/files/dossier.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { archiveDependencies } from "../archive/archived-decisions.ts";
-import { selectHeld } from "../concerns/awardee-concerns.rules.ts";
+import { type AwardeeConcerns, selectHeld } from "../concerns/awardee-concerns.rules.ts";
 import { loadAwardeeConcerns } from "../concerns/load-awardee-concerns.ts";
 import { composeDecision } from "../document/compose-decision.ts";
 import { findEarlierIssue } from "../issue/number-decision.ts";
@@ -50,42 +54,34 @@ type ConfirmRequest = SignedInRequest<{ id: string }>;
 
 /** A second person compares the signed copy with the approved text, and confirms or returns it. */
 export async function confirmCopy(deps: ConfirmDeps, request: ConfirmRequest): Promise<Reply> {
-  const { pageContext, params, method, form, query, viewer } = request;
+  const { params, method, query, viewer } = request;
   const decision = await loadDecision(deps, params.id);
-  const progress = hasFiledCopy(decision) ? await deps.decisions.findReplacement(decision.id) : undefined;
-  const waiting =
-    progress && hasFiledCopy(decision)
-      ? findWaitingReplacement(deps, decision, progress)
-      : findFirstCopy(deps, decision);
+  const { progress, waiting } = await loadWaitingCopy(deps, decision);
+
   const upload = waiting?.upload ?? findCurrentUpload(decision.external);
-  if (upload && method === "GET" && query.has("file")) {
-    const redirect = seeOther(await deps.files.createViewUrl(upload));
-    return isFramedRequest(request) ? allowFraming(redirect, { hasFrames: true, isFramed: true }) : redirect;
+  if (upload && method === "GET" && query.has("file")) return openFile(deps, request, upload);
+
+  if (!waiting) {
+    if (isRepeatedAnswer(request, decision, progress)) return seeOther(routes.decisionConfirm(decision.id));
+    return showState(request, decision, findLastOutcome(decision, progress), 409);
   }
-  const posted = confirmCopyForm(pageContext.language).parse(form);
-  const showState = (state: ConfirmationState, status: number) =>
-    htmlReply(pageContext, ConfirmationStatePage, { decision, state, form: posted }, method === "GET" ? 200 : status);
-  if (waiting)
-    return (await mayConfirm(deps, waiting, viewer))
-      ? serveAnswerForm(deps, request, waiting)
-      : showState("others", 403);
-  const returned = (progress ?? decision.external)?.returned;
-  const confirmed = progress?.confirmed.at(-1)?.copy ?? decision.signedCopy;
-  const { answer, reason } = posted.values ?? {};
-  const isRepeated =
-    answer === "approve" ? confirmed?.sha256 === form.get("sha256") : returned && returned.reason === reason;
-  if (isRepeated) return seeOther(routes.decisionConfirm(decision.id));
-  if (progress?.awaitsSigning) return showState("replaced", 409);
-  if (progress?.returned) return showState("returned", 409);
-  const latest = progress?.files.findLast((file) => file.state === "accepted");
-  if (latest && latest.sha256 !== confirmed?.sha256) return showState("none", 409);
-  return showState(confirmed ? "confirmed" : returned && !decision.cancelled ? "returned" : "none", 409);
+  if (!(await mayConfirm(deps, waiting, viewer))) return showState(request, decision, "others", 403);
+  return serveAnswerForm(deps, request, waiting);
+}
+
+/** Once a decision is published with its signed copy, only a replacement can wait for confirmation. */
+async function loadWaitingCopy(deps: ConfirmDeps, decision: Decision) {
+  if (!hasFiledCopy(decision)) return { progress: undefined, waiting: findFirstCopy(deps, decision) };
+
+  const progress = await deps.decisions.findReplacement(decision.id);
+  return { progress, waiting: findWaitingReplacement(deps, decision, progress) };
 }
 
 function findFirstCopy(deps: ConfirmDeps, decision: Decision): WaitingCopy | undefined {
   const { entry, filing } = decision.external ?? {};
   const upload = findCurrentUpload(decision.external);
   if (!isSigning(decision) || !entry || !filing || !upload) return undefined;
+
   const { external } = decision;
   return {
     decision,
@@ -107,63 +103,142 @@ function findFirstCopy(deps: ConfirmDeps, decision: Decision): WaitingCopy | und
   };
 }
 
+async function openFile({ files }: ConfirmDeps, request: ConfirmRequest, upload: AcceptedFile): Promise<Reply> {
+  const redirect = seeOther(await files.createViewUrl(upload));
+  return isFramedRequest(request) ? allowFraming(redirect, { hasFrames: true, isFramed: true }) : redirect;
+}
+
+/** Whether the posted answer is the one that is already recorded, as after a double click. */
+function isRepeatedAnswer(
+  { pageContext, form }: ConfirmRequest,
+  decision: Decision,
+  progress: ReplacementProgress | undefined,
+): boolean {
+  const { answer, reason } = confirmCopyForm(pageContext.language).parse(form).values ?? {};
+  if (answer === "approve") return findConfirmedCopy(decision, progress)?.sha256 === form.get("sha256");
+
+  const returned = (progress ?? decision.external)?.returned;
+  return returned !== undefined && returned.reason === reason;
+}
+
+/** Says what became of the latest copy, when none waits for an answer. */
+function findLastOutcome(decision: Decision, progress: ReplacementProgress | undefined): ConfirmationState {
+  if (progress?.awaitsSigning) return "replaced";
+  if (progress?.returned) return "returned";
+
+  const confirmed = findConfirmedCopy(decision, progress);
+  const latestUpload = progress?.files.findLast((file) => file.state === "accepted");
+  const hasUnsentUpload = latestUpload !== undefined && latestUpload.sha256 !== confirmed?.sha256;
+  if (hasUnsentUpload) return "none";
+  if (confirmed) return "confirmed";
+
+  const isFirstCopyReturned = !progress && decision.external?.returned !== undefined;
+  return isFirstCopyReturned && !decision.cancelled ? "returned" : "none";
+}
+
+function findConfirmedCopy(decision: Decision, progress: ReplacementProgress | undefined) {
+  return progress?.confirmed.at(-1)?.copy ?? decision.signedCopy;
+}
+
+/** Explains why the viewer has nothing to answer. A POST is refused, and its input is shown. */
+function showState(
+  { pageContext, method, form }: ConfirmRequest,
+  decision: Decision,
+  state: ConfirmationState,
+  refusalStatus: 403 | 409,
+): Promise<Reply> {
+  const props = { decision, state, form: confirmCopyForm(pageContext.language).parse(form) };
+  return htmlReply(pageContext, ConfirmationStatePage, props, method === "GET" ? 200 : refusalStatus);
+}
+
 async function mayConfirm(deps: ConfirmDeps, { decision, filing, work }: WaitingCopy, viewer: Viewer) {
   if (!isSecondPerson(decision, filing, viewer.person)) return false;
   if (findDeskSeat(viewer) ?? toTask(work, viewer, deps.clock.now())) return true;
   return (await findConfirmers(deps, decision, filing)).askedRole === "chairman";
 }
 
-async function serveAnswerForm(deps: ConfirmDeps, request: ConfirmRequest, copy: WaitingCopy) {
-  const {
-    pageContext,
-    viewer: { person },
-  } = request;
-  const { language } = pageContext;
-  const { errors } = confirmCopyMessages[language];
-  const { decision, entry, filing, upload, replacementReason } = copy;
-  const { id, approval } = decision;
+/** A waiting copy, with the findings about its file and the concerns about its awardees as they stand now. */
+type CopyToAnswer = WaitingCopy & { readonly checked: CheckedCopy; readonly listed: readonly AwardeeConcerns[] };
+
+async function serveAnswerForm(deps: ConfirmDeps, request: ConfirmRequest, waiting: WaitingCopy): Promise<Reply> {
+  const { decision } = waiting;
   const [listed, checked] = await Promise.all([
     isSigning(decision) ? loadAwardeeConcerns(deps, decision, { viewer: request.viewer }) : [],
-    loadFindings(deps, copy),
+    loadFindings(deps, waiting),
   ]);
-  const refuse = (answer: string) => ({ errors: { answer }, status: 409 });
+
+  const copy = { ...waiting, listed, checked };
   return serveForm(request, {
-    form: confirmCopyForm(language),
-    show: async (form, status) => {
-      // As a draft, so that the confirmer must read the number and date from the signed copy.
-      const options = { signer: approval, day: toLocalDate(approval.at), mode: "draft" } as const;
-      const paper = await composeDecision(deps, decision, options);
-      return htmlReplyWithFrames(
-        pageContext,
-        ConfirmCopyPage,
-        { decision, filing, checked, upload, paper, listed, form, replacementReason },
-        status,
-      );
-    },
-    save: async ({ number, date, reason }) => {
-      if (request.form.get("sha256") !== upload.sha256) return refuse(errors.replaced);
-      if (reason !== undefined) {
-        await copy.sendBack({ at: deps.clock.now(), name: person.name, reason });
-        return routes.decisionConfirm(id);
-      }
-      if (number !== entry.number || date !== entry.date)
-        return {
-          errors: {
-            number: number !== entry.number && errors.number,
-            date: date !== entry.date && errors.date,
-          },
-        };
-      const shown = request.form.get("findings");
-      if (shown !== null && shown !== summariseFindings(checked.findings)) return refuse(errors.otherFindings);
-      if (selectHeld(listed).length > 0) return refuse(signingMessages[language].holdTitle);
-      const { pending } = await loadUnrecordedUploads(deps, { ...copy.uploads, isOpen: true });
-      if (pending.length > 0) return refuse(errors.pending);
-      const confirmer = { personId: person.id, name: person.name, at: deps.clock.now() };
-      const refusal = await copy.confirm({ sha256: upload.sha256, size: upload.size, ...checked, confirmer });
-      if (refusal === "used-number") return refuse(signingMessages[language].errors.usedNumber);
-      return refusal ? refuse(signingMessages[language].refusals[refusal]) : routes.decisionConfirm(id);
-    },
+    form: confirmCopyForm(request.pageContext.language),
+    show: (form, status) => showCopy(deps, request, copy, form, status),
+    save: (answer) => saveAnswer(deps, request, copy, answer),
   });
+}
+
+async function showCopy(
+  deps: ConfirmDeps,
+  { pageContext }: ConfirmRequest,
+  { decision, filing, checked, upload, listed, replacementReason }: CopyToAnswer,
+  form: StateOf<typeof confirmCopyForm>,
+  status: number,
+): Promise<Reply> {
+  // As a draft, so that the confirmer must read the number and date from the signed copy.
+  const { approval } = decision;
+  const paper = await composeDecision(deps, decision, {
+    signer: approval,
+    day: toLocalDate(approval.at),
+    mode: "draft",
+  });
+
+  const props = { decision, filing, checked, upload, paper, listed, form, replacementReason };
+  return htmlReplyWithFrames(pageContext, ConfirmCopyPage, props, status);
+}
+
+async function saveAnswer(
+  deps: ConfirmDeps,
+  request: ConfirmRequest,
+  copy: CopyToAnswer,
+  { number, date, reason }: ValuesOf<typeof confirmCopyForm>,
+) {
+  const { decision, entry, upload } = copy;
+  const { errors } = confirmCopyMessages[request.pageContext.language];
+  const path = routes.decisionConfirm(decision.id);
+  if (request.form.get("sha256") !== upload.sha256) return { errors: { answer: errors.replaced }, status: 409 };
+
+  if (reason !== undefined) {
+    await copy.sendBack({ at: deps.clock.now(), name: request.viewer.person.name, reason });
+    return path;
+  }
+
+  const hasOtherNumber = number !== entry.number;
+  const hasOtherDate = date !== entry.date;
+  if (hasOtherNumber || hasOtherDate)
+    return { errors: { number: hasOtherNumber && errors.number, date: hasOtherDate && errors.date } };
+
+  const refusal = await tryToConfirm(deps, request, copy);
+  return refusal === undefined ? path : { errors: { answer: refusal }, status: 409 };
+}
+
+/** Confirms the copy, or returns the message that says why it cannot be confirmed now. */
+async function tryToConfirm(
+  deps: ConfirmDeps,
+  { pageContext: { language }, form, viewer: { person } }: ConfirmRequest,
+  copy: CopyToAnswer,
+): Promise<string | undefined> {
+  const { upload, checked, listed } = copy;
+  const { errors } = confirmCopyMessages[language];
+  const signing = signingMessages[language];
+
+  const shownFindings = form.get("findings");
+  if (shownFindings !== null && shownFindings !== summariseFindings(checked.findings)) return errors.otherFindings;
+  if (selectHeld(listed).length > 0) return signing.holdTitle;
+  const { pending } = await loadUnrecordedUploads(deps, { ...copy.uploads, isOpen: true });
+  if (pending.length > 0) return errors.pending;
+
+  const confirmer = { personId: person.id, name: person.name, at: deps.clock.now() };
+  const refusal = await copy.confirm({ sha256: upload.sha256, size: upload.size, ...checked, confirmer });
+  if (refusal === "used-number") return signing.errors.usedNumber;
+  return refusal && signing.refusals[refusal];
 }
 
 export const handler = page({

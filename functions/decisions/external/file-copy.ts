@@ -1,7 +1,7 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { uploadReturnQuery } from "#functions/nominations/documents/files.rules.ts";
 import { discardUpload, loadUploadStatus } from "#functions/nominations/documents/pending/pending-uploads.ts";
-import type { StateOf } from "#functions/platform/forms/form.rules.ts";
+import type { StateOf, ValuesOf } from "#functions/platform/forms/form.rules.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
@@ -9,8 +9,10 @@ import { type Reply, htmlReply, seeOther } from "#functions/platform/reply.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import { type SignedInRequest, page } from "#functions/serving/page.ts";
 import { serveForm } from "#functions/serving/serve-form.ts";
+import type { Decision } from "#schemas/decision.ts";
 import { signedCopySlots } from "#schemas/documents/copy-replacement.ts";
 import type { RegisterEntry } from "#schemas/documents/external-signing.ts";
+import type { Language } from "#schemas/primitives.ts";
 import { Account } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
@@ -54,23 +56,30 @@ const slot = signedCopySlots.first;
 export async function fileCopy(deps: FilingDeps, request: FilingRequest): Promise<Reply> {
   const { pageContext, params, method, form, query } = request;
   const decision = await loadDecision(deps, params.id);
-  const decisionPath = routes.decision(decision.id);
-  if (!isSigning(decision)) {
-    const owner = { ownerId: uploadOwnerId(decision, "first"), files: decision.external?.files ?? [], isOpen: false };
-    const uploadStatus = await loadUploadStatus(deps, request, owner);
-    if (!form.has("number") && uploadStatus.late.length === 0) return seeOther(decisionPath);
-    const props = { decision, uploadStatus, form: entryForm(pageContext.language).parse(form) };
-    return htmlReply(pageContext, FilingClosedPage, props, method === "POST" ? 409 : 200);
-  }
+  if (!isSigning(decision)) return showFilingClosed(deps, request, decision);
   if (query.has("file")) return openFile(deps, decision, query.get("file"));
+
+  // After a restore, the archive may already hold this decision, which then needs no second filing.
   const issued = await findEarlierIssue(deps, decision);
   if (issued && method === "GET") return htmlReply(pageContext, ArchivedCopyPage, { entry: issued });
   if (issued) {
     await releaseForIssue(deps, decision);
-    return seeOther(decisionPath);
+    return seeOther(routes.decision(decision.id));
   }
+
   if (method === "POST" && form.has("remove")) return removeUpload(deps, decision, form);
   return serveEntryForm(deps, request, decision);
+}
+
+/** Shows the input or upload that came too late. Without either, redirects to the decision. */
+async function showFilingClosed(deps: FilingDeps, request: FilingRequest, decision: Decision): Promise<Reply> {
+  const { pageContext, method, form } = request;
+  const owner = { ownerId: uploadOwnerId(decision, "first"), files: decision.external?.files ?? [], isOpen: false };
+  const uploadStatus = await loadUploadStatus(deps, request, owner);
+  if (!form.has("number") && uploadStatus.late.length === 0) return seeOther(routes.decision(decision.id));
+
+  const props = { decision, uploadStatus, form: entryForm(pageContext.language).parse(form) };
+  return htmlReply(pageContext, FilingClosedPage, props, method === "POST" ? 409 : 200);
 }
 
 async function openFile({ files }: FilingDeps, decision: SigningDecision, name: string | null) {
@@ -84,6 +93,7 @@ async function openFile({ files }: FilingDeps, decision: SigningDecision, name: 
 async function removeUpload(deps: FilingDeps, decision: SigningDecision, form: URLSearchParams) {
   const { id, external } = decision;
   await discardUpload(deps, id, form);
+
   const fileId = form.get("remove");
   const files = external.files.map((file) => (file.id === fileId ? { ...file, removed: true } : file));
   const filing = findCurrentUpload(decision.external)?.id === fileId ? undefined : external.filing;
@@ -92,77 +102,98 @@ async function removeUpload(deps: FilingDeps, decision: SigningDecision, form: U
 }
 
 async function serveEntryForm(deps: FilingDeps, request: FilingRequest, decision: SigningDecision) {
-  const { pageContext } = request;
-  const { language } = pageContext;
-  const { errors, obstacles } = signingMessages[language];
-  const { id, external } = decision;
-  const { files, filing, entry: entered } = external;
-  const upload = findCurrentUpload(decision.external);
-  const path = routes.decisionIssue(id);
-  const uploadStatus = await loadUploadStatus(deps, request, { ownerId: id, files, isOpen: true });
+  const { language } = request.pageContext;
+  const { files, entry: stored } = decision.external;
+  const uploadStatus = await loadUploadStatus(deps, request, { ownerId: decision.id, files, isOpen: true });
   const show = async (form: StateOf<typeof entryForm>, status: number, refusal?: CopyRefusal) => {
-    const [uploadForm, listed, confirmers, checked, obstacle] = await Promise.all([
-      deps.files.createUploadForm(id, slot, `${deps.publicUrl}${path}?${uploadReturnQuery(slot, files)}`),
-      loadAwardeeConcerns(deps, decision, { viewer: pageContext.viewer }),
-      filing && findConfirmers(deps, decision, filing),
-      filing && entered && upload && loadFindings(deps, { decision, filing, upload, entry: entered }),
-      upload || form.errors.length > 0 ? undefined : findCopyObstacle(deps, decision, entered),
-    ]);
-    const props = {
-      decision,
-      form,
-      refusal,
-      uploadForm,
-      uploadStatus,
-      listed,
-      obstacle,
-      findings: checked?.findings ?? [],
-    };
-    return htmlReply(pageContext, FileCopyPage, { ...props, confirmers: confirmers?.people }, status);
+    const view = await loadFilingView(deps, request, decision, form);
+    return htmlReply(request.pageContext, FileCopyPage, { ...view, decision, form, refusal, uploadStatus }, status);
   };
+
   return serveForm(request, {
     form: entryForm(language),
-    defaults: entered && { number: String(entered.number), date: entered.date },
+    defaults: stored && { number: String(stored.number), date: stored.date },
     show,
-    save: async ({ number, date }, posted) => {
+    save: async (values, posted) => {
       const isSending = request.form.get("action") === "send";
-      const entry = number !== undefined && date !== undefined ? { number, date } : undefined;
-      if (!entry && (isSending || number !== undefined || date !== undefined))
-        return {
-          errors: { number: number === undefined && errors.noNumber, date: date === undefined && errors.noDate },
-        };
-      const earliest = earliestDate(decision);
-      const problems = entry && {
-        number: (await isNumberUsed(deps, id, entry)) && errors.usedNumber,
-        date:
-          (entry.date < earliest && errors.tooEarly(formatShortDate(earliest))) ||
-          (entry.date > toLocalDate(deps.clock.now()) && errors.future),
-      };
-      if (problems && Object.values(problems).some(Boolean)) return { errors: problems };
-      const obstacle = isSending ? undefined : await findCopyObstacle(deps, decision, entry);
-      if (obstacle) return { errors: { date: obstacles[obstacle] } };
-      if (isSending && uploadStatus.pending.length > 0) return show(posted, 409);
-      const outcome = await (isSending && entry
-        ? sendForConfirmation(deps, request, decision, entry)
-        : saveUnsealed(deps, decision, entry));
-      if (outcome === "used-number") return { errors: { number: errors.usedNumber } };
-      return outcome === "saved" ? path : show(posted, outcome === "changed" ? 409 : 422, outcome);
+      const isBlank = values.number === undefined && values.date === undefined;
+      if (isBlank && !isSending) return prepareCopyToSign(deps, decision, undefined, language);
+
+      const { entry, errors } = await validateEntry(deps, decision, values, language);
+      if (!entry) return { errors };
+      if (!isSending) return prepareCopyToSign(deps, decision, entry, language);
+
+      if (uploadStatus.pending.length > 0) return show(posted, 409);
+      const outcome = await sendForConfirmation(deps, request, decision, entry);
+      if (outcome === "saved") return routes.decisionIssue(decision.id);
+      if (outcome === "used-number") return { errors: { number: signingMessages[language].errors.usedNumber } };
+      return show(posted, outcome === "changed" ? 409 : 422, outcome);
     },
   });
 }
 
-type SaveOutcome = "saved" | "used-number";
+async function loadFilingView(
+  deps: FilingDeps,
+  { pageContext }: FilingRequest,
+  decision: SigningDecision,
+  form: StateOf<typeof entryForm>,
+) {
+  const { files, filing, entry } = decision.external;
+  const upload = findCurrentUpload(decision.external);
+  const returnUrl = `${deps.publicUrl}${routes.decisionIssue(decision.id)}?${uploadReturnQuery(slot, files)}`;
 
-async function saveUnsealed(
+  const [uploadForm, listed, confirmers, checked, obstacle] = await Promise.all([
+    deps.files.createUploadForm(decision.id, slot, returnUrl),
+    loadAwardeeConcerns(deps, decision, { viewer: pageContext.viewer }),
+    filing && findConfirmers(deps, decision, filing),
+    filing && entry && upload && loadFindings(deps, { decision, filing, upload, entry }),
+    upload || form.errors.length > 0 ? undefined : findCopyObstacle(deps, decision, entry),
+  ]);
+  return { uploadForm, listed, obstacle, findings: checked?.findings ?? [], confirmers: confirmers?.people };
+}
+
+/** Returns the entry only if it has an unused number, and a date between the approval and today. */
+async function validateEntry(
+  deps: FilingDeps,
+  decision: SigningDecision,
+  { number, date }: ValuesOf<typeof entryForm>,
+  language: Language,
+) {
+  const messages = signingMessages[language].errors;
+  if (number === undefined || date === undefined)
+    return {
+      errors: { number: number === undefined && messages.noNumber, date: date === undefined && messages.noDate },
+    };
+
+  const entry = { number, date };
+  const earliest = earliestDate(decision);
+  const errors = {
+    number: (await isNumberUsed(deps, decision.id, entry)) && messages.usedNumber,
+    date:
+      (date < earliest && messages.tooEarly(formatShortDate(earliest))) ||
+      (date > toLocalDate(deps.clock.now()) && messages.future),
+  };
+  return Object.values(errors).some(Boolean) ? { errors } : { entry, errors };
+}
+
+/** Draws and stores the PDF that the desk takes to be signed. Without an entry, its number and date stay blank. */
+async function prepareCopyToSign(
   deps: FilingDeps,
   decision: SigningDecision,
   entry: RegisterEntry | undefined,
-): Promise<SaveOutcome> {
+  language: Language,
+) {
+  const { errors, obstacles } = signingMessages[language];
+  const obstacle = await findCopyObstacle(deps, decision, entry);
+  if (obstacle) return { errors: { date: obstacles[obstacle] } };
+
   const bytes = await drawUnsealed(deps, decision, entry);
   const stored = await deps.files.save(decision.id, deps.random.id("f"), bytes, "application/pdf");
   const drawn = { ...stored, sha256: await deps.files.computeHash(stored) };
+
   const external = { ...decision.external, entry, drawn, ...(!entry && { blank: drawn }), filing: undefined };
-  return (await deps.decisions.saveWithEntry({ ...decision, external })) ? "saved" : "used-number";
+  const isSaved = await deps.decisions.saveWithEntry({ ...decision, external });
+  return isSaved ? routes.decisionIssue(decision.id) : { errors: { number: errors.usedNumber } };
 }
 
 async function sendForConfirmation(
@@ -170,7 +201,7 @@ async function sendForConfirmation(
   { form, viewer }: FilingRequest,
   decision: SigningDecision,
   entry: RegisterEntry,
-): Promise<CopyRefusal | SaveOutcome> {
+): Promise<CopyRefusal | "saved" | "used-number"> {
   const { external } = decision;
   const upload = findCurrentUpload(decision.external);
   if (upload?.sha256 !== form.get("sha256")) return "changed";
@@ -178,11 +209,14 @@ async function sendForConfirmation(
     external.filing?.by.id === viewer.person.id && canonicalJson(external.entry) === canonicalJson(entry);
   if (isRepeated) return "saved";
   if (upload.type !== "pdf") return "not-pdf";
+
   const sender = { at: deps.clock.now(), by: Account.parse(viewer.person) };
   const { refusal, ...results } = await checkUpload(deps, decision, entry, upload, sender.at);
   if (refusal) return refusal;
+
   const { askedRole, people } = await findConfirmers(deps, decision, sender);
   if (people.length === 0) return "nobody";
+
   const filing = { ...sender, ...results, askedRole };
   return (await saveSigningStep(deps, decision, { ...external, entry, filing })) ? "saved" : "used-number";
 }

@@ -54,16 +54,8 @@ type UploadProps = Pick<ExternalSigning, "files"> & {
 };
 
 export function UploadStep({ title, hint, files, path, uploadForm }: UploadProps) {
-  const { language } = usePageContext();
-  const messages = signingMessages[language];
+  const messages = signingMessages[usePageContext().language];
   const upload = findCurrentUpload({ files });
-  const last = files.at(-1);
-  const refusal = last?.state === "refused" && describeFileRefusal(last.reason, language, last.details);
-  // The usual advice for these is to send Word or a photo, which cannot be filed here.
-  const isOtherType = last?.state === "refused" && ["unknown-type", "legacy-word"].includes(last.reason);
-  const advice = isOtherType
-    ? messages.refusals["not-pdf"]
-    : refusal && `${refusal.why} ${last.reason === "damaged" ? messages.rescan : refusal.next}`;
   return (
     <section class="card" aria-labelledby="upload">
       <h2 id="upload">{title}</h2>
@@ -78,7 +70,7 @@ export function UploadStep({ title, hint, files, path, uploadForm }: UploadProps
           />
         </FileList>
       )}
-      {refusal && <p class="field-error">{`${last.name}: ${advice}`}</p>}
+      <RefusedUpload file={files.at(-1)} />
       <UploadForm
         name="signed"
         label={messages.signedCopy}
@@ -90,4 +82,16 @@ export function UploadStep({ title, hint, files, path, uploadForm }: UploadProps
       <UploadExpiryNote />
     </section>
   );
+}
+
+function RefusedUpload({ file }: { readonly file: ExternalSigning["files"][number] | undefined }) {
+  const { language } = usePageContext();
+  if (file?.state !== "refused") return null;
+
+  const messages = signingMessages[language];
+  const { why, next } = describeFileRefusal(file.reason, language, file.details);
+  const advice = `${why} ${file.reason === "damaged" ? messages.rescan : next}`;
+  // The usual advice for these is to send Word or a photo, which cannot be filed here.
+  const isOtherType = ["unknown-type", "legacy-word"].includes(file.reason);
+  return <p class="field-error">{`${file.name}: ${isOtherType ? messages.refusals["not-pdf"] : advice}`}</p>;
 }

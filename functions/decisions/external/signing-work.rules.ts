@@ -56,22 +56,18 @@ export function signingWork(
   { decision, isBlocked }: WorkRecords["decision"],
   now: Instant,
 ): Obligation<"confirmCopy" | "fileCopy"> {
-  const { id, amends, external, openedAt, extensions = [] } = decision;
-  const start = extensions.findLastIndex(({ reason }) => reason === "external-signing");
-  const since = extensions[start]?.at ?? openedAt;
-  const deadline = deadlineFacts(
-    { party: "desk", since, due: signatureDue(decision), extensions: extensions.slice(start + 1) },
-    now,
-  );
+  const { id, amends, external } = decision;
+  const { since, deadline } = findStepDeadline(decision, now);
   const work = {
     subject: toSubject(decision),
     responsible: listAwaitedSeats(decision),
     since,
-    deadline: withPassingOn(deadline, now),
+    deadline,
     blockedBy: isBlocked ? "hold" : undefined,
     digest: "reminders-only",
     isStage: !amends,
   } as const;
+
   const filing = external?.filing;
   if (!filing)
     return {
@@ -81,4 +77,16 @@ export function signingWork(
       takesOver: [{ seat: administratorSeat }],
     };
   return { ...work, ...confirmationRequest(decision, filing), kind: "confirmCopy" };
+}
+
+/** Each step begins with an extension of the decision's due date. Only the later extensions belong to the step. */
+function findStepDeadline(decision: Decision, now: Instant) {
+  const { openedAt, extensions = [] } = decision;
+  const start = extensions.findLastIndex(({ reason }) => reason === "external-signing");
+  const since = extensions[start]?.at ?? openedAt;
+  const deadline = deadlineFacts(
+    { party: "desk", since, due: signatureDue(decision), extensions: extensions.slice(start + 1) },
+    now,
+  );
+  return { since, deadline: withPassingOn(deadline, now) };
 }

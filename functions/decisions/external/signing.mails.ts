@@ -1,5 +1,6 @@
 import { deadlinePhrase } from "#functions/platform/mails/deadline-phrase.rules.ts";
 import { paragraph } from "#functions/platform/mails/mail-body.ts";
+import type { Decision } from "#schemas/decision.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
@@ -33,7 +34,7 @@ const messages = {
 export function signingStepMail(facts: DecisionMailFacts, publicUrl: string, now: Instant): Mail {
   const { decision, to } = facts;
   const { filing, returned } = decision.external ?? {};
-  const { subject, body, button } = messages[filing ? "filed" : returned ? "returned" : "approved"];
+  const { subject, body, button } = messages[findStep(decision)];
   const path = (filing ? routes.decisionConfirm : routes.decisionIssue)(decision.id);
   return buildDecisionMail(
     filing ? "copy-to-confirm" : "copy-asked",
@@ -46,4 +47,9 @@ export function signingStepMail(facts: DecisionMailFacts, publicUrl: string, now
       { kind: "button", label: button, url: `${publicUrl}${path}` },
     ],
   );
+}
+
+function findStep({ external }: Decision): keyof typeof messages {
+  if (external?.filing) return "filed";
+  return external?.returned ? "returned" : "approved";
 }

@@ -25,41 +25,57 @@ type Props = {
 };
 
 /** Renders the desk's actions: remind or cancel before signing, amend once published. */
-export function DecisionActions({ decision, mayCancel, reminderRefusal }: Props) {
-  const { language } = usePageContext();
-  const messages = decisionDetailMessages[language];
-  const { id, state, version, pending } = decision;
+export function DecisionActions(props: Props) {
+  const { decision } = props;
   // Both can last days: an approved decision may wait for a new certificate.
-  if (state === "signing" || state === "approved") return null;
-  if (state === "cancelled") {
-    return decision.amends ? null : (
-      <p class="action">
-        <a href={`${routes.decisions()}?season=${decision.seasonId}`}>{messages.drawUpAnother}</a>
-      </p>
-    );
-  }
-  if (state === "waiting" && reminderRefusal) {
+  if (decision.state === "signing" || decision.state === "approved") return null;
+  if (decision.state === "cancelled") return <CancelledActions decision={decision} />;
+  if (decision.state === "waiting") return <WaitingActions {...props} />;
+  return <AmendingActions decision={decision} />;
+}
+
+function CancelledActions({ decision }: Props) {
+  const messages = decisionDetailMessages[usePageContext().language];
+  if (decision.amends) return null;
+
+  return (
+    <p class="action">
+      <a href={`${routes.decisions()}?season=${decision.seasonId}`}>{messages.drawUpAnother}</a>
+    </p>
+  );
+}
+
+function WaitingActions({ decision: { id, version }, mayCancel, reminderRefusal }: Props) {
+  const messages = decisionDetailMessages[usePageContext().language];
+  const cancelLink = mayCancel && <a href={routes.decisionCancel(id)}>{messages.cancel}</a>;
+  if (reminderRefusal) {
     return (
       <p>
-        {messages.noReminder[reminderRefusal]} {mayCancel && <a href={routes.decisionCancel(id)}>{messages.cancel}</a>}
+        {messages.noReminder[reminderRefusal]} {cancelLink}
       </p>
     );
   }
-  if (state === "waiting") {
-    return (
-      <form class="confirm" method="post" action={routes.decisionRemind(id)}>
-        <CsrfField />
-        <input type="hidden" name="form" value={String(version)} />
-        <p>{messages.remindNext}</p>
-        <div class="acts">
-          <Button>{messages.remind}</Button>
-          {mayCancel && <a href={routes.decisionCancel(id)}>{messages.cancel}</a>}
-        </div>
-      </form>
-    );
-  }
+
+  return (
+    <form class="confirm" method="post" action={routes.decisionRemind(id)}>
+      <CsrfField />
+      <input type="hidden" name="form" value={String(version)} />
+      <p>{messages.remindNext}</p>
+      <div class="acts">
+        <Button>{messages.remind}</Button>
+        {cancelLink}
+      </div>
+    </form>
+  );
+}
+
+function AmendingActions({ decision }: Props) {
+  const { language } = usePageContext();
+  const messages = decisionDetailMessages[language];
+  const { id, pending } = decision;
   const replacing = replacementMessages[language];
   const obstacle = findAmendmentObstacle(decision);
+
   return (
     <section aria-labelledby="acts">
       <h2 id="acts">{messages.actsTitle}</h2>

@@ -2,6 +2,7 @@ import { Timeline, type TimelineItem } from "#functions/platform/components/time
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import type { Decision } from "#schemas/decision.ts";
 import type { ReplacementProgress } from "#schemas/documents/copy-replacement.ts";
+import type { Language } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { formatDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { formatCancellationReason } from "../document/decision-names.rules.ts";
@@ -15,48 +16,15 @@ type Props = { readonly decision: Decision; readonly replacement: ReplacementPro
 export function DecisionHistory({ decision, replacement }: Props) {
   const { language } = usePageContext();
   const messages = decisionDetailMessages[language];
-  const { openedAt, remindedAt, approval, publishedAt, cancelled, number, amendedBy = [] } = decision;
-  const { events } = signingMessages[language];
-  const { filing, returned } = decision.external ?? {};
-  const { confirmer, findings = [] } = decision.signedCopy ?? {};
-  const found = findings.map((finding) => describeFinding(finding, language)).join(" ");
-  const waiting = replacement?.filing;
-  const items: TimelineItem[] = [
-    { at: openedAt, title: messages.events.opened },
-    ...(remindedAt === undefined ? [] : [{ at: remindedAt, title: messages.events.reminded }]),
-    ...(approval ? [{ at: approval.at, title: messages.events.signed, by: approval.name }] : []),
-    ...(returned ? [{ at: returned.at, title: events.returned, by: returned.name, detail: returned.reason }] : []),
-    ...(filing ? [{ at: filing.at, title: events.filed, by: filing.by.name }] : []),
-    ...(confirmer
-      ? [{ at: confirmer.at, title: events.confirmed, by: confirmer.name, ...(found !== "" && { detail: found }) }]
-      : []),
-    ...(approval && number !== undefined && !confirmer
-      ? [
-          {
-            at: approval.at,
-            title: messages.events.numbered,
-            detail: messages.byNumber(formatDecisionNumber(number)),
-          },
-        ]
-      : []),
-    ...(publishedAt === undefined ? [] : [{ at: publishedAt, title: messages.events.published }]),
-    ...(replacement?.confirmed ?? []).flatMap(({ filer, reason, copy }) => [
-      { at: filer.at, title: events.replacementFiled, by: filer.name, detail: reason },
-      { at: copy.confirmer.at, title: events.replaced, by: copy.confirmer.name },
-    ]),
-    ...(waiting
-      ? [{ at: waiting.at, title: events.replacementFiled, by: waiting.by.name, detail: waiting.reason }]
-      : []),
-    ...(cancelled
-      ? [
-          {
-            at: cancelled.at,
-            title: messages.events.cancelled,
-            detail: formatCancellationReason(cancelled, language),
-          },
-        ]
-      : []),
+  const { amendedBy = [] } = decision;
+  const items = [
+    ...listDraftEvents(decision, language),
+    ...listSignedCopyEvents(decision, language),
+    ...listIssueEvents(decision, language),
+    ...(replacement ? listReplacementEvents(replacement, language) : []),
+    ...listCancellation(decision, language),
   ];
+
   return (
     <section aria-labelledby="history">
       <h2 id="history">{messages.historyTitle}</h2>
@@ -77,4 +45,52 @@ export function DecisionHistory({ decision, replacement }: Props) {
       <Timeline items={items.toReversed()} />
     </section>
   );
+}
+
+function listDraftEvents({ openedAt, remindedAt, approval }: Decision, language: Language): TimelineItem[] {
+  const { events } = decisionDetailMessages[language];
+  const items: TimelineItem[] = [{ at: openedAt, title: events.opened }];
+  if (remindedAt !== undefined) items.push({ at: remindedAt, title: events.reminded });
+  if (approval) items.push({ at: approval.at, title: events.signed, by: approval.name });
+  return items;
+}
+
+function listSignedCopyEvents({ external, signedCopy }: Decision, language: Language): TimelineItem[] {
+  const { events } = signingMessages[language];
+  const { filing, returned } = external ?? {};
+  const { confirmer, findings = [] } = signedCopy ?? {};
+  const detail = findings.map((finding) => describeFinding(finding, language)).join(" ");
+
+  const items: TimelineItem[] = [];
+  if (returned) items.push({ at: returned.at, title: events.returned, by: returned.name, detail: returned.reason });
+  if (filing) items.push({ at: filing.at, title: events.filed, by: filing.by.name });
+  if (confirmer)
+    items.push({ at: confirmer.at, title: events.confirmed, by: confirmer.name, ...(detail !== "" && { detail }) });
+  return items;
+}
+
+function listIssueEvents({ approval, number, signedCopy, publishedAt }: Decision, language: Language): TimelineItem[] {
+  const { events, byNumber } = decisionDetailMessages[language];
+  const items: TimelineItem[] = [];
+  // A signed copy was numbered by the office, not by the system.
+  if (approval && number !== undefined && !signedCopy?.confirmer)
+    items.push({ at: approval.at, title: events.numbered, detail: byNumber(formatDecisionNumber(number)) });
+  if (publishedAt !== undefined) items.push({ at: publishedAt, title: events.published });
+  return items;
+}
+
+function listReplacementEvents({ confirmed, filing }: ReplacementProgress, language: Language): TimelineItem[] {
+  const { events } = signingMessages[language];
+  const items: TimelineItem[] = confirmed.flatMap(({ filer, reason, copy }) => [
+    { at: filer.at, title: events.replacementFiled, by: filer.name, detail: reason },
+    { at: copy.confirmer.at, title: events.replaced, by: copy.confirmer.name },
+  ]);
+  if (filing) items.push({ at: filing.at, title: events.replacementFiled, by: filing.by.name, detail: filing.reason });
+  return items;
+}
+
+function listCancellation({ cancelled }: Decision, language: Language): TimelineItem[] {
+  if (!cancelled) return [];
+  const { events } = decisionDetailMessages[language];
+  return [{ at: cancelled.at, title: events.cancelled, detail: formatCancellationReason(cancelled, language) }];
 }

@@ -184,45 +184,42 @@ function AwardeeTable({ decision, lines }: DecisionView) {
   const title = messages.listTitle(formatAwardeeCount(decision.awardees, language) || "0");
   const revokingDecisionNumber = (by: string) =>
     (decision.amendedBy ?? []).find((amendment) => amendment.by === by)?.number ?? 0;
-  const editLink = (act: "merit" | "name", nominationId: string, name: string) =>
-    decision.state === "waiting" &&
-    !decision.amends && (
-      <a href={`${routes.decisionAmendment(decision.id, act)}?nomination=${nominationId}`}>
-        {act === "merit" ? messages.editMerit : spellingMessages[language].typo.link}
-        <span class="hidden"> – {name}</span>
-      </a>
-    );
+
   const rows = lines.map(({ nominationId, line, revokedBy }, index) => ({
     name: <a href={routes.nomination(nominationId)}>{`${index + 1}. ${line.name}`}</a>,
     province: decision.awardees[index]?.province ?? "",
     part: (
       <div>
         {[line.kind, line.place].filter((part) => part !== undefined).join(", ")}{" "}
-        {editLink("name", nominationId, line.name)}
+        <EditLink decision={decision} act="name" nominationId={nominationId} name={line.name} />
       </div>
     ),
     merit: (
       <div>
-        {line.merit ?? messages.standardMerit} {editLink("merit", nominationId, line.name)}
+        {line.merit ?? messages.standardMerit}{" "}
+        <EditLink decision={decision} act="merit" nominationId={nominationId} name={line.name} />
       </div>
     ),
+    isRevoked: revokedBy !== undefined,
     standing:
       revokedBy === undefined
         ? messages.inForce
         : messages.revokedIn(formatDecisionNumber(revokingDecisionNumber(revokedBy))),
   }));
+
   const columns = [
     { key: "name", title: messages.name },
     { key: "part", title: messages.part },
     ...(decision.amends ? [] : [{ key: "merit", title: messages.merit } as const]),
   ] as const;
+
   return (
     <>
       <h2>{title}</h2>
       <FoldedList
         items={rows}
         groupBy={({ province }) => province}
-        isException={({ standing }) => standing !== messages.inForce}
+        isException={({ isRevoked }) => isRevoked}
         render={(part) => (
           <DataTable
             caption={title}
@@ -233,5 +230,23 @@ function AwardeeTable({ decision, lines }: DecisionView) {
         )}
       />
     </>
+  );
+}
+
+type EditLinkProps = Pick<DecisionView, "decision"> & {
+  readonly act: "merit" | "name";
+  readonly nominationId: string;
+  readonly name: string;
+};
+
+function EditLink({ decision, act, nominationId, name }: EditLinkProps) {
+  const { language } = usePageContext();
+  if (decision.state !== "waiting" || decision.amends) return null;
+
+  return (
+    <a href={`${routes.decisionAmendment(decision.id, act)}?nomination=${nominationId}`}>
+      {act === "merit" ? decisionDetailMessages[language].editMerit : spellingMessages[language].typo.link}
+      <span class="hidden"> – {name}</span>
+    </a>
   );
 }

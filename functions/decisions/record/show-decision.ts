@@ -6,6 +6,7 @@ import { NotFound } from "#functions/platform/pure/errors.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import type { Awardee, Decision } from "#schemas/decision.ts";
+import type { Id, Instant } from "#schemas/primitives.ts";
 import { findOwnAmendedCase } from "../cancel/find-own-amended-case.ts";
 import { loadAwardeeConcerns } from "../concerns/load-awardee-concerns.ts";
 import { decisionSubject } from "../document/decision-names.rules.ts";
@@ -43,10 +44,7 @@ export async function showDecision(
     decision,
   );
   if (!season) throw new NotFound(`Season ${decision.seasonId} was not found`);
-  const signers = eligible.map(({ person }) => person.id);
-  const hasBounced = latestMailPerRecipient(mails).some(
-    ({ state, personId }) => state === "bounced" && signers.includes(personId),
-  );
+
   const { viewer } = pageContext;
   const listed = await loadAwardeeConcerns(deps, decision, {
     conflicting: decision.approval ? [] : conflicting,
@@ -57,6 +55,8 @@ export async function showDecision(
     decision.state !== "waiting" ||
     decision.amends !== undefined ||
     listed.some(({ awardee }) => awardee.nominationId === nominationId);
+
+  const signerIds = eligible.map(({ person }) => person.id);
   return htmlReply(pageContext, DecisionPage, {
     decision: { ...decision, awardees: decision.awardees.filter(isKept) },
     subject: decisionSubject(decision, season.kind),
@@ -67,15 +67,8 @@ export async function showDecision(
     certificateExpiresAt,
     replacement: decision.signedCopy && (await deps.decisions.findReplacement(decision.id)),
     signer: eligible[0]?.person.name,
-    // While the signature is pending, failed emails to former seat holders are irrelevant.
-    unreached: findUnreachedRecipients(mails, deps.clock.now())
-      .filter(({ personId }) => decision.state !== "waiting" || signers.includes(personId))
-      .map(({ name }) => name),
-    reminderRefusal: findSignerReminderRefusal(
-      decision,
-      { hasSigner: signers.length > 0, hasBounced, isBlocked: await hasBlockedAwardee(deps, decision) },
-      deps.clock.now(),
-    ),
+    unreached: listUnreachedNames(decision, mails, signerIds, deps.clock.now()),
+    reminderRefusal: await loadReminderRefusal(deps, decision, mails, signerIds),
     conflictingNames: decision.state === "waiting" ? conflictingNames : [],
     mayCancel: !(viewer && (await findOwnAmendedCase(deps, decision, viewer))),
     notice: chooseNotice(decision, query.get("said")),
@@ -90,6 +83,29 @@ function loadRelatedData(deps: ShowDecisionDeps, decision: Decision) {
     deps.mailRecords.listBySubject(decision.id),
     loadUnconfirmedLaw(deps, decision),
   ]);
+}
+
+type MailRecords = Awaited<ReturnType<ShowDecisionDeps["mailRecords"]["listBySubject"]>>;
+
+/** While the signature is pending, failed emails to former seat holders are irrelevant. */
+function listUnreachedNames({ state }: Decision, mails: MailRecords, signerIds: readonly Id[], now: Instant): string[] {
+  return findUnreachedRecipients(mails, now)
+    .filter(({ personId }) => state !== "waiting" || signerIds.includes(personId))
+    .map(({ name }) => name);
+}
+
+async function loadReminderRefusal(
+  deps: ShowDecisionDeps,
+  decision: Decision,
+  mails: MailRecords,
+  signerIds: readonly Id[],
+) {
+  const hasSigner = signerIds.length > 0;
+  const hasBounced = latestMailPerRecipient(mails).some(
+    ({ state, personId }) => state === "bounced" && signerIds.includes(personId),
+  );
+  const isBlocked = await hasBlockedAwardee(deps, decision);
+  return findSignerReminderRefusal(decision, { hasSigner, hasBounced, isBlocked }, deps.clock.now());
 }
 
 const notices: readonly DecisionNotice[] = [

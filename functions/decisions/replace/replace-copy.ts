@@ -48,8 +48,13 @@ export async function replaceCopy(deps: ReplaceDeps, request: ReplaceRequest): P
     deps.decisions.findReplacement(params.id),
   ]);
   if (!hasFiledCopy(decision)) return seeOther(routes.decision(decision.id));
+
   if (query.has("file")) return seeOther(await createFileUrl(deps, { decision, progress }, query.get("file")));
-  if (method === "GET" || !form.has("remove")) return serveReasonForm(deps, request, { decision, progress });
+  if (method !== "GET" && form.has("remove")) return removeUpload(deps, { decision, progress }, form);
+  return serveReasonForm(deps, request, { decision, progress });
+}
+
+async function removeUpload(deps: ReplaceDeps, { decision, progress }: Records, form: URLSearchParams): Promise<Reply> {
   await discardUpload(deps, uploadOwnerId(decision, "replacement"), form);
   if (findCurrentUpload(progress)?.id === form.get("remove"))
     await deps.decisions.saveReplacement(clearFiling(progress));
@@ -60,51 +65,55 @@ export async function replaceCopy(deps: ReplaceDeps, request: ReplaceRequest): P
 async function createFileUrl(deps: ReplaceDeps, { decision, progress }: Records, name: string | null) {
   const upload = findCurrentUpload(progress);
   if (name === "signed" && upload) return deps.files.createViewUrl(upload);
+
   const { replacements } = await loadFiledCopies(deps, decision);
   const entry = replacements.find(({ replaces }) => replaces === name);
   if (!entry) throw new NotFound(`Decision ${decision.id} has no such file`);
   return deps.signedCopies.createViewUrl(entry.replaces, "ban-da-bi-thay.pdf");
 }
 
-async function serveReasonForm(deps: ReplaceDeps, request: ReplaceRequest, { decision, progress }: Records) {
+async function serveReasonForm(deps: ReplaceDeps, request: ReplaceRequest, records: Records) {
   const { pageContext } = request;
+  const { decision, progress } = records;
   const { files, filing } = progress;
-  const upload = findCurrentUpload(progress);
-  const path = routes.decisionReplace(decision.id);
   const owner = { ownerId: uploadOwnerId(decision, "replacement"), files, isOpen: !filing };
   const uploadStatus = await loadUploadStatus(deps, request, owner);
   const show = async (form: StateOf<typeof replacementForm>, status: number, refusal?: CopyRefusal) => {
-    const [uploadForm, { replacements }, confirmers, checked] = await Promise.all([
-      filing
-        ? undefined
-        : deps.files.createUploadForm(decision.id, slot, `${deps.publicUrl}${path}?${uploadReturnQuery(slot, files)}`),
-      loadFiledCopies(deps, decision),
-      filing && findConfirmers(deps, decision, filing),
-      filing && upload && loadFindings(deps, { decision, entry: decision, filing, upload }),
-    ]);
-    const props = {
-      decision,
-      progress,
-      form,
-      refusal,
-      uploadForm,
-      uploadStatus,
-      replacements: replacements.map(toPublishedReplacement),
-      confirmers: confirmers?.people,
-      findings: checked?.findings ?? [],
-    };
-    return htmlReply(pageContext, ReplaceCopyPage, props, status);
+    const view = await loadReplacementView(deps, records);
+    return htmlReply(pageContext, ReplaceCopyPage, { ...records, ...view, form, refusal, uploadStatus }, status);
   };
+
   return serveForm(request, {
     form: replacementForm(pageContext.language),
     defaults: filing && { reason: filing.reason },
     show,
     save: async ({ reason }, posted) => {
       if (uploadStatus.pending.length > 0) return show(posted, 409);
-      const refusal = await sendForConfirmation(deps, request, { decision, progress }, reason);
-      return refusal ? show(posted, refusal === "changed" ? 409 : 422, refusal) : path;
+
+      const refusal = await sendForConfirmation(deps, request, records, reason);
+      if (!refusal) return routes.decisionReplace(decision.id);
+      return show(posted, refusal === "changed" ? 409 : 422, refusal);
     },
   });
+}
+
+async function loadReplacementView(deps: ReplaceDeps, { decision, progress }: Records) {
+  const { files, filing } = progress;
+  const upload = findCurrentUpload(progress);
+  const returnUrl = `${deps.publicUrl}${routes.decisionReplace(decision.id)}?${uploadReturnQuery(slot, files)}`;
+
+  const [uploadForm, { replacements }, confirmers, checked] = await Promise.all([
+    filing ? undefined : deps.files.createUploadForm(decision.id, slot, returnUrl),
+    loadFiledCopies(deps, decision),
+    filing && findConfirmers(deps, decision, filing),
+    filing && upload && loadFindings(deps, { decision, entry: decision, filing, upload }),
+  ]);
+  return {
+    uploadForm,
+    replacements: replacements.map(toPublishedReplacement),
+    confirmers: confirmers?.people,
+    findings: checked?.findings ?? [],
+  };
 }
 
 async function sendForConfirmation(
@@ -115,16 +124,20 @@ async function sendForConfirmation(
 ): Promise<CopyRefusal | undefined> {
   const upload = findCurrentUpload(progress);
   if (upload?.sha256 !== form.get("sha256")) return "changed";
-  if (progress.filing?.by.id === person.id && progress.filing.reason === reason) return undefined;
+  const isRepeated = progress.filing?.by.id === person.id && progress.filing.reason === reason;
+  if (isRepeated) return undefined;
   if (progress.awaitsSigning) return "not-public-yet";
   if (upload.type !== "pdf") return "not-pdf";
+
   const sender = { at: deps.clock.now(), by: Account.parse(person) };
   const { refusal: problem, ...results } = await checkUpload(deps, decision, decision, upload, sender.at);
   const { current } = await loadFiledCopies(deps, decision);
   const refusal = problem ?? findReplacementRefusal(current, { ...results.checked, sha256: upload.sha256 });
   if (refusal) return refusal;
+
   const { askedRole, people } = await findConfirmers(deps, decision, sender);
   if (people.length === 0) return "nobody";
+
   const filed = { ...progress, filing: { ...sender, ...results, askedRole, reason }, returned: undefined };
   await saveReplacementStep(deps, { decision, progress: filed }, { step: "filed", by: person.name, reason }, people);
   return undefined;

@@ -18,8 +18,10 @@ export async function recogniseFile(
   const indexed = await deps.issued.findDocument(sha256);
   const document = indexed ?? (await findStoredDecision(deps, sha256)) ?? claimed;
   if (!document) return undefined;
+
   const isOnRecord = indexed !== undefined;
   if (!("number" in document)) return { kind: document.kind, isOnRecord };
+
   const { number, year } = document;
   const stored = await deps.decisions.findByNumber(number, year);
   const verified = await loadVerifiedDecision(deps, number, year, stored);
@@ -28,11 +30,13 @@ export async function recogniseFile(
     path: routes.verifyDecision(number, year),
     of: { number, year },
   };
+
   if (document.kind === "decision") {
     const { current = verified?.file, replacements } = await loadSignedCopies(deps, verified?.paper?.record);
     const hashes = [current?.sha256, ...replacements.map(({ replaces }) => replaces)];
     return { kind: "decision", isOnRecord: hashes.includes(sha256), decision };
   }
+
   const certificates = judgeCertificates(document, verified?.paper, verified?.amendedBy ?? []);
   return { kind: "certificates", isOnRecord, decision, certificates };
 }

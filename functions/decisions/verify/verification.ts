@@ -27,12 +27,15 @@ export async function loadDecisionVerification(
     const empty = { file: undefined, facts: undefined, honoured: [], units: [] };
     return decision && { number: formatDecisionNumber(number), proof, ...empty };
   }
+
   const { file, paper, amendedBy, contradictions } = verified;
   const lines = paper ? listSignedLines(paper, amendedBy, decision) : [];
   const [{ units, isContradicted }, copies] = await Promise.all([
     resolveAwardeeUnits(deps, lines),
     loadSignedCopies(deps, file.paper.record),
   ]);
+
+  const proofOfPaper = isContradicted || contradictions.length > 0 ? "contradicted" : "confirmed";
   return {
     number: formatDecisionNumber(number),
     file: copies.current ?? {
@@ -41,7 +44,7 @@ export async function loadDecisionVerification(
       bytes: file.bytes,
     },
     isSample: file.paper.mode === "mock",
-    proof: paper ? (isContradicted || contradictions.length > 0 ? "contradicted" : "confirmed") : "unread",
+    proof: paper ? proofOfPaper : "unread",
     ...(!decision && { recordMissing: true }),
     facts: paper && buildPublishedFacts(paper, amendedBy, decision?.state, copies),
     honoured: (paper?.record.awardees ?? []).map(({ nominee: kind }) => ({ nominee: { kind } })),
