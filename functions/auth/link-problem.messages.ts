@@ -69,7 +69,7 @@ export const linkProblemMessages = defineMessages({
   en: {
     unchanged: "Opening this link changes nothing. Anything already recorded remains valid.",
     contact: (name: string, organisation: string) => `Questions? Ask ${name}, ${organisation}.`,
-    contactDesk: "Questions? Ask the Organisation and Personnel Board of the Vietnam Cooperative Alliance.",
+    contactDesk: "Questions? Ask the appraisal desk of the Vietnam Cooperative Alliance.",
     findTasks: "See my tasks and ask for a new link",
     reasons: {
       expired: {
@@ -90,11 +90,11 @@ export const linkProblemMessages = defineMessages({
       },
       recused: {
         title: "You are recused from this matter",
-        next: "You are connected with a nominee, so you neither review nor vote. The result will say so.",
+        next: "You are connected with a nominee, so you neither appraise nor vote. The result will say so.",
       },
       "own-matter": {
-        title: "You cannot review this nomination",
-        next: "You belong to the nominating or nominated unit, wrote the dossier, or reviewed it at an earlier stage. Another holder of the role will review it or, if there is none, somebody who is assigned to it. There is nothing left for you to do.",
+        title: "You cannot appraise this nomination",
+        next: "You belong to the nominating or nominated unit, wrote the dossier, or appraised it at an earlier stage. Another holder of the role will appraise it or, if there is none, somebody who is assigned to it. There is nothing left for you to do.",
       },
       withdrawn: {
         title: "This nomination was withdrawn",
@@ -102,7 +102,7 @@ export const linkProblemMessages = defineMessages({
       },
       "new-version": {
         title: "The dossier has a new version",
-        next: "This link belongs to the old version. Open the latest email to review the new one.",
+        next: "This link belongs to the old version. Open the latest email to appraise the new one.",
       },
       "role-passed": {
         title: "You no longer hold this role",
@@ -117,7 +117,7 @@ export const linkProblemMessages = defineMessages({
         next: "You hold the same role in the new organisation, which takes over the waiting work. Sign in to continue.",
       },
       superseded: {
-        title: "This step is over",
+        title: "This stage is over",
         next: "The nomination has moved on. There is nothing left for you to do.",
       },
       cancelled: {

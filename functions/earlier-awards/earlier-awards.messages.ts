@@ -103,7 +103,7 @@ export const earlierAwardMessages = defineMessages({
     forUnit: (name: string) => `Earlier awards of ${name}`,
     otherUnits: "To enter an award for a cooperative, choose it from the list",
     awardee: "Awardee",
-    unit: "Organisation",
+    unit: "Unit",
     state: "Status",
     states: {
       draft: "Not sent; does not count",
@@ -120,7 +120,7 @@ export const earlierAwardMessages = defineMessages({
     },
     fields: {
       who: "Who received the award?",
-      person: "A person in the organisation",
+      person: "A person in the unit",
       name: "Full name",
       namesake: "Position, if another person has the same name",
       namesakeHint:

@@ -133,11 +133,11 @@ const en = (page = namePages("en"), button = nameButtons("en")) => ({
     "Open a season": lines`
       On ${page.newSeason}, check the year, the dates, the awards and the campaign.
       Press ${button.season.act}. From now on, the season’s page names the next action.
-      Wait for units to submit, and for provinces to review (${provinceDays} working days) and send their submissions. An annual flag also goes to its cluster.`,
+      Wait for units to submit, and for provinces to appraise (${provinceDays} working days) and send their submissions. An annual flag also goes to its cluster.`,
     "Watch and remind": lines`
       See who is late on ${page.board}.
       Remind them all on ${page.remind}. A task gets at most ${maxReminders} reminders, including automatic ones.
-      After that, phone, or press ${button.stall.reassign}. A province’s review moves to the desk once it is ${takeOverDays} working days late.
+      After that, phone, or press ${button.stall.reassign}. A province’s appraisal moves to the desk once it is ${takeOverDays} working days late.
       When someone asks, type the dossier’s reference or the unit’s name into the search field at the top, or under “Menu” on a phone.`,
     "Appraise the dossiers": lines`
       On ${page.home}, press ${button.openReview} or ${button.beginReviews}. The desk has ${deskDays} working days.
@@ -152,7 +152,7 @@ const en = (page = namePages("en"), button = nameButtons("en")) => ({
       Leave your own case to a colleague.
       Confirm older awards on ${page.earlierAwards}. Until then they do not count.`,
     "Hold the council’s vote": lines`
-      Wait for the nominees’ publication to end, if there is one. This step has ${councilDays} working days.
+      Wait for the nominees’ publication to end, if there is one. This stage has ${councilDays} working days.
       On ${page.sessions}, press ${button.newVote}.
       Check the list and the closing time, press ${button.opening.form.button}, and then ${button.opening.preview.open}.
       If few have voted, choose ${button.vote.remind.link} or ${button.vote.extend.link}.

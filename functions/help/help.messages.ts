@@ -172,24 +172,24 @@ const en: Guides = {
     ],
   },
   reviewer: {
-    title: "How to review a dossier",
+    title: "How to appraise a dossier",
     steps: [
       ["Open the link in the email", "One email lists every dossier that waits for you. You do not have to sign in."],
       ["Read the dossier", "If it was submitted again, the page starts with what the unit changed."],
-      ["Answer", "Approve it, return it for correction, or reject it. The unit can read your reason."],
+      ["Answer", "Approve it, return it, or refuse the award. The unit can read your reason."],
     ],
     questions: [
       [
         "How many days do I have?",
-        `A provincial alliance has ${provinceDays} working days, and the national desk ${deskDays}. A missed deadline approves nothing.`,
+        `A provincial alliance has ${provinceDays} working days, and the appraisal desk ${deskDays}. A missed deadline approves nothing.`,
       ],
       [
         "What if I have just one question?",
-        "Ask the unit from the review page, without returning the dossier. Your deadline stays the same.",
+        "Ask the unit from the appraisal page, without returning the dossier. Your deadline stays the same.",
       ],
       [
-        "What follows a province’s review?",
-        "The province sends one submission per season for the approved dossiers, from My tasks. For blocs, letters of commendation and the People’s Committee, see",
+        "What follows a province’s appraisal?",
+        "The province sends one submission per season for the approved dossiers, from My tasks. For blocs, commendations and the People’s Committee, see",
         ["A province’s year of awards", routes.help("province")],
       ],
       ["What if I cannot find the email?", "Sign in and open the dossier from", ["My tasks", routes.home()]],
@@ -279,7 +279,7 @@ export const helpMessages = defineMessages({
     helpFor: "Help for",
     questions: "Common questions",
     more: "Anything else",
-    nationalOffice: "the Organisation and Personnel Board",
+    nationalOffice: "the appraisal desk (Organisation and Personnel Board)",
     phoneLead: (office) => `Phone ${office}, and read out the reference at the top of the dossier, such as 26-0412.`,
     phone: (line) => `Phone ${line}`,
   },

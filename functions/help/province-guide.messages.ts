@@ -148,9 +148,9 @@ const en = (page = nameProvincePages("en"), button = nameProvinceButtons("en")) 
     "Blocs vote": lines`
       Once all dossiers are in, at ${page.blocs}, you or the bloc’s leader choose ${button.bloc.vote} for a secret ballot by email.
       After a meeting, choose ${button.bloc.meeting}, enter the ranks and upload the minutes. A second person confirms from ${page.home}.`,
-    "Grant letters of commendation": lines`
+    "Grant commendations": lines`
       At ${page.province}, choose ${button.commend}. Paste the names or upload a spreadsheet. No dossier is needed.
-      Print the decision and the letters, have them signed, upload the signed decision and press ${button.recordDecision}.`,
+      Print the decision and the commendations, have them signed, upload the signed decision and press ${button.recordDecision}.`,
     "Propose awards": lines`
       At ${page.submissions}, enter the number, date and signer, and press ${button.submission.prepare.act}.
       Prepare one submission for the People’s Committee, and another for the national Alliance.
@@ -158,7 +158,7 @@ const en = (page = nameProvincePages("en"), button = nameProvinceButtons("en")) 
       Press ${button.answer.pack}, download the bundle and send it yourself. The system delivers nothing.`,
     "Record the answer": lines`
       When a decision arrives, open the submission at ${page.submissions}, upload the decision, tick each name and press ${button.answer.act}.
-      Another reviewer or the administrator confirms at ${page.earlierAwards}, also for letters of commendation.
+      Another reviewer or the administrator confirms at ${page.earlierAwards}, also for commendations.
       Look up who holds an award at ${page.awards}.`,
     "Report and archive": lines`
       Download the year’s report (Word) at ${page.province}, and complete its marked places. In June it gives the half-year’s figures.
@@ -169,13 +169,13 @@ const en = (page = nameProvincePages("en"), button = nameProvinceButtons("en")) 
       Open the unit at ${page.units}, press ${button.unit.write} and choose the award.
       Upload one scan of all the signed papers, and enter the achievements. If the bloc has a scale, enter the points.
       Check it and press ${button.declareAndSubmit}. Papers that came in time can be entered for ten working days after the last day.`,
-    "Who reviews it": lines`
+    "Who appraises it": lines`
       Another reviewer compares the text with the scans. The writer answers questions for the unit.
       If there is only one reviewer, submit it in time anyway. The administrator opens the alliance at ${page.units} and presses ${button.unit.appoint}.`,
     "Its writer is away or has left": lines`
       Open it from the season’s page, or search for its unit, and press ${button.dossier.writing.takeOver.act}. Return a submitted one first.
-      The new writer may not review it. If only one reviewer is left, let the administrator take it.`,
-    "Change it after its review": lines`
+      The new writer may not appraise it. If only one reviewer is left, let the administrator take it.`,
+    "Change it after its appraisal": lines`
       Return it and correct it; the name allows only a typo. Somebody other than its writer opens it and presses ${button.dossier.writing.paper.compare}. The writer submits it again.`,
     "The unit takes it back": lines`
       Its writer opens it at ${page.dossiers} and chooses ${button.dossier.withdraw}.

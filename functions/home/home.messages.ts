@@ -107,7 +107,7 @@ export const taskMessages = defineMessages({
     revoked: "The award was revoked.",
     endings: {
       decided: "Awarded.",
-      rejected: "Rejected.",
+      rejected: "Refused.",
       "not-chosen": "Not chosen.",
       withdrawn: "Withdrawn.",
       lapsed: "Lapsed.",

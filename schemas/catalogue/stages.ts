@@ -28,7 +28,7 @@ export const nationalStages = {
   appraisal: {
     kind: "review",
     title: { vi: "Ban Tổ chức cán bộ thẩm định", en: "National appraisal" },
-    shortTitle: { vi: "Ban Tổ chức cán bộ", en: "National desk" },
+    shortTitle: { vi: "Ban Tổ chức cán bộ", en: "Appraisal desk" },
     workingDays: 20,
   },
   "council-vote": {

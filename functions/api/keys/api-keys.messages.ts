@@ -29,7 +29,7 @@ export const apiKeyMessages = defineMessages({
   },
   en: {
     title: "API keys",
-    lead: "An API key lets a program read data in your name. It can never review, vote or sign. If you use no such program, you need no key.",
+    lead: "An API key lets a program read data in your name. It can never appraise, vote or sign. If you use no such program, you need no key.",
     own: "Your keys",
     none: "You have no working API key.",
     reads: "Reads only",

@@ -12,7 +12,7 @@ export const editMeritMessages = defineMessages({
   },
   en: {
     title: "Edit the merit line",
-    lead: "It can be edited until the decision is signed. The dossier retains the nominator's text.",
+    lead: "It can be edited until the decision is signed. The dossier retains the nominating unit's text.",
     save: "Save to the draft",
     back: "Back to the decision",
     stored: (merit: string) => `The current line is “${merit}”.`,

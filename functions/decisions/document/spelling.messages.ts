@@ -37,12 +37,12 @@ export const spellingMessages = defineMessages({
   },
   en: {
     title: "Correct characters that cannot be printed",
-    lead: "Remove or replace the characters that cannot be printed, and keep the other words. The decision and certificates use the new spelling; the dossier retains the nominator's.",
+    lead: "Remove or replace the characters that cannot be printed, and keep the other words. The decision and certificates use the new spelling; the dossier retains the nominating unit's.",
     keepOtherWords: "Remove or replace only what cannot be printed; keep the other words",
     save: "Save to the draft",
     back: "Back to the decision",
     forSigner:
-      "Ask the personnel department to correct it on this decision's page, then open this link again to sign. Nothing has been recorded.",
+      "Ask the appraisal desk to correct it on this decision's page, then open this link again to sign. Nothing has been recorded.",
     elsewhere:
       "Edit a merit line in the table below, and the season's or signer's name in the registry. For anything else, cancel the draft and start it again.",
     typo: {
@@ -51,7 +51,7 @@ export const spellingMessages = defineMessages({
       link: "Correct the name",
       label: "Name that the decision prints",
       hint: (name) => `The dossier says: ${name}`,
-      noticeTitle: "The personnel department corrected the spelling of a name",
+      noticeTitle: "The appraisal desk corrected the spelling of a name",
       both: (submitted, printed) => `The dossier says “${submitted}”; the decision prints “${printed}”.`,
       acknowledged: (names) =>
         `I know that a corrected name may be another person or team, whom the unit has not confirmed: ${names}.`,

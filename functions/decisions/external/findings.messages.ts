@@ -48,7 +48,7 @@ export const findingMessages = defineMessages({
       "filed-before": "The same file was filed as the signed copy of another decision:",
       "other-terms":
         "On the decision’s date, the legal bases or the prize in the system differ from the approved ones.",
-      "former-signer": "On the decision’s date, the person who approved it no longer held the seat that signs.",
+      "former-signer": "On the decision’s date, the person who approved it no longer held the role that signs.",
     },
     ofYear: (number, year) => `${number} of ${year}.`,
   },

@@ -131,7 +131,7 @@ export const signingMessages = defineMessages({
       "other-terms":
         "The legal bases or the prize now differ from the approved ones. If the paper is signed, upload it and send it for confirmation. If not, cancel and draft again.",
       "former-signer":
-        "The person who approved it no longer holds the seat that signs. If the paper is signed, upload it and send it for confirmation. If not, cancel and draft again.",
+        "The person who approved it no longer holds the role that signs. If the paper is signed, upload it and send it for confirmation. If not, cancel and draft again.",
     },
     rescan: "Scan it again, or fetch the digitally signed file again, and upload that.",
     refusedTitle: "It was not sent",

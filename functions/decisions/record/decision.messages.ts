@@ -162,7 +162,7 @@ export const decisionDetailMessages = defineMessages({
     since: "Sent for signature on",
     holder: "With",
     chairman: (name: string) => `the chairman, ${name}`,
-    seatVacant: "The chairman’s seat is vacant",
+    seatVacant: "The chairman’s role is vacant",
     subject: "What it does",
     reason: "Reason",
     basis: "Legal basis",
@@ -221,7 +221,7 @@ export const decisionDetailMessages = defineMessages({
       "A listed nomination is on hold or a duplicate, so the decision was not issued. The nominations can be included in another decision later.",
     conflictTitle: "A different signer is needed",
     conflict: (names: string) =>
-      `The holder of the signing seat cannot sign, because the list includes the signer or one of the signer’s units: ${names}. Ask an administrator to assign the seat to a vice chairman until the decision is signed.`,
+      `The holder of the signing role cannot sign, because the list includes the signer or one of the signer’s units: ${names}. Ask an administrator to assign the role to a vice chairman until the decision is signed.`,
     replaced: (count) => `Drafted again without the ${count} that blocked the signature.`,
     sentBack: (reason: string) => `Sent back by the signer: ${reason}`,
     nobodyLeft: "Every nomination on its list was withdrawn or refused.",

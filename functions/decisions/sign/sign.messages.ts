@@ -112,7 +112,7 @@ export const signMessages = defineMessages({
       held: "On hold, awaits the next session",
       "left-out": "Left for another decision",
       undecided: "No result, awaits the next session",
-      returned: "Returned for more",
+      returned: "Returned",
       "not-chosen": "Not chosen",
       refused: "Refused",
       ended: "Withdrawn or closed",

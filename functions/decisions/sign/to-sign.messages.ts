@@ -50,7 +50,7 @@ export const pendingSignatureMessages = defineMessages({
       },
       nobody: {
         title: "No link was sent, because you cannot sign this decision",
-        next: "Its list includes you, one of your units or a nominee you reviewed. The appraisal desk will find another signer; there is nothing left for you to do.",
+        next: "Its list includes you, one of your units or a nominee you appraised. The appraisal desk will find another signer; there is nothing left for you to do.",
       },
       gone: {
         title: "This decision no longer awaits signature",

@@ -39,7 +39,7 @@ export const recognisedFileMessages = defineMessages({
       draft: "a draft decision, unsigned and without effect",
       minutes: "the minutes of a vote",
       report: "an achievement report",
-      submission: "a submission letter",
+      submission: "a submission",
       notice: "a notice",
       letter: "an official document",
       word: "a Word document",

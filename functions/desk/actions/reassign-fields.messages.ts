@@ -15,7 +15,7 @@ export const reassignFieldMessages = defineMessages({
   },
   en: {
     to: "Give to",
-    toHint: "Only roles that are currently held are listed. A nominator cannot review its own nomination.",
+    toHint: "Only roles that are currently held are listed. A unit cannot appraise its own nomination.",
     reason: "Reason",
     reasonHint: "For example: the reviewer is away until the end of the month.",
     seat: (organisation: string, people: string) => `${organisation} – ${people}`,

@@ -11,12 +11,12 @@ export const reassignMessages = defineMessages({
     back: "Về danh sách",
   },
   en: {
-    title: "Give the review to somebody else",
+    title: "Give the appraisal to somebody else",
     lead: (nominee: string, holder: string) => `${nominee}. Now with ${holder}.`,
     then: "The new holder is emailed a link. Links sent to the current holder stop working immediately. The reason is added to the nomination’s record.",
     changed: "The nomination changed after the page was opened, so it was not reassigned.",
-    noSeat: "Nobody else can take this review. An administrator can appoint another reviewer.",
-    act: "Reassign the review",
+    noSeat: "Nobody else can take this appraisal. An administrator can appoint another reviewer.",
+    act: "Reassign the appraisal",
     back: "Back to the list",
   },
 });

@@ -159,7 +159,7 @@ export const deskMessages = defineMessages({
       stage: "Stage",
       province: "Province",
       all: "All",
-      returned: "Waiting for completion",
+      returned: "Waiting to be resubmitted",
       overdue: "Overdue only",
       frozen: "On hold or duplicated only",
     },
@@ -176,12 +176,12 @@ export const deskMessages = defineMessages({
       why: "What is wrong",
       reference: "Reference",
     },
-    returnedFrom: (stage: string) => `Waiting for completion (returned from “${stage}”)`,
+    returnedFrom: (stage: string) => `Waiting to be resubmitted (returned from “${stage}”)`,
     nobody: "Nobody holds this role yet",
     late: "Overdue",
     bounced: (name: string) => `Mail to ${name} came back`,
     notSent: (name: string) => `Mail to ${name} has not been sent yet and will be retried`,
-    recused: "Conflict of interest: please reassign",
+    recused: "Recused: please reassign",
     noCluster: "Not in a cluster yet: please assign one",
     moreObjections: "More objections await an answer.",
     objections: "Stalled by an unanswered objection",
@@ -205,7 +205,7 @@ export const deskMessages = defineMessages({
     notices: {
       reminded: {
         title: "Reminded",
-        next: "The holder is emailed, as is anyone who was consulted and has not answered. For a review, the new email has a new link and the previous link no longer works.",
+        next: "The holder is emailed, as is anyone who was consulted and has not answered. For an appraisal, the new email has a new link and the previous link no longer works.",
       },
       reassigned: {
         title: "Reassigned",

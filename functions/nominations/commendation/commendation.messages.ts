@@ -66,7 +66,7 @@ export const commendationMessages = defineMessages({
     },
   },
   en: {
-    title: "Grant letters of commendation by list",
+    title: "Grant commendations by list",
     lead: "Type a few lines or upload a spreadsheet. The decision and the certificates are drawn for you to print, sign and seal.",
     lines: "The list, one commendation a line",
     linesHint: "A collective: Unit; Merit. A person: Full name; Unit; Position; Merit. The merit may be left out.",
@@ -102,7 +102,7 @@ export const commendationMessages = defineMessages({
       "which-person":
         "The unit already has people of this name; a new one needs another position. To say who is meant, add one of these after the name:",
       "open-dossier":
-        "This name has a dossier for a commendation that is under review or on hold. Settle that first, or remove this line",
+        "This name has a dossier for a commendation that is being appraised or on hold. Settle that first, or remove this line",
       repeated: "This name is already listed above. Remove one line",
     },
   },

@@ -130,7 +130,7 @@ export const concernMessages = defineMessages({
     unconfirmed: "Nobody has confirmed that they are two people.",
     toldApart: (grounds) => `They were found to be two awards or two people: “${grounds}”`,
     resubmitted: "An earlier vote returned this dossier. The reasons and the new version are in the dossier.",
-    renominated: "An earlier dossier for this nominee was rejected or not chosen.",
+    renominated: "An earlier dossier for this nominee was refused or not chosen.",
     openOther: "Open the other dossier",
     offices: (count) => `${count} of the offices consulted raised a concern. Please read it in the dossier.`,
     answered: "It has been answered.",

@@ -152,7 +152,7 @@ export const nominationMessages = defineMessages({
   en: {
     reference: "Reference",
     prepare: "Preparing the dossier",
-    returnedTitle: "The dossier was returned for completion",
+    returnedTitle: "The dossier was returned",
     returnedLead: (stage: string) =>
       `You can add a reply when you submit it again. It goes straight back to: ${stage}.`,
     lapsesAfter: (day) => `Unless it is submitted again by the end of ${day}, the nomination lapses.`,
@@ -206,7 +206,7 @@ export const nominationMessages = defineMessages({
     writing: {
       title: "Confirmed by the cooperative",
       forWriter:
-        "You are writing this for a cooperative, which confirms each part by email; once it has confirmed all four, it can be submitted. Anything changed later must be confirmed again. You may not review it.",
+        "You are writing this for a cooperative, which confirms each part by email; once it has confirmed all four, it can be submitted. Anything changed later must be confirmed again. You may not appraise it.",
       forOfficer: "The alliance wrote this for you. It can be submitted only when you have confirmed all four parts.",
       states: {
         open: "To be confirmed",

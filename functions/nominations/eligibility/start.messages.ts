@@ -90,16 +90,16 @@ export const startMessages = defineMessages({
     byPaperOrEmail:
       "Before you submit it, declare it a copy of the signed papers, or ask the unit to confirm it by email.",
     byEmail: "This dossier can be submitted only after an officer of the unit confirms it by email.",
-    byList: "Letters of commendation by list, on the page “Submissions”, need no dossier.",
-    noAppraiser: "The province has nobody else to review this dossier",
+    byList: "Commendations by list, on the page “Submissions”, need no dossier.",
+    noAppraiser: "The province has nobody else to appraise this dossier",
     noAppraiserNext:
-      "A dossier’s writer may not review it. You can still submit it in time. It then waits until an administrator appoints a second reviewer.",
+      "A dossier’s writer may not appraise it. You can still submit it in time. It then waits until an administrator appoints a second reviewer.",
     season: "Season",
     seasonMissing: "Choose the season",
     openUntil: (day: string) => `Accepts nominations until the end of ${day}`,
     grantedByOthers: "Titles that the cooperative grants itself",
     notNow: "Seasons not accepting nominations now",
-    hindered: "Your organisation can no longer nominate",
+    hindered: "Your unit can no longer nominate",
     unpledged: (year: number) => `Not registered for ${year}`,
     register: "Register",
     keptUnpledged: "This dossier is kept, but can only be submitted once the pledge is signed.",
@@ -114,8 +114,7 @@ export const startMessages = defineMessages({
     nomineeTitle: "Who is nominated?",
     nomineeLead: "This step creates and saves the dossier. It is not submitted yet.",
     who: "Nominee",
-    wholeUnit: (name: string | undefined) =>
-      name === undefined ? "The whole organisation" : `The whole organisation: ${name}`,
+    wholeUnit: (name: string | undefined) => (name === undefined ? "The whole unit" : `The whole unit: ${name}`),
     team: "A team within it",
     teamName: "Name of the team",
     teamHint: "For example: Production team 2, Pô Kô cooperative",
@@ -211,7 +210,7 @@ const obstacleMessages = defineMessages({
     meritPutForward: (award: string) =>
       `This nominee has already been nominated for ${award} this season, and one achievement earns only one certificate. To change the award, withdraw the other nomination first or, if it was granted, have it revoked.`,
     ended: (day: string) =>
-      `According to the registry, this organisation existed until ${day}, so it can no longer nominate. If another organisation took its place, nominate on behalf of that one. If the registry is wrong, tell your provincial cooperative alliance or an administrator. Existing dossiers are kept.`,
+      `According to the registry, this unit existed until ${day}, so it can no longer nominate. If another unit took its place, nominate on behalf of that one. If the registry is wrong, tell your provincial cooperative alliance or an administrator. Existing dossiers are kept.`,
     unconfirmed: (province: string) =>
       `The cooperative alliance of ${province} has not confirmed your cooperative yet. Your dossier is saved; you will get an email as soon as you can submit it.`,
     factsUnconfirmed: (facts: string) =>

@@ -46,7 +46,7 @@ export const listMessages = defineMessages({
     ended: "Ended",
     alreadyHeld: "Already held, not needed",
     waiting: "Waiting for the province",
-    waitingHint: "Open a dossier to answer, or review them together from the home page.",
+    waitingHint: "Open a dossier to answer, or appraise them together from the home page.",
     written: "Written for cooperatives",
     noneWaiting: "Nothing is waiting for the province.",
     none: "No nominations yet",

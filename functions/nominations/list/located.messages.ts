@@ -22,7 +22,7 @@ export const locatedMessages = defineMessages({
     none: "The unit has no dossier yet.",
     older: "See older dossiers",
     draft: "Not submitted yet",
-    returned: "Returned for completion",
+    returned: "Returned",
     edited: (day) => `Last edited ${day}`,
     since: (day) => `since ${day}`,
     nobody: "Nobody holds the role",

@@ -131,7 +131,7 @@ export const bySheetMessages = defineMessages({
       empty: "There are no people below the headings",
     },
     achievementsMissing: "Briefly describe what this person achieved. For example: turnover rose 20 %",
-    nominated: "Your organisation has already nominated this person this season; remove the row",
+    nominated: "Your unit has already nominated this person this season; remove the row",
     listedAbove: (row) => `This person is already in row ${row}; remove one of the rows`,
     whichPerson: (column, choices) =>
       `It is unclear which of the unit’s people of this name is meant. In the column “${column}” (add it if it is missing), write one of these for the first person, an earlier position or another person: ${choices}`,
@@ -170,7 +170,7 @@ export const bySheetMessages = defineMessages({
     discard: {
       act: "Discard the whole list",
       next: (count) =>
-        `People on the list: ${count}. Drafts and dossiers at their first review are withdrawn for good. Those that were submitted separately, have gone further or are on hold stay.`,
+        `People on the list: ${count}. Drafts and dossiers at their first appraisal are withdrawn for good. Those that were submitted separately, have gone further or are on hold stay.`,
       noOther: "No other list can be sent in place of this one",
       noOtherNext: "To remove only some people, keep the list, and select each name to withdraw it.",
       back: "Keep the list",

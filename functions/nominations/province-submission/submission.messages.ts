@@ -130,7 +130,7 @@ const submissionMessages = defineMessages({
   en: {
     toNational: "to the Vietnam Cooperative Alliance",
     title: "The alliance’s submissions and decisions",
-    commendByList: (season) => `Grant letters of commendation by list: ${season}`,
+    commendByList: (season) => `Grant commendations by list: ${season}`,
     lead: "One submission covers the dossiers appraised in a season. Those appraised later go into a supplementary submission.",
     nothing: "No dossier is waiting for a submission",
     nothingNext: "A dossier appears here a few seconds after you approve it.",
@@ -146,7 +146,7 @@ const submissionMessages = defineMessages({
     },
     waiting: (count, isCut) => `${isCut ? "At least " : ""}${count} waiting to be submitted`,
     overflow: (max) =>
-      `One paper lists at most ${withCount(max, "dossier")}. After sending this one, prepare a supplement for the rest.`,
+      `One paper lists at most ${withCount(max, "dossier")}. After sending this one, prepare a supplementary submission for the rest.`,
     prepareRest: "Prepare a paper for them",
     dossiers: (count) => withCount(count, "dossier"),
     backToReviews: "Back to the dossiers awaiting appraisal",
@@ -178,7 +178,7 @@ const submissionMessages = defineMessages({
       listError: "Check the list: it needs at least one dossier that still awaits a submission",
       repeated: (name) =>
         `${name} has two dossiers for the same award in this season. Untick the second. It waits until the unit withdraws it, or you refuse it on its page`,
-      tooMany: (max) => `A submission holds ${withCount(max, "dossier")}. Put the rest into a supplement`,
+      tooMany: (max) => `A submission holds ${withCount(max, "dossier")}. Put the rest into a supplementary submission`,
       unprintable: (name) =>
         `The name, position or merit line of “${name}” has a character that cannot be printed. Untick it and tell an administrator`,
       unprintableText: (characters, text) =>
@@ -281,8 +281,8 @@ const decisionMessages = defineMessages({
     dossiers: (count) => withCount(count, "commendation"),
     states: { unfinished: "Not signed", sent: "Issued" },
     prepare: {
-      title: (season) => `New decision on letters of commendation: ${season}`,
-      supplement: (season) => `Further decision on letters of commendation: ${season}`,
+      title: (season) => `New decision on commendations: ${season}`,
+      supplement: (season) => `Further decision on commendations: ${season}`,
       number: "Number of the decision",
       numberError: "Enter a whole number from 1 to 99999, for example: 12",
       numberTaken: "Your alliance has a decision with this number in the same year",

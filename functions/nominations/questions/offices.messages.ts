@@ -100,7 +100,7 @@ export const officeMessages = defineMessages({
     whatHint: "For example: owed 35 million đồng in taxes on 30/9/2022",
     name: "Your name",
     position: "Your position",
-    seen: "The appraisers, the voters and the nominating unit can read this, with your name and position. Once sent, it cannot be changed.",
+    seen: "The reviewers, the voters and the nominating unit can read this, with your name and position. Once sent, it cannot be changed.",
     answerAct: "Send the opinion",
     answeredTitle: "Your office has answered",
     answered: "The opinion below is on file with the nomination. There is nothing more for you to do.",

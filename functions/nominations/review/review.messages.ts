@@ -125,7 +125,7 @@ export const reviewMessages = defineMessages({
       act: "Approve the dossier",
     },
     returnDossier: {
-      title: "Return for completion",
+      title: "Return",
       then: (owner: string) =>
         `${owner} is emailed what you write below and has 10 working days to complete and resubmit the dossier; you will be asked about the new version. Everything sent so far is kept.`,
       why: (part: string) => `What is missing in “${part}”`,
@@ -134,27 +134,27 @@ export const reviewMessages = defineMessages({
       act: "Return the dossier",
     },
     reject: {
-      title: "Reject",
+      title: "Refuse",
       then: (owner: string) =>
         `The nomination ends here and cannot be reopened this season. ${owner} is emailed the reason. If only documents are missing, return it instead.`,
-      reason: "Reason for rejecting",
+      reason: "Reason for refusing",
       reasonHint: "For example: a complaint about the unit has not been settled.",
-      act: "Reject the nomination",
+      act: "Refuse the award",
     },
     notOffered: "The form contained something that this page does not offer, so nothing was recorded.",
     notOfferedNext: "What was filled in correctly is kept below. Please check and send again.",
     errors: {
-      choose: "Nothing was recorded. Choose an answer: approve, return or reject",
+      choose: "Nothing was recorded. Choose an answer: approve, return or refuse",
       score: "The appraised score must be a whole number from 0 to 100, for example 87",
       "nothing-returned": "Tick at least one part to complete",
       "reason-missing": (part: string) => `Say what is missing in “${part}”`,
-      "reject-reason": "Give the reason for rejecting; the nominating unit will read it",
+      "reject-reason": "Give the reason for refusing; the nominating unit will read it",
     },
     recorded: {
       titles: {
         advanced: "Recorded: approved",
-        returned: "Recorded: returned for completion",
-        rejected: "Recorded: rejected",
+        returned: "Recorded: returned",
+        rejected: "Recorded: refused",
         "not-chosen": "Recorded: not chosen",
       },
       byReader: (at: string) => `You answered at ${at}.`,

@@ -59,7 +59,7 @@ export const scoreMessages = defineMessages({
     groups: { cluster: "cluster", bloc: "bloc" },
     task: (group) => `Scored on the scale of the ${group}; you do not need your own score sheet`,
     lead: (group) =>
-      `Give your unit points for each criterion. Another member of the ${group} checks them, then the appraiser gives the final points.`,
+      `Give your unit points for each criterion. Another member of the ${group} checks them, then the reviewer gives the final points.`,
     most: (points) => `At most ${withCount(points, "point")}`,
     unit: (unit) => `Counted in: ${unit}`,
     target: (target) => `Target: ${target}`,

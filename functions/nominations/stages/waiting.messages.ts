@@ -22,7 +22,7 @@ export const pendingReviewMessages = defineMessages({
   },
   en: {
     named: "The dossier in your email",
-    begin: "Start reviewing",
+    begin: "Start appraising",
     some: "Those due first, and the latest arrivals",
     soonNext: "Those you have just answered are still being processed. Please reload the page in a few seconds.",
     more: "These are only some. The table above leads to all.",
@@ -36,6 +36,6 @@ export const pendingReviewMessages = defineMessages({
     recordedShow: "See what was recorded",
     left: (count) => `Remaining, including this one: ${count}.`,
     later: "Leave it for later, and open the next",
-    back: "Back to your pending reviews",
+    back: "Back to your pending appraisals",
   },
 });

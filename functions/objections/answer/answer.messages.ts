@@ -30,18 +30,18 @@ export const objectionAnswerMessages = defineMessages({
   },
   en: {
     title: "Answer objections",
-    lead: "The nomination is paused until every objection is answered. The objector receives the answer by email.",
+    lead: "The nomination is on hold until every objection is answered. The objector receives the answer by email.",
     none: "No objections are waiting for an answer",
-    noneNext: "The nomination continues, unless it is paused for another reason.",
+    noneNext: "The nomination continues, unless it is on hold for another reason.",
     foundedNext:
-      "If an objection is founded, return or reject the dossier when you appraise it, or put it on hold while it is investigated.",
+      "If an objection is founded, return the dossier or refuse the award when you appraise it, or put it on hold while it is investigated.",
     waiting: (count: number) => `${withCount(count, "objection is", "objections are")} waiting`,
     from: (name: string, email: string, at: string) => `${name}, ${email}, ${at}`,
     secret: "Only the appraisal desk can read this name and address.",
     finding: "What you found",
     vagueHint:
       "Quick answer: leave the next field empty and a standard answer is sent. No one else sees the objection.",
-    openHint: "The unit, the appraisers and the voters can read the objection with its answer.",
+    openHint: "The unit, the reviewers and the voters can read the objection with its answer.",
     answer: "Answer",
     answerHint: "What you checked, where, and with what result. Once sent, the answer cannot be changed.",
     all: (count: number) => `Give this answer to all ${count} waiting objections`,

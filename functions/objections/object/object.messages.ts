@@ -36,7 +36,7 @@ export const objectionFormMessages = defineMessages({
   en: {
     title: "Object to a nomination",
     lead: (until: string) =>
-      `You can object until the end of ${until}. The nomination is paused until you receive an answer.`,
+      `You can object until the end of ${until}. The nomination is on hold until you receive an answer.`,
     nominee: "Nominated",
     unit: "Unit",
     award: "Award",
@@ -48,7 +48,7 @@ export const objectionFormMessages = defineMessages({
     name: "Your name",
     email: "Your email address",
     emailHint: "A verification code is sent to this address, and later the answer.",
-    seen: "Only the appraisal desk sees your name and email address. The unit, the appraisers and the voters can read your objection and its answer.",
+    seen: "Only the appraisal desk sees your name and email address. The unit, the reviewers and the voters can read your objection and its answer.",
     act: "Get a verification code",
     back: "Back to the list",
     sentTitle: "Your objection was sent",

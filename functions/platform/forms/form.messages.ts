@@ -76,11 +76,11 @@ export const formMessages = defineMessages({
     yours: "Your version",
     unchanged: "You did not edit this field, so the saved version is kept.",
     empty: "(empty)",
-    tooLateTitle: "Your submission was not recorded",
+    tooLateTitle: "Your form was not recorded",
     tooLate: "This had already been answered or closed. The page shows what is on record.",
     typed: "What you typed",
     sessionEnded:
-      "Your submission was not recorded, but this page keeps it. Sign in again below and send it, without typing it again.",
+      "Your form was not recorded, but this page keeps it. Sign in again below and send it, without typing it again.",
     otherTab: "Signed in on another tab? Return to this page and press the button above, leaving the field empty.",
     resendTitle: "Your input is still here, and has not been sent",
     resendLead:

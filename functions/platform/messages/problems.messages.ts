@@ -66,7 +66,7 @@ export const problemMessages = defineMessages({
     },
   },
   en: {
-    contact: "For help, ask the Organisation and Personnel Board of the Vietnam Cooperative Alliance.",
+    contact: "For help, ask the appraisal desk of the Vietnam Cooperative Alliance.",
     home: "Go to the home page",
     signedInAs: "You are signed in as",
     otherAccount:
@@ -83,7 +83,7 @@ export const problemMessages = defineMessages({
       },
       "signed-out": {
         title: "You are no longer signed in",
-        kept: "This submission was not recorded. Anything saved earlier is unchanged.",
+        kept: "This form was not recorded. Anything saved earlier is unchanged.",
         next: "Sign in again on the home page. Return to the page you were on, choose the file again if there was one, and submit.",
       },
       forbidden: {
@@ -118,7 +118,7 @@ export const problemMessages = defineMessages({
       },
       unavailable: {
         title: "The system is busy",
-        kept: "Your saved data is safe. Your last submission may not have been recorded.",
+        kept: "Your saved data is safe. Your last form may not have been recorded.",
         next: "Wait a minute and try again. Submitting twice does not record anything twice.",
       },
       unexpected: {

@@ -200,7 +200,8 @@ export const sheetMessages = defineMessages({
       email: "Enter an email address, for example lan@lienminhhtx.vn",
       "email-other":
         "Another person in the registry has this address; enter a different address, or that person’s name",
-      "email-judges": "This person reviews, votes or decides, and so cannot nominate for this unit; enter someone else",
+      "email-judges":
+        "This person appraises, votes or decides, and so cannot nominate for this unit; enter someone else",
       "email-twice": "A row above has this address with a different name; each person needs their own address",
       "role-staff":
         "A list of cooperatives appoints only officers. This role needs a staff list from an administrator, with the columns Họ và tên, Liên minh, Vai trò and Email",

@@ -54,7 +54,7 @@ export const correctPersonMessages = defineMessages({
       `This person decides or votes, so a second person must agree. Nothing changes until one of the following agrees using an emailed link: ${approvers}.`,
     noSecondPerson: "A new address leaves the province without a second person",
     noSecondPersonNext: (days) =>
-      `You may not confirm the giấy khen, awards and meeting records that this person enters in the next ${withCount(days, "day")}, and nobody else can. Appoint another reviewer on the unit’s page, before or after the change. A new name or phone number has no such effect.`,
+      `You may not confirm the commendations, awards and meeting records that this person enters in the next ${withCount(days, "day")}, and nobody else can. Appoint another reviewer on the unit’s page, before or after the change. A new name or phone number has no such effect.`,
     act: "Save the changes",
     propose: "Send the proposal",
     back: "Back to the unit",

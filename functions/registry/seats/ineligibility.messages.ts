@@ -14,7 +14,7 @@ export const ineligibilityMessages = defineMessages({
     named: (name: string) =>
       `This address belongs to ${name} in the registry. If that is who you mean, enter the name as it appears there; if not, check the address`,
     judges: (name: string) =>
-      `${name} reviews, votes or decides. As an officer of this unit they could no longer judge its nominations; choose someone else`,
+      `${name} appraises, votes or decides. As an officer of this unit they could no longer judge its nominations; choose someone else`,
     votes: (name: string) =>
       `${name} already votes for another alliance, and a person has only one ballot. Choose someone else`,
   },

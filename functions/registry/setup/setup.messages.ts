@@ -119,7 +119,7 @@ export const setupMessages = defineMessages({
       },
       "second-person": {
         title: "A second person to confirm",
-        hint: "Someone other than their author must confirm a giấy khen and a bloc’s minutes. Appoint another reviewer, with their own mailbox.",
+        hint: "Someone other than their author must confirm a commendation and a bloc’s minutes. Appoint another reviewer, with their own mailbox.",
       },
       list: {
         title: "The list of cooperatives",
@@ -127,7 +127,7 @@ export const setupMessages = defineMessages({
       },
       blocs: {
         title: "Blocs of the year",
-        hint: "The reviewer forms them. A vote on flags needs them; a giấy khen does not.",
+        hint: "The reviewer forms them. A vote on flags needs them; a commendation does not.",
       },
       "province-season": {
         title: "Open the province’s season",

@@ -188,7 +188,7 @@ export const fairnessMessages = defineMessages({
     unknown: "no figures yet",
     rotation: {
       title: "Rotation",
-      lead: "Each cell is the number of awards that a province’s organisations and individuals received in a year.",
+      lead: "Each cell is the number of awards that a province’s units and individuals received in a year.",
       none: "No award of a province is on record in these years.",
       noCluster: "Provinces outside the clusters of the registry",
       nothingHere: "This cluster has no award in these years.",

@@ -12,7 +12,7 @@ export const selfScoreMessages = defineMessages({
   },
   en: {
     title: "Self-assessed and appraised scores",
-    lead: "The average score that a province’s units give themselves, compared with the appraisers’ score. Those that overrate themselves most come first.",
+    lead: "The average score that a province’s units give themselves, compared with the reviewers’ score. Those that overrate themselves most come first.",
     none: "No nomination in this period has both a self-assessed score on a cluster’s scale and an appraised score.",
     scored: "Nominations",
     own: "Own",

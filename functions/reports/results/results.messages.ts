@@ -113,7 +113,7 @@ export const resultsMessages = defineMessages({
     byStage: {
       title: "Stages",
       stage: "Stage",
-      revision: "Revision by the unit",
+      revision: "Resubmission by the unit",
       dealtWith: "Dossiers",
       returned: "Returned",
       late: "Late",

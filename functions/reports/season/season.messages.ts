@@ -85,7 +85,7 @@ export const seasonMessages = defineMessages({
     withoutState: "Without State awards",
     details: "Table of figures",
     states: { nominated: "Nominated", awarded: "Awarded", notAwarded: "Not awarded", open: "Open", late: "Overdue" },
-    note: "Only the national Alliance’s own awards count. “Not awarded” includes nominations that were not chosen, rejected, withdrawn or lapsed, and revoked awards. A merged province counts under its successor.",
+    note: "Only the national Alliance’s own awards count. “Not awarded” includes nominations that were not chosen, refused, withdrawn or lapsed, and revoked awards. A merged province counts under its successor.",
     calendar: {
       intake: "Intake",
       due: "Current deadline",

@@ -185,7 +185,7 @@ export const progressMessages = defineMessages({
       },
     },
     intake: { title: "Intake", between: (opens, closes) => `From ${opens} to ${closes}.` },
-    revision: "Returned for completion",
+    revision: "Returned",
     blocVote: { title: "Bloc vote", how: "the bloc’s leader opens a vote or sends a meeting’s minutes." },
     how: {
       revision: `the writer has ${revisionWorkingDays} working days to submit again.`,

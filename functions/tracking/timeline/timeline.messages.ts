@@ -123,7 +123,7 @@ export const timelineMessages = defineMessages({
       "answer-corrected": "The recorded result was corrected",
       "stage-escalated": "Deadline missed",
       "passed-on": "No answer: passed to someone who can act instead",
-      returned: "Returned for completion",
+      returned: "Returned",
       rejected: "Not approved",
       "not-chosen": "Not chosen",
       voted: "Voted on",

@@ -169,7 +169,7 @@ export const opinionMessages = defineMessages({
       reason: (name: string, other: string) =>
         `The other reader entered “${other}” as what ${name} needs to add. Please look at the scan again, and enter the same text if it is correct`,
     },
-    notOffered: "The submission contains a value that the form does not offer, so nothing was recorded.",
+    notOffered: "An answer is not one that the form offers, so nothing was recorded.",
     notOfferedNext: "Your valid answers are shown below. Please check them and submit again.",
     scanMissing: "The scan has changed since you opened this page. Please look at it and submit again",
     own: {

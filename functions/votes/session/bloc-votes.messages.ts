@@ -55,7 +55,7 @@ export const blocVoteMessages = defineMessages({
       `Flags that the bloc may still propose: ${flags}.${merits > 0 ? ` Certificates after them: ${merits}.` : ""}`,
     meetingTitle: (day) => `Result of the meeting of ${day}`,
     withheldReturn:
-      "A supplement was requested. The reasons are not published, to keep the ballots secret; please contact the provincial alliance.",
+      "The voters returned the dossier. The reasons are not published, to keep the ballots secret; please contact the provincial alliance.",
     basis:
       "The threshold is based on all members, including absent members. A unit does not vote on itself, and is excluded from its own total.",
     why: {

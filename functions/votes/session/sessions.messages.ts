@@ -176,7 +176,7 @@ export const sessionMessages = defineMessages({
         score: "Appraised score",
         agree: "Agree",
         disagree: "Do not agree",
-        returned: "Supplement",
+        returned: "Return",
         abstain: "Abstain",
         recused: "May not vote",
         absent: "Absent",

@@ -152,15 +152,15 @@ export const voteMessages = defineMessages({
       "It waits for a later session. Its counts are not published, so that the next vote reveals nobody's ballot.",
     failing: {
       byShare: ({ parts, of }: Share) =>
-        `A nominee that does not pass is returned if ${parts}/${of} or more ask for a supplement.`,
+        `A nominee that does not pass is returned if ${parts}/${of} or more vote to return it.`,
       returned: ({ parts, of }: Share) =>
-        `A nominee that does not pass is returned if its agreements and returns together would pass it, or if ${parts}/${of} or more ask for a supplement.`,
+        `A nominee that does not pass is returned if its agreements and returns together would pass it, or if ${parts}/${of} or more vote to return it.`,
       council: "Otherwise, if it failed only because members did not vote, it waits for a later session.",
       cluster: "It is not returned if no place is left.",
       source: "These rules are system defaults, and come from no decree.",
     },
     withheldReturn:
-      "A supplement was requested. The reasons are not published, to keep the ballots secret; please contact the Organisation and Personnel Board.",
+      "The voters returned the dossier. The reasons are not published, to keep the ballots secret; please contact the appraisal desk.",
     placesByKind: ({ alliance, cooperative }: PlacesByKind) =>
       `Places are divided by kind and ranked separately: ${alliance} for provincial alliances, ${cooperative} for cooperatives.`,
     ranking: {
@@ -190,7 +190,7 @@ export const voteMessages = defineMessages({
     outcomes: {
       chosen: "Chosen",
       "not-chosen": "Not chosen",
-      returned: "Returned for a supplement",
+      returned: "Returned",
       "second-round": "Second round",
       waiting: "Waiting for a later session",
     },
@@ -205,11 +205,11 @@ export const voteMessages = defineMessages({
       "asked-to-supplement": (result: ResultFigures) => {
         const { agree, basis, needed, returned } = result;
         return wouldPassWithReturns(result)
-          ? `Did not pass (${agree} of ${basis}, ${needed} needed); ${withCount(returned, "member")} asked for a supplement, and it would have passed with their agreement.`
-          : `Did not pass (${agree} of ${basis}, ${needed} needed); ${withCount(returned, "member")}, a third or more, asked for a supplement.`;
+          ? `Did not pass (${agree} of ${basis}, ${needed} needed); ${withCount(returned, "member")} voted to return it, and it would have passed with their agreement.`
+          : `Did not pass (${agree} of ${basis}, ${needed} needed); ${withCount(returned, "member")}, a third or more, voted to return it.`;
       },
       "no-place-left": ({ agree, basis, needed, returned }: ResultFigures) =>
-        `Did not pass: ${agree} of ${basis} agree, ${needed} needed. ${withCount(returned, "member")} asked for a supplement, but no place was left, so the dossier is not returned for correction.`,
+        `Did not pass: ${agree} of ${basis} agree, ${needed} needed. ${withCount(returned, "member")} voted to return it, but no place was left, so the dossier is not returned.`,
       "tie-at-last-place": ({ agree, basis, round, hasNextRound }: ResultFigures) =>
         hasNextRound
           ? `Tied for the last place (${agree} of ${basis} agree), so there is a second round.`

@@ -49,7 +49,7 @@ export const chairMessages = defineMessages({
       round: "Round",
       agree: "Agree",
       disagree: "Do not agree",
-      returned: "Supplement",
+      returned: "Return",
       abstain: "Abstain",
       absent: "Absent",
       score: "Appraised score",
@@ -66,7 +66,7 @@ export const chairMessages = defineMessages({
     done: (name: string, at: string) => `${name} decided at ${at}.`,
     chosen: "Chosen",
     next: "The results are being applied to the nominations. You do not need to do anything else.",
-    already: "This decision was already recorded and remains in effect. Your submission changed nothing.",
+    already: "This decision was already recorded and remains in effect. Your answer changed nothing.",
     overTitle: "A decision is no longer needed",
     over: "The deadline has passed or the session has ended, so nothing was recorded. The tied nominations are kept for a later session.",
     errors: {

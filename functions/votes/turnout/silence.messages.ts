@@ -51,7 +51,7 @@ export const silenceMessages = defineMessages({
       ask: (organiser: string) =>
         `Ask the members, then ask ${organiser} to open a new session for the nominations that still wait.`,
     },
-    organisers: { council: "the Organisation and Personnel Board", cluster: "the session’s organiser" },
+    organisers: { council: "the appraisal desk", cluster: "the session’s organiser" },
     openSession: "Open the session",
   },
 });

@@ -161,7 +161,7 @@ const en: typeof vi = {
     daily: "A reviewer gets one email a day. A later dossier is announced on the next working morning.",
     moveClock: "Move the clock ahead",
     actions: new Map([
-      ["review", "Open the reviews and other tasks"],
+      ["review", "Open the appraisals and other tasks"],
       ["ballot", "Open the ballot"],
       ["sign", "Read and sign the decision"],
       ["nominations", "Open the dossier"],

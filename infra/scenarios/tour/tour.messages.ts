@@ -142,10 +142,10 @@ const en: typeof vi = {
     },
     "province-review": {
       title: "Province",
-      act: "Reviews by email",
+      act: "Appraises by email",
       role: "Reviewer at the Cooperative Alliance of Gia Lai",
       task: "Read the dossier and approve it. Or return it, to see how the cooperative corrects it.",
-      subject: "A dossier awaits your review",
+      subject: "A dossier awaits your appraisal",
       summary: "HTX vận tải Diên Hồng has submitted its dossier. The link needs no account.",
       button: "Read and answer",
     },
@@ -159,7 +159,7 @@ const en: typeof vi = {
       button: "Open my ballot",
     },
     appraisal: {
-      title: "National desk",
+      title: "Appraisal desk",
       act: "Appraises",
       role: "Appraisal desk of the Vietnam Cooperative Alliance",
       task: "Check the cluster’s result and the cross-checked scores, and pass the dossier to the council.",

@@ -9,12 +9,12 @@ const lawOf2022 = "2024-01-01";
 
 const excellent = {
   vi: "Có thành tích xuất sắc trong phong trào thi đua.",
-  en: "Excellent results in an emulation movement.",
+  en: "Excellent results in an emulation campaign.",
 };
 
 const leading = {
   vi: "Có thành tích xuất sắc, tiêu biểu dẫn đầu phong trào thi đua.",
-  en: "Excellent results that lead an emulation movement.",
+  en: "Excellent results that lead an emulation campaign.",
 };
 
 const labour = {
@@ -31,7 +31,7 @@ const meritCertificate: Conditions = [
   {
     from: lawOf2022,
     vi: "Có thành tích xuất sắc trong phong trào thi đua, hoặc thành tích đột xuất. Mỗi thành tích chỉ được tặng một Bằng khen.",
-    en: "Excellent results in an emulation movement, or an exceptional achievement. One achievement earns only one certificate.",
+    en: "Excellent results in an emulation campaign, or an exceptional achievement. One achievement earns only one certificate.",
   },
 ];
 
@@ -123,7 +123,7 @@ const conditions: Readonly<Record<GrantedAwardCode, Conditions>> = {
   COMMENDATION: [
     {
       vi: "Có thành tích trong phong trào thi đua. Không cần giấy tờ.",
-      en: "Good results in an emulation movement. No documents are needed.",
+      en: "Good results in an emulation campaign. No documents are needed.",
     },
   ],
   MERIT_PROVINCE: withDifference({ vi: "Khen thưởng cấp tỉnh.", en: "A provincial award." }, [excellent]),

@@ -56,13 +56,13 @@ export const freezeFormMessages = defineMessages({
       freeze: {
         title: "Put the nomination on hold",
         lead: "For a complaint, an inspection or an investigation that has no conclusion yet.",
-        then: "It stays in its current stage with its holder, but cannot be approved, listed for a vote or included in a decision. An open session continues in secret and leaves this nomination to a later one. The nominator and the holder are notified by email.",
+        then: "It stays in its current stage with its holder, but cannot be approved, listed for a vote or included in a decision. An open session continues in secret and leaves this nomination to a later one. The nominating unit and the holder are notified by email.",
         act: "Put on hold",
       },
       lift: {
-        title: "End the hold",
+        title: "Lift the hold",
         lead: "For when the matter has been concluded or dropped.",
-        then: "Unless a violation was found, it resumes at its current stage. The holder gets the held working days back. The nominator and the holder are notified by email.",
+        then: "Unless a violation was found, it resumes at its current stage. The holder gets the held working days back. The nominating unit and the holder are notified by email.",
         act: "Record the outcome",
       },
     },
@@ -73,7 +73,7 @@ export const freezeFormMessages = defineMessages({
       lift: "For example: the inspectorate found nothing wrong, notice of 03/11/2022.",
     },
     secret:
-      "Only those who may put a dossier on hold can see the kind, the document and the note. Nominators, reviewers and voters see only that the nomination is on hold, and since when.",
+      "Only those who may put a dossier on hold can see the kind, the document and the note. The nominating unit, reviewers and voters see only that the nomination is on hold, and since when.",
     errors: {
       kind: "Choose what has to be cleared up",
       paper: "Enter the document, for example: Công văn số 21/BC-LM ngày 05/8/2022",

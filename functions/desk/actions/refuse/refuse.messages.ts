@@ -70,11 +70,12 @@ export const refuseMessages = defineMessages({
       notOpen: "This dossier has not been submitted, or has ended.",
       proposed: "A refusal has been proposed, and awaits its second person.",
       recused:
-        "You wrote this dossier, reviewed it for its province or are connected with it. Ask a colleague or an administrator.",
+        "You wrote this dossier, appraised it for its province or are connected with it. Ask a colleague or an administrator.",
       approved: "The chairman has approved its decision. Cancel that first, or revoke the award once it is issued.",
       moving: "The dossier is between two stages. Wait a minute and try again.",
       voting: "A vote lists this dossier, so it can only be put on hold. Come back when the vote has a result.",
-      early: "The dossier awaits a review, a correction, its cluster’s vote or its submission, which decides on it.",
+      early:
+        "The dossier awaits an appraisal, its resubmission, its cluster’s vote or its submission, which decides on it.",
       nobody: `Nothing was sent: the chairman and the council’s chair are missing, connected with the dossier, or not independent of you. Someone whose appointment you proposed or approved becomes independent after ${seatRules.coolingOffDays} days.`,
       nobodyInProvince:
         "Nothing was sent, and the dossier is not on hold: there is no second person who is independent of you. An administrator must appoint another reviewer of the province, or you can ask the unit to withdraw.",

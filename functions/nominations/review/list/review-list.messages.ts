@@ -55,20 +55,20 @@ export const reviewListMessages = defineMessages({
   en: {
     title: (name, count) => `${name}: ${count === 0 ? "nothing" : count} waiting for your answer`,
     part: (count) => `This page has ${count}.`,
-    recused: (count) => `Someone else must review ${count} more, because you have a conflict of interest.`,
-    separate: (count) => `${count} to review separately`,
+    recused: (count) => `Someone else must appraise ${count} more, because you are recused.`,
+    separate: (count) => `${count} to appraise separately`,
     reasons: {
       paper: "Entered from paper, to be compared",
       resubmitted: "Resubmitted",
       scored: "Has a score sheet",
       ranked: "To be ranked",
     },
-    together: (count) => `${count} to review together`,
+    together: (count) => `${count} to appraise together`,
     columns: {
       nominee: "Nominee",
       merit: "Achievements",
       earlier: "Earlier awards (declared)",
-      hold: "Review separately",
+      hold: "Appraise separately",
     },
     people: (count) => withCount(count, "person", "people"),
     singles: (count) => `${count} submitted singly`,
@@ -78,7 +78,7 @@ export const reviewListMessages = defineMessages({
     choice: "I have read these and approve all but those held back",
     score: "Score for all, from 0 to 100",
     scoreHint: "These awards are not ranked, so they need no score. To score one separately, tick “Hold back”.",
-    then: "They move to their next stage at once. This cannot be undone. To return or reject a dossier, hold it back and open it.",
+    then: "They move to their next stage at once. This cannot be undone. To return a dossier or refuse its award, hold it back and open it.",
     act: "Approve and continue",
     nextTable: "Go to the next province",
     nobody: "Every dossier is held back. Untick “Hold back” for at least one",
@@ -90,7 +90,7 @@ export const reviewListMessages = defineMessages({
     standing: (count) => `Already answered, so this answer and its score were not recorded: ${count}`,
     answeredBy: (name, nominees) => `The answer of ${name} stands: ${nominees}.`,
     refusedNext:
-      "They have changed, have another answer or need a separate review. Those that still wait for you remain on the list.",
+      "They have changed, have another answer or need a separate appraisal. Those that still wait for you remain on the list.",
     queue: {
       title: "Dossiers by province, earliest due date first",
       place: "From",

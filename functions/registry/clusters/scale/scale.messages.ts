@@ -87,7 +87,7 @@ export const scaleMessages = defineMessages({
   },
   en: {
     title: (year) => `Scale of ${year}`,
-    lead: "Units score themselves, another alliance in the cluster checks the scores, and the appraiser awards the points. All three use this scale.",
+    lead: "Units score themselves, another alliance in the cluster checks the scores, and the reviewer awards the points. All three use this scale.",
     none: "The cluster has no scale for this year. Until it has one, units submit their own score sheets.",
     bloc: {
       lead: "Units score themselves, another unit of the bloc checks the scores, and the provincial alliance awards the points. All three use this scale.",

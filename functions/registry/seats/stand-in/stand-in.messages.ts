@@ -60,7 +60,7 @@ export const standInMessages = defineMessages({
       held: "This person already holds the role on those dates",
       nobody: "No second person is available to approve this. Ask an administrator",
       named: "This address is registered under another name",
-      judges: "This person reviews or votes, and so cannot stand in at a unit",
+      judges: "This person appraises or votes, and so cannot stand in at a unit",
       votes: "This person already votes for another organisation",
     },
   },

@@ -47,9 +47,9 @@ export const authorityMessages = defineMessages({
     operator:
       "The server’s operator can load a registry file and thereby set the holder of any role; every load is recorded in the log.",
     reviews:
-      "Reviews: no one reviews a nomination from their own unit, one that they wrote, or one that they judged at an earlier stage. Another holder of the role is asked; if there is none, the desk assigns it to someone else.",
+      "Appraisals: no one appraises a nomination from their own unit, one that they wrote, or one that they judged at an earlier stage. Another holder of the role is asked; if there is none, the desk assigns it to someone else.",
     signatures:
-      "Decisions: only the chairman’s seat signs. If the list includes the signer or one of the signer’s units, someone else must sign.",
+      "Decisions: only the chairman’s role signs. If the list includes the signer or one of the signer’s units, someone else must sign.",
     passkeys:
       "Anyone who has added a passkey needs it to sign decisions and to approve a new holder of a decision-making role. A lost passkey is removed with another of the same person’s passkeys, or when a second person agrees.",
     log: "See the log of roles",

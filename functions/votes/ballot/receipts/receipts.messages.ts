@@ -76,7 +76,7 @@ export const receiptMessages = defineMessages({
     unknown:
       "The receipt may be mistyped or belong to another session. What you entered is shown below. Nothing has changed.",
     contact: {
-      national: "the Organisation and Personnel Board of the Vietnam Cooperative Alliance",
+      national: "the appraisal desk of the Vietnam Cooperative Alliance",
       bloc: "the provincial alliance",
     },
     unknownNext: (contact) => `Please compare it with the email. If it is correct, contact ${contact}.`,

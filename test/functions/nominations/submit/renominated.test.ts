@@ -76,7 +76,7 @@ it("needs its own answer, and cites the earlier dossier without its reason", asy
   const concern = (await nominate(2))!;
   expect(needsOwnAnswer(concern)).toBe(true);
   expect(formatConcernDetails(concern, "en")).toEqual([
-    "An earlier dossier for this nominee was rejected or not chosen.",
+    "An earlier dossier for this nominee was refused or not chosen.",
     `The other dossier is ${(await deps.nomination(1)).reference}.`,
   ]);
 });

@@ -66,7 +66,7 @@ const en: typeof vi = {
   },
   decision: (number) => `Decision ${number}`,
   draft: "Draft decision",
-  revision: "Cooperative’s revision",
+  revision: "Resubmission by the unit",
   chair: "Chair of the session",
   round: (round) => `Voters, round ${round}`,
   graph: "State machine",
