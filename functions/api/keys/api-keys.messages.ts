@@ -1,4 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import { withCount } from "#schemas/values/plural.ts";
 
 export const apiKeyMessages = defineMessages({
   vi: {
@@ -43,7 +44,7 @@ export const apiKeyMessages = defineMessages({
     name: "Name of the key",
     nameHint: "Name the program that will use it, for example: Accounting software",
     days: "Valid for",
-    dayCount: (days) => `${days} days`,
+    dayCount: (days) => withCount(Number(days), "day"),
     maySubmit: "Let it prepare and submit my unit’s dossiers",
     make: "Make the key",
     tooMany: (max) => `You already have ${max} keys. Revoke one, then try again.`,
