@@ -23,19 +23,23 @@ export async function answerJoinRequestByLink(
 ): Promise<Reply> {
   const link = await deps.links.find(request.token);
   if (link?.purpose !== "unit") throw new NotFound("Join request link was not found");
+
   const { registry } = deps;
   const [unit, person] = await Promise.all([
     registry.findOrganisation(link.subjectId),
     registry.findPerson(link.personId),
   ]);
+
   // Every recipient can see the outcome of an answered request, even after the link expires.
   if (!unit?.joining?.answer) {
     const resolved = await resolveLink(deps, request.token, "unit");
+    if (resolved.outcome === "dead") return showDeadLink(deps, request.pageContext, resolved.why);
+
     // A request that was edited after the link was sent may now belong to another province.
-    const deadLinkReason =
-      resolved.outcome === "dead" ? resolved.why : link.occasion === unit?.joining?.version ? undefined : "new-version";
-    if (deadLinkReason !== undefined) return showDeadLink(deps, request.pageContext, deadLinkReason);
+    const wasEdited = link.occasion !== unit?.joining?.version;
+    if (wasEdited) return showDeadLink(deps, request.pageContext, "new-version");
   }
+
   return answerJoinRequest(deps, request, unit, person && { person, seat: link });
 }
 

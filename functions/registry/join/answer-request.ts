@@ -11,8 +11,17 @@ import { listDuplicateUnits } from "../organisations/duplicate-units.ts";
 import { isEditableOrganisation } from "../organisations/organisation.rules.ts";
 import { admitMessages } from "./admit.messages.ts";
 import { JoinRequestPage, JoinRequestOutcomePage, type JoinRequestView } from "./admit.page.tsx";
-import { applyUnitCorrections, confirmJoinForm, refuseJoinForm } from "./admit.rules.ts";
+import { applyUnitCorrections, confirmJoinForm, refuseJoinForm, type UnitDetails } from "./admit.rules.ts";
 import { type AnswerJoinRequestDeps, confirmRequest, type Manager, refuseRequest } from "./record-answer.ts";
+
+type AnswerRequest = Pick<PageRequest, "pageContext" | "method" | "form">;
+type PostedForms = ReturnType<typeof parseForms>;
+type ConfirmedDetails = NonNullable<NonNullable<PostedForms["confirmation"]>["values"]>;
+type DuplicateMatch = Awaited<ReturnType<typeof findDuplicate>>;
+type PageProps = Parameters<typeof JoinRequestPage>[0];
+
+/** Why a valid confirmation cannot be recorded yet. */
+type ConfirmationProblem = "duplicate-is-alliance" | "changed" | "identity-unanswered";
 
 /**
  * Shows a cooperative's join request and records the first answer from a manager of its province. If the cooperative is
@@ -20,80 +29,133 @@ import { type AnswerJoinRequestDeps, confirmRequest, type Manager, refuseRequest
  */
 export async function answerJoinRequest(
   deps: AnswerJoinRequestDeps,
-  { pageContext, method, form }: Pick<PageRequest, "pageContext" | "method" | "form">,
+  request: AnswerRequest,
   unit: Organisation | undefined,
   manager: Manager | undefined,
 ): Promise<Reply> {
   const applicant = unit?.joining && (await deps.registry.findPerson(unit.joining.personId));
   if (!unit?.joining || !applicant) throw new NotFound("Join request or its applicant was not found");
   const view: JoinRequestView = { unit, joining: unit.joining, applicant };
-  const redirect = seeOther(pageContext.path);
-  if (unit.joining.answer || !manager || !areIndependent(applicant, manager.person, unit.joining.at)) {
-    return method === "POST" ? redirect : htmlReply(pageContext, JoinRequestOutcomePage, view);
+
+  const canAnswer = !unit.joining.answer && manager && areIndependent(applicant, manager.person, unit.joining.at);
+  if (canAnswer) return serveOpenRequest(deps, request, view, manager);
+
+  const { pageContext, method } = request;
+  return method === "POST" ? seeOther(pageContext.path) : htmlReply(pageContext, JoinRequestOutcomePage, view);
+}
+
+async function serveOpenRequest(
+  deps: AnswerJoinRequestDeps,
+  request: AnswerRequest,
+  view: JoinRequestView,
+  manager: Manager,
+): Promise<Reply> {
+  const { pageContext, form } = request;
+  const { unit } = view;
+  const forms = parseForms(request, unit);
+  const posted = forms.confirmation ?? forms.refusal;
+  const details = forms.confirmation?.values;
+  const refusal = forms.refusal?.values;
+
+  const match = await findDuplicate(deps, applyUnitCorrections(unit, details ?? pickDetails(unit)));
+  const pageProps = buildPageProps(request, view, forms, match);
+  if (!posted?.values) return htmlReply(pageContext, JoinRequestPage, pageProps, posted?.status ?? 200);
+
+  const hasChanged = await hasChangedSinceShown(deps, view, match, form.get("seen") ?? "");
+  const problem = details && findConfirmationProblem(details, match, hasChanged);
+  if (problem) return showProblem(request, pageProps, problem);
+
+  // If another manager answered concurrently, the redirect shows the recorded answer.
+  if (refusal) await tryWrite(refuseRequest(deps, view, refusal.reason, manager));
+  if (details) {
+    const duplicate = isDeclaredDistinct(details, match) ? undefined : match.duplicate;
+    await tryWrite(confirmRequest(deps, view, details, { manager, duplicate, officers: match.officers }));
   }
-  const { language } = pageContext;
+  return seeOther(pageContext.path);
+}
+
+/** Parses whichever of the page's two forms was posted. */
+function parseForms({ pageContext: { language }, method, form }: AnswerRequest, unit: Organisation) {
   const verdict = form.getAll("answer").join();
   if (!["", "confirmed", "refused"].includes(verdict))
     throw new InvalidInput("Field `answer` must be `confirmed` or `refused`");
-  const stored = {
-    name: unit.name,
-    registrationNumber: unit.registrationNumber,
-    place: unit.place,
-  };
-  const isConfirming = method === "POST" && verdict !== "refused";
+  if (verdict === "refused") return { refusal: refuseJoinForm(language).parse(form) };
+  if (method !== "POST") return {};
+
   // The refusal form, submitted without its button, has none of the unit's details.
-  const posted = verdict === "" && !form.has("name") ? toFormInput(stored) : form;
-  const confirmation = isConfirming ? confirmJoinForm(language).parse(posted, stored) : undefined;
-  const refusal = verdict === "refused" ? refuseJoinForm(language).parse(form) : undefined;
-  const details = confirmation?.values;
-  const { duplicate, matchedBy, officers } = await findDuplicate(deps, applyUnitCorrections(unit, details ?? stored));
-  const { version } = unit.joining;
-  const seenState = `${version} ${duplicate?.id ?? ""}`;
-  const pageProps = {
+  const lacksDetails = verdict === "" && !form.has("name");
+  const stored = pickDetails(unit);
+  return { confirmation: confirmJoinForm(language).parse(lacksDetails ? toFormInput(stored) : form, stored) };
+}
+
+function pickDetails({ name, registrationNumber, place }: UnitDetails) {
+  return { name, registrationNumber, place };
+}
+
+function buildPageProps(
+  { pageContext: { language }, form }: AnswerRequest,
+  view: JoinRequestView,
+  { confirmation, refusal }: PostedForms,
+  { duplicate, matchedBy, officers }: DuplicateMatch,
+): PageProps {
+  return {
     ...view,
-    seenState,
-    form: confirmation ?? confirmJoinForm(language).edit(stored),
+    seenState: formatSeenState(view, duplicate),
+    form: confirmation ?? confirmJoinForm(language).edit(pickDetails(view.unit)),
     refusalForm: refusal ?? refuseJoinForm(language).blank({ reason: form.get("reason") ?? "" }),
     duplicate,
     matchedBy,
     officers: officers.map(({ name }) => name),
   };
-  if (!details && !refusal?.values)
-    return htmlReply(pageContext, JoinRequestPage, pageProps, (confirmation ?? refusal)?.status ?? 200);
-  if (details && duplicate && !isEditableOrganisation(duplicate)) {
-    const refused = withErrors(pageProps.form, { name: admitMessages[language].errors.alliance });
-    return htmlReply(pageContext, JoinRequestPage, { ...pageProps, form: refused }, 422);
-  }
-  // The page invites the manager to change the name, after which the duplicate it showed no longer matches. That is not
-  // a conflict.
-  const shownDuplicate = duplicate ?? (await findDuplicate(deps, unit)).duplicate;
-  const acceptedStates = [seenState, `${version} ${shownDuplicate?.id ?? ""}`];
-  if (details && !acceptedStates.includes(form.get("seen") ?? "")) {
-    const unticked = withoutConsent(pageProps.form);
-    return htmlReply(pageContext, JoinRequestPage, { ...pageProps, form: unticked, changed: true }, 409);
-  }
+}
+
+function formatSeenState({ joining }: JoinRequestView, duplicate: Organisation | undefined): string {
+  return `${joining.version} ${duplicate?.id ?? ""}`;
+}
+
+/**
+ * The page invites the manager to change the name, after which the duplicate it showed no longer matches. That does not
+ * count as a change.
+ */
+async function hasChangedSinceShown(
+  deps: AnswerJoinRequestDeps,
+  view: JoinRequestView,
+  { duplicate }: DuplicateMatch,
+  seenState: string,
+): Promise<boolean> {
+  const shownDuplicate = duplicate ?? (await findDuplicate(deps, view.unit)).duplicate;
+  return seenState !== formatSeenState(view, duplicate) && seenState !== formatSeenState(view, shownDuplicate);
+}
+
+function findConfirmationProblem(
+  details: ConfirmedDetails,
+  { duplicate, matchedBy }: DuplicateMatch,
+  hasChanged: boolean,
+): ConfirmationProblem | undefined {
+  if (duplicate && !isEditableOrganisation(duplicate)) return "duplicate-is-alliance";
+  if (hasChanged) return "changed";
+
   const isElsewhere =
-    details?.place !== undefined &&
+    details.place !== undefined &&
     duplicate?.place !== undefined &&
     !isSameFact("place", details.place, duplicate.place);
-  const isDoubtful = matchedBy === "letters" || (matchedBy === "name" && isElsewhere);
-  if (details && isDoubtful && details.identity === undefined) {
-    const { identity } = admitMessages[language].errors;
-    const asked = withErrors(pageProps.form, { identity });
-    return htmlReply(pageContext, JoinRequestPage, { ...pageProps, form: asked }, 422);
-  }
-  const isDistinct = matchedBy !== "number" && details?.identity === "distinct";
-  // If another manager answered concurrently, the redirect shows the recorded answer.
-  if (refusal?.values) await tryWrite(refuseRequest(deps, view, refusal.values.reason, manager));
-  if (details)
-    await tryWrite(
-      confirmRequest(deps, view, details, {
-        manager,
-        duplicate: isDistinct ? undefined : duplicate,
-        officers,
-      }),
-    );
-  return redirect;
+  const isDoubtfulMatch = matchedBy === "letters" || (matchedBy === "name" && isElsewhere);
+  return isDoubtfulMatch && details.identity === undefined ? "identity-unanswered" : undefined;
+}
+
+function showProblem({ pageContext }: AnswerRequest, pageProps: PageProps, problem: ConfirmationProblem): Promise<Reply> {
+  const { form } = pageProps;
+  if (problem === "changed")
+    return htmlReply(pageContext, JoinRequestPage, { ...pageProps, form: withoutConsent(form), changed: true }, 409);
+
+  const { errors } = admitMessages[pageContext.language];
+  const fieldErrors = problem === "duplicate-is-alliance" ? { name: errors.alliance } : { identity: errors.identity };
+  return htmlReply(pageContext, JoinRequestPage, { ...pageProps, form: withErrors(form, fieldErrors) }, 422);
+}
+
+/** The manager can overrule a match by name, but not one by registration number. */
+function isDeclaredDistinct({ identity }: ConfirmedDetails, { matchedBy }: DuplicateMatch): boolean {
+  return matchedBy !== "number" && identity === "distinct";
 }
 
 /** Finds the existing unit that a request most likely duplicates, and that unit's officers. */
