@@ -1,14 +1,12 @@
-import { stripGroupNumber } from "#functions/platform/pure/tables/groups.ts";
 import type { ImportLine, RegistryImportCounts } from "#schemas/registry/registry-sheet.ts";
 import type { Organisation, Person } from "#schemas/registry/registry.ts";
 import { unitFacts } from "#schemas/rules/registry/replaced-facts.rules.ts";
 import { holdsOnlyName } from "#schemas/values/person-name.ts";
-import { isPrintable } from "#schemas/values/printable.ts";
-import { isRegistrationNumber, matchUnits } from "../organisations/duplicate-unit.rules.ts";
+import { matchUnits } from "../organisations/duplicate-unit.rules.ts";
 import { isEditableOrganisation } from "../organisations/organisation.rules.ts";
+import { validateCells } from "./check-cells.rules.ts";
 import { type IdentityQuestion, identifyUnit, type RowIdentity } from "./identify-unit.rules.ts";
 import { mergeRow } from "./merge-row.rules.ts";
-import { hasOnlyName, readKindFromName } from "./office-list.rules.ts";
 import {
   parseMonthFirst,
   parseSheetDate,
@@ -25,7 +23,6 @@ import {
   similarNameKey,
 } from "./sheet-lookups.rules.ts";
 import { type NewOfficer, validateOfficers } from "./sheet-officers.rules.ts";
-import { namesAllianceRole } from "./staff/staff-roles.rules.ts";
 
 export type RowChange = {
   readonly row: SheetRow;
@@ -47,10 +44,12 @@ export function validateSheet(rows: readonly SheetRow[], snapshot: RegistrySnaps
   const context = buildSheetContext(rows, snapshot);
   const questions = new Map<string, IdentityQuestion>();
   const lines: ImportLine[] = [];
+
   // One date such as 12/31/2026 makes 01/02/2027 in the same sheet ambiguous.
   const hasMonthFirst = rows.some(
     ({ until }) => until !== "" && !parseSheetDate(until) && parseMonthFirst(until) !== undefined,
   );
+
   const changes = rows.flatMap((row) => {
     const rowErrors: InvalidSheetCell[] = [];
     const { change, question, rowLines } = validateRow(row, context, (column, problem) => {
@@ -58,11 +57,13 @@ export function validateSheet(rows: readonly SheetRow[], snapshot: RegistrySnaps
     });
     if (hasMonthFirst && parseSheetDate(row.until) && parseMonthFirst(row.until))
       rowErrors.push({ cell: row.at("until"), found: row.until, problem: "until-order" });
+
     invalidCells.push(...rowErrors.toSorted((a, b) => a.cell.length - b.cell.length || (a.cell < b.cell ? -1 : 1)));
     if (question) questions.set(question.field, question);
     lines.push(...rowLines);
     return change && rowErrors.length === 0 ? [change] : [];
   });
+
   return { wrong: invalidCells, changes, lines, questions: [...questions.values()] };
 }
 
@@ -76,42 +77,6 @@ export function countSheetChanges(changes: readonly RowChange[]): RegistryImport
     unchanged: count("unchanged"),
     officers: changes.reduce((sum, { officers }) => sum + officers.length, 0),
   };
-}
-
-/** Checks each cell by itself. Invalid ones get placeholders, so that the rest is still validated. */
-function validateCells(row: SheetRow, context: SheetContext, report: ReportError) {
-  const { byId, known } = context;
-  const before = byId.get(row.id)?.organisation;
-  if (row.id !== "" && !(before && isEditableOrganisation(before))) report("id", "id");
-
-  const usualKind = context.hasFullRows && hasOnlyName(row) ? undefined : "cooperative";
-  const readGroupKind = () => context.parseKind(stripGroupNumber(row.groups.at(-1)?.text ?? ""));
-  const kind =
-    row.kind === ""
-      ? (readKindFromName(row.name) ?? (usualKind && (readGroupKind() ?? usualKind)))
-      : context.parseKind(row.kind);
-  const province = row.province === "" ? known.homeProvince : context.parseProvince(row.province);
-  if (before && row.kind !== "" && kind !== before.kind) report("kind", "kind-fixed");
-  if (before && row.province !== "" && province !== before.province) report("province", "province-fixed");
-  if (row.id === "" && !kind && row.kind !== "") report("kind", "kind");
-  else if (row.id === "" && row.name !== "") {
-    // A registered name is a unit, whatever its row looks like.
-    const isNew = (): boolean => !context.byName.has(nameKey(province ?? "", row.name));
-    if (row.isUnnumbered && isNew()) report("name", "unnumbered");
-    else if (!kind || (context.doubtfulRows.has(row) && isNew())) report("name", "name-only");
-  }
-  if (row.id === "" && !province) report("province", "province");
-  const name = row.name === "" ? (before?.name ?? "") : row.name;
-  if (name.length < 3 || name.length > 200) report("name", "name");
-  if (row.number !== "" && !isRegistrationNumber(row.number)) report("number", "number");
-  if (row.role !== "" && namesAllianceRole(row.role)) report("role", "role-staff");
-  if (row.place.length > 200) report("place", "place");
-  if (row.representative.length > 120) report("representative", "representative");
-  if (row.phone.length > 60) report("phone", "phone");
-  for (const column of ["name", "representative", "place", "officers"] as const)
-    if (!isPrintable(row[column])) report(column, "unprintable");
-  if (row.until !== "" && parseSheetDate(row.until) === undefined) report("until", "until");
-  return { name, kind: kind ?? "cooperative", province: province ?? row.province };
 }
 
 type RowResult = {
@@ -128,37 +93,25 @@ function validateRow(row: SheetRow, context: SheetContext, report: ReportError):
     row.id === "" ? identifyUnit(row, facts.province, context) : { unit: context.byId.get(row.id) };
   const stored = unit?.organisation;
   const nameLine = { cell: row.at("name"), subject: facts.name };
-  // A merger is entered before the unit's last day has passed.
+
+  // A merged unit counts as ended, even if its last day has not passed yet.
   if (unit?.hasEnded === true || stored?.mergedInto !== undefined)
     return { question, rowLines: [{ ...nameLine, kind: "ended-unit" }] };
 
-  const { organisation, lines } = mergeRow(
-    row,
-    stored ?? {
-      ...facts,
-      id: known.nextUnitId(),
-      from: known.today,
-      predecessors: [],
-      sample: false,
-    },
-    known,
-  );
-  const isNewRepresentative = organisation.representative !== stored?.representative;
-  if (isNewRepresentative && row.representative.length <= 120 && !holdsOnlyName(row.representativeCell))
-    report("representative", "not-a-name");
-  if (organisation.until !== undefined && organisation.until < organisation.from) report("until", "until-early");
+  const base = stored ?? { ...facts, id: known.nextUnitId(), from: known.today, predecessors: [], sample: false };
+  const { organisation, lines } = mergeRow(row, base, known);
+  validateMergedUnit(row, organisation, stored, report);
+
   let resembles: string | undefined;
   if (isAmbiguous === true) report("name", "name-taken");
-  else if (stored && idsSeen.has(stored.id)) {
-    const column = (["id", "number"] as const).find((one) => row[one] !== "") ?? "name";
-    report(column, `${column}-twice`);
-  } else resembles = checkDuplicates(organisation, { stored, question, context, report });
+  else if (stored && idsSeen.has(stored.id)) reportRepeatedUnit(row, report);
+  else resembles = checkDuplicates(organisation, { stored, question, context, report });
   if (stored) idsSeen.add(stored.id);
 
   const { people, officers, lines: officerLines } = validateOfficers(row, { organisation, unit, context, report });
-  const effect = stored ? classifyChange(stored, organisation, officers.length > 0) : "added";
-  const isAlliance = stored ? !isEditableOrganisation(stored) : /^li[êe]n minh (?:htx|h[ợo]p t)/iu.test(row.name);
-  if (isAlliance && row.id === "" && effect !== "unchanged") report("name", "name-alliance");
+  const effect = classifyChange(stored, organisation, officers.length > 0);
+  if (namesAlliance(row, stored) && effect !== "unchanged") report("name", "name-alliance");
+
   const until = { cell: row.at("until"), found: row.until };
   return {
     change: { row, organisation, effect, people, officers, until },
@@ -171,6 +124,31 @@ function validateRow(row: SheetRow, context: SheetContext, report: ReportError):
   };
 }
 
+/** Checks what depends on both the row and the stored unit. */
+function validateMergedUnit(
+  row: SheetRow,
+  merged: Organisation,
+  stored: Organisation | undefined,
+  report: ReportError,
+): void {
+  const isNewRepresentative = merged.representative !== stored?.representative;
+  if (isNewRepresentative && row.representative.length <= 120 && !holdsOnlyName(row.representativeCell))
+    report("representative", "not-a-name");
+  if (merged.until !== undefined && merged.until < merged.from) report("until", "until-early");
+}
+
+/** Reports the cell by which the row found a unit that an earlier row already describes. */
+function reportRepeatedUnit(row: SheetRow, report: ReportError): void {
+  const column = (["id", "number"] as const).find((one) => row[one] !== "") ?? "name";
+  report(column, `${column}-twice`);
+}
+
+/** Returns whether a row without an id describes an alliance, which this list cannot add or change. */
+function namesAlliance(row: SheetRow, stored: Organisation | undefined): boolean {
+  if (row.id !== "") return false;
+  return stored ? !isEditableOrganisation(stored) : /^li[êe]n minh (?:htx|h[ợo]p t)/iu.test(row.name);
+}
+
 /** A new unit has one line with all its details, instead of a correction of each. */
 function describeNewUnit(nameLine: Pick<ImportLine, "cell" | "subject">, lines: readonly ImportLine[]): ImportLine[] {
   const details = lines.flatMap(({ kind, fact, after = "" }) => (kind === "corrected" && fact ? { fact, after } : []));
@@ -178,7 +156,12 @@ function describeNewUnit(nameLine: Pick<ImportLine, "cell" | "subject">, lines: 
   return details.length === 0 ? skipped : [...skipped, { ...nameLine, kind: "added", details }];
 }
 
-function classifyChange(before: Organisation, now: Organisation, hasOfficers: boolean) {
+function classifyChange(
+  before: Organisation | undefined,
+  now: Organisation,
+  hasOfficers: boolean,
+): RowChange["effect"] {
+  if (!before) return "added";
   if (before.until !== now.until) return "ended";
   return hasOfficers || unitFacts.some((fact) => before[fact] !== now[fact]) ? "corrected" : "unchanged";
 }
@@ -201,6 +184,7 @@ function checkDuplicates(
   const { bySimilarName, byNumber, listRowsAbove, numbersSeen, idsInSheet } = context;
   const { name, province, registrationNumber } = candidate;
   const number = registrationNumber === undefined ? "" : numberKey(province, registrationNumber);
+
   // Registered namesakes were told apart when they were added, and a question tells a new one apart.
   const isRegistered = stored?.name === name;
   const rivals = listRowsAbove(nameKey(province, name), { name, registrationNumber, isRegistered });
@@ -208,6 +192,7 @@ function checkDuplicates(
     isRegistered ? !row.isRegistered && idsInSheet.has(candidate.id) : !(question && row.isRegistered);
   const isNameTwice = rivals.some((row) => isRival(row) && matchUnits(row, candidate) === "name");
   const isNumberTwice = numbersSeen.has(number);
+
   if (isNameTwice) report("name", "name-twice");
   if (isNumberTwice) report("number", "number-twice");
   if (number !== "") numbersSeen.add(number);
@@ -219,6 +204,7 @@ function checkDuplicates(
   const isNewNumber = stored?.registrationNumber !== registrationNumber;
   if (isNewNumber && numbered && !numbered.hasEnded && isOther(numbered.organisation)) report("number", "number-taken");
   if (isRegistered || question) return undefined;
+
   const similar = (bySimilarName.get(similarNameKey(province, name)) ?? []).filter(
     (unit) => isOther(unit) && (number === "" || unit.registrationNumber === undefined),
   );

@@ -17,6 +17,7 @@ export function placeAwards(
 ): Placement {
   const known = new Map(stored.map((past) => [past, listNameKeys(past, names)]));
   const { placed, skipped }: Placement = { placed: [], skipped: [] };
+
   const selectOwn = (row: PastAward) => {
     const keys = listNameKeys(row, names);
     const near = [...known].flatMap(([past, others]) => (others.some((key) => keys.includes(key)) ? [past] : []));
@@ -28,8 +29,14 @@ export function placeAwards(
   };
   const findCopy = (row: PastAward) =>
     [...known.keys()].find((past) => hasSameKeyName(past, row) && past.citation === row.citation);
-  // A new paper must not take the place of one that the file lists further down.
-  const ranked = rows.map((row) => ({ row, rank: findCopy(row) ? 0 : findSameAward(row, selectOwn(row)) ? 1 : 2 }));
+
+  // Copies come first and new awards last, so that a new award cannot take the place of one listed further down.
+  const rankRow = (row: PastAward): number => {
+    if (findCopy(row)) return 0;
+    return findSameAward(row, selectOwn(row)) ? 1 : 2;
+  };
+  const ranked = rows.map((row) => ({ row, rank: rankRow(row) }));
+
   for (const { row } of ranked.toSorted((a, b) => a.rank - b.rank)) {
     const own = selectOwn(row);
     const isCorrectable = (past: PastAward) =>
@@ -43,6 +50,7 @@ export function placeAwards(
       skipped.push(row);
       continue;
     }
+
     const isRepeat = before ? before.isRepeat : own.some((past) => hasSameKeyName(past, row));
     const after: PastAward = { ...(before ? keepKey(row, before) : row), ...(isRepeat && { isRepeat }) };
     if (before) known.delete(before);

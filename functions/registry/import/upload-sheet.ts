@@ -7,6 +7,7 @@ import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import { seeOther, htmlReply, xlsxReply, type Reply } from "#functions/platform/reply.ts";
 import { openUploadedTable, readRecords } from "#functions/serving/http/uploaded-table.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
+import type { Organisation } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { toLocalDate, formatShortDate } from "#schemas/values/dates.ts";
 import { loadManagedProvinces } from "../organisations/managed-provinces.ts";
@@ -37,59 +38,107 @@ const dependencies = [
 
 type UploadSheetDeps = DepsFrom<typeof dependencies>;
 
+type OpenedTable = Awaited<ReturnType<typeof openUploadedTable>>;
+
+/** What the upload is for: the year of its blocs, and the provinces that its rows may belong to. */
+type UploadScope = {
+  readonly isAdministrator: boolean;
+  readonly provinces: readonly string[];
+  readonly homeProvince: string | undefined;
+  readonly years: readonly number[];
+  readonly year: number;
+};
+
+/** The id of the staged import, or why the file was refused. */
+type UploadResult = { readonly id: string } | UploadProblems;
+
 /** Exports the list of cooperatives as a spreadsheet, and stages an uploaded list of units or staff. */
-export async function uploadSheet(
-  deps: UploadSheetDeps,
-  { pageContext, viewer, method, path, query, form, readUpload }: SignedInRequest,
-): Promise<Reply> {
+export async function uploadSheet(deps: UploadSheetDeps, request: SignedInRequest): Promise<Reply> {
+  const { pageContext, viewer, method, path, query, readUpload } = request;
   const provinces = await loadManagedProvinces(deps, viewer);
-  const thisYear = Number(toLocalDate(deps.clock.now()).slice(0, 4));
+  const { years, year } = chooseYear(deps, request);
+
+  const isDownload = path.split("?")[0]?.endsWith(".xlsx");
+  if (isDownload && query.has("staff")) return downloadStaffTemplate(deps, year, pageContext.ownAlliance?.province);
+  if (isDownload) return downloadSheet(deps, provinces, query, year);
+
+  const alliances = await deps.registry.listAlliances();
+  const homeProvince = chooseHomeProvince(request, provinces, alliances);
+  const isAdministrator = findViewerSeat(viewer, ["administrator"]) !== undefined;
+  const scope = { isAdministrator, provinces, homeProvince, years, year };
+  if (method === "GET") return htmlReply(pageContext, UploadSheetPage, scope);
+
+  const opened = await openUploadedTable(deps, readUpload, [cooperativesTable, staffTable]);
+  const result =
+    opened.outcome === "read" && isStaffTable(opened)
+      ? await uploadStaff(deps, request, opened, scope)
+      : await uploadUnits(deps, request, opened, { ...scope, alliances });
+  if ("id" in result) return seeOther(routes.registryUploadPreview(result.id));
+  return htmlReply(pageContext, UploadSheetPage, { ...scope, ...result }, 422);
+}
+
+function chooseYear({ clock }: UploadSheetDeps, { form, query }: SignedInRequest): Pick<UploadScope, "year" | "years"> {
+  const thisYear = Number(toLocalDate(clock.now()).slice(0, 4));
   const years = [thisYear - 1, thisYear, thisYear + 1];
+
   const typedYear = form.get("year") ?? query.get("year");
   const year = typedYear === null ? thisYear : years.find((one) => String(one) === typedYear);
   if (year === undefined) throw new InvalidInput(`The year of the blocs must be one of ${years.join(", ")}`);
-  if (path.split("?")[0]?.endsWith(".xlsx"))
-    return query.has("staff")
-      ? downloadStaffTemplate(deps, year, pageContext.ownAlliance?.province)
-      : downloadSheet(deps, provinces, query, year);
-  const choose = (name: string | null | undefined) => provinces.find((one) => one === name);
-  const alliances = await deps.registry.listAlliances();
-  const homeProvince =
-    choose(form.get("for") ?? query.get("province")) ??
-    findHomeProvince(viewer, provinces, alliances) ??
-    choose(pageContext.ownAlliance?.province);
-  const isAdministrator = findViewerSeat(viewer, ["administrator"]) !== undefined;
-  const pageProps = { isAdministrator, provinces, homeProvince, years, year };
-  if (method === "GET") return htmlReply(pageContext, UploadSheetPage, pageProps);
+  return { years, year };
+}
 
-  const refuse = (problems: UploadProblems) =>
-    htmlReply(pageContext, UploadSheetPage, { ...pageProps, ...problems }, 422);
-  const opened = await openUploadedTable(deps, readUpload, [cooperativesTable, staffTable]);
-  if (opened.outcome === "read" && isStaffTable(opened)) {
-    const staff = readRecords(opened, staffTable);
-    if (!isAdministrator) return refuse({ isStaff: true });
-    if (staff.outcome !== "read") return refuse({ isStaff: true, refusal: staff, notes: staff.notes });
-    const { language } = pageContext;
-    const staged = await stageStaff(deps, { ...staff, year, sender: viewer.person, language });
-    return "id" in staged
-      ? seeOther(routes.registryUploadPreview(staged.id))
-      : refuse({ invalidCells: staged.wrong, notes: staff.notes });
-  }
+/** Returns the province of the rows that name none. */
+function chooseHomeProvince(
+  { pageContext, viewer, form, query }: SignedInRequest,
+  provinces: readonly string[],
+  alliances: readonly Organisation[],
+): string | undefined {
+  const ifManaged = (name: string | null | undefined) => provinces.find((one) => one === name);
+  return (
+    ifManaged(form.get("for") ?? query.get("province")) ??
+    findHomeProvince(viewer, provinces, alliances) ??
+    ifManaged(pageContext.ownAlliance?.province)
+  );
+}
+
+async function uploadStaff(
+  deps: UploadSheetDeps,
+  { pageContext: { language }, viewer }: SignedInRequest,
+  opened: OpenedTable,
+  { isAdministrator, year }: UploadScope,
+): Promise<UploadResult> {
+  const staff = readRecords(opened, staffTable);
+  if (!isAdministrator) return { isStaff: true };
+  if (staff.outcome !== "read") return { isStaff: true, refusal: staff, notes: staff.notes };
+
+  const staged = await stageStaff(deps, { ...staff, year, sender: viewer.person, language });
+  return "id" in staged ? staged : { invalidCells: staged.wrong, notes: staff.notes };
+}
+
+async function uploadUnits(
+  deps: UploadSheetDeps,
+  { pageContext, viewer, form }: SignedInRequest,
+  opened: OpenedTable,
+  { alliances, homeProvince, provinces, year }: UploadScope & { readonly alliances: readonly Organisation[] },
+): Promise<UploadResult> {
   const table = readRecords(opened, cooperativesTable);
   const { notes } = table;
-  if (table.outcome !== "read") return refuse({ refusal: table, notes });
+  if (table.outcome !== "read") return { refusal: table, notes };
+
   const rows = readSheetRows(table.rows);
-  if (homeProvince === undefined && rows.every(({ id, province }) => id + province === ""))
-    return refuse({ lacksProvince: true });
-  const wrong = findMisplacedRows(rows, homeProvince, alliances, toLocalDate(deps.clock.now()));
-  const result =
-    wrong.length > 0
-      ? { wrong, questions: [] }
-      : await stageUnits(deps, viewer, { ...pageProps, rows, notes, answers: form });
-  if ("id" in result) return seeOther(routes.registryUploadPreview(result.id));
+  const namesNoProvince = rows.every(({ id, province }) => id + province === "");
+  if (homeProvince === undefined && namesNoProvince) return { lacksProvince: true };
+
+  const misplaced = findMisplacedRows(rows, homeProvince, alliances, toLocalDate(deps.clock.now()));
+  const staged =
+    misplaced.length > 0
+      ? { wrong: misplaced, questions: [] }
+      : await stageUnits(deps, viewer, { rows, notes, year, provinces, homeProvince, answers: form });
+  if ("id" in staged) return staged;
+
   const { problems } = sheetMessages[pageContext.language];
-  const invalidCells = result.wrong.map((cell) => ({ ...cell, right: problems[cell.problem] }));
-  return refuse({ invalidCells, notes, questions: result.questions });
+  const invalidCells = staged.wrong.map((cell) => ({ ...cell, right: problems[cell.problem] }));
+  return { invalidCells, notes, questions: staged.questions };
 }
 
 async function downloadSheet(
@@ -102,10 +151,12 @@ async function downloadSheet(
   const province = provinces.find((entry) => entry === query.get("province"));
   const selectedProvinces = province === undefined ? provinces : [province];
   const empty = query.has("empty");
+
   const listed = empty ? [] : await registrySheets.listUnits(selectedProvinces, today);
   const units = listed.filter(({ hasEnded }) => !hasEnded);
   const alliances = units.filter(({ organisation }) => organisation.kind === "provincial-alliance");
   const blocs = await mapInBatches(alliances, ({ organisation }) => registry.listClusters(year, organisation.id));
+
   const bytes = await makeWorkbook(buildCooperativesWorkbook(units, provinces, blocs.flat()));
   const day = formatShortDate(today).replaceAll("/", "-");
   const name = empty ? cooperativeSheetText.emptyName : cooperativeSheetText.fileName(province, day);

@@ -11,6 +11,7 @@ import type { FormState } from "#functions/platform/forms/form.rules.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import { blocsPath } from "#functions/votes/session/bloc-paths.rules.ts";
+import type { Language } from "#schemas/primitives.ts";
 import type { RegistryImport } from "#schemas/registry/registry-sheet.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { maxOfficersNotified, sheetMessages } from "../sheet.messages.ts";
@@ -34,14 +35,12 @@ export function CommitSheetPage({ sheet, lines, form: posted, stale = false }: P
   const { language } = pageContext;
   const form = posted ?? commitSheetForm(language).blank();
   const messages = sheetMessages[language];
-  const { counts, ending, tells, withoutOfficer = 0, blocs = [] } = sheet;
-  const { addedNames = [], withoutOfficerNames = [] } = sheet;
-  const listNames = (names: readonly string[], count: number): readonly string[] =>
-    count > names.length ? [...names, messages.more(count - names.length)] : names;
-  const [firstBloc] = blocs;
+  const { counts, tells, blocs = [] } = sheet;
   const isDone = sheet.state === "counted";
   const hasNoChanges = counts.added + counts.corrected + counts.ended + blocs.length === 0;
+  const canCommit = !isDone && !hasNoChanges && !stale;
   const title = isDone ? messages.done : messages.previewTitle;
+
   return (
     <Layout title={title}>
       <FormProblems form={form} />
@@ -53,54 +52,15 @@ export function CommitSheetPage({ sheet, lines, form: posted, stale = false }: P
       )}
       <PageHead title={title} lead={isDone ? messages.doneNext : messages.previewLead} />
       <TableNotes notes={sheet.notes} />
-      <SummaryList
-        rows={[
-          ...countKeys.map((key) => ({ label: messages.counts[key], value: counts[key] })),
-          ...(addedNames.length > 0
-            ? [
-                {
-                  label: messages.addedNames,
-                  value: listNames(addedNames, counts.added).join("\n"),
-                },
-              ]
-            : []),
-          ...(ending.length > 0 ? [{ label: messages.ending, value: listNames(ending, counts.ended).join("\n") }] : []),
-        ]}
-      />
+      <ImportCounts sheet={sheet} />
       <ImportLines {...lines} />
-      {withoutOfficer > 0 && (
-        <Notice kind="warning" title={messages.withoutOfficer(withoutOfficer)}>
-          {withoutOfficerNames.length > 0 && <p>{listNames(withoutOfficerNames, withoutOfficer).join("; ")}</p>}
-          <p>{messages.withoutOfficerNext}</p>
-        </Notice>
-      )}
-      {firstBloc && (
-        <>
-          <h2>{messages.blocs(firstBloc.year)}</h2>
-          <SummaryList
-            rows={blocs.map(({ name, members, leader }) => ({
-              label: name,
-              value: members === 0 ? messages.dissolved : messages.bloc(members, leader),
-            }))}
-          />
-          {isDone && findViewerSeat(pageContext.viewer, ["reviewer"], firstBloc.allianceId) && (
-            <p class="action">
-              <a href={blocsPath(firstBloc)}>{messages.seeBlocs}</a>
-            </p>
-          )}
-        </>
-      )}
+      <WithoutOfficerNotice sheet={sheet} />
+      <ImportedBlocs sheet={sheet} />
       {counts.officers > 0 && (
         <p>{tells ? messages.officersNotified : messages.officersNotNotified(maxOfficersNotified)}</p>
       )}
       {hasNoChanges && <p>{messages.unchanged}</p>}
-      {isDone || hasNoChanges || stale ? (
-        <div class="acts">
-          <ButtonLink href={isDone ? routes.registryOrganisations() : routes.registryUpload()}>
-            {isDone ? messages.back : messages.again}
-          </ButtonLink>
-        </div>
-      ) : (
+      {canCommit ? (
         <ConfirmStep
           action={pagePathname(pageContext)}
           submitLabel={messages.write}
@@ -108,9 +68,75 @@ export function CommitSheetPage({ sheet, lines, form: posted, stale = false }: P
         >
           <FormFields form={form} />
         </ConfirmStep>
+      ) : (
+        <div class="acts">
+          <ButtonLink href={isDone ? routes.registryOrganisations() : routes.registryUpload()}>
+            {isDone ? messages.back : messages.again}
+          </ButtonLink>
+        </div>
       )}
     </Layout>
   );
+}
+
+function ImportCounts({ sheet: { counts, ending, addedNames = [] } }: Pick<Props, "sheet">) {
+  const { language } = usePageContext();
+  const messages = sheetMessages[language];
+  const namesRow = (label: string, names: readonly string[], total: number) =>
+    names.length > 0 ? [{ label, value: listNames(names, total, language).join("\n") }] : [];
+
+  return (
+    <SummaryList
+      rows={[
+        ...countKeys.map((key) => ({ label: messages.counts[key], value: counts[key] })),
+        ...namesRow(messages.addedNames, addedNames, counts.added),
+        ...namesRow(messages.ending, ending, counts.ended),
+      ]}
+    />
+  );
+}
+
+function WithoutOfficerNotice({ sheet: { withoutOfficer = 0, withoutOfficerNames = [] } }: Pick<Props, "sheet">) {
+  const { language } = usePageContext();
+  const messages = sheetMessages[language];
+  if (withoutOfficer === 0) return null;
+
+  return (
+    <Notice kind="warning" title={messages.withoutOfficer(withoutOfficer)}>
+      {withoutOfficerNames.length > 0 && <p>{listNames(withoutOfficerNames, withoutOfficer, language).join("; ")}</p>}
+      <p>{messages.withoutOfficerNext}</p>
+    </Notice>
+  );
+}
+
+function ImportedBlocs({ sheet: { state, blocs = [] } }: Pick<Props, "sheet">) {
+  const { language, viewer } = usePageContext();
+  const messages = sheetMessages[language];
+  const [firstBloc] = blocs;
+  if (!firstBloc) return null;
+
+  const canOpenBlocs = state === "counted" && findViewerSeat(viewer, ["reviewer"], firstBloc.allianceId);
+  return (
+    <>
+      <h2>{messages.blocs(firstBloc.year)}</h2>
+      <SummaryList
+        rows={blocs.map(({ name, members, leader }) => ({
+          label: name,
+          value: members === 0 ? messages.dissolved : messages.bloc(members, leader),
+        }))}
+      />
+      {canOpenBlocs && (
+        <p class="action">
+          <a href={blocsPath(firstBloc)}>{messages.seeBlocs}</a>
+        </p>
+      )}
+    </>
+  );
+}
+
+/** An import stores only the first names, so the last item says how many more there are. */
+function listNames(names: readonly string[], total: number, language: Language): readonly string[] {
+  return total > names.length ? [...names, sheetMessages[language].more(total - names.length)] : names;
 }
 
 /** Renders the progress of a long spreadsheet import. */

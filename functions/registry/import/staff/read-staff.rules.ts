@@ -1,23 +1,28 @@
 import { field } from "#functions/platform/forms/field.rules.ts";
 import { defineForm } from "#functions/platform/forms/form.rules.ts";
-import { type Group, namesDepartment, stripGroupNumber } from "#functions/platform/pure/tables/groups.ts";
+import { stripGroupNumber } from "#functions/platform/pure/tables/groups.ts";
 import type { SheetDataRow } from "#functions/platform/pure/tables/rows-by-header.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { CellError } from "#schemas/documents/table.ts";
 import { type Language, Line } from "#schemas/primitives.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
 import type { StaffHolder, StaffList } from "#schemas/registry/staff-list.ts";
-import { listFormerNames } from "#schemas/rules/registry/replaced-facts.rules.ts";
-import {
-  normalisePersonForSearch,
-  normaliseProvince,
-  normaliseUnitName,
-  toSearchWords,
-} from "#schemas/values/normalise-text.ts";
+import { normalisePersonForSearch } from "#schemas/values/normalise-text.ts";
 import { readPersonName } from "#schemas/values/person-name.ts";
 import { appointForm, assignableRoles } from "../../seats/appoint/appoint.rules.ts";
 import { dropNone, numberResidue } from "../read-sheet.rules.ts";
 import { sheetMessages } from "../sheet.messages.ts";
+import {
+  allianceKey,
+  type AlliancesByName,
+  findNearestHeading,
+  type Heading,
+  indexAlliances,
+  isHeading,
+  mayContinueProvince,
+  namesOnlyPosts,
+  readAllianceFromHeading,
+} from "./staff-alliances.rules.ts";
 import { clusterNameKey } from "./staff-clusters.rules.ts";
 import { parseStaffRoles, type StaffRole } from "./staff-roles.rules.ts";
 import { type StaffColumn, staffTable } from "./staff-table.rules.ts";
@@ -32,6 +37,19 @@ type RowContext = {
   readonly report: (column: StaffColumn, right: string) => void;
 };
 
+/** What the sheet says about the alliance of a row. */
+type RowAlliance = {
+  /** The national alliance if none is named; undefined if the name is unknown. */
+  readonly alliance: Organisation | undefined;
+  readonly named: string | undefined;
+  /** The nearest heading above, unless the row names its own alliance. */
+  readonly heading: Heading | undefined;
+  /** The last alliance that the sheet has named. */
+  readonly statedAbove: string | undefined;
+  /** The row names no alliance, and may belong to the province above. */
+  readonly isUnclear: boolean;
+};
+
 /** Checks a staff sheet's cells, and joins the rows of one person and those of one alliance. */
 export function readStaffRows(
   rows: readonly SheetDataRow<StaffColumn>[],
@@ -41,111 +59,82 @@ export function readStaffRows(
   const { errors } = staffMessages[language];
   const reading: Reading = { holders: [], placements: [], wrong: [] };
   const byName = indexAlliances(alliances);
-  let bareGroup: Pick<Group, "row" | "text"> | undefined;
+  let bareHeading: Heading | undefined;
   let statedAbove: string | undefined;
+
   for (const row of rows) {
     const report = (column: StaffColumn, right: string) => {
       reading.wrong.push({ cell: row.at(column), found: row.text(column), right });
     };
-    const context = { row, language, reading, report };
-    const isBare = readCell(row, "role") + readCell(row, "email") === "";
-    const nameAsGroup = isBare ? [stripGroupNumber(readCell(row, "name"))].find(isHeading(byName)) : undefined;
-    const hasPerson = nameAsGroup === undefined && readCell(row, "name") + readCell(row, "email") !== "";
-    const own = nameAsGroup ?? (stripGroupNumber(readCell(row, "alliance")) || undefined);
-    if (isBare && !hasPerson && own !== undefined) {
-      if (!namesOnlyPosts(own)) bareGroup = { row: row.number, text: own };
+
+    const { isBare, hasPerson, ownAlliance } = classifyRow(row, byName);
+    if (isBare && !hasPerson && ownAlliance !== undefined) {
+      if (!namesOnlyPosts(ownAlliance)) bareHeading = { row: row.number, text: ownAlliance };
       if (readCell(row, "cluster") === "") continue;
     }
-    if (isBare && hasPerson && own === undefined) {
+    if (isBare && hasPerson && ownAlliance === undefined) {
       report("name", errors.nameOnly);
       continue;
     }
-    const group = row.groups.flatMap(readAllianceHeading).at(-1);
-    const heading = (group?.row ?? 0) > (bareGroup?.row ?? 0) ? group : bareGroup;
-    const isIrrelevant = heading && !byName.has(allianceKey(heading.text)) && hasOnlyCouncilSeats(row);
-    const named = own ?? (isIrrelevant ? undefined : heading?.text);
+
+    const heading = ownAlliance === undefined ? findNearestHeading(row, bareHeading) : undefined;
+    const named = ownAlliance ?? readAllianceFromHeading(row, heading, byName);
     statedAbove = named ?? statedAbove;
-    const alliance = byName.get(allianceKey(named ?? "Việt Nam"));
-    const parsed = parseStaffRoles(row.text("role"), alliance?.id === nationalAllianceId);
-    const roles = parsed.filter((role) => role !== undefined && role !== "job-title");
+
     const isUnclear = named === undefined && mayContinueProvince(row, statedAbove, byName);
-    const isPlaced = alliance !== undefined && !isUnclear && (named !== undefined || roles.every(isNationalRole));
-    const unknown = own === undefined && heading ? errors.allianceHeading(heading.row) : errors.alliance;
-    const right = isUnclear ? errors.allianceAbove(statedAbove ?? "") : unknown;
-    if (!isPlaced) reading.wrong.push({ cell: row.at("alliance"), found: named ?? "", right });
-    if (parsed.includes(undefined) || (hasPerson && parsed.length === 0)) report("role", errors.role);
-    const person = hasPerson ? readPerson(context) : undefined;
-    if (!isPlaced) continue;
-    if (person && parsed.includes("job-title"))
-      findOrAddHolder(person, alliance.id, context).jobTitle = readCell(row, "role").slice(0, 200);
-    if (person) addHolder(person, alliance, roles, context);
-    addPlacement(alliance, roles, context);
+    const alliance = byName.get(allianceKey(named ?? "Việt Nam"));
+    addRow({ alliance, named, heading, statedAbove, isUnclear }, hasPerson, { row, language, reading, report });
   }
   return reading;
 }
 
-const postWords = new Set(
-  toSearchWords(
-    "danh sách các đồng chí ông bà và khác: ủy viên, thành viên, phó chủ tịch, kiêm thư ký, thường trực Hội đồng Thi đua Khen thưởng TĐKT",
-  ),
-);
+/** A bare row has neither a role nor an address. Its name cell may hold a heading instead of a person. */
+function classifyRow(row: SheetDataRow<StaffColumn>, byName: AlliancesByName) {
+  const name = readCell(row, "name");
+  const email = readCell(row, "email");
+  const isBare = readCell(row, "role") + email === "";
+  if (isBare && isHeading(stripGroupNumber(name), byName))
+    return { isBare, hasPerson: false, ownAlliance: stripGroupNumber(name) };
 
-/** Every word must fit, as in "Các ủy viên", because any other may be a province's name. */
-const namesOnlyPosts = (heading: string): boolean => toSearchWords(heading).every((word) => postWords.has(word));
-
-/** Unlike a bare "Ủy viên", these seats mean the same in every alliance's list. */
-function hasOnlyCouncilSeats(row: SheetDataRow<StaffColumn>): boolean {
-  const roles = parseStaffRoles(row.text("role"), false);
-  return roles.length > 0 && roles.every((role) => role === "council-member" || role === "council-chair");
+  const ownAlliance = stripGroupNumber(readCell(row, "alliance")) || undefined;
+  return { isBare, hasPerson: name + email !== "", ownAlliance };
 }
 
-/** A heading of neither posts nor a department is taken for an alliance, so that a misspelled one refuses its people. */
-function readAllianceHeading({ row, text }: Group): Pick<Group, "row" | "text">[] {
-  const heading = stripGroupNumber(text);
-  if (namesOnlyPosts(heading)) return [];
-  const alliance = namesDepartment(heading) ? /(?:liên minh|tỉnh|thành phố) .+/iu.exec(heading)?.[0] : heading;
-  return alliance === undefined ? [] : [{ row, text: alliance }];
+/** Reports the row's invalid cells and, if its alliance is certain, adds its person and its cluster. */
+function addRow(rowAlliance: RowAlliance, hasPerson: boolean, context: RowContext): void {
+  const { row, language, reading, report } = context;
+  const { alliance, named, isUnclear } = rowAlliance;
+  const parsed = parseStaffRoles(row.text("role"), alliance?.id === nationalAllianceId);
+  const roles = parsed.filter((role) => role !== undefined && role !== "job-title");
+
+  const isPlaced = alliance !== undefined && !isUnclear && (named !== undefined || roles.every(isNationalRole));
+  if (!isPlaced) reading.wrong.push(describeAllianceError(rowAlliance, context));
+  const hasInvalidRoles = parsed.includes(undefined) || (hasPerson && parsed.length === 0);
+  if (hasInvalidRoles) report("role", staffMessages[language].errors.role);
+  const person = hasPerson ? readPerson(context) : undefined;
+  if (!isPlaced) return;
+
+  if (person && parsed.includes("job-title"))
+    findOrAddHolder(person, alliance.id, context).jobTitle = readCell(row, "role").slice(0, 200);
+  if (person) addHolder(person, alliance, roles, context);
+  addPlacement(alliance, roles, context);
 }
 
-/** Offices name a province only in its first row. A council member's seat is national in either reading. */
-const mayContinueProvince = (
-  row: SheetDataRow<StaffColumn>,
-  statedAbove: string | undefined,
-  byName: ReadonlyMap<string, Organisation>,
-): boolean =>
-  statedAbove !== undefined &&
-  byName.get(allianceKey(statedAbove))?.id !== nationalAllianceId &&
-  parseStaffRoles(row.text("role"), false).some((role) => role !== "council-member");
-
-/** An unknown province is a group too, so that its people are refused and not given to the one above. */
-const isHeading =
-  (byName: ReadonlyMap<string, Organisation>) =>
-  (text: string): boolean =>
-    byName.has(allianceKey(text)) ||
-    /(?:ủy|uỷ|thành) viên|chủ tịch|thư k[ýí]|hội đồng|thường trực|đại diện|cơ quan/iu.test(text) ||
-    /^(?:lien minh|lm ?htx|lm|tinh|thanh pho|tp)\b/u.test(normaliseUnitName(text));
+function describeAllianceError(
+  { named, heading, statedAbove, isUnclear }: RowAlliance,
+  { row, language }: RowContext,
+): CellError {
+  const { errors } = staffMessages[language];
+  const cell = { cell: row.at("alliance"), found: named ?? "" };
+  if (isUnclear) return { ...cell, right: errors.allianceAbove(statedAbove ?? "") };
+  return { ...cell, right: heading ? errors.allianceHeading(heading.row) : errors.alliance };
+}
 
 const readCell = (row: SheetDataRow<StaffColumn>, column: StaffColumn): string =>
   dropNone(Line.parse(row.text(column))).replaceAll(numberResidue, "");
 
 const isNationalRole = (role: StaffRole): boolean =>
   ["desk", "council-member", "council-chair", "chairman", "administrator"].includes(role);
-
-/** "LM HTX tỉnh Gia Lai" and "Gia Lai" have the same key. */
-const allianceKey = (text: string): string =>
-  normaliseProvince(normaliseUnitName(text).replace(/^(?:lien minh|lm) ?(?:cac )?(?:htx)? ?/u, ""));
-
-function indexAlliances(alliances: readonly Organisation[]): ReadonlyMap<string, Organisation> {
-  const index = (namesOf: (alliance: Organisation) => readonly string[]) =>
-    alliances.flatMap((alliance) => namesOf(alliance).map((name) => [allianceKey(name), alliance] as const));
-  // The national alliance has its office in Hà Nội, but that name means the city's alliance.
-  return new Map([
-    ...index(listFormerNames),
-    ...index(({ id, name, province }) =>
-      id === nationalAllianceId ? [name, "Việt Nam", "VN", "VCA", "Trung ương"] : [name, province],
-    ),
-  ]);
-}
 
 /** Reads the cells with the fields of the forms, so that both accept the same input. */
 function readPerson({ row, language, report }: RowContext) {
@@ -154,12 +143,14 @@ function readPerson({ row, language, report }: RowContext) {
   const columns = ["name", "email", "phone"] as const;
   const input = new URLSearchParams(columns.map((column): [string, string] => [column, readCell(row, column)]));
   const { values, errors } = defineForm(language, { name, email, phone }).parse(input);
+
   for (const column of columns) {
     const error = errors.find((one) => one.field === column);
     if (error) report(column, error.message);
   }
   if (!values) return undefined;
-  // The preview asks whose family name is Ông.
+
+  // A leading "Ông" is read as a title. It can also be a family name, so the preview asks about it.
   const listedName = readCell(row, "name");
   const plain = readPersonName(listedName, { hasTitle: /^ông /iu.test(values.name) }).name;
   return { ...values, name: plain, ...(plain !== listedName && { listedName }) };
@@ -186,6 +177,7 @@ function addHolder(
   const above = reading.holders.find(({ email }) => email === person.email);
   if (above && normalisePersonForSearch(above.name) !== normalisePersonForSearch(person.name))
     report("email", sheetMessages[language].problems["email-twice"]);
+
   for (const role of roles) {
     // Heads of provincial alliances sit in the national council too.
     const organisationId = role === "council-member" ? nationalAllianceId : alliance.id;
@@ -210,6 +202,7 @@ function addPlacement(
     report(cluster === "" ? "role" : "cluster", errors.provincial);
     return;
   }
+
   const placement = placements.find((one) => one.allianceId === allianceId) ?? { allianceId };
   if (!placements.includes(placement)) placements.push(placement);
   if (cluster !== "") {
@@ -217,6 +210,7 @@ function addPlacement(
     if (cluster.length > 200 || clusterNameKey(cluster) === "") report("cluster", errors.clusterName);
     else if (clusterNameKey(placement.cluster.name) !== clusterNameKey(cluster)) report("cluster", errors.twoClusters);
   }
+
   for (const name of parts) {
     placement.part ??= { name, cell: row.at("role") };
     if (placement.part.name !== name) report("role", errors.partTwice);

@@ -30,71 +30,114 @@ export type PlannedAppointment = StaffHolder & {
   readonly proposedRoles: readonly RoleName[];
 };
 
+type SeatPlan = {
+  readonly appointments: PlannedAppointment[];
+  /** New phone numbers, by person id. */
+  readonly phones: Map<string, string>;
+  readonly lines: ImportLine[];
+  readonly wrong: CellError[];
+};
+
 /** Returns the appointments that a staff list adds. It ends no term and replaces no holder. */
-export function planStaffSeats(holders: readonly StaffHolder[], stored: Stored, language: Language) {
-  const appointments: PlannedAppointment[] = [];
-  const phones = new Map<string, string>();
-  const lines: ImportLine[] = [];
-  const wrong: CellError[] = [];
+export function planStaffSeats(holders: readonly StaffHolder[], stored: Stored, language: Language): SeatPlan {
+  const plan: SeatPlan = { appointments: [], phones: new Map(), lines: [], wrong: [] };
+  const { appointments, lines, wrong } = plan;
   // Grows with each row, which is checked as the form would check it once the rows above are saved.
   const terms = stored.terms.filter((term) => isInForce(term, stored.today));
+
   for (const holder of holders) {
-    const { email, phone, cells } = holder;
     const organisation = stored.alliances.find(({ id }) => id === holder.organisationId);
     if (!organisation || !isInForce(organisation, stored.today)) {
-      wrong.push({
-        cell: cells.role,
-        found: holder.name,
-        right: staffMessages[language].errors.alliance,
-      });
+      wrong.push({ cell: holder.cells.role, found: holder.name, right: staffMessages[language].errors.alliance });
       continue;
     }
-    const owner = stored.people.find((person) => person.email.toLowerCase() === email);
-    const name = owner && isOrWasNamed(owner, holder.name) ? owner.name : holder.name;
-    const listed = listRoles(holder, holders, stored);
-    const person = owner ?? { id: email, name, email };
+
+    const { owner, name, person } = identifyHolder(holder, stored);
     const check = (roles: readonly RoleName[]) => checkAppointment(person, { name, organisation, roles }, terms);
-    const { newRoles } = check(listed);
+    const listedRoles = listRoles(holder, holders, stored);
+    const { newRoles } = check(listedRoles);
     const byOutcome = Map.groupBy(newRoles, (role) => classifySeat(holder, owner, role, stored));
-    const line = { cell: cells.email, subject: organisation.name, person: name };
-    if (listed.length === 0 && holder.leadsCluster) lines.push({ ...line, kind: "no-seat" });
-    for (const [kind, roles] of byOutcome) {
-      const isGiven = kind === "appointed" || kind === "proposed";
-      const until = kind === "ending-seat" && findLastDay(stored, person, organisation, roles);
-      lines.push({
-        ...line,
-        kind,
-        roles,
-        ...(isGiven && { person: `${name}, ${email}` }),
-        ...(until && { after: until }),
-      });
-    }
     const proposedRoles = byOutcome.get("proposed") ?? [];
     const roles = [...(byOutcome.get("appointed") ?? []), ...proposedRoles];
     const appointment = { ...holder, name, owner, organisation, roles, proposedRoles };
+
+    if (listedRoles.length === 0 && holder.leadsCluster) lines.push({ ...startLine(appointment), kind: "no-seat" });
+    lines.push(...describeOutcomes(appointment, person, byOutcome, stored));
+
     const { refusal } = check(roles);
-    if (refusal) {
-      const { field, message } = describeAppointmentRefusal(refusal, language);
-      const isVoterAbove =
-        field === "role" &&
-        appointments.some((above) => above.organisation === organisation && above.roles.includes("cluster-voter"));
-      const right = isVoterAbove ? staffMessages[language].errors.twoVoters : message;
-      wrong.push({ cell: cells[field], found: field === "role" ? name : email, right });
-    }
+    if (refusal) wrong.push(describeRefusal(refusal, appointment, appointments, language));
+
     terms.push(
       ...roles.map((role) => ({ role, organisationId: organisation.id, personId: person.id, from: stored.today })),
     );
     if (roles.length > 0) appointments.push(appointment);
 
-    if (!owner || phone === undefined || phone === owner.phone || phones.has(owner.id)) continue;
-    const phoneLine = { cell: cells.phone, subject: name };
-    if (owner.phone !== undefined) lines.push({ ...phoneLine, kind: "other-phone" });
-    else if (roles.length > 0 || newRoles.length < listed.length) {
-      phones.set(owner.id, phone);
-      lines.push({ ...phoneLine, kind: "corrected", fact: "phone", after: phone });
-    }
+    const holdsListedSeat = newRoles.length < listedRoles.length;
+    addPhone(plan, appointment, roles.length > 0 || holdsListedSeat);
   }
-  return { appointments, phones, lines, wrong };
+  return plan;
+}
+
+/** Somebody who is not in the registry yet has their address as a provisional id. */
+function identifyHolder({ name: listedName, email }: StaffHolder, { people }: Stored) {
+  const owner = people.find((person) => person.email.toLowerCase() === email);
+  const name = owner && isOrWasNamed(owner, listedName) ? owner.name : listedName;
+  return { owner, name, person: owner ?? { id: email, name, email } };
+}
+
+function startLine({ cells, organisation, name }: PlannedAppointment) {
+  return { cell: cells.email, subject: organisation.name, person: name };
+}
+
+function describeOutcomes(
+  appointment: PlannedAppointment,
+  person: Person,
+  rolesByOutcome: ReadonlyMap<ImportLine["kind"], RoleName[]>,
+  stored: Stored,
+): ImportLine[] {
+  const { name, email, organisation } = appointment;
+  return [...rolesByOutcome].map(([kind, roles]) => {
+    const isGiven = kind === "appointed" || kind === "proposed";
+    const lastDay = kind === "ending-seat" && findLastDay(stored, person, organisation, roles);
+    return {
+      ...startLine(appointment),
+      kind,
+      roles,
+      ...(isGiven && { person: `${name}, ${email}` }),
+      ...(lastDay && { after: lastDay }),
+    };
+  });
+}
+
+function describeRefusal(
+  refusal: Parameters<typeof describeAppointmentRefusal>[0],
+  { cells, name, email, organisation }: PlannedAppointment,
+  plannedAbove: readonly PlannedAppointment[],
+  language: Language,
+): CellError {
+  const { field, message } = describeAppointmentRefusal(refusal, language);
+  if (field !== "role") return { cell: cells[field], found: email, right: message };
+
+  const hasVoterAbove = plannedAbove.some(
+    (above) => above.organisation === organisation && above.roles.includes("cluster-voter"),
+  );
+  return { cell: cells.role, found: name, right: hasVoterAbove ? staffMessages[language].errors.twoVoters : message };
+}
+
+/** A list fills in the missing phone number of a seat's holder, but never replaces one. */
+function addPhone(
+  { phones, lines }: SeatPlan,
+  { owner, phone, cells, name }: PlannedAppointment,
+  hasSeat: boolean,
+): void {
+  if (!owner || phone === undefined || phone === owner.phone || phones.has(owner.id)) return;
+
+  const line = { cell: cells.phone, subject: name };
+  if (owner.phone !== undefined) lines.push({ ...line, kind: "other-phone" });
+  else if (hasSeat) {
+    phones.set(owner.id, phone);
+    lines.push({ ...line, kind: "corrected", fact: "phone", after: phone });
+  }
 }
 
 function findLastDay({ terms }: Stored, person: Person, { id }: Organisation, roles: readonly RoleName[]): string {
@@ -126,7 +169,7 @@ function listRoles(holder: StaffHolder, holders: readonly StaffHolder[], stored:
   return isVoter ? [...roles, "cluster-voter"] : roles;
 }
 
-/** Says what becomes of a listed seat that the person does not hold for good. */
+/** Says what becomes of a listed seat that the person does not hold, or holds only until a set day. */
 function classifySeat(
   { organisationId, name, email }: StaffHolder,
   owner: Person | undefined,
