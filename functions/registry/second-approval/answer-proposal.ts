@@ -26,63 +26,73 @@ type LinkRequest = Pick<PageRequest, "method" | "form" | "pageContext" | "query"
   readonly token: string;
 };
 
+/** A proposal, with the link that leads to it and the records that it names. */
+type LinkedProposal = Awaited<ReturnType<typeof loadLinkedProposal>>;
+
+type Verdict = "agreed" | "refused";
+
 /**
  * Handles the emailed link for the second approval of a registry proposal: GET shows the proposal, POST records the
  * first answer.
  */
 export async function answerProposal(deps: ProposalAnswerDeps, request: LinkRequest): Promise<Reply> {
-  const { pageContext, method, form, token, query } = request;
-  const { registry, passkeys } = deps;
+  const { pageContext, method, token } = request;
+  const linked = await loadLinkedProposal(deps, token);
+  const { proposal, facts, state, from } = linked;
+  if (state === "waiting") return serveWaitingProposal(deps, request, linked);
+  if (method === "GET") return htmlReply(pageContext, ProposalPage, { proposal, ...facts, state });
+
+  // A repeated POST completes any follow-up that failed after the answer was stored.
+  await notifyCouncilOfResult(deps, proposal);
+  await followUpOnProposal(deps, proposal, from);
+  return seeOther(pageContext.path);
+}
+
+async function loadLinkedProposal(deps: ProposalAnswerDeps, token: string) {
+  const { registry } = deps;
   const today = toLocalDate(deps.clock.now());
   const link = await deps.links.find(token);
   if (link?.purpose !== "seat") throw new NotFound("Approval link was not found");
   const proposal = await deps.seatChanges.find(link.subjectId);
   if (!proposal) throw new NotFound(`Proposal ${link.subjectId} was not found`);
+
   const [holders, state, from, organisation] = await Promise.all([
     registry.listSeatHolders(proposal.seat, today),
     loadProposalState(deps, proposal),
     proposal.from === undefined ? undefined : registry.findPerson(proposal.from),
     registry.findOrganisation(proposal.seat.organisationId),
   ]);
-  const facts = {
-    organisation: organisation?.name ?? "",
-    fromName: from ? from.name : proposal.from,
-    today,
-  };
-  const holding = holders.find(({ person }) => person.id === proposal.from);
-  if (state !== "waiting") {
-    if (method === "GET") return htmlReply(pageContext, ProposalPage, { proposal, ...facts, state });
-    // A repeated POST completes any follow-up that failed after the answer was stored.
-    await notifyCouncilOfResult(deps, proposal);
-    await followUpOnProposal(deps, proposal, from);
-    return seeOther(pageContext.path);
-  }
 
+  const facts = { organisation: organisation?.name ?? "", fromName: from ? from.name : proposal.from, today };
+  const holding = holders.find(({ person }) => person.id === proposal.from);
+  return { link, proposal, state, from, holding, facts };
+}
+
+async function serveWaitingProposal(
+  deps: ProposalAnswerDeps,
+  { pageContext, method, form, token, query }: LinkRequest,
+  linked: LinkedProposal,
+): Promise<Reply> {
+  const { link, proposal, state, facts } = linked;
   const resolved = await resolveLink(deps, token, "seat");
   if (resolved.outcome === "dead") return showDeadLink(deps, pageContext, resolved.why);
+
   const [approvers, ownPasskeys] = await Promise.all([
     findApprovers(deps, proposal),
-    passkeys.listByPerson(link.personId),
+    deps.passkeys.listByPerson(link.personId),
   ]);
   const approver = approvers.find(({ person }) => person.id === link.personId);
   if (!approver) return showDeadLink(deps, pageContext, "not-approver");
-  const passkeyIds = ownPasskeys.map(({ id }) => id);
-  const challengeParts = [proposal.id, proposal.version, "agreed"];
-  const proof = {
-    challenge: derivePasskeyChallenge(deps.hasher, token, challengeParts),
-    allow: passkeyIds,
-  };
-  const pageProps = {
-    proposal,
-    ...facts,
-    state,
-    ...(passkeyIds.length > 0 && { proof }),
-  };
-  const { regulates } = proposal;
+
+  const hasPasskey = ownPasskeys.length > 0;
+  const challenge = derivePasskeyChallenge(deps.hasher, token, [proposal.id, proposal.version, "agreed"]);
+  const proof = { challenge, allow: ownPasskeys.map(({ id }) => id) };
+  const pageProps = { proposal, ...facts, state, ...(hasPasskey && { proof }) };
   const showProposal = async (
     status: number,
     problem: { readonly passkeyFailed?: true; readonly form?: FormState } = {},
   ) => {
+    const { regulates } = proposal;
     const simulation = regulates && (await simulateRegulation(deps, regulates, query.get("after") ?? ""));
     return htmlReply(pageContext, ProposalPage, { ...pageProps, rehearsal: simulation, ...problem }, status);
   };
@@ -92,31 +102,35 @@ export async function answerProposal(deps: ProposalAnswerDeps, request: LinkRequ
   if (form.getAll("answer").join() === "") return showProposal(422, { form: parsed });
   if (!parsed.values) throw new InvalidInput("Field `answer` must be `agreed` or `refused`");
   const verdict = parsed.values.answer;
-  const passkeyResponse = form.getAll("proof").join();
-  if (
-    verdict === "agreed" &&
-    passkeyIds.length > 0 &&
-    !(await passkeys.verify(link.personId, passkeyResponse, proof.challenge))
-  ) {
+
+  const needsPasskey = verdict === "agreed" && hasPasskey;
+  if (needsPasskey && !(await deps.passkeys.verify(link.personId, form.getAll("proof").join(), challenge)))
     return showProposal(409, { passkeyFailed: true });
-  }
-  const answer = {
-    given: verdict,
-    by: toPersonRef(approver.person),
-    at: deps.clock.now(),
-  } as const;
+
+  await recordAnswer(deps, linked, verdict, approver.person);
+  return seeOther(pageContext.path);
+}
+
+/** Does nothing if another approver answered concurrently. */
+async function recordAnswer(
+  deps: ProposalAnswerDeps,
+  { link, proposal, from, holding, facts }: LinkedProposal,
+  verdict: Verdict,
+  approver: Person,
+): Promise<void> {
+  const answer = { given: verdict, by: toPersonRef(approver), at: deps.clock.now() };
   const answered = { ...proposal, answer };
+
   try {
     if (verdict === "agreed") await applyProposal(deps, answered, link, holding);
-    else await declineProposal(deps, { proposal: answered, ...facts }, { link, person: approver.person }, from);
+    else await declineProposal(deps, { proposal: answered, ...facts }, { link, person: approver }, from);
   } catch (error) {
-    // Another approver answered concurrently; the redirect shows the recorded answer.
-    if (!(error instanceof StaleWrite || error instanceof IllegalMove)) throw error;
-    return seeOther(pageContext.path);
+    if (error instanceof StaleWrite || error instanceof IllegalMove) return;
+    throw error;
   }
+
   await notifyCouncilOfResult(deps, answered);
   await followUpOnProposal(deps, answered, from);
-  return seeOther(pageContext.path);
 }
 
 /** What the emails about a proposal say of it. */

@@ -69,22 +69,30 @@ const endsSeatOf = (proposer: LogEntry["actor"] | undefined, { kind, facts }: Lo
   facts["organisation"] === proposer.organisationId &&
   facts["role"]?.split(" ").includes(proposer.role) === true;
 
-function affects(proposal: Proposal, { kind, facts }: LogEntry): boolean {
-  const { by, corrects, ends, from, removes, seat, to } = proposal;
+function affects(proposal: Proposal, entry: LogEntry): boolean {
+  const { by, from, seat, to } = proposal;
+  const { kind, facts } = entry;
   if (kind === "corrected" && facts["person"] !== undefined)
     return [by.personId, to.personId, from].includes(facts["person"]);
   if (!traitsOf(proposal).isAboutSeat) return false;
-  const sameOrganisation = facts["organisation"] === seat.organisationId;
-  if (kind === "corrected") return sameOrganisation;
-  if (kind !== "appointed" && kind !== "passed" && kind !== "ended") return false;
+  if (kind === "corrected") return facts["organisation"] === seat.organisationId;
 
+  const isSeatChange = kind === "appointed" || kind === "passed" || kind === "ended";
+  return isSeatChange && isAffectedBySeatChange(proposal, entry);
+}
+
+function isAffectedBySeatChange({ corrects, ends, from, removes, seat, to }: Proposal, { facts }: LogEntry): boolean {
+  const sameOrganisation = facts["organisation"] === seat.organisationId;
   const roles = facts["role"]?.split(" ") ?? [];
   const sameRole = roles.includes(seat.role);
-  if (sameRole && sameOrganisation && from !== undefined && facts["from"] === from) return true;
+  const holderHasLeft = sameRole && sameOrganisation && from !== undefined && facts["from"] === from;
+  if (holderHasLeft) return true;
+
   const toRecipient = facts["to"] === to.personId;
   // The approver was shown one seat, but the address or the passkeys now protect another too.
   if (corrects ?? removes) return toRecipient && roles.some((role) => isGuardedSeat({ role }));
   if (ends !== undefined || !sameRole) return false;
+
   // An alliance has one voter, so a vacancy can be filled only once.
   const vacancyFilled = seat.role === "cluster-voter" && sameOrganisation && from === undefined;
   return toRecipient || vacancyFilled;

@@ -6,7 +6,7 @@ import { findSecondApprovers } from "#functions/who-may-act/second-approvers.ts"
 import type { SigningCapacity } from "#schemas/catalogue/documents/signing-capacities.ts";
 import { seatRules } from "#schemas/catalogue/seat-rules.ts";
 import { linkTokenPlaceholder, type Mail } from "#schemas/messaging/mail.ts";
-import type { Id } from "#schemas/primitives.ts";
+import type { Id, Instant } from "#schemas/primitives.ts";
 import type { Person, PersonRole, Seat, SeatHolder } from "#schemas/registry/registry.ts";
 import type { NewSeatEvent, Proposal } from "#schemas/registry/seat-change.ts";
 import type { SeatEventFacts } from "#schemas/registry/seat-event-facts.ts";
@@ -62,13 +62,16 @@ export async function proposeChange(
 ): Promise<ProposeResult> {
   const proposal = buildProposal(deps, input);
   const { by, leaving, reason, buildRequests, buildHold } = input;
+
   const mails = buildRequests
     ? await buildRequests(proposal)
     : await buildApprovalMails(deps, proposal, leaving, await findSecondApprovers(deps, proposal));
   if (mails.length === 0) return { outcome: "nobody" };
-  // Any other proposer cannot open the list of proposals, which leads to their withdrawal.
-  if (by.seat.role !== "desk" && by.seat.role !== "administrator")
-    mails.unshift(proposalSentMail(proposal, by.person, deps.publicUrl));
+
+  // Other proposers cannot open the list of proposals, so an email gives them the link to withdraw theirs.
+  const seesProposalList = by.seat.role === "desk" || by.seat.role === "administrator";
+  if (!seesProposalList) mails.unshift(proposalSentMail(proposal, by.person, deps.publicUrl));
+
   const event: NewSeatEvent = {
     kind: "proposed",
     at: proposal.at,
@@ -81,12 +84,14 @@ export async function proposeChange(
   } catch (error) {
     const earlier = error instanceof StaleWrite && (await deps.seatChanges.find(proposal.id));
     if (!earlier) throw error;
+
     // The form was resubmitted. If the earlier proposal was refused or withdrawn, or is void because its details
     // changed, this one needs a new id.
     const state = await loadProposalState(deps, earlier);
     if (state === "changed" || state === "refused" || state === "withdrawn")
       return proposeChange(deps, { ...input, formVersion: `${input.formVersion}+` });
   }
+
   await deps.mailer.send(...mails);
   return { outcome: "proposed", proposal };
 }
@@ -108,44 +113,13 @@ export function proposalLogFacts(proposal: Proposal, from: Person | undefined): 
 }
 
 function buildProposal({ clock, hasher }: Pick<Deps, "clock" | "hasher">, input: ProposalInput): Proposal {
-  const {
-    by,
-    seat,
-    leaving,
-    next,
-    signsAs,
-    reason,
-    formVersion,
-    removes,
-    corrects,
-    merges,
-    regulates,
-    ends,
-    standsIn,
-  } = input;
+  const { by, leaving, next, signsAs, reason, removes, corrects, merges, regulates, ends, standsIn } = input;
+  const { role, organisationId } = input.seat;
   const at = clock.now();
-  const { role, organisationId } = seat;
   const from = leaving?.id;
-  const idParts = [
-    role,
-    organisationId,
-    from,
-    next.email,
-    signsAs,
-    reason,
-    by.person.id,
-    formVersion,
-    next.name,
-    ...(merges ? [JSON.stringify(merges)] : []),
-    ...(regulates ? [JSON.stringify(regulates)] : []),
-    ...(ends === undefined ? [] : [ends]),
-    ...(standsIn ? [standsIn.from, standsIn.until] : []),
-  ];
-  const expires = dueAfterWorkingDays(at, seatRules.workingDaysToAgree);
-  const deadlineDay = standsIn?.until ?? regulates?.from ?? (merges?.undone && dayBefore(merges.heir.from));
-  const deadline = deadlineDay && endOfDay(deadlineDay);
+
   const proposal: Proposal = {
-    id: `h-${hasher(JSON.stringify(idParts)).slice(0, 16)}` satisfies Id,
+    id: `h-${hasher(JSON.stringify(listIdParts(input))).slice(0, 16)}` satisfies Id,
     seat: { role, organisationId },
     reason,
     at,
@@ -162,11 +136,42 @@ function buildProposal({ clock, hasher }: Pick<Deps, "clock" | "hasher">, input:
     ...(input.duringVote && { duringVote: input.duringVote }),
     to: { personId: next.id, name: next.name, email: next.email },
     by: { personId: by.person.id, name: by.person.name, email: by.person.email },
-    // A regulation must be approved by its effective date unless that had already passed, and a merger's cancellation
-    // before the merger takes effect.
-    expires: deadline !== undefined && at <= deadline && deadline < expires ? deadline : expires,
+    expires: computeExpiry(input, at),
   };
   return isRenewable(proposal) ? { ...proposal, renewal: "allowed" } : proposal;
+}
+
+/** A resubmitted form yields the same parts, and so the same id. */
+function listIdParts(input: ProposalInput): (string | undefined)[] {
+  const { by, seat, leaving, next, signsAs, reason, formVersion, merges, regulates, ends, standsIn } = input;
+  return [
+    seat.role,
+    seat.organisationId,
+    leaving?.id,
+    next.email,
+    signsAs,
+    reason,
+    by.person.id,
+    formVersion,
+    next.name,
+    ...(merges ? [JSON.stringify(merges)] : []),
+    ...(regulates ? [JSON.stringify(regulates)] : []),
+    ...(ends === undefined ? [] : [ends]),
+    ...(standsIn ? [standsIn.from, standsIn.until] : []),
+  ];
+}
+
+/**
+ * A stand-in must be approved by their last day, a regulation by its effective date, and a merger's cancellation before
+ * the merger takes effect. If that day has already passed, the usual period applies.
+ */
+function computeExpiry({ standsIn, regulates, merges }: ProposalInput, at: Instant): Instant {
+  const usualExpiry = dueAfterWorkingDays(at, seatRules.workingDaysToAgree);
+  const deadlineDay = standsIn?.until ?? regulates?.from ?? (merges?.undone && dayBefore(merges.heir.from));
+  const deadline = deadlineDay && endOfDay(deadlineDay);
+
+  const comesSooner = deadline !== undefined && at <= deadline && deadline < usualExpiry;
+  return comesSooner ? deadline : usualExpiry;
 }
 
 /** The only approver of a change to a deciding seat may be its holder, who may be gone for good. */
