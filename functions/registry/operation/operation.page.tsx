@@ -14,7 +14,8 @@ export function OperationPage({ isExternal, certificateExpiresAt }: Props) {
   const pageContext = usePageContext();
   const messages = operationMessages[pageContext.language];
   const { helpLine = "–", mock } = pageContext;
-  const seal = mock ? "sampleSeal" : isExternal ? "officeSeal" : "ownSeal";
+  const configuredSeal = isExternal ? "officeSeal" : "ownSeal";
+  const seal = mock ? "sampleSeal" : configuredSeal;
   const usesSampleLine = isSampleHelpLine(pageContext.helpLine);
   return (
     <Layout title={messages.title}>

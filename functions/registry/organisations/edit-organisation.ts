@@ -7,29 +7,17 @@ import { Forbidden } from "#functions/platform/pure/errors.ts";
 import { findDeskSeat, findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
-import type { Deps } from "#functions/ports/deps.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { serveForm } from "#functions/serving/serve-form.ts";
 import { locateUnitDossiers } from "#functions/work/located/load-located.ts";
-import type { LocalDate } from "#schemas/primitives.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { canonicalJson } from "#schemas/values/audit-chain.ts";
 import { isInForce, toLocalDate } from "#schemas/values/dates.ts";
-import { normaliseForSearch } from "#schemas/values/normalise-text.ts";
-import { assertUnchanged } from "../assert-unchanged.ts";
-import { listDuplicateUnits } from "./duplicate-units.ts";
-import {
-  hasNominationsInProgress,
-  managerActor,
-  requireManagedOrganisation,
-  loadManagedProvinces,
-} from "./managed-provinces.ts";
+import { requireManagedOrganisation, loadManagedProvinces } from "./managed-provinces.ts";
 import { OrganisationPage } from "./organisation.page.tsx";
-import { isEditableOrganisation, withNewName, organisationForm, toOrganisationDetails } from "./organisation.rules.ts";
-import { organisationMessages } from "./organisations.messages.ts";
+import { isEditableOrganisation, organisationForm } from "./organisation.rules.ts";
 import { renameAlliance } from "./rename-alliance.ts";
-import { findSuccessor, withSuccessorLinks } from "./successor.ts";
+import { saveOrganisation } from "./save-organisation.ts";
 
 const dependencies = [
   providers.clock,
@@ -42,177 +30,101 @@ const dependencies = [
 ];
 
 type EditOrganisationDeps = DepsFrom<typeof dependencies>;
+type OrganisationRequest = SignedInRequest<{ organisation: string }>;
 
 /**
  * Handles the page that adds a unit, or corrects or ends an existing one. Resubmitting the form makes no further
  * change.
  */
-export function editOrganisation(
-  deps: EditOrganisationDeps,
-  request: SignedInRequest<{ organisation: string }>,
-): Promise<Reply> {
-  const { pageContext, viewer, method, params, query } = request;
-  return retryOnConflict(async () => {
-    const { registry } = deps;
-    const id = params.organisation;
-    const [provinces, found, holders] = await Promise.all([
-      loadManagedProvinces(deps, viewer),
-      id === "new" ? undefined : registry.findOrganisation(id),
-      id === "new" ? [] : registry.listHoldersByOrganisation(id, toLocalDate(deps.clock.now())),
-    ]);
-    const existing = id === "new" ? undefined : requireManagedOrganisation(provinces, viewer, found);
-    const people = holders.toSorted((a, b) => (a.role.role < b.role.role ? -1 : 1));
-    const previousSuccessor =
-      existing?.mergedInto === undefined ? undefined : await registry.findOrganisation(existing.mergedInto);
-    const dossiers =
-      existing && method === "GET"
-        ? await locateUnitDossiers(deps, viewer, existing.id, query.get("dossiers") ?? undefined)
-        : undefined;
-    const entersPledges =
-      existing && takesPaperPledge(existing, pageContext.ownAlliance) && findViewerSeat(viewer, ["reviewer"]);
-    const thisYear = Number(toLocalDate(deps.clock.now()).slice(0, 4));
-    const pageProps = {
-      pledgeYears: entersPledges ? (await registry.listCampaignYears()).filter(({ year }) => year >= thisYear) : [],
-      existing,
-      people,
-      dossiers: dossiers && { ...dossiers, now: deps.clock.now() },
-    };
-    const stored = existing && {
-      kind: existing.kind,
-      name: existing.name,
-      registrationNumber: existing.registrationNumber,
-      place: existing.place,
-      representative: existing.representative,
-      phone: existing.phone,
-      until: existing.until,
-      heir: previousSuccessor?.name,
-    };
-    const notice = (["added", "appointed", "ended", "held", "kept"] as const).find(
-      (value) => method === "GET" && value === query.get("said"),
+export function editOrganisation(deps: EditOrganisationDeps, request: OrganisationRequest): Promise<Reply> {
+  return retryOnConflict(() => serveOrganisation(deps, request));
+}
+
+async function serveOrganisation(deps: EditOrganisationDeps, request: OrganisationRequest): Promise<Reply> {
+  const { pageContext, viewer, method } = request;
+  const { provinces, existing, people, previousSuccessor } = await loadOrganisation(deps, request);
+  const dossiers = await loadDossiers(deps, request, existing);
+  const pageProps = {
+    pledgeYears: await loadPledgeYears(deps, request, existing),
+    existing,
+    people,
+    dossiers: dossiers && { ...dossiers, now: deps.clock.now() },
+  };
+  const notice = readNotice(request);
+
+  const canRename =
+    existing?.kind === "provincial-alliance" &&
+    findDeskSeat(viewer) &&
+    isInForce(existing, toLocalDate(deps.clock.now()));
+  if (canRename)
+    return renameAlliance(deps, request, existing, (form) =>
+      OrganisationPage({ ...pageProps, notice, form, canRename: true }),
     );
-    if (
-      existing?.kind === "provincial-alliance" &&
-      findDeskSeat(viewer) &&
-      isInForce(existing, toLocalDate(deps.clock.now()))
-    )
-      return renameAlliance(deps, request, existing, (form) =>
-        OrganisationPage({ ...pageProps, notice, form, canRename: true }),
-      );
-    if (method === "POST" && existing && !isEditableOrganisation(existing))
-      throw new Forbidden(`Organisation ${existing.id} is of a kind that cannot be edited on this page`);
-    const province = provinces.length === 1 ? provinces[0] : pageContext.ownAlliance?.province;
-    return serveForm(request, {
-      form: organisationForm(pageContext.language, provinces, existing),
-      stored,
-      defaults: stored ? undefined : { kind: "cooperative", province },
-      render: (form) => OrganisationPage({ ...pageProps, notice, form }),
-      save: async (values, posted) => {
-        const { errors } = organisationMessages[pageContext.language];
-        const today = toLocalDate(deps.clock.now());
-        const { reason = "", heir: successorQuery = "" } = values;
-        // Clients of earlier releases send neither field.
-        const unsentContact = !request.form.has("phone") && {
-          representative: existing?.representative,
-          phone: existing?.phone,
-        };
-        const details = toOrganisationDetails({ ...values, ...unsentContact }, existing);
-        const { organisation, isAlreadyAdded } = existing
-          ? { organisation: applyCorrection(existing, details), isAlreadyAdded: false }
-          : await buildOrganisation(deps, details, today);
-        if (isAlreadyAdded) return `${routes.registryOrganisation(organisation.id)}?said=added`;
-        const formerKind = existing?.kind === organisation.kind ? undefined : existing?.kind;
-        // A revocation is subtracted from the totals of the unit's present kind.
-        if (formerKind && (await registry.listPastAwards(id)).some(({ decidedHere }) => decidedHere))
-          return { errors: { kind: errors.kindDecided } };
-        const keepsIdentity =
-          existing?.name === organisation.name &&
-          existing.registrationNumber === organisation.registrationNumber &&
-          existing.until === undefined;
-        const [duplicate] = keepsIdentity ? [] : await listDuplicateUnits(deps, organisation, today);
-        if (duplicate && (duplicate.by === "number" || (!values.distinct && organisation.until === undefined))) {
-          const form = withErrors(
-            posted,
-            duplicate.by === "number" ? { registrationNumber: errors.numberTaken } : { name: errors.taken },
-          );
-          return htmlReply(pageContext, OrganisationPage, { ...pageProps, form, duplicate }, 422);
-        }
-        const successor = await findSuccessor(deps, {
-          organisation,
-          successorQuery,
-          today,
-          previousSuccessor,
-        });
-        if (successorQuery !== "" && !successor) return { errors: { heir: errors.heir } };
-        // Read first, so that it covers every submission that the check misses.
-        const seenSubmitCount =
-          organisation.until === undefined ? undefined : await deps.nominations.getSubmitCount(organisation.id);
-        if (seenSubmitCount && (await hasNominationsInProgress(deps, organisation.id)))
-          return { errors: { until: errors.busy } };
-        const organisations = withSuccessorLinks(organisation, successor, previousSuccessor);
-        // A resubmitted correction changes nothing, so nothing is written.
-        if (!existing || canonicalJson(organisations[0] ?? {}) !== canonicalJson(existing))
-          await registry.saveEdit(
-            { organisations },
-            {
-              kind: existing ? "corrected" : "added",
-              precondition: assertUnchanged(existing, () => registry.findOrganisation(organisation.id)),
-              seenSubmitCount,
-              actor: managerActor(viewer),
-              facts: {
-                name: organisation.name,
-                organisation: organisation.id,
-                reason,
-                ...(formerKind && { formerKind }),
-              },
-            },
-          );
-        return `${routes.registryOrganisation(organisation.id)}?said=${existing ? "kept" : "added"}`;
-      },
-    });
+  if (method === "POST" && existing && !isEditableOrganisation(existing))
+    throw new Forbidden(`Organisation ${existing.id} is of a kind that cannot be edited on this page`);
+
+  const province = provinces.length === 1 ? provinces[0] : pageContext.ownAlliance?.province;
+  return serveForm(request, {
+    form: organisationForm(pageContext.language, provinces, existing),
+    stored: existing && toStoredInput(existing, previousSuccessor),
+    defaults: existing ? undefined : { kind: "cooperative", province },
+    render: (form) => OrganisationPage({ ...pageProps, notice, form }),
+    save: async (values, posted) => {
+      const result = await saveOrganisation(deps, request, values, { existing, previousSuccessor });
+      if (result.outcome === "saved") return `${routes.registryOrganisation(result.id)}?said=${result.notice}`;
+
+      const form = withErrors(posted, result.errors);
+      return htmlReply(pageContext, OrganisationPage, { ...pageProps, form, duplicate: result.duplicate }, 422);
+    },
   });
 }
 
-function applyCorrection(
-  existing: Organisation,
-  details: Omit<Organisation, "from" | "id" | "joining" | "predecessors" | "sample">,
-): Organisation {
-  const { id, from, predecessors, sample, joining, formerly, replaced } = existing;
-  const unchanged = {
-    id,
-    from,
-    predecessors,
-    sample,
-    ...(joining && { joining }),
-    ...(formerly && { formerly }),
-    ...(replaced && { replaced }),
-  };
-  return { ...unchanged, ...details, ...withNewName(existing, details.name) };
+/** `existing` is undefined on the page that adds a unit. */
+async function loadOrganisation(deps: EditOrganisationDeps, { viewer, params }: OrganisationRequest) {
+  const { registry, clock } = deps;
+  const id = params.organisation;
+  const isNew = id === "new";
+  const [provinces, found, holders] = await Promise.all([
+    loadManagedProvinces(deps, viewer),
+    isNew ? undefined : registry.findOrganisation(id),
+    isNew ? [] : registry.listHoldersByOrganisation(id, toLocalDate(clock.now())),
+  ]);
+
+  const existing = isNew ? undefined : requireManagedOrganisation(provinces, viewer, found);
+  const people = holders.toSorted((a, b) => (a.role.role < b.role.role ? -1 : 1));
+  const previousSuccessor =
+    existing?.mergedInto === undefined ? undefined : await registry.findOrganisation(existing.mergedInto);
+  return { provinces, existing, people, previousSuccessor };
 }
 
-/**
- * Derives the id from the name and the day, so that a form sent twice finds its own unit. If a unit with other details
- * has that id, the next one is tried.
- */
-async function buildOrganisation(
-  { hasher, registry }: Pick<Deps, "hasher" | "registry">,
-  details: Pick<
-    Organisation,
-    "kind" | "name" | "phone" | "place" | "province" | "registrationNumber" | "representative"
-  >,
-  today: LocalDate,
-): Promise<{ readonly organisation: Organisation; readonly isAlreadyAdded: boolean }> {
-  const idParts = [details.kind, normaliseForSearch(details.name), details.province, today];
-  for (let seed = JSON.stringify(idParts); ; seed += " again") {
-    const id = `o-${hasher(seed).slice(0, 16)}`;
-    const found = await registry.findOrganisation(id);
-    const isAlreadyAdded = (["name", "phone", "place", "registrationNumber", "representative"] as const).every(
-      (fact) => found?.[fact] === details[fact],
-    );
-    if (!found || isAlreadyAdded) {
-      const organisation = { ...details, id, from: today, predecessors: [], sample: false };
-      return { organisation, isAlreadyAdded };
-    }
-  }
+async function loadDossiers(
+  deps: EditOrganisationDeps,
+  { viewer, method, query }: OrganisationRequest,
+  unit: Organisation | undefined,
+) {
+  if (!unit || method !== "GET") return undefined;
+  return locateUnitDossiers(deps, viewer, unit.id, query.get("dossiers") ?? undefined);
+}
+
+/** Loads the campaign years for which the viewer may enter the unit's paper pledge. */
+async function loadPledgeYears(
+  { clock, registry }: EditOrganisationDeps,
+  { pageContext, viewer }: OrganisationRequest,
+  unit: Organisation | undefined,
+) {
+  const entersPledges = unit && takesPaperPledge(unit, pageContext.ownAlliance) && findViewerSeat(viewer, ["reviewer"]);
+  const thisYear = Number(toLocalDate(clock.now()).slice(0, 4));
+  return entersPledges ? (await registry.listCampaignYears()).filter(({ year }) => year >= thisYear) : [];
+}
+
+function readNotice({ method, query }: OrganisationRequest) {
+  if (method !== "GET") return undefined;
+  return (["added", "appointed", "ended", "held", "kept"] as const).find((value) => value === query.get("said"));
+}
+
+function toStoredInput(unit: Organisation, successor: Organisation | undefined) {
+  const { kind, name, registrationNumber, place, representative, phone, until } = unit;
+  return { kind, name, registrationNumber, place, representative, phone, until, heir: successor?.name };
 }
 
 export const handler = page({

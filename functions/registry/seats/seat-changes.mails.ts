@@ -45,20 +45,23 @@ function proposalRows({ proposal, organisation, fromName }: ProposalMailContext)
 export function seatProposedMail(facts: ProposalMailContext, to: Person, link: string): Mail {
   const { proposal } = facts;
   const { button, ifUnanswered } = messages.proposed;
-  const { subject, proposedIntro } = proposal.from === undefined ? messages.added : messages.proposed;
-  const until = formatShortDate(proposal.expires.slice(0, 10));
-  const { by, corrects, removes, seat } = proposal;
-  const [subjectLine, introText] = corrects
-    ? [messages.record.subject(until, corrects.name), messages.record.proposedIntro(by.name)]
-    : removes
-      ? [messages.lostPasskeys.subject(until, by.name), messages.lostPasskeys.proposedIntro(by.name)]
-      : [subject(until, roleName(seat)), proposedIntro(by.name)];
-  return buildRoleMail("seat-proposed", `seat-proposed-${proposal.id}`, to, subjectLine, [
-    paragraph(introText),
+  const { subject, intro } = introduceProposal(proposal);
+  return buildRoleMail("seat-proposed", `seat-proposed-${proposal.id}`, to, subject, [
+    paragraph(intro),
     proposalRows(facts),
     { kind: "button", label: button, url: link },
     paragraph(ifUnanswered(proposal.renewal === "allowed")),
   ]);
+}
+
+function introduceProposal({ by, corrects, expires, from, removes, seat }: Proposal) {
+  const { record, lostPasskeys } = messages;
+  const until = formatShortDate(expires.slice(0, 10));
+  if (corrects) return { subject: record.subject(until, corrects.name), intro: record.proposedIntro(by.name) };
+  if (removes) return { subject: lostPasskeys.subject(until, by.name), intro: lostPasskeys.proposedIntro(by.name) };
+
+  const { subject, proposedIntro } = from === undefined ? messages.added : messages.proposed;
+  return { subject: subject(until, roleName(seat)), intro: proposedIntro(by.name) };
 }
 
 /** Builds the email that tells the proposer that their proposal was refused. */
@@ -69,9 +72,9 @@ export function seatRefusedMail(facts: ProposalMailContext, to: Person, by: stri
     const { subject, intro } = messages.lostPasskeys.refused;
     return buildRoleMail("seat-refused", id, to, subject, [paragraph(intro(by))]);
   }
-  const { subject, intro } = (
-    proposal.corrects ? messages.record : proposal.from === undefined ? messages.added : messages
-  ).refused;
+
+  const seatMessages = proposal.from === undefined ? messages.added : messages;
+  const { subject, intro } = (proposal.corrects ? messages.record : seatMessages).refused;
   const topic = proposal.corrects?.name ?? roleName(proposal.seat);
   return buildRoleMail("seat-refused", id, to, subject(topic), [paragraph(intro(by)), proposalRows(facts)]);
 }

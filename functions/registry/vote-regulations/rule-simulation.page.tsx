@@ -42,18 +42,12 @@ type Props = {
 export function SimulationResults({ simulation, more }: Props) {
   const { language } = usePageContext();
   const messages = regulationMessages[language].simulation;
-  const { differences, recountedCount, days, alreadyInvited, next } = simulation;
+  const { differences, days, alreadyInvited, next } = simulation;
   return (
     <section aria-labelledby="rehearsal">
       <h2 id="rehearsal">{messages.results}</h2>
       <p>
-        <strong>
-          {recountedCount === 0
-            ? messages.nothing
-            : differences.length === 0
-              ? messages.same(recountedCount)
-              : messages.differ(differences.length, recountedCount)}
-        </strong>{" "}
+        <strong>{summariseSimulation(simulation, language)}</strong>{" "}
         {days && messages.days(formatShortDate(days.first), formatShortDate(days.last))}{" "}
         {next !== undefined && messages.older}
       </p>
@@ -91,6 +85,13 @@ export function SimulationResults({ simulation, more }: Props) {
       {alreadyInvited.length > 0 && <p>{messages.alreadyInvited(alreadyInvited.join("; "))}</p>}
     </section>
   );
+}
+
+function summariseSimulation({ differences, recountedCount }: RuleSimulation, language: Language): string {
+  const messages = regulationMessages[language].simulation;
+  if (recountedCount === 0) return messages.nothing;
+  if (differences.length === 0) return messages.same(recountedCount);
+  return messages.differ(differences.length, recountedCount);
 }
 
 const renderOutcome = (result: CandidateResult, round: ResultDifference["rounds"]["simulated"], language: Language) => (

@@ -56,31 +56,48 @@ export const isLateWithoutStall = (work: Work, now: Instant): boolean =>
 export function listRequests(work: ListedWork, now: Instant): Task[] {
   const { blockedBy, takesOver = [], deadline, escalatedTo, isStage, since } = work;
   if (blockedBy) return [];
+
   const passedOnAt = findPassOnTime(work, now);
-  const countUpTo = (role: RoleName | undefined) => takesOver.findIndex(({ seat }) => seat.role === role) + 1;
-  const passes = deadline?.passedOn ? countUpTo(deadline.passedOn.to) : passedOnAt ? 1 : 0;
-  const asked = takesOver.slice(0, isStage ? passes : Math.max(passes, countUpTo(escalatedTo)));
+  const passes = countPasses(work, passedOnAt);
+  const asked = takesOver.slice(0, isStage ? passes : Math.max(passes, countSeatsUpTo(work, escalatedTo)));
   const askedAt = latest([deadline?.askedAt, passedOnAt]) ?? since;
-  // A silent province's review is moved, so that the desk is responsible for it.
-  const wasMoved =
-    deadline?.extensions?.at(-1)?.reason === "passed-on" &&
-    findResponsibleSeat(work)?.role !== "officer" &&
-    (work.kind === "blocSession" || findResponsibleSeat(work)?.role === "desk");
-  // Silence moves other work one step. The sweep skipped any further seat, where nobody may act.
+
+  // Work other than a stage passes on only once by silence. The sweep skipped any other seat because nobody there may
+  // act.
   const followsSilence = (index: number) =>
     isStage === true || deadline?.passedOn !== undefined || (passes > 0 && index === asked.length - 1);
+
   return [
-    { ...work, isPassedOn: wasMoved },
+    { ...work, isPassedOn: wasMovedAfterSilence(work) },
     ...asked.map(({ seat, ...request }, index) => ({
       ...work,
       ...request,
       responsible: [seat],
-      // The passing is news only to the seat that it brought in.
+      // Only the last seat was asked when the work passed on; the others keep their earlier time.
       deadline: deadline && index === asked.length - 1 ? { ...deadline, askedAt } : deadline,
       isPassedOn: followsSilence(index),
       isUnheld: !followsSilence(index),
     })),
   ];
+}
+
+/** Counts the seats to which work has passed because of silence. */
+function countPasses(work: Work, passedOnAt: Instant | undefined): number {
+  const recorded = work.deadline?.passedOn;
+  if (recorded) return countSeatsUpTo(work, recorded.to);
+  return passedOnAt ? 1 : 0;
+}
+
+/** Counts the seats that take the work over, up to and including the one with this role; 0 if none has it. */
+function countSeatsUpTo({ takesOver = [] }: Work, role: RoleName | undefined): number {
+  return takesOver.findIndex(({ seat }) => seat.role === role) + 1;
+}
+
+/** A silent province's review is moved instead of shared, so that the desk is responsible for it. */
+function wasMovedAfterSilence(work: Work): boolean {
+  if (work.deadline?.extensions?.at(-1)?.reason !== "passed-on") return false;
+  const role = findResponsibleSeat(work)?.role;
+  return role !== "officer" && (work.kind === "blocSession" || role === "desk");
 }
 
 /** Returns work as the viewer's task, if they are asked and can do it now. */

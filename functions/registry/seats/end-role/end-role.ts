@@ -8,7 +8,8 @@ import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { serveForm } from "#functions/serving/serve-form.ts";
 import { findSecondApprovers } from "#functions/who-may-act/second-approvers.ts";
 import { stallDependencies } from "#functions/work/stalls/record-stalls.ts";
-import { Seat } from "#schemas/registry/registry.ts";
+import type { LocalDate } from "#schemas/primitives.ts";
+import { type PersonRole, Seat, type SeatHolder } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import { formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
@@ -34,107 +35,51 @@ const dependencies = [
 
 const maxDrafts = 20;
 
+type EndRoleDeps = DepsFrom<typeof dependencies>;
+type EndRoleRequest = SignedInRequest<{ role: string; organisation: string }>;
+type Ending = { readonly from: SeatHolder; readonly until: LocalDate; readonly reason: string };
+
 /**
  * Ends a role without a successor. An administrator may end any role, a cooperative's manager only its officers'. A
  * decision-making or voting role needs a second approval, as does a voter in an open session.
  */
-export async function endRole(
-  deps: DepsFrom<typeof dependencies>,
-  request: SignedInRequest<{ role: string; organisation: string }>,
-): Promise<Reply> {
-  const { pageContext, viewer, method, params, form } = request;
-  const { registry, clock } = deps;
-  const seatParams = { role: params.role, organisationId: params.organisation };
-  const { data: seat } = Seat.safeParse(seatParams);
+export async function endRole(deps: EndRoleDeps, request: EndRoleRequest): Promise<Reply> {
+  const { pageContext, viewer, method, params, form, query } = request;
+  const { data: seat } = Seat.safeParse({ role: params.role, organisationId: params.organisation });
   if (!seat) throw new NotFound("The path does not name a valid seat");
-  const { role, organisationId } = seat;
-  const administrator = findViewerSeat(viewer, ["administrator"]);
-  const managerSeat = role === "officer" ? findViewerSeat(viewer, ["desk", "reviewer"]) : undefined;
-  const actingSeat = administrator ?? managerSeat;
-  if (!actingSeat) throw new Forbidden(`The viewer may not end the role ${role}`);
-  const today = toLocalDate(clock.now());
-  const { person } = viewer;
-  const draftProposal = { seat, by: { ...person, personId: person.id } };
-  const [organisation, organisationHolders, { needsApproval, duringVote }, { version }, held, drafts] =
-    await Promise.all([
-      // A unit that has only applied is on no manager's list, but its officer has a seat.
-      administrator ? registry.findOrganisation(organisationId) : loadManagedOrganisation(deps, viewer, organisationId),
-      registry.listHoldersByOrganisation(organisationId, today),
-      loadApprovalNeed(deps, seat, person, form.get("from")),
-      deps.seatChanges.getLogHead(),
-      holdsStages(role) ? deps.nominations.listByHolder(seat, undefined, role === "cluster-voter") : undefined,
-      role === "officer" ? deps.taskSources.listOwnDrafts(organisationId, maxDrafts + 1) : [],
-    ]);
-  if (!organisation) throw new NotFound(`Organisation ${organisationId} was not found`);
-  const approvers = needsApproval ? await findSecondApprovers(deps, draftProposal) : undefined;
-  const holders = organisationHolders.filter((entry) => entry.role.role === role);
-  const people = holders.map((entry) => entry.person);
+  const actingSeat = requireActingSeat(request, seat);
+
+  const today = toLocalDate(deps.clock.now());
+  const { holders, needsApproval, duringVote, pageProps } = await loadSeatToEnd(deps, request, seat, today);
   const definition = endRoleForm(pageContext.language, holders, today);
-  const leavingId = form.get("from");
-  const back = administrator ? routes.registry() : routes.registryOrganisation(organisationId);
-  const redirect = seeOther(`${back}?said=ended`);
-  const pageProps = {
-    seat,
-    organisation: organisation.name,
-    back,
-    canHandOver: administrator !== undefined,
-    holders: people,
-    vacancy: vacancyAfterLeaving(role, organisationHolders),
-    held: {
-      names: held?.items.map(({ nominee }) => labelNominee(nominee)) ?? [],
-      hasMore: held?.next !== undefined,
-    },
-    drafts: {
-      names: drafts.slice(0, maxDrafts).map(({ nominee }) => labelNominee(nominee)),
-      hasMore: drafts.length > maxDrafts,
-    },
-    formVersion: form.get("shown") ?? String(version),
-    approvers: approvers?.map((approver) => approver.person.name),
-  };
+  const redirect = seeOther(`${pageProps.back}?said=ended`);
   const rejectLastAdministrator = () =>
     htmlReply(pageContext, EndRolePage, { ...pageProps, form: definition.parse(form), vacancy: "administrator" }, 409);
+
   if (method === "POST") {
-    // The form was resubmitted and the role has already ended.
-    const allTerms = await registry.listSeatsByOrganisation(organisationId);
-    const hasEnded = allTerms.some(
-      (entry) => entry.role === role && entry.personId === leavingId && entry.until !== undefined,
-    );
-    if (hasEnded && !people.some(({ id }) => id === leavingId)) return redirect;
+    if (await hasAlreadyEnded(deps, seat, holders, form.get("from"))) return redirect;
     if (pageProps.vacancy === "administrator") return rejectLastAdministrator();
   }
+
   return serveForm(request, {
     form: definition,
-    defaults: { from: people.length === 1 ? people[0]?.id : (request.query.get("from") ?? undefined), until: today },
+    defaults: { from: holders.length === 1 ? holders[0]?.person.id : (query.get("from") ?? undefined), until: today },
     render: (state) => EndRolePage({ ...pageProps, form: state }),
-    save: async ({ from, until, reason }, posted) => {
+    save: async (ending, posted) => {
+      const { from, until, reason } = ending;
+      const { errors } = endRoleMessages[pageContext.language];
       const { until: lastDay } = from.role;
       if (lastDay !== undefined && lastDay < until)
-        return {
-          errors: { until: endRoleMessages[pageContext.language].errors.endsEarlier(formatShortDate(lastDay)) },
-        };
-      const isLastAdministrator = async () =>
-        role === "administrator" && endsLastAdministrator(deps, { personId: from.person.id, until });
-      if (await isLastAdministrator()) return rejectLastAdministrator();
+        return { errors: { until: errors.endsEarlier(formatShortDate(lastDay)) } };
+      if (await isLastAdministrator(deps, seat, ending)) return rejectLastAdministrator();
+
       if (!needsApproval) {
-        const precondition = async () => {
-          if (await isLastAdministrator()) throw new StaleWrite("Another administrator's seat ended meanwhile");
-        };
-        try {
-          await endSeat(deps, {
-            holding: from,
-            until,
-            reason,
-            actor: actorFromSeat(actingSeat),
-            precondition,
-          });
-        } catch (error) {
-          // The seat already ends on or before that day.
-          if (!(error instanceof IllegalMove)) throw error;
-        }
+        await endWithoutApproval(deps, seat, ending, actingSeat);
         return redirect;
       }
+
       const proposed = await proposeChange(deps, {
-        by: { person, seat: actingSeat },
+        by: { person: viewer.person, seat: actingSeat },
         seat,
         leaving: from.person,
         next: from.person,
@@ -149,6 +94,103 @@ export async function endRole(
         : htmlReply(pageContext, EndRolePage, { ...pageProps, form: posted, approvers: [] }, 409);
     },
   });
+}
+
+function requireActingSeat({ viewer }: EndRoleRequest, { role }: Seat): PersonRole {
+  const managerSeat = role === "officer" ? findViewerSeat(viewer, ["desk", "reviewer"]) : undefined;
+  const actingSeat = findViewerSeat(viewer, ["administrator"]) ?? managerSeat;
+  if (!actingSeat) throw new Forbidden(`The viewer may not end the role ${role}`);
+  return actingSeat;
+}
+
+async function loadSeatToEnd(deps: EndRoleDeps, { viewer, form }: EndRoleRequest, seat: Seat, today: LocalDate) {
+  const { registry } = deps;
+  const { role, organisationId } = seat;
+  const { person } = viewer;
+  const isAdministrator = findViewerSeat(viewer, ["administrator"]) !== undefined;
+
+  const [organisation, organisationHolders, { needsApproval, duringVote }, { version }, waiting] = await Promise.all([
+    // A unit that has only applied is on no manager's list, but its officer has a seat.
+    isAdministrator ? registry.findOrganisation(organisationId) : loadManagedOrganisation(deps, viewer, organisationId),
+    registry.listHoldersByOrganisation(organisationId, today),
+    loadApprovalNeed(deps, seat, person, form.get("from")),
+    deps.seatChanges.getLogHead(),
+    loadWaitingNominees(deps, seat),
+  ]);
+  if (!organisation) throw new NotFound(`Organisation ${organisationId} was not found`);
+
+  const draftProposal = { seat, by: { ...person, personId: person.id } };
+  const approvers = needsApproval ? await findSecondApprovers(deps, draftProposal) : undefined;
+
+  const holders = organisationHolders.filter((entry) => entry.role.role === role);
+  const pageProps = {
+    seat,
+    organisation: organisation.name,
+    back: isAdministrator ? routes.registry() : routes.registryOrganisation(organisationId),
+    canHandOver: isAdministrator,
+    holders: holders.map((entry) => entry.person),
+    vacancy: vacancyAfterLeaving(role, organisationHolders),
+    ...waiting,
+    formVersion: form.get("shown") ?? String(version),
+    approvers: approvers?.map((approver) => approver.person.name),
+  };
+  return { holders, needsApproval, duringVote, pageProps };
+}
+
+/** Loads the nominees whose dossiers wait for the seat, and those whose drafts its officers have not submitted. */
+async function loadWaitingNominees({ nominations, taskSources }: EndRoleDeps, seat: Seat) {
+  const { role, organisationId } = seat;
+  const [held, drafts] = await Promise.all([
+    holdsStages(role) ? nominations.listByHolder(seat, undefined, role === "cluster-voter") : undefined,
+    role === "officer" ? taskSources.listOwnDrafts(organisationId, maxDrafts + 1) : [],
+  ]);
+
+  return {
+    held: {
+      names: held?.items.map(({ nominee }) => labelNominee(nominee)) ?? [],
+      hasMore: held?.next !== undefined,
+    },
+    drafts: {
+      names: drafts.slice(0, maxDrafts).map(({ nominee }) => labelNominee(nominee)),
+      hasMore: drafts.length > maxDrafts,
+    },
+  };
+}
+
+/** Detects a resubmitted form: the chosen person's term has an end, and they no longer hold the seat. */
+async function hasAlreadyEnded(
+  { registry }: EndRoleDeps,
+  { role, organisationId }: Seat,
+  holders: readonly SeatHolder[],
+  leavingId: string | null,
+): Promise<boolean> {
+  const terms = await registry.listSeatsByOrganisation(organisationId);
+  const hasEnd = terms.some((term) => term.role === role && term.personId === leavingId && term.until !== undefined);
+  return hasEnd && !holders.some(({ person }) => person.id === leavingId);
+}
+
+async function isLastAdministrator(deps: EndRoleDeps, { role }: Seat, { from, until }: Ending): Promise<boolean> {
+  return role === "administrator" && endsLastAdministrator(deps, { personId: from.person.id, until });
+}
+
+async function endWithoutApproval(
+  deps: EndRoleDeps,
+  seat: Seat,
+  ending: Ending,
+  actingSeat: PersonRole,
+): Promise<void> {
+  const { from, until, reason } = ending;
+  const precondition = async () => {
+    if (await isLastAdministrator(deps, seat, ending))
+      throw new StaleWrite("Another administrator's seat ended meanwhile");
+  };
+
+  try {
+    await endSeat(deps, { holding: from, until, reason, actor: actorFromSeat(actingSeat), precondition });
+  } catch (error) {
+    // The seat already ends on or before that day.
+    if (!(error instanceof IllegalMove)) throw error;
+  }
 }
 
 export const handler = page({

@@ -38,15 +38,20 @@ export function HandOverPage(props: Props) {
           <a href={routes.registryRoleEnd(seat.organisationId, seat.role)}>{messages.endWithoutSuccessor}</a>
         </p>
       )}
-      {holders.length === 0 ? (
-        <BlockedNotice title={messages.nobody} next={messages.nobodyNext} back={messages.back} />
-      ) : props.approvers?.length === 0 ? (
-        <BlockedNotice title={messages.alone} next={messages.aloneNext} back={messages.back} />
-      ) : (
-        <HandOverForm {...props} />
-      )}
+      <FormOrObstacle {...props} />
     </Layout>
   );
+}
+
+function FormOrObstacle(props: Props) {
+  const { language } = usePageContext();
+  const messages = registryMessages[language].handOver;
+
+  if (props.holders.length === 0)
+    return <BlockedNotice title={messages.nobody} next={messages.nobodyNext} back={messages.back} />;
+  if (props.approvers?.length === 0)
+    return <BlockedNotice title={messages.alone} next={messages.aloneNext} back={messages.back} />;
+  return <HandOverForm {...props} />;
 }
 
 type BlockedNoticeProps = { readonly title: string; readonly next: string; readonly back: string };

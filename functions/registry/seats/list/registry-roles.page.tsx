@@ -60,6 +60,8 @@ export function RolesTable({ roles, hasMoreRoles, filter }: RolesProps) {
   const messages = registryMessages[language].roles;
   const canHandOver = viewer && findViewerSeat(viewer, ["administrator"]);
   const needsSearchTerm = filter.role === "officer" && filter.search === "";
+  const noMatchText = needsSearchTerm ? messages.searchHint : messages.none;
+
   return (
     <>
       {hasMoreRoles && roles.total > 0 && <p role="status">{messages.more}</p>}
@@ -84,7 +86,7 @@ export function RolesTable({ roles, hasMoreRoles, filter }: RolesProps) {
           since: <span class="date">{formatShortDate(listed.from)}</span>,
           act: <RoleActions listed={listed} />,
         }))}
-        empty={hasMoreRoles ? messages.more : needsSearchTerm ? messages.searchHint : messages.none}
+        empty={hasMoreRoles ? messages.more : noMatchText}
       />
       <Pager page={roles} parameters={toFilterParameters(filter)} />
     </>

@@ -89,83 +89,112 @@ type DetailProps = {
   readonly names: Props["names"];
 };
 
-function EventDetail({ event, names }: DetailProps) {
+function EventDetail(props: DetailProps) {
+  const { kind, facts } = props.event;
+  if (kind === "begun" || kind === "loaded") return <SnapshotDetail {...props} />;
+  if (facts["nomination"]) return <NominationLink id={facts["nomination"]} />;
+  if (kind === "erased") return <p>{nameOf(facts["person"], props.names)}</p>;
+  if (kind === "listed") return <ImportDetail {...props} />;
+  if (findSubjectName(facts) !== undefined || kind === "corrected") return <RecordChangeDetail {...props} />;
+  if (facts["fromEmail"] !== undefined) return <ProposedCorrectionDetail {...props} />;
+  return <SeatChangeDetail {...props} />;
+}
+
+/** Renders who held the deciding seats when the log began or a registry file was loaded. */
+function SnapshotDetail({ event, names }: DetailProps) {
   const { language } = usePageContext();
   const messages = seatLogMessages[language];
-  const { facts } = event;
-  const nameOf = (id: string | undefined) => names.get(id ?? "") ?? id ?? "";
-  if (event.kind === "begun" || event.kind === "loaded") {
-    const seats = seatsInLog([event]);
-    return (
-      <>
-        {event.kind === "loaded" && <p>{messages.loaded(facts["roles"] ?? "", facts["people"] ?? "")}</p>}
-        {seats.length > 0 && <p>{messages.deciding}</p>}
-        <BulletList
-          items={seats.map(({ role, personId, email }) =>
-            messages.held(formatRoleNames(role, language), `${nameOf(personId)}, ${email}`),
-          )}
-        />
-      </>
-    );
-  }
-  if (facts["nomination"])
-    return (
-      <p class="action">
-        <a href={routes.nomination(facts["nomination"])}>{facts["nomination"]}</a>
-      </p>
-    );
-  if (event.kind === "erased") return <p>{nameOf(facts["person"])}</p>;
-  if (event.kind === "listed") {
-    const { provinces = "", added = "", corrected: changed = "", ended = "" } = facts;
-    return (
-      <>
-        <p>{messages.listed(provinces, added, changed, ended)}</p>
-        {facts["reason"] && <p>{messages.reason(facts["reason"])}</p>}
-      </>
-    );
-  }
-  const subjectName = facts["name"] ?? facts["merges"] ?? facts["regulates"];
-  if (subjectName !== undefined || event.kind === "corrected") {
-    return (
-      <>
-        <p>{subjectName ?? formatCorrection(facts)}</p>
-        {describeSeasonChanges(facts, language).map((line) => (
-          <p>{line}</p>
-        ))}
-        {facts["proposedBy"] && <p>{messages.proposedBy(facts["proposedBy"])}</p>}
-        {facts["reason"] && (
-          <p>
-            {facts["rule"] !== undefined && event.kind !== "withdrawn"
-              ? facts["reason"]
-              : messages.reason(facts["reason"])}
-          </p>
-        )}
-      </>
-    );
-  }
-  if (facts["fromEmail"] !== undefined) {
-    return (
-      <>
-        <p>{formatCorrection(facts)}</p>
-        {facts["reason"] && <p>{messages.reason(facts["reason"])}</p>}
-      </>
-    );
-  }
-  const { role = "", organisation, fromName, toName, email, reason, proposedBy, until } = facts;
-  const seatLabels = [formatRoleNames(role, language), nameOf(organisation)] as const;
+  const { kind, facts } = event;
+  const seats = seatsInLog([event]);
   return (
     <>
-      <p>
-        {until !== undefined
-          ? messages.ended(...seatLabels, fromName ?? "", formatShortDate(until))
-          : isPasskeyEvent(event)
-            ? messages.passkeys(...seatLabels, fromName ?? "")
-            : messages.change(...seatLabels, fromName, `${toName ?? ""}, ${email ?? ""}`)}
-      </p>
+      {kind === "loaded" && <p>{messages.loaded(facts["roles"] ?? "", facts["people"] ?? "")}</p>}
+      {seats.length > 0 && <p>{messages.deciding}</p>}
+      <BulletList
+        items={seats.map(({ role, personId, email }) =>
+          messages.held(formatRoleNames(role, language), `${nameOf(personId, names)}, ${email}`),
+        )}
+      />
+    </>
+  );
+}
+
+function NominationLink({ id }: { readonly id: string }) {
+  return (
+    <p class="action">
+      <a href={routes.nomination(id)}>{id}</a>
+    </p>
+  );
+}
+
+function ImportDetail({ event: { facts } }: DetailProps) {
+  const messages = seatLogMessages[usePageContext().language];
+  const { provinces = "", added = "", corrected = "", ended = "", reason } = facts;
+  return (
+    <>
+      <p>{messages.listed(provinces, added, corrected, ended)}</p>
+      {reason && <p>{messages.reason(reason)}</p>}
+    </>
+  );
+}
+
+function RecordChangeDetail({ event: { kind, facts } }: DetailProps) {
+  const { language } = usePageContext();
+  const messages = seatLogMessages[language];
+  const { proposedBy, reason, rule } = facts;
+  const showsBareReason = rule !== undefined && kind !== "withdrawn";
+  return (
+    <>
+      <p>{findSubjectName(facts) ?? formatCorrection(facts)}</p>
+      {describeSeasonChanges(facts, language).map((line) => (
+        <p>{line}</p>
+      ))}
+      {proposedBy && <p>{messages.proposedBy(proposedBy)}</p>}
+      {reason && <p>{showsBareReason ? reason : messages.reason(reason)}</p>}
+    </>
+  );
+}
+
+function ProposedCorrectionDetail({ event: { facts } }: DetailProps) {
+  const messages = seatLogMessages[usePageContext().language];
+  return (
+    <>
+      <p>{formatCorrection(facts)}</p>
+      {facts["reason"] && <p>{messages.reason(facts["reason"])}</p>}
+    </>
+  );
+}
+
+function SeatChangeDetail({ event, names }: DetailProps) {
+  const { language } = usePageContext();
+  const messages = seatLogMessages[language];
+  const { proposedBy, reason } = event.facts;
+  return (
+    <>
+      <p>{describeSeatChange(event, names, language)}</p>
       {proposedBy !== undefined && <p>{messages.proposedBy(proposedBy)}</p>}
       {reason !== undefined && <p>{messages.reason(reason)}</p>}
     </>
   );
+}
+
+function describeSeatChange(event: SeatEvent, names: Props["names"], language: Language): string {
+  const messages = seatLogMessages[language];
+  const { role = "", organisation, fromName, toName, email, until } = event.facts;
+  const seatLabels = [formatRoleNames(role, language), nameOf(organisation, names)] as const;
+
+  if (until !== undefined) return messages.ended(...seatLabels, fromName ?? "", formatShortDate(until));
+  if (isPasskeyEvent(event)) return messages.passkeys(...seatLabels, fromName ?? "");
+  return messages.change(...seatLabels, fromName, `${toName ?? ""}, ${email ?? ""}`);
+}
+
+/** Returns the name of the record, merger or regulation that an event is about. */
+function findSubjectName(facts: SeatEvent["facts"]): string | undefined {
+  return facts["name"] ?? facts["merges"] ?? facts["regulates"];
+}
+
+function nameOf(id: string | undefined, names: Props["names"]): string {
+  return names.get(id ?? "") ?? id ?? "";
 }
 
 const formatCorrection = (facts: SeatEvent["facts"]): string =>

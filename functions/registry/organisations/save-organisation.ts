@@ -1,0 +1,175 @@
+import type { FieldMessages, StateOf, Values } from "#functions/platform/forms/form.rules.ts";
+import type { Deps } from "#functions/ports/deps.ts";
+import type { SignedInRequest } from "#functions/serving/page.ts";
+import type { LocalDate } from "#schemas/primitives.ts";
+import type { Organisation } from "#schemas/registry/registry.ts";
+import { canonicalJson } from "#schemas/values/audit-chain.ts";
+import { toLocalDate } from "#schemas/values/dates.ts";
+import { normaliseForSearch } from "#schemas/values/normalise-text.ts";
+import { assertUnchanged } from "../assert-unchanged.ts";
+import { listDuplicateUnits } from "./duplicate-units.ts";
+import { hasNominationsInProgress, managerActor } from "./managed-provinces.ts";
+import { type organisationForm, toOrganisationDetails, withNewName } from "./organisation.rules.ts";
+import { organisationMessages } from "./organisations.messages.ts";
+import { findSuccessor, withSuccessorLinks } from "./successor.ts";
+
+type SaveDeps = Pick<Deps, "clock" | "hasher" | "nominations" | "registry">;
+type SaveRequest = Pick<SignedInRequest, "form" | "pageContext" | "viewer">;
+type FormFields = StateOf<typeof organisationForm>["fields"];
+type DuplicateUnit = Awaited<ReturnType<typeof listDuplicateUnits>>[number];
+
+/** The records as the form was built from them. `existing` is undefined for a new unit. */
+type StoredUnit = {
+  readonly existing: Organisation | undefined;
+  readonly previousSuccessor: Organisation | undefined;
+};
+
+type Refusal = {
+  readonly outcome: "refused";
+  readonly errors: FieldMessages<FormFields>;
+  readonly duplicate?: DuplicateUnit;
+};
+
+type SaveResult = Refusal | { readonly outcome: "saved"; readonly id: string; readonly notice: "added" | "kept" };
+
+/** Checks the values of the unit's form against the registry, and stores them. Idempotent. */
+export async function saveOrganisation(
+  deps: SaveDeps,
+  request: SaveRequest,
+  values: Values<FormFields>,
+  { existing, previousSuccessor }: StoredUnit,
+): Promise<SaveResult> {
+  const { errors } = organisationMessages[request.pageContext.language];
+  const today = toLocalDate(deps.clock.now());
+  const { reason = "", heir: successorQuery = "" } = values;
+
+  const details = readDetails(request, values, existing);
+  const { organisation, isAlreadyAdded } = existing
+    ? { organisation: applyCorrection(existing, details), isAlreadyAdded: false }
+    : await buildOrganisation(deps, details, today);
+  if (isAlreadyAdded) return { outcome: "saved", id: organisation.id, notice: "added" };
+
+  // A revocation is subtracted from the totals of the unit's present kind, so a decided award fixes the kind.
+  if (findFormerKind(existing, organisation) && (await hasDecidedAward(deps, organisation)))
+    return { outcome: "refused", errors: { kind: errors.kindDecided } };
+
+  const [duplicate] = keepsIdentity(existing, organisation) ? [] : await listDuplicateUnits(deps, organisation, today);
+  if (duplicate?.by === "number")
+    return { outcome: "refused", errors: { registrationNumber: errors.numberTaken }, duplicate };
+  const mayShareName = values.distinct || organisation.until !== undefined;
+  if (duplicate && !mayShareName) return { outcome: "refused", errors: { name: errors.taken }, duplicate };
+
+  const successor = await findSuccessor(deps, { organisation, successorQuery, today, previousSuccessor });
+  if (successorQuery !== "" && !successor) return { outcome: "refused", errors: { heir: errors.heir } };
+
+  const organisations = withSuccessorLinks(organisation, successor, previousSuccessor);
+  return storeEdit(deps, request, { existing, organisation, organisations, reason });
+}
+
+type UnitEdit = {
+  readonly existing: Organisation | undefined;
+  readonly organisation: Organisation;
+  /** The records to write: the unit first, then the successors whose links change. */
+  readonly organisations: ReturnType<typeof withSuccessorLinks>;
+  readonly reason: string;
+};
+
+/** Refuses to end a unit that has nominations in progress. */
+async function storeEdit(
+  deps: SaveDeps,
+  { pageContext, viewer }: SaveRequest,
+  { existing, organisation, organisations, reason }: UnitEdit,
+): Promise<SaveResult> {
+  const { registry, nominations } = deps;
+  const { id, name, until } = organisation;
+
+  // The count is read before the check, so that the write fails on any submission that the check misses.
+  const seenSubmitCount = until === undefined ? undefined : await nominations.getSubmitCount(id);
+  if (seenSubmitCount && (await hasNominationsInProgress(deps, id)))
+    return { outcome: "refused", errors: { until: organisationMessages[pageContext.language].errors.busy } };
+
+  const saved = { outcome: "saved", id, notice: existing ? "kept" : "added" } as const;
+  const isUnchanged = existing && canonicalJson(organisations[0] ?? {}) === canonicalJson(existing);
+  if (isUnchanged) return saved;
+
+  const formerKind = findFormerKind(existing, organisation);
+  await registry.saveEdit(
+    { organisations },
+    {
+      kind: existing ? "corrected" : "added",
+      precondition: assertUnchanged(existing, () => registry.findOrganisation(id)),
+      seenSubmitCount,
+      actor: managerActor(viewer),
+      facts: { name, organisation: id, reason, ...(formerKind && { formerKind }) },
+    },
+  );
+  return saved;
+}
+
+function readDetails({ form }: SaveRequest, values: Values<FormFields>, existing: Organisation | undefined) {
+  // Clients of earlier releases send neither field.
+  const unsentContact = !form.has("phone") && { representative: existing?.representative, phone: existing?.phone };
+  return toOrganisationDetails({ ...values, ...unsentContact }, existing);
+}
+
+/** Returns the stored kind, if the edit changes it. */
+function findFormerKind(existing: Organisation | undefined, edited: Organisation): Organisation["kind"] | undefined {
+  return existing?.kind === edited.kind ? undefined : existing?.kind;
+}
+
+async function hasDecidedAward({ registry }: SaveDeps, { id }: Organisation): Promise<boolean> {
+  const awards = await registry.listPastAwards(id);
+  return awards.some(({ decidedHere }) => decidedHere);
+}
+
+/** An active unit that keeps its name and number cannot become a duplicate. */
+function keepsIdentity(existing: Organisation | undefined, edited: Organisation): boolean {
+  return (
+    existing?.name === edited.name &&
+    existing.registrationNumber === edited.registrationNumber &&
+    existing.until === undefined
+  );
+}
+
+function applyCorrection(
+  existing: Organisation,
+  details: Omit<Organisation, "from" | "id" | "joining" | "predecessors" | "sample">,
+): Organisation {
+  const { id, from, predecessors, sample, joining, formerly, replaced } = existing;
+  const unchanged = {
+    id,
+    from,
+    predecessors,
+    sample,
+    ...(joining && { joining }),
+    ...(formerly && { formerly }),
+    ...(replaced && { replaced }),
+  };
+  return { ...unchanged, ...details, ...withNewName(existing, details.name) };
+}
+
+/**
+ * Derives the id from the name and the day, so that a form sent twice finds its own unit. If a unit with other details
+ * has that id, the next one is tried.
+ */
+async function buildOrganisation(
+  { hasher, registry }: Pick<Deps, "hasher" | "registry">,
+  details: Pick<
+    Organisation,
+    "kind" | "name" | "phone" | "place" | "province" | "registrationNumber" | "representative"
+  >,
+  today: LocalDate,
+): Promise<{ readonly organisation: Organisation; readonly isAlreadyAdded: boolean }> {
+  const idParts = [details.kind, normaliseForSearch(details.name), details.province, today];
+  for (let seed = JSON.stringify(idParts); ; seed += " again") {
+    const id = `o-${hasher(seed).slice(0, 16)}`;
+    const found = await registry.findOrganisation(id);
+    const isAlreadyAdded = (["name", "phone", "place", "registrationNumber", "representative"] as const).every(
+      (fact) => found?.[fact] === details[fact],
+    );
+    if (!found || isAlreadyAdded) {
+      const organisation = { ...details, id, from: today, predecessors: [], sample: false };
+      return { organisation, isAlreadyAdded };
+    }
+  }
+}
