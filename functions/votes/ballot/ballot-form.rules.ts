@@ -67,23 +67,6 @@ function nomineeFields(
 ): NamedField[] {
   const { nominationId: id, name } = candidate;
   const messages = ballotMessages[language];
-  const { ownQuestion, follow, needsOwn } = groupMessages[language];
-  const options = toOptions(language, VoteChoice.options);
-  const choice = isGrouped(paper, candidate)
-    ? field.ifEmpty(
-        followsGroup,
-        field.choice({
-          label: ownQuestion(name),
-          options: [...options, { value: followsGroup, label: follow }],
-          as: "inline",
-        }),
-      )
-    : field.choice({
-        label: (wording?.question ?? messages.opinion)(name),
-        options,
-        as: "inline",
-        error: (paper.groups ? needsOwn : messages.errors.unanswered)(name),
-      });
   const hint = paper.inCouncil ? `${messages.reasonHint} ${messages.askNow}` : messages.reasonHint;
   const reason = field.prose({
     label: messages.reason,
@@ -93,10 +76,32 @@ function nomineeFields(
     printed: true,
     rows: 3,
   });
+
   return [
-    [`choice-${id}`, choice],
+    [`choice-${id}`, choiceField(language, paper, candidate, wording)],
     [`reason-${id}`, field.onlyIf(`choice-${id}`, "return", namingNominee(name, reason))],
   ];
+}
+
+/** A nominee in a group needs no answer of its own, because it follows the group's. */
+function choiceField(
+  language: Language,
+  paper: BallotPaper,
+  candidate: Candidate,
+  wording: BallotWording | undefined,
+): FieldDefinition {
+  const { name } = candidate;
+  const { ownQuestion, follow, needsOwn } = groupMessages[language];
+  const options = toOptions(language, VoteChoice.options);
+  if (isGrouped(paper, candidate)) {
+    const withFollow = [...options, { value: followsGroup, label: follow }];
+    return field.ifEmpty(followsGroup, field.choice({ label: ownQuestion(name), options: withFollow, as: "inline" }));
+  }
+
+  const messages = ballotMessages[language];
+  const question = wording?.question ?? messages.opinion;
+  const unanswered = paper.groups ? needsOwn : messages.errors.unanswered;
+  return field.choice({ label: question(name), options, as: "inline", error: unanswered(name) });
 }
 
 /** All reasons have the same label, so an error about the text says whose reason it is. */

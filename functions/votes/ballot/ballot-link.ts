@@ -3,9 +3,10 @@ import { NotFound } from "#functions/platform/pure/errors.ts";
 import type { PageContext } from "#functions/platform/pure/page-context.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { NewLink } from "#schemas/auth/link.ts";
-import type { Mandate } from "#schemas/ballots/ballot-box.ts";
+import type { Mandate, ProxyCast } from "#schemas/ballots/ballot-box.ts";
 import { sessionRules } from "#schemas/catalogue/votes/session-rules.ts";
 import { linkTokenPlaceholder, type Mail } from "#schemas/messaging/mail.ts";
+import type { Instant } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { withCurrentHolders } from "#schemas/rules/votes/current-voters.rules.ts";
 import { sessionDisplayState } from "#schemas/rules/votes/rounds.rules.ts";
@@ -47,20 +48,22 @@ export function buildDeputyInvitation(
   };
 }
 
+/** The records behind a ballot link that is still valid. */
+export type LiveBallotLink = {
+  readonly session: Session;
+  /** The round that the link was issued for. The session may be in a later one. */
+  readonly round: number;
+  /** The member whose vote this is. Its recusals include those of the deputy. */
+  readonly voter: Voter;
+  readonly mandate: Mandate | undefined;
+  /** True if the link was issued to the deputy. */
+  readonly byDeputy: boolean;
+};
+
 /** A resolved ballot link: no longer valid, open for voting, or the reason it cannot be used to vote. */
 type BallotLinkResult =
   | { readonly outcome: "dead"; readonly why: DeadLinkReason }
-  | {
-      readonly outcome: "open" | BallotStatus;
-      readonly session: Session;
-      /** The round that the link was issued for. The session may be in a later one. */
-      readonly round: number;
-      /** The member whose vote this is. Its recusals include those of the deputy. */
-      readonly voter: Voter;
-      readonly mandate: Mandate | undefined;
-      /** True if the link was issued to the deputy. */
-      readonly byDeputy: boolean;
-    };
+  | (LiveBallotLink & { readonly outcome: "open" | BallotStatus });
 
 type BallotLinkDeps = LinkDeps & Pick<Deps, "ballotBoxes" | "seating" | "sessions">;
 
@@ -75,17 +78,19 @@ export async function resolveBallotLink(
   const resolved = await resolveLink(deps, token, "ballot");
   const { subjectId, occasion: round } = resolved.link;
   const result = await loadBallotStatus(deps, resolved);
+
   // A revoked link may be in other hands, so its page must not show whether the member has voted.
-  const isObsolete =
+  const isDraftObsolete =
     result.outcome === "dead"
       ? isRoundOver(await deps.sessions.find(subjectId), round, deps.clock.now())
       : !["open", "not-yet", "deputed"].includes(result.outcome);
-  return { ...result, pageContext: withBallotDraft(pageContext, resolved.link, isObsolete) };
+  return { ...result, pageContext: withBallotDraft(pageContext, resolved.link, isDraftObsolete) };
 }
 
 async function loadBallotStatus(deps: BallotLinkDeps, resolved: ResolvedLink): Promise<BallotLinkResult> {
   if (resolved.outcome === "dead") return resolved;
-  const { subjectId, personId, deputyFor, occasion: round } = resolved.link;
+
+  const { subjectId, personId, deputyFor, email, occasion: round } = resolved.link;
   const memberId = deputyFor ?? personId;
   const [storedSession, mandate, marker] = await Promise.all([
     deps.sessions.find(subjectId),
@@ -94,36 +99,40 @@ async function loadBallotStatus(deps: BallotLinkDeps, resolved: ResolvedLink): P
   ]);
   if (!storedSession) throw new NotFound(`Session ${subjectId} was not found`);
   const session = await loadRoundElectorate(deps, storedSession, round);
-  const byDeputy = deputyFor !== undefined;
-  if (byDeputy && mandate?.deputyId !== personId) {
-    return { outcome: "dead", why: "mandate-ended" };
-  }
-  const { electorate } = withDeputyRecusals(session, mandate ? [mandate] : []);
-  const isMember = (member: Voter) => member.personId === memberId;
-  const voter = electorate.find(isMember) ?? withCurrentHolders(storedSession).electorate.find(isMember);
-  if (!voter) throw new NotFound(`Member ${memberId} is not in the electorate of session ${subjectId}`);
-  // A live link has its recipient's current address, which the session's copy may not be.
-  const { email } = resolved.link;
-  const context = {
-    session,
-    round,
-    voter: byDeputy ? voter : { ...voter, email },
-    mandate: byDeputy && mandate ? { ...mandate, email } : mandate,
-    byDeputy,
-  };
 
-  if (!electorate.some(isMember)) return { ...context, outcome: "not-transferred" };
+  const byDeputy = deputyFor !== undefined;
+  if (byDeputy && mandate?.deputyId !== personId) return { outcome: "dead", why: "mandate-ended" };
+
+  const isMember = (member: Voter) => member.personId === memberId;
+  const roundVoter = withDeputyRecusals(session, mandate ? [mandate] : []).electorate.find(isMember);
+  const voter = roundVoter ?? withCurrentHolders(storedSession).electorate.find(isMember);
+  if (!voter) throw new NotFound(`Member ${memberId} is not in the electorate of session ${subjectId}`);
+
+  const link = withRecipientAddress({ session, round, voter, mandate, byDeputy }, email);
+  if (!roundVoter) return { ...link, outcome: "not-transferred" };
+
   const now = deps.clock.now();
-  if (marker?.how?.by === "written") {
-    return { ...context, outcome: marker.how.comparedBy === undefined ? "written" : "compared" };
-  }
+  return { ...link, outcome: marker ? statusAfterCasting(marker.how, byDeputy) : statusBeforeCasting(link, now) };
+}
+
+/** A live link has its recipient's current address, whereas the session's copy may be outdated. */
+function withRecipientAddress(link: LiveBallotLink, email: string): LiveBallotLink {
+  const { byDeputy, mandate, voter } = link;
+  return byDeputy ? { ...link, mandate: mandate && { ...mandate, email } } : { ...link, voter: { ...voter, email } };
+}
+
+function statusAfterCasting(how: ProxyCast | undefined, byDeputy: boolean): BallotStatus {
+  if (how?.by === "written") return how.comparedBy === undefined ? "written" : "compared";
+
   // A deputy who cast the ballot gets `already-cast`; only the member gets `by-deputy`.
-  if (marker?.how && !byDeputy) return { ...context, outcome: "by-deputy" };
-  if (marker) return { ...context, outcome: "already-cast" };
-  if (isRoundOver(session, round, now)) return { ...context, outcome: "closed" };
-  if (mandate && !byDeputy) return { ...context, outcome: "deputed" };
-  return {
-    ...context,
-    outcome: sessionDisplayState(session, now) === "called" ? "not-yet" : "open",
-  };
+  return how && !byDeputy ? "by-deputy" : "already-cast";
+}
+
+function statusBeforeCasting(
+  { session, round, mandate, byDeputy }: LiveBallotLink,
+  now: Instant,
+): "open" | BallotStatus {
+  if (isRoundOver(session, round, now)) return "closed";
+  if (mandate && !byDeputy) return "deputed";
+  return sessionDisplayState(session, now) === "called" ? "not-yet" : "open";
 }

@@ -136,21 +136,18 @@ type GroupProps = Props & { readonly award: AwardCode; readonly nominees: readon
 function GroupCard({ award, nominees, ...props }: GroupProps) {
   const { language } = usePageContext();
   const messages = groupMessages[language];
-  const scores = nominees.flatMap(({ appraisedScore }) => appraisedScore ?? []);
   const render = (part: readonly Candidate[]) => part.map((one) => <NomineeFold {...props} candidate={one} />);
+
   // The decrees require a ballot on these awards, so every name is in sight.
   const showsNames = getAward(award).passingPercent !== undefined;
   const roster = listRoster(props.paper, nominees);
   const unfolded = groupByMark(roster).flatMap((group) => (group.isFolded ? [] : group.nominees));
   const rest = roster.filter((one) => !unfolded.includes(one));
+
   return (
     <section class="card" aria-labelledby={`list-${award}`}>
       <h3 id={`list-${award}`}>{`${shortAwardName(award)[language]} (${nominees.length})`}</h3>
-      <p class="facts">
-        {messages.provinces(new Set(nominees.map(({ province }) => province)).size)}
-        {scores.length > 0 && ` · ${messages.scores(Math.min(...scores), Math.max(...scores))}`}
-        {scores.length > 0 && scores.length < nominees.length && ` ${messages.scored(scores.length, nominees.length)}`}
-      </p>
+      <GroupSpread nominees={nominees} />
       <ConcernRoster
         nominees={roster}
         renderUnfolded={(part) => part.map((one) => <NomineeFold {...props} candidate={one} isTagged />)}
@@ -169,6 +166,19 @@ function GroupCard({ award, nominees, ...props }: GroupProps) {
         />
       )}
     </section>
+  );
+}
+
+/** Says from how many provinces a group's nominees come, and the range of their scores. */
+function GroupSpread({ nominees }: Pick<GroupProps, "nominees">) {
+  const messages = groupMessages[usePageContext().language];
+  const scores = nominees.flatMap(({ appraisedScore }) => appraisedScore ?? []);
+  return (
+    <p class="facts">
+      {messages.provinces(new Set(nominees.map(({ province }) => province)).size)}
+      {scores.length > 0 && ` · ${messages.scores(Math.min(...scores), Math.max(...scores))}`}
+      {scores.length > 0 && scores.length < nominees.length && ` ${messages.scored(scores.length, nominees.length)}`}
+    </p>
   );
 }
 

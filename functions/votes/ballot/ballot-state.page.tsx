@@ -7,6 +7,7 @@ import { LinkList } from "#functions/platform/components/link-list.tsx";
 import { Notice, type NoticeKind } from "#functions/platform/components/notice.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
+import type { Language } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { formatDateTime } from "#schemas/values/dates.ts";
 import type { Session, SessionSummary } from "#schemas/votes/session.ts";
@@ -66,40 +67,21 @@ const noticeKinds: Partial<Record<BallotStatus, NoticeKind>> = {
  */
 export function BallotStatePage(props: Props) {
   const pageContext = usePageContext();
-  const { session, status, mandate, receipt, contact } = props;
-  const messages = ballotMessages[pageContext.language];
-  const contactMessages = linkProblemMessages[pageContext.language];
-  const closesAt = formatDateTime(session.closesAt, pageContext.language);
-  const opensAt = formatDateTime(session.opensAt, pageContext.language);
-  const isNew = receipt?.mailStatus === "new";
-  const { title, tell } = isNew
-    ? { title: messages.receiptTitle, tell: () => messages.receiptLead }
-    : messages.standings[status];
-  const deputy = mandate === undefined ? "" : `${mandate.name}, ${mandate.position}`;
-  const kind = noticeKinds[status] ?? "warning";
+  const { language } = pageContext;
+  const { session, status, receipt, contact } = props;
+  const messages = ballotMessages[language];
+  const { title, text } = describeStatus(props, language);
+
   return (
     <Layout title={title}>
       <PageHead title={session.title} caption={session.bodyName} />
-      {receipt?.mailStatus === "sent" && <Notice kind="done" title={messages.receiptSent} />}
-      {receipt?.mailStatus === "failed" && <Notice kind="warning" title={messages.receiptFailed} />}
-      {receipt?.mailStatus === "held" && <Notice kind="warning" title={messages.receiptHeld} />}
+      <ReceiptMailNotice receipt={receipt} />
       {/* Voters have no account, so their ballot link shows the result. */}
       {session.state === "announced" && <ResultCard session={session} />}
-      <Notice kind={kind} title={title}>
-        <p>{tell(status === "not-yet" ? opensAt : closesAt, deputy)}</p>
+      <Notice kind={noticeKinds[status] ?? "warning"} title={title}>
+        <p>{text}</p>
       </Notice>
-      {isNew && <p>{messages.mailed(receipt.to)}</p>}
-      {receipt && ["offered", "failed", "held"].includes(receipt.mailStatus) && (
-        <form method="post" action={pagePathname(pageContext)}>
-          <CsrfField />
-          <p>{messages.receiptMailed}</p>
-          <div class="acts">
-            <Button kind="secondary" name="step" value="receipt">
-              {messages.mailReceipt}
-            </Button>
-          </div>
-        </form>
-      )}
+      <ReceiptOffer receipt={receipt} />
       <OtherVotes {...props} />
       {status === "deputed" && (
         <p class="action">
@@ -116,38 +98,92 @@ export function BallotStatePage(props: Props) {
           <PublishedVoteLists session={session} />
         </div>
       ) : (
-        <p
-          data-open-round={
-            status === "already-cast" && props.linkRound === session.round ? labelOpenRound(session) : undefined
-          }
-        >
-          {status === "closed" ? messages.result : messages.until(closesAt)}
-        </p>
+        <PendingResult {...props} />
       )}
       <ChangedVoters voterChanges={session.voterChanges} />
       {status !== "closed" && <RequestLinks session={session} />}
-      {namesContact(status) && (
-        <p>
-          {messages.whenWrong}{" "}
-          {contact ? (
-            <>
-              {contactMessages.contact(contact.name, contact.organisation)} <HelpLine line={pageContext.helpLine} />
-            </>
-          ) : (
-            <Contact national={contactMessages.contactDesk} />
-          )}
-        </p>
-      )}
+      {namesContact(status) && <DisputeContact contact={contact} />}
       <LinkList
         items={[
-          {
-            href: `${routes.receipts()}?session=${session.id}`,
-            title: receiptMessages[pageContext.language].link,
-          },
+          { href: `${routes.receipts()}?session=${session.id}`, title: receiptMessages[language].link },
           { href: routes.session(session.id), title: messages.seeSession },
         ]}
       />
     </Layout>
+  );
+}
+
+function describeStatus(
+  { session, status, mandate, receipt }: Props,
+  language: Language,
+): { title: string; text: string } {
+  const messages = ballotMessages[language];
+  const isJustCast = receipt?.mailStatus === "new";
+  if (isJustCast) return { title: messages.receiptTitle, text: messages.receiptLead };
+
+  const { title, tell } = messages.standings[status];
+  const time = formatDateTime(status === "not-yet" ? session.opensAt : session.closesAt, language);
+  const deputy = mandate === undefined ? "" : `${mandate.name}, ${mandate.position}`;
+  return { title, text: tell(time, deputy) };
+}
+
+function ReceiptMailNotice({ receipt }: Pick<Props, "receipt">) {
+  const messages = ballotMessages[usePageContext().language];
+  const mailStatus = receipt?.mailStatus;
+
+  if (mailStatus === "sent") return <Notice kind="done" title={messages.receiptSent} />;
+  if (mailStatus === "failed") return <Notice kind="warning" title={messages.receiptFailed} />;
+  if (mailStatus === "held") return <Notice kind="warning" title={messages.receiptHeld} />;
+  return null;
+}
+
+/** Says where a new receipt went, or offers to email it again. */
+function ReceiptOffer({ receipt }: Pick<Props, "receipt">) {
+  const pageContext = usePageContext();
+  const messages = ballotMessages[pageContext.language];
+  if (!receipt || receipt.mailStatus === "sent") return null;
+  if (receipt.mailStatus === "new") return <p>{messages.mailed(receipt.to)}</p>;
+
+  return (
+    <form method="post" action={pagePathname(pageContext)}>
+      <CsrfField />
+      <p>{messages.receiptMailed}</p>
+      <div class="acts">
+        <Button kind="secondary" name="step" value="receipt">
+          {messages.mailReceipt}
+        </Button>
+      </div>
+    </form>
+  );
+}
+
+function PendingResult({ session, status, linkRound }: Props) {
+  const { language } = usePageContext();
+  const messages = ballotMessages[language];
+  const hasVotedInThisRound = status === "already-cast" && linkRound === session.round;
+
+  return (
+    <p data-open-round={hasVotedInThisRound ? labelOpenRound(session) : undefined}>
+      {status === "closed" ? messages.result : messages.until(formatDateTime(session.closesAt, language))}
+    </p>
+  );
+}
+
+function DisputeContact({ contact }: Pick<Props, "contact">) {
+  const { language, helpLine } = usePageContext();
+  const contactMessages = linkProblemMessages[language];
+
+  return (
+    <p>
+      {ballotMessages[language].whenWrong}{" "}
+      {contact ? (
+        <>
+          {contactMessages.contact(contact.name, contact.organisation)} <HelpLine line={helpLine} />
+        </>
+      ) : (
+        <Contact national={contactMessages.contactDesk} />
+      )}
+    </p>
   );
 }
 

@@ -9,12 +9,13 @@ import { htmlReplyWithFrames } from "#functions/serving/http/framing.ts";
 import { page, type PageRequest } from "#functions/serving/page.ts";
 import type { Mandate } from "#schemas/ballots/ballot-box.ts";
 import { linkTokenPlaceholder } from "#schemas/messaging/mail.ts";
+import type { BallotAnswer } from "#schemas/votes/ballot-answer.ts";
 import type { Session, Voter } from "#schemas/votes/session.ts";
 import { absenceRuleFor } from "../seats/seats.rules.ts";
 import { ballotForm, parseBallotAnswers } from "./ballot-form.rules.ts";
-import { resolveBallotLink } from "./ballot-link.ts";
+import { type LiveBallotLink, resolveBallotLink } from "./ballot-link.ts";
 import { BallotReviewPage } from "./ballot-review.page.tsx";
-import { BallotStatePage, namesContact, receiptMailStatuses } from "./ballot-state.page.tsx";
+import { type BallotStatus, BallotStatePage, namesContact, receiptMailStatuses } from "./ballot-state.page.tsx";
 import { buildBallotReceiptMail } from "./ballot.mails.ts";
 import { BallotPage } from "./ballot.page.tsx";
 import type { BallotPaper } from "./ballot.rules.ts";
@@ -35,6 +36,13 @@ type VotingContext = {
   readonly mandate: Mandate | undefined;
 };
 
+/** A valid link with which nobody can vote now. */
+type UnusableLink = LiveBallotLink & {
+  readonly outcome: BallotStatus;
+  readonly receipt: string;
+  readonly pageContext: PageContext;
+};
+
 const dependencies = [
   providers.ballotBoxes,
   providers.ballotEncryptor,
@@ -52,71 +60,71 @@ const dependencies = [
   providers.signBallot,
   providers.taskSources,
 ];
+type BallotDeps = DepsFrom<typeof dependencies>;
 
 /**
  * Handles a voter's ballot page. GET shows the form; POST validates the answers, shows them for review or casts the
  * ballot.
  */
-export async function castBallot(deps: DepsFrom<typeof dependencies>, request: LinkRequest): Promise<Reply> {
-  const { method, token, form, query } = request;
-  const resolved = await resolveBallotLink(deps, request);
-  const { pageContext } = resolved;
-  if (resolved.outcome === "dead") return showDeadLink(deps, pageContext, resolved.why);
-  const { outcome, session, voter, mandate } = resolved;
-  const { id, round } = session;
-  const receipt = deps.ballotEncryptor.deriveReceipt(id, round, token);
-  if (outcome === "open") {
-    const paper = await loadBallotPaper(deps, session, voter, form);
-    const context = { session, voter, paper, pageContext, mandate, receipt };
-    return method === "POST" ? handleBallotPost(deps, context, form) : showBallotForm(deps, context, {}, 200);
-  }
-  const showsOthers = outcome === "already-cast" && !resolved.byDeputy;
-  if (showsOthers && method === "POST" && form.get("step") === "invitation") {
-    const isSent = await resendOtherInvitation(deps, voter, form.get("session") ?? undefined);
-    return seeOther(`${pagePathname(pageContext)}${isSent ? "?invitation=sent" : ""}`);
-  }
-  const [contact, wasCastByThisLink, otherVotes] = await Promise.all([
-    namesContact(outcome) ? loadDeskContact(deps) : undefined,
-    deps.ballotBoxes.hasBallot(id, round, deps.ballotEncryptor.deriveBallotId(id, round, receipt)),
-    showsOthers ? loadOtherOpenVotes(deps, voter, id) : [],
-  ]);
-  const deputy = resolved.byDeputy ? mandate : undefined;
-  const mailStatus = receiptMailStatuses.find((status) => status === query.get("receipt")) ?? "offered";
-  const mail = wasCastByThisLink ? { mailStatus, to: (deputy ?? voter).email } : undefined;
-  const state = {
-    session,
-    status: outcome,
-    linkRound: resolved.round,
-    mandate,
-    contact,
-    receipt: mail,
-    otherVotes,
-    isInvitationSent: query.get("invitation") === "sent",
-  };
-  if (method === "GET") return htmlReply(pageContext, BallotStatePage, state);
-  if (wasCastByThisLink && form.get("step") === "receipt") {
-    if (await deps.mailer.isHeld()) return seeOther(`${pagePathname(pageContext)}?receipt=held`);
-    const wasSent = await resendReceipt(deps, { session, voter, mandate: deputy, receipt });
-    return seeOther(`${pagePathname(pageContext)}?receipt=${wasSent ? "sent" : "failed"}`);
-  }
-  await resumeIfAllVoted(deps, session.id, session.round);
-  return htmlReply(pageContext, BallotStatePage, state, 409);
+export async function castBallot(deps: BallotDeps, request: LinkRequest): Promise<Reply> {
+  const link = await resolveBallotLink(deps, request);
+  if (link.outcome === "dead") return showDeadLink(deps, link.pageContext, link.why);
+
+  const { outcome, session, voter, mandate, pageContext } = link;
+  const receipt = deps.ballotEncryptor.deriveReceipt(session.id, session.round, request.token);
+  if (outcome !== "open") return serveBallotState(deps, request, { ...link, outcome, receipt });
+
+  const paper = await loadBallotPaper(deps, session, voter, request.form);
+  const context = { session, voter, paper, pageContext, mandate, receipt };
+  if (request.method === "POST") return answerPostedBallot(deps, context, request.form);
+  return showBallotForm(deps, context, {}, 200);
 }
 
-/**
- * Resends the receipt at most once in each clock hour, because the link may have been forwarded. The page never shows
- * the receipt, since it reveals the choices.
- */
-async function resendReceipt(
-  { clock, mailer, mailRecords, publicUrl }: Pick<Deps, "clock" | "mailer" | "mailRecords" | "publicUrl">,
-  { session, voter, mandate, receipt }: Omit<VotingContext, "pageContext" | "paper">,
-): Promise<boolean> {
-  const hour = clock.now().slice(0, 13).replace("T", "-");
-  const mail = buildBallotReceiptMail(session, voter, linkTokenPlaceholder, publicUrl, mandate);
-  const resend = { ...mail, id: toMailId(`again-${hour}-${mail.id}`) };
-  const [earlier] = await mailRecords.findMany([resend.id]);
-  if (earlier && earlier.state !== "dropped") return true;
-  return mailer.sendSecret(resend, receipt);
+async function answerPostedBallot(deps: BallotDeps, context: VotingContext, form: URLSearchParams): Promise<Reply> {
+  const { session, paper, pageContext } = context;
+  const parsed = parseBallotAnswers(pageContext.language, paper, form);
+  const step = form.getAll("step").join();
+
+  // Showing the ballot here would preselect the answers of the written opinion.
+  const isUntickedOpinion = step === "" && form.get("from") === "opinion";
+  if (isUntickedOpinion) return seeOther(`${pagePathname(pageContext)}/opinion?unticked=yes`);
+
+  const withoutErrors = { ...parsed.form, errors: [] };
+  const isKnownStep = ["review", "edit", "cast"].includes(step);
+  if (parsed.outcome === "not-offered" || !isKnownStep) {
+    return showBallotForm(deps, context, { form: withoutErrors, notOffered: true }, 400);
+  }
+  if (step === "edit") return showBallotForm(deps, context, { form: withoutErrors }, 200);
+  if (parsed.outcome !== "complete") return showBallotForm(deps, context, { form: parsed.form }, 422);
+
+  const { answers } = parsed;
+  if (step === "review")
+    return htmlReply(pageContext, BallotReviewPage, { session, paper, form: parsed.form, answers });
+  return castAnswers(deps, context, answers);
+}
+
+async function castAnswers(
+  deps: BallotDeps,
+  { session, voter, pageContext, mandate, receipt }: VotingContext,
+  answers: readonly BallotAnswer[],
+): Promise<Reply> {
+  const result = await submitBallot(deps, session, voter, {
+    answers,
+    receipt,
+    how: mandate && { by: "deputy", deputyId: mandate.deputyId },
+    mail: (receiptCode) => buildBallotReceiptMail(session, voter, receiptCode, deps.publicUrl, mandate),
+  });
+
+  if (result.outcome === "cast") return redirectToReceipt(pageContext, result.mailed ? "new" : "failed");
+  if (result.outcome === "mandate-ended") return showDeadLink(deps, pageContext, "mandate-ended");
+  if (result.outcome === "seat-passed") return showDeadLink(deps, pageContext, "role-passed");
+
+  const contact = namesContact(result.outcome) ? await loadDeskContact(deps) : undefined;
+  return htmlReply(pageContext, BallotStatePage, { session, status: result.outcome, contact }, 409);
+}
+
+function redirectToReceipt(pageContext: PageContext, mailStatus: (typeof receiptMailStatuses)[number]): Reply {
+  return seeOther(`${pagePathname(pageContext)}?receipt=${mailStatus}`);
 }
 
 type FormProps = Partial<Pick<Parameters<typeof BallotPage>[0], "form" | "notOffered">>;
@@ -131,68 +139,102 @@ async function showBallotForm(
     session.body === "council" ? deps.nominations.listRequestCounts(session.id) : [],
     loadFirstAchievements(deps, paper),
   ]);
-  const mayNameDeputy = !mandate && absenceRuleFor(session).deputies !== "none";
-  const representedMember = mandate && voter.name;
-  const opinion = !mandate && (await deps.ballotBoxes.findOpinion(session.id, session.round, voter.personId));
-  return htmlReplyWithFrames(
-    pageContext,
-    BallotPage,
-    {
-      session,
-      paper,
-      requestCounts,
-      firstAchievements,
-      mayNameDeputy,
-      representedMember,
-      ...formProps,
-      form: formProps.form ?? ballotForm(pageContext.language, paper).blank(),
-      hasOpinion: opinion !== false && opinion !== undefined,
-    },
-    status,
-  );
+  const opinion = mandate ? undefined : await deps.ballotBoxes.findOpinion(session.id, session.round, voter.personId);
+
+  const props = {
+    session,
+    paper,
+    requestCounts,
+    firstAchievements,
+    mayNameDeputy: !mandate && absenceRuleFor(session).deputies !== "none",
+    representedMember: mandate && voter.name,
+    ...formProps,
+    form: formProps.form ?? ballotForm(pageContext.language, paper).blank(),
+    hasOpinion: opinion !== undefined,
+  };
+  return htmlReplyWithFrames(pageContext, BallotPage, props, status);
 }
 
-async function handleBallotPost(
-  deps: Parameters<typeof castBallot>[0],
-  context: VotingContext,
-  form: URLSearchParams,
+/** Shows why the link cannot vote. That page's buttons resend the receipt, or the invitation to another open vote. */
+async function serveBallotState(
+  deps: BallotDeps,
+  { method, form, query }: LinkRequest,
+  link: UnusableLink,
 ): Promise<Reply> {
-  const { session, voter, paper, pageContext, mandate, receipt } = context;
-  const parsed = parseBallotAnswers(pageContext.language, paper, form);
-  const unchecked = { ...parsed.form, errors: [] };
-  const step = form.getAll("step").join();
-  // Showing the ballot here would preselect the answers of the written opinion.
-  if (step === "" && form.get("from") === "opinion") {
-    return seeOther(`${pagePathname(pageContext)}/opinion?unticked=yes`);
+  const { session, voter, pageContext } = link;
+  const step = form.get("step");
+  if (method === "POST" && step === "invitation" && listsOtherVotes(link)) {
+    const isSent = await resendOtherInvitation(deps, voter, form.get("session") ?? undefined);
+    return seeOther(`${pagePathname(pageContext)}${isSent ? "?invitation=sent" : ""}`);
   }
-  if (parsed.outcome === "not-offered" || !["review", "edit", "cast"].includes(step)) {
-    return showBallotForm(deps, context, { form: unchecked, notOffered: true }, 400);
-  }
-  if (step === "edit") return showBallotForm(deps, context, { form: unchecked }, 200);
-  if (parsed.outcome !== "complete") {
-    return showBallotForm(deps, context, { form: parsed.form }, 422);
-  }
-  if (step === "review") {
-    return htmlReply(pageContext, BallotReviewPage, {
-      session,
-      paper,
-      form: parsed.form,
-      answers: parsed.answers,
-    });
-  }
-  const result = await submitBallot(deps, session, voter, {
-    answers: parsed.answers,
-    receipt,
-    how: mandate && { by: "deputy", deputyId: mandate.deputyId },
-    mail: (receiptCode) => buildBallotReceiptMail(session, voter, receiptCode, deps.publicUrl, mandate),
-  });
-  if (result.outcome === "mandate-ended") return showDeadLink(deps, pageContext, result.outcome);
-  if (result.outcome === "seat-passed") return showDeadLink(deps, pageContext, "role-passed");
-  if (result.outcome !== "cast") {
-    const contact = namesContact(result.outcome) ? await loadDeskContact(deps) : undefined;
-    return htmlReply(pageContext, BallotStatePage, { session, status: result.outcome, contact }, 409);
-  }
-  return seeOther(`${pagePathname(pageContext)}?receipt=${result.mailed ? "new" : "failed"}`);
+
+  const state = await loadBallotState(deps, link, query);
+  if (method === "GET") return htmlReply(pageContext, BallotStatePage, state);
+
+  const wasCastByThisLink = state.receipt !== undefined;
+  if (step === "receipt" && wasCastByThisLink) return redirectToReceipt(pageContext, await resendReceipt(deps, link));
+
+  // The request that cast the last ballot may have failed before it resumed the workflow.
+  await resumeIfAllVoted(deps, session.id, session.round);
+  return htmlReply(pageContext, BallotStatePage, state, 409);
+}
+
+const listsOtherVotes = ({ outcome, byDeputy }: UnusableLink): boolean => outcome === "already-cast" && !byDeputy;
+
+async function loadBallotState(
+  deps: BallotDeps,
+  link: UnusableLink,
+  query: URLSearchParams,
+): Promise<Parameters<typeof BallotStatePage>[0]> {
+  const { outcome, session, voter, mandate } = link;
+  const ballotId = deps.ballotEncryptor.deriveBallotId(session.id, session.round, link.receipt);
+  const [contact, wasCastByThisLink, otherVotes] = await Promise.all([
+    namesContact(outcome) ? loadDeskContact(deps) : undefined,
+    deps.ballotBoxes.hasBallot(session.id, session.round, ballotId),
+    listsOtherVotes(link) ? loadOtherOpenVotes(deps, voter, session.id) : [],
+  ]);
+
+  const mailStatus = receiptMailStatuses.find((status) => status === query.get("receipt")) ?? "offered";
+  const recipient = findActingDeputy(link) ?? voter;
+  return {
+    session,
+    status: outcome,
+    linkRound: link.round,
+    mandate,
+    contact,
+    receipt: wasCastByThisLink ? { mailStatus, to: recipient.email } : undefined,
+    otherVotes,
+    isInvitationSent: query.get("invitation") === "sent",
+  };
+}
+
+const findActingDeputy = ({ byDeputy, mandate }: UnusableLink): Mandate | undefined => (byDeputy ? mandate : undefined);
+
+/**
+ * Resends the receipt at most once in each clock hour, because the link may have been forwarded. The page never shows
+ * the receipt, since it reveals the choices.
+ */
+async function resendReceipt(
+  { clock, mailer, mailRecords, publicUrl }: Pick<Deps, "clock" | "mailer" | "mailRecords" | "publicUrl">,
+  link: UnusableLink,
+): Promise<"sent" | "failed" | "held"> {
+  if (await mailer.isHeld()) return "held";
+
+  const hour = clock.now().slice(0, "YYYY-MM-DDTHH".length).replace("T", "-");
+  const mail = buildBallotReceiptMail(
+    link.session,
+    link.voter,
+    linkTokenPlaceholder,
+    publicUrl,
+    findActingDeputy(link),
+  );
+  const resend = { ...mail, id: toMailId(`again-${hour}-${mail.id}`) };
+
+  const [earlier] = await mailRecords.findMany([resend.id]);
+  if (earlier && earlier.state !== "dropped") return "sent";
+
+  const wasSent = await mailer.sendSecret(resend, link.receipt);
+  return wasSent ? "sent" : "failed";
 }
 
 export const handler = page({

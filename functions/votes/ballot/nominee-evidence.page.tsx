@@ -37,13 +37,12 @@ export const NomineeMerit = ({ text }: { readonly text: string | undefined }) =>
 
 export function NomineeEvidence(props: NomineeProps & { readonly isFolded: boolean }) {
   const { paper, candidate, isFolded, hasPane } = props;
-  const pageContext = usePageContext();
-  const { language } = pageContext;
+  const { language } = usePageContext();
   const messages = ballotMessages[language];
-  const { name, declaredAwards = "" } = candidate;
+  const { declaredAwards = "" } = candidate;
   const history = concernsOf(paper, candidate).some(isAboutHistory) ? "" : formatAwardHistory([], language);
   const facts = [formatCandidateScores(candidate, language), history].filter(Boolean).join(" · ");
-  const url = dossierUrl(pageContext, candidate);
+
   return (
     <>
       {candidate.clusterVotes && (
@@ -61,25 +60,34 @@ export function NomineeEvidence(props: NomineeProps & { readonly isFolded: boole
           {summaryCardMessages[language].declaredAwards}: <span lang="vi">{declaredAwards}</span>
         </p>
       )}
-      {hasPane && (
-        <p class={isFolded ? "action row-acts" : "action wide-only"}>
-          <a class="wide-only" href={`${url}?framed`} target={paneName}>
-            {messages.showBeside}
-            <span class="hidden"> – {name}</span>
-          </a>
-          {isFolded && (
-            <>
-              <a class="narrow-only" href={url} target="_blank">
-                {messages.dossier}
-              </a>
-              <a href={requestsUrl(pageContext, candidate)} target="_blank">
-                {requestMessages[language].title}
-              </a>
-            </>
-          )}
-        </p>
-      )}
+      {hasPane && <DossierLinks candidate={candidate} isFolded={isFolded} />}
     </>
+  );
+}
+
+function DossierLinks({ candidate, isFolded }: { readonly candidate: Candidate; readonly isFolded: boolean }) {
+  const pageContext = usePageContext();
+  const { language } = pageContext;
+  const messages = ballotMessages[language];
+  const url = dossierUrl(pageContext, candidate);
+
+  return (
+    <p class={isFolded ? "action row-acts" : "action wide-only"}>
+      <a class="wide-only" href={`${url}?framed`} target={paneName}>
+        {messages.showBeside}
+        <span class="hidden"> – {candidate.name}</span>
+      </a>
+      {isFolded && (
+        <>
+          <a class="narrow-only" href={url} target="_blank">
+            {messages.dossier}
+          </a>
+          <a href={requestsUrl(pageContext, candidate)} target="_blank">
+            {requestMessages[language].title}
+          </a>
+        </>
+      )}
+    </p>
   );
 }
 

@@ -46,52 +46,70 @@ const dependencies = [
 /** Serves a nominee's dossier, or one of its files, to the holder of a ballot link. */
 export async function showCandidateDossier(deps: DepsFrom<typeof dependencies>, request: LinkRequest): Promise<Reply> {
   const { token, params } = request;
-  const open = fileOpenerFor(deps, request);
   const resolved = await resolveLink(deps, token, "ballot");
-  const session = await deps.sessions.find(resolved.link.subjectId);
-  // This function may not read the ballot box, so it knows only of the closing.
-  const isOver = isRoundOver(session, resolved.link.occasion, deps.clock.now());
-  const pageContext = withBallotDraft(request.pageContext, resolved.link, isOver);
+  const { link } = resolved;
+  const session = await deps.sessions.find(link.subjectId);
+
+  // This Lambda may not read the ballot box, so it erases the ballot's draft only once the round is over.
+  const isOver = isRoundOver(session, link.occasion, deps.clock.now());
+  const pageContext = withBallotDraft(request.pageContext, link, isOver);
   if (resolved.outcome === "dead") return showDeadLink(deps, pageContext, resolved.why);
+
   const candidate = session?.candidates.find(({ nominationId }) => nominationId === params.id);
-  if (!session || !candidate)
-    throw new NotFound(`The requested candidate is not in session ${resolved.link.subjectId}`);
-  const { dossier, files, scores, nomination } = await loadListedDossier(deps, candidate);
-  const submissionFile = parseSubmissionFileName(params.file);
+  if (!session || !candidate) throw new NotFound(`The requested candidate is not in session ${link.subjectId}`);
+
+  const listed = { ...(await loadListedDossier(deps, candidate)), candidate };
+  if (params.file !== undefined) return openFile(deps, request, listed, params.file);
+
+  const props = await loadDossierPage(deps, session, listed);
+  return htmlReplyWithFrames(pageContext, CandidatePage, { ...props, isFramed: isFramedRequest(request) });
+}
+
+type ListedDossier = Awaited<ReturnType<typeof loadListedDossier>> & { readonly candidate: Candidate };
+
+/** Opens the province's submission, a page of a conference's minutes, an addendum or one of the dossier's own files. */
+async function openFile(
+  deps: DepsFrom<typeof dependencies>,
+  request: LinkRequest,
+  { candidate, dossier, files, nomination }: ListedDossier,
+  fileId: string,
+): Promise<Reply> {
+  const open = fileOpenerFor(deps, request);
+  const submissionFile = parseSubmissionFileName(fileId);
   if (submissionFile) return redirectToSubmissionFile(deps, nomination?.provinceSubmission, submissionFile, open);
-  const fileId = params.file;
+
   const conference = await loadConference(deps, candidate);
   const minutes = conference?.minutes.find(({ id }) => id === fileId);
   if (minutes) return open(minutes, await deps.files.createViewUrl(minutes));
-  if (fileId === undefined) {
-    const [histories, pledge, events, concerns] = await Promise.all([
-      loadCandidateAwards(deps, [candidate]),
-      loadPledge(deps, session, candidate),
-      deps.nominations.listEvents(candidate.nominationId),
-      loadDossierConcerns(deps, nomination),
-    ]);
-    const history = histories.get(candidate.nominationId) ?? [];
-    return htmlReplyWithFrames(pageContext, CandidatePage, {
-      isFramed: isFramedRequest(request),
-      candidate,
-      nomination,
-      concerns,
-      dossier,
-      files,
-      resubmission: await loadResubmission(deps, dossier, events),
-      conference,
-      history,
-      scores,
-      pledge,
-      results: listStageResults(events),
-      requests: extractRequests(events),
-      consulted: extractConsultations(events, deps.clock.now()),
-      objections: extractAnsweredObjections(events),
-    });
-  }
+
   const addendum = findAddendumFile(await deps.nominations.listEvents(candidate.nominationId), fileId);
   if (addendum) return open(addendum, await deps.files.createViewUrl(addendum));
+
   return redirectToSubmittedFile(deps, dossier, files, fileId, open);
+}
+
+async function loadDossierPage(deps: DepsFrom<typeof dependencies>, session: Session, listed: ListedDossier) {
+  const { candidate, dossier, nomination } = listed;
+  const conference = await loadConference(deps, candidate);
+  const [histories, pledge, events, concerns] = await Promise.all([
+    loadCandidateAwards(deps, [candidate]),
+    loadPledge(deps, session, candidate),
+    deps.nominations.listEvents(candidate.nominationId),
+    loadDossierConcerns(deps, nomination),
+  ]);
+
+  return {
+    ...listed,
+    concerns,
+    resubmission: await loadResubmission(deps, dossier, events),
+    conference,
+    history: histories.get(candidate.nominationId) ?? [],
+    pledge,
+    results: listStageResults(events),
+    requests: extractRequests(events),
+    consulted: extractConsultations(events, deps.clock.now()),
+    objections: extractAnsweredObjections(events),
+  };
 }
 
 async function loadConference(

@@ -23,51 +23,31 @@ type SubmitBallotInput = {
   readonly mail: (receipt: string | undefined) => Mail;
 };
 
+type SubmitBallotDeps = Pick<
+  Deps,
+  "ballotBoxes" | "ballotEncryptor" | "participationLog" | "clock" | "executions" | "mailer" | "sessions" | "signBallot"
+>;
+
 /** Encrypts and signs a voter's answers, casts the ballot and emails the receipt without the choices. */
 export async function submitBallot(
-  deps: Pick<
-    Deps,
-    | "ballotBoxes"
-    | "ballotEncryptor"
-    | "participationLog"
-    | "clock"
-    | "executions"
-    | "mailer"
-    | "sessions"
-    | "signBallot"
-  >,
+  deps: SubmitBallotDeps,
   session: Session,
   { personId }: Pick<Voter, "personId">,
-  { answers, receipt, how, mail }: SubmitBallotInput,
+  { answers, receipt, how, mail: buildReceiptMail }: SubmitBallotInput,
 ): Promise<SubmitBallotResult> {
-  const { ballotBoxes, clock, mailer } = deps;
-  const ballot = await deps.signBallot(encryptAnswers(deps, session, answers, receipt));
-  const cast = await ballotBoxes.cast(ballot, personId, clock.now(), how, [mail(undefined)]);
-  if (cast.outcome !== "cast") return cast;
+  const encrypted = encryptAnswers(deps, session, answers, receipt);
+  const ballot = await deps.signBallot(encrypted);
+
+  const mailWithoutReceipt = buildReceiptMail(undefined);
+  const result = await deps.ballotBoxes.cast(ballot, personId, deps.clock.now(), how, [mailWithoutReceipt]);
+  if (result.outcome !== "cast") return result;
+
   const [mailed] = await Promise.all([
-    mailer.sendQueued(mail(receipt)),
-    recordCast(deps, session, personId),
+    deps.mailer.sendQueued(buildReceiptMail(receipt)),
+    logParticipation(deps, session, personId),
     resumeIfAllVoted(deps, session.id, session.round),
   ]);
   return { outcome: "cast", receipt, mailed };
-}
-
-/** Writes the write-once cast record. Never throws, because the ballot is already in the box. */
-async function recordCast(
-  { participationLog, clock }: Pick<Deps, "participationLog" | "clock">,
-  { id, round }: Session,
-  personId: string,
-): Promise<void> {
-  try {
-    await participationLog.add(id, round, personId, clock.now());
-  } catch (error) {
-    // The next checkpoint still records the number of ballots.
-    reportFailure(error, {
-      metric: "CheckpointFailures",
-      operation: "Sign record of ballot",
-      recordId: id,
-    });
-  }
 }
 
 /** Encrypts a voter's answers with the current round's public key. */
@@ -79,17 +59,25 @@ export function encryptAnswers(
 ): EncryptedBallot {
   const key = keys.find((roundKey) => roundKey.round === round);
   if (!key) throw new NotFound(`Round ${round} of session ${sessionId} has no ballot key`);
-  const envelope = ballotEncryptor.encrypt(
-    { sessionId, round, receipt, answers: [...answers] },
-    key.publicKey,
-    candidates.length,
-  );
-  return {
-    sessionId,
-    round,
-    id: ballotEncryptor.deriveBallotId(sessionId, round, receipt),
-    envelope,
-  };
+
+  const content = { sessionId, round, receipt, answers: [...answers] };
+  const envelope = ballotEncryptor.encrypt(content, key.publicKey, candidates.length);
+  const id = ballotEncryptor.deriveBallotId(sessionId, round, receipt);
+  return { sessionId, round, id, envelope };
+}
+
+/** Adds the voter to the write-once log of who has voted. Never throws, because the ballot is already in the box. */
+async function logParticipation(
+  { participationLog, clock }: Pick<Deps, "participationLog" | "clock">,
+  { id, round }: Session,
+  personId: string,
+): Promise<void> {
+  try {
+    await participationLog.add(id, round, personId, clock.now());
+  } catch (error) {
+    // The next checkpoint still records the number of ballots.
+    reportFailure(error, { metric: "CheckpointFailures", operation: "Sign record of ballot", recordId: id });
+  }
 }
 
 /**
@@ -103,14 +91,16 @@ export async function resumeIfAllVoted(
 ): Promise<void> {
   try {
     const box = await ballotBoxes.find(sessionId, round);
-    if (!box || box.cast < box.members) return;
+    const hasEveryoneVoted = box !== undefined && box.cast >= box.members;
+    if (!hasEveryoneVoted) return;
+
     // Read the session again, because its task token may have been replaced since the request began.
     const session = await sessions.find(sessionId);
-    if (session?.state !== "open" || session.round !== round) return;
-    if (session.taskToken === undefined) return;
+    const isRoundOpen = session?.state === "open" && session.round === round;
+    if (!isRoundOpen || session.taskToken === undefined) return;
+
     await executions.resume(session.taskToken, { outcome: "all-voted" });
   } catch (error) {
-    // Nothing is lost: the workflow counts at the closing time.
     reportResumeFailure(error, sessionId);
   }
 }

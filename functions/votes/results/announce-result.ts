@@ -48,17 +48,21 @@ export async function announceResult(
 ): Promise<AnnounceResultOutput> {
   const counted = await deps.sessions.find(sessionId);
   if (!counted) throw new NotFound(`Session ${sessionId} was not found`);
+
   if (counted.state === "cancelled") {
     await notifyCancellation(deps, counted);
     return { chosen: 0 };
   }
+
   const session = await holdBackFrozen(deps, counted);
   const results = finalResults(session);
   await mapInBatches(results, (result) => applyResult(deps, session, result));
+
   const announced =
     session.state === "announced" ? session : await deps.sessions.save({ ...session, state: "announced" });
   await notifyResult(deps, announced);
   await notifyDeferredNominations(deps, announced);
+
   await tryWriteAuditCheckpoint(deps);
   return { chosen: results.filter(({ outcome }) => outcome === "chosen").length };
 }
@@ -72,18 +76,32 @@ async function holdBackFrozen(
   session: Session,
 ): Promise<Session> {
   if (session.state === "announced" || session.heldBack) return session;
+
   const at = deps.clock.now();
-  const stageSeqById = new Map(session.candidates.map((item) => [item.nominationId, item.visit]));
-  const answered = finalResults(session)
+  const nominationIds = await loadFrozenIds(deps, session);
+  if (nominationIds.length === 0) return session;
+
+  return deps.sessions.save({ ...session, heldBack: { at, nominationIds } });
+}
+
+/** Loads the ids of the frozen nominations whose stage the announcement would otherwise answer. */
+async function loadFrozenIds({ nominations }: Pick<Deps, "nominations">, session: Session): Promise<string[]> {
+  const decidedIds = finalResults(session)
     .filter(({ outcome, why }) => outcome !== "waiting" && why !== "withdrawn")
     .map(({ nominationId }) => nominationId);
-  const frozen = (await deps.nominations.findMany(answered)).filter(
-    (nomination) => isFrozen(nomination) && nomination.visit === stageSeqById.get(nomination.id),
+  const decided = await nominations.findMany(decidedIds);
+  const frozen = decided.filter(
+    (nomination) => isFrozen(nomination) && nomination.visit === findListedVisit(session, nomination.id),
   );
-  const stages = await deps.nominations.findCurrentStages(frozen);
-  const answeredIds = new Set(stages.flatMap(({ answer, nominationId }) => (answer ? nominationId : [])));
-  const nominationIds = frozen.map(({ id }) => id).filter((id) => !answeredIds.has(id));
-  return nominationIds.length === 0 ? session : deps.sessions.save({ ...session, heldBack: { at, nominationIds } });
+
+  const stages = await nominations.findCurrentStages(frozen);
+  const answeredIds = new Set(stages.filter(({ answer }) => answer).map(({ nominationId }) => nominationId));
+  return frozen.map(({ id }) => id).filter((id) => !answeredIds.has(id));
+}
+
+/** Finds the visit that a nomination was in when the session's list was fixed. */
+function findListedVisit({ candidates }: Session, nominationId: string): number | undefined {
+  return candidates.find((candidate) => candidate.nominationId === nominationId)?.visit;
 }
 
 async function applyResult(
@@ -92,16 +110,19 @@ async function applyResult(
   result: PublishedResult,
 ): Promise<void> {
   const { nominationId } = result;
-  const visit = session.candidates.find((item) => item.nominationId === nominationId)?.visit;
+  const visit = findListedVisit(session, nominationId);
   const announcement = buildAnnouncement(session, result);
   if (visit === undefined || !announcement) return;
-  const nomination = await deps.nominations.find(nominationId);
+
   // A nomination that was withdrawn or lapsed after the list was fixed keeps that outcome.
+  const nomination = await deps.nominations.find(nominationId);
   if (nomination?.visit !== visit) return;
+
   const actor = { kind: "body", name: session.bodyName } as const;
-  if (announcement.name === undefined) return recordUndecided(deps, nomination, { ...announcement.event, actor });
-  const { agree, basis, withheld } = result;
-  const clusterVotes = session.body === "cluster" && announcement.name === "advance" && !withheld && { agree, basis };
+  const isUndecided = announcement.name === undefined;
+  if (isUndecided) return recordUndecided(deps, nomination, { ...announcement.event, actor });
+
+  const keepsClusterVotes = session.body === "cluster" && announcement.name === "advance" && !result.withheld;
   const blocResult = toBlocResult(session, result);
   await recordAnswerAndResume(deps, {
     nominationId,
@@ -111,7 +132,7 @@ async function applyResult(
     updateNomination: (before) => ({
       ...before,
       sessionId: session.id,
-      ...(clusterVotes && { clusterVotes }),
+      ...(keepsClusterVotes && { clusterVotes: { agree: result.agree, basis: result.basis } }),
       ...(blocResult && { blocResult }),
     }),
   });
@@ -128,16 +149,19 @@ async function recordUndecided(
   const sessionId = event.facts.session;
   const isRecorded = events.some((earlier) => isResultOfSession(earlier, sessionId));
   if (isRecorded || nomination.state !== "in-stage") return;
+
   const at = clock.now();
   const stage = await nominations.findStage(nomination.id, nomination.visit);
   const due = stage && !stage.answer ? extendedDueDate(stage, at) : undefined;
   const extended =
     due === undefined ? nomination : extendDeadline(nomination, { to: due, at, reason: "vote-undecided" });
+  const mails = await buildMailsForOfficers(deps, extended, (context) => undecidedMail(context, sessionId));
+
   await saveEdit(deps, {
     before: nomination,
     after: { ...extended, updatedAt: at },
     events: [{ ...event, at }],
-    mails: await buildMailsForOfficers(deps, extended, (context) => undecidedMail(context, sessionId)),
+    mails,
     ...(stage && due !== undefined && { stage: { ...stage, due } }),
   });
 }

@@ -19,14 +19,18 @@ export async function extendForUnreachedVoters(
   const { id, round, closesAt: from, closedEarly, extensions = [] } = session;
   const at = deps.clock.now();
   const extensionCount = extensions.filter((extension) => extension.round === round && extension.unreached).length;
-  if (from > at || closedEarly?.round === round || extensionCount >= sessionRules.maxAutoExtensions) {
-    return;
-  }
+  const hasExpired = from <= at && closedEarly?.round !== round;
+  if (!hasExpired || extensionCount >= sessionRules.maxAutoExtensions) return;
+
   // An invitation that the index still misses is too new to have reached its voter.
   const records = await deps.mailRecords.listBySubject(id, { isRechecked: true });
   const mandates = await loadMandates(deps, session, round);
   const unreached = await loadUnreachedVoters(deps, session, records, mandates);
-  if (unreached.length === 0 || (await loadPendingBallots(deps, session)).canCloseEarly) return;
+  if (unreached.length === 0) return;
+
+  const { canCloseEarly } = await loadPendingBallots(deps, session);
+  if (canCloseEarly) return;
+
   const to = closeOfBusiness(toLocalDate(dueAfterWorkingDays(at, sessionRules.autoExtensionWorkingDays)));
   const names = unreached.map(({ name }) => name);
   await changeClosingTime(

@@ -29,61 +29,71 @@ const dependencies = [
   providers.seating,
   providers.sessions,
 ];
+type TallyDeps = DepsFrom<typeof dependencies>;
 
 /**
  * Workflow step that counts a round. Idempotent: a retry returns the same outcome from the stored result. An extended
  * round stays open, and a cancelled one is never decrypted.
  */
 export async function tallySession(
-  deps: DepsFrom<typeof dependencies>,
+  deps: TallyDeps,
   { sessionId, round }: TallySessionInput,
 ): Promise<TallySessionOutput> {
   const session = await deps.sessions.find(sessionId);
   if (!session) throw new NotFound(`Session ${sessionId} was not found`);
   if (session.state === "cancelled") return { outcome: "final" };
-  if (session.results.some((result) => result.round === round)) {
-    return toStepOutput(session, round, deps.clock.now());
-  }
-  if (!(await extendForDowntime(deps, session))) await extendForUnreachedVoters(deps, session);
+
+  const isAlreadyCounted = session.results.some((result) => result.round === round);
+  if (isAlreadyCounted) return toStepOutput(session, round, deps.clock.now());
+
+  const wasExtendedForDowntime = await extendForDowntime(deps, session);
+  if (!wasExtendedForDowntime) await extendForUnreachedVoters(deps, session);
+
+  // The box settles a race with a cancellation or an extension: it closes only if neither came first.
   const box = await deps.ballotBoxes.close(sessionId, round, deps.clock.now());
   if (box.state === "cancelled") {
     await finalizeCancellation(deps, session);
     return { outcome: "final" };
   }
   if (box.state === "open") {
-    const secondsToAnswer = secondsBetween(deps.clock.now(), box.closesAt);
-    return { outcome: "extended", round, secondsToAnswer };
+    return { outcome: "extended", round, secondsToAnswer: secondsBetween(deps.clock.now(), box.closesAt) };
   }
+
+  const counted = await countAndSave(deps, session, round);
+  return toStepOutput(counted, round, deps.clock.now());
+}
+
+/** Casts the agreed written opinions, counts the closed box, and returns the session as saved with the result. */
+async function countAndSave(deps: TallyDeps, session: Session, round: number): Promise<Session> {
   const key = session.keys.find((roundKey) => roundKey.round === round);
-  if (!key) throw new IllegalMove(`Round ${round} of session ${sessionId} has no ballot key`);
+  if (!key) throw new IllegalMove(`Round ${round} of session ${session.id} has no ballot key`);
+
   const opinions = await castWrittenOpinions(deps, session, key);
   const result = await countRound(deps, session, round, opinions);
-  const saved = await deps.sessions.save(withRoundResult(session, result, deps.clock.now()));
-  return toStepOutput(saved, round, deps.clock.now());
+  return deps.sessions.save(withRoundResult(session, result, deps.clock.now()));
 }
 
 /** Returns the session with a round's result applied: moved to the next round, counted or tied. */
 function withRoundResult({ taskToken: _taskToken, ...session }: Session, result: SessionResult, now: Instant): Session {
   const results = [...session.results, result];
-  if (result.candidates.some(({ outcome }) => outcome === "second-round")) {
+
+  const needsSecondRound = result.candidates.some(({ outcome }) => outcome === "second-round");
+  if (needsSecondRound) {
     const closesAt = deadlineInWorkingHours(addSeconds(now, session.secondsToAnswer));
     return { ...session, results, round: result.round + 1, closesAt };
   }
-  return {
-    ...session,
-    results,
-    // A round in which everyone has voted is counted before its scheduled closing time.
-    closesAt: session.closesAt < now ? session.closesAt : now,
-    state: findFinalTie({ ...session, results }) === undefined ? "counted" : "tied",
-  };
+
+  // A round in which everyone has voted is counted before its scheduled closing time.
+  const closedAt = session.closesAt < now ? session.closesAt : now;
+  const isTied = findFinalTie({ ...session, results }) !== undefined;
+  return { ...session, results, closesAt: closedAt, state: isTied ? "tied" : "counted" };
 }
 
 /** Returns the step output that tells the workflow how to continue after a count. */
 function toStepOutput({ state, round, closesAt }: Session, countedRound: number, now: Instant): TallySessionOutput {
-  if (round > countedRound) {
-    return { outcome: "second-round", round, secondsToAnswer: secondsBetween(now, closesAt) };
-  }
-  return state === "tied" ? { outcome: "tied", secondsToAnswer: sessionRules.secondsForChair } : { outcome: "final" };
+  if (round > countedRound) return { outcome: "second-round", round, secondsToAnswer: secondsBetween(now, closesAt) };
+  if (state === "tied") return { outcome: "tied", secondsToAnswer: sessionRules.secondsForChair };
+  return { outcome: "final" };
 }
 
 export const handler = step({

@@ -28,21 +28,12 @@ export async function prepareMandate(
   const person = await deps.registry.findPersonByEmail(form.email);
   const seats = person ? await deps.registry.listSeatsByPerson(person.id, toLocalDate(deps.clock.now())) : [];
   const deputyId = person?.id ?? `deputy-${deps.hasher(form.email).slice(0, 16)}`;
-  const mandate: Mandate = {
-    sessionId,
-    round,
-    id: deps.random.receipt().toLowerCase(),
-    memberId: member.personId,
-    deputyId,
-    ...form,
-    recusedFrom: await loadRecusals(
-      deps,
-      { personId: deputyId, name: person?.name ?? form.name },
-      [member, ...seats],
-      roundCandidates(session, round),
-      session,
-    ),
-  };
+
+  const id = deps.random.receipt().toLowerCase();
+  const deputy = { personId: deputyId, name: person?.name ?? form.name };
+  const recusedFrom = await loadRecusals(deps, deputy, [member, ...seats], roundCandidates(session, round), session);
+  const mandate: Mandate = { sessionId, round, id, memberId: member.personId, deputyId, ...form, recusedFrom };
+
   const next = { ...mandate, personId: mandate.deputyId };
   const isRegistered = seats.some(({ organisationId }) => organisationId === member.organisationId);
   const problem = findDeputyObstacle({ session, member, next, mandates }, isRegistered);
@@ -75,8 +66,10 @@ export async function nameDeputy(
     const { session, seatingVersion } = seats;
     const holdsSeat = session.electorate.some(({ personId }) => personId === member.personId);
     if (!holdsSeat) return "seat-passed";
+
     const { mandate, error } = await prepareMandate(deps, seats, member, form);
     if (error) return { error };
+
     const mails = buildMandateMails(deps, session, member, mandate);
     const outcome = await deps.seating.appointDeputy(mandate, deps.clock.now(), seatingVersion, mails);
     if (outcome === "done") {

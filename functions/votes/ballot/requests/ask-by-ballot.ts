@@ -48,10 +48,12 @@ export async function askByBallot(
   const resolved = await resolveBallotLink(deps, request);
   const { pageContext } = resolved;
   if (resolved.outcome === "dead") return showDeadLink(deps, pageContext, resolved.why);
+
   const { session } = resolved;
   const candidate = session.candidates.find(({ nominationId }) => nominationId === params.id);
   if (!candidate || session.body !== "council")
     throw new NotFound(`Session ${session.id} takes no requests about this nominee`);
+
   const id = candidate.nominationId;
   const path = routes.ballotRequests(token, id);
   const isFramed = isFramedRequest(request);
@@ -66,11 +68,13 @@ export async function askByBallot(
     requests: extractRequests(await deps.nominations.listEvents(id), session.id),
     isSent: query.has("said"),
   };
+
   const definition = requestForm(pageContext.language);
   if (obstacle && request.method === "POST") {
     const form = { ...definition.parse(request.form), errors: [] };
     return htmlReply(pageContext, RequestsPage, { ...pageProps, form }, 409);
   }
+
   return serveForm(
     { ...request, pageContext },
     {
@@ -79,18 +83,15 @@ export async function askByBallot(
       save: async ({ request: text }) => {
         const { outcome } = await recordRequest(deps, session, id, text);
         const { refusals } = requestMessages[pageContext.language];
-        if (outcome === "full" || outcome === "over")
-          return {
-            errors: { request: refusals[outcome === "full" ? "full" : "closed"] },
-            status: 409,
-          };
+        if (outcome === "full") return { errors: { request: refusals.full }, status: 409 };
+        if (outcome === "over") return { errors: { request: refusals.closed }, status: 409 };
         return `${path}?${isFramed ? "framed&" : ""}said=asked`;
       },
     },
   );
 }
 
-/** Takes no voter, so that it cannot store one. */
+/** A request is anonymous, so this function is not told who asks. */
 function recordRequest(
   deps: QuestionDeps,
   { id: sessionId, closesAt: due }: Pick<Session, "closesAt" | "id">,

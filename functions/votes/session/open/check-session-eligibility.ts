@@ -56,19 +56,18 @@ export async function checkSessionEligibility(
     allianceId === undefined ? deps.registry.listNonOfficerSeats(day) : [],
     allianceId === undefined ? deps.registry.listRegulations() : [],
   ]);
+
+  // Until nominations are selected, the members' other seats are not read.
+  const onlyOffices = bloc || selectedIds.length > 0 ? undefined : offices;
   const [candidates, members] = await Promise.all([
     buildCandidates(deps, body, nominations, selectedIds),
-    loadMembersWithUnits(
-      deps,
-      bloc?.seats ?? selectMembers(body, offices),
-      day,
-      bloc || selectedIds.length > 0 ? undefined : offices,
-    ),
+    loadMembersWithUnits(deps, bloc?.seats ?? selectMembers(body, offices), day, onlyOffices),
   ]);
   const electorate = members.map(({ units, ...member }) => ({
     ...member,
     recusedFrom: findRecusals(member, units, candidates, season),
   }));
+
   const votingBody = {
     allianceId,
     body: body.kind,
@@ -85,6 +84,7 @@ export async function checkSessionEligibility(
       day,
     }),
   );
+
   const ineligibleIds = new Set(ineligible.map(({ nomination }) => nomination.id));
   const eligible = candidates.filter(({ nominationId }) => !ineligibleIds.has(nominationId)).toSorted(compareNominees);
   return {

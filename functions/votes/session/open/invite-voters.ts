@@ -38,6 +38,10 @@ const dependencies = [
   providers.seating,
   providers.sessions,
 ];
+type InviteDeps = DepsFrom<typeof dependencies>;
+
+/** `number` counts the session's extensions from 1, so that each one has emails of its own. */
+type NumberedExtension = RoundExtension & { readonly number: number };
 
 /**
  * Workflow step that stores the task token, opens the round's ballot box with a new key, and emails a ballot link to
@@ -45,50 +49,37 @@ const dependencies = [
  * key and emails are created once. Resumes the workflow immediately if everyone has already voted.
  */
 export async function inviteVoters(
-  deps: DepsFrom<typeof dependencies>,
+  deps: InviteDeps,
   { sessionId, round, taskToken }: InviteVotersInput,
 ): Promise<TaskTokenStepOutput> {
-  const session = await deps.sessions.find(sessionId);
-  if (!session) throw new NotFound(`Session ${sessionId} was not found`);
-  if (session.state !== "open" || session.round !== round) {
+  const found = await deps.sessions.find(sessionId);
+  if (!found) throw new NotFound(`Session ${sessionId} was not found`);
+
+  const isRoundOpen = found.state === "open" && found.round === round;
+  if (!isRoundOpen) {
     await deps.executions.resume(taskToken, { outcome: "closed" });
     return { parked: false };
   }
-  const storedSession = await openRound(deps, session, taskToken);
-  await seatSuccessors(deps, storedSession);
-  const opened = await loadRoundElectorate(deps, storedSession, round);
-  const deputies = await carryOverDeputies(deps, opened);
-  // Notify deferred nominations now if places are limited, since none may be left after the result. For other awards,
-  // the announcement is early enough.
-  if (opened.flagPlaces !== undefined) await notifyDeferredNominations(deps, opened);
-  if (round === 1) await notifyLeftOut(deps, opened);
-  const number = opened.extensions?.length ?? 0;
-  const extension = opened.extensions?.at(-1);
-  if (extension?.round === round) {
-    await notifyExtension(deps, storedSession, deputies, { ...extension, number });
-  } else {
-    const deputyOf = ({ personId }: Voter) => deputies.find(({ memberId }) => memberId === personId);
-    const voters = await loadSeatedMembers(deps, opened, roundVoters(opened, round));
-    const mails = await mapInBatches(voters, (voter) => buildInvitations(deps, opened, voter, deputyOf(voter)));
-    await deps.mailer.send(...mails.flat());
-  }
-  if (extension?.round === round && extension.unreached) {
-    await notifyOrganisers(deps, opened, { ...extension, number });
-  }
-  if (extension?.round === round) await logDowntimeExtension(deps, opened, extension);
-  const box = await deps.ballotBoxes.find(sessionId, round);
-  if (box && box.cast >= box.members) {
-    await deps.executions.resume(taskToken, { outcome: "all-voted" });
-  }
-  return { parked: true };
-}
 
-/** Moves the votes of handed-over seats. A successor from an earlier round who can vote is invited like any member. */
-async function seatSuccessors(deps: DepsFrom<typeof dependencies>, session: Session): Promise<void> {
-  for (const transfer of await transferSeatVotes(deps, session)) {
-    const isInvitedAsMember = transfer.outcome === "exchanged" && !isHandoverOfRound(session, transfer.handover);
-    if (!isInvitedAsMember) await notifySuccessor(deps, session, transfer);
+  const stored = await openRound(deps, found, taskToken);
+  await seatSuccessors(deps, stored);
+  const session = await loadRoundElectorate(deps, stored, round);
+  const deputies = await carryOverDeputies(deps, session);
+
+  await notifyUnlistedNominations(deps, session);
+  const extension = findRoundExtension(session);
+  if (extension) {
+    await notifyVotersOfExtension(deps, stored, deputies, extension);
+    if (extension.unreached) await notifyOrganisers(deps, session, extension);
+    await logDowntimeExtension(deps, session, extension);
+  } else {
+    await sendInvitations(deps, session, deputies);
   }
+
+  const box = await deps.ballotBoxes.find(sessionId, round);
+  const hasEveryoneVoted = box !== undefined && box.cast >= box.members;
+  if (hasEveryoneVoted) await deps.executions.resume(taskToken, { outcome: "all-voted" });
+  return { parked: true };
 }
 
 /** Stores the task token and opens the round's ballot box. The round's key is created only once. */
@@ -97,38 +88,74 @@ async function openRound(
   { hasUntoldExtension: _untold, ...session }: Session,
   taskToken: string,
 ): Promise<Session> {
-  const { id, round, closesAt, keys } = session;
-  const hasKey = keys.some((key) => key.round === round);
-  const opened = await sessions.save({
-    ...session,
-    taskToken,
-    keys: hasKey ? keys : [...keys, await ballotKeys.generate(id, round)],
-  });
-  const members = roundVoters(opened, round).length;
+  const { id, round, closesAt } = session;
+  const hasKey = session.keys.some((key) => key.round === round);
+  const keys = hasKey ? session.keys : [...session.keys, await ballotKeys.generate(id, round)];
+  const stored = await sessions.save({ ...session, taskToken, keys });
+
+  const members = roundVoters(stored, round).length;
   await ballotBoxes.open({ sessionId: id, round, state: "open", closesAt, members, cast: 0 });
-  return opened;
+  return stored;
 }
 
-/**
- * Carries the previous round's deputies over to the current round and returns its mandates. A deputy who is no longer
- * eligible for the shorter list is dropped, and the member is invited instead. Idempotent.
- */
-async function carryOverDeputies(
-  deps: Pick<Deps, "ballotBoxes" | "clock" | "mailer" | "seating" | "sessions">,
-  opened: Session,
-): Promise<Mandate[]> {
-  const { round } = opened;
-  for (const previous of round === 1 ? [] : await loadMandates(deps, opened, round - 1)) {
-    // If the member has already been invited, a missing mandate was withdrawn and must not be restored.
-    if (await deps.mailer.has(ballotInvitationMailId(opened, previous.memberId))) continue;
-    await updateSeating(deps, opened, async ({ session, mandates, seatingVersion }) => {
-      const member = session.electorate.find(({ personId }) => personId === previous.memberId);
-      const next = { ...previous, personId: previous.deputyId };
-      if (!member || findDeputyObstacle({ session, member, next, mandates }, true)) return "left";
-      return deps.seating.appointDeputy({ ...previous, round }, deps.clock.now(), seatingVersion);
-    });
+/** Moves the votes of handed-over seats. A successor from an earlier round who can vote is invited like any member. */
+async function seatSuccessors(deps: InviteDeps, session: Session): Promise<void> {
+  for (const transfer of await transferSeatVotes(deps, session)) {
+    const isInvitedAsMember = transfer.outcome === "exchanged" && !isHandoverOfRound(session, transfer.handover);
+    if (!isInvitedAsMember) await notifySuccessor(deps, session, transfer);
   }
-  return loadMandates(deps, opened, round);
+}
+
+/** Carries the previous round's deputies over to the current round and returns its mandates. Idempotent. */
+async function carryOverDeputies(deps: InviteDeps, session: Session): Promise<Mandate[]> {
+  const { round } = session;
+  const previousMandates = round === 1 ? [] : await loadMandates(deps, session, round - 1);
+
+  for (const previous of previousMandates) {
+    // If the member has already been invited, a missing mandate was withdrawn and must not be restored.
+    const isMemberInvited = await deps.mailer.has(ballotInvitationMailId(session, previous.memberId));
+    if (!isMemberInvited) await renewMandate(deps, session, previous);
+  }
+
+  return loadMandates(deps, session, round);
+}
+
+/** A deputy who is no longer eligible for the shorter list is dropped, and the member is invited instead. */
+async function renewMandate(deps: InviteDeps, opened: Session, previous: Mandate): Promise<void> {
+  await updateSeating(deps, opened, async ({ session, mandates, seatingVersion }) => {
+    const member = session.electorate.find(({ personId }) => personId === previous.memberId);
+    const next = { ...previous, personId: previous.deputyId };
+    if (!member || findDeputyObstacle({ session, member, next, mandates }, true)) return "left";
+
+    return deps.seating.appointDeputy({ ...previous, round: opened.round }, deps.clock.now(), seatingVersion);
+  });
+}
+
+/** Emails the officers whose nominations are not on the session's list. */
+async function notifyUnlistedNominations(deps: InviteDeps, session: Session): Promise<void> {
+  // Limited places may all be taken after the result. For other awards, the announcement is early enough.
+  const arePlacesLimited = session.flagPlaces !== undefined;
+  if (arePlacesLimited) await notifyDeferredNominations(deps, session);
+
+  if (session.round === 1) await notifyLeftOut(deps, session);
+}
+
+/** Finds the latest extension of the current round. */
+function findRoundExtension({ extensions = [], round }: Session): NumberedExtension | undefined {
+  const latest = extensions.at(-1);
+  return latest?.round === round ? { ...latest, number: extensions.length } : undefined;
+}
+
+async function sendInvitations(deps: InviteDeps, session: Session, deputies: readonly Mandate[]): Promise<void> {
+  const voters = await loadSeatedMembers(deps, session, roundVoters(session, session.round));
+  const mails = await mapInBatches(voters, (voter) =>
+    buildInvitations(deps, session, voter, findDeputyOf(voter, deputies)),
+  );
+  await deps.mailer.send(...mails.flat());
+}
+
+function findDeputyOf({ personId }: Voter, deputies: readonly Mandate[]): Mandate | undefined {
+  return deputies.find(({ memberId }) => memberId === personId);
 }
 
 async function buildInvitations(
@@ -138,46 +165,49 @@ async function buildInvitations(
   deputy: Mandate | undefined,
 ): Promise<Mail[]> {
   const toDeputy = deputy ? [buildDeputyInvitation({ publicUrl }, session, voter, deputy)] : [];
-  // A successor already received the ballot link in the handover email.
-  if (await mailer.has(seatHandoverMailId(session, voter.personId))) return toDeputy;
-  const mail = buildBallotInvitationMail(session, voter, ballotUrlTemplate(publicUrl), deputy);
-  return [...toDeputy, { ...mail, link: buildBallotLink(session, voter) }];
+
+  const hasLinkFromHandover = await mailer.has(seatHandoverMailId(session, voter.personId));
+  if (hasLinkFromHandover) return toDeputy;
+
+  const toMember = buildBallotInvitationMail(session, voter, ballotUrlTemplate(publicUrl), deputy);
+  return [...toDeputy, { ...toMember, link: buildBallotLink(session, voter) }];
 }
 
 /** Never reads the ballot box, so neither the recipients nor the text show who has voted. */
-async function notifyExtension(
+async function notifyVotersOfExtension(
   { clock, mailer, publicUrl, registry }: Pick<Deps, "clock" | "mailer" | "publicUrl" | "registry">,
   session: Session,
   deputies: readonly Mandate[],
-  extension: RoundExtension & { readonly number: number },
+  extension: NumberedExtension,
 ): Promise<void> {
   const { members, successors } = await loadSeatedNoticeRecipients({ clock, registry }, session);
-  const ballot = { ballot: ballotUrlTemplate(publicUrl) };
+
+  const ballotPage = { ballot: ballotUrlTemplate(publicUrl) };
+  const toMembers = members.flatMap((voter) =>
+    listBallotRecipients(voter, findDeputyOf(voter, deputies)).map(({ to, relation, mandate }): Mail => ({
+      ...buildExtensionMail(session, to, extension, ballotPage, relation),
+      link: buildBallotLink(session, voter, mandate),
+      keepsLinks: true,
+    })),
+  );
+
   const sessionPage = { session: `${publicUrl}${routes.session(session.id)}` };
-  const mails = [
-    ...members.flatMap((voter) => {
-      const deputy = deputies.find(({ memberId }) => memberId === voter.personId);
-      return listBallotRecipients(voter, deputy).map(({ to, relation, mandate }): Mail => ({
-        ...buildExtensionMail(session, to, extension, ballot, relation),
-        link: buildBallotLink(session, voter, mandate),
-        keepsLinks: true,
-      }));
-    }),
-    ...successors.map((to) => buildExtensionMail(session, to, extension, sessionPage, { as: "own" })),
-  ];
-  await mailer.send(...mails);
+  const toSuccessors = successors.map((to) => buildExtensionMail(session, to, extension, sessionPage, { as: "own" }));
+
+  await mailer.send(...toMembers, ...toSuccessors);
 }
 
 /** Notifies the session's opener and the desk of an automatic extension, and of how to reach the affected members. */
 async function notifyOrganisers(
   { mailer, registry, clock, publicUrl }: Pick<Deps, "clock" | "mailer" | "publicUrl" | "registry">,
   session: Session,
-  extension: RoundExtension & { readonly number: number },
+  extension: NumberedExtension,
 ): Promise<void> {
   const seat = await loadOverseerSeat({ registry }, session);
   const desk = await registry.listSeatHolders(seat, toLocalDate(clock.now()));
   const opener = await loadActingOpener({ clock, registry }, session);
   const people = [...(opener ? [opener] : []), ...desk.map(({ person }) => person)];
+
   const url = `${publicUrl}${routes.session(session.id)}`;
   // The email id deduplicates, so an opener who is also on the desk gets only one.
   await mailer.send(...people.map((to) => buildUnreachedVotersMail(session, to, extension, url)));

@@ -5,7 +5,7 @@ import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { abridgeNames } from "#functions/platform/messages/long-list.messages.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { type Consent, readConsent } from "#functions/platform/pure/consent.ts";
-import { Forbidden, IllegalMove, InvalidInput, NotFound } from "#functions/platform/pure/errors.ts";
+import { InvalidInput, NotFound } from "#functions/platform/pure/errors.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
@@ -18,11 +18,10 @@ import { toLocalDate } from "#schemas/values/dates.ts";
 import { roundQuorum } from "../../results/thresholds.rules.ts";
 import { newMeetingPath } from "../bloc-paths.rules.ts";
 import { meetingMessages } from "../meeting.messages.ts";
-import { findOrganiserSeat, listOpenableBodies, type SessionBody } from "../session-body.rules.ts";
+import { findOrganiserSeat, type SessionBody } from "../session-body.rules.ts";
 import {
   type WaitingList,
-  loadPassedOnBodies,
-  mayActForLeader,
+  type WaitingListWithHistory,
   loadWaitingList,
   loadWaitingListWithHistory,
 } from "../session-nominations.ts";
@@ -31,8 +30,9 @@ import { checkSessionEligibility } from "./check-session-eligibility.ts";
 import { openSessionForm, toSessionForm } from "./open-form.rules.ts";
 import { OpenSessionPage } from "./open-session.page.tsx";
 import { openingMessages } from "./opening.messages.ts";
-import { type PrepareSessionResult, prepareSession } from "./prepare-session.ts";
+import { type OpenSessionInput, type PrepareSessionResult, prepareSession } from "./prepare-session.ts";
 import { PreviewSessionPage } from "./preview-session.page.tsx";
+import { loadRequestedBody } from "./requested-body.ts";
 import {
   type SessionForm,
   type SessionFormError,
@@ -42,11 +42,11 @@ import {
 import { openSession } from "./start-session.ts";
 
 type OpenSessionRequest = Pick<SignedInRequest, "method" | "query" | "form" | "pageContext" | "viewer">;
-type FormContext = {
+type FormContext<List extends WaitingList = WaitingList> = {
   readonly request: OpenSessionRequest;
   readonly season: Season;
   readonly body: SessionBody;
-  readonly waiting: WaitingList;
+  readonly waiting: List;
 };
 
 const dependencies = [
@@ -59,74 +59,80 @@ const dependencies = [
   providers.seatChanges,
   providers.sessions,
 ];
+type OpenSessionDeps = DepsFrom<typeof dependencies>;
 
 /**
  * Handles the page for opening a session on the waiting nominations. GET shows the form; POST shows a preview, then
  * opens the session.
  */
-export async function openSessionRoute(
-  deps: DepsFrom<typeof dependencies>,
-  request: OpenSessionRequest,
-): Promise<Reply> {
-  const { method, query, form, viewer } = request;
-  const season = await deps.registry.findSeason(query.get("season") ?? "");
+export async function openSessionRoute(deps: OpenSessionDeps, request: OpenSessionRequest): Promise<Reply> {
+  const season = await deps.registry.findSeason(request.query.get("season") ?? "");
   if (!season) throw new NotFound("The requested season was not found");
-  const clusters = await deps.registry.listClusters(season.year, season.allianceId);
-  const clusterId = query.get("cluster");
-  const isRequested = (body: SessionBody) =>
-    body.kind === query.get("body") &&
-    (body.kind === "council" ? season.allianceId === undefined : clusterId === null || body.cluster.id === clusterId);
-  const body =
-    listOpenableBodies(viewer, clusters).find(isRequested) ??
-    (await loadPassedOnBodies(deps, viewer, season, clusters)).find(isRequested);
-  // The desk got this form while the leader was silent, and the cluster has voted since.
-  if (!body && method === "POST" && query.get("body") === "cluster" && mayActForLeader(viewer, season))
-    throw new IllegalMove(`No cluster's vote in season ${season.id} is passed on to the desk any more`);
-  if (!body) throw new Forbidden(`The viewer may not open a session of the requested body in season ${season.id}`);
-  const { language } = request.pageContext;
-  const definition = openSessionForm(language);
+  const body = await loadRequestedBody(deps, request, season);
+
   // Only opening a session needs the earlier ones, so a GET reads less.
-  if (method === "GET") {
+  if (request.method === "GET") {
     const waiting = await loadWaitingList(deps, season, body);
-    const blank = definition.blank({
-      title: suggestSessionTitle({ season, body: body.kind }),
-      date: suggestClosingDay(deps.clock.now()),
-      time: "17:00",
-      nominations: waiting.nominations.map(({ id }) => id),
-    });
-    return showForm(deps, { request, season, body, waiting }, deps.random.id("s"), blank, 200);
+    return showBlankForm(deps, { request, season, body, waiting });
   }
+
   const waiting = await loadWaitingListWithHistory(deps, season, body);
-  const context = { request, season, body, waiting };
-  const id = parseSessionId(form);
-  const step = form.getAll("step").join();
+  return answerPostedForm(deps, { request, season, body, waiting });
+}
+
+function showBlankForm(deps: OpenSessionDeps, context: FormContext): Promise<Reply> {
+  const { request, season, body, waiting } = context;
+  const blank = openSessionForm(request.pageContext.language).blank({
+    title: suggestSessionTitle({ season, body: body.kind }),
+    date: suggestClosingDay(deps.clock.now()),
+    time: "17:00",
+    nominations: waiting.nominations.map(({ id }) => id),
+  });
+  return showForm(deps, context, deps.random.id("s"), blank, 200);
+}
+
+function answerPostedForm(deps: OpenSessionDeps, context: FormContext<WaitingListWithHistory>): Promise<Reply> {
+  const { request, season, body, waiting } = context;
+  const id = parseSessionId(request.form);
+
   return serveForm(request, {
-    form: definition,
-    isGoingBack: step === "edit",
+    form: openSessionForm(request.pageContext.language),
+    isGoingBack: readStep(request) === "edit",
     show: (state, status) => showForm(deps, context, id, state, status),
-    save: async (values, posted) => {
-      const refuse = (errors: readonly SessionFormError[]) =>
-        showForm(deps, context, id, { ...posted, errors: explainErrors(errors, language) }, 422);
-      const opening = {
-        id,
-        season,
-        body,
-        waiting,
-        openedBy: viewer.person.id,
-        form: toSessionForm(values),
-      };
-      if (step !== "open" || readConsent(form) === "missing") {
-        const prepared = await prepareSession(deps, opening);
-        return prepared.outcome === "prepared"
-          ? showPreview(deps, context, opening.form, prepared, step === "open" ? "missing" : "asked")
-          : refuse(prepared.errors);
-      }
-      const result = await openSession(deps, opening);
-      if (result.outcome === "refused") return refuse(result.errors);
-      const noticeQuery = result.outcome === "elsewhere" ? "?said=elsewhere" : "";
-      return `${routes.session(result.session.id)}${noticeQuery}`;
+    save: (values, posted) => {
+      const opening = { id, season, body, waiting, openedBy: request.viewer.person.id, form: toSessionForm(values) };
+      return previewOrOpen(deps, context, opening, posted);
     },
   });
+}
+
+const readStep = ({ form }: OpenSessionRequest): string => form.getAll("step").join();
+
+/** Returns the preview, the form with its errors, or the path of the session. */
+async function previewOrOpen(
+  deps: OpenSessionDeps,
+  context: FormContext,
+  opening: OpenSessionInput,
+  posted: FormState,
+): Promise<Reply | string> {
+  const { request } = context;
+  const refuse = (errors: readonly SessionFormError[]) => {
+    const state = { ...posted, errors: explainErrors(errors, request.pageContext.language) };
+    return showForm(deps, context, opening.id, state, 422);
+  };
+
+  const asksToOpen = readStep(request) === "open";
+  if (!asksToOpen || readConsent(request.form) === "missing") {
+    const prepared = await prepareSession(deps, opening);
+    if (prepared.outcome === "refused") return refuse(prepared.errors);
+    return showPreview(deps, context, opening.form, prepared, asksToOpen ? "missing" : "asked");
+  }
+
+  const result = await openSession(deps, opening);
+  if (result.outcome === "refused") return refuse(result.errors);
+
+  const noticeQuery = result.outcome === "elsewhere" ? "?said=elsewhere" : "";
+  return `${routes.session(result.session.id)}${noticeQuery}`;
 }
 
 function parseSessionId(form: URLSearchParams): Id {
@@ -146,35 +152,28 @@ function explainErrors(errors: readonly SessionFormError[], language: Language):
   }));
 }
 
-const showPreview = async (
-  { registry }: DepsFrom<typeof dependencies>,
+async function showPreview(
+  { registry }: OpenSessionDeps,
   { request, season, body }: FormContext,
   form: SessionForm,
   { session, list }: Extract<PrepareSessionResult, { outcome: "prepared" }>,
   consent: Consent,
-): Promise<Reply> =>
-  htmlReply(
-    request.pageContext,
-    PreviewSessionPage,
-    {
-      session,
-      form,
-      consent: session.early ? consent : "not-asked",
-      ineligible: list.ineligible,
-      lacksPrize:
-        body.kind === "council" &&
-        lacksConfirmedPrize(
-          session.candidates,
-          toLocalDate(session.closesAt),
-          buildLegalRegister(await registry.listLegalChanges()),
-        ),
-      seasonName: season.name,
-      keptBack: list.eligible
-        .filter(({ nominationId }) => !form.nominations.includes(nominationId))
-        .map(({ name }) => name),
-    },
-    consent === "missing" ? 422 : 200,
-  );
+): Promise<Reply> {
+  const register = body.kind === "council" ? buildLegalRegister(await registry.listLegalChanges()) : undefined;
+  const keptBack = list.eligible.filter(({ nominationId }) => !form.nominations.includes(nominationId));
+
+  const props = {
+    session,
+    form,
+    consent: session.early ? consent : "not-asked",
+    ineligible: list.ineligible,
+    lacksPrize:
+      register !== undefined && lacksConfirmedPrize(session.candidates, toLocalDate(session.closesAt), register),
+    seasonName: season.name,
+    keptBack: keptBack.map(({ name }) => name),
+  } as const;
+  return htmlReply(request.pageContext, PreviewSessionPage, props, consent === "missing" ? 422 : 200);
+}
 
 const bodyDisplayName = ({ request, body }: FormContext): string =>
   body.kind === "council" ? voteMessages[request.pageContext.language].council : body.cluster.name;
@@ -188,34 +187,23 @@ async function showForm(
 ): Promise<Reply> {
   const { request, season, body, waiting } = context;
   const day = toLocalDate(deps.clock.now());
-  const { eligible, ineligible, electorate, unrepresented, rules } = await checkSessionEligibility(
-    deps,
-    season,
-    body,
-    waiting,
-    {
-      day,
-      selectedIds: errors.length > 0 ? input.getAll("nominations") : [],
-    },
-  );
+  const selectedIds = errors.length > 0 ? input.getAll("nominations") : [];
+  const eligibility = await checkSessionEligibility(deps, season, body, waiting, { day, selectedIds });
+  const { eligible, ineligible, electorate, unrepresented, rules } = eligibility;
+
+  const mayRecordMeeting = body.kind === "cluster" && findOrganiserSeat(request.viewer, body.cluster) !== undefined;
+  const blank = openSessionForm(request.pageContext.language, eligible, electorate).blank();
   const props = {
     formId,
     bodyName: bodyDisplayName(context),
     seasonName: season.name,
     unrepresented,
-    ...(body.kind === "cluster" &&
-      findOrganiserSeat(request.viewer, body.cluster) && {
-        meetingPath: newMeetingPath(season, body.cluster),
-      }),
+    ...(mayRecordMeeting && { meetingPath: newMeetingPath(season, body.cluster) }),
     eligible,
     ineligible,
     electorate,
     quorum: roundQuorum({ candidates: [...eligible], electorate: [...electorate], results: [], rules }, 1, day),
-    form: {
-      ...openSessionForm(request.pageContext.language, eligible, electorate).blank(),
-      input,
-      errors,
-    },
+    form: { ...blank, input, errors },
   };
   return htmlReply(request.pageContext, OpenSessionPage, props, status);
 }

@@ -7,7 +7,7 @@ import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { sessionRules } from "#schemas/catalogue/votes/session-rules.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { Instant } from "#schemas/primitives.ts";
-import type { Season } from "#schemas/registry/registry.ts";
+import type { Cluster, Season, Seat } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { endOfIntake, isIntakeOpen } from "#schemas/rules/intake.rules.ts";
 import { isProvincial } from "#schemas/rules/provincial.rules.ts";
@@ -31,88 +31,144 @@ type OpeningKind =
   | "sessionForLeader"
   | "takeOver";
 
+type OpeningTask = Obligation<OpeningKind>;
+
+/** A nomination that waits for a vote, with the seat that holds its stage. */
+type WaitingDossier = {
+  readonly nomination: ListedNomination;
+  readonly holder: Seat;
+  readonly season: Season;
+  readonly vote: VoteConditions;
+};
+
 /** A vote is opened by the cluster's leader or, for the council, by the desk. */
-export function voteOpeningWork(dossier: DossierRecord, now: Instant): Obligation<OpeningKind>[] {
+export function voteOpeningWork(dossier: DossierRecord, now: Instant): OpeningTask[] {
   const { nomination, season, vote } = dossier;
-  const { holder, clusterId, since, wait, published } = nomination;
+  const { holder, blocMeeting } = nomination;
   const stageName = currentStageName(dossier);
   if (stageName === undefined || !season || !vote || !holder) return [];
+
+  const waiting = { nomination, holder, season, vote };
+  if (blocMeeting && vote.cluster) return [confirmMeetingTask(waiting, blocMeeting, vote.cluster, now)];
+  if (season.allianceId !== undefined) return [blocVoteTask(waiting, now)];
+  if (stageName === "council-vote") return [councilVoteTask(waiting, now)];
+  return [clusterVoteTask(waiting, now)];
+}
+
+/** Builds the fields that every kind of task shares. Nobody takes a task over unless its kind says so. */
+function aboutOpening({ nomination, holder, vote }: WaitingDossier, now: Instant) {
+  const { since, wait, published } = nomination;
   const stage = aboutStage(nomination, now);
-  const askedAt = [stage.deadline?.askedAt ?? since, published?.until ?? ""].toSorted().at(-1);
-  const opening = {
+
+  // Nobody is asked to open the vote before the nominee's publication has ended.
+  const stageAskedAt = stage.deadline?.askedAt ?? since;
+  const askedAt = published && published.until > stageAskedAt ? published.until : stageAskedAt;
+
+  return {
     ...stage,
-    deadline: stage.deadline && { ...stage.deadline, askedAt: askedAt ?? since },
+    deadline: stage.deadline && { ...stage.deadline, askedAt },
     responsible: [holder],
-    takesOver: [administratorTakesOver(nomination)],
+    takesOver: undefined,
     blockedBy: stage.blockedBy ?? findVoteWaitReason(nomination, vote, now),
     stalledSince: wait?.extensions?.findLast(({ reason }) => reason === "vote-undecided")?.at,
   };
-  const at = (href: string, name: string) => ({ href, group: { key: href, name } });
-  const { blocMeeting: meeting } = nomination;
-  const own = { ...opening, takesOver: undefined };
-  if (meeting && vote.cluster) {
-    const { cluster } = vote;
-    const mayConfirm = (viewer: Viewer) =>
-      !meeting.authorIds.includes(viewer.person.id) && mayConfirmMeeting(viewer, cluster, meeting.authors ?? [], since);
-    return [{ ...own, kind: "blocMeeting", ...at(routes.meeting(meeting.id), vote.cluster.name), mayAct: mayConfirm }];
-  }
-  if (season.allianceId !== undefined) {
-    const { cluster: bloc } = vote;
-    if (!bloc) return [{ ...own, kind: "bloc", ...at(blocsPath(season), season.name), stalledSince: since }];
-    if (wait?.voteObstacle === "places" && !own.blockedBy)
-      return [
-        { ...own, kind: "noPlace", decides: nomination, ...at(routes.deskNominationRefuse(nomination.id), bloc.name) },
-      ];
-    return [
-      awaitIntake({ ...own, kind: "blocSession", ...at(newBlocSessionPath(season, bloc), bloc.name) }, season, now),
-    ];
-  }
-  const path = `${routes.newSession()}?season=${season.id}&body=`;
-  if (stageName === "council-vote")
-    return [{ ...opening, kind: "councilSession", ...at(`${path}council`, season.name) }];
-  if (lacksCluster(nomination) || clusterId === undefined) {
-    const clusters = at(`${routes.registrySection("clusters")}?year=${season.year}`, String(season.year));
-    return [{ ...opening, kind: "cluster", ...clusters, stalledSince: since }];
-  }
-  const { cluster } = vote;
-  const mayAct = (viewer: Viewer) => listOpenableBodies(viewer, cluster ? [cluster] : []).length > 0;
-  if (cluster && !own.blockedBy && needsConference(nomination, vote, now)) {
-    // Nobody takes over, because only the leader may record a conference.
-    const conference = { ...own, ...at(newMeetingPath(season, cluster), season.name), mayAct };
-    return [awaitIntake({ ...conference, kind: "clusterConference" }, season, now)];
+}
+
+/** Tasks that lead to the same page are listed as one group. */
+const linkTo = (href: string, groupName: string) => ({ href, group: { key: href, name: groupName } });
+
+const newSessionPath = (season: Season, body: "cluster" | "council"): string =>
+  `${routes.newSession()}?season=${season.id}&body=${body}`;
+
+function confirmMeetingTask(
+  waiting: WaitingDossier,
+  { id, authorIds, authors = [] }: NonNullable<ListedNomination["blocMeeting"]>,
+  cluster: Cluster,
+  now: Instant,
+): OpeningTask {
+  const mayAct = (viewer: Viewer) =>
+    !authorIds.includes(viewer.person.id) && mayConfirmMeeting(viewer, cluster, authors, waiting.nomination.since);
+  return { ...aboutOpening(waiting, now), kind: "blocMeeting", ...linkTo(routes.meeting(id), cluster.name), mayAct };
+}
+
+function blocVoteTask(waiting: WaitingDossier, now: Instant): OpeningTask {
+  const { nomination, season } = waiting;
+  const bloc = waiting.vote.cluster;
+  const opening = aboutOpening(waiting, now);
+  if (!bloc)
+    return { ...opening, kind: "bloc", ...linkTo(blocsPath(season), season.name), stalledSince: nomination.since };
+
+  const hasNoPlaceLeft = nomination.wait?.voteObstacle === "places";
+  if (hasNoPlaceLeft && !opening.blockedBy) {
+    const refusalPage = linkTo(routes.deskNominationRefuse(nomination.id), bloc.name);
+    return { ...opening, kind: "noPlace", decides: nomination, ...refusalPage };
   }
 
+  const openingPage = linkTo(newBlocSessionPath(season, bloc), bloc.name);
+  return awaitIntake({ ...opening, kind: "blocSession", ...openingPage }, season, now);
+}
+
+function councilVoteTask(waiting: WaitingDossier, now: Instant): OpeningTask {
+  const { nomination, season } = waiting;
+  return {
+    ...aboutOpening(waiting, now),
+    kind: "councilSession",
+    ...linkTo(newSessionPath(season, "council"), season.name),
+    takesOver: [administratorTakesOver(nomination)],
+  };
+}
+
+function clusterVoteTask(waiting: WaitingDossier, now: Instant): OpeningTask {
+  const { nomination, season, vote } = waiting;
+  const { clusterId, since, wait } = nomination;
+  const opening = aboutOpening(waiting, now);
+  const administrator = administratorTakesOver(nomination);
+
+  if (lacksCluster(nomination) || clusterId === undefined) {
+    const clustersPage = linkTo(`${routes.registrySection("clusters")}?year=${season.year}`, String(season.year));
+    return { ...opening, kind: "cluster", ...clustersPage, takesOver: [administrator], stalledSince: since };
+  }
+
+  const { cluster } = vote;
+  const mayAct = (viewer: Viewer) => listOpenableBodies(viewer, cluster ? [cluster] : []).length > 0;
+  if (cluster && !opening.blockedBy && needsConference(nomination, vote, now)) {
+    // Nobody takes over, because only the leader may record a conference.
+    const conferencePage = linkTo(newMeetingPath(season, cluster), season.name);
+    return awaitIntake({ ...opening, kind: "clusterConference", ...conferencePage, mayAct }, season, now);
+  }
+
+  const path = newSessionPath(season, "cluster");
   const desk = {
     seat: deskSeat,
     kind: "sessionForLeader",
     digest: "always",
-    ...at(`${path}cluster&cluster=${clusterId}`, `${cluster?.name ?? clusterId}: ${season.name}`),
+    ...linkTo(`${path}&cluster=${clusterId}`, `${cluster?.name ?? clusterId}: ${season.name}`),
   } as const;
-  const work: Obligation<OpeningKind> = {
+  const task: OpeningTask = {
     ...opening,
     kind: "clusterSession",
-    ...at(`${path}cluster`, season.name),
-    takesOver: [desk, ...opening.takesOver],
+    ...linkTo(path, season.name),
+    takesOver: [desk, administrator],
     mayAct,
-    // The reminders are now the desk's. The leader can still open the vote.
+    // Once the task is passed on, only the desk is reminded. The leader can still open the vote.
     digest: wait?.passedOn ? "never" : "always",
   };
-  return [awaitIntake(work, season, now)];
+  return awaitIntake(task, season, now);
 }
 
-/** The vote may be held during intake, but nobody is urged to. The task is news once intake has ended. */
-function awaitIntake(work: Obligation<OpeningKind>, season: Season, now: Instant): Obligation<OpeningKind> {
+/** During intake the task is optional and sends no email. Afterwards it counts as asked at the end of intake. */
+function awaitIntake(work: OpeningTask, season: Season, now: Instant): OpeningTask {
   const intakeEnds = endOfIntake(season);
   if (isIntakeOpen(season, now)) {
     const takesOver = work.takesOver?.map((successor) => ({ ...successor, digest: "never" as const }));
     const days = { intakeEnds, seasonCloses: season.closes };
     return { ...work, ...days, isOptional: true, digest: "never", takesOver, stalledSince: undefined };
   }
+
   const { deadline } = work;
   const askedAt = endOfDay(intakeEnds);
-  return deadline && (deadline.askedAt ?? work.since) < askedAt
-    ? { ...work, deadline: { ...deadline, askedAt } }
-    : work;
+  const wasAskedDuringIntake = deadline && (deadline.askedAt ?? work.since) < askedAt;
+  return wasAskedDuringIntake ? { ...work, deadline: { ...deadline, askedAt } } : work;
 }
 
 function findVoteWaitReason(nomination: ListedNomination, vote: VoteConditions, now: Instant): WaitReason | undefined {
@@ -120,6 +176,7 @@ function findVoteWaitReason(nomination: ListedNomination, vote: VoteConditions, 
   // A bloc with too few voters can still decide in a meeting.
   if (lacksCluster(nomination) || isProvincial(nomination) || nomination.blocMeeting) return undefined;
   if (nomination.published && nomination.published.until >= now) return "publication";
+
   const obstacle = nomination.wait?.voteObstacle;
   if (obstacle === "places") return obstacle;
   if (needsConference(nomination, vote, now)) return undefined;
