@@ -8,6 +8,7 @@ import { audiences } from "#functions/platform/pure/audiences.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { htmlReply, type Reply, seeOther } from "#functions/platform/reply.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
+import type { DossierFile } from "#schemas/files/dossier.ts";
 import { minutesUploadOwner } from "#schemas/files/upload-key.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { loadManagedSession } from "../session/find-session.ts";
@@ -32,23 +33,22 @@ export async function collectSignedMinutes(
   const session = await loadManagedSession(deps, viewer, params.id);
   const { id, state } = session;
   if (state !== "announced") return seeOther(routes.session(id));
+
   const path = routes.sessionMinutes(id);
   const ownerId = minutesUploadOwner(id);
   if (method === "POST") {
     await discardUpload(deps, ownerId, form);
-    await changeSignedMinutes(deps, id, (files) =>
-      files
-        .filter((file) => file.id === form.get("remove") && !file.removed)
-        .map((file) => ({ ...file, removed: true })),
-    );
+    await changeSignedMinutes(deps, id, (files) => markRemoved(files, form.get("remove")));
     return seeOther(path);
   }
+
   const files = await deps.sessions.listMeetingFiles(id);
   if (query.has("file")) {
     const file = currentFiles(files).find((one) => one.id === query.get("file"));
     if (!file) throw new NotFound(`The minutes of session ${id} have no such file`);
     return seeOther(await deps.files.createViewUrl(file));
   }
+
   const returnTo = `${deps.publicUrl}${path}?${uploadReturnQuery("minutes", files)}`;
   return htmlReply(pageContext, SignedMinutesPage, {
     session,
@@ -56,6 +56,11 @@ export async function collectSignedMinutes(
     uploadStatus: await loadUploadStatus(deps, { pageContext, query }, { ownerId, files, isOpen: true }),
     uploadForm: await deps.files.createUploadForm(id, "minutes", returnTo),
   });
+}
+
+/** Returns only the file that changes, if any. */
+function markRemoved(files: readonly DossierFile[], fileId: string | null): DossierFile[] {
+  return files.filter(({ id, removed }) => id === fileId && !removed).map((file) => ({ ...file, removed: true }));
 }
 
 export const handler = page({

@@ -8,6 +8,7 @@ import { sessionEndTime } from "#schemas/rules/votes/rounds.rules.ts";
 import { formatOfficialDate, toLocalDate, isInForce, formatOfficialDateTime } from "#schemas/values/dates.ts";
 import { findUnprintableTexts, formatCodePoint } from "#schemas/values/printable.ts";
 import { withRankOf } from "#schemas/values/province-name.ts";
+import type { RoundExtension } from "#schemas/votes/session-actions.ts";
 import type { Session } from "#schemas/votes/session.ts";
 import { summarizeOpinions } from "../opinion/opinion-summary.rules.ts";
 import { finalResults, findFinalTie } from "../results/results.rules.ts";
@@ -35,6 +36,7 @@ export function buildMinutes(stored: MinutesFacts): MinutesDocument {
   const minutes = composeMinutes(stored);
   const characters = new Set(findUnprintableTexts(minutes).flatMap((found) => found.characters));
   if (characters.size === 0) return minutes;
+
   const codes = [...characters].slice(0, maxNamedCharacters).map(formatCodePoint);
   return { ...minutes, closing: [...minutes.closing, messages.unprintable(codes.join(", "))] };
 }
@@ -44,16 +46,14 @@ const maxNamedCharacters = 10;
 function composeMinutes(stored: MinutesFacts): MinutesDocument {
   const facts = { ...stored, session: withCorrectedMeeting(stored.session) };
   const { session, publicUrl, allianceName } = facts;
-  const { body, results } = session;
+  const { body, results, agenda = [] } = session;
+  const withRank = (text: string) => withRankOf(allianceName ?? "", text);
+
   const endedAt = sessionEndTime(session);
   const members = buildMinutesMembers(facts);
   const chairDecision = describeChairDecision(facts);
-  const final = inRowOrder(session, finalResults(session));
-  const withRank = (text: string) => withRankOf(allianceName ?? "", text);
-  const unanimous = final.filter((item) => item.unanimous);
-  const returned = final.filter(({ outcome, reasons }) => outcome === "returned" && reasons.length > 0);
   const signers = buildMinutesSigners(facts, members);
-  const { agenda = [] } = session;
+
   return {
     parent: allianceName === undefined ? [...messages.issuer.parent] : toIssuerLines(allianceName),
     issuer: body === "council" ? [...messages.issuer.council] : toIssuerLines(session.bodyName),
@@ -73,13 +73,7 @@ function composeMinutes(stored: MinutesFacts): MinutesDocument {
     ...(allianceName !== undefined && {
       tieHeading: withRank(blocVoteMessages.vi.tie.decision),
     }),
-    ...(unanimous.length > 0 && { unanimous: messages.unanimous(formatRows(session, unanimous)) }),
-    ...(returned.length > 0 && {
-      returned: returned.map((item) => ({
-        name: messages.rows(formatRows(session, [item])),
-        reasons: mergeDuplicateReasons(item.reasons),
-      })),
-    }),
+    ...describeNotableResults(session),
     result: buildMinutesConclusion(session).map(withRank),
     closing: [
       messages.ended(formatOfficialDateTime(endedAt)),
@@ -89,6 +83,23 @@ function composeMinutes(stored: MinutesFacts): MinutesDocument {
     ...(signers.coSigners && { coSigners: signers.coSigners }),
     recipients: allianceName === undefined ? [...messages.recipients[body]] : messages.bloc.recipients(allianceName),
     verifyUrl: `${publicUrl}${routes.session(session.id)}`,
+  };
+}
+
+/** Names the nominees whose result was unanimous, and gives the reasons for each returned dossier. */
+function describeNotableResults(session: Session): Pick<MinutesDocument, "returned" | "unanimous"> {
+  const final = inRowOrder(session, finalResults(session));
+  const unanimous = final.filter((item) => item.unanimous);
+  const returned = final
+    .filter(({ outcome, reasons }) => outcome === "returned" && reasons.length > 0)
+    .map((item) => ({
+      name: messages.rows(formatRows(session, [item])),
+      reasons: mergeDuplicateReasons(item.reasons),
+    }));
+
+  return {
+    ...(unanimous.length > 0 && { unanimous: messages.unanimous(formatRows(session, unanimous)) }),
+    ...(returned.length > 0 && { returned }),
   };
 }
 
@@ -109,6 +120,7 @@ function buildLegalBases(
   const standard = standardLegalBases(day, register, enteredRegulations);
   // The national Alliance's own regulations do not bind a province's bloc.
   if (allianceId !== undefined) return stateLegalBases(day, register);
+
   const clusterRegulation = selectLegalRows(register, "basis").find(({ id }) => id === "vb-172-2021");
   const citesClusterRegulation =
     body === "cluster" &&
@@ -128,17 +140,7 @@ function buildOpening({ session, names }: MinutesFacts): string[] {
     messages.times(formatOfficialDateTime(opensAt), formatOfficialDateTime(actualClosingTime(session))),
     ...describeVenue(session),
     ...(results.length > 1 ? [messages.rounds(results.length)] : []),
-    ...extensions.map(({ from, to, by, unreached, lostSeconds }) =>
-      lostSeconds !== undefined
-        ? messages.extendedForOutage(formatOfficialDateTime(from), formatOfficialDateTime(to), lostSeconds / 60)
-        : unreached
-          ? messages.extendedAutomatically(
-              formatOfficialDateTime(from),
-              formatOfficialDateTime(to),
-              unreached.join(", "),
-            )
-          : messages.extended(formatOfficialDateTime(from), formatOfficialDateTime(to), names.get(by) ?? by),
-    ),
+    ...extensions.map((extension) => describeExtension(extension, names)),
     ...(closedEarly
       ? [messages.closedEarly(formatOfficialDateTime(closedEarly.at), formatOfficialDateTime(closedEarly.from))]
       : []),
@@ -155,6 +157,16 @@ function buildOpening({ session, names }: MinutesFacts): string[] {
     ...(early ? describeEarlyVote(early, "vi") : []),
     ...buildMinutesHandovers(session),
   ];
+}
+
+function describeExtension(extension: RoundExtension, names: MinutesFacts["names"]): string {
+  const { by, unreached, lostSeconds } = extension;
+  const from = formatOfficialDateTime(extension.from);
+  const to = formatOfficialDateTime(extension.to);
+
+  if (lostSeconds !== undefined) return messages.extendedForOutage(from, to, lostSeconds / 60);
+  if (unreached) return messages.extendedAutomatically(from, to, unreached.join(", "));
+  return messages.extended(from, to, names.get(by) ?? by);
 }
 
 /** A round closes early once everyone has voted. */

@@ -160,14 +160,12 @@ const transferSeatVote = (
       await notifyDeputy(deps, session, existing);
       return "exchanged";
     }
+
     if (exceedsHandoverLimit(storedSession, handover)) return "one-hand";
     const obstacle = findSuccessionObstacle({ session, member, next: handover, mandates });
     if (obstacle !== undefined) return obstacle;
-    // A person who handed over another seat in this round would otherwise regain that seat's vote with this one.
-    const others = successions.filter(({ memberId }) => memberId !== personId);
-    const next = { ...handover, memberId: member.personId };
-    const voterIdsAfter = withSuccessors(storedSession, [...others, next]).electorate.map((item) => item.personId);
-    if (new Set(voterIdsAfter).size < voterIdsAfter.length) return "is-member";
+    if (wouldHoldTwoSeats(storedSession, successions, { ...handover, memberId: member.personId })) return "is-member";
+
     const deputy = mandates.find(({ memberId }) => memberId === member.personId);
     const succession: Succession = {
       sessionId: session.id,
@@ -180,11 +178,20 @@ const transferSeatVote = (
       at,
       ...(deputy && { ended: omitRoundKey(deputy) }),
     };
+
     const outcome = await deps.seating.transferSeat(succession, deps.clock.now(), seatingVersion);
     if (outcome === "already-cast" || outcome === "changed") return outcome;
+
     await notifyDeputy(deps, session, succession);
     return "exchanged";
   });
+
+/** A person who handed over another seat in this round would regain that seat's vote together with this one. */
+function wouldHoldTwoSeats(session: Session, successions: readonly Succession[], next: SeatHandover): boolean {
+  const others = successions.filter(({ memberId }) => memberId !== next.personId);
+  const voterIds = withSuccessors(session, [...others, next]).electorate.map(({ personId }) => personId);
+  return new Set(voterIds).size < voterIds.length;
+}
 
 const omitRoundKey = ({ sessionId: _session, round: _round, ...mandate }: Mandate) => mandate;
 

@@ -1,5 +1,5 @@
 import { toMailId } from "#functions/platform/mails/envelope.mails.ts";
-import { paragraph } from "#functions/platform/mails/mail-body.ts";
+import { type MailBlock, paragraph } from "#functions/platform/mails/mail-body.ts";
 import type { Mandate } from "#schemas/ballots/ballot-box.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import { toLocalDate, formatShortDate } from "#schemas/values/dates.ts";
@@ -68,7 +68,7 @@ export const buildSeatHandoverMail = (
   session: Session,
   voter: Voter,
   previousHolder: string,
-  voteStatus: { readonly ballot: string } | { readonly outcome: "already-cast" | SuccessionObstacle },
+  voteStatus: SeatVoteStatus,
 ): Mail =>
   buildSessionMail(
     session,
@@ -79,21 +79,29 @@ export const buildSeatHandoverMail = (
     [
       paragraph(messages.passed.intro(previousHolder, session.bodyName)),
       sessionFactsBlock(session, [deadlineRow(session)]),
-      ...("ballot" in voteStatus
-        ? [
-            paragraph(messages.passed.vote),
-            ...recusalBlocks(session, voter),
-            voteButton(voteStatus.ballot),
-            ...votingNoteBlocks(session),
-          ]
-        : voteStatus.outcome === "already-cast"
-          ? [paragraph(messages.passed.cast)]
-          : [
-              paragraph(seatMessages.vi.obstacles[voteStatus.outcome]),
-              paragraph(messages.passed.quorumUnchanged(nameSessionContact(session))),
-            ]),
+      ...seatVoteBlocks(session, voter, voteStatus),
     ],
   );
+
+/** The new holder's ballot link, or why the seat has no vote to use. */
+type SeatVoteStatus = { readonly ballot: string } | { readonly outcome: "already-cast" | SuccessionObstacle };
+
+function seatVoteBlocks(session: Session, voter: Voter, voteStatus: SeatVoteStatus): MailBlock[] {
+  if ("ballot" in voteStatus) {
+    return [
+      paragraph(messages.passed.vote),
+      ...recusalBlocks(session, voter),
+      voteButton(voteStatus.ballot),
+      ...votingNoteBlocks(session),
+    ];
+  }
+  if (voteStatus.outcome === "already-cast") return [paragraph(messages.passed.cast)];
+
+  return [
+    paragraph(seatMessages.vi.obstacles[voteStatus.outcome]),
+    paragraph(messages.passed.quorumUnchanged(nameSessionContact(session))),
+  ];
+}
 
 /** Builds the email that invites a deputy to vote. `voter` is the member, with the recusals of both. */
 export const buildDeputyInvitationMail = (session: Session, voter: Voter, mandate: Mandate, link: string): Mail =>

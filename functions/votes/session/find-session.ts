@@ -136,6 +136,7 @@ export async function listVisibleSessions(
     registry.listSeasons(),
     sessions.listUnfinishedPage(maxUnfinishedRead),
   ]);
+
   const isVoting = ({ id }: Season) =>
     Number(unfinished.some(({ seasonId, state }) => seasonId === id && state === "open"));
   const year = Number(today.slice(0, 4));
@@ -145,6 +146,7 @@ export async function listVisibleSessions(
   const all = seasons
     .filter((season) => season.opens <= today && season.year === (onlyYear ?? season.year))
     .toSorted((a, b) => isVoting(b) - isVoting(a) || hasWork(b) - hasWork(a) || isCurrent(b) - isCurrent(a));
+
   const first = Math.max(
     0,
     all.findIndex(({ id }) => id === fromSeasonId),
@@ -155,6 +157,7 @@ export async function listVisibleSessions(
     Math.min(maxCurrentSeasons, all.slice(first).filter(isCurrent).length),
   );
   const pageSeasons = all.slice(first, first + size);
+
   const years = [...new Set(pageSeasons.map(({ year }) => year))];
   const [clusters, pages] = await Promise.all([
     Promise.all(years.map((year) => registry.listClusters(year))),

@@ -1,6 +1,8 @@
 import * as providers from "#functions/adapters/providers.ts";
+import type { FormState } from "#functions/platform/forms/form.rules.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
+import type { PageContext } from "#functions/platform/pure/page-context.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { tryWrite } from "#functions/platform/try-write.ts";
 import type { Deps } from "#functions/ports/deps.ts";
@@ -23,56 +25,86 @@ const dependencies = [
   providers.registry,
   providers.sessions,
 ];
+type CancelDeps = DepsFrom<typeof dependencies>;
 
 /** Handles cancelling a session without a count. GET asks for the reason; POST cancels. */
-export async function cancelSessionRoute(
-  deps: DepsFrom<typeof dependencies>,
-  { method, params, form, pageContext, viewer }: ActionRequest,
-): Promise<Reply> {
-  const session = await loadManagedSession(deps, viewer, params.id);
-  const { closed, cancel } = sessionActionMessages[pageContext.language];
-  const definition = cancelSessionForm(pageContext.language);
-  const parsed = definition.parse(form);
-  const props = { session, form: method === "GET" ? definition.blank() : parsed };
-  const successUrl = `${routes.session(session.id)}?said=cancel`;
-  if (session.state === "cancelled" && method === "GET") return seeOther(successUrl);
-  const isRepeat =
-    session.state === "cancelled" &&
-    session.cancelled?.by === viewer.person.id &&
-    session.cancelled.reason === parsed.values?.reason;
-  if (session.state !== "open" && !isRepeat) {
-    return htmlReply(pageContext, SessionActionRefusedPage, { ...props, ...closed }, 409);
-  }
-  const box = await deps.ballotBoxes.find(session.id, 1);
-  const restriction = findCancelRestriction(session, viewer.person.id);
-  const showRefusal = (why: CancelRestriction) =>
-    htmlReply(pageContext, SessionActionRefusedPage, { ...props, ...cancel.refused[why] }, 409);
-  if (restriction && session.state === "open" && session.round === 1 && box && box.cast > 0)
-    return showRefusal(restriction);
-  if (method === "GET" && session.round === 1) return htmlReply(pageContext, CancelSessionPage, props);
-  const countedNotice = { title: cancel.counted, next: cancel.countedNext };
-  if (method === "GET") return htmlReply(pageContext, SessionActionRefusedPage, { ...props, ...countedNotice }, 409);
+export async function cancelSessionRoute(deps: CancelDeps, request: ActionRequest): Promise<Reply> {
+  const session = await loadManagedSession(deps, request.viewer, request.params.id);
+  return request.method === "GET" ? askForReason(deps, request, session) : answerPostedReason(deps, request, session);
+}
 
-  if (!parsed.values && session.state === "open") return htmlReply(pageContext, CancelSessionPage, props, 422);
-  const outcome = await cancelSession(
-    deps,
-    session,
-    { by: viewer.person.id, restriction },
-    parsed.values?.reason ?? "",
-  );
+async function askForReason(
+  deps: CancelDeps,
+  { pageContext, viewer }: ActionRequest,
+  session: Session,
+): Promise<Reply> {
+  if (session.state === "cancelled") return redirectToCancelled(session);
+
+  const props = { session, form: cancelSessionForm(pageContext.language).blank() };
+  if (session.state !== "open") return showRefusal(pageContext, props, "closed");
+
+  const restriction = findCancelRestriction(session, viewer.person.id);
+  const hasBallots = await hasBallotsInOpenFirstRound(deps, session);
+  if (restriction && hasBallots) return showRefusal(pageContext, props, restriction);
+  if (session.round !== 1) return showRefusal(pageContext, props, "counted");
+
+  return htmlReply(pageContext, CancelSessionPage, props);
+}
+
+async function answerPostedReason(deps: CancelDeps, request: ActionRequest, session: Session): Promise<Reply> {
+  const { pageContext, viewer } = request;
+  const form = cancelSessionForm(pageContext.language).parse(request.form);
+  const props = { session, form };
+  const by = viewer.person.id;
+  const reason = form.values?.reason;
+
+  const isRepeat = session.state === "cancelled" && session.cancelled?.by === by && session.cancelled.reason === reason;
+  if (session.state !== "open" && !isRepeat) return showRefusal(pageContext, props, "closed");
+
+  const restriction = findCancelRestriction(session, by);
+  const hasBallots = await hasBallotsInOpenFirstRound(deps, session);
+  if (restriction && hasBallots) return showRefusal(pageContext, props, restriction);
+  if (!form.values && session.state === "open") return htmlReply(pageContext, CancelSessionPage, props, 422);
+
+  const outcome = await cancelSession(deps, session, { by, restriction }, reason ?? "");
+  return showOutcome(pageContext, props, outcome);
+}
+
+async function hasBallotsInOpenFirstRound(
+  { ballotBoxes }: CancelDeps,
+  { id, state, round }: Session,
+): Promise<boolean> {
+  const box = await ballotBoxes.find(id, 1);
+  return state === "open" && round === 1 && box !== undefined && box.cast > 0;
+}
+
+type CancelPageProps = { readonly session: Session; readonly form: FormState };
+
+function showOutcome(pageContext: PageContext, props: CancelPageProps, outcome: CancelOutcome): Reply | Promise<Reply> {
   switch (outcome) {
     case "cancelled":
-      return seeOther(successUrl);
+      return redirectToCancelled(props.session);
     case "counted":
-      return htmlReply(pageContext, SessionActionRefusedPage, { ...props, ...countedNotice }, 409);
     case "voted":
     case "again":
-      return showRefusal(outcome);
+      return showRefusal(pageContext, props, outcome);
     case "not-begun":
       return htmlReply(pageContext, CancelSessionPage, { ...props, failure: "notBegun" }, 409);
     case "changed":
       return htmlReply(pageContext, CancelSessionPage, { ...props, failure: "changed" }, 409);
   }
+}
+
+const redirectToCancelled = ({ id }: Session): Reply => seeOther(`${routes.session(id)}?said=cancel`);
+
+function showRefusal(
+  pageContext: PageContext,
+  props: CancelPageProps,
+  why: CancelRestriction | "closed" | "counted",
+): Promise<Reply> {
+  const { closed, cancel } = sessionActionMessages[pageContext.language];
+  const notices = { ...cancel.refused, closed, counted: { title: cancel.counted, next: cancel.countedNext } };
+  return htmlReply(pageContext, SessionActionRefusedPage, { ...props, ...notices[why] }, 409);
 }
 
 /** The outcome of a cancellation. `not-begun`: the box is not open yet. `changed`: a concurrent write. */

@@ -43,19 +43,23 @@ export async function extendSessionRoute(deps: DepsFrom<typeof dependencies>, re
       409,
     );
   if (session.state !== "open") return showRefusal();
+
   const shownClosesAt = Instant.safeParse(request.form.get("from")).data ?? from;
   const props = { session, from };
-  const date = toLocalDate(nextWorkingTime(addSeconds(from, defaultExtensionDays * 86_400)));
+  const suggestedDate = toLocalDate(nextWorkingTime(addSeconds(from, defaultExtensionDays * 86_400)));
+
   return serveForm(request, {
     form: extendSessionForm(pageContext.language, shownClosesAt, session.opensAt),
-    defaults: { date, time: "17:00" },
+    defaults: { date: suggestedDate, time: "17:00" },
     render: (form) => ExtendSessionPage({ ...props, form }),
     save: async (values, form) => {
       const to = toVietnamInstant(values.date, values.time);
       // A client of an earlier release does not send the field, and is not warned.
       const isUnwarned = (request.form.get("warnedOf") ?? values.date) !== values.date;
-      if (isUnwarned && isHoliday(values.date))
+      if (isUnwarned && isHoliday(values.date)) {
         return htmlReply(pageContext, ExtendSessionPage, { session, from: shownClosesAt, form, warnedOf: to });
+      }
+
       switch (await extendSession(deps, session, viewer.person.id, shownClosesAt, to)) {
         case "extended":
           return `${routes.session(session.id)}?said=extend`;
@@ -90,6 +94,7 @@ async function extendSession(
     return "extended";
   }
   if (session.closesAt !== from) return "changed";
+
   const { round } = session;
   const extended = await changeClosingTime(deps, session, to, (latest) =>
     latest.closesAt === to

@@ -3,8 +3,11 @@ import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
+import type { NewLink } from "#schemas/auth/link.ts";
+import type { Instant, Language } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
+import type { SessionSummary } from "#schemas/votes/session.ts";
 import { selectCurrentLinks } from "../current-links.rules.ts";
 import { listVisibleSessions } from "../find-session.ts";
 import { mayManageSession, listOpenableBodies } from "../session-body.rules.ts";
@@ -38,41 +41,59 @@ export async function listSessions(
     deps.operation.load(),
     deps.taskSources.listLinksSentTo(viewer.person.email, now),
   ]);
+
   const seasons = await Promise.all(
-    items.map(async ({ season, clusters, sessions: visible }): Promise<SeasonSessions> => {
-      const openable = listOpenableBodies(viewer, clusters).map(async (body) => ({
-        kind: body.kind,
-        name: body.kind === "council" ? voteMessages[pageContext.language].council : body.cluster.name,
-        ...(await peekAtQueue(deps, season, body)),
-      }));
-      return { season, sessions: visible, openable: await Promise.all(openable) };
-    }),
+    items.map((item) => attachOpenableBodies(deps, item, viewer, pageContext.language)),
   );
-  const boxes = await Promise.all(
-    items.flatMap(({ sessions }) => sessions.map(({ id, round }) => deps.ballotBoxes.find(id, round))),
-  );
-  const ownLinks = selectCurrentLinks(links, viewer.seats).filter(
-    ({ purpose, deputyFor }) => purpose === "ballot" && deputyFor === undefined,
-  );
-  const ownVotes = items
-    .flatMap(({ sessions }) => sessions)
-    .filter(({ state, closesAt }) => state === "open" && closesAt > now)
-    .filter(({ id, round }) => ownLinks.some(({ subjectId, occasion }) => subjectId === id && occasion === round));
+  const sessions = items.flatMap((item) => item.sessions);
+  const boxes = await Promise.all(sessions.map(({ id, round }) => deps.ballotBoxes.find(id, round)));
+
   return htmlReply(pageContext, SessionsPage, {
     seasons,
     boxes: boxes.filter((box) => box !== undefined),
     now,
     year,
-    ownVotes,
-    silentVotes: items.flatMap(({ sessions, clusters }) =>
+    ownVotes: selectOwnVotes(sessions, selectCurrentLinks(links, viewer.seats), now),
+    silentVotes: items.flatMap((item) =>
       silentVotes.flatMap((vote) => {
-        const session = sessions.find(({ id }) => id === vote.sessionId);
-        return session ? [{ ...vote, mayManage: mayManageSession(viewer, session, clusters) }] : [];
+        const session = item.sessions.find(({ id }) => id === vote.sessionId);
+        return session ? [{ ...vote, mayManage: mayManageSession(viewer, session, item.clusters) }] : [];
       }),
     ),
     ledClusters: clusters.filter(({ leader }) => findViewerSeat(viewer, ["cluster-voter"], leader)),
     earlierUrl: next && `${routes.sessions()}?after=${next}${year === undefined ? "" : `&year=${year}`}`,
   });
+}
+
+type VisibleSeason = Awaited<ReturnType<typeof listVisibleSessions>>["items"][number];
+
+/** Adds the bodies whose session the viewer may open, with what waits for each. */
+async function attachOpenableBodies(
+  deps: DepsFrom<typeof dependencies>,
+  { season, clusters, sessions }: VisibleSeason,
+  viewer: SignedInRequest["viewer"],
+  language: Language,
+): Promise<SeasonSessions> {
+  const openable = await Promise.all(
+    listOpenableBodies(viewer, clusters).map(async (body) => ({
+      kind: body.kind,
+      name: body.kind === "council" ? voteMessages[language].council : body.cluster.name,
+      ...(await peekAtQueue(deps, season, body)),
+    })),
+  );
+  return { season, sessions, openable };
+}
+
+/** Selects the open votes for whose current round the viewer has a ballot link as a member, not as a deputy. */
+function selectOwnVotes(
+  sessions: readonly SessionSummary[],
+  links: readonly Pick<NewLink, "deputyFor" | "occasion" | "purpose" | "subjectId">[],
+  now: Instant,
+): SessionSummary[] {
+  const ownLinks = links.filter(({ purpose, deputyFor }) => purpose === "ballot" && deputyFor === undefined);
+  return sessions
+    .filter(({ state, closesAt }) => state === "open" && closesAt > now)
+    .filter(({ id, round }) => ownLinks.some(({ subjectId, occasion }) => subjectId === id && occasion === round));
 }
 
 export const handler = page({

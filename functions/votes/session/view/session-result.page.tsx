@@ -17,47 +17,49 @@ type Props = { readonly session: Session; readonly facts: Child };
 export function ResultDetails({ session, facts }: Props) {
   const { language } = usePageContext();
   const messages = sessionMessages[language].show;
+  const unanimous = finalResults(session)
+    .filter((result) => result.unanimous)
+    .map(({ name }) => name);
+  const anyQuorum = session.results.some(({ quorate }) => quorate);
+
+  return (
+    <div class="card folds">
+      {anyQuorum && <CountingMethod session={session} />}
+      {unanimous.length > 0 && (
+        <Fold title={messages.unanimousTitle}>
+          <p>{messages.unanimous(abridgeNames(unanimous, language))}</p>
+        </Fold>
+      )}
+      {facts}
+      {anyQuorum && <PublishedVoteLists session={session} />}
+      <Fold title={messages.digest}>
+        {session.results.map(({ round, digest }) => (
+          <p class="hint">
+            {session.results.length > 1 && `${messages.round} ${round}: `}
+            <code>{digest}</code>
+          </p>
+        ))}
+      </Fold>
+    </div>
+  );
+}
+
+function CountingMethod({ session }: Pick<Props, "session">) {
+  const { language } = usePageContext();
+  const day = toLocalDate(session.opensAt);
   const results = finalResults(session);
   const awards = [...new Set(results.map(({ award }) => award))];
-  const unanimous = results.filter((result) => result.unanimous).map(({ name }) => name);
-  const anyQuorum = session.results.some(({ quorate }) => quorate);
+  const bases = new Set(awards.map((award) => describeBasis(sessionRule(session, award, day), session, language)));
   const ranked = results.find(({ rank }) => rank !== undefined);
-  const bases = new Set(
-    awards.map((award) => describeBasis(sessionRule(session, award, toLocalDate(session.opensAt)), session, language)),
-  );
+
   return (
-    <>
-      <div class="card folds">
-        {anyQuorum && (
-          <Fold title={messages.method}>
-            {Array.from(bases, (basis) => (
-              <p>{basis}</p>
-            ))}
-            <p>{describeFailing(session, language)}</p>
-            {ranked && (
-              <p>
-                {describeRanking(sessionRule(session, ranked.award, toLocalDate(session.opensAt)), session, language)}
-              </p>
-            )}
-            {session.placesByKind && <p>{voteMessages[language].placesByKind(session.placesByKind)}</p>}
-          </Fold>
-        )}
-        {unanimous.length > 0 && (
-          <Fold title={messages.unanimousTitle}>
-            <p>{messages.unanimous(abridgeNames(unanimous, language))}</p>
-          </Fold>
-        )}
-        {facts}
-        {anyQuorum && <PublishedVoteLists session={session} />}
-        <Fold title={messages.digest}>
-          {session.results.map(({ round, digest }) => (
-            <p class="hint">
-              {session.results.length > 1 && `${messages.round} ${round}: `}
-              <code>{digest}</code>
-            </p>
-          ))}
-        </Fold>
-      </div>
-    </>
+    <Fold title={sessionMessages[language].show.method}>
+      {Array.from(bases, (basis) => (
+        <p>{basis}</p>
+      ))}
+      <p>{describeFailing(session, language)}</p>
+      {ranked && <p>{describeRanking(sessionRule(session, ranked.award, day), session, language)}</p>}
+      {session.placesByKind && <p>{voteMessages[language].placesByKind(session.placesByKind)}</p>}
+    </Fold>
   );
 }

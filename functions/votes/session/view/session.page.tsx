@@ -6,6 +6,7 @@ import { StateTag } from "#functions/platform/components/state-tag.tsx";
 import { SummaryList } from "#functions/platform/components/summary-list.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import type { BallotBox, Mandate } from "#schemas/ballots/ballot-box.ts";
+import type { Language } from "#schemas/primitives.ts";
 import { remainingCandidates, withdrawnIds, type SessionDisplayState } from "#schemas/rules/votes/rounds.rules.ts";
 import { formatDateTime } from "#schemas/values/dates.ts";
 import type { Session } from "#schemas/votes/session.ts";
@@ -35,8 +36,8 @@ type Props = {
   readonly session: Session;
   readonly seasonName: string;
   readonly openedBy: string;
-  /** The ballot box of the current or last round. Undefined until the members are invited. */
   readonly silence?: Silence | undefined;
+  /** The ballot box of the current or last round. Undefined until the members are invited. */
   readonly box: BallotBox | undefined;
   /** The names of the people who acted on the session. */
   readonly names?: ReadonlyMap<string, string> | undefined;
@@ -64,39 +65,18 @@ export type SessionAction = "extend" | "remind" | "invite" | "close" | "cancel" 
 /** Renders a session: its turnout while it is open, and the full result once it is announced. */
 export function SessionPage(props: Props) {
   const { language } = usePageContext();
-  const { session, box, confirmedAction, displayState } = props;
-  const { show } = sessionMessages[language];
-  const ended = hasVotingEnded(props);
-  const isOpen = session.state === "open" && !ended;
-  const management = isOpen ? props.management : undefined;
-  const hasBallots = (box?.cast ?? 0) > 0;
-  const turnout = `${show.turnout}: ${show.turnoutOf(box?.cast ?? 0, box?.members ?? session.electorate.length)}`;
-  const facts = (
-    <Fold title={show.facts} result={session.state === "open" ? props.seasonName : `${props.seasonName} · ${turnout}`}>
-      <SessionFacts {...props} />
-    </Fold>
-  );
+  const { session, confirmedAction } = props;
+
   return (
     <Layout title={session.title} width="board">
-      <PageHead
-        title={session.title}
-        caption={session.bodyName}
-        status={
-          <StateTag
-            shape={ended ? "half" : sessionStateShapes[displayState]}
-            text={ended ? show.ended : labelSessionState(session, displayState, language)}
-          />
-        }
-        lead={`${isOpen ? show.closesBy : show.closes} ${formatDateTime(session.closesAt, language)}`}
-        actions={listSessionActions({ ...props, management, hasBallots })}
-      />
+      <SessionHead {...props} />
       {confirmedAction !== undefined && (
         <Notice kind="done" title={sessionActionMessages[language][confirmedAction].success} />
       )}
       {session.state === "announced" && <ResultCard session={session} />}
-      {session.state === "open" && <Turnout {...props} title={turnout} />}
+      {session.state === "open" && <Turnout {...props} />}
       <StateNotice {...props} />
-      {isOpen && <OwnBallot session={session} isSent={props.isLinkSent === true} />}
+      {isAwaitingBallots(props) && <OwnBallot session={session} isSent={props.isLinkSent === true} />}
       {props.silence && (
         <SilentVoteNotice
           silence={props.silence}
@@ -108,28 +88,77 @@ export function SessionPage(props: Props) {
       <UndeliveredMailNotice session={session} names={props.unreached} />
       <Deputies session={session} mandates={props.mandates ?? []} />
       {session.state === "announced" ? (
-        <ResultDetails session={session} facts={facts} />
+        <ResultDetails session={session} facts={<FactsFold {...props} />} />
       ) : (
-        <>
-          <NomineeList session={session} />
-          <div class="card folds">
-            {facts}
-            {management && <CancelRefusal session={session} hasBallots={hasBallots} />}
-          </div>
-        </>
+        <DetailsBeforeResult {...props} />
       )}
     </Layout>
   );
 }
 
-function Turnout(props: Props & { readonly title: string }) {
+function SessionHead(props: Props) {
+  const { language } = usePageContext();
+  const { session, displayState } = props;
+  const { show } = sessionMessages[language];
+  const hasEnded = hasVotingEnded(props);
+  const isOpen = isAwaitingBallots(props);
+  const management = isOpen ? props.management : undefined;
+
+  return (
+    <PageHead
+      title={session.title}
+      caption={session.bodyName}
+      status={
+        <StateTag
+          shape={hasEnded ? "half" : sessionStateShapes[displayState]}
+          text={hasEnded ? show.ended : labelSessionState(session, displayState, language)}
+        />
+      }
+      lead={`${isOpen ? show.closesBy : show.closes} ${formatDateTime(session.closesAt, language)}`}
+      actions={listSessionActions({ ...props, management, hasBallots: hasBallots(props) })}
+    />
+  );
+}
+
+function DetailsBeforeResult(props: Props) {
+  const { session, management } = props;
+  return (
+    <>
+      <NomineeList session={session} />
+      <div class="card folds">
+        <FactsFold {...props} />
+        {isAwaitingBallots(props) && management && <CancelRefusal session={session} hasBallots={hasBallots(props)} />}
+      </div>
+    </>
+  );
+}
+
+/** While the session is open, the turnout has a card of its own. */
+function FactsFold(props: Props) {
+  const { language } = usePageContext();
+  const { session, seasonName } = props;
+  const summary = session.state === "open" ? seasonName : `${seasonName} · ${describeTurnout(props, language)}`;
+
+  return (
+    <Fold title={sessionMessages[language].show.facts} result={summary}>
+      <SessionFacts {...props} />
+    </Fold>
+  );
+}
+
+function describeTurnout({ session, box }: Props, language: Language): string {
+  const { show } = sessionMessages[language];
+  return `${show.turnout}: ${show.turnoutOf(box?.cast ?? 0, box?.members ?? session.electorate.length)}`;
+}
+
+function Turnout(props: Props) {
   const { language, viewer } = usePageContext();
-  const { session, box, title } = props;
+  const { session, box } = props;
   const { show } = sessionMessages[language];
   const takesBallots = props.displayState === "open" && !hasVotingEnded(props);
   return (
     <div class="card winners">
-      <h2>{title}</h2>
+      <h2>{describeTurnout(props, language)}</h2>
       <Bar parts={[["gold", box?.cast ?? 0]]} whole={box?.members ?? 0} />
       {takesBallots && (
         <p>{session.round > 1 ? show.secondRound(remainingCandidates(session, session.round).length) : show.notYet}</p>
@@ -170,6 +199,10 @@ function SessionFacts({ session, openedBy, opinions = [], names = new Map() }: P
     />
   );
 }
+
+const hasBallots = ({ box }: Props): boolean => box !== undefined && box.cast > 0;
+
+const isAwaitingBallots = (props: Props): boolean => props.session.state === "open" && !hasVotingEnded(props);
 
 /** Whether voting has ended although the session has not been counted yet. */
 const hasVotingEnded = ({ session: { state, closedEarly, round }, box }: Props): boolean =>

@@ -62,50 +62,17 @@ export const sessionStateShapes: Readonly<Record<SessionDisplayState, IconName>>
 
 /** Renders what the viewer has to do about votes, then the sessions that they may see. */
 export function SessionsPage(props: Props) {
-  const pageContext = usePageContext();
-  const { seasons, now, boxes, ledClusters, earlierUrl, silentVotes = [] } = props;
-  const { language } = pageContext;
+  const { language, ownAlliance } = usePageContext();
+  const { seasons, ledClusters, earlierUrl, silentVotes = [] } = props;
   const messages = sessionMessages[language];
-  const isOnlyPage = earlierUrl === undefined && !pageContext.path.includes("after=");
-  const toRow = (session: SessionSummary, season: Season) => {
-    const state = sessionDisplayState(session, now);
-    const box = boxes.find(({ sessionId }) => sessionId === session.id);
-    return {
-      title: (
-        <>
-          <a href={routes.session(session.id)}>{session.title}</a>{" "}
-          <span class="facts">{`${session.bodyName} · ${season.name}`}</span>
-        </>
-      ),
-      state: <StateTag shape={sessionStateShapes[state]} text={labelSessionState(session, state, language)} />,
-      opens: formatShortDate(toLocalDate(session.opensAt)),
-      closes: formatDateTime(session.closesAt, language),
-      turnout: box && state !== "called" && <span class="date">{messages.show.turnoutOf(box.cast, box.members)}</span>,
-    };
-  };
-  const isOver = ({ state }: SessionSummary) => Number(state === "announced" || state === "cancelled");
+
   return (
     <Layout title={messages.title} width="board">
       <PageHead title={messages.title} caption={props.year?.toString()} lead={messages.lead} />
       <SilentVoteNotices votes={silentVotes} />
       <OwnTasks {...props} />
       <h2>{messages.all}</h2>
-      <DataTable
-        caption={messages.all}
-        captionHidden
-        empty={isOnlyPage ? messages.none : messages.noneOnPage}
-        columns={[
-          { key: "title", title: messages.columns.title },
-          { key: "state", title: messages.columns.state },
-          { key: "opens", title: messages.show.opens },
-          { key: "closes", title: messages.columns.closes },
-          { key: "turnout", title: messages.show.turnout },
-        ]}
-        rows={seasons
-          .flatMap(({ season, sessions }) => sessions.map((session) => ({ season, session })))
-          .toSorted((one, other) => isOver(one.session) - isOver(other.session))
-          .map(({ session, season }) => toRow(session, season))}
-      />
+      <SessionTable {...props} />
       {earlierUrl !== undefined && (
         <p class="action">
           <a href={earlierUrl}>{messages.earlier}</a>
@@ -123,7 +90,7 @@ export function SessionsPage(props: Props) {
           <a href={routes.registryClusterScale(year, id)}>{messages.scale(year, name)}</a>
         </p>
       ))}
-      {!pageContext.ownAlliance && (
+      {!ownAlliance && (
         <details>
           <summary>{messages.power.title}</summary>
           <BulletList
@@ -132,6 +99,50 @@ export function SessionsPage(props: Props) {
         </details>
       )}
     </Layout>
+  );
+}
+
+/** Lists the unfinished sessions first. */
+function SessionTable({ seasons, now, boxes, earlierUrl }: Props) {
+  const { language, path } = usePageContext();
+  const messages = sessionMessages[language];
+  const isOnlyPage = earlierUrl === undefined && !path.includes("after=");
+
+  const toRow = (session: SessionSummary, season: Season) => {
+    const state = sessionDisplayState(session, now);
+    const box = boxes.find(({ sessionId }) => sessionId === session.id);
+    return {
+      title: (
+        <>
+          <a href={routes.session(session.id)}>{session.title}</a>{" "}
+          <span class="facts">{`${session.bodyName} · ${season.name}`}</span>
+        </>
+      ),
+      state: <StateTag shape={sessionStateShapes[state]} text={labelSessionState(session, state, language)} />,
+      opens: formatShortDate(toLocalDate(session.opensAt)),
+      closes: formatDateTime(session.closesAt, language),
+      turnout: box && state !== "called" && <span class="date">{messages.show.turnoutOf(box.cast, box.members)}</span>,
+    };
+  };
+  const isOver = ({ state }: SessionSummary) => Number(state === "announced" || state === "cancelled");
+
+  return (
+    <DataTable
+      caption={messages.all}
+      captionHidden
+      empty={isOnlyPage ? messages.none : messages.noneOnPage}
+      columns={[
+        { key: "title", title: messages.columns.title },
+        { key: "state", title: messages.columns.state },
+        { key: "opens", title: messages.show.opens },
+        { key: "closes", title: messages.columns.closes },
+        { key: "turnout", title: messages.show.turnout },
+      ]}
+      rows={seasons
+        .flatMap(({ season, sessions }) => sessions.map((session) => ({ season, session })))
+        .toSorted((one, other) => isOver(one.session) - isOver(other.session))
+        .map(({ session, season }) => toRow(session, season))}
+    />
   );
 }
 
