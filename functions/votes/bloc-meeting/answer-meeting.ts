@@ -51,6 +51,7 @@ const dependencies = [
   providers.uploadInbox,
 ];
 type MeetingDeps = DepsFrom<typeof dependencies>;
+type ActedBy = NonNullable<BlocMeeting["sent"]>;
 
 type Context = BlocInSeason & {
   readonly request: SignedInRequest;
@@ -64,31 +65,43 @@ type Context = BlocInSeason & {
  * repeated POST finishes an interrupted one.
  */
 export function answerMeeting(deps: MeetingDeps, request: SignedInRequest<{ id: string }>): Promise<Reply> {
-  const { method, query, viewer, form } = request;
   return retryOnConflict(async () => {
-    const stored = await loadContext(deps, request);
-    const marked = await loadMeetingWithdrawals(deps, stored.meeting);
-    // Saving raises the version, so a form that was shown before the withdrawal confirms nothing.
-    const mayChange = stored.mayConfirm || findOrganiserSeat(viewer, stored.bloc) !== undefined;
-    const current = marked && method === "POST" && mayChange ? await deps.sessions.saveMeeting(marked) : marked;
-    const context = { ...stored, meeting: current ?? stored.meeting };
-    const { meeting, files, bloc } = context;
-    if (method === "GET" && query.has("file")) {
-      const file = currentFiles(files).find(({ id }) => id === query.get("file"));
-      if (!file) throw new NotFound(`Meeting ${meeting.id} has no such file`);
-      return seeOther(await deps.files.createViewUrl(file));
-    }
-    if (method === "GET") return show(deps, context);
-    if (!findOrganiserSeat(viewer, bloc) && !isSecondPersonsTurn(context))
-      throw new Forbidden(`The viewer may not change meeting ${meeting.id}`);
-    const result =
-      form.has("remove") && findOrganiserSeat(viewer, bloc)
-        ? await removeFile(deps, context)
-        : await act(deps, context);
-    if (!("entries" in result)) return result;
-    await applyMeeting(deps, result, context);
-    return seeOther(routes.meeting(meeting.id));
+    const context = await applyWithdrawals(deps, await loadContext(deps, request));
+    if (request.method !== "GET") return answerPost(deps, context);
+    return request.query.has("file") ? redirectToFile(deps, context) : show(deps, context);
   });
+}
+
+/** A POST saves the withdrawals. That raises the version, so a form that was shown before them confirms nothing. */
+async function applyWithdrawals(deps: MeetingDeps, context: Context): Promise<Context> {
+  const { request, bloc, mayConfirm } = context;
+  const marked = await loadMeetingWithdrawals(deps, context.meeting);
+  if (!marked) return context;
+
+  const mayChange = mayConfirm || findOrganiserSeat(request.viewer, bloc) !== undefined;
+  const meeting = request.method === "POST" && mayChange ? await deps.sessions.saveMeeting(marked) : marked;
+  return { ...context, meeting };
+}
+
+async function redirectToFile(deps: MeetingDeps, { request, meeting, files }: Context): Promise<Reply> {
+  const file = currentFiles(files).find(({ id }) => id === request.query.get("file"));
+  if (!file) throw new NotFound(`Meeting ${meeting.id} has no such file`);
+  return seeOther(await deps.files.createViewUrl(file));
+}
+
+async function answerPost(deps: MeetingDeps, context: Context): Promise<Reply> {
+  const { request, meeting, bloc } = context;
+  const isOrganiser = findOrganiserSeat(request.viewer, bloc) !== undefined;
+  if (!isOrganiser && !isSecondPersonsTurn(context)) {
+    throw new Forbidden(`The viewer may not change meeting ${meeting.id}`);
+  }
+
+  const result = isOrganiser && request.form.has("remove") ? await removeFile(deps, context) : await act(deps, context);
+  const isRefusal = !("entries" in result);
+  if (isRefusal) return result;
+
+  await applyMeeting(deps, result, context);
+  return seeOther(routes.meeting(meeting.id));
 }
 
 /** The desk may confirm or return a record that was sent, but cannot edit a draft. Its late answer shows the draft. */
@@ -103,6 +116,7 @@ async function loadContext(deps: MeetingDeps, request: SignedInRequest<{ id: str
   const files = id === undefined ? [] : await deps.sessions.listMeetingFiles(id);
   const meeting = id === undefined ? undefined : await deps.sessions.findMeeting(id);
   if (!meeting) throw new NotFound("The requested meeting was not found");
+
   const { season, bloc } = await loadBlocInSeason(deps, meeting.seasonId, meeting.clusterId);
   const isOnCouncil = meeting.conference && findViewerSeat(viewer, ["council-member", "council-chair"]);
   const isReader = findDeskSeat(viewer)
@@ -110,6 +124,7 @@ async function loadContext(deps: MeetingDeps, request: SignedInRequest<{ id: str
     : (belongsToCluster(viewer, bloc) || isOnCouncil) && meeting.confirmed;
   if (!findOrganiserSeat(viewer, bloc) && !isReader)
     throw new NotFound(`Meeting ${meeting.id} is not visible to the viewer`);
+
   const authors = await deps.registry.findPeople(meeting.authorIds);
   const mayConfirm = mayConfirmMeeting(viewer, bloc, authors, meeting.sent?.at ?? deps.clock.now());
   return { request, meeting, season, bloc, files, mayConfirm };
@@ -125,44 +140,50 @@ async function removeFile(deps: MeetingDeps, { request, meeting, files }: Contex
 
 /** Returns the record as saved, or the page that says why it was not. */
 async function act(deps: MeetingDeps, context: Context): Promise<BlocMeeting | Reply> {
-  const {
-    meeting,
-    mayConfirm,
-    request: { form, viewer, pageContext },
-  } = context;
+  const { meeting, mayConfirm, request } = context;
+  const { form, viewer } = request;
   const action = (["send", "return", "confirm"] as const).find((name) => name === form.get("act"));
   if (!action) throw new InvalidInput("The form field act must be send, return or confirm");
   if (action === "confirm" && !mayConfirm) throw new Forbidden(`The viewer may not confirm meeting ${meeting.id}`);
-  const forms = meetingAnswerForms(pageContext.language);
-  const returnForm = forms.return.parse(form);
-  const isDone = {
-    send: meeting.state !== "draft",
-    return:
-      meeting.state === "draft" &&
-      meeting.returned?.personId === viewer.person.id &&
-      meeting.returned.reason === returnForm.values?.reason,
-    confirm: meeting.confirmed !== undefined,
-  };
-  if (isDone[action]) return meeting;
+  if (isAlreadyDone(action, context)) return meeting;
+
   // Nobody sends or confirms a result that they have not seen.
-  if (
-    form.get("seen") !== String(meeting.version) ||
-    meeting.confirmed ||
-    (action !== "send" && meeting.state === "draft")
-  )
-    return show(deps, context, { obstacle: "changed" }, 409);
+  const isUnseen = form.get("seen") !== String(meeting.version);
+  const answersDraft = action !== "send" && meeting.state === "draft";
+  if (isUnseen || meeting.confirmed || answersDraft) return show(deps, context, { obstacle: "changed" }, 409);
+
   const by = { personId: viewer.person.id, name: viewer.person.name, at: deps.clock.now() };
   if (action === "send") return send(deps, context, by);
-  if (action === "return") {
-    if (!returnForm.values) return show(deps, context, { returnForm }, 422);
-    const returned = { ...by, ...returnForm.values };
-    return deps.sessions.saveMeeting({ ...meeting, state: "draft", returned }, { actedAt: by.at });
-  }
-  const confirmForm = forms.confirm.parse(form);
+  return action === "return" ? sendBack(deps, context, by) : confirm(deps, context, by);
+}
+
+function isAlreadyDone(action: "send" | "return" | "confirm", { meeting, request }: Context): boolean {
+  const { state, returned, confirmed } = meeting;
+  if (action === "send") return state !== "draft";
+  if (action === "confirm") return confirmed !== undefined;
+
+  const { values } = meetingAnswerForms(request.pageContext.language).return.parse(request.form);
+  return state === "draft" && returned?.personId === request.viewer.person.id && returned.reason === values?.reason;
+}
+
+async function sendBack(deps: MeetingDeps, context: Context, by: ActedBy): Promise<BlocMeeting | Reply> {
+  const { meeting, request } = context;
+  const returnForm = meetingAnswerForms(request.pageContext.language).return.parse(request.form);
+  if (!returnForm.values) return show(deps, context, { returnForm }, 422);
+
+  const returned = { ...by, ...returnForm.values };
+  return deps.sessions.saveMeeting({ ...meeting, state: "draft", returned }, { actedAt: by.at });
+}
+
+async function confirm(deps: MeetingDeps, context: Context, by: ActedBy): Promise<BlocMeeting | Reply> {
+  const { meeting, request } = context;
+  const confirmForm = meetingAnswerForms(request.pageContext.language).confirm.parse(request.form);
   if (!confirmForm.values) return show(deps, context, { confirmForm }, 422);
+
   const waiting = await loadWaitingNominees(deps, meeting);
   if (waiting.some(isFrozen)) return show(deps, context, { obstacle: "frozen" }, 409);
   if (listRepeatedRanks(meeting, { waiting }).length > 0) return show(deps, context, { obstacle: "repeated" }, 409);
+
   return deps.sessions.saveMeeting({ ...meeting, state: "confirming", confirmed: by }, { actedAt: by.at });
 }
 
@@ -171,29 +192,29 @@ async function loadWaitingNominees({ nominations }: MeetingDeps, { entries }: Bl
   return found.filter(({ state }) => state === "in-stage");
 }
 
-async function send(
-  deps: MeetingDeps,
-  context: Context,
-  sent: NonNullable<BlocMeeting["sent"]>,
-): Promise<BlocMeeting | Reply> {
+async function send(deps: MeetingDeps, context: Context, sent: ActedBy): Promise<BlocMeeting | Reply> {
   const { meeting, bloc, files } = context;
   const refuse = (obstacle: MeetingObstacle) => show(deps, context, { obstacle }, 422);
   const authorIds = [...new Set([...meeting.authorIds, sent.personId])];
+
   const uploads = await loadUnrecordedUploads(deps, { ownerId: meeting.id, files, isOpen: true });
   if (uploads.pending.length > 0) return show(deps, context, {}, 409);
   if (currentFiles(files).length === 0) return refuse("minutes");
   if (!(await hasConfirmer(deps, bloc, authorIds))) return refuse(noConfirmerIn(bloc));
+
   const choices = await loadMeetingChoices(deps, context);
   if (choices.needsBallot) return refuse("cancelled");
   if (!isMeetingCurrent(meeting, choices)) {
-    // A second click has found its own nominees taken.
+    // After a double click, the nominees are taken by this very record. The retry then finds it sent.
     if (choices.meetings.some(({ id }) => id === meeting.id))
       throw new StaleWrite(`Meeting ${meeting.id} was sent meanwhile`);
     return refuse("outdated");
   }
+
   // As when a ballot opens, because the list above comes from an index.
   const waiting = await refreshConcerns(deps, await loadWaitingNominees(deps, meeting));
   if (waiting.some(isBlocked) || !(await areVotesOpen(deps, meeting, waiting))) return refuse("outdated");
+
   return deps.sessions.saveMeeting(
     { ...meeting, state: "waiting", early: choices.early, authorIds, sent },
     { opened: choices, actedAt: sent.at },

@@ -42,42 +42,53 @@ export async function finishMeeting(deps: ApplyDeps, id: Id): Promise<void> {
  * is sent, for the leader while it is a draft, and get its result once it is confirmed. Idempotent.
  */
 export async function applyMeeting(deps: ApplyDeps, meeting: BlocMeeting, { bloc }: BlocInSeason): Promise<void> {
-  const { state, entries, returned, authorIds } = meeting;
+  const { state, entries, returned } = meeting;
   if (state === "confirmed") return;
-  const authors = await deps.registry.findPeople(authorIds);
-  const overseer = overseerSeat(bloc);
-  const holder =
-    state === "waiting"
-      ? ((
-          await findSecondPersons(deps, overseer, authors, {
-            at: meeting.sent?.at,
-            barredUnitIds: bloc.members,
-          })
-        )?.seat ?? overseer)
-      : leaderSeat(bloc);
+
+  const authors = await deps.registry.findPeople(meeting.authorIds);
+  const holder = state === "waiting" ? await loadConfirmerSeat(deps, meeting, bloc, authors) : leaderSeat(bloc);
   const hash = hashMeeting(meeting, await deps.sessions.listMeetingFiles(meeting.id), deps.hasher);
   await mapInBatches(entries, (entry) =>
     state === "confirming"
       ? recordResult(deps, meeting, { bloc, hash }, entry)
       : moveNomination(deps, meeting, { bloc, holder, authors }, entry),
   );
+
   const facts = { meeting, bloc, publicUrl: deps.publicUrl };
-  const organisers = await loadPeopleWho(deps, authorIds, (one) => findOrganiserSeat(one, bloc) !== undefined);
+  const organisers = await loadPeopleWho(deps, meeting.authorIds, (one) => findOrganiserSeat(one, bloc) !== undefined);
   if (state === "draft" && returned) {
     const others = organisers.filter(({ id }) => id !== returned.personId);
     await deps.mailer.send(...others.map((to) => buildMeetingReturnedMail(facts, returned, to)));
   }
   if (state !== "confirming") return;
-  const today = toLocalDate(deps.clock.now());
-  const officers = await Promise.all(
-    bloc.members.map(async (id) =>
-      (await deps.registry.listSeatHolders(memberSeat(bloc, id), today)).map(({ person }) => person),
-    ),
-  );
-  const people = new Map([...organisers, ...officers.flat()].map((person) => [person.id, person]));
-  await deps.mailer.send(...[...people.values()].map((to) => buildMeetingResultMail(facts, to)));
+
+  const recipients = await loadResultRecipients(deps, bloc, organisers);
+  await deps.mailer.send(...recipients.map((to) => buildMeetingResultMail(facts, to)));
   await notifyLeftOut(deps, meeting);
   await deps.sessions.saveMeeting({ ...meeting, state: "confirmed" });
+}
+
+/** Loads the seat of those who may confirm a sent record. If there are none, it waits with the bloc's overseer. */
+async function loadConfirmerSeat(
+  deps: ApplyDeps,
+  { sent }: BlocMeeting,
+  bloc: Cluster,
+  authors: Person[],
+): Promise<Seat> {
+  const overseer = overseerSeat(bloc);
+  const secondPersons = await findSecondPersons(deps, overseer, authors, { at: sent?.at, barredUnitIds: bloc.members });
+  return secondPersons?.seat ?? overseer;
+}
+
+/** Lists the organisers and those who hold a member's seat today, each once. */
+async function loadResultRecipients(deps: ApplyDeps, bloc: Cluster, organisers: readonly Person[]): Promise<Person[]> {
+  const today = toLocalDate(deps.clock.now());
+  const holders = await Promise.all(
+    bloc.members.map((id) => deps.registry.listSeatHolders(memberSeat(bloc, id), today)),
+  );
+
+  const people = [...organisers, ...holders.flat().map(({ person }) => person)];
+  return [...new Map(people.map((person) => [person.id, person])).values()];
 }
 
 type Handover = { readonly bloc: Cluster; readonly holder: Seat; readonly authors: Person[] };
@@ -94,13 +105,18 @@ const moveNomination = (
       deps.nominations.findStage(nominationId, visit),
     ]);
     const isSent = state === "waiting";
-    if (!before || !stage || stage.answer || (before.blocMeeting?.id === id) === isSent) return;
+    if (!before || !stage || stage.answer) return;
+
+    const isWithConfirmer = before.blocMeeting?.id === id;
+    if (isWithConfirmer === isSent) return;
+
     const { blocMeeting: _blocMeeting, ...nomination } = before;
     const reason = `${blocVoteMessages.vi.meetingTitle(formatShortDate(date))}: ${isSent ? "chờ xác nhận" : "cần sửa"}`;
     // Those who read the nomination do not get the addresses.
     const accounts = authors.map((one) => ({ id: one.id, name: one.name, ties: one.ties ?? [] }));
     // Only the vote waits for the end of intake, not its confirmation.
     const confirmBy = dueAfterWorkingDays(deps.clock.now(), getStageRule(stage.stage).workingDays);
+
     const { event, ...change } = applyReassignment(
       {
         ...nomination,

@@ -45,14 +45,13 @@ export function BlocMeetingPage(props: MeetingPageProps) {
   const { season, bloc, meeting, uploadStatus, obstacle } = props;
   const { language } = pageContext;
   const messages = blocMeetingMessages[language];
-  const { state, returned, sent, confirmed, conference, departure, ignored } = meeting;
-  const absent = conference?.alliances.flatMap(({ name, isPresent }) => (isPresent ? [] : [name])) ?? [];
-  const invalid = props.confirmForm ?? props.returnForm;
-  const describe = (label: string, by: BlocMeeting["sent"]) =>
-    by && state !== "draft" ? [{ label, value: `${by.name}, ${formatDateTime(by.at, language)}` }] : [];
+  const invalidForm = props.confirmForm ?? props.returnForm;
+  const mayAnswer = props.isOrganiser || (props.mayConfirm && meeting.state !== "draft");
+  const mayListBlocs = pageContext.viewer?.seats.some(({ role }) => role === "officer" || role === "reviewer");
+
   return (
     <Layout title={messages.title} script="upload" refresh={uploadStatus?.refresh}>
-      {invalid && <FormProblems form={invalid} />}
+      {invalidForm && <FormProblems form={invalidForm} />}
       {obstacle && (
         <Notice kind="problem" title={messages.obstacles[obstacle]}>
           <TypedTexts form={pageContext.postedForm} />
@@ -60,6 +59,33 @@ export function BlocMeetingPage(props: MeetingPageProps) {
       )}
       <PendingUploads status={uploadStatus} />
       <PageHead title={messages.title} caption={`${bloc.name} · ${season.name}`} />
+      <MeetingNotices meeting={meeting} />
+      <MeetingSummary meeting={meeting} />
+      <MeetingResults meeting={meeting} />
+      <ListedConcerns nominees={props.nominees} />
+      {meeting.state === "draft" && (
+        <p class="action">
+          <a href={newMeetingPath(season, bloc)}>{messages.edit}</a>
+        </p>
+      )}
+      <MinutesFiles {...props} path={routes.meeting(meeting.id)} />
+      {mayAnswer && <Actions {...props} />}
+      {!meeting.conference && mayListBlocs && (
+        <p class="action">
+          <a href={blocsPath(bloc)}>{messages.back}</a>
+        </p>
+      )}
+    </Layout>
+  );
+}
+
+function MeetingNotices({ meeting }: Pick<MeetingPageProps, "meeting">) {
+  const { language } = usePageContext();
+  const messages = blocMeetingMessages[language];
+  const { state, returned, confirmed, departure, ignored } = meeting;
+
+  return (
+    <>
       {state === "draft" && returned && (
         <Notice kind="warning" title={messages.returned(returned.name)}>
           <p class="as-typed">{returned.reason}</p>
@@ -77,16 +103,38 @@ export function BlocMeetingPage(props: MeetingPageProps) {
         </Notice>
       )}
       <EarlyVoteNotice early={meeting.early} />
-      <SummaryList
-        rows={[
-          { label: messages.state, value: messages.states[state] },
-          { label: messages.date, value: formatLongDate(meeting.date, language) },
-          { label: messages.present, value: `${meeting.present}/${meeting.members}` },
-          ...(absent.length > 0 ? [{ label: messages.absent, value: absent.join("; ") }] : []),
-          ...describe(messages.sentBy, sent),
-          ...describe(messages.confirmedBy, confirmed),
-        ]}
-      />
+    </>
+  );
+}
+
+function MeetingSummary({ meeting }: Pick<MeetingPageProps, "meeting">) {
+  const { language } = usePageContext();
+  const messages = blocMeetingMessages[language];
+  const { state, sent, confirmed, conference } = meeting;
+  const absent = conference?.alliances.filter(({ isPresent }) => !isPresent).map(({ name }) => name) ?? [];
+  const describe = (label: string, by: BlocMeeting["sent"]) =>
+    by && state !== "draft" ? [{ label, value: `${by.name}, ${formatDateTime(by.at, language)}` }] : [];
+
+  return (
+    <SummaryList
+      rows={[
+        { label: messages.state, value: messages.states[state] },
+        { label: messages.date, value: formatLongDate(meeting.date, language) },
+        { label: messages.present, value: `${meeting.present}/${meeting.members}` },
+        ...(absent.length > 0 ? [{ label: messages.absent, value: absent.join("; ") }] : []),
+        ...describe(messages.sentBy, sent),
+        ...describe(messages.confirmedBy, confirmed),
+      ]}
+    />
+  );
+}
+
+function MeetingResults({ meeting }: Pick<MeetingPageProps, "meeting">) {
+  const { language } = usePageContext();
+  const messages = blocMeetingMessages[language];
+
+  return (
+    <>
       <DataTable
         caption={messages.result}
         captionHidden
@@ -100,20 +148,7 @@ export function BlocMeetingPage(props: MeetingPageProps) {
         }))}
       />
       {meeting.entries.some(({ withdrawn }) => withdrawn) && <p>{messages.withdrawalRule}</p>}
-      <ListedConcerns nominees={props.nominees} />
-      {state === "draft" && (
-        <p class="action">
-          <a href={newMeetingPath(season, bloc)}>{messages.edit}</a>
-        </p>
-      )}
-      <MinutesFiles {...props} path={routes.meeting(meeting.id)} />
-      {(props.isOrganiser || (props.mayConfirm && props.meeting.state !== "draft")) && <Actions {...props} />}
-      {!conference && pageContext.viewer?.seats.some(({ role }) => role === "officer" || role === "reviewer") && (
-        <p class="action">
-          <a href={blocsPath(bloc)}>{messages.back}</a>
-        </p>
-      )}
-    </Layout>
+    </>
   );
 }
 
@@ -129,9 +164,11 @@ function Actions(props: MeetingPageProps) {
     action: routes.meeting(id),
     values: { act, seen: String(version) },
   });
+
   if (state === "draft") return <ConfirmStep {...step("send")} submitLabel={messages.send} />;
   if (state === "confirming" && mayConfirm) return <ConfirmStep {...step("confirm")} submitLabel={messages.finish} />;
   if (state !== "waiting") return null;
+
   return (
     <>
       {mayConfirm && (

@@ -53,20 +53,24 @@ export async function loadMeetingChoices(
     loadWaitingListWithHistory(deps, season, { kind: "cluster", cluster: bloc }),
     deps.registry.findOrganisations(bloc.members),
   ]);
+
   // As on a ballot, a unit that has merged or was dissolved is no longer a member. One that submitted before its last
   // day counts until it has a result, or no member might be left.
   const members = units.filter(
     (unit) => isInForce(unit, today) || waiting.nominations.some((one) => competitorIn(bloc, one) === unit.id),
   );
   const isCluster = bloc.allianceId === undefined;
+
   // The ballot's other reasons depend on the day and on who votes, which only the record states.
   const ineligible = listIneligible(waiting, (one) =>
     findNomineeExclusion({ concerns: listConcerns(one, { now }), published: one.published, day: today }),
   );
   const listed = waiting.nominations.filter((one) => !ineligible.some(({ nomination }) => nomination === one));
   const nomineeUnits = await deps.registry.findOrganisations(listed.map(({ nominee }) => nominee.organisationId));
+
   const places = remainingBlocPlaces(season, waiting.ofYear);
   const vote = { season, cluster: bloc, listedIds: listed.map(({ id }) => id), waiting };
+
   return {
     season,
     early: places.flags + places.merits > 0 && listed.length > 0 ? await loadEarlyVote(deps, vote) : undefined,

@@ -4,13 +4,16 @@ import { audiences } from "#functions/platform/pure/audiences.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { type Reply, htmlReply, seeOther } from "#functions/platform/reply.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
+import type { Deps } from "#functions/ports/deps.ts";
 import { type SignedInRequest, page } from "#functions/serving/page.ts";
 import { serveForm } from "#functions/serving/serve-form.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { competesIn } from "#schemas/rules/registry/cluster.rules.ts";
+import type { BlocMeeting } from "#schemas/votes/bloc-meeting.ts";
 import { findOrganiserSeat } from "../session/session-body.rules.ts";
 import { blocMeetingForm, listUnlistedIds, toMeetingInput, toMeetingResult } from "./bloc-meeting.rules.ts";
 import {
+  type BlocInSeason,
   noConfirmerIn,
   hasConfirmer,
   loadBlocInSeason,
@@ -31,22 +34,21 @@ export function recordMeeting(deps: DepsFrom<typeof dependencies>, request: Sign
     const { season, bloc } = await loadBlocInSeason(deps, query.get("season") ?? "", query.get("cluster") ?? "");
     if (!findOrganiserSeat(viewer, bloc) || season.allianceId !== bloc.allianceId)
       throw new NotFound("The viewer does not run the requested bloc in that season");
+
     const choices = await loadMeetingChoices(deps, { season, bloc });
-    const number = choices.meetings.filter(({ state }) => state === "confirmed").length;
-    const id = `m-${deps.hasher(`${season.id} ${bloc.id} ${number}`).slice(0, 16)}`;
+    const id = deriveDraftId(deps, { season, bloc }, choices.meetings);
     const authorIds = [viewer.person.id];
     const [draft, canBeConfirmed] = await Promise.all([
       deps.sessions.findMeeting(id),
       hasConfirmer(deps, bloc, authorIds),
     ]);
     if (draft && draft.state !== "draft") return seeOther(routes.meeting(id));
+
     const props = { season, bloc, ineligible: choices.ineligible, early: choices.early };
-    const obstacle =
-      (choices.nominees.length === 0 && "empty") ||
-      (choices.needsBallot && "cancelled") ||
-      (!canBeConfirmed && noConfirmerIn(bloc));
+    const obstacle = findObstacle(choices, bloc, canBeConfirmed);
     if (obstacle)
       return htmlReply(pageContext, RecordMeetingPage, { ...props, obstacle }, request.method === "GET" ? 200 : 409);
+
     return serveForm(request, {
       form: blocMeetingForm(pageContext.language, choices),
       defaults: draft ? toMeetingInput(draft) : {},
@@ -55,16 +57,8 @@ export function recordMeeting(deps: DepsFrom<typeof dependencies>, request: Sign
         return htmlReply(pageContext, RecordMeetingPage, { ...props, nominees, form }, status);
       },
       save: async (values) => {
-        const ignored = (await deps.nominations.findMany(listUnlistedIds(request.form, choices).slice(0, maxIgnored)))
-          .filter((one) => one.seasonId === season.id && one.state !== "draft" && competesIn(bloc, one))
-          .map((one) => ({ nominationId: one.id, name: one.nominee.name }));
-        const blank = {
-          id,
-          seasonId: season.id,
-          clusterId: bloc.id,
-          state: "draft",
-          version: 0,
-        } as const;
+        const ignored = await loadIgnoredNominees(deps, { season, bloc }, listUnlistedIds(request.form, choices));
+        const blank = { id, seasonId: season.id, clusterId: bloc.id, state: "draft", version: 0 } as const;
         await deps.sessions.saveMeeting({
           ...(draft ?? blank),
           ...toMeetingResult(values, choices),
@@ -76,6 +70,38 @@ export function recordMeeting(deps: DepsFrom<typeof dependencies>, request: Sign
       },
     });
   });
+}
+
+/** The id changes only when a meeting is confirmed, so that two requests never create two drafts. */
+function deriveDraftId(
+  { hasher }: Pick<Deps, "hasher">,
+  { season, bloc }: BlocInSeason,
+  meetings: readonly Pick<BlocMeeting, "state">[],
+): string {
+  const confirmedCount = meetings.filter(({ state }) => state === "confirmed").length;
+  return `m-${hasher(`${season.id} ${bloc.id} ${confirmedCount}`).slice(0, 16)}`;
+}
+
+function findObstacle(
+  { nominees, needsBallot }: Awaited<ReturnType<typeof loadMeetingChoices>>,
+  bloc: BlocInSeason["bloc"],
+  canBeConfirmed: boolean,
+) {
+  if (nominees.length === 0) return "empty";
+  if (needsBallot) return "cancelled";
+  return canBeConfirmed ? undefined : noConfirmerIn(bloc);
+}
+
+/** Loads the bloc's nominees that the posted form has a result for, although they are no longer on the list. */
+async function loadIgnoredNominees(
+  { nominations }: Pick<Deps, "nominations">,
+  { season, bloc }: BlocInSeason,
+  unlistedIds: readonly string[],
+): Promise<NonNullable<BlocMeeting["ignored"]>> {
+  const found = await nominations.findMany(unlistedIds.slice(0, maxIgnored));
+  return found
+    .filter((one) => one.seasonId === season.id && one.state !== "draft" && competesIn(bloc, one))
+    .map((one) => ({ nominationId: one.id, name: one.nominee.name }));
 }
 
 export const handler = page({

@@ -55,23 +55,22 @@ async function buildMemberMail(
   const isSeated = (await loadSeatedMembers(deps, session, [member])).length > 0;
   const isVoter = isSeated && session.electorate.some(({ personId }) => personId === member.personId);
   const voted = await deps.ballotBoxes.hasVoted(id, round, member.personId);
+
   const { entered: first, compared: second, ready } = opinion;
   const entered = {
     opinion,
     name: (await loadRecipient(deps, first.by)).name,
     ...(ready !== undefined && second && { other: (await loadRecipient(deps, second.by)).name }),
   };
-  return isVoter && !voted
-    ? {
-        ...buildOpinionEnteredMail(session, member, entered, {
-          ballot: ballotUrlTemplate(deps.publicUrl),
-        }),
-        link: buildBallotLink(session, member),
-        keepsLinks: true,
-      }
-    : buildOpinionEnteredMail(session, member, entered, {
-        session: isSeated ? `${deps.publicUrl}${routes.session(id)}` : undefined,
-      });
+
+  const mayStillVote = isVoter && !voted;
+  if (mayStillVote) {
+    const mail = buildOpinionEnteredMail(session, member, entered, { ballot: ballotUrlTemplate(deps.publicUrl) });
+    return { ...mail, link: buildBallotLink(session, member), keepsLinks: true };
+  }
+
+  const sessionUrl = isSeated ? `${deps.publicUrl}${routes.session(id)}` : undefined;
+  return buildOpinionEnteredMail(session, member, entered, { session: sessionUrl });
 }
 
 async function buildReaderMails(

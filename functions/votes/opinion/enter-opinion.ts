@@ -13,10 +13,12 @@ import { page } from "#functions/serving/page.ts";
 import type { OpinionScan, PinnedScan } from "#schemas/ballots/opinion.ts";
 import type { WrittenOpinion } from "#schemas/ballots/written-opinion.ts";
 import { sessionRules } from "#schemas/catalogue/votes/session-rules.ts";
+import type { Instant } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { withCurrentHolders } from "#schemas/rules/votes/current-voters.rules.ts";
 import { roundVoters } from "#schemas/rules/votes/rounds.rules.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
+import type { Session } from "#schemas/votes/session.ts";
 import { ballotForm, parseBallotAnswers } from "../ballot/ballot-form.rules.ts";
 import { toBallotInput } from "../ballot/groups/groups.rules.ts";
 import { loadBallotPaper } from "../ballot/groups/load-ballot-paper.ts";
@@ -62,42 +64,63 @@ type OpinionDeps = DepsFrom<typeof dependencies>;
  * response never depends on whether the member has voted.
  */
 export async function enterOpinionRoute(deps: OpinionDeps, request: OpinionRequest): Promise<Reply> {
-  const { viewer, params, pageContext, method } = request;
-  const { session, reader } = await loadSessionForOpinions(deps, viewer, params.id);
-  const member = roundVoters(withCurrentHolders(session), session.round).find(
-    ({ personId }) => personId === params.person,
-  );
-  if (!member) throw new NotFound(`The requested person is not a voter in session ${session.id}`);
-  const opinion = await deps.ballotBoxes.findOpinion(session.id, session.round, member.personId);
-  if (reader === "compares" && (!opinion || isOwnOpinion(member, viewer.person)))
-    throw new NotFound(`The viewer has no written opinion to check for this member in session ${session.id}`);
-  const scans = reader === "enters" ? await deps.opinionScans.listByMember(session.id, member.personId) : [];
-  const scan = (opinion?.ready === undefined ? latestAcceptedScan(scans) : undefined) ?? opinion?.scan;
-  const context = { request, session, member, reader, opinion, scans, scan };
-
+  const context = await loadOpinionContext(deps, request);
+  const { session } = context;
   const now = deps.clock.now();
-  const isOpen = session.state === "open" && session.closesAt > now;
+
+  const asksForScan = pagePathname(request).endsWith("/scan");
+  if (asksForScan) return frameable(() => redirectToScan(deps, context, takesBallots(session, now)))(request);
+  if (absenceRuleFor(session).written !== "counted") return seeOther(routes.sessionOpinions(session.id));
+
+  const obstacle = findEntryObstacle(context, now);
+  if (obstacle) return showEntryObstacle(deps, context, obstacle);
+  return request.method === "POST" ? handleOpinionPost(deps, context) : showOpinionForm(deps, context, {}, 200);
+}
+
+async function loadOpinionContext(deps: OpinionDeps, request: OpinionRequest): Promise<OpinionContext> {
+  const { viewer, params } = request;
+  const { session, reader } = await loadSessionForOpinions(deps, viewer, params.id);
+  const voters = roundVoters(withCurrentHolders(session), session.round);
+  const member = voters.find(({ personId }) => personId === params.person);
+  if (!member) throw new NotFound(`The requested person is not a voter in session ${session.id}`);
+
+  const opinion = await deps.ballotBoxes.findOpinion(session.id, session.round, member.personId);
+  if (reader === "compares" && (!opinion || isOwnOpinion(member, viewer.person))) {
+    throw new NotFound(`The viewer has no written opinion to check for this member in session ${session.id}`);
+  }
+
+  const scans = reader === "enters" ? await deps.opinionScans.listByMember(session.id, member.personId) : [];
+  const isAgreed = opinion?.ready !== undefined;
+  const scan = isAgreed ? opinion.scan : (latestAcceptedScan(scans) ?? opinion?.scan);
+  return { request, session, member, reader, opinion, scans, scan };
+}
+
+const takesBallots = ({ state, closesAt }: Session, now: Instant): boolean => state === "open" && closesAt > now;
+
+type EntryObstacle = "closed" | "agreed" | "late";
+
+function findEntryObstacle({ session, reader, opinion }: OpinionContext, now: Instant): EntryObstacle | undefined {
+  if (!takesBallots(session, now)) return "closed";
+  if (opinion && getOpinionStatus(opinion) === "agreed") return "agreed";
+
   // An opinion entered just before closing would leave the member no time to vote instead.
   const isTooLate = session.closesAt < addSeconds(now, sessionRules.secondsToAnswerOpinion);
-  if (pagePathname(request).endsWith("/scan")) return frameable(() => redirectToScan(deps, context, isOpen))(request);
-  if (absenceRuleFor(session).written !== "counted") return seeOther(routes.sessionOpinions(session.id));
-  const storedStatus = isOpen ? opinion && getOpinionStatus(opinion) : "closed";
-  const status = reader === "enters" && isTooLate && storedStatus !== "agreed" && isOpen ? "late" : storedStatus;
-  if (status === "closed" || status === "agreed" || status === "late") {
-    const visibleScan =
-      opinion && readerIds(opinion).includes(viewer.person.id)
-        ? { href: `${pagePathname(pageContext)}/scan`, scan: opinion.scan }
-        : undefined;
-    const pageProps = {
-      session,
-      member,
-      opinionStatus: { status },
-      scan: visibleScan,
-      uploadStatus: await loadScanUploads(deps, context, false),
-    } as const;
-    return htmlReply(pageContext, OpinionStatusPage, pageProps, method === "POST" ? 409 : 200);
-  }
-  return method === "POST" ? handleOpinionPost(deps, context) : showOpinionForm(deps, context, {}, 200);
+  return reader === "enters" && isTooLate ? "late" : undefined;
+}
+
+async function showEntryObstacle(deps: OpinionDeps, context: OpinionContext, status: EntryObstacle): Promise<Reply> {
+  const { request, session, member, opinion } = context;
+  const { method, pageContext, viewer } = request;
+  const hasReadScan = opinion !== undefined && readerIds(opinion).includes(viewer.person.id);
+
+  const props = {
+    session,
+    member,
+    opinionStatus: { status },
+    scan: hasReadScan ? { href: `${pagePathname(pageContext)}/scan`, scan: opinion.scan } : undefined,
+    uploadStatus: await loadScanUploads(deps, context, false),
+  };
+  return htmlReply(pageContext, OpinionStatusPage, props, method === "POST" ? 409 : 200);
 }
 
 function latestAcceptedScan(scans: readonly OpinionScan[]): PinnedScan | undefined {
@@ -146,6 +169,7 @@ async function showOpinionForm(
     ballotForm(pageContext.language, paper, wordingFor(pageContext)).blank(
       toBallotInput(paper, await loadOwnReading(deps, context)),
     );
+
   return htmlReplyWithFrames(
     pageContext,
     OpinionPage,
@@ -176,18 +200,22 @@ async function handleOpinionPost(deps: OpinionDeps, context: OpinionContext): Pr
     await discardUpload(deps, scanOwnerId(context), form);
     return seeOther(pagePathname(pageContext));
   }
+
   const paper = await loadBallotPaper(deps, session, member, request.form);
   const parsed = parseBallotAnswers(pageContext.language, paper, form, wordingFor(pageContext));
   if (parsed.outcome === "not-offered" || form.getAll("step").join() !== "record") {
     const unchecked = { ...parsed.form, errors: [] };
     return showOpinionForm(deps, context, { form: unchecked, notOffered: true }, 400);
   }
+
   const uploads = await loadScanUploads(deps, context, true);
   if (uploads && uploads.pending.length > 0) return showOpinionForm(deps, context, { form: parsed.form }, 409);
+
   const scanReplaced = scan?.id !== form.get("scan");
   if (!scan || scanReplaced || parsed.outcome !== "complete") {
     return showOpinionForm(deps, context, { form: parsed.form, scanReplaced }, 422);
   }
+
   const by = viewer.person.id;
   const { answers } = parsed;
   const result = await recordReading(deps, session, { member, scan, reader, by, answers });
@@ -198,6 +226,7 @@ async function handleOpinionPost(deps: OpinionDeps, context: OpinionContext): Pr
     const opinionStatus = { status: result.outcome };
     return htmlReply(pageContext, OpinionStatusPage, { session, member, opinionStatus }, 409);
   }
+
   const { opinion, differences } = result;
   return differences.length === 0
     ? seeOther(pagePathname(pageContext))

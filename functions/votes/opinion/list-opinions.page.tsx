@@ -2,6 +2,7 @@ import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { LinkList } from "#functions/platform/components/link-list.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
+import type { Language } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import type { SessionSummary } from "#schemas/votes/session.ts";
 import type { OpinionReaderRole } from "../session/session-body.rules.ts";
@@ -40,14 +41,10 @@ export function ListOpinionsPage({ session, reader, open, counted, members }: Pr
       <h2>{messages.choose[reader]}</h2>
       {members.length === 0 && <p class="empty">{messages.nothing}</p>}
       <LinkList
-        items={members.map(({ personId, name, opinionStatus, deputy }) => ({
-          href: routes.sessionOpinion(session.id, personId),
-          title: name,
-          hint: opinionStatus
-            ? messages.hints[opinionStatus]
-            : deputy === undefined
-              ? undefined
-              : messages.deputed(deputy),
+        items={members.map((member) => ({
+          href: routes.sessionOpinion(session.id, member.personId),
+          title: member.name,
+          hint: describeMember(member, language),
         }))}
       />
       <p class="action">
@@ -55,4 +52,10 @@ export function ListOpinionsPage({ session, reader, open, counted, members }: Pr
       </p>
     </Layout>
   );
+}
+
+function describeMember({ opinionStatus, deputy }: AbsentMember, language: Language): string | undefined {
+  const messages = opinionMessages[language];
+  if (opinionStatus) return messages.hints[opinionStatus];
+  return deputy === undefined ? undefined : messages.deputed(deputy);
 }

@@ -35,66 +35,97 @@ type RecordReadingResult =
     }
   | { readonly outcome: "closed" | "yourself" | "other-paper" };
 
+type ReadingDeps = OpinionMailDeps &
+  Pick<Deps, "ballotEncryptor" | "files" | "random" | "opinionEncryptor" | "signBallot">;
+
 /**
  * Saves one reader's entry of a member's written opinion. Once two readings match, the opinion becomes an encrypted
  * ballot that is cast at closing and can no longer be changed. The result never depends on whether the member has
  * voted. Idempotent.
  */
 export async function recordReading(
-  deps: OpinionMailDeps & Pick<Deps, "ballotEncryptor" | "files" | "random" | "opinionEncryptor" | "signBallot">,
+  deps: ReadingDeps,
   session: Session,
-  { member, scan, reader, by, answers }: ReadingInput,
+  input: ReadingInput,
 ): Promise<RecordReadingResult> {
-  const { id: sessionId, round } = session;
-  const scanBytes = await loadScanBytes(deps, scan);
-  return retryOnConflict(
-    async (): Promise<RecordReadingResult> => {
-      const existing = await deps.ballotBoxes.findOpinion(sessionId, round, member.personId);
-      if (existing?.ready !== undefined) return { outcome: "kept", opinion: existing, differences: [] };
-      const previous = existing?.scan.id === scan.id ? decryptReadings(deps, existing, scanBytes) : undefined;
-      if (reader === "compares" && !previous) return { outcome: "other-paper" };
-      const counterpart = reader === "enters" ? previous?.compared : previous?.entered;
-      const isSecondPerson = !counterpart || (await isIndependentOf(deps, counterpart, by));
-      if (reader === "compares" && !isSecondPerson) return { outcome: "yourself" };
+  const scanBytes = await loadScanBytes(deps, input.scan);
+  return retryOnConflict(() => saveReading(deps, session, input, scanBytes), {
+    onExhausted: (cause) => {
+      throw new Unavailable(`A written opinion in session ${session.id} keeps changing`, { cause });
+    },
+  });
+}
 
-      const now = deps.clock.now();
-      const reading = { by, at: now, answers };
-      const readings = withReading(isSecondPerson ? previous : undefined, reader, reading);
-      const other = reader === "enters" ? readings.compared : readings.entered;
-      const differences = other ? compareReadings(answers, other.answers, withdrawnIds(session)) : [];
-      const ownPrevious = reader === "enters" ? previous?.entered : previous?.compared;
-      if (existing && ownPrevious?.by === by && JSON.stringify(ownPrevious.answers) === JSON.stringify(answers)) {
-        return { outcome: "kept", opinion: existing, differences };
-      }
-      const opinion: WrittenOpinion = {
-        sessionId,
-        round,
-        personId: member.personId,
-        scan,
-        version: existing?.version ?? 0,
-        ...(await encryptReadings(deps, session, member, { readings, paper: scanBytes })),
-        ...(differences.length > 0 && {
-          differing: differences.map(({ nominationId }) => nominationId),
-        }),
-      };
-      const mails = await buildOpinionMails(deps, session, member, opinion, reader);
-      const saveOutcome = await deps.ballotBoxes.saveOpinion(opinion, now, mails);
-      if (saveOutcome === "closed") return { outcome: "closed" };
-      if (saveOutcome === "kept") {
-        await deps.mailer.sendQueued(...mails);
-        const saved = { ...opinion, version: opinion.version + 1 };
-        return { outcome: "kept", opinion: saved, differences };
-      }
-      throw new StaleWrite(`A written opinion in session ${sessionId} was changed concurrently`);
-    },
-    {
-      onExhausted: (cause) => {
-        throw new Unavailable(`A written opinion in session ${sessionId} keeps changing`, {
-          cause,
-        });
-      },
-    },
-  );
+async function saveReading(
+  deps: ReadingDeps,
+  session: Session,
+  input: ReadingInput,
+  scanBytes: Uint8Array,
+): Promise<RecordReadingResult> {
+  const { member, scan, reader, answers } = input;
+  const existing = await deps.ballotBoxes.findOpinion(session.id, session.round, member.personId);
+  if (existing?.ready !== undefined) return { outcome: "kept", opinion: existing, differences: [] };
+
+  const previous = existing?.scan.id === scan.id ? decryptReadings(deps, existing, scanBytes) : undefined;
+  const merged = await mergeReading(deps, previous, input);
+  if (merged.outcome !== "merged") return merged;
+
+  const { readings, at } = merged;
+  const other = findOtherReading(readings, reader);
+  const differences = other ? compareReadings(answers, other.answers, withdrawnIds(session)) : [];
+  if (existing && repeatsOwnReading(previous, input)) return { outcome: "kept", opinion: existing, differences };
+
+  const opinion: WrittenOpinion = {
+    sessionId: session.id,
+    round: session.round,
+    personId: member.personId,
+    scan,
+    version: existing?.version ?? 0,
+    ...(await encryptReadings(deps, session, member, { readings, paper: scanBytes })),
+    ...(differences.length > 0 && { differing: differences.map(({ nominationId }) => nominationId) }),
+  };
+  const mails = await buildOpinionMails(deps, session, member, opinion, reader);
+
+  const saveOutcome = await deps.ballotBoxes.saveOpinion(opinion, at, mails);
+  if (saveOutcome === "closed") return { outcome: "closed" };
+  if (saveOutcome !== "kept")
+    throw new StaleWrite(`A written opinion in session ${session.id} was changed concurrently`);
+
+  await deps.mailer.sendQueued(...mails);
+  return { outcome: "kept", opinion: { ...opinion, version: opinion.version + 1 }, differences };
+}
+
+type MergeResult =
+  | { readonly outcome: "merged"; readonly readings: Readings; readonly at: Instant }
+  | { readonly outcome: "yourself" | "other-paper" };
+
+/**
+ * Adds a reading to the previous ones of the same scan. If the two readers are not independent, a check is refused,
+ * whereas a first entry discards the previous check.
+ */
+async function mergeReading(
+  deps: Pick<Deps, "clock" | "registry">,
+  previous: Readings | undefined,
+  { reader, by, answers }: ReadingInput,
+): Promise<MergeResult> {
+  if (reader === "compares" && !previous) return { outcome: "other-paper" };
+
+  const other = findOtherReading(previous, reader);
+  const isIndependent = !other || (await isIndependentOf(deps, other, by));
+  if (reader === "compares" && !isIndependent) return { outcome: "yourself" };
+
+  const at = deps.clock.now();
+  const readings = withReading(isIndependent ? previous : undefined, reader, { by, at, answers });
+  return { outcome: "merged", readings, at };
+}
+
+function findOtherReading(readings: Readings | undefined, reader: OpinionReaderRole): Reading | undefined {
+  return reader === "enters" ? readings?.compared : readings?.entered;
+}
+
+function repeatsOwnReading(previous: Readings | undefined, { reader, by, answers }: ReadingInput): boolean {
+  const own = reader === "enters" ? previous?.entered : previous?.compared;
+  return own?.by === by && JSON.stringify(own.answers) === JSON.stringify(answers);
 }
 
 async function isIndependentOf(
@@ -146,8 +177,10 @@ async function encryptReadings(
     return { by, at, sealed: deps.opinionEncryptor.encrypt(reading, scanBytes, length) };
   };
   if (!compared) return { entered: encrypt(entered) };
-  if (compareReadings(entered.answers, compared.answers, withdrawnIds(session)).length > 0)
-    return { entered: encrypt(entered), compared: encrypt(compared) };
+
+  const doReadingsDiffer = compareReadings(entered.answers, compared.answers, withdrawnIds(session)).length > 0;
+  if (doReadingsDiffer) return { entered: encrypt(entered), compared: encrypt(compared) };
+
   const receipt = deps.random.receipt();
   const ballot = await deps.signBallot(encryptAnswers(deps, session, entered.answers, receipt));
   const agreed = { personId, enteredBy: entered.by, comparedBy: compared.by, ballot };

@@ -32,13 +32,16 @@ export async function showOwnOpinion(deps: DepsFrom<typeof dependencies>, reques
   const resolved = await resolveBallotLink(deps, request);
   const { pageContext } = resolved;
   if (resolved.outcome === "dead") return showDeadLink(deps, pageContext, resolved.why);
+
   const { outcome, session, voter, byDeputy, round } = resolved;
   const ballotPath = routes.ballot(token);
   const opinion = await deps.ballotBoxes.findOpinion(session.id, round, voter.personId);
   if (!opinion || byDeputy) return seeOther(ballotPath);
+
   const { scan, entered, compared, ready } = opinion;
-  if (pagePathname({ path }).endsWith("/scan"))
-    return seeOther(await deps.files.createViewUrl(getRequestedScanPage(scan, query)));
+  const asksForScan = pagePathname({ path }).endsWith("/scan");
+  if (asksForScan) return seeOther(await deps.files.createViewUrl(getRequestedScanPage(scan, query)));
+
   const loadName = async (id: string) => (await deps.registry.findPerson(id))?.name ?? id;
   return htmlReply(pageContext, OwnOpinionPage, {
     session,

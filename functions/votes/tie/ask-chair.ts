@@ -8,7 +8,7 @@ import { AskChairInput, TaskTokenStepOutput } from "#schemas/runtime/steps.ts";
 import type { Session } from "#schemas/votes/session.ts";
 import { findFinalTie } from "../results/results.rules.ts";
 import { buildTiePassedOnMail } from "./chair.mails.ts";
-import { tieBreakDue } from "./chair.rules.ts";
+import { awaitsTieBreak, tieBreakDue } from "./chair.rules.ts";
 import { buildChairMailWithLink, findTieBreaker } from "./tie-breaker.ts";
 
 const dependencies = [
@@ -32,28 +32,24 @@ export async function askChair(
   const { sessions, executions, clock } = deps;
   const session = await sessions.find(sessionId);
   if (!session) throw new NotFound(`Session ${sessionId} was not found`);
-  const resolution = session.chairDecision ?? session.chairWait?.lapsed;
-  if (session.state !== "tied" || resolution !== undefined) {
+
+  if (!awaitsTieBreak(session)) {
     await executions.resume(taskToken, { outcome: "settled" });
     return { parked: false };
   }
+
   const now = clock.now();
-  const wait = session.chairWait ?? {
-    asked: 1,
-    due: tieBreakDue(now),
-  };
+  const wait = session.chairWait ?? { asked: 1, due: tieBreakDue(now) };
   const chair = await findTieBreaker(deps, session);
   if (!chair) {
     await sessions.save({ ...session, chairWait: { ...wait, lapsed: now } });
     await executions.resume(taskToken, { outcome: "settled" });
     return { parked: false };
   }
-  const waitingSession = {
-    ...session,
-    taskToken,
-    chairWait: { ...wait, chairId: chair.person.id },
-  };
+
+  const waitingSession = { ...session, taskToken, chairWait: { ...wait, chairId: chair.person.id } };
   await sessions.save(waitingSession);
+
   await deps.mailer.send(buildChairMailWithLink(deps, waitingSession, chair, wait));
   if (wait.asked === 1) await notifyNominatorsIfPassedOn(deps, session);
   return { parked: true };
@@ -62,6 +58,7 @@ export async function askChair(
 async function notifyNominatorsIfPassedOn(deps: DepsFrom<typeof dependencies>, session: Session): Promise<void> {
   const silentCount = session.chairWait?.silentIds?.length ?? 0;
   if (silentCount === 0) return;
+
   const ids = findFinalTie(session)?.tied.map(({ nominationId }) => nominationId) ?? [];
   const waiting = (await deps.nominations.findMany(ids)).filter(({ state }) => state === "in-stage");
   const mails = await mapInBatches(waiting, (nomination) =>

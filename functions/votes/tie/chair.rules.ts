@@ -8,7 +8,7 @@ import type { PlacePool } from "#schemas/rules/votes/rounds.rules.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
 import { deadlineInWorkingHours } from "#schemas/values/working-days.ts";
 import type { ChairWait } from "#schemas/votes/session-actions.ts";
-import type { Candidate } from "#schemas/votes/session.ts";
+import type { Candidate, Session } from "#schemas/votes/session.ts";
 import { chairMessages } from "./chair.messages.ts";
 
 /** The chair's options in a tie: the tied nominees who are still eligible, and the number of places left. */
@@ -83,4 +83,9 @@ export function nextChairStepAt({ asked, due }: Pick<ChairWait, "asked" | "due">
   const hours = (asked - 1) * chairPolicy.hoursBetween - chairPolicy.firstReminderHoursBefore;
   const at = addSeconds(due, hours * 3_600);
   return asked > chairPolicy.reminders ? deadlineInWorkingHours(at) : at;
+}
+
+/** Whether a session is tied, and its chair has neither decided nor let the last deadline pass. */
+export function awaitsTieBreak({ state, chairDecision, chairWait }: Session): boolean {
+  return state === "tied" && !chairDecision && chairWait?.lapsed === undefined;
 }

@@ -75,15 +75,18 @@ function RoundCountsTable({ session, options }: Pick<Props, "session" | "options
       },
     })),
   );
+
   const scores = {
     key: "score",
     title: columns.score,
     cellFor: (id: string) => String(candidates.find(({ nominationId }) => nominationId === id)?.appraisedScore ?? "–"),
   };
+
   // On a phone each row becomes a card, so omit columns that are zero or empty for every nominee.
   const visibleColumns = [...counts, scores].filter(({ cellFor }) =>
     options.offered.some((id) => !["0", "–"].includes(cellFor(id))),
   );
+
   return (
     <DataTable
       caption={rounds}
@@ -111,23 +114,16 @@ export function TieDecidedPage({ session, isRepeatSubmission }: TieDecidedPagePr
   const { language } = pageContext;
   const messages = chairMessages[language];
   const { chairDecision: decision } = session;
-  if (!decision) {
-    return (
-      <Layout title={messages.overTitle}>
-        <PageHead title={session.title} caption={session.bodyName} />
-        <Notice kind="warning" title={messages.overTitle}>
-          <p>{messages.over}</p>
-        </Notice>
-        <TypedTexts form={pageContext.postedForm} />
-      </Layout>
-    );
-  }
+  if (!decision) return <TieOverPage session={session} />;
+
   const chosen = session.candidates
     .filter(({ nominationId }) => decision.chosen.includes(nominationId))
     .map(({ name, nominationId }) =>
       decision.runnersUp?.includes(nominationId) ? `${name} (${blocVoteMessages[language].tie.merit})` : name,
     );
   const title = session.allianceId === undefined ? messages.doneTitle : blocVoteMessages[language].tie.recorded;
+  const isPostedReasonSaved = Prose.parse(pageContext.postedForm?.get("reason") ?? "") === decision.reason;
+
   return (
     <Layout title={title}>
       <PageHead title={session.title} caption={session.bodyName} />
@@ -142,9 +138,21 @@ export function TieDecidedPage({ session, isRepeatSubmission }: TieDecidedPagePr
         ]}
       />
       <p>{messages.next}</p>
-      {Prose.parse(pageContext.postedForm?.get("reason") ?? "") !== decision.reason && (
-        <TypedTexts form={pageContext.postedForm} />
-      )}
+      {!isPostedReasonSaved && <TypedTexts form={pageContext.postedForm} />}
+    </Layout>
+  );
+}
+
+function TieOverPage({ session }: Pick<TieDecidedPageProps, "session">) {
+  const { language, postedForm } = usePageContext();
+  const messages = chairMessages[language];
+  return (
+    <Layout title={messages.overTitle}>
+      <PageHead title={session.title} caption={session.bodyName} />
+      <Notice kind="warning" title={messages.overTitle}>
+        <p>{messages.over}</p>
+      </Notice>
+      <TypedTexts form={postedForm} />
     </Layout>
   );
 }

@@ -18,7 +18,7 @@ import { findFinalTie } from "../results/results.rules.ts";
 import { tryWakeSession } from "../session/manage/wake-session.ts";
 import { loadExcludedNominees } from "../session/session-nominations.ts";
 import { blocTieForm, listTiedGroups, toBlocTieDecision } from "./bloc-tie.rules.ts";
-import { tieBreakForm, type TieBreakOptions } from "./chair.rules.ts";
+import { awaitsTieBreak, tieBreakForm, type TieBreakOptions } from "./chair.rules.ts";
 import { DecideTiePage, TieDecidedPage } from "./decide-tie.page.tsx";
 
 type LinkRequest = Pick<PageRequest, "method" | "form" | "pageContext"> & {
@@ -41,24 +41,35 @@ export async function decideTie(deps: DepsFrom<typeof dependencies>, request: Li
   const { pageContext, token } = request;
   const resolved = await resolveLink(deps, token, "chair");
   if (resolved.outcome === "dead") return showDeadLink(deps, pageContext, resolved.why);
+
   const { subjectId, personId } = resolved.link;
   const session = await deps.sessions.find(subjectId);
   if (!session) throw new NotFound(`Session ${subjectId} was not found`);
+  if (awaitsTieBreak(session)) return serveTieBreakForm(deps, request, session, personId);
+
   const isPost = request.method === "POST";
-  const resolution = session.chairDecision ?? session.chairWait?.lapsed;
-  if (session.state !== "tied" || resolution !== undefined) {
-    return htmlReply(pageContext, TieDecidedPage, { session, isRepeatSubmission: isPost }, isPost ? 409 : 200);
-  }
+  return htmlReply(pageContext, TieDecidedPage, { session, isRepeatSubmission: isPost }, isPost ? 409 : 200);
+}
+
+async function serveTieBreakForm(
+  deps: DepsFrom<typeof dependencies>,
+  request: LinkRequest,
+  session: Session,
+  chairId: string,
+): Promise<Reply> {
+  const { pageContext } = request;
   const options = await loadTieBreakOptions(deps, session);
   const render = (form: FormState) => DecideTiePage({ session, options, form });
   const save = async (choice: Pick<ChairDecision, "chosen" | "reason" | "runnersUp">) => {
-    const name = (await deps.registry.findPerson(personId))?.name ?? personId;
-    const result = await settleTie(deps, session.id, { by: personId, name, ...choice });
+    const name = (await deps.registry.findPerson(chairId))?.name ?? chairId;
+    const result = await settleTie(deps, session.id, { by: chairId, name, ...choice });
     return result.outcome === "settled"
       ? pagePathname(pageContext)
       : htmlReply(pageContext, TieDecidedPage, { session: result.session, isRepeatSubmission: true }, 409);
   };
-  if (session.allianceId !== undefined) {
+
+  const isBloc = session.allianceId !== undefined;
+  if (isBloc) {
     const groups = listTiedGroups(session, options.offered);
     return serveForm(request, {
       form: blocTieForm(pageContext.language, groups),
@@ -66,6 +77,7 @@ export async function decideTie(deps: DepsFrom<typeof dependencies>, request: Li
       save: (values) => save(toBlocTieDecision(values, groups)),
     });
   }
+
   return serveForm(request, {
     form: tieBreakForm(pageContext.language, session.candidates, options),
     render,
@@ -80,6 +92,7 @@ async function loadTieBreakOptions(deps: Pick<Deps, "nominations">, session: Ses
   const offered = (tie?.tied ?? [])
     .map(({ nominationId }) => nominationId)
     .filter((id) => !gone.has(id) && !frozen.has(id));
+
   const pools = roundPlacePools(session, session.round + 1).map((pool) => {
     const nominationIds = offered.filter((id) => pool.nominationIds.includes(id));
     return {
@@ -123,9 +136,8 @@ const saveChairDecision = (
     const session = await sessions.find(sessionId);
     if (!session) throw new NotFound(`Session ${sessionId} was not found`);
     if (session.chairDecision) return { outcome: "already", session };
-    if (session.state !== "tied" || session.chairWait?.lapsed !== undefined) {
-      return { outcome: "over", session };
-    }
+    if (!awaitsTieBreak(session)) return { outcome: "over", session };
+
     const chairDecision = { ...decision, at: clock.now() };
     return { outcome: "settled", session: await sessions.save({ ...session, chairDecision }) };
   });

@@ -3,10 +3,12 @@ import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { step } from "#functions/serving/step.ts";
 import { chairPolicy } from "#schemas/catalogue/reminder-policy.ts";
+import type { MailRecord } from "#schemas/messaging/mail.ts";
+import type { Instant } from "#schemas/primitives.ts";
 import { EscalateChairInput, EscalateChairOutput } from "#schemas/runtime/steps.ts";
 import { secondsBetween } from "#schemas/values/dates.ts";
 import type { ChairWait } from "#schemas/votes/session-actions.ts";
-import { nextChairStepAt, tieBreakDue } from "./chair.rules.ts";
+import { awaitsTieBreak, nextChairStepAt, tieBreakDue } from "./chair.rules.ts";
 
 /** Keeps an outage from sending all the reminders at once. */
 const minWaitSeconds = 86_400;
@@ -24,34 +26,33 @@ export async function escalateChair(
 ): Promise<EscalateChairOutput> {
   const session = await sessions.find(sessionId);
   if (!session) throw new NotFound(`Session ${sessionId} was not found`);
-  const { chairWait: wait, chairDecision, state } = session;
-  if (state !== "tied" || !wait || chairDecision || wait.lapsed !== undefined) {
-    return { outcome: "settled" };
-  }
+
+  const wait = session.chairWait;
+  if (!wait || !awaitsTieBreak(session)) return { outcome: "settled" };
+
   const now = clock.now();
-  const waitFor = (next: ChairWait) =>
-    ({
-      outcome: "waiting",
-      secondsToAnswer: Math.max(secondsBetween(now, nextChairStepAt(next)), minWaitSeconds),
-    }) as const;
-  if (now < nextChairStepAt(wait))
-    return { outcome: "waiting", secondsToAnswer: secondsBetween(now, nextChairStepAt(wait)) };
-  const { chairId, silentIds = [] } = wait;
+  const stepAt = nextChairStepAt(wait);
+  if (now < stepAt) return { outcome: "waiting", secondsToAnswer: secondsBetween(now, stepAt) };
+
   const mails = await mailRecords.listBySubject(sessionId);
+  const next = advanceWait(wait, mails, now);
+  await sessions.save({ ...session, chairWait: next });
+  if (next.lapsed !== undefined) return { outcome: "settled" };
+
+  return { outcome: "waiting", secondsToAnswer: Math.max(secondsBetween(now, nextChairStepAt(next)), minWaitSeconds) };
+}
+
+/** Returns the wait after its next step: one more request, the turn of the next chair, or its lapse. */
+function advanceWait(wait: ChairWait, mails: readonly MailRecord[], now: Instant): ChairWait {
+  const { asked, chairId, silentIds = [] } = wait;
   const wasDelivered = mails.some(
     ({ kind, state, personId }) => kind === "chair-asked" && state === "sent" && !silentIds.includes(personId),
   );
-  const isLastRequest = wait.asked >= (chairPolicy.reminders + 1) * (wasDelivered ? 1 : 2);
-  if (isLastRequest && chairId === undefined) {
-    await sessions.save({ ...session, chairWait: { ...wait, lapsed: now } });
-    return { outcome: "settled" };
-  }
-  const next =
-    isLastRequest && chairId !== undefined
-      ? { asked: 1, due: tieBreakDue(now), silentIds: [...silentIds, chairId] }
-      : { ...wait, asked: wait.asked + 1 };
-  await sessions.save({ ...session, chairWait: next });
-  return waitFor(next);
+  const maxRequests = (chairPolicy.reminders + 1) * (wasDelivered ? 1 : 2);
+
+  if (asked < maxRequests) return { ...wait, asked: asked + 1 };
+  if (chairId === undefined) return { ...wait, lapsed: now };
+  return { asked: 1, due: tieBreakDue(now), silentIds: [...silentIds, chairId] };
 }
 
 export const handler = step({

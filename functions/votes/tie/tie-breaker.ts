@@ -93,22 +93,26 @@ export async function followTieBreakerSeat(
 ): Promise<Session> {
   const { chairWait: wait } = session;
   if (session.state !== "tied" || !isResultPending(session) || wait?.chairId === undefined) return session;
+
   const now = deps.clock.now();
   const [links, seats] = await Promise.all([
     deps.links.listUnrevoked(session.id, "chair"),
     deps.registry.listSeatsByPerson(wait.chairId, toLocalDate(now)),
   ]);
-  const own = links.filter(({ personId }) => personId === wait.chairId);
-  // Without a link, the request is still on its way.
-  if (own.length === 0 || selectCurrentLinks(own, seats).length > 0) return session;
+  const ownLinks = links.filter(({ personId }) => personId === wait.chairId);
+  const isRequestOnItsWay = ownLinks.length === 0;
+  if (isRequestOnItsWay || selectCurrentLinks(ownLinks, seats).length > 0) return session;
+
   const chair = await findTieBreaker(deps, session);
   if (!chair) return session;
+
   if (chair.person.id === wait.chairId) {
     const mail = buildChairMailWithLink(deps, session, chair, wait);
     const id = toMailId(`chair-moved-${session.id}-${chair.role.organisationId}-${wait.chairId}`);
     await deps.mailer.send({ ...mail, id });
     return session;
   }
+
   const chairWait = { ...wait, asked: 1, due: tieBreakDue(now), chairId: chair.person.id };
   await deps.mailer.send(buildChairMailWithLink(deps, session, chair, chairWait));
   return deps.sessions.save({ ...session, chairWait });
