@@ -26,17 +26,6 @@ const retryPolicy = [
   },
 ];
 
-/** Reads a definition and adds the retry policy, as both hosts deploy it. */
-const loadDefinition = (file: string): string =>
-  JSON.stringify(
-    JSON.parse(readFileSync(new URL(file, import.meta.url), "utf8"), (_, value: unknown) =>
-      isTask(value) ? { ...value, Retry: retryPolicy } : value,
-    ),
-  );
-
-const isTask = (value: unknown): value is object =>
-  typeof value === "object" && value !== null && "Type" in value && value.Type === "Task";
-
 /**
  * The three state machines and the Lambda tasks that each calls. `OpenStage` corresponds to the placeholder
  * `${OpenStageArn}` in the definition.
@@ -60,3 +49,16 @@ export type MachineName = keyof typeof stateMachines;
 
 /** The name of a Lambda task that a state machine calls. */
 export type TaskName = (typeof stateMachines)[MachineName]["tasks"][number];
+
+/** Reads a definition and adds the retry policy to each task, as both hosts deploy it. */
+function loadDefinition(file: string): string {
+  const source = readFileSync(new URL(file, import.meta.url), "utf8");
+  const definition: unknown = JSON.parse(source, (_key, value: unknown) =>
+    isTask(value) ? { ...value, Retry: retryPolicy } : value,
+  );
+  return JSON.stringify(definition);
+}
+
+function isTask(value: unknown): value is object {
+  return typeof value === "object" && value !== null && "Type" in value && value.Type === "Task";
+}

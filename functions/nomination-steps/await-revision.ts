@@ -28,12 +28,14 @@ export async function awaitRevision(
     due: dueAfterWorkingDays(deps.clock.now(), revisionWorkingDays),
   }));
   if (!wait.parked) return { parked: false };
+  const { nomination, stage } = wait;
+
   await deps.links.revoke(input.nominationId, "new-version");
-  const { nomination } = wait;
-  await deps.mailer.send(
-    ...(await buildMailsForRevisers(deps, nomination, (facts) => returnedMail(facts, input.visit))),
-  );
-  await recordStallOfStage(deps, nomination, wait.stage);
+
+  const mails = await buildMailsForRevisers(deps, nomination, (facts) => returnedMail(facts, input.visit));
+  await deps.mailer.send(...mails);
+
+  await recordStallOfStage(deps, nomination, stage);
   return { parked: true };
 }
 

@@ -19,7 +19,7 @@ import { isAwardRefusalByOverseer } from "#schemas/rules/blocks.rules.ts";
 import { isProvincial } from "#schemas/rules/provincial.rules.ts";
 import { CloseNominationInput, CloseNominationOutput } from "#schemas/runtime/steps.ts";
 
-type Input = CloseNominationInput;
+type Closing = { readonly ending: NominationEnding; readonly reason: string };
 
 const dependencies = [
   providers.clock,
@@ -29,83 +29,42 @@ const dependencies = [
   providers.publicUrl,
   providers.registry,
 ];
+type StepDeps = DepsFrom<typeof dependencies>;
 
 /** Workflow step that closes a nomination, voids its links and emails its result. Idempotent. */
 export async function closeNomination(
-  deps: DepsFrom<typeof dependencies>,
-  { nominationId, outcome }: Input,
+  deps: StepDeps,
+  { nominationId, outcome }: CloseNominationInput,
 ): Promise<CloseNominationOutput> {
   const { links, mailer, nominations } = deps;
   const nomination = await nominations.find(nominationId);
   if (!nomination) throw new NotFound(`Nomination ${nominationId} was not found`);
-  const { ending, reason } = toEnding(outcome, nomination.award);
+
+  const { ending, reason } = toClosing(outcome, nomination.award);
   const buildMails = (closed: Nomination) =>
     buildEndingMails(deps, closed, { ending, reason: closed.endingReason ?? reason });
-  const move = { name: "close", ending, reason } as const;
-  const saved =
-    nomination.state !== "closed" &&
-    (await saveMove(deps, { move, before: nomination, actor: { kind: "system" }, at: deps.clock.now(), buildMails }));
-  await links.revoke(nominationId, ending === "withdrawn" ? "withdrawn" : "superseded");
-  await (saved ? mailer.sendQueued(...saved.mails) : mailer.send(...(await buildMails(nomination))));
+  const revokeLinks = () => links.revoke(nominationId, ending === "withdrawn" ? "withdrawn" : "superseded");
+
+  // A withdrawal, a refusal or an earlier attempt of this step has already written the ending.
+  if (nomination.state === "closed") {
+    await revokeLinks();
+    await mailer.send(...(await buildMails(nomination)));
+    return { ending };
+  }
+
+  const { mails } = await saveMove(deps, {
+    move: { name: "close", ending, reason },
+    before: nomination,
+    actor: { kind: "system" },
+    at: deps.clock.now(),
+    buildMails,
+  });
+  await revokeLinks();
+  await mailer.sendQueued(...mails);
   return { ending };
 }
 
-async function buildEndingMails(
-  deps: DepsFrom<typeof dependencies>,
-  nomination: Nomination,
-  { ending, reason }: ReturnType<typeof toEnding>,
-): Promise<Mail[]> {
-  // The alliance's own decision is also the answer, which has its own email.
-  if (nomination.provinceSubmission?.kind === "decision") return [];
-  const stage = ending === "withdrawn" && (await deps.nominations.findStage(nomination.id, nomination.visit));
-  const notices = stage ? await buildWithdrawalNotices(deps, nomination, stage) : [];
-  // A discarded list sends its officers one email for all its rows.
-  if (ending === "withdrawn" && nomination.endingReason === discardedListReason) return notices;
-  const mails = await buildMailsForOfficers(deps, nomination, (facts) => nominationEndedMail(facts, ending, reason));
-  if (ending === "withdrawn") return [...mails, ...notices];
-  if (ending === "rejected" && (await wasRefusedLate(deps, nomination)))
-    return [...mails, ...(await buildAwardRefusalNotices(deps, nomination, reason))];
-  // A province runs its blocs' votes itself, and hears of its awardees once per decision.
-  if (ending !== "not-chosen" || !isNationalAward(nomination.award)) return mails;
-  const seat = { role: "reviewer", organisationId: nomination.allianceId } as const;
-  // The reason may state votes or a rank, which no email to a province includes.
-  const forReviewers = await buildMailsForHolders(deps, seat, nomination, (facts) =>
-    nominationEndedMail(facts, ending, ""),
-  );
-  return [...mails, ...forReviewers];
-}
-
-async function wasRefusedLate(
-  { nominations }: DepsFrom<typeof dependencies>,
-  { id, visit, refusal }: Nomination,
-): Promise<boolean> {
-  const stage = await nominations.findStage(id, visit);
-  return refusal !== undefined || (stage !== undefined && isAwardRefusalByOverseer(stage));
-}
-
-/** Tells the province and, if two people ended a national dossier, the council and the desk. */
-async function buildAwardRefusalNotices(
-  deps: DepsFrom<typeof dependencies>,
-  nomination: Nomination,
-  reason: string,
-): Promise<Mail[]> {
-  const roles =
-    nomination.refusal && !isProvincial(nomination) ? (["council-chair", "council-member", "desk"] as const) : [];
-  const seats: Seat[] = [
-    { role: "reviewer", organisationId: nomination.allianceId },
-    ...roles.map((role) => ({ role, organisationId: nationalAllianceId })),
-  ];
-  const perSeat = seats.map((seat) =>
-    buildMailsForHolders(deps, seat, nomination, (facts) => awardRefusalNoticeMail(facts, reason)),
-  );
-  return (await Promise.all(perSeat)).flat();
-}
-
-/** Maps the last stage's outcome to the nomination's ending and the reason to show. */
-function toEnding(
-  outcome: StageOutcome,
-  award: AwardCode,
-): { readonly ending: NominationEnding; readonly reason: string } {
+function toClosing(outcome: StageOutcome, award: AwardCode): Closing {
   switch (outcome.outcome) {
     case "advanced":
       return { ending: isNationalAward(award) ? "decided" : "proposed", reason: "" };
@@ -118,6 +77,65 @@ function toEnding(
     case "returned":
       return { ending: "lapsed", reason: "" };
   }
+}
+
+async function buildEndingMails(deps: StepDeps, nomination: Nomination, closing: Closing): Promise<Mail[]> {
+  // If the alliance granted the award itself, the email about its decision already tells the unit.
+  if (nomination.provinceSubmission?.kind === "decision") return [];
+  const { ending, reason } = closing;
+  if (ending === "withdrawn") return await buildWithdrawalMails(deps, nomination, closing);
+
+  const forOfficers = await buildOfficerMails(deps, nomination, closing);
+  if (ending === "rejected" && (await wasRefusedOutsideReview(deps, nomination))) {
+    return [...forOfficers, ...(await buildAwardRefusalNotices(deps, nomination, reason))];
+  }
+  // A province runs its blocs' votes itself, so it needs to hear only the result of a national vote.
+  if (ending === "not-chosen" && isNationalAward(nomination.award)) {
+    return [...forOfficers, ...(await buildNotChosenNotices(deps, nomination))];
+  }
+  return forOfficers;
+}
+
+function buildOfficerMails(deps: StepDeps, nomination: Nomination, { ending, reason }: Closing): Promise<Mail[]> {
+  return buildMailsForOfficers(deps, nomination, (facts) => nominationEndedMail(facts, ending, reason));
+}
+
+async function buildWithdrawalMails(deps: StepDeps, nomination: Nomination, closing: Closing): Promise<Mail[]> {
+  const stage = await deps.nominations.findStage(nomination.id, nomination.visit);
+  const notices = stage ? await buildWithdrawalNotices(deps, nomination, stage) : [];
+
+  // The officers of a discarded list get one email for all its rows, which is sent elsewhere.
+  if (nomination.endingReason === discardedListReason) return notices;
+  return [...(await buildOfficerMails(deps, nomination, closing)), ...notices];
+}
+
+/** Leaves out the reason. It may state votes or a rank, which no email to a province includes. */
+function buildNotChosenNotices(deps: StepDeps, nomination: Nomination): Promise<Mail[]> {
+  const seat = { role: "reviewer", organisationId: nomination.allianceId } as const;
+  return buildMailsForHolders(deps, seat, nomination, (facts) => nominationEndedMail(facts, "not-chosen", ""));
+}
+
+async function wasRefusedOutsideReview(
+  { nominations }: StepDeps,
+  { id, visit, refusal }: Nomination,
+): Promise<boolean> {
+  const stage = await nominations.findStage(id, visit);
+  return refusal !== undefined || (stage !== undefined && isAwardRefusalByOverseer(stage));
+}
+
+/** Tells the province and, if two people ended a national dossier, the council and the desk. */
+async function buildAwardRefusalNotices(deps: StepDeps, nomination: Nomination, reason: string): Promise<Mail[]> {
+  const concernsCouncil = nomination.refusal !== undefined && !isProvincial(nomination);
+  const nationalRoles = concernsCouncil ? (["council-chair", "council-member", "desk"] as const) : [];
+  const seats: Seat[] = [
+    { role: "reviewer", organisationId: nomination.allianceId },
+    ...nationalRoles.map((role) => ({ role, organisationId: nationalAllianceId })),
+  ];
+
+  const perSeat = seats.map((seat) =>
+    buildMailsForHolders(deps, seat, nomination, (facts) => awardRefusalNoticeMail(facts, reason)),
+  );
+  return (await Promise.all(perSeat)).flat();
 }
 
 export const handler = step({

@@ -13,11 +13,11 @@ import { stallDependencies, recordStallOfStage } from "#functions/work/stalls/re
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import { getStageRule, type StageName } from "#schemas/catalogue/stages.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
+import type { StageRecord } from "#schemas/nominations/stage.ts";
 import { OpenStageInput, TaskTokenStepOutput } from "#schemas/runtime/steps.ts";
 import { dueAfterWorkingDays, extendedDueDate } from "#schemas/values/working-days.ts";
 import { parkTaskToken } from "./wait.ts";
 
-/** The desk is notified of a signature stage, because it drafts the decision. */
 const desk = { role: "desk", organisationId: nationalAllianceId } as const;
 
 const dependencies = [
@@ -27,60 +27,72 @@ const dependencies = [
   providers.publicUrl,
   providers.taskSources,
 ];
+type StepDeps = DepsFrom<typeof dependencies>;
 
 /**
  * Workflow step that opens a stage: assigns its holder and due date, stores the task token, and notifies the holder. It
  * runs again after a missed deadline, and so records that stall. Idempotent.
  */
-export async function openStage(
-  deps: DepsFrom<typeof dependencies>,
-  input: OpenStageInput,
-): Promise<TaskTokenStepOutput> {
+export async function openStage(deps: StepDeps, input: OpenStageInput): Promise<TaskTokenStepOutput> {
   const wait = await parkTaskToken(deps, input, (nomination, stage) => planStage(deps, nomination, stage));
   if (!wait.parked) return { parked: false };
   const { nomination, stage } = wait;
-  const mails = await Promise.all([
-    buildNoReviewerAlerts(deps, nomination, stage, `e${stage.escalations}`),
-    buildScoreCheckMails(deps, nomination),
-  ]);
-  // The system drafts what a council chose. Looking for the desk's news would load all its tasks for each name.
-  const isDraftedBySystem = stage.kind === "signature" && hasCouncilVote(nomination.route);
-  await Promise.all([
-    deps.mailer.send(...mails.flat()),
-    isDraftedBySystem ? undefined : sendDailyDigestToHolders(deps, stage.kind === "signature" ? desk : stage.holder),
-  ]);
+
+  await notifyOfOpenStage(deps, nomination, stage);
   await recordStallOfStage(deps, nomination, stage);
   return { parked: true };
 }
 
-async function planStage(deps: DepsFrom<typeof dependencies>, nomination: Nomination, stage: StageName) {
+async function notifyOfOpenStage(deps: StepDeps, nomination: Nomination, stage: StageRecord): Promise<void> {
+  const mails = await Promise.all([
+    buildNoReviewerAlerts(deps, nomination, stage, `e${stage.escalations}`),
+    buildScoreCheckMails(deps, nomination),
+  ]);
+
+  const seat = findSeatToNotify(nomination, stage);
+  await Promise.all([deps.mailer.send(...mails.flat()), seat && sendDailyDigestToHolders(deps, seat)]);
+}
+
+/**
+ * A signature stage starts with a draft of the decision, which is the desk's work. After a council's vote the system
+ * drafts it, so the desk has no news, and building its digest would load all its tasks once for each awardee.
+ */
+function findSeatToNotify({ route }: Nomination, { kind, holder }: StageRecord): StageRecord["holder"] | undefined {
+  if (kind !== "signature") return holder;
+  return hasCouncilVote(route) ? undefined : desk;
+}
+
+async function planStage(deps: StepDeps, nomination: Nomination, stage: StageName) {
   const { kind } = getStageRule(stage);
   const assignment = await determineNextHolder(deps, nomination, stage);
-  const [recused, publication, [checked]] = await Promise.all([
+  const [recused, publication, [withNotes]] = await Promise.all([
     kind === "review" ? loadRecusedHolders(deps, nomination, stage, assignment.holder) : [],
-    startPublication(deps, nomination, stage),
+    planPublication(deps, nomination, stage),
     withCurrentNotes(deps, [nomination]),
   ]);
+
   // The council cannot vote before the objection period is over.
   const due =
     stage === "council-vote" && nomination.published
       ? extendedDueDate({ stage, due: assignment.due }, nomination.published.until)
       : assignment.due;
-  return { kind, ...assignment, due, recused, noted: checked?.noted, ...publication };
+  return { kind, ...assignment, due, recused, noted: withNotes?.noted, ...publication };
 }
 
 /**
- * Starts the objection period, once, when the desk begins appraising a nomination that a council will vote on. This
- * follows State awards, whose nominees are published for ten working days before the council meets (98/2023/NĐ-CP, Art.
- * 46).
+ * The objection period starts once, when the desk begins appraising a nomination that a council will vote on. This
+ * follows State awards, whose nominees are published for ten working days before the council meets (98/2023/NĐ-CP,
+ * Art. 46).
  */
-async function startPublication(
+async function planPublication(
   { clock, registry }: Pick<Deps, "clock" | "registry">,
   { published, route, seasonId }: Nomination,
   stage: StageName,
 ): Promise<Pick<Nomination, "published">> {
-  const precedesCouncilVote = stage === "appraisal" && hasCouncilVote(route);
-  const days = published || !precedesCouncilVote ? undefined : (await registry.findSeason(seasonId))?.daysPublished;
+  const startsNow = !published && stage === "appraisal" && hasCouncilVote(route);
+  const season = startsNow ? await registry.findSeason(seasonId) : undefined;
+  const days = season?.daysPublished;
+
   const from = clock.now();
   return days === undefined ? {} : { published: { from, until: dueAfterWorkingDays(from, days) } };
 }

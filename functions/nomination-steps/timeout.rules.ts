@@ -12,6 +12,7 @@ type OverdueStage = {
   readonly stage: Pick<StageRecord, "due" | "escalations">;
   /** The nomination's decision is blocked, perhaps by another awardee. */
   readonly cannotBeSigned: boolean;
+  /** The decision that names the nomination as an awardee. */
   readonly listedIn: Pick<Decision, "approval"> | undefined;
 };
 
@@ -30,11 +31,17 @@ const holdCheckWorkingDays = 5;
 export function decideTimeout({ nomination, stage, cannotBeSigned, listedIn }: OverdueStage, now: Instant): Timeout {
   const { due = stage.due, lapsesAt } = nominationDeadline(nomination, now) ?? {};
   const nextCheck = dueAfterWorkingDays(now, holdCheckWorkingDays);
-  if (isBlocked(nomination) || cannotBeSigned || lapsesAt === undefined) return { act: "wait", until: nextCheck };
-  // After a long outage, the holder still gets a day.
-  const until = now < lapsesAt ? lapsesAt : dueAfterWorkingDays(now, 1);
+  const isOnHold = isBlocked(nomination) || cannotBeSigned;
+  if (isOnHold || lapsesAt === undefined) return { act: "wait", until: nextCheck };
+
+  // If an outage lasted beyond the lapse date, the holder still gets one working day.
+  const hasTimeLeft = now < lapsesAt;
+  const until = hasTimeLeft ? lapsesAt : dueAfterWorkingDays(now, 1);
   if (stage.escalations === 0) return { act: "escalate", until, due };
-  if (now < lapsesAt || isWaiting(nomination.press)) return { act: "wait", until };
-  // The signed paper names the nominee, however late the office brings it.
+
+  const isSubmissionPending = isWaiting(nomination.press);
+  if (hasTimeLeft || isSubmissionPending) return { act: "wait", until };
+
+  // An approved decision is signed on paper with the nominee in it, however late the office uploads that paper.
   return listedIn?.approval ? { act: "wait", until: nextCheck } : { act: "lapse" };
 }

@@ -38,9 +38,29 @@ export async function recordAnswerAndResume(
   { nominations, executions, clock }: Pick<Deps, "clock" | "executions" | "nominations">,
   answer: StageAnswer,
 ): Promise<StageAnswerResult> {
-  const result = await recordFirstAnswer({ nominations, clock }, answer);
+  const result = await retryOnConflict(() => recordFirstAnswer({ nominations, clock }, answer));
   await resumeWorkflow({ executions }, result.stage);
   return result;
+}
+
+async function recordFirstAnswer(
+  deps: Pick<Deps, "clock" | "nominations">,
+  answer: StageAnswer,
+): Promise<StageAnswerResult> {
+  const { nominationId, visit, move, actor, updateNomination, listedIn: findListingDecision } = answer;
+  const [before, stage] = await Promise.all([
+    deps.nominations.find(nominationId),
+    deps.nominations.findStage(nominationId, visit),
+  ]);
+  if (!before || !stage) throw new NotFound(`Stage ${visit} of nomination ${nominationId} was not found`);
+  if (stage.answer) return { outcome: "already", nomination: before, stage };
+
+  const at = deps.clock.now();
+  const edited = updateNomination?.(before);
+  const listedIn = await findListingDecision?.(before);
+
+  const saved = await saveMove(deps, { move, before, stage, actor, at, edited, listedIn });
+  return { outcome: "recorded", nomination: saved.nomination, stage: saved.stage ?? stage };
 }
 
 /**
@@ -68,19 +88,3 @@ async function deliverAnswer(
   if (answer === undefined || taskToken === undefined) return "already-gone";
   return await executions.resume(taskToken, answer);
 }
-
-const recordFirstAnswer = (
-  deps: Pick<Deps, "clock" | "nominations">,
-  { nominationId, visit, move, actor, updateNomination, listedIn }: StageAnswer,
-): Promise<StageAnswerResult> =>
-  retryOnConflict(async () => {
-    const [before, stage] = await Promise.all([
-      deps.nominations.find(nominationId),
-      deps.nominations.findStage(nominationId, visit),
-    ]);
-    if (!before || !stage) throw new NotFound(`Stage ${visit} of nomination ${nominationId} was not found`);
-    if (stage.answer) return { outcome: "already", nomination: before, stage };
-    const input = { move, before, stage, actor, at: deps.clock.now(), edited: updateNomination?.(before) };
-    const saved = await saveMove(deps, { ...input, listedIn: await listedIn?.(before) });
-    return { outcome: "recorded", nomination: saved.nomination, stage: saved.stage ?? stage };
-  });

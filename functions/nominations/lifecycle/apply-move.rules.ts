@@ -7,7 +7,7 @@ import type { StageRecord } from "#schemas/nominations/stage.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { mayEndAlone } from "./chosen.rules.ts";
 import { checkEdit, type Edited } from "./edit.rules.ts";
-import { findPhase, type Move, moves, type Opening, toStageOutcome } from "./moves.rules.ts";
+import { findPhase, type Move, moves, type Opening, type Submitting, toStageOutcome } from "./moves.rules.ts";
 
 export type MoveInput = {
   readonly move: Move;
@@ -20,6 +20,7 @@ export type MoveInput = {
   readonly at: Instant;
 };
 
+/** The records that a move writes. */
 type Effect<Event> = {
   readonly after: Nomination;
   readonly events: readonly Event[];
@@ -33,6 +34,7 @@ export function applyMove(input: MoveInput): Effect<NewEvent> {
   checkMove(input);
   const edit = { before, after: edited };
   checkEdit(edit);
+
   const effect = buildEffect({ ...edit.after, updatedAt: at }, input);
   const answer = toStageOutcome(move);
   return {
@@ -42,44 +44,37 @@ export function applyMove(input: MoveInput): Effect<NewEvent> {
   };
 }
 
-function checkMove({ move, before, stage, actor }: MoveInput): void {
-  const { from, isGuarded } = moves[move.name];
-  // The two records are not read atomically, so the stage may be the older one.
-  if (stage && !stage.answer && (before.state === "closed" || before.visit !== stage.visit))
+function checkMove(input: MoveInput): void {
+  const { move, before, stage } = input;
+  if (stage && isOutdated(stage, before)) {
     throw new StaleWrite(`Nomination ${before.id} has moved past stage ${stage.visit}`);
+  }
+
   const phase = findPhase(before, stage);
-  if (!from.includes(phase)) throw new IllegalMove(`Nomination ${before.id} is ${phase}, and cannot ${move.name}`);
+  if (!moves[move.name].from.includes(phase)) {
+    throw new IllegalMove(`Nomination ${before.id} is ${phase}, and cannot ${move.name}`);
+  }
+
+  if (lacksSecondPerson(input)) throw new Forbidden(`One person may not end nomination ${before.id}`);
+}
+
+/** The two records are not read atomically, so a stage can look open although its nomination has moved on. */
+function isOutdated(stage: StageRecord, { state, visit }: Nomination): boolean {
+  return !stage.answer && (state === "closed" || visit !== stage.visit);
+}
+
+function lacksSecondPerson({ move, before, stage, actor }: MoveInput): boolean {
+  if (!moves[move.name].isGuarded || !stage || actor.kind !== "person") return false;
+
   const hasAuthority = "authority" in move && move.authority !== undefined;
-  if (
-    isGuarded &&
-    stage &&
-    actor.kind === "person" &&
-    !hasAuthority &&
-    !mayEndAlone(before, actor.role, actor.personId)
-  )
-    throw new Forbidden(`One person may not end nomination ${before.id}`);
+  return !hasAuthority && !mayEndAlone(before, actor.role, actor.personId);
 }
 
 function buildEffect(nomination: Nomination, { move, stage, at }: MoveInput): Effect<EventContent> {
-  const { wait: _wait, ...withoutWait } = nomination;
   switch (move.name) {
     case "submit":
-    case "resubmit": {
-      const { dossier, route, reply } = move;
-      const { number, hash } = dossier;
-      const after: Nomination = {
-        ...nomination,
-        state: "in-stage",
-        route,
-        since: at,
-        dossierVersion: number,
-        dossierHash: hash,
-      };
-      const facts = { version: String(number), hash, stage: getStageName(after) };
-      if (move.name === "submit") return { after, dossier, events: [{ kind: "submitted", facts }] };
-      const event = { kind: "resubmitted", facts: { ...facts, ...(reply && { reply }) } } as const;
-      return { after: { ...after, resubmittedTo: facts.stage }, dossier, events: [event] };
-    }
+    case "resubmit":
+      return submit(nomination, move, at);
     case "advance":
     case "reject":
     case "pass-over":
@@ -88,29 +83,69 @@ function buildEffect(nomination: Nomination, { move, stage, at }: MoveInput): Ef
       return { after: { ...nomination, returnReasons: [...move.reasons] }, events: [move.event] };
     case "lapse":
       return { after: nomination, events: [{ kind: "lapsed", facts: { stage: getStageName(nomination) } }] };
-    case "withdraw": {
-      const { reason } = move;
-      const facts = { ...(stage && { stage: stage.stage }), ...(reason !== undefined && { reason }) };
-      // Unlike the other endings, it keeps `wait` and gives its `closed` event no reason. Both are hashed.
-      const after = close(nomination, "withdrawn", reason, at);
-      return { after, events: [{ kind: "withdrawn", facts }, closedEvent("withdrawn", "")] };
-    }
-    case "refuse": {
-      const { reason } = move;
-      const { refusal } = nomination;
-      const facts = { stage: getStageName(nomination), reason, ...(refusal && { proposal: refusal.proposalId }) };
-      const after = close(withoutWait, "rejected", reason, at);
-      return { after, events: [{ kind: "rejected", facts }, closedEvent("rejected", reason)] };
-    }
+    case "withdraw":
+      return withdraw(nomination, stage, move.reason, at);
+    case "refuse":
+      return refuse(withoutWait(nomination), move.reason, at);
     case "open-stage":
     case "open-revision":
-      return openStage(withoutWait, move, at);
+      return openStage(withoutWait(nomination), move, at);
     case "close":
       return {
-        after: close(withoutWait, move.ending, move.reason, at),
+        after: markClosed(withoutWait(nomination), move.ending, move.reason, at),
         events: [closedEvent(move.ending, move.reason)],
       };
   }
+}
+
+function submit(
+  nomination: Nomination,
+  { name, dossier, route, reply }: Submitting,
+  at: Instant,
+): Effect<EventContent> {
+  const { number, hash } = dossier;
+  const after: Nomination = {
+    ...nomination,
+    state: "in-stage",
+    route,
+    since: at,
+    dossierVersion: number,
+    dossierHash: hash,
+  };
+  const facts = { version: String(number), hash, stage: getStageName(after) };
+  if (name === "submit") return { after, dossier, events: [{ kind: "submitted", facts }] };
+
+  return {
+    after: { ...after, resubmittedTo: facts.stage },
+    dossier,
+    events: [{ kind: "resubmitted", facts: { ...facts, ...(reply && { reply }) } }],
+  };
+}
+
+/**
+ * Unlike the other endings, a withdrawal keeps `wait` and gives its `closed` event no reason. Both are hashed, so they
+ * must stay that way.
+ */
+function withdraw(
+  nomination: Nomination,
+  stage: StageRecord | undefined,
+  reason: string | undefined,
+  at: Instant,
+): Effect<EventContent> {
+  const facts = { ...(stage && { stage: stage.stage }), ...(reason !== undefined && { reason }) };
+  return {
+    after: markClosed(nomination, "withdrawn", reason, at),
+    events: [{ kind: "withdrawn", facts }, closedEvent("withdrawn", "")],
+  };
+}
+
+function refuse(nomination: Nomination, reason: string, at: Instant): Effect<EventContent> {
+  const { refusal } = nomination;
+  const facts = { stage: getStageName(nomination), reason, ...(refusal && { proposal: refusal.proposalId }) };
+  return {
+    after: markClosed(nomination, "rejected", reason, at),
+    events: [{ kind: "rejected", facts }, closedEvent("rejected", reason)],
+  };
 }
 
 function openStage(
@@ -121,8 +156,11 @@ function openStage(
   const { visit, holder, due } = planned;
   const after = { ...nomination, current, visit, holder, due, since: at };
   const stage = { ...planned, nominationId: nomination.id, openedAt: at, escalations: 0, version: 0 };
-  if (name === "open-revision")
+
+  if (name === "open-revision") {
     return { after: { ...after, state: "returned" }, stage: { ...stage, noticeDue: due }, events: [] };
+  }
+
   const facts = { stage: planned.stage, organisation: holder.organisationId, due };
   return {
     after: { ...after, state: "in-stage", returnReasons: [] },
@@ -131,17 +169,22 @@ function openStage(
   };
 }
 
-const close = (
+function withoutWait({ wait: _wait, ...nomination }: Nomination): Nomination {
+  return nomination;
+}
+
+function markClosed(
   { holder: _holder, due: _due, ...nomination }: Nomination,
   ending: NominationEnding,
   reason: string | undefined,
   at: Instant,
-): Nomination => ({ ...nomination, state: "closed", ending, ...(reason && { endingReason: reason }), since: at });
+): Nomination {
+  return { ...nomination, state: "closed", ending, ...(reason && { endingReason: reason }), since: at };
+}
 
-const closedEvent = (ending: NominationEnding, reason: string): EventContent => ({
-  kind: "closed",
-  facts: { ending, reason },
-});
+function closedEvent(ending: NominationEnding, reason: string): EventContent {
+  return { kind: "closed", facts: { ending, reason } };
+}
 
 function getStageName({ id, route, current }: Nomination): StageName {
   const name = route[current]?.name;

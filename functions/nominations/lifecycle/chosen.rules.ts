@@ -13,13 +13,17 @@ type Progress = Pick<Nomination, "current" | "route">;
  * Whether a dossier has passed a vote or reached the council. The council's result does not matter, because the desk
  * could otherwise avoid one by holding the dossier or cancelling the session.
  */
-export const isChosen = ({ route, current }: Progress): boolean =>
-  route[current]?.name === "council-vote" ||
-  route.slice(0, current).some(({ name }) => getStageRule(name).kind === "vote");
+export function isChosen({ route, current }: Progress): boolean {
+  const isAtCouncil = route[current]?.name === "council-vote";
+  const passedStages = route.slice(0, current);
+  return isAtCouncil || passedStages.some(({ name }) => getStageRule(name).kind === "vote");
+}
 
-/** The appraisal exists to judge, so the desk needs no second person there, even for a cluster's choice. */
-export const isProtectedByVote = (nomination: Progress): boolean =>
-  isChosen(nomination) && nomination.route[nomination.current]?.name !== "appraisal";
+/** Judging is the purpose of the appraisal, so the desk needs no second person there, even for a cluster's choice. */
+export function isProtectedByVote(nomination: Progress): boolean {
+  const isAtAppraisal = nomination.route[nomination.current]?.name === "appraisal";
+  return isChosen(nomination) && !isAtAppraisal;
+}
 
 /**
  * Whether one person in this role may reject or withdraw a dossier. Whether they may act on it at all is not checked.
@@ -31,8 +35,10 @@ export function mayEndAlone(
   personId?: string,
 ): boolean {
   if (role === "officer") return !isChosen(nomination);
+  if (isProtectedByVote(nomination)) return false;
+
   const isWriter = personId !== undefined && personId === nomination.writing?.personId;
-  return !isProtectedByVote(nomination) && (role === "reviewer" || isWriter || !isProvincial(nomination));
+  return role === "reviewer" || isWriter || !isProvincial(nomination);
 }
 
 /**
@@ -42,7 +48,8 @@ export function mayEndAlone(
 export function findEstablishedDay({ person, role }: SeatHolder, events: readonly NominationEvent[]): LocalDate {
   const submitter = events.find(({ kind }) => kind === "submitted")?.actor;
   const hasSubmitted = submitter?.kind === "person" && submitter.personId === person.id;
-  return (person.ties ?? [])
-    .flatMap(({ until }) => (until === undefined ? [] : addDays(until, 1)))
-    .reduce((a, b) => (a > b ? a : b), hasSubmitted ? role.from : addDays(role.from, seatRules.coolingOffDays));
+  const seatEstablishedOn = hasSubmitted ? role.from : addDays(role.from, seatRules.coolingOffDays);
+
+  const daysAfterTies = (person.ties ?? []).flatMap(({ until }) => (until === undefined ? [] : addDays(until, 1)));
+  return daysAfterTies.reduce((latest, day) => (latest > day ? latest : day), seatEstablishedOn);
 }

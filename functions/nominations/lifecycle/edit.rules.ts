@@ -32,6 +32,10 @@ export function checkEdit<Change extends Edit>(edit: Change): asserts edit is Ch
   const after: Edited & Partial<Nomination> = edit.after;
   const changed = lifecycleFields.filter((field) => JSON.stringify(after[field]) !== JSON.stringify(before[field]));
   if (changed.length > 0) throw new Error(`Only a move may change ${changed.join(", ")} of nomination ${before.id}`);
-  if (stage && (stage.version === 0 || "answer" in stage))
+
+  if (!stage) return;
+  const isNewStage = stage.version === 0;
+  if (isNewStage || "answer" in stage) {
     throw new Error(`Only a move may open or answer stage ${stage.visit} of nomination ${before.id}`);
+  }
 }

@@ -47,15 +47,17 @@ export type Opening = {
   readonly stage: Pick<StageRecord, "due" | "holder" | "kind" | "recused" | "stage" | "taskToken" | "visit">;
 };
 
+export type Submitting = {
+  readonly name: "submit" | "resubmit";
+  readonly dossier: DossierVersion;
+  readonly route: Nomination["route"];
+  readonly reply?: string | undefined;
+};
+
 export type Move =
   | Verdict
   | Opening
-  | {
-      readonly name: "submit" | "resubmit";
-      readonly dossier: DossierVersion;
-      readonly route: Nomination["route"];
-      readonly reply?: string | undefined;
-    }
+  | Submitting
   | { readonly name: "lapse" }
   | { readonly name: "withdraw"; readonly reason?: string | undefined; readonly authority?: Authority | undefined }
   | { readonly name: "refuse"; readonly reason: string; readonly authority?: Authority | undefined }
@@ -63,7 +65,9 @@ export type Move =
 
 export function findPhase({ state }: Pick<Nomination, "state">, stage: StageRecord | undefined): Phase {
   if (state === "draft" || state === "closed") return state;
-  return stage && !stage.answer ? state : "moving";
+
+  const hasOpenStage = stage !== undefined && !stage.answer;
+  return hasOpenStage ? state : "moving";
 }
 
 type MoveGrounds = Pick<Move, "name"> & {
@@ -75,6 +79,7 @@ type MoveGrounds = Pick<Move, "name"> & {
 export function toStageOutcome(move: Move): StageOutcome | undefined {
   const outcome = moves[move.name].answer;
   const { reason = "", reasons = [] }: MoveGrounds = move;
+
   if (outcome === "returned") return { outcome, reasons: [...reasons] };
   if (outcome === "rejected" || outcome === "not-chosen") return { outcome, reason };
   return outcome && { outcome };

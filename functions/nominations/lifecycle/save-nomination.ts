@@ -30,12 +30,15 @@ export async function saveMove({ nominations }: SaveDeps, request: MoveRequest):
   const { before, exclusive, hasOpenQuestion, listedIn, submitter, buildMails } = request;
   const change = applyMove(request);
   const mails = (await buildMails?.(change.after)) ?? [];
+
   const nomination = await nominations.save(
     { ...change, before, exclusive, hasOpenQuestion, listedIn, submitter, mails },
     savePermit,
   );
-  const { stage } = change;
-  return { nomination, stage: stage && { ...stage, version: stage.version + 1 }, mails };
+
+  // The store increments the version of the stage that it writes, but returns only the nomination.
+  const stage = change.stage && { ...change.stage, version: change.stage.version + 1 };
+  return { nomination, stage, mails };
 }
 
 /** Writes any change of a stored nomination that is not a move. */
