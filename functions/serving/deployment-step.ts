@@ -51,45 +51,27 @@ const maxReasonLength = 800;
 
 const maxListedItems = 3;
 
-const cutLongList = (_key: string, value: unknown): unknown =>
-  Array.isArray(value) && JSON.stringify(value).length > maxReasonLength && value.length > maxListedItems
-    ? [value.slice(0, maxListedItems), `and ${value.length - maxListedItems} more`].flat()
-    : value;
-
 const responseTimeoutMs = 15_000;
 
 /**
  * Lets a step also serve as a CloudFormation custom resource. An error of the step fails the deployment, with its
  * message as the reason. Any other event goes to the step unchanged.
  */
-export const deploymentStep =
-  <Context>(
-    step: (event: unknown, context: Context) => Promise<unknown>,
-    { plan = runUnlessDeleted, send = (url, init) => fetch(url, init) }: DeploymentStepOptions = {},
-  ) =>
-  async (event: unknown, context: Context): Promise<unknown> => {
+export function deploymentStep<Context>(
+  step: (event: unknown, context: Context) => Promise<unknown>,
+  { plan = runUnlessDeleted, send = (url, init) => fetch(url, init) }: DeploymentStepOptions = {},
+) {
+  return async (event: unknown, context: Context): Promise<unknown> => {
     const request = CustomResourceEvent.safeParse(event).data;
     if (!request) return step(event, context);
+
     const outcome = await runCustomResource(request, plan, (input) => step(input, context));
-    const { ResponseURL, StackId, RequestId, LogicalResourceId } = request;
-    const body = JSON.stringify({
-      ...outcome,
-      StackId,
-      RequestId,
-      LogicalResourceId,
-    });
-    // Sent as bytes: for a string, fetch adds a content type, which the URL's signature does not cover.
-    const response = await send(ResponseURL, {
-      method: "PUT",
-      body: new TextEncoder().encode(body),
-      signal: AbortSignal.timeout(responseTimeoutMs),
-    });
-    // CloudFormation invokes asynchronously, so Lambda retries after this error, as it does after a timeout.
-    if (!response.ok) throw new Unavailable(`CloudFormation response: status ${response.status}`);
+    await respondToCloudFormation(send, request, outcome);
     return outcome;
   };
+}
 
-/** Stored data outlives the stack. */
+/** A step undoes nothing when its resource is deleted, because stored data outlives the stack. */
 function runUnlessDeleted({ type, input }: DeploymentRequest): DeploymentPlan | undefined {
   return type === "Delete" ? undefined : { input };
 }
@@ -101,6 +83,7 @@ async function runCustomResource(
 ): Promise<Outcome> {
   const { RequestType, RequestId, LogicalResourceId, PhysicalResourceId = LogicalResourceId } = event;
   const { Input, InputOnCreate = Input, Revision } = event.ResourceProperties;
+
   try {
     const planned = plan({
       type: RequestType,
@@ -110,9 +93,11 @@ async function runCustomResource(
       previousRevision: event.OldResourceProperties?.Revision,
     });
     if (!planned) return { Status: "SUCCESS", PhysicalResourceId };
+
+    const result = await run(planned.input);
     return {
       Status: "SUCCESS",
-      Data: { Result: JSON.stringify(await run(planned.input), cutLongList) },
+      Data: { Result: JSON.stringify(result, cutLongList) },
       PhysicalResourceId: planned.replacesResource === true ? `${LogicalResourceId}-${RequestId}` : PhysicalResourceId,
     };
   } catch (error) {
@@ -122,4 +107,29 @@ async function runCustomResource(
       PhysicalResourceId,
     };
   }
+}
+
+/** A replacer for `JSON.stringify` that keeps the result within the size of a response. */
+function cutLongList(_key: string, value: unknown): unknown {
+  if (!Array.isArray(value)) return value;
+
+  const isLong = JSON.stringify(value).length > maxReasonLength && value.length > maxListedItems;
+  return isLong ? [value.slice(0, maxListedItems), `and ${value.length - maxListedItems} more`].flat() : value;
+}
+
+async function respondToCloudFormation(
+  send: NonNullable<DeploymentStepOptions["send"]>,
+  { ResponseURL, StackId, RequestId, LogicalResourceId }: CustomResourceEvent,
+  outcome: Outcome,
+): Promise<void> {
+  const body = JSON.stringify({ ...outcome, StackId, RequestId, LogicalResourceId });
+  // Sent as bytes: for a string, fetch adds a content type, which the URL's signature does not cover.
+  const response = await send(ResponseURL, {
+    method: "PUT",
+    body: new TextEncoder().encode(body),
+    signal: AbortSignal.timeout(responseTimeoutMs),
+  });
+
+  // CloudFormation invokes asynchronously, so Lambda retries after this error, as it does after a timeout.
+  if (!response.ok) throw new Unavailable(`CloudFormation response: status ${response.status}`);
 }

@@ -68,56 +68,50 @@ type Run<Request> = (request: Request) => Promise<Reply>;
  *   run: inject([providers.nominations], showDesk),
  * });
  */
-export const page = <Name extends string>(spec: PageSpec<Name>): HttpHandler =>
-  httpHandler({
+export function page<Name extends string>(spec: PageSpec<Name>): HttpHandler {
+  return httpHandler({
     name: spec.name,
     middlewares: middlewaresFor(spec),
     remembersWrites: spec.for !== "everyone",
-    run: async (event) => {
-      const request = requestOf(event);
-      const reply = confirmDraftSent(request.form, await runPage(spec, event));
-      const isSignedInRoute = spec.for !== "everyone" && spec.for !== "link";
-      return isSignedInRoute ? trackOwnAct(event, keepFilterOnRedirect(request, reply)) : reply;
-    },
+    run: (event) => servePage(spec, event),
   });
+}
+
+function middlewaresFor<Name extends string>(spec: PageSpec<Name>): RouteMiddleware[] {
+  const common = [parseRequest({ files: spec.files }), rejectCrossSitePost()];
+  if (spec.for === "everyone") return [...common, loadSession()];
+  if (spec.for === "link") return [...common, requireLinkToken(), parseUpload(), verifyCsrfToken(linkTokenOf)];
+
+  const roleCheck = spec.for === "anyone-signed-in" ? [] : [requireAudience(spec.for)];
+  return [...common, loadSession(), requireSignIn(), ...roleCheck, parseUpload(), verifyCsrfToken(sessionCookieOf)];
+}
+
+async function servePage<Name extends string>(spec: PageSpec<Name>, event: RouteEvent): Promise<Reply> {
+  const request = requestOf(event);
+  const reply = confirmDraftSent(request.form, await runPage(spec, event));
+
+  const isSignedInRoute = spec.for !== "everyone" && spec.for !== "link";
+  return isSignedInRoute ? trackOwnAct(event, keepFilterOnRedirect(request, reply)) : reply;
+}
+
+/** Calls the page's own function, with the request that its kind of audience gets. */
+function runPage<Name extends string>(spec: PageSpec<Name>, event: RouteEvent): Promise<Reply> {
+  const parsed = withRouteParams<Name>(requestOf(event));
+  const request = { ...parsed, form: withoutDraftId(parsed.form) };
+  const secret = spec.for === "link" ? linkTokenOf(requestOf(event)) : sessionCookieOf(request);
+  const pageContext = buildPageContext(request, secret, event);
+
+  if (spec.for === "everyone") return spec.run({ ...request, pageContext });
+  if (spec.for === "link") return spec.run({ ...request, pageContext, token: secret });
+
+  const { viewer } = event;
+  if (!viewer) throw new Error(`${spec.name} ran without the requireSignIn middleware`);
+  if (spec.for === "anyone-signed-in") return spec.run({ ...request, pageContext, viewer });
+  return spec.run({ ...request, pageContext, viewer, seat: admitViewer(spec.for, viewer) });
+}
 
 function keepFilterOnRedirect(request: Pick<ParsedRequest, "method" | "path">, reply: Reply): Reply {
   const location = reply.headers?.["location"];
   if (request.method !== "POST" || location === undefined) return reply;
   return { ...reply, headers: { ...reply.headers, location: keepListFilter(location, request) } };
-}
-
-function middlewaresFor<Name extends string>(spec: PageSpec<Name>): RouteMiddleware[] {
-  if (spec.for === "everyone") return [parseRequest({ files: spec.files }), rejectCrossSitePost(), loadSession()];
-  if (spec.for === "link") {
-    return [
-      parseRequest({ files: spec.files }),
-      rejectCrossSitePost(),
-      requireLinkToken(),
-      parseUpload(),
-      verifyCsrfToken(linkTokenOf),
-    ];
-  }
-  return [
-    parseRequest({ files: spec.files }),
-    rejectCrossSitePost(),
-    loadSession(),
-    requireSignIn(),
-    ...(spec.for === "anyone-signed-in" ? [] : [requireAudience(spec.for)]),
-    parseUpload(),
-    verifyCsrfToken(sessionCookieOf),
-  ];
-}
-
-function runPage<Name extends string>(spec: PageSpec<Name>, event: RouteEvent): Promise<Reply> {
-  const parsed = withRouteParams<Name>(requestOf(event));
-  const request = { ...parsed, form: withoutDraftId(parsed.form) };
-  const { viewer } = event;
-  const secret = spec.for === "link" ? linkTokenOf(requestOf(event)) : sessionCookieOf(request);
-  const pageContext = buildPageContext(request, secret, event);
-  if (spec.for === "everyone") return spec.run({ ...request, pageContext });
-  if (spec.for === "link") return spec.run({ ...request, pageContext, token: secret });
-  if (!viewer) throw new Error(`${spec.name} ran without the requireSignIn middleware`);
-  if (spec.for === "anyone-signed-in") return spec.run({ ...request, pageContext, viewer });
-  return spec.run({ ...request, pageContext, viewer, seat: admitViewer(spec.for, viewer) });
 }

@@ -12,9 +12,12 @@ export function createCalendarRefresher({ clock, daysOff }: Pick<Deps, "clock" |
   let loadedAtMs: number | undefined;
   return async () => {
     const nowMs = Date.parse(clock.now());
-    if (loadedAtMs !== undefined && Math.abs(nowMs - loadedAtMs) < maxAgeMs) return;
+    const isFresh = loadedAtMs !== undefined && Math.abs(nowMs - loadedAtMs) < maxAgeMs;
+    if (isFresh) return;
+
     try {
-      setEnteredDaysOff((await daysOff.load()).days.map(({ date }) => date));
+      const { days } = await daysOff.load();
+      setEnteredDaysOff(days.map(({ date }) => date));
       loadedAtMs = nowMs;
     } catch (error) {
       if (loadedAtMs === undefined) throw error;

@@ -49,15 +49,19 @@ export async function serveForm<F extends Fields>(
 ): Promise<Reply> {
   const show = (state: FormState<F>, status = 200) =>
     "show" in view ? view.show(state, status) : htmlReply(request.pageContext, view.render, state, status);
+
   if (request.method === "GET") {
     const input = toFormInput({ ...stored, ...defaults });
-    return show({ ...(stored ? form.edit(stored) : form.blank()), input });
+    const initial = stored ? form.edit(stored) : form.blank();
+    return show({ ...initial, input });
   }
+
   const posted = form.parse(request.form, stored);
   if (isGoingBack) return show({ ...posted, errors: [] });
   if (!posted.values) return show(posted, posted.status);
+
   const result = await save(posted.values, posted);
   if (typeof result === "string") return seeOther(result);
-  if (!("errors" in result)) return result;
-  return show(withErrors(posted, result.errors), result.status ?? 422);
+  if ("errors" in result) return show(withErrors(posted, result.errors), result.status ?? 422);
+  return result;
 }

@@ -20,29 +20,31 @@ type StepSpec<In extends z.ZodType, Out extends z.ZodType> = {
  */
 export function step<In extends z.ZodType, Out extends z.ZodType>(spec: StepSpec<In, Out>) {
   const chain = middy<unknown, z.output<Out>>(
-    async (event: unknown) => {
-      const parsed = spec.input.safeParse(event);
-      if (!parsed.success) throw new InvalidInput(`${spec.name}: ${z.prettifyError(parsed.error)}`);
-      await refreshCalendar();
-      return spec.output.parseAsync(await withRequestCache(() => spec.run(parsed.data)));
-    },
+    (event: unknown) => runStep(spec, event),
     // The state machines retry Lambda's timeout error but not middy's, which would come first and fail the whole
     // execution over one slow call.
     { timeoutEarlyInMillis: 0 },
   ).use(logInvocation());
 
-  return (event: unknown, context: Context): Promise<z.output<Out>> =>
-    withLogContext(
-      {
-        handler: spec.name,
-        requestId: context.awsRequestId,
-        recordId: recordIdIn(event),
-      },
-      async () => chain(event, context),
-    );
+  return (event: unknown, context: Context): Promise<z.output<Out>> => {
+    const logContext = { handler: spec.name, requestId: context.awsRequestId, recordId: recordIdIn(event) };
+    return withLogContext(logContext, async () => chain(event, context));
+  };
 }
 
-/** Not `toMailId`: it ends in the recipient's id, which in an imported registry may be a name. */
+async function runStep<In extends z.ZodType, Out extends z.ZodType>(
+  spec: StepSpec<In, Out>,
+  event: unknown,
+): Promise<z.output<Out>> {
+  const parsed = spec.input.safeParse(event);
+  if (!parsed.success) throw new InvalidInput(`${spec.name}: ${z.prettifyError(parsed.error)}`);
+
+  await refreshCalendar();
+  const output = await withRequestCache(() => spec.run(parsed.data));
+  return spec.output.parseAsync(output);
+}
+
+/** The ids that may be logged. `toMailId` is left out: it ends in the recipient's id, which may be a name. */
 const recordIdFields = ["nominationId", "decisionId", "sessionId"];
 
 function recordIdIn(event: unknown): string | undefined {

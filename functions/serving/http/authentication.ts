@@ -3,44 +3,57 @@ import * as providers from "#functions/adapters/providers.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 
+/** A session cookie is a random token, a dot and the person's id. */
+const personIdInCookie = /^[\w-]{43}\.([\da-z-]{1,80})$/;
+
+const saltBytes = 9;
+/** The length of the salt in base64url, with which a CSRF token starts. */
+const saltLength = 12;
+const proofLength = 22;
+
 /**
  * Loads the signed-in person and their current seats from the session cookie. Runs on every request, so a seat that was
  * handed over stops granting access at once.
  */
 export async function loadViewer(cookie: string | undefined): Promise<Viewer | undefined> {
   if (cookie === undefined) return undefined;
+
   const sessionLookup = providers.webSessions.get().find(cookie);
   // Older cookies do not contain the person id, so the session has to be read first.
-  const personId = /^[\w-]{43}\.([\da-z-]{1,80})$/.exec(cookie)?.[1] ?? (await sessionLookup)?.personId;
+  const personId = personIdInCookie.exec(cookie)?.[1] ?? (await sessionLookup)?.personId;
   if (personId === undefined) return undefined;
+
   const [session, person, seats] = await Promise.all([
     sessionLookup,
     providers.registry.get().findPerson(personId),
     providers.registry.get().listSeatsByPerson(personId, toLocalDate(providers.clock.get().now())),
   ]);
-  if (!session || person?.id !== session.personId || person.email !== session.email) {
-    return undefined;
-  }
-  return { person, seats };
+  if (!session || person?.id !== session.personId) return undefined;
+
+  const hasChangedAddress = person.email !== session.email;
+  return hasChangedAddress ? undefined : { person, seats };
 }
 
 /**
  * Makes a CSRF token from a secret that only the caller has: the session cookie or the link token. Nothing is stored.
  * Each token is salted, so a compressed page's size does not leak it (BREACH).
  */
-export const createCsrfToken = (secret: string): string => deriveToken(randomBytes(9), secret);
+export const createCsrfToken = (secret: string): string => deriveToken(randomBytes(saltBytes), secret);
 
 /** Whether a CSRF token was derived from this secret. */
-export const isValidCsrfToken = (secret: string, token: string | null): boolean =>
-  token !== null &&
-  (token === deriveToken(Buffer.from(token.slice(0, 12), "base64url"), secret) || token === unsaltedToken(secret));
+export function isValidCsrfToken(secret: string, token: string | null): boolean {
+  if (token === null) return false;
+
+  const salt = Buffer.from(token.slice(0, saltLength), "base64url");
+  return token === deriveToken(salt, secret) || token === unsaltedToken(secret);
+}
 
 /** The CSRF token of the first release, sent by a form that was opened before the upgrade. */
 const unsaltedToken = (secret: string): string =>
-  createHash("sha256").update(`form ${secret}`).digest("base64url").slice(0, 22);
+  createHash("sha256").update(`form ${secret}`).digest("base64url").slice(0, proofLength);
 
 function deriveToken(salt: Uint8Array, secret: string): string {
   const encodedSalt = Buffer.from(salt).toString("base64url");
   const proof = createHash("sha256").update(`form ${encodedSalt} ${secret}`).digest("base64url");
-  return encodedSalt + proof.slice(0, 22);
+  return encodedSalt + proof.slice(0, proofLength);
 }

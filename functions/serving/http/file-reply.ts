@@ -6,9 +6,13 @@ import type { Deps } from "#functions/ports/deps.ts";
 import type { AcceptedFile } from "#schemas/files/dossier.ts";
 import { isFramedRequest } from "./framing.ts";
 
-/** Opens a stored file at its signed URL. A turned photo gets a page, because its bytes never change. */
-export const fileReply = async (file: Pick<AcceptedFile, "name" | "turned">, url: string): Promise<Reply> =>
-  file.turned === undefined ? seeOther(url) : await htmlReply(minimalPageContext("vi"), TurnedPhotoPage, { file, url });
+/** Opens a stored file at its signed URL. A stored photo is never rewritten, so a page shows it turned. */
+export async function fileReply(file: Pick<AcceptedFile, "name" | "turned">, url: string): Promise<Reply> {
+  if (file.turned === undefined) return seeOther(url);
+  return await htmlReply(minimalPageContext("vi"), TurnedPhotoPage, { file, url });
+}
+
+type FileDeps = Pick<Deps, "files" | "readWordText">;
 
 type StoredFile = Parameters<Deps["files"]["createViewUrl"]>[0] & Pick<AcceptedFile, "turned">;
 
@@ -18,16 +22,28 @@ export type FileOpener = (file: StoredFile, url: string) => Promise<Reply>;
 type FileRequest = { readonly query: URLSearchParams; readonly pageContext: PageContext };
 
 /** Chooses how a request opens a file. In a frame, no file is downloaded: Word is shown as text. */
-export const fileOpenerFor = (deps: Pick<Deps, "files" | "readWordText">, request: FileRequest): FileOpener =>
-  isFramedRequest(request) ? framedFileReply(deps, request.pageContext) : fileReply;
+export function fileOpenerFor(deps: FileDeps, request: FileRequest): FileOpener {
+  if (!isFramedRequest(request)) return fileReply;
+  return (file, url) => framedFileReply(deps, request.pageContext, file, url);
+}
 
-const framedFileReply =
-  (deps: Pick<Deps, "files" | "readWordText">, pageContext: PageContext): FileOpener =>
-  async (file, url) => {
-    if (file.type === "pdf") return seeOther(url);
-    if (file.type !== "docx" && file.type !== "heic") return htmlReply(pageContext, TurnedPhotoPage, { file, url });
-    // Signing the URL has verified the hash of this version.
-    const stored = file.type === "docx" ? await deps.files.download(file.key, file.versionId) : undefined;
-    const text = typeof stored === "object" ? deps.readWordText(stored.bytes) : undefined;
-    return htmlReply(pageContext, WordTextPage, { name: file.name, text });
-  };
+async function framedFileReply(
+  deps: FileDeps,
+  pageContext: PageContext,
+  file: StoredFile,
+  url: string,
+): Promise<Reply> {
+  if (file.type === "pdf") return seeOther(url);
+
+  const isViewableImage = file.type !== "docx" && file.type !== "heic";
+  if (isViewableImage) return htmlReply(pageContext, TurnedPhotoPage, { file, url });
+
+  const text = file.type === "docx" ? await loadWordText(deps, file) : undefined;
+  return htmlReply(pageContext, WordTextPage, { name: file.name, text });
+}
+
+/** It checks no hash, because signing the file's URL has just verified this version. */
+async function loadWordText(deps: FileDeps, { key, versionId }: StoredFile) {
+  const stored = await deps.files.download(key, versionId);
+  return typeof stored === "object" ? deps.readWordText(stored.bytes) : undefined;
+}

@@ -9,9 +9,11 @@ export const htmlReplyWithFrames: typeof htmlReply = async (...page) =>
 export const isFramedRequest = ({ query }: { readonly query: URLSearchParams }): boolean => query.has("framed");
 
 /** Wraps a read-only route, so that its replies to `?framed` may be shown in this site's frames. */
-export const frameable =
-  <Request extends { readonly query: URLSearchParams }>(run: (request: Request) => Promise<Reply>) =>
-  async (request: Request): Promise<Reply> => {
+export function frameable<Request extends { readonly query: URLSearchParams }>(
+  run: (request: Request) => Promise<Reply>,
+) {
+  return async (request: Request): Promise<Reply> => {
     const reply = await run(request);
     return isFramedRequest(request) ? allowFraming(reply, { hasFrames: true, isFramed: true }) : reply;
   };
+}

@@ -66,16 +66,15 @@ export function httpHandler(route: Route): HttpHandler {
       return toHttpResponse(wantsJson ? toApiReply(reply) : reply, event);
     });
 
-  return (event, context) =>
-    withLogContext(
-      {
-        handler: name,
-        requestId: context.awsRequestId,
-        apiRequestId: event.requestContext.requestId,
-        recordId: recordIdIn(event),
-      },
-      async () => outer(event, context),
-    );
+  return (event, context) => {
+    const logContext = {
+      handler: name,
+      requestId: context.awsRequestId,
+      apiRequestId: event.requestContext.requestId,
+      recordId: recordIdIn(event),
+    };
+    return withLogContext(logContext, async () => outer(event, context));
+  };
 }
 
 /** The first path parameter that is a generated id. Others may be tokens or text a caller chose. */

@@ -17,14 +17,15 @@ export function toHttpResponse(reply: Reply, { headers }: Pick<APIGatewayProxyEv
   const prefix = cookiePrefix();
   const isText = typeof reply.body === "string";
   const acceptsGzip = (headers["accept-encoding"] ?? "").includes("gzip");
-  const compress = isText && acceptsGzip && reply.body.length > maxUncompressedLength;
-  const body = compress ? gzipSync(reply.body) : reply.body;
+  const shouldCompress = isText && acceptsGzip && reply.body.length > maxUncompressedLength;
+  const body = shouldCompress ? gzipSync(reply.body) : reply.body;
+
   return {
     statusCode: reply.status,
     headers: {
       "cache-control": "no-store",
       ...(isText && { vary: "accept-encoding" }),
-      ...(compress && { "content-encoding": "gzip" }),
+      ...(shouldCompress && { "content-encoding": "gzip" }),
       ...reply.headers,
     },
     cookies: (reply.cookies ?? []).map((cookie) => serialiseCookie(cookie, prefix)),

@@ -29,6 +29,7 @@ export const problemDetails = (
 export function toApiReply(reply: Reply): Reply {
   const isPage = reply.headers?.["content-type"]?.startsWith("text/html") === true;
   if (reply.status < 400 || !isPage) return reply;
+
   const { cookies } = reply;
   const details = problemDetails(reply.status, problemCodeByStatus[reply.status] ?? "unexpected");
   return cookies ? { ...details, cookies } : details;

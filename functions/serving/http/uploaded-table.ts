@@ -26,19 +26,23 @@ export async function openUploadedTable(
 ) {
   const upload = (await readUpload?.()) ?? { outcome: "none" as const };
   if (upload.outcome !== "read") return { outcome: upload.outcome };
-  const fit = (table: Table, spec: TableSpec<string>): number => {
-    const header = findHeader(table, spec);
-    return header ? 1 - countLacking(header) / spec.needed.length : 0;
-  };
+
   return readTable(upload.bytes, {
-    score: (table) => Math.max(...specs.map((spec) => fit(table, spec))),
+    score: (table) => Math.max(...specs.map((spec) => scoreFit(table, spec))),
     helpSheets: specs.flatMap(({ helpSheets }) => helpSheets),
     maxRows: Math.max(...specs.map(({ maxRows }) => maxRows)) + maxOtherRows,
   });
 }
 
+/** The share of the required columns that the table's header has, from 0 to 1. */
+function scoreFit(table: Table, spec: TableSpec<string>): number {
+  const header = findHeader(table, spec);
+  return header ? 1 - countLacking(header) / spec.needed.length : 0;
+}
+
 export function readRecords<Column extends string>(table: OpenedTable, spec: TableSpec<Column>): TableReading<Column> {
   if (table.outcome !== "read") return { ...table, notes: [] };
+
   const reading = readRowsByHeader(table, spec);
   const describeSheet = (text: string) => ({ at: "", text });
   const notes = [

@@ -30,26 +30,35 @@ export async function withWrittenCookie(
 ): Promise<Reply> {
   const { http, timeEpoch } = event.requestContext;
   const now = Math.floor(timeEpoch / 1000);
+  const isPost = http.method === "POST";
+
   const earlier = decode(parseCookies(event)["written"]).filter(([at]) => Math.abs(now - at) <= lifetimeSeconds);
   noteOwnWrites(earlier.map(([, PK, SK]) => ({ PK, SK })));
-  if (http.method !== "POST") markViewOnly();
+  if (!isPost) markViewOnly();
 
   const reply = await respond();
-  const { record = [], detail = [] } = Object.groupBy(
-    // A form that writes many rows ends with the one that its page is about.
-    listOwnWrites().toReversed(),
-    ({ shownAs = "hidden" }) => shownAs,
-  );
-  const written = [...record, ...detail];
-  // A progress page continues the work of its form, such as writing the rows of a sheet.
-  const isChange = (http.method === "POST" ? written : record).length > 0;
-  if (!maySetCookie || !isChange) return reply;
-  const entries: Entries = [
-    ...written.map(({ PK, SK }): Entries[number] => [now, PK, SK]),
-    ...earlier.filter(([, PK, SK]) => !written.some((row) => row.PK === PK && row.SK === SK)),
-  ];
-  const cookie = { name: "written", value: encode(entries), maxAge: 2 * lifetimeSeconds } as const;
-  return { ...reply, cookies: [...(reply.cookies ?? []), cookie] };
+
+  const written = listRowsToRemember(isPost).map(({ PK, SK }): Entries[number] => [now, PK, SK]);
+  if (!maySetCookie || written.length === 0) return reply;
+
+  const value = encode(mergeEntries(written, earlier));
+  return { ...reply, cookies: [...(reply.cookies ?? []), { name: "written", value, maxAge: 2 * lifetimeSeconds }] };
+}
+
+/** Lists this request's writes that a page shows, with the most important first, as the cookie may not hold all. */
+function listRowsToRemember(isPost: boolean) {
+  // A form that writes many rows ends with the one that its page is about.
+  const newestFirst = listOwnWrites().toReversed();
+  const { record = [], detail = [] } = Object.groupBy(newestFirst, ({ shownAs = "hidden" }) => shownAs);
+
+  // A GET counts only if it wrote a record, as a progress page does when it continues the import of a sheet.
+  return isPost || record.length > 0 ? [...record, ...detail] : [];
+}
+
+function mergeEntries(written: Entries, earlier: Entries): Entries {
+  const isWrittenAgain = ([, PK, SK]: Entries[number]) =>
+    written.some(([, writtenPK, writtenSK]) => writtenPK === PK && writtenSK === SK);
+  return [...written, ...earlier.filter((entry) => !isWrittenAgain(entry))];
 }
 
 /** Encodes as many of the first entries as fit. */

@@ -9,33 +9,41 @@ import { ResendPage } from "./resend.page.tsx";
 import { requestOf, type RouteMiddleware } from "./route-event.ts";
 
 /** Rejects a POST that the browser marks as coming from another site. */
-export const rejectCrossSitePost = (): RouteMiddleware => ({
-  before: ({ event }) => {
-    const request = requestOf(event);
-    if (request.method === "POST" && isCrossSite(request)) {
-      throw new Forbidden("The form was posted from another site");
-    }
-  },
-});
+export function rejectCrossSitePost(): RouteMiddleware {
+  return {
+    before: ({ event }) => {
+      const request = requestOf(event);
+      if (request.method === "POST" && isCrossSite(request)) {
+        throw new Forbidden("The form was posted from another site");
+      }
+    },
+  };
+}
 
 /**
  * Rejects a POST whose `nonce` field is not a CSRF token derived from the caller's secret. A form from an earlier
  * session is offered for sending again.
  */
-export const verifyCsrfToken = (getSecret: (request: ParsedRequest) => string): RouteMiddleware => ({
-  before: async ({ event }) => {
-    const request = requestOf(event);
-    const [secret, token] = [getSecret(request), request.form.get("nonce")];
-    if (request.method !== "POST" || isValidCsrfToken(secret, token)) return undefined;
-    const kept = event.viewer && token !== null ? await keepInput(request) : undefined;
-    if (!kept) throw new Forbidden("The CSRF token is missing or invalid");
-    const pageContext = buildPageContext(request, secret, event);
-    return htmlReply(pageContext, ResendPage, { kept }, 403);
-  },
-});
+export function verifyCsrfToken(getSecret: (request: ParsedRequest) => string): RouteMiddleware {
+  return {
+    before: async ({ event }) => {
+      const request = requestOf(event);
+      const secret = getSecret(request);
+      const token = request.form.get("nonce");
+      if (request.method !== "POST" || isValidCsrfToken(secret, token)) return undefined;
+
+      const mayBeFromEarlierSession = event.viewer !== undefined && token !== null;
+      const kept = mayBeFromEarlierSession ? await keepInput(request) : undefined;
+      if (!kept) throw new Forbidden("The CSRF token is missing or invalid");
+
+      return htmlReply(buildPageContext(request, secret, event), ResendPage, { kept }, 403);
+    },
+  };
+}
 
 function isCrossSite({ headers }: ParsedRequest): boolean {
   if (headers["sec-fetch-site"] === "cross-site") return true;
+
   const origin = headers["origin"];
   // Our referrer policy makes browsers send `Origin: null` for our own forms.
   if (origin === undefined || origin === "null") return false;

@@ -14,14 +14,16 @@ export function logInvocation<Result>(
   const logOutcome: middy.MiddlewareFn<unknown, Result, Error, Context, Timing> = (request) => {
     const { response, error, internal } = request;
     const status = response ? statusOf?.(response) : undefined;
-    const failed = status === undefined ? error !== undefined : status >= 500;
+    const hasFailed = status === undefined ? error !== undefined : status >= 500;
     const fields = {
       status,
       durationMs: Math.round(performance.now() - (internal.startedAt ?? 0)),
     };
-    if (failed) log("error", "Invocation failed", fields, error);
+
+    if (hasFailed) log("error", "Invocation failed", fields, error);
     else log("info", "Invocation finished", { ...fields, rejectedAs: error?.name });
   };
+
   return {
     before: ({ internal }) => {
       internal.startedAt = performance.now();

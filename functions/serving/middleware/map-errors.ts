@@ -39,38 +39,53 @@ const mappingByErrorName: Readonly<Record<string, Mapping>> = {
 const unexpected: Mapping = { status: 500, problem: "unexpected" };
 
 /** Turns anything thrown into a response. The error's name decides the status. */
-export const mapErrors = (format: ErrorFormat): middy.MiddlewareObj<APIGatewayProxyEventV2, HttpResponse, unknown> => ({
-  onError: async (request) => {
-    const { event, error } = request;
-    const mapping = (error instanceof Error ? mappingByErrorName[error.name] : null) ?? unexpected;
-    const reply =
-      format === "json" || prefersJson(event.headers["accept"])
-        ? problemDetails(mapping.status, mapping.problem)
-        : await errorPage(event, mapping);
-    const retryAfter = mapping.status === 503 && { "retry-after": String(retryAfterSeconds) };
-    request.response = toHttpResponse({ ...reply, headers: { ...reply.headers, ...retryAfter } }, event);
-  },
-});
+export function mapErrors(format: ErrorFormat): middy.MiddlewareObj<APIGatewayProxyEventV2, HttpResponse, unknown> {
+  return {
+    onError: async (request) => {
+      const { event, error } = request;
+      const mapping = findMapping(error);
+
+      const wantsJson = format === "json" || prefersJson(event.headers["accept"]);
+      const reply = wantsJson ? problemDetails(mapping.status, mapping.problem) : await errorPage(event, mapping);
+
+      const retryAfter = mapping.status === 503 && { "retry-after": String(retryAfterSeconds) };
+      request.response = toHttpResponse({ ...reply, headers: { ...reply.headers, ...retryAfter } }, event);
+    },
+  };
+}
+
+function findMapping(error: unknown): Mapping {
+  if (!(error instanceof Error)) return unexpected;
+  return mappingByErrorName[error.name] ?? unexpected;
+}
 
 /** Reads the raw event, because parsing the request may be what failed. */
 async function errorPage(event: APIGatewayProxyEventV2, { status, problem }: Mapping): Promise<Reply> {
   const { cookies = [] } = event;
   const language = cookies.some((cookie) => cookie.endsWith("language=en")) ? "en" : "vi";
   const input = await readPostedForm(event);
+  const anonymousContext = minimalPageContext(language, siteContactOf(event));
+
   const isRefused = status === 403 || status === 404;
-  const pageContext = {
-    ...minimalPageContext(language, siteContactOf(event)),
-    ...(isRefused && describeSession(event)),
-  };
-  if (isRefused && followsOwnAct(event)) return htmlReply(pageContext, ActDonePage, {});
-  // Our own page offered the form, so its address is right.
-  return htmlReply(pageContext, ProblemPage, { problem: isRefused && input ? "role-changed" : problem, input }, status);
+  if (!isRefused) return htmlReply(anonymousContext, ProblemPage, { problem, input }, status);
+
+  const pageContext = { ...anonymousContext, ...describeSession(event) };
+  if (followsOwnAct(event)) return htmlReply(pageContext, ActDonePage, {});
+
+  // A posted form came from our own page, so its address is right, and the sender's access must have changed since.
+  return htmlReply(pageContext, ProblemPage, { problem: input ? "role-changed" : problem, input }, status);
 }
 
-/** A refusal often means the wrong account. The path stays out, so that the page is the same for every record. */
+/**
+ * A refusal often means that the wrong account is signed in, so its page names the viewer. The path is left out, so
+ * that the page is the same for every record.
+ */
 function describeSession(event: APIGatewayProxyEventV2): Partial<PageContext> {
   const viewer = viewerOf(event);
-  return viewer ? { viewer, path: "", csrfToken: createCsrfToken(parseCookies(event)["session"] ?? "") } : {};
+  if (!viewer) return {};
+
+  const sessionCookie = parseCookies(event)["session"] ?? "";
+  return { viewer, path: "", csrfToken: createCsrfToken(sessionCookie) };
 }
 
 async function readPostedForm(event: APIGatewayProxyEventV2): Promise<KeptInput | undefined> {

@@ -37,12 +37,14 @@ export function ProblemPage({ problem, input }: Props) {
   const { language } = usePageContext();
   const messages = problemMessages[language];
   const { title, kept, next } = messages.problems[problem];
+  const isOurFailure = problem === "unavailable" || problem === "unexpected";
+
   return (
     <Layout title={title}>
       <PageHead title={title} lead={kept} />
-      <SignedInAs isLink={!input} />
+      <SignedInAs suggestsOtherAccount={!input} />
       <p>{next}</p>
-      {input && (problem === "unavailable" || problem === "unexpected") && <ResendForm kept={input} />}
+      {input && isOurFailure && <ResendForm kept={input} />}
       <TypedTexts form={input?.fields} />
       <p>
         <Contact national={messages.contact} />
@@ -56,7 +58,7 @@ export function ProblemPage({ problem, input }: Props) {
   );
 }
 
-function SignedInAs({ isLink }: { readonly isLink: boolean }) {
+function SignedInAs({ suggestsOtherAccount }: { readonly suggestsOtherAccount: boolean }) {
   const { language, viewer } = usePageContext();
   if (!viewer) return null;
   const { signedInAs, otherAccount } = problemMessages[language];
@@ -66,7 +68,7 @@ function SignedInAs({ isLink }: { readonly isLink: boolean }) {
       <p>
         {signedInAs} <strong>{viewer.person.name}</strong> ({viewer.person.email}).
       </p>
-      {isLink && <p>{otherAccount}</p>}
+      {suggestsOtherAccount && <p>{otherAccount}</p>}
       <Button kind="secondary">{uiMessages[language].signOut}</Button>
     </form>
   );

@@ -19,6 +19,7 @@ export function showAsset(request: ParsedRequest<{ name: string }>): Reply {
   const content = Object.hasOwn(assetContents, path) ? assetContents[path] : undefined;
   const mediaType = mediaTypes[name.split(".").at(-1) ?? ""];
   if (content === undefined || mediaType === undefined) throw new NotFound("No asset has the requested name");
+
   const bytes = Buffer.from(content, "base64");
   return {
     status: 200,
