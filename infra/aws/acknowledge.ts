@@ -19,9 +19,11 @@ function formatNagResource(value: unknown): string {
   if (typeof value === "string") return value;
   if (Array.isArray(value)) return value.map(formatNagResource).join("");
   if (typeof value !== "object" || value === null) return "";
+
   if ("Ref" in value) return `<${formatNagResource(value.Ref)}>`;
   if ("Fn::GetAtt" in value && Array.isArray(value["Fn::GetAtt"])) {
     return `<${value["Fn::GetAtt"].join(".")}>`;
   }
-  return "Fn::Join" in value && Array.isArray(value["Fn::Join"]) ? formatNagResource(value["Fn::Join"][1]) : "";
+  if ("Fn::Join" in value && Array.isArray(value["Fn::Join"])) return formatNagResource(value["Fn::Join"][1]);
+  return "";
 }

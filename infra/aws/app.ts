@@ -16,17 +16,25 @@ const { context } = z
   .parse(JSON.parse(readFileSync(join(codeRoot, "cdk.json"), "utf8")));
 
 const app = new App({ context });
-const readContext = (name: string): unknown => app.node.tryGetContext(name);
-const stage: unknown = app.node.tryGetContext("stage");
+const stage = readContext("stage");
 if (stage !== undefined && stage !== "trial") throw new Error('stage must be "trial" or absent');
 Validations.of(app).addPlugins(new AwsSolutionsChecks(app));
 
-const bundles = isPackaged ? join(codeRoot, prebuiltLambdasPath) : await prepareLambdaBundles(printLines);
+const bundlesFolder = isPackaged ? join(codeRoot, prebuiltLambdasPath) : await prepareLambdaBundles(printLines);
+
 printLines("Building and checking the templates");
-if (stage === "trial") addTrialStacks(app, bundles, readTrialSettings(readContext, process.env));
-else {
+if (stage === "trial") addTrialStacks(app, bundlesFolder, readTrialSettings(readContext, process.env));
+else addRealStacks();
+
+function addRealStacks(): void {
   const checked = checkSettings({ ...sampleSettings, ...readRawSettings(readContext, process.env) });
   if ("problems" in checked) throw new Error(checked.problems.join("; "));
+
   const upgrade = UpgradeContext.parse(app.node.getAllContext());
-  addStacks(app, checked.settings, bundles, app.node.tryGetContext("first") !== "yes", upgrade);
+  const isProtected = readContext("first") !== "yes";
+  addStacks(app, checked.settings, bundlesFolder, isProtected, upgrade);
+}
+
+function readContext(name: string): unknown {
+  return app.node.tryGetContext(name);
 }

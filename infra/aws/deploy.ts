@@ -19,7 +19,7 @@ import { readDeployedStack, setStackPolicy, type DeployedStack } from "./deploym
 import { exitUnlessVerified } from "./deployment/find-identity.ts";
 import { findStack, outputsOf, productStackName, type StackOutputs } from "./deployment/find-stack.ts";
 import { findPreviousFormat, planUpgrade } from "./deployment/plan-upgrade.ts";
-import { requirePermission, stop, asError, type Deployer } from "./deployment/preflight-issue.ts";
+import { requirePermission, stop, asError, type Deployer, type PreflightIssue } from "./deployment/preflight-issue.ts";
 import { runPreflightChecks } from "./deployment/preflight.ts";
 import { checkRestoredTable, protectRestoredTable } from "./deployment/restored-table.ts";
 import { readSynthesisedResources } from "./deployment/stack-resources.ts";
@@ -31,19 +31,6 @@ import { checkSettings, deployOptionNames, readRawSettings, type Settings, type 
  * a page of each function.
  */
 
-/** Parses the settings passed as `-c name=value`. */
-function parseContext(): ReadonlyMap<string, string> {
-  try {
-    const { values } = parseArgs({
-      args: [...readArguments("deploy")],
-      options: { context: { type: "string", short: "c", multiple: true, default: [] } },
-    });
-    return parseContextPairs(values.context);
-  } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error);
-    return exitWithError(`suy-ton: ${reason}; usage: ${commandLine("deploy")} -c name=value ...`);
-  }
-}
 const context = parseContext();
 
 /** Makes CloudFormation run the first administrator's step again, once per run of this command. */
@@ -51,51 +38,74 @@ const deploymentId = new Date().toISOString();
 
 const assemblyFolder = "cdk.out";
 
-async function runCdk(
-  [command, stack, ...options]: CdkArguments,
-  settings: Settings,
-  extraContext: UpgradeContext & { readonly first?: "yes" } = {},
-): Promise<void> {
-  const cdkContext = {
-    ...settings,
-    ...(settings.adminEmail !== undefined && { deploymentId }),
-    ...extraContext,
+try {
+  await deploy();
+} catch (error) {
+  const { name, message } = asError(error);
+  exitWithError(`Cannot deploy (${name}: ${message}). It is safe to run this again.`);
+}
+
+async function deploy(): Promise<void> {
+  const { settings, deployer, stack } = await checkEverything();
+  const upgrade = stack && (await checkUpgrade(settings, stack));
+
+  // The account changes from here on.
+  const change = async (action: string, run: () => Promise<void>) => {
+    reportIssues(await requirePermission(deployer, action, run));
   };
-  const needsApproval = command === "deploy" && context.get("approve") !== "yes";
-  if (command === "deploy" && !needsApproval) options.push("--require-approval", "never");
-  if (await tryCdk([command, stack, ...options], cdkContext)) return;
-  if (needsApproval && !process.stdout.isTTY)
-    printLines(
-      "Without a terminal, changes to permissions need your approval:",
-      `  ${repeatCommandWith("deploy", "approve=yes")}`,
-    );
-  exitWithError(
-    `Cannot deploy: ${command === "synth" ? "synthesising" : "deploying"} ${stack} failed; see above, then run this again.`,
-  );
+  if (stack) await change("cloudformation:SetStackPolicy", setStackPolicy);
+  const { restoredTable } = settings;
+  if (restoredTable) await change("dynamodb:UpdateTable", () => protectRestoredTable(restoredTable));
+
+  await runCdk(["deploy", "suy-ton-mail"], settings);
+  await exitUnlessVerified(settings.domain);
+
+  if (upgrade) {
+    await upgradeProductStack(settings, upgrade);
+  } else {
+    await createProductStack(settings);
+    await change("cloudformation:SetStackPolicy", setStackPolicy);
+  }
+
+  await reportOnSite();
+}
+
+/** The first deployment is unprotected, so that a failed attempt can be deleted. The second turns protection on. */
+async function createProductStack(settings: Settings): Promise<void> {
+  await runCdk(["deploy", productStackName], settings, { first: "yes" });
+  await runCdk(["deploy", productStackName], settings);
+}
+
+async function upgradeProductStack(settings: Settings, { preparation, previousFormat }: UpgradeContext): Promise<void> {
+  if (preparation) await runCdk(["deploy", productStackName], settings, { preparation, previousFormat });
+  await runCdk(["deploy", productStackName], settings, { previousFormat });
 }
 
 /** Checks the settings and the account, and exits unless both are ready. Changes nothing. */
 async function checkEverything() {
   const rawSettings = readRawSettings((name) => context.get(name), process.env);
   const checked = checkSettings(rawSettings);
+  const settings = "settings" in checked ? checked.settings : undefined;
+  const problems = "problems" in checked ? checked.problems : [];
+
   const { domain } = rawSettings;
   const account = await runPreflightChecks(typeof domain === "string" ? domain : undefined);
   const { deployer, outputs } = account;
-  const settings = "settings" in checked ? checked.settings : undefined;
-  const found = settings && deployer && (await checkAgainstAccount(settings, deployer, outputs));
-  const unknown = [...context.keys()].filter((name) => !deployOptionNames.includes(name));
-  const issues = [
-    ...unknown.flatMap((name) => stop(`There is no setting ${name}.`, `Choose from: ${deployOptionNames.join(", ")}`)),
-    ...("problems" in checked ? checked.problems : []).map((problem) => ({
-      description: `${problem}: give it as -c name=value after "${commandLine("deploy")}".`,
-      isBlocking: true,
-    })),
-    ...account.issues,
-    ...(found?.issues ?? []),
-  ];
-  reportIssues(issues);
+  const fit = settings && deployer && (await checkAgainstAccount(settings, deployer, outputs));
+
+  reportIssues([...checkOptionNames(), ...problems.map(toSettingIssue), ...account.issues, ...(fit?.issues ?? [])]);
   if (!settings || !deployer) throw new Error("A failed check reported no issue");
-  return { settings, deployer, stack: found?.stack };
+  return { settings, deployer, stack: fit?.stack };
+}
+
+function checkOptionNames(): PreflightIssue[] {
+  return [...context.keys()]
+    .filter((name) => !deployOptionNames.includes(name))
+    .flatMap((name) => stop(`There is no setting ${name}.`, `Choose from: ${deployOptionNames.join(", ")}`));
+}
+
+function toSettingIssue(problem: string): PreflightIssue {
+  return { description: `${problem}: give it as -c name=value after "${commandLine("deploy")}".`, isBlocking: true };
 }
 
 async function checkAgainstAccount(settings: Settings, deployer: Deployer, outputs: StackOutputs | undefined) {
@@ -105,6 +115,7 @@ async function checkAgainstAccount(settings: Settings, deployer: Deployer, outpu
     const attached = outputs?.["RestoredTable"];
     return checkRestoredTable({ wanted: settings.restoredTable, attached, stack });
   });
+
   const issues = [
     ...checkHostName(outputs, settings, context.get("changeHostName") === "yes"),
     ...(await checkCertificate(deployer, settings)),
@@ -117,8 +128,10 @@ async function checkAgainstAccount(settings: Settings, deployer: Deployer, outpu
 async function checkUpgrade(settings: Settings, { resources }: DeployedStack): Promise<UpgradeContext> {
   await runCdk(["synth", productStackName, "--quiet", "--asset-metadata", "--output", assemblyFolder], settings);
   const next = await readSynthesisedResources(productStackName, (name) => readFile(join(assemblyFolder, name), "utf8"));
+
   const { obstacles, twoSteps } = planUpgrade(resources, next);
   reportIssues(obstacles.map((description) => ({ description, isBlocking: true })));
+
   if (!twoSteps || context.get("twoSteps") === "yes") {
     return { preparation: twoSteps?.preparation, previousFormat: findPreviousFormat(resources) };
   }
@@ -136,6 +149,7 @@ async function checkUpgrade(settings: Settings, { resources }: DeployedStack): P
 async function reportOnSite(): Promise<void> {
   const { ApiEndpoint, DnsRecord, PublicUrl } = outputsOf(await findStack(productStackName));
   if (DnsRecord !== undefined) printLines("The site's host name needs this DNS record:", DnsRecord);
+
   // The API's own endpoint answers before DNS or a proxy is set up.
   const failures = ApiEndpoint ? await checkSite(ApiEndpoint) : ["The stack has no output ApiEndpoint."];
   if (failures.length > 0) {
@@ -144,35 +158,48 @@ async function reportOnSite(): Promise<void> {
       ...failures.map((failure) => `- ${failure}`),
     );
   }
+
   printLines(`Deployed ${PublicUrl}. All ${listProbes().length} test requests were answered without a server error.`);
 }
 
-async function deploy(): Promise<void> {
-  const { settings, deployer, stack } = await checkEverything();
-  const { preparation, previousFormat } = stack ? await checkUpgrade(settings, stack) : {};
-
-  // The account changes from here on.
-  const change = async (action: string, run: () => Promise<void>) => {
-    reportIssues(await requirePermission(deployer, action, run));
+/** Exits if the CDK fails. */
+async function runCdk(
+  [command, stack, ...options]: CdkArguments,
+  settings: Settings,
+  extraContext: UpgradeContext & { readonly first?: "yes" } = {},
+): Promise<void> {
+  const cdkContext = {
+    ...settings,
+    ...(settings.adminEmail !== undefined && { deploymentId }),
+    ...extraContext,
   };
-  if (stack) await change("cloudformation:SetStackPolicy", setStackPolicy);
-  const { restoredTable } = settings;
-  if (restoredTable) await change("dynamodb:UpdateTable", () => protectRestoredTable(restoredTable));
+  const isDeploying = command === "deploy";
+  const isApproved = context.get("approve") === "yes";
+  const approvalOptions = isDeploying && isApproved ? ["--require-approval", "never"] : [];
 
-  await runCdk(["deploy", "suy-ton-mail"], settings);
-  await exitUnlessVerified(settings.domain);
-  const product = ["deploy", productStackName] as const;
-  // The first deployment is unprotected, so that a failed attempt can be rolled back and deleted.
-  if (!stack) await runCdk(product, settings, { first: "yes" });
-  if (preparation) await runCdk(product, settings, { preparation, previousFormat });
-  await runCdk(product, settings, { previousFormat });
-  if (!stack) await change("cloudformation:SetStackPolicy", setStackPolicy);
-  await reportOnSite();
+  const hasSucceeded = await tryCdk([command, stack, ...options, ...approvalOptions], cdkContext);
+  if (hasSucceeded) return;
+
+  if (isDeploying && !isApproved && !process.stdout.isTTY) {
+    printLines(
+      "Without a terminal, changes to permissions need your approval:",
+      `  ${repeatCommandWith("deploy", "approve=yes")}`,
+    );
+  }
+  const activity = isDeploying ? "deploying" : "synthesising";
+  exitWithError(`Cannot deploy: ${activity} ${stack} failed; see above, then run this again.`);
 }
 
-try {
-  await deploy();
-} catch (error) {
-  const { name, message } = asError(error);
-  exitWithError(`Cannot deploy (${name}: ${message}). It is safe to run this again.`);
+/** Parses the settings passed as `-c name=value`. */
+function parseContext(): ReadonlyMap<string, string> {
+  try {
+    const { values } = parseArgs({
+      args: [...readArguments("deploy")],
+      options: { context: { type: "string", short: "c", multiple: true, default: [] } },
+    });
+    return parseContextPairs(values.context);
+  } catch (error) {
+    const reason = error instanceof Error ? error.message : String(error);
+    return exitWithError(`suy-ton: ${reason}; usage: ${commandLine("deploy")} -c name=value ...`);
+  }
 }

@@ -6,14 +6,17 @@ import type { ResourceArns } from "./resource-arns.ts";
 import { writeOncePrefixes } from "./write-once-prefixes.ts";
 
 /** Converts a function's manifest grants, except key grants, to least-privilege IAM statements. */
-export const statementsFor = (grants: Grants, arns: ResourceArns): PolicyStatement[] => [
-  ...tableStatements(grants.table, arns.tables.work, workTable.indexes),
-  ...tableStatements(grants.ballots, arns.tables.ballots, []),
-  ...fileStatements(grants.files, arns),
-  ...(grants.machines ?? []).flatMap((grant) => machineStatements(grant, arns)),
-  ...(grants.mail ? mailStatements(arns) : []),
-  ...((grants.table ?? grants.ballots ?? grants.files) ? [encryptionAtRestStatement(arns)] : []),
-];
+export function statementsFor(grants: Grants, arns: ResourceArns): PolicyStatement[] {
+  const usesStoredData = (grants.table ?? grants.ballots ?? grants.files) !== undefined;
+  return [
+    ...tableStatements(grants.table, arns.tables.work, workTable.indexes),
+    ...tableStatements(grants.ballots, arns.tables.ballots, []),
+    ...fileStatements(grants.files, arns),
+    ...(grants.machines ?? []).flatMap((grant) => machineStatements(grant, arns)),
+    ...(grants.mail ? mailStatements(arns) : []),
+    ...(usesStoredData ? [encryptionAtRestStatement(arns)] : []),
+  ];
+}
 
 /**
  * Converts a function's key grants to IAM statements. They are separate because key policies refer back to the roles.
@@ -27,21 +30,26 @@ function tableStatements(
   indexes: readonly { readonly name: string }[],
 ): PolicyStatement[] {
   if (actions.length === 0) return [];
-  const all = actions.map((action) => `dynamodb:${action}`);
+
+  const tableActions = actions.map((action) => `dynamodb:${action}`);
+  const onTable = allow(tableActions, table);
+
+  const queriesIndexes = actions.includes("Query") && indexes.length > 0;
+  if (!queriesIndexes) return [onTable];
+
   const indexArns = indexes.map(({ name }) => `${table}/index/${name}`);
-  return [
-    allow(all, table),
-    // Indexes are granted Query only.
-    ...(actions.includes("Query") && indexArns.length > 0 ? [allow(["dynamodb:Query"], ...indexArns)] : []),
-  ];
+  return [onTable, allow(["dynamodb:Query"], ...indexArns)];
 }
 
+const objectActions = {
+  read: ["s3:GetObject", "s3:GetObjectVersion"],
+  write: ["s3:PutObject"],
+  delete: ["s3:DeleteObject"],
+};
+
+/** A file grant is a verb and a prefix, such as `read dossiers`. */
 function fileStatements(granted: readonly string[] = [], { buckets }: ResourceArns): PolicyStatement[] {
-  const actions = {
-    read: ["s3:GetObject", "s3:GetObjectVersion"],
-    write: ["s3:PutObject"],
-    delete: ["s3:DeleteObject"],
-  };
+  const isGranted = (verb: string, prefix: string) => granted.includes(`${verb} ${prefix}`);
   const paths = {
     incoming: `${buckets.dossiers}/incoming/*`,
     dossiers: `${buckets.dossiers}/dossiers/*`,
@@ -53,34 +61,37 @@ function fileStatements(granted: readonly string[] = [], { buckets }: ResourceAr
     issued: `${buckets.decisions}/issued/*`,
     seal: `${buckets.decisions}/seal/*`,
   };
-  const objectStatements = Object.entries(actions).flatMap(([verb, allowed]) =>
-    Object.entries(paths).flatMap(([prefix, path]) =>
-      granted.includes(`${verb} ${prefix}`) ? [allow(allowed, path)] : [],
-    ),
+
+  const objectStatements = Object.entries(objectActions).flatMap(([verb, actions]) =>
+    Object.entries(paths)
+      .filter(([prefix]) => isGranted(verb, prefix))
+      .map(([, path]) => allow(actions, path)),
   );
-  // Write-once objects have no table entry, so readers list them, including overwritten versions.
-  const listed = writeOncePrefixes.filter((prefix) => granted.includes(`read ${prefix}`));
+  const retentionStatements = writeOncePrefixes
+    .filter((prefix) => isGranted("write", prefix))
+    .map((prefix) => allow(["s3:PutObjectRetention"], paths[prefix]));
+
+  // Write-once objects and unchecked uploads have no table entry, so their readers must list them.
+  const listedWriteOnce = writeOncePrefixes.filter((prefix) => isGranted("read", prefix));
+  const listedUploads = isGranted("read", "incoming") ? ["incoming"] : [];
   return [
     ...objectStatements,
-    ...writeOncePrefixes
-      .filter((prefix) => granted.includes(`write ${prefix}`))
-      .map((prefix) => allow(["s3:PutObjectRetention"], paths[prefix])),
-    ...listStatements(buckets.decisions, listed),
-    // An upload has no table entry until it is checked.
-    ...listStatements(buckets.dossiers, granted.includes("read incoming") ? ["incoming"] : []),
+    ...retentionStatements,
+    ...listStatements(buckets.decisions, listedWriteOnce),
+    ...listStatements(buckets.dossiers, listedUploads),
   ];
 }
 
-const listStatements = (bucket: string, prefixes: readonly string[]): PolicyStatement[] =>
-  prefixes.length === 0
-    ? []
-    : [
-        new PolicyStatement({
-          actions: ["s3:ListBucketVersions"],
-          resources: [bucket],
-          conditions: { StringLike: { "s3:prefix": prefixes.map((prefix) => `${prefix}/*`) } },
-        }),
-      ];
+function listStatements(bucket: string, prefixes: readonly string[]): PolicyStatement[] {
+  if (prefixes.length === 0) return [];
+  return [
+    new PolicyStatement({
+      actions: ["s3:ListBucketVersions"],
+      resources: [bucket],
+      conditions: { StringLike: { "s3:prefix": prefixes.map((prefix) => `${prefix}/*`) } },
+    }),
+  ];
+}
 
 function machineStatements(grant: NonNullable<Grants["machines"]>[number], { machines }: ResourceArns) {
   const all = Object.values(machines);
@@ -133,6 +144,7 @@ function mailStatements({ sender, trialMailBucket }: ResourceArns): PolicyStatem
     conditions: { StringEquals: { "ses:FromAddress": sender.address } },
   });
   if (trialMailBucket === undefined) return [send];
+
   send.addCondition("ForAllValues:StringLike", { "ses:Recipients": [`*@${simulatorDomain}`] });
   return [send, allow(["s3:PutObject"], `${trialMailBucket}/${trialMailPrefix}*`)];
 }

@@ -32,12 +32,14 @@ async function bundleAll(folder: string, report?: (progress: string) => void): P
     // A fixed name, because it appears in the source maps and so in the asset hashes.
     const entries = join(draft, "entries");
     mkdirSync(entries);
+
     const functions = Object.entries(manifest);
     for (const [index, [name, spec]] of functions.entries()) {
       report?.(`Bundling function ${index + 1} of ${functions.length}: ${name}`);
       await bundleForLambda(prepareEntryFile(codeRoot, entries, name, spec), join(draft, name));
     }
     rmSync(entries, { recursive: true });
+
     // Another process may have finished the same build meanwhile.
     if (!existsSync(folder)) renameSync(draft, folder);
   } finally {

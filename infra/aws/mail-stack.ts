@@ -59,6 +59,7 @@ export function addConfigurationSet(
     tlsPolicy: ConfigurationSetTlsPolicy[tlsPolicy === "require" ? "REQUIRE" : "OPTIONAL"],
     reputationMetrics: true,
   });
+
   configurationSet.addEventDestination("Returned", {
     // SES publishes only to the default bus.
     destination: EventDestination.eventBus(EventBus.fromEventBusName(scope, "Bus", "default")),
@@ -92,15 +93,13 @@ export function parseSender(stack: Stack, { domain, mailFrom }: Settings): Sende
       resourceName,
       arnFormat: ArnFormat.SLASH_RESOURCE_NAME,
     });
-  return {
-    domain,
-    name,
-    address,
-    arns: [
-      arn("identity", domain),
-      arn("identity", "*"),
-      // A trial names its own set, but may borrow an identity whose default is the real one.
-      ...[...new Set([configurationSetName, stack.stackName])].map((set) => arn("configuration-set", set)),
-    ],
-  };
+
+  // A trial's set is named after its stack. It may borrow the real identity, whose default is the real set.
+  const configurationSets = [...new Set([configurationSetName, stack.stackName])];
+  const arns = [
+    arn("identity", domain),
+    arn("identity", "*"),
+    ...configurationSets.map((set) => arn("configuration-set", set)),
+  ];
+  return { domain, name, address, arns };
 }

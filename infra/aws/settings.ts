@@ -139,8 +139,10 @@ export function readTrialSettings(
 ): TrialSettings {
   const domain = Settings.shape.domain.optional().safeParse(readRawSettings(context, environment)["domain"]);
   if (!domain.success) throw new Error("domain must be a host name, such as suyton.example");
+
   const maxMemory = z.coerce.number().int().min(smallestMemoryMb).optional().safeParse(context("maxMemory"));
   if (!maxMemory.success) throw new Error(`maxMemory must be a whole number of megabytes, from ${smallestMemoryMb}`);
+
   return { domain: domain.data, maxMemory: maxMemory.data };
 }
 
@@ -150,6 +152,7 @@ export function checkSettings(
 ): { readonly settings: Settings } | { readonly problems: readonly string[] } {
   const { success, data, error } = Settings.safeParse(rawSettings);
   if (success) return { settings: data };
+
   const problems = error.issues.map(({ path, message }) => {
     const name = path.join(".");
     return rawSettings[name] === undefined ? `${name} is missing` : `${name}: ${message}`;

@@ -36,6 +36,7 @@ export function addStacks(
     tlsPolicy: settings.mailTls ?? "require",
     description: "Suy Ton: the domain that mails come from",
   });
+
   const product = new SuyTonStack(app, "suy-ton", {
     settings,
     bundlesFolder,
@@ -44,6 +45,7 @@ export function addStacks(
     description: "Suy Ton: award nominations of the Vietnam Cooperative Alliance",
     terminationProtection: isProtected,
   });
+
   product.addStackDependency(mail);
   return { mail, product };
 }
@@ -69,27 +71,13 @@ export class SuyTonStack extends Stack {
     super(scope, id, props);
     // CDK adds a redundant but harmless DependsOn from each function to its role.
     this.templateOptions.metadata = { "cfn-lint": { config: { ignore_checks: ["W3005"] } } };
-    const sender = parseSender(this, settings);
 
     const metricNamespace = isTrial ? `${realNamespace}Trial` : realNamespace;
     const website = new Website(this, "Website", metricNamespace);
     const publicUrl = configuredUrl(settings) ?? website.endpoint;
-    const { hostName, certificateArn, restoredTable } = settings;
-    // Only a failed first deployment may delete what it created. An update may have used it already.
-    const removalPolicy = isProtected ? RemovalPolicy.RETAIN : RemovalPolicy.RETAIN_ON_UPDATE_OR_DELETE;
-    const keys = new Keys(this, "Keys", {
-      isProtected,
-      removalPolicy,
-      ...(isTrial && { pendingWindow: Duration.days(7) }),
-    });
-    const tables = new Tables(this, "Tables", {
-      key: keys.records,
-      isProtected,
-      removalPolicy,
-      restoredTable,
-    });
-    const buckets = new Buckets(this, "Buckets", { key: keys.records, publicUrl, isTrial });
-    const resourceArns = collectResourceArns({ keys, tables, buckets, sender });
+
+    const { keys, tables, buckets } = this.#addStorage({ settings, isProtected, isTrial }, publicUrl);
+    const resourceArns = collectResourceArns({ keys, tables, buckets, sender: parseSender(this, settings) });
 
     const functions = new ProductFunctions(this, "Functions", {
       manifest,
@@ -97,19 +85,8 @@ export class SuyTonStack extends Stack {
       resourceArns,
       settings: buildEnvironment({ tables, buckets, resourceArns, publicUrl, settings }),
     });
-    if (buckets.trialMail) {
-      const { bucketName } = buckets.trialMail;
-      for (const { lambda, spec } of functions.all.values()) {
-        lambda.addEnvironment("POWERTOOLS_METRICS_NAMESPACE", metricNamespace);
-        if (spec.grants.mail) lambda.addEnvironment("TRIAL_MAIL_BUCKET", bucketName);
-      }
-      this.#say("MailBucket", bucketName, "Holds the trial's emails");
-    }
-    restrictKeyToRoles(keys.ballots, ballotKeyUnwrapActions, functions.rolesWithGrant("open ballots"));
-    restrictKeyToRoles(keys.stamps, ["kms:Sign"], functions.rolesWithGrant("sign ballots"));
-    restrictKeyToRoles(keys.access, ["kms:Sign"], functions.rolesWithGrant("sign access"));
-    restrictKeyToRoles(keys.checkpoints, ["kms:Sign"], functions.rolesWithGrant("sign checkpoints"));
-    restrictKeyToRoles(keys.decisions, ["kms:Sign"], functions.rolesWithGrant("sign decisions"));
+    if (buckets.trialMail) this.#configureTrial(functions, buckets.trialMail.bucketName, metricNamespace);
+    restrictKeysToGrantees(keys, functions);
 
     const machines = new Machines(this, "Machines", { functions });
     const triggers = new EventTriggers(this, "Happenings", {
@@ -122,9 +99,12 @@ export class SuyTonStack extends Stack {
       waiter: functions.named("WaitForRole").lambda,
       key: keys.records,
     });
+
+    // The first deployment of a two-step upgrade leaves out the routes, and perhaps the data steps.
     if (upgrade.preparation === undefined) website.addRoutes(functions.all);
     for (const [name, productFunction] of functions.all) triggers.connect(name, productFunction);
     if (upgrade.preparation !== "keys") this.#addDataSteps(functions, settings, upgrade);
+
     new Alarms(this, "Alarms", {
       email: isTrial ? undefined : settings.alarmEmail,
       metricNamespace,
@@ -135,15 +115,48 @@ export class SuyTonStack extends Stack {
       bucketName: buckets.dossiers.bucketName,
     });
 
-    this.#say("PublicUrl", publicUrl, "Where people reach the pages");
-    this.#say("ApiEndpoint", website.endpoint, "The API's own address");
-    this.#say("WorkTable", tables.work.tableName, "The work table in use");
-    if (restoredTable !== undefined) this.#say("RestoredTable", restoredTable, "Give it to every later deployment");
+    this.#addOutput("PublicUrl", publicUrl, "Where people reach the pages");
+    this.#addOutput("ApiEndpoint", website.endpoint, "The API's own address");
+    this.#addOutput("WorkTable", tables.work.tableName, "The work table in use");
+
+    const { restoredTable, hostName, certificateArn } = settings;
+    if (restoredTable !== undefined) {
+      this.#addOutput("RestoredTable", restoredTable, "Give it to every later deployment");
+    }
     if (hostName !== undefined && certificateArn !== undefined) {
-      this.#say("DnsRecord", website.addHostName(hostName, certificateArn), "To be entered in DNS");
+      const dnsRecord = website.addHostName(hostName, certificateArn);
+      this.#addOutput("DnsRecord", dnsRecord, "To be entered in DNS");
     }
   }
 
+  #addStorage(
+    { settings, isProtected, isTrial }: Required<Pick<SuyTonStackProps, "isProtected" | "isTrial" | "settings">>,
+    publicUrl: string,
+  ) {
+    // Only a failed first deployment may delete what it created. An update may have used it already.
+    const removalPolicy = isProtected ? RemovalPolicy.RETAIN : RemovalPolicy.RETAIN_ON_UPDATE_OR_DELETE;
+    const { restoredTable } = settings;
+
+    const keys = new Keys(this, "Keys", {
+      isProtected,
+      removalPolicy,
+      ...(isTrial && { pendingWindow: Duration.days(7) }),
+    });
+    const tables = new Tables(this, "Tables", { key: keys.records, isProtected, removalPolicy, restoredTable });
+    const buckets = new Buckets(this, "Buckets", { key: keys.records, publicUrl, isTrial });
+    return { keys, tables, buckets };
+  }
+
+  /** A trial's functions write their emails to a bucket, and their metrics to a namespace of their own. */
+  #configureTrial(functions: ProductFunctions, mailBucketName: string, metricNamespace: string): void {
+    for (const { lambda, spec } of functions.all.values()) {
+      lambda.addEnvironment("POWERTOOLS_METRICS_NAMESPACE", metricNamespace);
+      if (spec.grants.mail) lambda.addEnvironment("TRIAL_MAIL_BUCKET", mailBucketName);
+    }
+    this.#addOutput("MailBucket", mailBucketName, "Holds the trial's emails");
+  }
+
+  /** Adds the steps that write to the work table during a deployment. Each waits for the one before it. */
   #addDataSteps(functions: ProductFunctions, settings: Settings, upgrade: UpgradeContext): void {
     const migration = new DataMigration(this, "Migration", functions.named("MigrateData").lambda, {
       isTableAttached: settings.restoredTable !== undefined,
@@ -151,14 +164,17 @@ export class SuyTonStack extends Stack {
     });
     // No function of the previous release may still write the old format.
     migration.node.addDependency(functions);
+
     const registry = new RegistryLoad(this, "Registry", {
       loader: functions.named("LoadRegistry").lambda,
     });
     registry.node.addDependency(migration);
+
     // A restored table may be of an earlier format or layout.
     if (settings.restoredTable !== undefined) {
       for (const step of [migration, registry]) step.addTrigger("Table", settings.restoredTable);
     }
+
     if (settings.adminEmail !== undefined) {
       const administrator = new FirstAdministrator(this, "FirstAdministrator", {
         loader: functions.named("LoadRegistry").lambda,
@@ -166,23 +182,32 @@ export class SuyTonStack extends Stack {
         deploymentId: settings.deploymentId ?? "none",
       });
       administrator.node.addDependency(registry);
-      this.#say(
+      this.#addOutput(
         "FirstAdministratorEmail",
         administrator.result,
         "If not-sent: verify the address in SES or leave its sandbox, then deploy again",
       );
     }
-    this.#say("RegistryLoaded", registry.result, "What loading the registry answered");
-    this.#say("DataMigrated", migration.result, "The data format before and after the last migration");
+
+    this.#addOutput("RegistryLoaded", registry.result, "What loading the registry answered");
+    this.#addOutput("DataMigrated", migration.result, "The data format before and after the last migration");
   }
 
-  #say(id: string, value: string, description: string): void {
+  #addOutput(id: string, value: string, description: string): void {
     new CfnOutput(this, id, { value, description });
   }
 }
 
 /** Every KMS action that could reveal a ballot box's private key. */
 const ballotKeyUnwrapActions = ["kms:Decrypt", "kms:ReEncryptFrom", "kms:GenerateDataKeyPair", "kms:CreateGrant"];
+
+function restrictKeysToGrantees(keys: Keys, functions: ProductFunctions): void {
+  restrictKeyToRoles(keys.ballots, ballotKeyUnwrapActions, functions.rolesWithGrant("open ballots"));
+  restrictKeyToRoles(keys.stamps, ["kms:Sign"], functions.rolesWithGrant("sign ballots"));
+  restrictKeyToRoles(keys.access, ["kms:Sign"], functions.rolesWithGrant("sign access"));
+  restrictKeyToRoles(keys.checkpoints, ["kms:Sign"], functions.rolesWithGrant("sign checkpoints"));
+  restrictKeyToRoles(keys.decisions, ["kms:Sign"], functions.rolesWithGrant("sign decisions"));
+}
 
 /**
  * Denies `actions` on a key to every principal except `roles`. A deny in the key policy also binds administrators, who

@@ -32,40 +32,61 @@ export class Alarms extends Construct {
 
   constructor(scope: Construct, id: string, props: AlarmsProps) {
     super(scope, id);
-    const { email, bucketName } = props;
 
+    this.topic = this.#addTopic(props.email);
+
+    const watched = monitors.map((monitor) => ({ monitor, ...resolveMonitor(monitor, props) }));
+    const alarms = watched.flatMap(({ monitor, total }) => this.#addAlarm(monitor, total));
+    const graphs = watched.map(({ monitor, parts }) => buildGraph(monitor, parts));
+    new Dashboard(this, "Dashboard", {
+      dashboardName: `${Stack.of(this).stackName}-${Stack.of(this).region}`,
+      widgets: [[new AlarmStatusWidget({ title: "Alarms", alarms, width: 24 })], graphs],
+    });
+
+    this.#reportRefusedFiles(props.bucketName);
+    this.#reportStoppedScan(props.bucketName);
+  }
+
+  #addTopic(email: string | undefined): Topic {
     // Alarms hold no personal data. Encrypted with the records' key, they would fall silent when that key fails.
-    this.topic = new Topic(this, "Topic", { enforceSSL: true });
-    if (email !== undefined) this.topic.addSubscription(new EmailSubscription(email));
+    const topic = new Topic(this, "Topic", { enforceSSL: true });
+    if (email !== undefined) topic.addSubscription(new EmailSubscription(email));
+
     // A topic with its own policy loses the default permission for alarms to publish.
     for (const service of ["cloudwatch.amazonaws.com", "events.amazonaws.com"]) {
       const principal = new ServicePrincipal(service, {
         conditions: { StringEquals: { "aws:SourceAccount": Stack.of(this).account } },
       });
-      this.topic.grantPublish(principal);
+      topic.grantPublish(principal);
     }
-
-    const watched = monitors.map((monitor) => ({ monitor, ...resolveMonitor(monitor, props) }));
-    const alarms = watched.flatMap(({ monitor, total }) => this.#alarm(monitor, total));
-    const graphs = watched.map(
-      ({ monitor: { name, description, alarm }, parts }) =>
-        new GraphWidget({
-          title: `${name}: ${description}`,
-          left: parts,
-          stacked: parts.length > 1,
-          leftAnnotations: alarm && "above" in alarm ? [{ value: alarm.above, label: "Alarm above" }] : [],
-          width: 8,
-        }),
-    );
-    new Dashboard(this, "Dashboard", {
-      dashboardName: `${Stack.of(this).stackName}-${Stack.of(this).region}`,
-      widgets: [[new AlarmStatusWidget({ title: "Alarms", alarms, width: 24 })], graphs],
-    });
-    this.#refusedFiles(bucketName);
-    this.#scanStopped(bucketName);
+    return topic;
   }
 
-  #scanStopped(bucketName: string): void {
+  /** Adds nothing for a monitor that has only a graph. */
+  #addAlarm({ name, description, alarm: condition }: Monitor, metric: IMetric): Alarm[] {
+    if (!condition) return [];
+
+    const limit = "above" in condition ? `above ${condition.above}` : "none";
+    const alarm = new Alarm(this, name, {
+      alarmDescription: `Suy Ton: ${description}: ${limit}. See ${name} in the runbook, infra/aws/constructs/README.md.`,
+      metric,
+      ...toAlarmThreshold(condition),
+    });
+    alarm.addAlarmAction(new SnsAction(this.topic));
+    return [alarm];
+  }
+
+  #reportRefusedFiles(bucketName: string): void {
+    const verdict = EventField.fromPath("$.detail.scanResultDetails.scanResultStatus");
+    const key = EventField.fromPath("$.detail.s3ObjectDetails.objectKey");
+    new Rule(this, "RefusedFiles", {
+      description: "Suy Ton: a file was not found clean, and was refused",
+      eventPattern: scanResultPattern(bucketName, Match.anythingBut("NO_THREATS_FOUND")),
+      targets: [new SnsTopic(this.topic, { message: RuleTargetInput.fromText(`${verdict}: ${key}`) })],
+    });
+  }
+
+  #reportStoppedScan(bucketName: string): void {
     const status = EventField.fromPath("$.detail.resourceStatus");
     const text = `Suy Ton: the malware scan has the status ${status}, so uploads may stay pending. See ScanStopped in the runbook, infra/aws/constructs/README.md.`;
     new Rule(this, "ScanStopped", {
@@ -74,43 +95,32 @@ export class Alarms extends Construct {
       targets: [new SnsTopic(this.topic, { message: RuleTargetInput.fromText(text) })],
     });
   }
+}
 
-  #refusedFiles(bucketName: string): void {
-    new Rule(this, "RefusedFiles", {
-      description: "Suy Ton: a file was not found clean, and was refused",
-      eventPattern: scanResultPattern(bucketName, Match.anythingBut("NO_THREATS_FOUND")),
-      targets: [
-        new SnsTopic(this.topic, {
-          message: RuleTargetInput.fromText(
-            `${EventField.fromPath("$.detail.scanResultDetails.scanResultStatus")}: ${EventField.fromPath("$.detail.s3ObjectDetails.objectKey")}`,
-          ),
-        }),
-      ],
-    });
+function toAlarmThreshold(condition: NonNullable<Monitor["alarm"]>) {
+  if ("above" in condition) {
+    return {
+      threshold: condition.above,
+      comparisonOperator: ComparisonOperator.GREATER_THAN_THRESHOLD,
+      evaluationPeriods: 1,
+      treatMissingData: TreatMissingData.NOT_BREACHING,
+    };
   }
+  return {
+    threshold: 1,
+    comparisonOperator: ComparisonOperator.LESS_THAN_THRESHOLD,
+    evaluationPeriods: condition.silentPeriods,
+    // Lambda publishes no data point, rather than zero, for a function that is not invoked.
+    treatMissingData: TreatMissingData.BREACHING,
+  };
+}
 
-  #alarm({ name, description, alarm: condition }: Monitor, metric: IMetric): Alarm[] {
-    if (!condition) return [];
-    const isThreshold = "above" in condition;
-    const alarm = new Alarm(this, name, {
-      alarmDescription: `Suy Ton: ${description}: ${isThreshold ? `above ${condition.above}` : "none"}. See ${name} in the runbook, infra/aws/constructs/README.md.`,
-      metric,
-      ...(isThreshold
-        ? {
-            threshold: condition.above,
-            comparisonOperator: ComparisonOperator.GREATER_THAN_THRESHOLD,
-            evaluationPeriods: 1,
-            treatMissingData: TreatMissingData.NOT_BREACHING,
-          }
-        : {
-            threshold: 1,
-            comparisonOperator: ComparisonOperator.LESS_THAN_THRESHOLD,
-            evaluationPeriods: condition.silentPeriods,
-            // Lambda publishes no data point, rather than zero, for a function that is not invoked.
-            treatMissingData: TreatMissingData.BREACHING,
-          }),
-    });
-    alarm.addAlarmAction(new SnsAction(this.topic));
-    return [alarm];
-  }
+function buildGraph({ name, description, alarm }: Monitor, parts: IMetric[]): GraphWidget {
+  return new GraphWidget({
+    title: `${name}: ${description}`,
+    left: parts,
+    stacked: parts.length > 1,
+    leftAnnotations: alarm && "above" in alarm ? [{ value: alarm.above, label: "Alarm above" }] : [],
+    width: 8,
+  });
 }

@@ -9,6 +9,7 @@ import {
   HttpMethods,
   ObjectOwnership,
   type IBucket,
+  type LifecycleRule,
 } from "aws-cdk-lib/aws-s3";
 import { Construct } from "constructs";
 import { uploadLifecycle } from "#infra/upload-lifecycle.ts";
@@ -21,6 +22,23 @@ interface BucketsProps {
   readonly isTrial: boolean;
 }
 
+const privateDefaults = {
+  blockPublicAccess: BlockPublicAccess.BLOCK_ALL,
+  objectOwnership: ObjectOwnership.BUCKET_OWNER_ENFORCED,
+  enforceSSL: true,
+  versioned: true,
+  removalPolicy: RemovalPolicy.RETAIN,
+};
+
+const expireUploads: LifecycleRule = {
+  id: "uploads are kept under dossiers/ once checked",
+  prefix: uploadLifecycle.prefix,
+  // With an expiration in days, S3 also removes the expired delete markers.
+  expiration: Duration.days(uploadLifecycle.currentDays),
+  noncurrentVersionExpiration: Duration.days(uploadLifecycle.noncurrentDays),
+  abortIncompleteMultipartUploadAfter: Duration.days(1),
+};
+
 /** The S3 buckets: one for uploads and dossiers, one for issued decisions, one for access logs. */
 export class Buckets extends Construct {
   readonly dossiers: Bucket;
@@ -30,13 +48,6 @@ export class Buckets extends Construct {
   constructor(scope: Construct, id: string, { key, publicUrl, isTrial }: BucketsProps) {
     super(scope, id);
 
-    const privateDefaults = {
-      blockPublicAccess: BlockPublicAccess.BLOCK_ALL,
-      objectOwnership: ObjectOwnership.BUCKET_OWNER_ENFORCED,
-      enforceSSL: true,
-      versioned: true,
-      removalPolicy: RemovalPolicy.RETAIN,
-    };
     const accessLogs = new Bucket(this, "AccessLogs", {
       ...privateDefaults,
       encryption: BucketEncryption.S3_MANAGED, // S3 delivers access logs only to buckets with S3-managed encryption.
@@ -51,6 +62,7 @@ export class Buckets extends Construct {
       bucketKeyEnabled: true,
       serverAccessLogsBucket,
     };
+
     this.dossiers = new Bucket(this, "Dossiers", {
       ...encryptedDefaults,
       serverAccessLogsPrefix: "dossiers/",
@@ -62,24 +74,17 @@ export class Buckets extends Construct {
           maxAge: 3600,
         },
       ],
-      lifecycleRules: [
-        {
-          id: "uploads are kept under dossiers/ once checked",
-          prefix: uploadLifecycle.prefix,
-          // With an expiration in days, S3 also removes the expired delete markers.
-          expiration: Duration.days(uploadLifecycle.currentDays),
-          noncurrentVersionExpiration: Duration.days(uploadLifecycle.noncurrentDays),
-          abortIncompleteMultipartUploadAfter: Duration.days(1),
-        },
-      ],
+      lifecycleRules: [expireUploads],
     });
     enableEventBridge(this.dossiers);
+
     this.decisions = new Bucket(this, "Decisions", {
       ...encryptedDefaults,
       serverAccessLogsPrefix: "decisions/",
       objectLockEnabled: true, // No default retention: each object is written with its own.
     });
     protectWriteOnceObjects(this.decisions);
+
     this.trialMail = isTrial
       ? new Bucket(this, "TrialMail", { ...encryptedDefaults, serverAccessLogsPrefix: "mail/" })
       : undefined;
@@ -106,6 +111,7 @@ function protectWriteOnceObjects(bucket: Bucket): void {
       conditions: { StringEquals: { "s3:object-lock-mode": "COMPLIANCE" } },
     },
   ];
+
   for (const statement of statements) {
     bucket.addToResourcePolicy(
       new PolicyStatement({ effect: Effect.DENY, principals: [new AnyPrincipal()], ...statement }),

@@ -11,7 +11,7 @@ import { DeploymentStep } from "./deployment-step.ts";
 
 /** The stack that a deployment updates, as far as it matters for the migration. */
 export type MigrationSource = {
-  /** The stack did not create its work table, so the rows in it show nothing about its own past. */
+  /** The work table was restored from a backup, so the stack's own history says nothing about its format. */
   readonly isTableAttached?: boolean;
   /** The data format of a deployed stack that has no migration step. */
   readonly previousFormat?: 1 | 2 | undefined;

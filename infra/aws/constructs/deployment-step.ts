@@ -23,6 +23,7 @@ export class DeploymentStep extends Construct {
   constructor(scope: Construct, id: string, props: DeploymentStepProps) {
     super(scope, id);
     const { handler, input, inputOnCreate, revision } = props;
+
     const resource = new CustomResource(this, "Run", {
       serviceToken: handler.functionArn,
       properties: {
@@ -32,6 +33,7 @@ export class DeploymentStep extends Construct {
       },
     });
     this.result = resource.getAttString("Result");
+
     // Covers Lambda's three attempts. A function that never responds fails the deployment after this. The CDK's
     // `serviceTimeout` writes a string, where CloudFormation's schema has an integer.
     this.#setProperty("ServiceTimeout", Duration.minutes(50).toSeconds());

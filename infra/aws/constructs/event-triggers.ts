@@ -20,14 +20,15 @@ export class EventTriggers extends Construct {
   /** Holds events that exhausted their retries, for the operator to inspect. */
   readonly deadLetterQueue: Queue;
 
-  readonly #patterns: Readonly<Record<string, EventTrigger>>;
+  readonly #triggers: Readonly<Record<string, EventTrigger>>;
 
   constructor(scope: Construct, id: string, { bucketName, configurationSet }: EventTriggersProps) {
     super(scope, id);
-    this.#patterns = {
+    this.#triggers = {
       "file received": fileReceived(bucketName),
       "mail bounced": mailBounced(configurationSet),
     };
+
     this.deadLetterQueue = new Queue(this, "Failed", {
       encryption: QueueEncryption.SQS_MANAGED,
       enforceSSL: true,
@@ -39,34 +40,40 @@ export class EventTriggers extends Construct {
   }
 
   /** Connects a function to the schedule or event that its manifest entry names. */
-  connect(name: string, { spec: { on }, lambda, role }: ProductFunction): void {
+  connect(name: string, target: ProductFunction): void {
+    const { on } = target.spec;
     if (typeof on !== "object") return;
-    if ("schedule" in on) {
-      new Rule(this, name, {
-        schedule: Schedule.expression(on.schedule),
-        targets: [new LambdaFunction(lambda, { deadLetterQueue: this.deadLetterQueue })],
-      });
-    } else {
-      const trigger = this.#patterns[on.event];
-      if (!trigger) throw new Error(`No event pattern is defined for "${on.event}"`);
-      const queue = this.#waiting(name);
-      new Rule(this, name, {
-        eventPattern: trigger.pattern,
-        targets: [new SqsQueue(queue, { message: trigger.input, deadLetterQueue: this.deadLetterQueue })],
-      });
-      queue.grantConsumeMessages(role);
-      lambda.addEventSource(new SqsEventSource(queue, { batchSize: 1, maxConcurrency: trigger.maxConcurrency }));
-      return;
-    }
-    this.deadLetterQueue.grantSendMessages(role);
-    lambda.configureAsyncInvoke({
-      onFailure: new SqsDestination(this.deadLetterQueue),
-      retryAttempts: 2,
+
+    if ("schedule" in on) this.#connectSchedule(name, on.schedule, target);
+    else this.#connectEvent(name, on.event, target);
+  }
+
+  #connectSchedule(name: string, schedule: string, { lambda, role }: ProductFunction): void {
+    new Rule(this, name, {
+      schedule: Schedule.expression(schedule),
+      targets: [new LambdaFunction(lambda, { deadLetterQueue: this.deadLetterQueue })],
     });
+
+    this.deadLetterQueue.grantSendMessages(role);
+    lambda.configureAsyncInvoke({ onFailure: new SqsDestination(this.deadLetterQueue), retryAttempts: 2 });
+  }
+
+  #connectEvent(name: string, event: string, { lambda, role }: ProductFunction): void {
+    const trigger = this.#triggers[event];
+    if (!trigger) throw new Error(`No event pattern is defined for "${event}"`);
+
+    const queue = this.#addRetryQueue(name);
+    new Rule(this, name, {
+      eventPattern: trigger.pattern,
+      targets: [new SqsQueue(queue, { message: trigger.input, deadLetterQueue: this.deadLetterQueue })],
+    });
+
+    queue.grantConsumeMessages(role);
+    lambda.addEventSource(new SqsEventSource(queue, { batchSize: 1, maxConcurrency: trigger.maxConcurrency }));
   }
 
   /** Upload and bounce events are sent only once, so each is retried every five minutes for three days. */
-  #waiting(name: string): Queue {
+  #addRetryQueue(name: string): Queue {
     return new Queue(this, `${name}Waiting`, {
       encryption: QueueEncryption.SQS_MANAGED,
       enforceSSL: true,

@@ -7,16 +7,20 @@ interface KeysProps extends Pick<KeyProps, "removalPolicy" | "pendingWindow"> {
   readonly isProtected: boolean;
 }
 
-/**
- * The KMS keys. `records` encrypts data at rest and `ballots` wraps ballot box keys. The others sign: `stamps` ballots,
- * `access` links, sign-ins and imported awards, `checkpoints` audit checkpoints, `decisions` decisions.
- */
+const ecdsaSigning = { keySpec: KeySpec.ECC_NIST_P256, keyUsage: KeyUsage.SIGN_VERIFY };
+
 export class Keys extends Construct {
+  /** Encrypts data at rest. */
   readonly records: Key;
+  /** Wraps the private key of each ballot box. */
   readonly ballots: Key;
+  /** Signs ballots. */
   readonly stamps: Key;
+  /** Signs links, sign-ins and imported awards. */
   readonly access: Key;
+  /** Signs audit checkpoints. */
   readonly checkpoints: Key;
+  /** Signs decisions. */
   readonly decisions: Key;
 
   constructor(scope: Construct, id: string, { isProtected, ...removal }: KeysProps) {
@@ -32,22 +36,20 @@ export class Keys extends Construct {
       enableKeyRotation: true,
       ...removal,
     });
+
     this.stamps = new Key(this, "Stamps", {
       description: "Suy Ton: the stamp that a ballot gets when it is cast",
-      keySpec: KeySpec.ECC_NIST_P256,
-      keyUsage: KeyUsage.SIGN_VERIFY,
+      ...ecdsaSigning,
       ...removal,
     });
     this.access = new Key(this, "Access", {
       description: "Suy Ton: the stamp of mailed links and of sign-ins",
-      keySpec: KeySpec.ECC_NIST_P256,
-      keyUsage: KeyUsage.SIGN_VERIFY,
+      ...ecdsaSigning,
       ...removal,
     });
     this.checkpoints = new Key(this, "Checkpoints", {
       description: "Suy Ton: signs where the chains of records end",
-      keySpec: KeySpec.ECC_NIST_P256,
-      keyUsage: KeyUsage.SIGN_VERIFY,
+      ...ecdsaSigning,
       ...removal,
     });
     this.decisions = new Key(this, "Decisions", {
@@ -56,7 +58,11 @@ export class Keys extends Construct {
       keyUsage: KeyUsage.SIGN_VERIFY,
       ...removal,
     });
-    if (isProtected) for (const key of this.node.children.filter((child) => child instanceof Key)) denyDeletion(key);
+
+    if (isProtected) {
+      const keys = this.node.children.filter((child) => child instanceof Key);
+      for (const key of keys) denyDeletion(key);
+    }
   }
 }
 

@@ -15,16 +15,18 @@ export class Machines extends Construct {
 
   constructor(scope: Construct, id: string, { functions }: { functions: ProductFunctions }) {
     super(scope, id);
-    const machine = (name: MachineName): [MachineName, Machine] => [
-      name,
-      new Machine(this, name, {
-        stateMachineName: deployedMachineName(Stack.of(this), name),
-        source: stateMachines[name].source,
-        tasks: new Map(stateMachines[name].tasks.map((task) => [task, functions.named(task).lambda.functionArn])),
-      }),
-    ];
 
-    this.all = new Map([machine("nomination"), machine("session"), machine("decision")]);
+    const names = ["nomination", "session", "decision"] as const;
+    this.all = new Map(names.map((name) => [name, this.#addMachine(name, functions)]));
+  }
+
+  #addMachine(name: MachineName, functions: ProductFunctions): Machine {
+    const { source, tasks } = stateMachines[name];
+    return new Machine(this, name, {
+      stateMachineName: deployedMachineName(Stack.of(this), name),
+      source,
+      tasks: new Map(tasks.map((task) => [task, functions.named(task).lambda.functionArn])),
+    });
   }
 }
 

@@ -22,14 +22,16 @@ export function resolveMonitor(monitor: Monitor, sources: MetricSources) {
   const parts = monitor.metrics
     .flatMap((name) => findMetrics(name, sources))
     .map((metric) => metric.with({ period, statistic: monitor.statistic }));
+
   const [first, ...others] = parts;
   return { parts, total: first && others.length === 0 ? first : sumMetrics(parts, period) };
 }
 
 function findMetrics(name: MetricName, sources: MetricSources): readonly Metric[] {
   const { website, functions, machines, deadLetterQueue, metricNamespace } = sources;
-  const invoked = [...functions].find(([id]) => name === `Invocations of ${id}`);
-  if (invoked) return [invoked[1].lambda.metricInvocations()];
+  const [, invoked] = [...functions].find(([id]) => name === `Invocations of ${id}`) ?? [];
+  if (invoked) return [invoked.lambda.metricInvocations()];
+
   const platform: Partial<Record<MetricName, readonly Metric[]>> = {
     Requests: [website.api.metricCount()],
     ServerErrors: [website.api.metricServerError()],
@@ -45,6 +47,8 @@ function findMetrics(name: MetricName, sources: MetricSources): readonly Metric[
     DeadLetters: [deadLetterQueue.metricApproximateNumberOfMessagesVisible()],
     BounceRate: [new Metric({ namespace: "AWS/SES", metricName: "Reputation.BounceRate" })],
   };
+
+  // Any other name is a metric that the functions publish themselves.
   const dimensionsMap = { service: serviceName };
   return platform[name] ?? [new Metric({ namespace: metricNamespace, metricName: name, dimensionsMap })];
 }

@@ -27,6 +27,7 @@ export class ProductFunctions extends Construct {
   constructor(scope: Construct, id: string, props: ProductFunctionsProps) {
     super(scope, id);
     const { manifest, bundlesFolder, settings, resourceArns } = props;
+
     const fonts = new LayerVersion(this, "Fonts", {
       description: "Suy Ton: fonts of the PDF documents",
       code: Code.fromAsset(fontsFolder),
@@ -55,7 +56,8 @@ export class ProductFunctions extends Construct {
 
   /** Returns the roles of the functions that have the given key grant in the manifest. */
   rolesWithGrant(grant: KeyGrant): Role[] {
-    return [...this.all.values()].flatMap(({ spec, role }) => (spec.grants.keys?.includes(grant) ? [role] : []));
+    const grantees = [...this.all.values()].filter(({ spec }) => spec.grants.keys?.includes(grant));
+    return grantees.map(({ role }) => role);
   }
 }
 

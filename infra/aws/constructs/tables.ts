@@ -31,6 +31,7 @@ export class Tables extends Construct {
       deletionProtection: isProtected,
       removalPolicy,
     };
+
     const own = new Table(this, "Work", {
       ...defaults,
       ...keySchema(workTable),
@@ -41,6 +42,7 @@ export class Tables extends Construct {
       own.addGlobalSecondaryIndex({ indexName: name, ...keySchema(keys) });
     }
     this.work = restoredTable === undefined ? own : Table.fromTableName(this, "Restored", restoredTable);
+
     this.ballots = new Table(this, "Ballots", { ...defaults, ...keySchema(ballotTable) });
     acknowledge(this.ballots, {
       "AwsSolutions-DDB3":

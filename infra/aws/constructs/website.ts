@@ -48,6 +48,7 @@ export class Website extends Construct {
     });
     const { region, urlSuffix } = Stack.of(this);
     this.endpoint = `https://${this.api.apiId}.execute-api.${region}.${urlSuffix}`;
+
     const accessLog = createVendedLogGroup(this, "AccessLog", RetentionDays.ONE_YEAR);
     this.throttledRequests = accessLog
       .addMetricFilter("Throttled", {
@@ -56,6 +57,7 @@ export class Website extends Construct {
         metricName: "ThrottledRequests",
       })
       .metric({ statistic: "Sum" });
+
     this.#stage = new HttpStage(this, "Stage", {
       httpApi: this.api,
       autoDeploy: true,
@@ -89,36 +91,42 @@ export class Website extends Construct {
   addRoutes(functions: ReadonlyMap<string, ProductFunction>): void {
     const stack = new NestedStack(this, "Routes", { description: "Suy Ton: routes of the pages" });
     const gatewayRoutes = deriveGatewayRoutes(manifest);
+
     for (const [name, { lambda }] of functions) {
-      const integration = new HttpLambdaIntegration(name, lambda, {
-        scopePermissionToRoute: false,
-      });
+      const shared = new HttpLambdaIntegration(name, lambda, { scopePermissionToRoute: false });
       for (const { key } of gatewayRoutes.filter((route) => route.name === name)) {
-        const [method = "", path] = key.split(" ");
-        const route = new HttpRoute(stack, key, {
-          httpApi: this.api,
-          ...(path === undefined
-            ? // The shared permission, for `stage/method/path`, does not match `stage/$default`.
-              {
-                routeKey: HttpRouteKey.DEFAULT,
-                integration: new HttpLambdaIntegration("NotFound", lambda),
-              }
-            : { routeKey: HttpRouteKey.with(path, methods[method]), integration }),
-        });
+        // The shared permission, for `stage/method/path`, does not match `stage/$default`.
+        const integration = key === defaultRouteKey ? new HttpLambdaIntegration("NotFound", lambda) : shared;
+        const route = new HttpRoute(stack, key, { httpApi: this.api, routeKey: parseRouteKey(key), integration });
         acknowledge(route, {
           "AwsSolutions-APIG4": "The function authenticates the caller by session cookie or emailed link token.",
         });
       }
     }
-    const all = stack.node.findAll();
-    const paced = [
-      ...all.filter((one) => CfnIntegration.isCfnIntegration(one)),
-      ...all.filter((one) => CfnRoute.isCfnRoute(one)),
-    ];
-    for (const [index, resource] of paced.entries()) {
-      const previous = paced[index - creationLanes];
-      if (previous) resource.addResourceDependency(previous);
-    }
+
+    limitParallelCreation(stack);
+  }
+}
+
+const defaultRouteKey = "$default";
+
+/** `key` is `$default`, or a method and a path, such as `GET /board`. */
+function parseRouteKey(key: string): HttpRouteKey {
+  const [method = "", path] = key.split(" ");
+  return path === undefined ? HttpRouteKey.DEFAULT : HttpRouteKey.with(path, methods[method]);
+}
+
+/** Chains the integrations and routes by dependencies, so that CloudFormation creates only a few at a time. */
+function limitParallelCreation(stack: NestedStack): void {
+  const constructs = stack.node.findAll();
+  const resources = [
+    ...constructs.filter((one) => CfnIntegration.isCfnIntegration(one)),
+    ...constructs.filter((one) => CfnRoute.isCfnRoute(one)),
+  ];
+
+  for (const [index, resource] of resources.entries()) {
+    const previousInLane = resources[index - creationLanes];
+    if (previousInLane) resource.addResourceDependency(previousInLane);
   }
 }
 

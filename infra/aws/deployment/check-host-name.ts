@@ -12,31 +12,40 @@ export function checkHostName(
   settings: Settings,
   isConfirmed: boolean,
 ): PreflightIssue[] {
-  const [from, to] = [outputs?.["PublicUrl"], configuredUrl(settings)].map(ownHostName);
-  const hadDomain = outputs?.["DnsRecord"] !== undefined;
-  const warn = (description: string, howToChange: string): PreflightIssue => {
-    const command = [
-      `To keep the name${describeHowToKeep(outputs)}`,
-      `${howToChange}: ${repeatCommandWith("deploy", "changeHostName=yes")}`,
-    ].join("\n");
-    return { description, ...(!isConfirmed && { command }), isBlocking: !isConfirmed };
-  };
+  const advice = ownHostName(configuredUrl(settings)) === undefined ? [adviseOwnName()] : [];
 
-  const issues = to === undefined ? [adviseOwnName()] : [];
-  if (outputs?.["PublicUrl"] !== undefined && from !== to) {
-    const old = new URL(outputs["PublicUrl"]).hostname;
-    issues.push(
-      warn(
-        `This changes the host name from ${old} to ${to ?? "the API's own endpoint"}. Passkeys are bound to the host name, so every passkey stops working, also for signing decisions. Printed QR codes and emailed links still name ${old}.`,
-        "To change it, have the passkeys removed first, then run",
-      ),
-    );
-  } else if (hadDomain && settings.hostName === undefined) {
-    issues.push(
-      warn(`Without hostName, this deletes the API's custom domain ${from}.`, "If a proxy now serves the name"),
-    );
+  const change = findNameChange(outputs, settings);
+  if (!change) return advice;
+
+  const { description, howToChange } = change;
+  if (isConfirmed) return [...advice, { description, isBlocking: false }];
+
+  const command = [
+    `To keep the name${describeHowToKeep(outputs)}`,
+    `${howToChange}: ${repeatCommandWith("deploy", "changeHostName=yes")}`,
+  ].join("\n");
+  return [...advice, { description, command, isBlocking: true }];
+}
+
+function findNameChange(outputs: StackOutputs | undefined, settings: Settings) {
+  const { PublicUrl: deployedUrl, DnsRecord: dnsRecord } = outputs ?? {};
+  const from = ownHostName(deployedUrl);
+  const to = ownHostName(configuredUrl(settings));
+
+  if (deployedUrl !== undefined && from !== to) {
+    const old = new URL(deployedUrl).hostname;
+    return {
+      description: `This changes the host name from ${old} to ${to ?? "the API's own endpoint"}. Passkeys are bound to the host name, so every passkey stops working, also for signing decisions. Printed QR codes and emailed links still name ${old}.`,
+      howToChange: "To change it, have the passkeys removed first, then run",
+    };
   }
-  return issues;
+
+  const deletesCustomDomain = dnsRecord !== undefined && settings.hostName === undefined;
+  if (!deletesCustomDomain) return undefined;
+  return {
+    description: `Without hostName, this deletes the API's custom domain ${from}.`,
+    howToChange: "If a proxy now serves the name",
+  };
 }
 
 function describeHowToKeep(outputs: StackOutputs | undefined): string {

@@ -31,21 +31,24 @@ export async function checkSite(endpoint: string): Promise<readonly string[]> {
   const failures: string[] = [];
   // One at a time, because a new account runs only ten functions at once.
   for (const probe of listProbes()) {
-    // A new route or permission may not be in force at the first request.
-    const failure = (await request(endpoint, probe)) && (await request(endpoint, probe));
+    // A failure is tried once more, because a new route or permission may not be in force at the first request.
+    const failure = (await findFailure(endpoint, probe)) && (await findFailure(endpoint, probe));
     if (failure) failures.push(`GET ${probe.path} (${probe.name}) ${failure}`);
   }
   return failures;
 }
 
-async function request(endpoint: string, { path }: Probe): Promise<string | undefined> {
+async function findFailure(endpoint: string, { path }: Probe): Promise<string | undefined> {
   try {
     const { status, headers, body } = await fetch(new URL(path, endpoint), {
       redirect: "manual",
       signal: AbortSignal.timeout(timeoutMs),
     });
     await body?.cancel();
-    if (path === healthPath ? status === 200 : status < 500) return undefined;
+
+    const isWorking = path === healthPath ? status === 200 : status < 500;
+    if (isWorking) return undefined;
+
     const requestId = headers.get("apigw-requestid") ?? "unknown";
     return `answered ${status}. Runbook entry ServerErrors: find apiRequestId ${requestId} in the function's log, or else read "failure" in the access log.`;
   } catch (error) {

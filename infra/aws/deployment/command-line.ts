@@ -40,6 +40,7 @@ const formatIssue = ({ description, command }: PreflightIssue): string[] => [
 export function reportIssues(issues: readonly PreflightIssue[]): void {
   const advice = issues.filter(({ isBlocking }) => !isBlocking);
   if (advice.length > 0) printLines("Can be done now or later:", ...advice.flatMap(formatIssue));
+
   const blocking = issues.filter(({ isBlocking }) => isBlocking);
   if (blocking.length > 0)
     exitWithError("Cannot deploy yet. Do this, then run it again:", ...blocking.flatMap(formatIssue));
@@ -58,6 +59,7 @@ export async function tryCdk(
   // The folder of an installation has no cdk.json that names the app.
   const app = `node "${scriptPath("infra/aws/app")}"`;
   const args = [command, stack, "--exclusively", "--app", app, ...pairs, ...options];
+
   // On Windows, `cdk` is a batch file, which only a shell can start.
   const cdk = createRequire(import.meta.url).resolve("aws-cdk/bin/cdk");
   return (await runChild(process.execPath, [cdk, ...args])) === 0;

@@ -24,12 +24,11 @@ export async function listStackResources(StackName: string): Promise<StackResour
 
 export async function readDeployedStack(): Promise<DeployedStack> {
   const client = new CloudFormationClient(clientOptions());
+  const summaries = await listStackResources(productStackName);
   const physicalIds = new Map(
-    (await listStackResources(productStackName)).map(({ LogicalResourceId = "", PhysicalResourceId = "" }) => [
-      LogicalResourceId,
-      PhysicalResourceId,
-    ]),
+    summaries.map(({ LogicalResourceId = "", PhysicalResourceId = "" }) => [LogicalResourceId, PhysicalResourceId]),
   );
+
   const getTemplate = async (StackName: string | undefined) =>
     (await client.send(new GetTemplateCommand({ StackName }))).TemplateBody ?? "";
   const template = await getTemplate(productStackName);

@@ -26,6 +26,7 @@ export async function findSesIdentity(domain: string): Promise<SesIdentity | und
 export async function exitUnlessVerified(domain: string): Promise<void> {
   const { isVerified = false, records = [] } = (await findSesIdentity(domain)) ?? {};
   if (isVerified) return;
+
   exitWithError(
     `Enter these records in the DNS of ${domain}; once SES has found them, run this again:`,
     ...(records.length > 0 ? records : ["The DKIM records that the SES console shows for it."]),

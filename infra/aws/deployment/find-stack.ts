@@ -1,6 +1,6 @@
 import { CloudFormationClient, DescribeStacksCommand, type Stack } from "@aws-sdk/client-cloudformation";
 import { clientOptions } from "#schemas/runtime/aws-clients.ts";
-import { asError, isAccessDenied, type PreflightIssue } from "./preflight-issue.ts";
+import { asError, isAccessDenied, type PreflightIssue, stop } from "./preflight-issue.ts";
 
 export const productStackName = "suy-ton";
 
@@ -23,48 +23,49 @@ export async function findStack(name: string): Promise<StackLookup> {
 
 export const exists = (found: StackLookup | undefined): boolean => typeof found === "object";
 
-export const outputsOf = (found: StackLookup | undefined): StackOutputs =>
-  Object.fromEntries(
-    (typeof found === "object" ? (found.Outputs ?? []) : []).map(({ OutputKey = "", OutputValue }) => [
-      OutputKey,
-      OutputValue,
-    ]),
-  );
+export function outputsOf(found: StackLookup | undefined): StackOutputs {
+  if (typeof found !== "object") return {};
+  return Object.fromEntries((found.Outputs ?? []).map(({ OutputKey = "", OutputValue }) => [OutputKey, OutputValue]));
+}
+
+const failedCreationStatuses = ["CREATE_FAILED", "REVIEW_IN_PROGRESS", "ROLLBACK_COMPLETE", "ROLLBACK_FAILED"];
 
 export const isFailedCreation = (found: StackLookup | undefined): boolean =>
-  typeof found === "object" &&
-  ["CREATE_FAILED", "REVIEW_IN_PROGRESS", "ROLLBACK_COMPLETE", "ROLLBACK_FAILED"].includes(found.StackStatus ?? "");
+  typeof found === "object" && failedCreationStatuses.includes(found.StackStatus ?? "");
 
-/**
- * Reports a stack whose status blocks deployment. The CDK deletes a stack whose creation failed, unless it is
- * protected.
- */
+/** Reports a stack whose status blocks deployment. */
 export function checkStackStatus(found: StackLookup | undefined): PreflightIssue[] {
   if (typeof found !== "object") return [];
+
+  const obstacle = findObstacle(found);
+  if (!obstacle) return [];
+
   const { StackName: name = "", StackStatus: status = "" } = found;
-  const blockingIssue = (what: string, command: string): PreflightIssue[] => [
-    {
-      description: `${name} ${what} (${status}).`,
-      command: `${command} --stack-name ${name}`,
-      isBlocking: true,
-    },
-  ];
-  if (isFailedCreation(found)) {
-    return found.EnableTerminationProtection === true
-      ? blockingIssue(
-          "failed to be created, and termination protection prevents its deletion",
-          "aws cloudformation update-termination-protection --no-enable-termination-protection",
-        )
-      : [];
+  return stop(
+    `${name} ${obstacle.problem} (${status}).`,
+    `aws cloudformation ${obstacle.command} --stack-name ${name}`,
+  );
+}
+
+function findObstacle(stack: Stack): { readonly problem: string; readonly command: string } | undefined {
+  if (isFailedCreation(stack)) {
+    // The CDK itself deletes such a stack, unless it is protected.
+    if (stack.EnableTerminationProtection !== true) return undefined;
+    return {
+      problem: "failed to be created, and termination protection prevents its deletion",
+      command: "update-termination-protection --no-enable-termination-protection",
+    };
   }
-  if (status.endsWith("_IN_PROGRESS"))
-    return blockingIssue("is being changed; wait until it is done", "aws cloudformation describe-stacks");
-  if (status === "UPDATE_ROLLBACK_FAILED")
-    return blockingIssue("is stuck half-way", "aws cloudformation continue-update-rollback");
+
+  const status = stack.StackStatus ?? "";
+  if (status.endsWith("_IN_PROGRESS")) {
+    return { problem: "is being changed; wait until it is done", command: "describe-stacks" };
+  }
+  if (!status.endsWith("_FAILED")) return undefined;
+
+  if (status === "UPDATE_ROLLBACK_FAILED") return { problem: "is stuck half-way", command: "continue-update-rollback" };
   if (status === "UPDATE_FAILED")
-    return blockingIssue("failed to update and was not rolled back", "aws cloudformation rollback-stack");
-  if (status === "DELETE_FAILED") return blockingIssue("is half deleted", "aws cloudformation delete-stack");
-  if (status.endsWith("_FAILED"))
-    return blockingIssue("cannot be updated; its events name the cause", "aws cloudformation describe-stack-events");
-  return [];
+    return { problem: "failed to update and was not rolled back", command: "rollback-stack" };
+  if (status === "DELETE_FAILED") return { problem: "is half deleted", command: "delete-stack" };
+  return { problem: "cannot be updated; its events name the cause", command: "describe-stack-events" };
 }

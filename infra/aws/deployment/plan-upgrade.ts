@@ -31,36 +31,51 @@ export const stackPolicy = {
   ],
 };
 
+type Preparation = NonNullable<UpgradeContext["preparation"]>;
+
 export type UpgradePlan = {
   /** Changes that the deploy command cannot make safely, each with the way around it. */
   readonly obstacles: readonly string[];
   /** Present if one deployment cannot do the upgrade, but two can. */
   readonly twoSteps?: {
-    readonly preparation: NonNullable<UpgradeContext["preparation"]>;
+    readonly preparation: Preparation;
     readonly reasons: readonly string[];
   };
 };
 
 /** Compares the deployed stack with the one that would replace it. */
 export function planUpgrade(deployed: StackResources, next: StackResources): UpgradePlan {
-  const obstacles = [...deployed].flatMap(([id, resource]) => findLosses(id, resource, next.get(id)));
-  obstacles.push(...findDowngrade(deployed, next));
-  const reasons = findRouteClashes(deployed, next);
+  const losses = [...deployed].flatMap(([id, resource]) => findLosses(id, resource, next.get(id)));
+  const obstacles = [...losses, ...findDowngrade(deployed, next)];
+  const routeClashes = findRouteClashes(deployed, next);
 
-  // A rollback takes a new key out of the stack, and the next attempt creates another. What a migration signed with the
-  // first could then never be verified.
+  const keyRisk = findNewKeyRisk(deployed, next);
+  if (keyRisk === undefined) return { obstacles, ...planTwoSteps("routes", routeClashes) };
+
+  // The preparation leaves out the migration step, which is possible only while the deployed stack has none.
+  if (!findMigration(deployed)) return { obstacles, ...planTwoSteps("keys", [...routeClashes, keyRisk]) };
+
+  const keyObstacle = `${keyRisk} First deploy a release that adds the keys and migrates nothing.`;
+  return { obstacles: [...obstacles, keyObstacle], ...planTwoSteps("keys", routeClashes) };
+}
+
+function planTwoSteps(preparation: Preparation, reasons: readonly string[]): Pick<UpgradePlan, "twoSteps"> {
+  return reasons.length > 0 ? { twoSteps: { preparation, reasons } } : {};
+}
+
+/**
+ * A rollback takes a new key out of the stack, and the next attempt creates another. What a migration signed with the
+ * first could then never be verified.
+ */
+function findNewKeyRisk(deployed: StackResources, next: StackResources): string | undefined {
   const newKeys = ofType(next, "AWS::KMS::Key")
     .map(([id]) => id)
     .filter((id) => !deployed.has(id));
-  const [before, after] = [deployed, next].map(findMigration);
-  const signsWithNewKey = newKeys.length > 0 && after && !isDeepStrictEqual(before, after);
-  if (signsWithNewKey) {
-    const risk = `The migration may sign with new keys (${newKeys.join(", ")}), which a rollback would take out of the stack.`;
-    if (before) obstacles.push(`${risk} First deploy a release that adds the keys and migrates nothing.`);
-    else reasons.push(risk);
-  }
-  const preparation = signsWithNewKey ? "keys" : "routes";
-  return { obstacles, ...(reasons.length > 0 && { twoSteps: { preparation, reasons } }) };
+  const migration = findMigration(next);
+  const willMigrate = migration !== undefined && !isDeepStrictEqual(findMigration(deployed), migration);
+  if (newKeys.length === 0 || !willMigrate) return undefined;
+
+  return `The migration may sign with new keys (${newKeys.join(", ")}), which a rollback would take out of the stack.`;
 }
 
 /**
@@ -69,6 +84,7 @@ export function planUpgrade(deployed: StackResources, next: StackResources): Upg
  */
 export function findPreviousFormat(deployed: StackResources): UpgradeContext["previousFormat"] {
   if (findMigration(deployed)) return undefined;
+
   const has = (prefix: string) => [...deployed.keys()].some((id) => id.startsWith(prefix));
   // A stack of format 1 has the access key too once it is prepared, but no longer its old loader.
   return has("KeysAccess") && has("RegistryCall") ? 2 : 1;
@@ -79,7 +95,10 @@ function findDowngrade(deployed: StackResources, next: StackResources): string[]
   const [from = NaN, to = NaN] = [deployed, next].map((resources) =>
     Number.parseInt(String(findMigration(resources)?.["Revision"]), 10),
   );
-  if (!(from > to)) return [];
+  // A stack without a migration step has NaN, which is never a downgrade.
+  const isDowngrade = from > to;
+  if (!isDowngrade) return [];
+
   const input: unknown = JSON.parse(z.string().parse(findMigration(deployed)?.["Input"]));
   const { version } = z.object({ version: z.string() }).parse(input);
   return [`${newerFormatMessage("The stack's data", { format: from, writtenBy: version })}.`];
@@ -93,6 +112,7 @@ function findLosses(id: string, before: Resource, after: Resource | undefined): 
       `The update would remove ${id} (${before.Type}). Deploy a release that has it under this logical id; an older release may not.`,
     ];
   }
+
   const replaced = fixed
     .filter((name) => !isDeepStrictEqual(before.Properties[name], after.Properties[name]))
     .map(
@@ -113,6 +133,7 @@ function findIndexClashes(id: string, before: Resource, after: Resource): string
     indexes
       .filter((index) => !others.some((other) => isDeepStrictEqual(index, other)))
       .map(({ IndexName }) => IndexName);
+
   const changes = [
     ...namesOnlyIn(old, next).map((name) => `delete ${name}`),
     ...namesOnlyIn(next, old).map((name) => `add ${name}`),
@@ -131,16 +152,17 @@ function findRouteClashes(deployed: StackResources, next: StackResources): strin
     .filter(([id, key]) => [...old].some(([oldId, oldKey]) => oldId !== id && routesConflict(key, oldKey)))
     .map(([, key]) => key);
   const peak = new Set([...old.keys(), ...wanted.keys()]).size;
-  return [
-    ...(refused.length > 0
-      ? [
-          `API Gateway would refuse ${refused.length} of the new routes beside the deployed ones, such as ${refused[0]}.`,
-        ]
-      : []),
-    ...(peak > maxRoutesPerApi
-      ? [`The API would hold ${peak} routes during the update; its default quota is ${maxRoutesPerApi}.`]
-      : []),
-  ];
+
+  const clashes: string[] = [];
+  if (refused.length > 0) {
+    clashes.push(
+      `API Gateway would refuse ${refused.length} of the new routes beside the deployed ones, such as ${refused[0]}.`,
+    );
+  }
+  if (peak > maxRoutesPerApi) {
+    clashes.push(`The API would hold ${peak} routes during the update; its default quota is ${maxRoutesPerApi}.`);
+  }
+  return clashes;
 }
 
 function routeKeys(resources: StackResources): ReadonlyMap<string, string> {

@@ -54,15 +54,18 @@ const isCreated = (stack: StackLookup | undefined): boolean => exists(stack) && 
 export async function runPreflightChecks(domain: string | undefined): Promise<PreflightResult> {
   const { deployer, issues } = await checkAccount(productStackName);
   if (!deployer) return { issues };
+
   const [mail, product] = await Promise.all(["suy-ton-mail", productStackName].map(findStack));
   // A stack taken for absent would be deployed as a new one: unchecked, and with its protection off.
   const isRefused = [mail, product].includes("refused");
   const refusal = missingPermission("cloudformation:DescribeStacks", deployer);
   const isReported = issues.some(({ description }) => description === refusal.description);
+
   const found = await Promise.all([
     checkSesProductionAccess(),
     ...(domain === undefined ? [] : [checkDomainAvailable(domain, mail !== "absent")]),
   ]);
+
   return {
     issues: [
       ...issues,
@@ -82,31 +85,41 @@ export async function checkAccount(stackName: string): Promise<Omit<PreflightRes
   if (!("arn" in deployer)) return { issues: deployer };
   if (regionsWithoutSes.includes(deployer.region))
     return { issues: stop(`SES, which sends the emails, is not offered in ${deployer.region}.`, chooseRegionCommand) };
+
   const found = await Promise.all([checkBootstrap(deployer), checkLambdaConcurrency(), checkGuardDuty(stackName)]);
   return { issues: found.flat(), deployer };
 }
 
-/** Any answer will do. Without the probe, the stack would fail only after its wait for the scan's role. */
+/** Probes whether the account may call GuardDuty. Otherwise the stack would fail only after minutes of waiting. */
 async function checkGuardDuty(stackName: string): Promise<PreflightIssue[]> {
   try {
     await new GuardDutyClient(clientOptions()).send(new ListMalwareProtectionPlansCommand({}));
     return [];
   } catch (error) {
-    const { name, message } = asError(error);
-    // Such a policy binds CloudFormation's role too. A stack that exists already has its scan.
-    if (message.includes("service control policy") && !isCreated(await findStack(stackName))) {
-      return stop(
-        "A service control policy denies this account GuardDuty, which scans every upload.",
-        'In an AWS project, "activate advanced features"; first read what that changes in infra/aws/README.md. Otherwise ask the administrator of your AWS organisation.',
-      );
-    }
-    if (!/SubscriptionRequired|OptInRequired|needs a subscription/u.test(`${name} ${message}`))
-      return skipIfDenied(error, "whether this account has GuardDuty");
+    return await explainGuardDutyError(error, stackName);
+  }
+}
+
+async function explainGuardDutyError(error: unknown, stackName: string): Promise<PreflightIssue[]> {
+  const { name, message } = asError(error);
+
+  // Such a policy binds CloudFormation's role too. A stack that exists already has its scan.
+  if (message.includes("service control policy") && !isCreated(await findStack(stackName))) {
+    return stop(
+      "A service control policy denies this account GuardDuty, which scans every upload.",
+      'In an AWS project, "activate advanced features"; first read what that changes in infra/aws/README.md. Otherwise ask the administrator of your AWS organisation.',
+    );
+  }
+
+  const lacksSubscription = /SubscriptionRequired|OptInRequired|needs a subscription/u.test(`${name} ${message}`);
+  if (lacksSubscription) {
     return stop(
       `This account cannot use GuardDuty, which scans every upload (${name}).`,
       "If it is on the Free plan, upgrade it to a paid plan in the Billing console.",
     );
   }
+
+  return skipIfDenied(error, "whether this account has GuardDuty");
 }
 
 /** Returns the caller's identity and region, or the problems: no region, no valid credentials, or both. */
@@ -117,6 +130,7 @@ async function identifyDeployer(): Promise<Deployer | readonly PreflightIssue[]>
     command: chooseRegionCommand,
     isBlocking: true,
   };
+
   try {
     // The caller's identity does not depend on the region.
     const client = new STSClient({ ...clientOptions(), region: region || "us-east-1" });
@@ -139,11 +153,13 @@ const minBootstrapVersion = 6;
 async function checkBootstrap(deployer: Deployer): Promise<PreflightIssue[]> {
   const found = await findStack("CDKToolkit");
   if (found === "refused") return [missingPermission("cloudformation:DescribeStacks", deployer)];
+
   const { account, region, arn } = deployer;
   const command = `npx cdk bootstrap aws://${account}/${region}`;
   if (Number(outputsOf(found)["BootstrapVersion"] ?? 0) < minBootstrapVersion) {
     return [{ description: `The CDK is not set up in ${account}, ${region}.`, command, isBlocking: true }];
   }
+
   // A root user cannot assume a role and does not need to.
   if (arn.endsWith(":root")) return [];
   const role = `arn:aws:iam::${account}:role/cdk-hnb659fds-deploy-role-${account}-${region}`;

@@ -24,22 +24,14 @@ type TableChoice = {
 
 /** Checks that the functions can work on the chosen table. Changes nothing. */
 export async function checkRestoredTable({ wanted, attached, stack }: TableChoice): Promise<PreflightIssue[]> {
-  const physicalId = (prefix: string) =>
-    [...(stack?.physicalIds ?? [])].find(([id]) => id.startsWith(prefix))?.[1] ?? "";
-  if (wanted === undefined) {
-    const own = physicalId("TablesWork");
-    if (attached === undefined || attached === own) return [];
-    return stop(
-      `The stack uses the restored table ${attached}. Without the setting it would return to ${own}, which lacks everything written since the restore.`,
-      `To keep the table: ${repeatCommandWith("deploy", `restoredTable=${attached}`)}\nTo return: ${repeatCommandWith("deploy", `restoredTable=${own}`)}`,
-    );
-  }
+  if (wanted === undefined) return checkReturnToOwnTable(attached, findPhysicalId(stack, "TablesWork"));
   if (!stack) {
     return stop(
       `${wanted} cannot be attached to a new stack: its rows are signed with the keys of the stack that wrote them.`,
       "Deploy without restoredTable, or choose the account and region of that stack.",
     );
   }
+
   const table = await findTable(wanted);
   if (!table) return stop(`This account and region have no table ${wanted}.`, "aws dynamodb list-tables");
   if (table.TableStatus !== "ACTIVE") {
@@ -48,7 +40,22 @@ export async function checkRestoredTable({ wanted, attached, stack }: TableChoic
       `aws dynamodb wait table-exists --table-name ${wanted}`,
     );
   }
-  return checkLayout(wanted, table, physicalId("KeysRecords"));
+  return checkLayout(wanted, table, findPhysicalId(stack, "KeysRecords"));
+}
+
+/** Refuses to leave a restored table only because the setting was forgotten. */
+function checkReturnToOwnTable(attached: string | undefined, own: string): PreflightIssue[] {
+  if (attached === undefined || attached === own) return [];
+  return stop(
+    `The stack uses the restored table ${attached}. Without the setting it would return to ${own}, which lacks everything written since the restore.`,
+    `To keep the table: ${repeatCommandWith("deploy", `restoredTable=${attached}`)}\nTo return: ${repeatCommandWith("deploy", `restoredTable=${own}`)}`,
+  );
+}
+
+/** The CDK appends a hash to each logical id, so only its prefix is known. */
+function findPhysicalId(stack: DeployedStack | undefined, logicalIdPrefix: string): string {
+  const [, physicalId = ""] = [...(stack?.physicalIds ?? [])].find(([id]) => id.startsWith(logicalIdPrefix)) ?? [];
+  return physicalId;
 }
 
 function checkLayout(name: string, table: TableDescription, keyId: string): PreflightIssue[] {
@@ -65,6 +72,7 @@ function checkLayout(name: string, table: TableDescription, keyId: string): Pref
       `aws dynamodb describe-table --table-name ${name}`,
     );
   }
+
   const update = `aws dynamodb update-table --table-name ${name}`;
   const indexIssues = missing.flatMap(({ name: index, partitionKey, sortKey }) =>
     stop(
@@ -72,7 +80,9 @@ function checkLayout(name: string, table: TableDescription, keyId: string): Pref
       `${update} --attribute-definitions AttributeName=${partitionKey},AttributeType=S AttributeName=${sortKey},AttributeType=S --global-secondary-index-updates 'Create={IndexName=${index},KeySchema=[{AttributeName=${partitionKey},KeyType=HASH},{AttributeName=${sortKey},KeyType=RANGE}],Projection={ProjectionType=ALL}}'`,
     ),
   );
-  if (table.SSEDescription?.KMSMasterKeyArn?.endsWith(`/${keyId}`)) return indexIssues;
+
+  const usesRecordsKey = table.SSEDescription?.KMSMasterKeyArn?.endsWith(`/${keyId}`);
+  if (usesRecordsKey) return indexIssues;
   return [
     ...indexIssues,
     ...stop(
@@ -86,13 +96,16 @@ function checkLayout(name: string, table: TableDescription, keyId: string): Pref
 export async function protectRestoredTable(TableName: string): Promise<void> {
   const client = new DynamoDBClient(clientOptions());
   const { TimeToLiveDescription } = await client.send(new DescribeTimeToLiveCommand({ TableName }));
+
   // DynamoDB refuses to enable TTL twice.
   if (!TimeToLiveDescription?.TimeToLiveStatus?.startsWith("ENABL")) {
     const TimeToLiveSpecification = { AttributeName: workTable.timeToLive, Enabled: true };
     await client.send(new UpdateTimeToLiveCommand({ TableName, TimeToLiveSpecification }));
   }
+
   const PointInTimeRecoverySpecification = { PointInTimeRecoveryEnabled: true };
   await client.send(new UpdateContinuousBackupsCommand({ TableName, PointInTimeRecoverySpecification }));
+
   if (!(await findTable(TableName))?.DeletionProtectionEnabled) {
     await client.send(new UpdateTableCommand({ TableName, DeletionProtectionEnabled: true }));
   }

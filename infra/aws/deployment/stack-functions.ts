@@ -6,9 +6,12 @@ import { clientOptions } from "#schemas/runtime/aws-clients.ts";
 
 const invokeTimeoutMs = 120_000;
 
-/** `path` is a logical id without the hash of eight characters that the CDK appends. */
+const logicalIdHashLength = 8;
+
+/** `path` is a logical id without the hash that the CDK appends. */
 export const findPhysicalId = (resources: readonly StackResourceSummary[], path: string): string | undefined =>
-  resources.find(({ LogicalResourceId }) => LogicalResourceId?.slice(0, -8) === path)?.PhysicalResourceId;
+  resources.find(({ LogicalResourceId }) => LogicalResourceId?.slice(0, -logicalIdHashLength) === path)
+    ?.PhysicalResourceId;
 
 /** Invokes a deployed function with the operator's own credentials, and returns its result. */
 export async function invokeDeployed(
@@ -22,6 +25,7 @@ export async function invokeDeployed(
       Payload: JSON.stringify(input),
     }),
   );
+
   const text = Payload?.transformToString() ?? "null";
   if (FunctionError !== undefined) throw new Error(readInvocationError(text));
   return JSON.parse(text);

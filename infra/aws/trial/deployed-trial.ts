@@ -33,6 +33,7 @@ export async function connectToTrial(): Promise<DeployedTrial> {
   const { PublicUrl, MailBucket, WorkTable } = outputsOf(await findTrialStack(trialStackName));
   if (PublicUrl === undefined || MailBucket === undefined)
     throw new Error(`no trial is deployed in this account and region: run "${commandLine("trial")}"`);
+
   const resources = await listStackResources(trialStackName);
   const s3 = new S3Client(clientOptions());
   return {

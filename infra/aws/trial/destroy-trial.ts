@@ -24,8 +24,10 @@ const concurrentDeletes = 25;
 export async function destroyTrial(): Promise<boolean> {
   const found = await Promise.all([trialStackName, trialMailStackName].map(findTrialStack));
   const stacks = found.filter((stack) => stack !== undefined);
+
   const locked = stacks.find((stack) => stack.EnableTerminationProtection === true);
   if (locked) throw new Error(`${locked.StackName} has termination protection. Nothing was changed`);
+
   for (const { StackName = "" } of stacks) await deleteStack(StackName);
   return stacks.length > 0;
 }
@@ -36,12 +38,13 @@ async function deleteStack(StackName: string): Promise<void> {
     const stack = await waitUntilSettled(StackName);
     if (!stack) return;
     if (attempts === maxAttempts) throw new Error(`${StackName} was not deleted: ${stack.StackStatusReason}`);
+
     for (const resource of await listStackResources(StackName)) await releaseResource(resource);
     await new CloudFormationClient(clientOptions()).send(new DeleteStackCommand({ StackName }));
   }
 }
 
-/** CloudFormation ends every operation by its own timeouts. A review waits for a person. */
+/** Needs no timeout, because CloudFormation has its own. A stack in review counts as settled: it waits for a person. */
 async function waitUntilSettled(name: string): Promise<Stack | undefined> {
   for (;;) {
     const stack = await findTrialStack(name);
@@ -73,8 +76,10 @@ async function emptyBucket(Bucket: string, hasObjectLock: boolean): Promise<void
   const client = new S3Client(clientOptions());
   const { versions, deleteMarkers } = await listAllVersions(client, { Bucket });
   const remaining = [...versions, ...deleteMarkers].values();
+
   // S3 refuses this header on a bucket without Object Lock.
   const bypass = hasObjectLock && { BypassGovernanceRetention: true };
+  // The workers share one iterator, so each version is deleted once.
   const deleteRemaining = async () => {
     for (const { Key, VersionId } of remaining)
       await client.send(new DeleteObjectCommand({ Bucket, Key, VersionId, ...bypass }));

@@ -22,18 +22,26 @@ export function addTrialStacks(app: App, bundlesFolder: string, { domain, maxMem
     description: "Suy Ton: a trial with invented people",
     tags,
   });
+
   if (domain !== undefined) {
     addConfigurationSet(product, trialStackName, "require");
-    const description = "Suy Ton: the domain that a trial's mails come from";
-    new EmailIdentity(new Stack(app, trialMailStackName, { description, tags }), "Identity", {
-      identity: Identity.domain(domain),
-      feedbackForwarding: false,
-    });
+    addTrialMailStack(app, domain, tags);
   }
-  for (const one of product.node.findAll()) {
-    if (one instanceof CfnFunction && one.memorySize !== undefined && maxMemory !== undefined)
-      one.memorySize = Math.min(one.memorySize, maxMemory);
-  }
+  if (maxMemory !== undefined) limitMemory(product, maxMemory);
+
   RemovalPolicies.of(product).destroy();
   return { product };
+}
+
+function addTrialMailStack(app: App, domain: string, tags: Record<string, string>): void {
+  const description = "Suy Ton: the domain that a trial's mails come from";
+  const stack = new Stack(app, trialMailStackName, { description, tags });
+  new EmailIdentity(stack, "Identity", { identity: Identity.domain(domain), feedbackForwarding: false });
+}
+
+function limitMemory(stack: Stack, maxMemoryMb: number): void {
+  const functions = stack.node.findAll().filter((construct) => construct instanceof CfnFunction);
+  for (const lambda of functions) {
+    if (lambda.memorySize !== undefined) lambda.memorySize = Math.min(lambda.memorySize, maxMemoryMb);
+  }
 }
