@@ -25,8 +25,6 @@ const PublishedDecision = z.object({
   awardees: z.array(z.object({ name: z.string() })),
 });
 
-const toBuffer = (bytes: Uint8Array) => Buffer.from(bytes);
-
 /** Waits until a season's decision is published. Returns the path of its public page and its data. */
 export async function waitForPublishedDecision(baseUrl: string, address: string, season: string) {
   const desk = await signedInBrowser(baseUrl, address);
@@ -67,19 +65,18 @@ const waitForPublication = (baseUrl: string, path: string) =>
 export async function collectDemoOutput(baseUrl: string, query: OutputQuery): Promise<DemoOutput> {
   const { path, decisionPath, published } = await waitForPublishedDecision(baseUrl, query.desk, query.season);
   const desk = await signedInBrowser(baseUrl, query.desk);
-  const files = [
-    { name: "decision.pdf", bytes: toBuffer(await desk.download(`${path}/decision.pdf`)) },
-    {
-      name: "certificate.pdf",
-      bytes: toBuffer(await desk.download(`${decisionPath}/certificates.pdf`)),
-    },
-    ...(await Promise.all(
-      query.sessions.map(async (id, position) => ({
-        name: position === 0 ? "minutes-cluster.pdf" : "minutes-council.pdf",
-        bytes: toBuffer(await desk.download(`/sessions/${id}/minutes.pdf`)),
-      })),
-    )),
-  ];
+
+  const download = async (name: string, url: string) => ({ name, bytes: Buffer.from(await desk.download(url)) });
+
+  const decision = await download("decision.pdf", `${path}/decision.pdf`);
+  const certificates = await download("certificate.pdf", `${decisionPath}/certificates.pdf`);
+  const minutes = await Promise.all(
+    query.sessions.map((id, position) =>
+      download(position === 0 ? "minutes-cluster.pdf" : "minutes-council.pdf", `/sessions/${id}/minutes.pdf`),
+    ),
+  );
+  const files = [decision, certificates, ...minutes];
+
   const pages = await Promise.all(
     query.nominations.map(async (id) => ({ id, page: await desk.open(`/nominations/${id}`) })),
   );
@@ -88,10 +85,12 @@ export async function collectDemoOutput(baseUrl: string, query: OutputQuery): Pr
     title: page.title,
     told: page.text.split("\n").map((line) => line.trim()),
   }));
+
   const submission = pages
     .flatMap(({ page }) => page.links)
     .find(({ href }) => href.endsWith("/files/submission-signed-1"));
-  if (submission) files.push({ name: "submission.pdf", bytes: toBuffer(await desk.download(submission.href)) });
+  if (submission) files.push(await download("submission.pdf", submission.href));
+
   const mails = await fetchEmailsTo(baseUrl, "");
   return {
     files,

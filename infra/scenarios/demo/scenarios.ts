@@ -63,19 +63,13 @@ export async function findUnfinishedDemo(host: Host): Promise<UnfinishedDemo | u
   const interrupted = readTextFile(inProgressPath(host.folder)) ?? "";
   const wasBegun = isScenarioName(interrupted);
   if (!wasBegun && readTextFile(finishedPath(host.folder)) !== undefined) return undefined;
+
   const name = wasBegun ? interrupted : "season-in-flight";
-  // A scenario acts only inside its scenes, so this run only lists them.
-  const scenes: Pick<CompletedScene, "at" | "what">[] = [];
-  await scenarios[name]({
-    baseUrl: host.url,
-    scene: (at, what) => {
-      scenes.push({ at, what });
-      return Promise.resolve();
-    },
-  });
+  const scenes = await listScenes(name, host.url);
   const progress = openSceneProgress(host.folder, ({ at, what }) => {
     console.error(`  ${at.slice(0, 10)}  ${what}`);
   });
+
   return {
     wasBegun,
     listScenes: () => scenes.map(({ at, what }) => ({ what, isCompleted: progress.isCompleted(at) })),
@@ -89,4 +83,17 @@ export async function findUnfinishedDemo(host: Host): Promise<UnfinishedDemo | u
       markScenarioFinished(host.folder, name);
     },
   };
+}
+
+/** A scenario acts only inside its scenes, so a run that skips them all changes nothing. */
+async function listScenes(name: ScenarioName, baseUrl: string) {
+  const scenes: Pick<CompletedScene, "at" | "what">[] = [];
+  await scenarios[name]({
+    baseUrl,
+    scene: (at, what) => {
+      scenes.push({ at, what });
+      return Promise.resolve();
+    },
+  });
+  return scenes;
 }

@@ -31,40 +31,59 @@ type Item = z.infer<typeof Item>;
  */
 export async function findSeasonViolations(host: Host): Promise<string[]> {
   const items = await scanWorkTable(host);
-  const itemsOfKind = (kind: string) => items.filter(({ PK, SK }) => PK.S.startsWith(kind) && SK.S === kind);
-  const nominations = itemsOfKind("NOMINATION");
+  const nominations = filterByKind(items, "NOMINATION");
+  const sessions = filterByKind(items, "SESSION");
+  const decisions = filterByKind(items, "DECISION");
+  const running = host.executions().filter(({ status }) => status === "RUNNING");
+
+  const recordIds = ["1/2022", "seats", ...[...nominations, ...sessions].map(({ id }) => id?.S ?? "")];
+  const verificationFailures = await Promise.all(recordIds.map((id) => findVerificationFailures(host, id)));
+
+  return [
+    ...compare("nominations", nominations.length, readDemoNominees().length),
+    ...compare("decisions", decisions.length, 1),
+    ...compare("numbers given", filterByKind(items, "ISSUED").length, 1),
+    ...compareAwardees(nominations),
+    ...nominations.flatMap(({ PK }) => findDuplicateEvents(items.filter((item) => item.PK.S === PK.S))),
+    ...findStuckRecords([...nominations, ...sessions, ...decisions]),
+    ...findUnsentMails(filterByKind(items, "MAIL")),
+    ...running.map(({ name }) => `the workflow ${name} still runs`),
+    ...verificationFailures.flat(),
+  ];
+}
+
+function filterByKind(items: readonly Item[], kind: string): Item[] {
+  return items.filter(({ PK, SK }) => PK.S.startsWith(kind) && SK.S === kind);
+}
+
+async function findVerificationFailures(host: Host, recordId: string): Promise<string[]> {
+  const proof = VerifyRecordOutput.parse(await host.invoke("VerifyRecord", { asked: recordId }));
+  if (proof.outcome === "fits") return [];
+
+  const failedChecks = proof.outcome === "differs" ? proof.checks : [];
+  const details = failedChecks.flatMap(({ differences }) => differences).join("; ");
+  return [`verification of ${recordId} failed: ${details === "" ? proof.outcome : details}`];
+}
+
+function compareAwardees(nominations: readonly Item[]): string[] {
   const awarded = nominations.filter(({ ending }) => ending?.S === "decided").map(nomineeName);
   const chosen = readDemoNominees()
     .filter(({ standing }) => standing === "put-forward")
     .map(({ name }) => name);
-  const running = host.executions().filter(({ status }) => status === "RUNNING");
-  const verificationFailures = await Promise.all(
-    ["1/2022", "seats", ...[...nominations, ...itemsOfKind("SESSION")].map(({ id }) => id?.S ?? "")].map(
-      async (recordId) => {
-        const proof = VerifyRecordOutput.parse(await host.invoke("VerifyRecord", { asked: recordId }));
-        if (proof.outcome === "fits") return [];
-        const failedChecks = proof.outcome === "differs" ? proof.checks : [];
-        const details = failedChecks.flatMap(({ differences }) => differences).join("; ");
-        return [`verification of ${recordId} failed: ${details === "" ? proof.outcome : details}`];
-      },
-    ),
-  );
-  return [
-    ...compare("nominations", nominations.length, readDemoNominees().length),
-    ...compare("decisions", itemsOfKind("DECISION").length, 1),
-    ...compare("numbers given", itemsOfKind("ISSUED").length, 1),
-    ...compare("honoured", awarded.sort().join(", "), chosen.sort().join(", ")),
-    ...nominations.flatMap(({ PK }) => findDuplicateEvents(items.filter((item) => item.PK.S === PK.S))),
-    ...[...nominations, ...itemsOfKind("SESSION"), ...itemsOfKind("DECISION")]
-      .filter(({ state }) => !["closed", "announced", "published"].includes(state?.S ?? ""))
-      .map(({ PK, state }) => `${PK.S} is stuck in state: ${state?.S ?? ""}`),
-    ...itemsOfKind("MAIL")
-      // Informational emails are held until the next morning.
-      .filter(({ state, duePK }) => state?.S === "pending" && duePK?.S !== "NEWS")
-      .map(({ PK }) => `${PK.S} was never sent`),
-    ...running.map(({ name }) => `the workflow ${name} still runs`),
-    ...verificationFailures.flat(),
-  ];
+  return compare("honoured", awarded.sort().join(", "), chosen.sort().join(", "));
+}
+
+function findStuckRecords(records: readonly Item[]): string[] {
+  return records
+    .filter(({ state }) => !["closed", "announced", "published"].includes(state?.S ?? ""))
+    .map(({ PK, state }) => `${PK.S} is stuck in state: ${state?.S ?? ""}`);
+}
+
+/** Informational emails do not count, because they are held until the next morning. */
+function findUnsentMails(mails: readonly Item[]): string[] {
+  return mails
+    .filter(({ state, duePK }) => state?.S === "pending" && duePK?.S !== "NEWS")
+    .map(({ PK }) => `${PK.S} was never sent`);
 }
 
 /** Events that must occur at most once per nomination in this season, despite retries. */

@@ -42,28 +42,34 @@ async function playFaults(): Promise<number> {
     console.log(usage);
     return 0;
   }
+
   const folder = mkdtempSync(join(tmpdir(), "suy-ton-faults-"));
   // With --json, stdout holds only the result, so progress goes to stderr.
   const print = json ? console.error : console.log;
   print(`The flag season of Tây Nguyên, with ${withCount(times, "injected fault")} (--seed ${seed}), in ${folder}\n`);
+
   const disruptions: InjectedFault[] = [];
   const onFault = (injected: InjectedFault) => {
     disruptions.push(injected);
-    const { service, what, seconds, namedBy } = injected;
-    const duration = seconds > 0 ? ` for ${seconds} s` : "";
-    const number = String(disruptions.length).padStart(4);
-    print(`${number}  ${service} ${what}${duration}: named by ${describeNaming(namedBy)}`);
+    print(formatFault(injected, disruptions.length));
   };
   const { seasons, faults } = await runFaults({ folder, times, seed, kinds, onFault });
+
   print(`\n${summariseDisruptions(disruptions)}`);
   if (json) console.log(JSON.stringify({ seed, seasons, troubles: disruptions, faults }));
   for (const fault of faults) console.error(`suy-ton: ${fault}`);
   if (faults.length > 0) return 1;
+
   rmSync(folder, { recursive: true });
   print(
     `\n${withCount(seasons, "season")} finished; every disruption was named, every record was verified, and nothing was lost or duplicated.`,
   );
   return 0;
+}
+
+function formatFault({ service, what, seconds, namedBy }: InjectedFault, number: number): string {
+  const duration = seconds > 0 ? ` for ${seconds} s` : "";
+  return `${String(number).padStart(4)}  ${service} ${what}${duration}: named by ${describeNaming(namedBy)}`;
 }
 
 try {

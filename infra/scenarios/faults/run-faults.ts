@@ -70,14 +70,21 @@ async function runSeason(
     const { seconds, scene } = disruption;
     onFault({ service, what, seconds, scene, namedBy: played.namedBy });
   };
+
+  // A disruption may kill the host, and a new process then continues the season.
   let ending: Ending | undefined;
   do ending = await runHostProcess(dataDir, [...pending.values()], ending?.killedBy, onPlayed);
   while (ending.killedBy !== undefined);
   if (ending.failure !== undefined) return [...faults, ending.failure];
-  faults.push(...[...pending.values()].map(({ kind }) => `${kind} was never played`));
+
+  const neverPlayed = [...pending.values()].map(({ kind }) => `${kind} was never played`);
+  return [...faults, ...neverPlayed, ...(await checkFinishedSeason(dataDir))];
+}
+
+async function checkFinishedSeason(dataDir: string): Promise<string[]> {
   const host = await startHost({ dataDir, port: 0, env: {} });
   try {
-    return [...faults, ...(await findSeasonViolations(host))];
+    return await findSeasonViolations(host);
   } finally {
     await host.close();
   }
@@ -102,6 +109,7 @@ async function runHostProcess(
   });
   const exited = once(child, "exit");
   const stderrText = text(child.stderr);
+
   let ending: Ending | undefined;
   for await (const line of createInterface({ input: child.stdout })) {
     if (!line.startsWith('{"event":')) continue;
@@ -113,6 +121,7 @@ async function runHostProcess(
       process.kill(hasProcessGroups ? -child.pid : child.pid, "SIGKILL");
     }
   }
+
   await exited;
   const status = child.exitCode ?? child.signalCode;
   return ending ?? { failure: `its process ended with ${status}: ${await stderrText}` };

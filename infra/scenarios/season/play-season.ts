@@ -41,22 +41,19 @@ async function playSeason(): Promise<number> {
   }
   const { season, scale, json, until } = options;
   const isNational = season === "2021-H1";
-  const abort = new AbortController();
-  for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) {
-    process.on(signal, () => {
-      abort.abort();
-    });
-  }
+  const signal = abortOnStopSignals();
+
   const dataDir = process.env["DATA_DIR"] ?? join(workFolder, ".local/season");
   if (isNational && !until) assertWritable(out, "run the command in another folder");
   assertDataFolderWritable(dataDir);
   emptySeasonFolder(dataDir, season);
+
   // With --json, stdout holds only the result, so progress goes to stderr.
   const print = json ? console.error : console.log;
   print(`Season ${season}, ${isNational ? `${scale} times, ` : ""}in ${dataDir}`);
   const run: Run = {
     dataDir,
-    signal: abort.signal,
+    signal,
     onReady: (url) => {
       print(`ready ${url}\n`);
     },
@@ -64,10 +61,21 @@ async function playSeason(): Promise<number> {
       print(`${at}  ${what} (${(milliseconds / 1000).toFixed(1)} s)`);
     },
   };
+
   const { result, lines } = await (isNational ? playNational(run, scale, until) : playProvinces(run));
   console.log(json ? JSON.stringify({ season, scale, ...result }) : lines.join("\n"));
   for (const fault of result.faults) console.error(`suy-ton: ${fault}`);
   return result.exact === false ? 1 : 0;
+}
+
+function abortOnStopSignals(): AbortSignal {
+  const abort = new AbortController();
+  for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) {
+    process.on(signal, () => {
+      abort.abort();
+    });
+  }
+  return abort.signal;
 }
 
 async function playNational(run: Run, scale: number, until?: StopStage): Promise<Outcome> {
@@ -75,6 +83,7 @@ async function playNational(run: Run, scale: number, until?: StopStage): Promise
   if (!source) throw new Error(`the catalogue has no figures for ${publishedYear}`);
   const figures = scaleFigures(source.granted, scale);
   if (until) return describeStop(run, until, await runSeasonUntil({ ...run, figures }, until));
+
   const played = await runSeason({ ...run, figures, out });
   const faults = [...findTotalMismatches(source), ...played.faults];
   const result = { ...played, exact: played.exact && faults.length === 0, faults };

@@ -61,6 +61,7 @@ async function startSeason(run: Omit<SeasonRunOptions, "out">) {
     dataDir: run.dataDir,
     clockStart: `${startDate}T08:00:00+07:00`,
   });
+
   const scenes: CompletedScene[] = [];
   const context = createScenarioContext(host.url, {
     isCompleted: () => false,
@@ -69,6 +70,7 @@ async function startSeason(run: Omit<SeasonRunOptions, "out">) {
       run.onScene(scene);
     },
   });
+
   const guard = <T>(work: Promise<T>): Promise<T> => Promise.race([work, host.failure, rejectOnAbort(run.signal)]);
   const play = async (until?: StopStage) => {
     run.onReady(host.url);
@@ -77,6 +79,7 @@ async function startSeason(run: Omit<SeasonRunOptions, "out">) {
     // Counting also waits until the workflows have settled.
     return { played, count: await guard(host.count()) };
   };
+
   return { ...host, plan, scenes, guard, play };
 }
 
@@ -110,6 +113,7 @@ export async function runSeason(run: SeasonRunOptions): Promise<SeasonResult> {
   mkdirSync(run.out, { recursive: true });
   for (const { number, pdf } of decisions) writeFileSync(join(run.out, decisionFileName(number)), pdf);
   writeFileSync(join(run.out, "bao-cao-6-thang.docx"), report);
+
   const { figures: granted, unexpected } = compareAwardeesWithPlan(decisions, plan.nominations);
   const awards = compareAwards(run.figures, granted);
   const faults = [
@@ -117,6 +121,7 @@ export async function runSeason(run: SeasonRunOptions): Promise<SeasonResult> {
     ...decisions.flatMap(({ number, faults: found }) => found.map((fault) => `${number}: ${fault}`)),
     ...count.failed.map((execution) => `execution ${execution}`),
   ];
+
   return {
     awards,
     faults,

@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { commandLine } from "#infra/installation.ts";
 import { StartFailure } from "#infra/local/errors.ts";
 import { lockDataFolder } from "#infra/local/host/data-folder/data-folder.ts";
+
 /** The seasons that can be simulated, as named on the command line. */
 const seasonNames = ["2021-H1", "provinces"] as const;
 /** A season that `npm run season` can simulate. */
@@ -34,35 +35,47 @@ const invalid = (why: string): SeasonOptions => ({
 
 /** Parses the arguments of the `season` command. A fractional scale runs part of a season. */
 export function parseSeasonOptions(args: readonly string[]): SeasonOptions {
-  const names: string[] = [];
-  let json = false;
-  let scale = "1";
-  let stage: string | undefined;
-  for (let index = 0; index < args.length; index += 1) {
-    const [flag = "", value] = (args[index] ?? "").split("=", 2);
-    if (flag === "--json" && value === undefined) json = true;
-    else if (flag === "--scale") scale = value ?? args[(index += 1)] ?? "";
-    else if (flag === "--until") stage = value ?? args[(index += 1)] ?? "";
-    else if (flag.startsWith("-")) return invalid(`there is no flag ${args[index] ?? ""}`);
-    else names.push(args[index] ?? "");
-  }
+  const flags = splitArguments(args);
+  if ("unknownFlag" in flags) return invalid(`there is no flag ${flags.unknownFlag}`);
+  const { names, json, scale, stage } = flags;
+
   const factor = /^\d+(\.\d+)?$/.test(scale) ? Number(scale) : 0;
   if (factor <= 0 || factor > maxScale) {
     return invalid(`--scale is "${scale}": it must be a number above 0, ${maxScale} at most`);
   }
-  const [name, ...extraNames] = names;
-  if (name === undefined) return invalid("no season was named");
-  const season = seasonNames.find((candidate) => candidate === name);
-  if (season === undefined || extraNames.length > 0) {
-    return invalid(`there is no season "${names.join(" ")}"`);
-  }
+
+  if (names.length === 0) return invalid("no season was named");
+  const season = seasonNames.find((candidate) => candidate === names[0]);
+  if (season === undefined || names.length > 1) return invalid(`there is no season "${names.join(" ")}"`);
+
   if (season === "provinces" && factor !== 1) return invalid("provinces has no --scale");
   if (season === "provinces" && stage !== undefined) return invalid("provinces has no --until");
+
   const until = stopStages.find((candidate) => candidate === stage);
-  if (until !== stage) {
-    return invalid(`--until is "${stage}": it must be one of ${stopStages.join(", ")}`);
-  }
+  if (until !== stage) return invalid(`--until is "${stage}": it must be one of ${stopStages.join(", ")}`);
+
   return { outcome: "asked", season, scale: factor, json, until };
+}
+
+/** The command line as typed, before its values are validated. */
+type SeasonArguments = { names: string[]; json: boolean; scale: string; stage?: string };
+
+/** A flag's value follows `=`, or is the next argument. */
+function splitArguments(args: readonly string[]): SeasonArguments | { readonly unknownFlag: string } {
+  const found: SeasonArguments = { names: [], json: false, scale: "1" };
+  const remaining = args.values();
+
+  for (const argument of remaining) {
+    const [flag, value] = argument.split("=", 2);
+    const takeValue = () => value ?? remaining.next().value ?? "";
+
+    if (argument === "--json") found.json = true;
+    else if (flag === "--scale") found.scale = takeValue();
+    else if (flag === "--until") found.stage = takeValue();
+    else if (argument.startsWith("-")) return { unknownFlag: argument };
+    else found.names.push(argument);
+  }
+  return found;
 }
 
 const markerFile = "season.txt";

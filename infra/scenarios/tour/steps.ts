@@ -32,45 +32,64 @@ export const isVote = (step: StepName | undefined): step is keyof typeof votes =
 export async function prepareStep(host: Host, run: TourRun, progress: Progress): Promise<string | undefined> {
   const { step, nomination } = progress;
   if (step === undefined) return undefined;
-  if (step === "submit" || !nomination) {
-    if (nomination?.state !== "returned") {
-      await draftTourDossier(host, run);
-      return `/nominations/${run.nominationId}/files#${sampleSlot}`;
-    }
+  if (step === "submit" || !nomination) return prepareDossier(host, run, progress);
+
+  if (step === "province-review") await crossCheckScores(host, run);
+  if (step === "province-review" || step === "appraisal") return findReviewPath(host, run, progress, actors[step]);
+
+  if (step === "cluster-vote") await issueProvinceSubmission(host, run);
+  if (isVote(step)) await openVote(host, run, step, nomination.since);
+  if (step === "decision") await redraftIfSentBack(host, run);
+  return waitForStepLink(host, run, progress);
+}
+
+/** Drafts the dossier, or corrects a returned one. Returns the page on which the visitor continues. */
+async function prepareDossier(host: Host, run: TourRun, { nomination }: Progress): Promise<string> {
+  if (nomination?.state === "returned") {
     await correctTourDossier(host, run, nomination.returnReasons);
     return `/nominations/${run.nominationId}/submit`;
   }
-  if (step === "province-review") {
-    // The request is found by the nomination's id, because every run has the same nominee.
-    const nominee = { id: tourNomineeId, name: run.nominationId, province: "Gia Lai" };
-    await crossCheckByMail(host.url, nominee);
-  }
-  if (step === "province-review" || step === "appraisal") return findReviewPath(host, run, progress, actors[step]);
-  if (step === "cluster-vote") {
-    // Any number will do that no other run of this province has used.
-    const number = String((Number.parseInt(run.seasonId.slice(-4), 16) % 9000) + 1000);
-    const list = { alliance: "lien-minh-htx-gia-lai", season: run.seasonId };
-    const submission = { number, signer: "Nguyễn Thị Phiếu", dossiers: 1, list };
-    await issueSubmissionByMail(host.url, actors["province-review"], submission);
-  }
-  if (isVote(step)) {
-    await openSession(host.url, {
-      ...votes[step],
-      season: run.seasonId,
-      id: tourSessionId(run, step, nomination.since),
-      title: `Bình xét Cờ thi đua năm ${await findTourYear(host, run)}`,
-      candidates: ["Diên Hồng"],
-      date: toLocalDate(new Date(host.clock.now() + 7 * 86_400_000).toISOString()),
-      time: "17:00",
-      note: "",
-    });
-  }
-  if (step === "decision") await redraftIfSentBack(host, run);
+
+  await draftTourDossier(host, run);
+  return `/nominations/${run.nominationId}/files#${sampleSlot}`;
+}
+
+async function crossCheckScores(host: Host, run: TourRun): Promise<void> {
+  // The request is found by the nomination's id, because every run has the same nominee.
+  await crossCheckByMail(host.url, { id: tourNomineeId, name: run.nominationId, province: "Gia Lai" });
+}
+
+async function issueProvinceSubmission(host: Host, run: TourRun): Promise<void> {
+  // Any number will do that no other run of this province has used.
+  const number = String((Number.parseInt(run.seasonId.slice(-4), 16) % 9000) + 1000);
+  const list = { alliance: "lien-minh-htx-gia-lai", season: run.seasonId };
+  const submission = { number, signer: "Nguyễn Thị Phiếu", dossiers: 1, list };
+  await issueSubmissionByMail(host.url, actors["province-review"], submission);
+}
+
+async function openVote(host: Host, run: TourRun, step: keyof typeof votes, since: string): Promise<void> {
+  await openSession(host.url, {
+    ...votes[step],
+    season: run.seasonId,
+    id: tourSessionId(run, step, since),
+    title: `Bình xét Cờ thi đua năm ${await findTourYear(host, run)}`,
+    candidates: ["Diên Hồng"],
+    date: toLocalDate(new Date(host.clock.now() + 7 * 86_400_000).toISOString()),
+    time: "17:00",
+    note: "",
+  });
+}
+
+function waitForStepLink(host: Host, run: TourRun, progress: Progress): Promise<string> {
+  const { step } = progress;
   return pollUntil(`the email of ${step}`, async () => {
     const link = (await findStepMail(host.url, run, progress))?.link;
-    if (link === undefined) await assertNotWithOffice(host, progress);
+    if (link !== undefined) return link;
+
+    await assertNotWithOffice(host, progress);
     // A decision that was just signed has no email left to wait for.
-    return link ?? ((await readProgress(host.url, run)).step === step ? undefined : tourPath);
+    const current = await readProgress(host.url, run);
+    return current.step === step ? undefined : tourPath;
   });
 }
 
@@ -91,7 +110,7 @@ async function redraftIfSentBack(host: Host, run: TourRun): Promise<void> {
     await draftDecision(host.url, demoUsers.desk, run.seasonId, tourAward);
 }
 
-/** Reviewers get one email a day. If it has gone already, theirs is asked for again. */
+/** A reviewer gets one email a day. If today's was sent before the dossier arrived, this requests another. */
 async function findReviewPath(host: Host, run: TourRun, progress: Progress, reviewer: string) {
   await host.settled();
   const { at = "" } = (await findStepMail(host.url, run, progress)) ?? {};
@@ -102,6 +121,7 @@ async function findReviewPath(host: Host, run: TourRun, progress: Progress, revi
     const forms = signOut.map((form) => ({ ...form, action: `${host.url}/resend` }));
     await browser.send({ ...home, forms }, () => true, { task: "review" });
   }
+
   return pollUntil(`the review of ${reviewer}`, async () => {
     const { link } = (await findStepMail(host.url, run, progress)) ?? {};
     const list = link === undefined ? undefined : await createBrowser(host.url).open(link);
@@ -115,6 +135,7 @@ export async function playStep(host: Host, run: TourRun, progress: Progress): Pr
   const { step, nomination } = progress;
   const path = await prepareStep(host, run, progress);
   if (step === undefined || path === undefined || path === tourPath) return;
+
   if (step === "submit") {
     const which = nomination?.state === "returned" ? "again" : "first";
     if (which === "first") await completeTourDossier(host, run);
@@ -122,6 +143,7 @@ export async function playStep(host: Host, run: TourRun, progress: Progress): Pr
   } else if (step === "decision") await signByLink(host.url, path);
   else if (isVote(step)) await castByLink(host.url, path, () => "agree");
   else await reviewByLink(host.url, path, { answer: "approve" });
+
   await finishStep(host, run, progress);
 }
 
@@ -131,6 +153,7 @@ export async function finishStep(host: Host, run: TourRun, progress: Progress) {
   if (step === undefined) return;
   await assertNotWithOffice(host, progress);
   if (step === "submit") await closeTourSeason(host, run);
+
   if (isVote(step) && nomination && (await readProgress(host.url, run)).step === step) {
     const { opener, voters } = votes[step];
     const id = tourSessionId(run, step, nomination.since);
@@ -138,6 +161,7 @@ export async function finishStep(host: Host, run: TourRun, progress: Progress) {
     await Promise.all(others.map((voter) => castByMail(host.url, voter, id, () => "agree")));
     await closeSession(host.url, opener, id);
   }
+
   const next = await waitForNextStep(host.url, run, step);
   if (next.step !== "submit") await prepareStep(host, run, next);
 }

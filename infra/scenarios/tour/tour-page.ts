@@ -98,15 +98,20 @@ const sampleCertificate = markup`<div class="miniature" aria-hidden="true"><div 
 <p>BẢN MẪU</p>
 </div></div></div>`;
 
-function renderTrack({ language, progress: { step, nomination } }: Props): Markup {
+function renderTrack({ language, progress }: Props): Markup {
+  const { step } = progress;
   const messages = tourMessages[language];
   const items = stepNames.map((name, index) => {
-    const isDone = nomination?.track[index]?.state === "done";
-    const state = name === step ? "yours" : isDone ? "done" : "todo";
+    const state = findStepState(progress, index);
     const { title, act } = messages.steps[name];
     return markup`<li class="is-${state}"${name === step && markup` aria-current="step"`}><span class="node" aria-hidden="true">${state === "done" ? "✓" : index + 1}</span><div><strong>${title}</strong><span class="hidden"> ${messages.states[state]}</span> <span class="facts">${act}</span></div></li>`;
   });
   return markup`<ol class="track">${items}</ol>`;
+}
+
+function findStepState({ step, nomination }: Progress, index: number): "yours" | "done" | "todo" {
+  if (stepNames[index] === step) return "yours";
+  return nomination?.track[index]?.state === "done" ? "done" : "todo";
 }
 
 function renderTurn({ language, progress: { nomination }, mail }: Props, step: StepName): Markup {

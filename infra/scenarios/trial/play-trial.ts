@@ -32,6 +32,11 @@ type TrialRun = { readonly trial: DeployedTrial; readonly plan: TrialPlan; reado
 
 const award = "FLAG_VCA";
 const { desk, chairman } = trialStaff;
+const council = { body: "council", opener: desk.email } as const;
+
+/** The functions that hold a vote, and those that act on its result. A failed step names their logs. */
+const voting = ["OpenStage", "RunDeskActions", "InviteVoters", "CastBallot", "RunSessions"] as const;
+const counting = ["TallySession", "AnnounceResult", "OpenStage"] as const;
 
 /** GuardDuty promises no time for a scan, and a failed check is retried after five minutes. */
 const scanWait = { intervalMs: 2_000, timeoutMs: 15 * 60_000 };
@@ -40,52 +45,24 @@ const workflowStartMs = 60_000;
 
 /** Carries one flag nomination from its draft, through a return by the council, to `/verify`, and returns the decision. */
 export async function playTrial(run: TrialRun): Promise<{ path: string; pdf: Uint8Array }> {
-  const { trial, plan, step } = run;
-  const { officer, reviewer, leader, seasonId, unit } = plan;
+  await prepareSeason(run);
+  const id = await submitDossier(run);
+  await passProvince(run, id);
+  await passClusterAndDesk(run, id);
+  await returnAndResubmit(run, id);
+  await run.step("Council votes", voting, () => vote(run, council, trialCouncil));
+
+  const path = await issueDecision(run);
+  const pdf = await run.step("Check it at /verify", ["VerifyDecisions"], () => verify(run, path));
+  return { path, pdf };
+}
+
+async function prepareSeason({ trial, plan, step }: TrialRun): Promise<void> {
+  const { officer, reviewer, leader } = plan;
   await step("Load the season", ["LoadRegistry"], () => trial.loadRegistry(plan.registry));
   await step("Sign in by emailed code", ["SignIn"], async () => {
     for (const { email } of [officer, reviewer, leader, desk]) await signInByCode(trial, email);
   });
-  const id = await submitDossier(run);
-  // Submitting succeeds even if Step Functions refuses, because the sweep would start the workflow.
-  await step("Start the workflow", ["EditNominations", "OpenStage"], () =>
-    waitForReviewTask(trial.url, reviewer.email, workflowStartMs),
-  );
-  await step("Province reviews", ["EditNominations"], () => approveFromHome(trial, reviewer.email, id));
-  await step("Province sends its submission", ["ManageReports", "CheckFile"], async () => {
-    const browser = await signedInBrowser(trial.url, reviewer.email);
-    const path = `/submissions?alliance=${reviewer.organisationId}&season=${seasonId}`;
-    const input = { number: "101", signer: leader.name, dossiers: 1 };
-    await sendAsScan(browser, await drawSubmission(browser, path, input), scanWait);
-  });
-  const voting = ["OpenStage", "RunDeskActions", "InviteVoters", "CastBallot", "RunSessions"] as const;
-  const counting = ["TallySession", "AnnounceResult", "OpenStage"] as const;
-  await step("Cluster votes", voting, () => vote(run, { body: "cluster", opener: leader.email }, plan.voters));
-  await step("Desk appraises", [...counting, "EditNominations"], () => approveFromHome(trial, desk.email, id));
-  const council = { body: "council", opener: desk.email } as const;
-  const returnReason = `Biên bản bình xét chưa có chữ ký (chạy thử ${plan.code}).`;
-  await step("Council returns the dossier", voting, () => vote(run, council, trialCouncil, { returnReason }));
-  await step("Tell the unit", ["TallySession", "AnnounceResult", "AwaitRevision"], () =>
-    waitForMail(trial, officer.email, ({ text }) =>
-      text.replaceAll(/\s+/gu, " ").includes(returnReason) ? text : undefined,
-    ),
-  );
-  await step("Replace the minutes", ["ReceiveFiles", "CheckFile"], () => replaceMinutes(run, id));
-  await step("Submit it again", ["EditNominations"], () =>
-    submitNomination(trial.url, id, officer.email, "again", "Đã thay biên bản có chữ ký."),
-  );
-  await step("Council votes", voting, () => vote(run, council, trialCouncil));
-  const link = await step("Draft the decision", [...counting, "DraftDecisions", "RequestSignature"], () =>
-    waitForLink(trial, chairman.email, "sign", unit.name),
-  );
-  await step("Chairman signs", ["SignDecision"], () => signByLink(trial.url, link));
-  const { path } = await step("Issue the decision", ["IssueDecision", "PublishDecision"], () =>
-    waitForPublishedDecision(trial.url, desk.email, seasonId),
-  );
-  return {
-    path,
-    pdf: await step("Check it at /verify", ["VerifyDecisions"], () => verify(run, path)),
-  };
 }
 
 async function submitDossier({ trial: { url }, plan, step }: TrialRun): Promise<string> {
@@ -103,6 +80,7 @@ async function submitDossier({ trial: { url }, plan, step }: TrialRun): Promise<
       files,
     }),
   );
+
   await step("Upload the papers", ["ReceiveFiles"], () => uploadFiles(url, id, officer, files));
   await step("Scan the papers", ["CheckFile"], async () => {
     await resendUnscannedFiles(url, id, officer, files, firstScanWait);
@@ -110,6 +88,61 @@ async function submitDossier({ trial: { url }, plan, step }: TrialRun): Promise<
   });
   await step("Submit the dossier", ["EditNominations"], () => submitNomination(url, id, officer));
   return id;
+}
+
+async function passProvince({ trial, plan, step }: TrialRun, id: string): Promise<void> {
+  const { reviewer, leader, seasonId } = plan;
+
+  // Submitting succeeds even if Step Functions refuses, because the sweep would start the workflow.
+  await step("Start the workflow", ["EditNominations", "OpenStage"], () =>
+    waitForReviewTask(trial.url, reviewer.email, workflowStartMs),
+  );
+  await step("Province reviews", ["EditNominations"], () => approveFromHome(trial, reviewer.email, id));
+  await step("Province sends its submission", ["ManageReports", "CheckFile"], async () => {
+    const browser = await signedInBrowser(trial.url, reviewer.email);
+    const path = `/submissions?alliance=${reviewer.organisationId}&season=${seasonId}`;
+    const input = { number: "101", signer: leader.name, dossiers: 1 };
+    await sendAsScan(browser, await drawSubmission(browser, path, input), scanWait);
+  });
+}
+
+async function passClusterAndDesk(run: TrialRun, id: string): Promise<void> {
+  const { trial, plan, step } = run;
+  const cluster = { body: "cluster", opener: plan.leader.email } as const;
+  await step("Cluster votes", voting, () => vote(run, cluster, plan.voters));
+  await step("Desk appraises", [...counting, "EditNominations"], () => approveFromHome(trial, desk.email, id));
+}
+
+async function returnAndResubmit(run: TrialRun, id: string): Promise<void> {
+  const { trial, plan, step } = run;
+  const { officer } = plan;
+
+  const returnReason = `Biên bản bình xét chưa có chữ ký (chạy thử ${plan.code}).`;
+  await step("Council returns the dossier", voting, () => vote(run, council, trialCouncil, { returnReason }));
+  await step("Tell the unit", ["TallySession", "AnnounceResult", "AwaitRevision"], () =>
+    waitForMail(trial, officer.email, ({ text }) =>
+      text.replaceAll(/\s+/gu, " ").includes(returnReason) ? text : undefined,
+    ),
+  );
+
+  await step("Replace the minutes", ["ReceiveFiles", "CheckFile"], () => replaceMinutes(run, id));
+  await step("Submit it again", ["EditNominations"], () =>
+    submitNomination(trial.url, id, officer.email, "again", "Đã thay biên bản có chữ ký."),
+  );
+}
+
+/** Returns the path of the decision's public page. */
+async function issueDecision({ trial, plan, step }: TrialRun): Promise<string> {
+  const { seasonId, unit } = plan;
+  const link = await step("Draft the decision", [...counting, "DraftDecisions", "RequestSignature"], () =>
+    waitForLink(trial, chairman.email, "sign", unit.name),
+  );
+  await step("Chairman signs", ["SignDecision"], () => signByLink(trial.url, link));
+
+  const { path } = await step("Issue the decision", ["IssueDecision", "PublishDecision"], () =>
+    waitForPublishedDecision(trial.url, desk.email, seasonId),
+  );
+  return path;
 }
 
 async function replaceMinutes({ trial: { url }, plan: { officer } }: TrialRun, id: string): Promise<void> {
@@ -136,6 +169,7 @@ async function vote(
     time: "17:00",
     note: "",
   });
+
   for (const { email } of voters) {
     // The first vote's link also names the nominee and the second vote, so only the email tells them apart.
     const link = await waitForMail(trial, email, (mail) =>

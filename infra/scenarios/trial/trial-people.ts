@@ -11,6 +11,7 @@ import {
   type SimulatedBrowser,
 } from "../demo/browser.ts";
 import { findLinkPath } from "../demo/mailbox.ts";
+import { saysReviewIsAnswered } from "../demo/page-wording.ts";
 import { reviewByLink } from "../demo/steps/reviews.ts";
 
 export const pollIntervalMs = 500;
@@ -81,6 +82,7 @@ export async function waitForReviewTask(url: string, email: string, timeoutMs?: 
 export async function approveFromHome({ url }: DeployedTrial, email: string, id: string): Promise<void> {
   const browser = await signedInBrowser(url, email);
   const oldest = await browser.send(await waitForReviewTask(url, email), isReviewTask);
+
   // The task opens the oldest dossier, which may be that of a run that failed.
   const listPath = /\/review\/[^/]+/u.exec(oldest.url)?.[0];
   if (listPath === undefined) throw new Error(`Opening the review failed: ${oldest.text}`);
@@ -89,9 +91,10 @@ export async function approveFromHome({ url }: DeployedTrial, email: string, id:
     async () => (await browser.open(listPath)).links.find((link) => link.href.includes(`/${id}/`)),
     pollIntervalMs,
   );
+
   const answered = await reviewByLink(url, href, {
     answer: "approve",
     extraFields: ({ fields }) => (fields.has("score") ? { score: "92" } : {}),
   });
-  if (!answered.text.includes("Đã ghi ý kiến")) throw new Error(`The review was not recorded: ${answered.text}`);
+  if (!saysReviewIsAnswered(answered)) throw new Error(`The review was not recorded: ${answered.text}`);
 }

@@ -36,6 +36,7 @@ export function planTrial(code: string, now: Instant) {
   const today = toLocalDate(now);
   const year = Number(today.slice(0, 4));
   const closes = toLocalDate(addSeconds(now, 7 * 86_400));
+
   const buildAlliance = (number: number) => ({
     id: `${id}-${number}`,
     kind: "provincial-alliance",
@@ -51,11 +52,13 @@ export function planTrial(code: string, now: Instant) {
     name: `HTX Mẫu ${code}`,
     province: own.province,
   };
+
   const officer = holder(`officer-${code}`, "Bùi Thị Mẫu", "officer", unit.id);
   const reviewer = holder(`reviewer-${code}`, "Đinh Thị Duyệt", "reviewer", own.id);
   const leader = holder(`leader-${code}`, "Nguyễn Thị Phiếu", "cluster-voter", own.id);
   const voters = others.map((one) => holder(`voter-${one.id}`, "Phan Văn Phiếu", "cluster-voter", one.id));
   const people = [...Object.values(trialStaff), ...trialCouncil, officer, reviewer, leader, ...voters];
+
   const registry = RegistryFile.parse({
     organisations: [own, ...others, unit].map((one) => ({ ...one, from, sample: true })),
     people,
@@ -84,5 +87,6 @@ export function planTrial(code: string, now: Instant) {
       },
     ],
   });
+
   return { code, seasonId: id, closes, unit, officer, reviewer, leader, voters, registry };
 }

@@ -1,4 +1,4 @@
-import { signedInBrowser } from "../browser.ts";
+import { signedInBrowser, type SimulatedBrowser } from "../browser.ts";
 import type { DemoOutput } from "../collect-output.ts";
 import type { ScenarioContext } from "../scenario.ts";
 import { commendByList, findPaperUrl, sendProposal } from "../steps/province.ts";
@@ -16,6 +16,7 @@ Hồ Thị Mẫu; HTX mật ong Mẫu; Giám đốc; Đưa mật ong đạt OCOP
 export async function playProvince(scenario: ScenarioContext): Promise<DemoOutput["files"]> {
   const { baseUrl, scene } = scenario;
   const signIn = () => signedInBrowser(baseUrl, demoProvince.reviewer);
+
   await seedBlocInProgress(scenario, "2022-11-10T10:00");
   await scene("2022-11-10T10:30", "the bloc votes", () => holdVote(baseUrl));
   await scene("2022-11-10T11:00", "the province proposes the winners", async () => {
@@ -24,11 +25,16 @@ export async function playProvince(scenario: ScenarioContext): Promise<DemoOutpu
   await scene("2022-11-10T11:30", "it grants its own giấy khen by list", async () => {
     await commendByList(await signIn(), season, { lines: commended, number: "01", signer });
   });
-  const reviewer = await signIn();
+
+  return downloadPapers(await signIn());
+}
+
+async function downloadPapers(reviewer: SimulatedBrowser): Promise<DemoOutput["files"]> {
   const decisionUrl = await findPaperUrl(reviewer, "01/QĐ-");
   const proposalUrl = await findPaperUrl(reviewer, "01/TTr-");
   if (decisionUrl === undefined || proposalUrl === undefined)
     throw new Error("The province's list lacks its decision or its proposal");
+
   const urls = {
     "province-minutes-bloc.pdf": `/sessions/${demoSessionId(season, "cluster", title)}/minutes.pdf`,
     "province-proposal.pdf": `${proposalUrl}?file=drawn`,
@@ -57,6 +63,7 @@ async function holdVote(baseUrl: string): Promise<void> {
     time: "17:00",
     note: "",
   });
+
   // The leader opposes the second nominee, so that the two do not tie.
   for (const { officer } of members)
     await castByMail(baseUrl, officer, title, (name) =>

@@ -10,6 +10,7 @@ import {
   type Wait,
 } from "../browser.ts";
 import { waitForEmailedLink } from "../mailbox.ts";
+import { offersResubmission, saysReportIsConfirmed } from "../page-wording.ts";
 import { findRefusedUploads, refusalError } from "../refusals.ts";
 import type { DossierFile } from "../sample-documents.ts";
 import { submitSelfScores } from "../score.ts";
@@ -50,8 +51,29 @@ export const demoNominationId = (season: string, award: string, name: string): s
 /** Creates a draft nomination through the pages, fills in its text and returns its id. */
 export async function draftNomination(baseUrl: string, nomination: NominationInput): Promise<string> {
   const officer = await signedInBrowser(baseUrl, nomination.officer);
+  const id = demoNominationId(nomination.season, nomination.award, nomination.name);
+  await startDraft(officer, id, nomination);
+
+  const detailsPath = `/nominations/${id}/details`;
+  const page = await officer.open(detailsPath);
+  const isEditable = page.forms.some(postsTo(page, detailsPath));
+  if (!isEditable) return id;
+
+  const { achievements, earlierAwards, merit, report, scoredAs } = nomination;
+  const figuresPage = await saveDetails(officer, page, {
+    achievements,
+    earlierAwards,
+    ...(merit !== undefined && { merit }),
+    ...(report && { about: report.about, methods: report.methods }),
+  });
+  if (report) await saveDetails(officer, figuresPage, report.figures);
+
+  if (scoredAs !== undefined) await submitSelfScores(baseUrl, id, { officer: nomination.officer, nominee: scoredAs });
+  return id;
+}
+
+async function startDraft(officer: SimulatedBrowser, id: string, nomination: NominationInput): Promise<void> {
   const { season, award, person, unit } = nomination;
-  const id = demoNominationId(season, award, nomination.name);
   const start = await officer.open(
     `/nominations/new?season=${season}&award=${award}${unit === undefined ? "" : `&unit=${unit}`}`,
   );
@@ -60,22 +82,7 @@ export async function draftNomination(baseUrl: string, nomination: NominationInp
     ...(person ? { who: "person", personName: person.name, position: person.position } : { who: "unit" }),
   });
   if (started.status >= 400) throw new Error(`Starting nomination ${id} failed: ${started.text}`);
-  const details = `/nominations/${id}/details`;
-  const page = await officer.open(details);
-  if (!page.forms.some(postsTo(page, details))) return id;
-  const { achievements, earlierAwards, merit, report } = nomination;
-  const texts = { achievements, earlierAwards, ...(merit !== undefined && { merit }) };
-  const figures = await saveDetails(officer, page, {
-    ...texts,
-    ...(report && reportTexts(report)),
-  });
-  if (report) await saveDetails(officer, figures, report.figures);
-  const { officer: address, scoredAs } = nomination;
-  if (scoredAs !== undefined) await submitSelfScores(baseUrl, id, { officer: address, nominee: scoredAs });
-  return id;
 }
-
-const reportTexts = ({ about, methods }: Report) => ({ about, methods });
 
 /** Saves one part of the details, and returns the page of the next part. */
 async function saveDetails(officer: SimulatedBrowser, page: BrowserPage, fields: Readonly<Record<string, string>>) {
@@ -117,7 +124,7 @@ export async function confirmByHead(baseUrl: string, id: string, nomination: Nom
   const head = createBrowser(baseUrl);
   const report = await head.open(link);
   const confirmed = await head.send(report, postsTo(report, link), { consent: "yes" });
-  if (!confirmed.text.includes("Đã xác nhận")) throw new Error(`Confirming the report failed: ${confirmed.text}`);
+  if (!saysReportIsConfirmed(confirmed)) throw new Error(`Confirming the report failed: ${confirmed.text}`);
 }
 
 /** Uploads a dossier's missing files and waits until they have been checked. */
@@ -199,12 +206,15 @@ export async function submitNomination(
   const officer = await signedInBrowser(baseUrl, email);
   const path = `/nominations/${id}/submit`;
   const page = await officer.open(path);
-  const returned = page.title.includes("nộp lại");
+
   const isEditable = new URL(page.url).pathname === path;
-  if (!isEditable || (page.status === 200 && returned !== (which === "again"))) return;
+  const offersOtherSubmission = page.status === 200 && offersResubmission(page) !== (which === "again");
+  if (!isEditable || offersOtherSubmission) return;
+
   // While an earlier press waits for a scan, the form that cancels it has the same address.
   const isSubmitForm = (form: BrowserPage["forms"][number]) => postsTo(page, path)(form) && form.fields.has("seen");
   if (!page.forms.some(isSubmitForm)) throw refusalError(`Submitting nomination ${id}`, page);
+
   const sent = await officer.send(page, isSubmitForm, reply === undefined ? {} : { reply });
   if (sent.status >= 400) throw refusalError(`Submitting nomination ${id}`, sent);
 }

@@ -10,6 +10,7 @@ import {
 } from "../browser.ts";
 import { demoUsers } from "../demo-users.ts";
 import { waitForEmailedLink } from "../mailbox.ts";
+import { countUnrecordedApprovals, saysOwnAnswerIsRecorded, saysReviewIsAnswered } from "../page-wording.ts";
 import { findProblems, refusalError } from "../refusals.ts";
 
 export type ReviewAnswer =
@@ -71,7 +72,7 @@ export function reviewByMail(
       const path = findRowLink(await openReviews(baseUrl, address), nominee);
       if (path === undefined) return (await hasLeftStage()) ? "" : undefined;
       const resultPage = await reviewByLink(baseUrl, path, answer);
-      if (resultPage.text.includes("Đã ghi ý kiến")) return path;
+      if (saysReviewIsAnswered(resultPage)) return path;
       if (resultPage.forms.some(isReviewForm) || findProblems(resultPage).length > 0) refusals += 1;
       if (refusals === maxRefusals) throw refusalError(`Answering the review of ${nominee}`, resultPage);
       return undefined;
@@ -145,7 +146,7 @@ export async function reviewAll(
   let remaining = waiting;
   const approveOne = async (page: BrowserPage) => {
     const answered = await submitAnswer(reviewer, page, answer);
-    if (answered.text.includes("Đã ghi ý kiến của ông/bà")) remaining -= 1;
+    if (saysOwnAnswerIsRecorded(answered)) remaining -= 1;
   };
   const approvePage = async (path: string): Promise<void> => {
     const page = await reviewer.open(path);
@@ -153,9 +154,9 @@ export async function reviewAll(
     for (const separate of listHrefs(page, "ul.tasks a")) await approveOne(await reviewer.open(separate));
     const form = page.forms.find(({ fields }) => fields.has("seen"));
     if (form) {
-      const { status, text } = await reviewer.send(page, (one) => one === form, { consent: "yes" });
-      if (status >= 400) throw new Error(`Approving “${page.title}” failed: ${text}`);
-      remaining -= form.fields.getAll("approve").length - Number(/Còn (\d+) hồ sơ chưa ghi/u.exec(text)?.[1] ?? 0);
+      const approved = await reviewer.send(page, (one) => one === form, { consent: "yes" });
+      if (approved.status >= 400) throw new Error(`Approving “${page.title}” failed: ${approved.text}`);
+      remaining -= form.fields.getAll("approve").length - countUnrecordedApprovals(approved);
     }
     for (const next of listHrefs(page, "a[rel=next]")) await approvePage(next);
   };

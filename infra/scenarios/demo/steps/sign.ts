@@ -1,5 +1,6 @@
 import { signedInBrowser, pollUntil, createBrowser } from "../browser.ts";
 import { waitForEmailedLink } from "../mailbox.ts";
+import { saysOfficeWillSign } from "../page-wording.ts";
 import { findProblems, refusalError } from "../refusals.ts";
 
 /** Signs a decision through the link in the email that contains `searchText`. */
@@ -22,8 +23,7 @@ export async function signByLink(baseUrl: string, link: string): Promise<void> {
 
 /** Whether the decision at a signing link is approved, and waits for the office to number and sign it. */
 export async function isWaitingForOffice(baseUrl: string, link: string): Promise<boolean> {
-  const { text } = await createBrowser(baseUrl).open(link);
-  return text.includes("Chờ ký và đóng dấu tại văn phòng");
+  return saysOfficeWillSign(await createBrowser(baseUrl).open(link));
 }
 
 /** Drafts the decision, as the desk, for all nominations of a season and award that are awaiting one. */

@@ -1,5 +1,6 @@
 import { signedInBrowser, stableId, pollUntil, createBrowser } from "../browser.ts";
 import { waitForEmailedLink } from "../mailbox.ts";
+import { saysAlreadyVoted, saysNominationIsNotWaiting } from "../page-wording.ts";
 
 export type SessionPlan = {
   /** By default it derives from the season, body and title. */
@@ -37,6 +38,7 @@ export async function openSession(baseUrl: string, plan: SessionPlan): Promise<s
     const offered = list.forms.flatMap(({ fields }) => fields.getAll("nominations"));
     const nominations = plan.choose ? plan.choose(offered) : offered;
     if (!nominations || !plan.candidates.every((name) => list.text.includes(name))) return undefined;
+
     const preview = await opener.send(list, ({ fields }) => fields.has("id"), {
       id,
       title: plan.title,
@@ -47,9 +49,10 @@ export async function openSession(baseUrl: string, plan: SessionPlan): Promise<s
       ...(plan.choose && { nominations, keptReason: "Xét ở phiên sau" }),
     });
     if (preview.status >= 400) throw new Error(`Previewing session ${id} failed: ${preview.text}`);
+
     const opened = await opener.send(preview, ({ fields }) => fields.has("id"), { step: "open", consent: "yes" });
-    // A resubmitted dossier is listed a moment before its stage opens.
-    if (opened.text.includes("vừa nộp lại và chưa chuyển tới")) return undefined;
+    // A resubmitted dossier is listed a moment before its stage opens, so the attempt is repeated.
+    if (saysNominationIsNotWaiting(opened)) return undefined;
     if (opened.status >= 400) throw new Error(`Opening session ${id} failed: ${opened.text}`);
     return id;
   });
@@ -113,7 +116,7 @@ export async function castFilledBallot(
     step: "cast",
   });
   // The ballot was open a moment ago, so an attempt that ended in a 503 has stored it.
-  const wasSentAgain = cast.status === 409 && cast.title.includes("đã bỏ phiếu");
+  const wasSentAgain = cast.status === 409 && saysAlreadyVoted(cast);
   if (cast.status !== 200 && !wasSentAgain)
     throw new Error(`Casting the ballot “${ballot.title}” failed: ${cast.text}`);
   return true;

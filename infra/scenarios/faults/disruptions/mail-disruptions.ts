@@ -37,20 +37,33 @@ const feedbackDisruptions = feedbackCases.map(([what, prefix, province, notice])
     const { host } = disrupted;
     const reviewer = demoReviewerFor(province);
     ensure((await findOnDesk(host, notice)).length === 0, "the desk named it beforehand");
+
     using fault = new DisposableStack();
     fault.use(disrupted.beginFault("ses", readdress(reviewer, prefix)));
     await remindReviewer(host, province);
     fault.dispose();
+
     const namedBy = await pollUntil("the desk's page to name it", async () => {
       const found = await findOnDesk(host, notice);
       return found.length > 0 ? found : undefined;
     });
+
     const delivered = await countDelivered(host, reviewer);
     await remindReviewer(host, province);
     ensure((await countDelivered(host, reviewer)) > delivered, "it could not be sent again");
     return namedBy;
   },
 }));
+
+/** Refuses every email to the first council member whom the product writes to. */
+function refuseFirstCouncilMember(): Fault {
+  let refused: string | undefined;
+  return (body) => {
+    const [to] = parseSendEmail(body).Destination.ToAddresses;
+    if (demoUsers.council.some((member) => to.includes(member))) refused ??= to;
+    return to === refused ? { status: 400, error: "BadRequestException" } : { forward: body };
+  };
+}
 
 /** SES refuses the first invitation of a vote. The others must leave at once, and that one later. */
 const oneRefused: DisruptionKind = {
@@ -65,20 +78,16 @@ const oneRefused: DisruptionKind = {
     const countUninvited = async () =>
       (await countPerMember()).filter((count, index) => count === before[index]).length;
     const fired = watchAlarms(host);
-    let refused: string | undefined;
+
     using fault = new DisposableStack();
-    fault.use(
-      disrupted.beginFault("ses", (body) => {
-        const [to] = parseSendEmail(body).Destination.ToAddresses;
-        if (demoUsers.council.some((member) => to.includes(member))) refused ??= to;
-        return to === refused ? { status: 400, error: "BadRequestException" } : { forward: body };
-      }),
-    );
+    fault.use(disrupted.beginFault("ses", refuseFirstCouncilMember()));
     await playScene();
     fault.dispose();
+
     const uninvited = await countUninvited();
     ensure(uninvited === 1, `one refused email left ${uninvited} members without an invitation`);
     const namedBy = fired("BackgroundFailures");
+
     await disrupted.recover();
     ensure((await countUninvited()) === 0, "the refused invitation was not sent again");
     return namedBy;
@@ -101,6 +110,7 @@ const neverDelivered: DisruptionKind = {
     await host.clock.advance(seconds * 1_000);
     fault.dispose();
     const namedBy = [...fired("SilentVotes"), ...(await findOnDesk(host, "hầu như chưa ai bỏ phiếu"))];
+
     // The leader follows the warning's advice. The later scenes vote by these links.
     const path = `/sessions/${(await readScript()).sessions[0] ?? ""}/remind`;
     const leader = await signInAgain(host, demoUsers.voters["Gia Lai"]);
@@ -123,6 +133,7 @@ const flood: DisruptionKind = {
   play: async ({ disrupted: { host } }) => {
     const fired = watchAlarms(host);
     const before = host.mailbox?.size() ?? 0;
+
     for (let wave = 0; wave < floodWaves; wave += 1) {
       const requests = Array.from({ length: requestsPerWave }, (_, index) =>
         requestPage(host, "/sign-in", { email: `stranger-${wave}-${index}@flood.example` }),
@@ -131,6 +142,7 @@ const flood: DisruptionKind = {
     }
     const sent = (host.mailbox?.size() ?? 0) - before;
     ensure(sent <= maxMailsPerClient, `one client caused ${sent} emails to strangers`);
+
     const codes = await countDelivered(host, bystander);
     await requestPage(host, "/sign-in", { email: bystander });
     ensure((await countDelivered(host, bystander)) > codes, "a registered person got no code");

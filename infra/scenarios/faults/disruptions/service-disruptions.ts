@@ -51,10 +51,12 @@ async function playFault(
   using active = new DisposableStack();
   active.use(disrupted.shortenTimeouts());
   active.use(disrupted.beginFault(service, fault));
+
   // At most just over a function timeout passes in real time, and the rest on the virtual clock.
   const realMs = Math.min(seconds * 100, (faultTimeoutSeconds + 0.3) * 1_000);
   const [status = 503] = await Promise.all([send(host), sleep(realMs)]);
   await host.clock.advance(seconds * 1_000);
+
   // On a busy machine the function can time out before it has rendered its 503.
   const hasTimedOut = status === 500 && fired("Errors").length > 0;
   ensure(status === 503 || hasTimedOut, `a page answered ${status} instead of 503`);
@@ -109,7 +111,7 @@ const Write = z.union([
   z.object({ UpdateExpression: z.string() }),
 ]);
 
-/** Every other write meets a transaction. The embedded database is serial, so it has no conflicts. */
+/** Fails every other write with a conflict, which the embedded database never does, because it is serial. */
 const writesConflict: DisruptionKind = {
   service: "dynamodb",
   what: "conflicts",
@@ -117,31 +119,34 @@ const writesConflict: DisruptionKind = {
   duration: () => 3,
   play: async ({ disrupted, seconds }) => {
     const fired = watchAlarms(disrupted.host);
-    let writes = 0;
+    const conflicts = createWriteConflicts();
     using active = new DisposableStack();
-    active.use(
-      disrupted.beginFault("dynamodb", (body) => {
-        const { data: write } = Write.safeParse(JSON.parse(body.toString()));
-        if (write) writes += 1;
-        if (!write || writes % 2 === 0) return { forward: body };
-        if (!("TransactItems" in write)) return { status: 400, error: "TransactionConflictException" };
-        const CancellationReasons = write.TransactItems.map(() => ({
-          Code: "TransactionConflict",
-        }));
-        return {
-          status: 400,
-          error: "TransactionCanceledException",
-          details: { CancellationReasons },
-        };
-      }),
-    );
+    active.use(disrupted.beginFault("dynamodb", conflicts.fault));
+
     const [status] = await Promise.all([requestCode(disrupted.host), sleep(seconds * 1_000)]);
     ensure(status < 500, `a page answered ${status} instead of retrying`);
+
     const alarms = fired("ServerErrors", "Errors", "WorkflowFailures");
     ensure(alarms.length === 0, `a conflict was not retried, and raised ${alarms.join(", ")}`);
-    return writes > 0 ? ["no alarm, as retries absorbed it"] : [];
+    return conflicts.countWrites() > 0 ? ["no alarm, as retries absorbed it"] : [];
   },
 };
+
+function createWriteConflicts(): { readonly fault: Fault; readonly countWrites: () => number } {
+  let writes = 0;
+  const fault: Fault = (body) => {
+    const { data: write } = Write.safeParse(JSON.parse(body.toString()));
+    if (!write) return { forward: body };
+
+    writes += 1;
+    if (writes % 2 === 0) return { forward: body };
+    if (!("TransactItems" in write)) return { status: 400, error: "TransactionConflictException" };
+
+    const CancellationReasons = write.TransactItems.map(() => ({ Code: "TransactionConflict" }));
+    return { status: 400, error: "TransactionCanceledException", details: { CancellationReasons } };
+  };
+  return { fault, countWrites: () => writes };
+}
 
 const hourMs = 3_600_000;
 

@@ -34,23 +34,18 @@ const blocs = Array.from({ length: figures.blocs.value }, (_, index) => {
   };
 });
 
+const nominees = blocs.flatMap(({ ranking }) => ranking);
+
 /** Many blocs that decide in meetings, and an answer that refuses some names. */
 export const kienGiang: ProvinceCase = {
   title: `${province}, ${year}`,
   play: async ({ baseUrl, scene }) => {
     const signIn = () => signInAsReviewer(baseUrl, province);
-    const nominees = blocs.flatMap(({ ranking }) => ranking);
     let [season, proposalUrl] = ["", ""];
     let ids: ReadonlyMap<string, string> = new Map();
+
     await scene("2021-03-09T08:00", `${province} imports its units and its blocs`, async () => {
-      const rows = blocs.flatMap(({ name, members, leader }) =>
-        members.map((unit) => ({
-          ...unit,
-          bloc: name,
-          role: unit === leader ? "Khối trưởng" : "",
-        })),
-      );
-      await importUnits(await signIn(), { province, year }, rows);
+      await importUnits(await signIn(), { province, year }, listUnitRows());
       season = await openProvinceSeason(await signIn(), {
         year,
         awards: ["FLAG_PROVINCE", "MERIT_PROVINCE"],
@@ -73,22 +68,23 @@ export const kienGiang: ProvinceCase = {
       proposalUrl = await sendProposal(await signIn(), proposal);
     });
     await scene("2021-03-11T09:00", "it records the People's Committee's answer", async () => {
-      const granted = blocs.flatMap(({ ranking }, index) =>
-        ranking.filter((_, place) => index < (grantedByPlace[place] ?? 0)),
-      );
-      const refused = nominees.filter((unit) => !granted.includes(unit));
-      const [number = "", date = ""] = figures.decision.value.split(", ");
-      await answerProposal(await signIn(), proposalUrl, {
-        number,
-        date,
-        granted: granted.map(({ name }) => ids.get(name) ?? ""),
-        refused: refused.map(({ name }) => ids.get(name) ?? ""),
-      });
+      await recordAnswer(baseUrl, proposalUrl, ids);
       await confirmAwards(baseUrl);
     });
+
     return () => readFigures(baseUrl, proposalUrl);
   },
 };
+
+function listUnitRows() {
+  return blocs.flatMap(({ name, members, leader }) =>
+    members.map((unit) => ({
+      ...unit,
+      bloc: name,
+      role: unit === leader ? "Khối trưởng" : "",
+    })),
+  );
+}
 
 async function holdMeetings(baseUrl: string, season: string, ids: ReadonlyMap<string, string>) {
   const reviewer = await signInAsReviewer(baseUrl, province);
@@ -105,6 +101,21 @@ async function holdMeetings(baseUrl: string, season: string, ids: ReadonlyMap<st
   }
 }
 
+async function recordAnswer(baseUrl: string, proposalUrl: string, ids: ReadonlyMap<string, string>) {
+  const granted = blocs.flatMap(({ ranking }, index) =>
+    ranking.filter((_, place) => index < (grantedByPlace[place] ?? 0)),
+  );
+  const refused = nominees.filter((unit) => !granted.includes(unit));
+
+  const [number = "", date = ""] = figures.decision.value.split(", ");
+  await answerProposal(await signInAsReviewer(baseUrl, province), proposalUrl, {
+    number,
+    date,
+    granted: granted.map(({ name }) => ids.get(name) ?? ""),
+    refused: refused.map(({ name }) => ids.get(name) ?? ""),
+  });
+}
+
 async function readFigures(baseUrl: string, proposalUrl: string) {
   const reviewer = await signInAsReviewer(baseUrl, province);
   const shown = await readBlocs(reviewer, year);
@@ -114,6 +125,7 @@ async function readFigures(baseUrl: string, proposalUrl: string) {
     awards
       .filter(isAward(code, year))
       .filter(({ awardee }) => winners.some((one) => one.name === awardee && one.rank === rank)).length;
+
   const proposal = await reviewer.open(proposalUrl);
   return compareFigures(figures, {
     blocs: shown.length,
