@@ -47,27 +47,12 @@ export async function writeExport(job: ExportJob, timer: Timer = systemTimer): P
   const { folder, scope, invoke } = job;
   if (existsSync(folder) && readdirSync(folder).length > 0)
     throw new StartFailure(`${folder} is not empty: name a new folder`);
+
   const run: Run = { ...job, bag: createBag(folder), retry: createRetry(timer, job.onProgress), workbookRows: [] };
   // The plan fails for a wrong year or alliance, which a repeat does not mend.
   const plan = ExportPlan.parse(await run.retry(() => invoke({ action: "plan", scope }), 1));
-  const counts = { decisions: 0, votes: 0, dossiers: 0, submissions: 0, earlierAwards: 0 };
-  const problems: string[] = [];
-  // The first pages wait for a record, so that a refused export leaves no folder.
-  const unwritten = [...plan.entries];
-  for (const [index, part] of plan.parts.entries()) {
-    let after: string | undefined;
-    do {
-      const input = { action: "read", scope, part, after } as const;
-      const page = ExportPage.parse(await run.retry(() => invoke(input)));
-      counts[part.section] += page.records;
-      if (page.records > 0) {
-        problems.push(...(await writeEntries(run, [...unwritten.splice(0), ...page.entries])));
-        const done = `${withCount(counts.dossiers, "dossier")}, ${withCount(run.bag.total.files, "file")}`;
-        job.onProgress(`Part ${index + 1} of ${plan.parts.length}, ${part.section} of ${part.id}: ${done} so far`);
-      }
-      after = page.next;
-    } while (after !== undefined);
-  }
+  const { counts, problems, unwritten } = await writeParts(run, plan);
+
   const isEmpty = Object.values(counts).every((count) => count === 0);
   if (isEmpty && plan.successor) {
     const { id, province } = plan.successor;
@@ -75,10 +60,40 @@ export async function writeExport(job: ExportJob, timer: Timer = systemTimer): P
       `the alliance ${scope.allianceId ?? ""} has ended, and has no such records. Its successor is that of ${province}: use alliance=${id}`,
     );
   }
+
   await writeEntries(run, unwritten);
   await writeWorkbooks(run);
   await run.bag.finish(job.day);
   return { ...counts, ...run.bag.total, isEmpty, problems };
+}
+
+/** The plan's own entries are written with the first record, so that a refused export leaves no folder. */
+async function writeParts(run: Run, plan: ExportPlan) {
+  const counts = { decisions: 0, votes: 0, dossiers: 0, submissions: 0, earlierAwards: 0 };
+  const problems: string[] = [];
+  const unwritten = [...plan.entries];
+
+  for (const [index, part] of plan.parts.entries()) {
+    for await (const page of readPages(run, part)) {
+      counts[part.section] += page.records;
+      if (page.records > 0) {
+        problems.push(...(await writeEntries(run, [...unwritten.splice(0), ...page.entries])));
+        const done = `${withCount(counts.dossiers, "dossier")}, ${withCount(run.bag.total.files, "file")}`;
+        run.onProgress(`Part ${index + 1} of ${plan.parts.length}, ${part.section} of ${part.id}: ${done} so far`);
+      }
+    }
+  }
+  return { counts, problems, unwritten };
+}
+
+async function* readPages({ scope, invoke, retry }: Run, part: ExportPart): AsyncGenerator<ExportPage> {
+  let after: string | undefined;
+  do {
+    const input = { action: "read", scope, part, after } as const;
+    const page = ExportPage.parse(await retry(() => invoke(input)));
+    yield page;
+    after = page.next;
+  } while (after !== undefined);
 }
 
 async function writeWorkbooks(run: Run): Promise<void> {
@@ -91,7 +106,7 @@ async function writeWorkbooks(run: Run): Promise<void> {
 
 /** Returns the problems. */
 async function writeEntries(run: Run, entries: readonly ExportEntry[]): Promise<string[]> {
-  const { bag, retry } = run;
+  const { bag } = run;
   const problems: string[] = [];
   for (const entry of entries) {
     if (entry.kind === "generated") bag.write(entry.path, Buffer.from(entry.base64, "base64"));
@@ -100,25 +115,36 @@ async function writeEntries(run: Run, entries: readonly ExportEntry[]): Promise<
     if (entry.kind === "workbook-row") run.workbookRows.push(entry);
     if (entry.kind === "fault") problems.push(entry.text);
   }
+
   const stored = entries.filter((entry) => entry.kind === "stored");
   for (let start = 0; start < stored.length; start += maxSignedLinks) {
-    const files = stored.slice(start, start + maxSignedLinks);
-    const urls = await retry(() => signLinks(run, files));
-    const queue = files.entries();
-    const work = async () => {
-      for (const [index, file] of queue) {
-        // The link may have expired while the others were downloaded.
-        const written = await retry(async (isRepeat) =>
-          download(bag, file, isRepeat ? (await signLinks(run, [file]))[0] : urls[index], isRepeat),
-        );
-        // The manifest gets the recorded hash, so that every later validation names the file too.
-        bag.list(file.path, file.sha256, written?.size ?? 0);
-        if (written?.sha256 !== file.sha256)
-          problems.push(`${file.path} is ${written ? "altered" : "missing or unreadable"}`);
-      }
-    };
-    await Promise.all(Array.from({ length: parallelDownloads }, work));
+    problems.push(...(await downloadBatch(run, stored.slice(start, start + maxSignedLinks))));
   }
+  return problems;
+}
+
+/** Downloads as many files as one call can sign. Returns the problems. */
+async function downloadBatch(run: Run, files: readonly StoredEntry[]): Promise<string[]> {
+  const { bag, retry } = run;
+  const urls = await retry(() => signLinks(run, files));
+  const problems: string[] = [];
+
+  const queue = files.entries();
+  const work = async () => {
+    for (const [index, file] of queue) {
+      const written = await retry(async (isRepeat) => {
+        // The link may have expired while the others were downloaded.
+        const url = isRepeat ? (await signLinks(run, [file]))[0] : urls[index];
+        return download(bag, file, url, isRepeat);
+      });
+
+      // The manifest gets the recorded hash, so that every later validation names the file too.
+      bag.list(file.path, file.sha256, written?.size ?? 0);
+      if (written?.sha256 !== file.sha256)
+        problems.push(`${file.path} is ${written ? "altered" : "missing or unreadable"}`);
+    }
+  };
+  await Promise.all(Array.from({ length: parallelDownloads }, work));
   return problems;
 }
 

@@ -27,6 +27,7 @@ export function createMatcher<Route extends RoutePattern>(routes: readonly Route
     if (best) {
       return { found: "route", route: best.route, parameters: parametersOf(best.segments, path) };
     }
+
     // A catch-all route does not show that the path exists.
     const known = candidates.filter(({ segments }) => !isGreedy(segments[0]));
     if (known.length === 0) return { found: "nothing" };
@@ -56,8 +57,15 @@ export const parameterName = (segment: string): string | undefined => /^\{(.+?)\
 /** Whether a segment or a whole pattern ends in a greedy parameter. */
 export const isGreedy = (pattern: string | undefined): boolean => pattern?.endsWith("+}") ?? false;
 
-const rank = (segments: readonly string[]) =>
-  segments.map((segment) => (isGreedy(segment) ? "2" : parameterName(segment) ? "1" : "0")).join("");
+/** One digit for each segment. The pattern whose digits sort first wins. */
+function rank(segments: readonly string[]): string {
+  return segments.map(rankSegment).join("");
+}
+
+function rankSegment(segment: string): string {
+  if (isGreedy(segment)) return "2";
+  return parameterName(segment) ? "1" : "0";
+}
 
 const matchesPath = (segments: readonly string[], path: readonly string[]) =>
   (isGreedy(segments.at(-1)) ? path.length >= segments.length : path.length === segments.length) &&

@@ -23,6 +23,7 @@ export const createAuthorizer =
     try {
       assertAuthorized(caller, names, operation, input);
       assertWithinLimits(operation, input);
+
       const pending = forward(operation, JSON.stringify(input), readOperations.test(operation));
       const { status, body } = await pending.catch(throwUnavailable);
       return { status, body: fieldsOf(JSON.parse(body)) };
@@ -59,10 +60,15 @@ type Permission = { readonly table: unknown; readonly action: TableAction };
 function missingPermission(grants: Grants, names: TableNames, operation: string, input: unknown): string | undefined {
   const required = requiredPermissions(operation, input);
   if (required.length === 0) return `dynamodb:${operation}`;
-  const allowedOn = (table: unknown) =>
-    table === names.work ? grants.table : table === names.ballots ? grants.ballots : [];
-  const missing = required.find(({ table, action }) => !allowedOn(table)?.includes(action));
+
+  const missing = required.find(({ table, action }) => !listGrantedActions(grants, names, table).includes(action));
   return missing && `dynamodb:${missing.action} on table ${String(missing.table)}`;
+}
+
+function listGrantedActions(grants: Grants, names: TableNames, table: unknown): readonly TableAction[] {
+  if (table === names.work) return grants.table ?? [];
+  if (table === names.ballots) return grants.ballots ?? [];
+  return [];
 }
 
 const fieldsOf = (value: unknown): Fields => (isRecord(value) ? value : {});
@@ -84,6 +90,7 @@ function requiredPermissions(operation: string, input: unknown): readonly Permis
   const { TableName, RequestItems, TransactItems } = fieldsOf(input);
   const single = singleTableActions.find((action) => action === operation);
   if (single) return TableName === undefined ? [] : [{ table: TableName, action: single }];
+
   switch (operation) {
     case "BatchGetItem":
       return Object.keys(fieldsOf(RequestItems)).map((table) => ({ table, action: operation }));

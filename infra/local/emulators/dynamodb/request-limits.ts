@@ -43,15 +43,19 @@ export function assertWithinLimits(operation: string, input: unknown): void {
       ? Transaction.safeParse(input).data?.TransactItems.flatMap((item) => Object.values(item))
       : [Action.safeParse(input).data];
   for (const action of actions ?? []) {
-    if (!action) continue;
-    const { Item, ExpressionAttributeNames: names, ExpressionAttributeValues: values } = action;
-    if ([names, values].some((map) => map && Object.keys(map).length === 0))
-      throw invalid("ExpressionAttributeNames and ExpressionAttributeValues must not be empty");
-    if (hasEmptyName({ M: Item }) || hasEmptyName({ M: values })) throw invalid("An attribute name must not be empty");
-    for (const [name, value] of Object.entries(Item ?? {})) checkKey(name, value);
-    checkKeyCondition(action);
-    checkUpdate(action);
+    if (action) checkAction(action);
   }
+}
+
+function checkAction(action: Action): void {
+  const { Item, ExpressionAttributeNames: names, ExpressionAttributeValues: values } = action;
+  const hasEmptyMap = [names, values].some((map) => map && Object.keys(map).length === 0);
+  if (hasEmptyMap) throw invalid("ExpressionAttributeNames and ExpressionAttributeValues must not be empty");
+  if (hasEmptyName({ M: Item }) || hasEmptyName({ M: values })) throw invalid("An attribute name must not be empty");
+
+  for (const [name, value] of Object.entries(Item ?? {})) checkKey(name, value);
+  checkKeyCondition(action);
+  checkUpdate(action);
 }
 
 const invalid = (message: string) => new ServiceError("ValidationException", message);
@@ -99,17 +103,20 @@ function satisfies(key: Buffer, operator: string, first: Buffer, second?: Buffer
   const order = key.compare(first);
   if (second) return order >= 0 && key.compare(second) <= 0;
   if (operator === ",") return key.subarray(0, first.length).equals(first);
-  return operator.includes(order === 0 ? "=" : order < 0 ? "<" : ">");
+  if (order === 0) return operator.includes("=");
+  return operator.includes(order < 0 ? "<" : ">");
 }
 
 /** The database checks the targets of a single update, but not of one in a transaction. */
 function checkUpdate(action: Action): void {
   for (const { name, values } of listComparisons(action.UpdateExpression, action)) checkKey(name, values[0]);
+
   const withoutArguments = action.UpdateExpression.replaceAll(/\([^)]*\)/gu, "");
   const targets = Array.from(
     withoutArguments.matchAll(/(?:\b(?:SET|ADD|REMOVE|DELETE)\s|,)\s*([#\w.[\]]+)/giu),
     ([, name = ""]) => action.ExpressionAttributeNames?.[name] ?? name,
   );
+
   if (targets.includes(workTable.partitionKey) || targets.includes(workTable.sortKey))
     throw invalid("Cannot update an attribute that is part of the key");
   if (new Set(targets).size < targets.length) throw invalid("Invalid UpdateExpression: two document paths overlap");

@@ -46,24 +46,19 @@ function authenticateHeader(request: S3Request, header: string, deps: AuthDeps) 
   if (!credential || !signedHeaders || !signature) {
     throw new S3Error("AuthorizationHeaderMalformed", "The authorization header is malformed");
   }
+
   const payload = request.headers.get("x-amz-content-sha256");
   if (payload === undefined) {
     throw new S3Error("InvalidRequest", "Missing required header for this request: x-amz-content-sha256");
   }
+
   const date = request.headers.get("x-amz-date") ?? "";
   const time = parseSigningTime(date);
   if (time === undefined) {
     throw new S3Error("AccessDenied", "AWS authentication requires a valid Date or x-amz-date header");
   }
-  // The virtual clock may have jumped since the request was signed. That is not the client's skew.
-  const ageMs = deps.now() - time;
-  if (ageMs < -maxClockSkewMs || ageMs > maxClockSkewMs + (deps.recentlySkippedMs?.() ?? 0)) {
-    throw new S3Error(
-      "RequestTimeTooSkewed",
-      "The difference between the request time and the current time is too large.",
-      { details: { ServerTime: new Date(deps.now()).toISOString() } },
-    );
-  }
+  checkClockSkew(time, deps);
+
   const signatureFields = {
     credential,
     date,
@@ -74,12 +69,25 @@ function authenticateHeader(request: S3Request, header: string, deps: AuthDeps) 
   return verifySignature(request, signatureFields, deps, "AuthorizationHeaderMalformed");
 }
 
+function checkClockSkew(signedAtMs: number, deps: AuthDeps): void {
+  // The virtual clock may have jumped since the request was signed. That is not the client's skew.
+  const ageMs = deps.now() - signedAtMs;
+  if (ageMs < -maxClockSkewMs || ageMs > maxClockSkewMs + (deps.recentlySkippedMs?.() ?? 0)) {
+    throw new S3Error(
+      "RequestTimeTooSkewed",
+      "The difference between the request time and the current time is too large.",
+      { details: { ServerTime: new Date(deps.now()).toISOString() } },
+    );
+  }
+}
+
 function authenticateQuery(request: S3Request, deps: AuthDeps) {
   const value = (name: string) => queryValue(request, `X-Amz-${name}`) ?? "";
   const malformed = (message: string) => new S3Error("AuthorizationQueryParametersError", message);
   const date = value("Date");
   const time = parseSigningTime(date);
   const seconds = value("Expires");
+
   if (value("Algorithm") !== signatureAlgorithm) {
     throw malformed(`X-Amz-Algorithm only supports "${signatureAlgorithm}"`);
   }
@@ -87,6 +95,7 @@ function authenticateQuery(request: S3Request, deps: AuthDeps) {
   if (!/^\d{1,6}$/.test(seconds) || Number(seconds) < 1 || Number(seconds) > maxExpirySeconds) {
     throw malformed("X-Amz-Expires must be between 1 and 604800 seconds");
   }
+
   const payload = request.headers.get("x-amz-content-sha256") ?? value("Content-Sha256");
   const signatureFields = {
     credential: value("Credential"),
@@ -96,13 +105,18 @@ function authenticateQuery(request: S3Request, deps: AuthDeps) {
     payload: payload === "" ? "UNSIGNED-PAYLOAD" : payload,
   };
   const authentication = verifySignature(request, signatureFields, deps, "AuthorizationQueryParametersError");
-  if (deps.now() < time - maxClockSkewMs) throw new S3Error("AccessDenied", "Request is not yet valid");
-  if (deps.now() > time + Number(seconds) * 1000) {
+
+  checkValidityPeriod(time, seconds, deps);
+  return authentication;
+}
+
+function checkValidityPeriod(signedAtMs: number, seconds: string, deps: AuthDeps): void {
+  if (deps.now() < signedAtMs - maxClockSkewMs) throw new S3Error("AccessDenied", "Request is not yet valid");
+  if (deps.now() > signedAtMs + Number(seconds) * 1000) {
     throw new S3Error("AccessDenied", "Request has expired", {
       details: { "X-Amz-Expires": seconds, ServerTime: new Date(deps.now()).toISOString() },
     });
   }
-  return authentication;
 }
 
 function verifySignature(
@@ -116,6 +130,7 @@ function verifySignature(
     throw new S3Error(malformed, "The credential is malformed or of another day");
   }
   requireSignedHeaders(request, signedHeaders);
+
   const canonical = canonicalRequest(request, signedHeaders, payload);
   const stringToSign = [signatureAlgorithm, date, credential.scope, sha256(canonical)].join("\n");
   return { caller: verifySigner({ access, credential, stringToSign, signature }), payload };
@@ -143,11 +158,9 @@ const canonicalRequest = (
 
 /** Throws if `host` or an `x-amz-` header is present but unsigned. */
 function requireSignedHeaders({ headers }: S3Request, signedHeaders: readonly string[]): void {
-  const unsigned = [...headers.keys()].filter(
-    (name) =>
-      (name === "host" || (name.startsWith("x-amz-") && name !== "x-amz-content-sha256")) &&
-      !signedHeaders.includes(name),
-  );
+  const mustBeSigned = (name: string) =>
+    name === "host" || (name.startsWith("x-amz-") && name !== "x-amz-content-sha256");
+  const unsigned = [...headers.keys()].filter((name) => mustBeSigned(name) && !signedHeaders.includes(name));
   if (unsigned.length === 0) return;
   throw new S3Error("AccessDenied", "There were headers present in the request which were not signed", {
     details: { HeadersNotSigned: unsigned.join(", ") },

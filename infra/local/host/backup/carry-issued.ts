@@ -25,38 +25,17 @@ export function carryIssuedObjects(previous: string, restored: string): string[]
   const [previousKey, restoredKey] = [previous, restored].map(readInstallationKey);
   const previousIndex = join(previous, "s3/index.sqlite");
   if (previousKey === undefined || previousKey !== restoredKey || !existsSync(previousIndex)) return undefined;
+
   // The signing key is created on first use, so a backup may be older than the key.
   const signingKey = "kms/decisions.key.json";
   if (existsSync(join(previous, signingKey)) && !existsSync(join(restored, signingKey)))
     copyFileSync(join(previous, signingKey), join(restored, signingKey));
+
   const index = openVersionIndex(join(restored, "s3/index.sqlite"));
   try {
     index.prepare("ATTACH DATABASE ? AS previous").run(previousIndex);
-    const lacking = index
-      .prepare(
-        `SELECT key, version, sha256 FROM previous.versions
-         WHERE bucket = ? AND kind = 'object'
-           AND (key GLOB 'decisions/*' OR key GLOB 'numbers/*' OR key GLOB 'issued/*')
-           AND version NOT IN (SELECT version FROM main.versions)
-         ORDER BY sequence`,
-      )
-      .all(localConfig.buckets.decisions)
-      .map((row) => Carried.parse(row));
-    const copyRow = index.prepare(
-      `INSERT INTO main.versions (${columns}) SELECT ${columns} FROM previous.versions WHERE version = ?`,
-    );
-    index.exec("BEGIN");
-    for (const { version, sha256 } of lacking) {
-      const content = join("s3/objects", sha256);
-      // The row alone still keeps the number of a lost file from being used again.
-      if (existsSync(join(previous, content))) copyFileSync(join(previous, content), join(restored, content));
-      copyRow.run(version);
-    }
-    index.exec("COMMIT");
-    return lacking.flatMap(({ key }) => {
-      const [, year, number] = /^numbers\/(\d{4})\/0*(\w+)/u.exec(key) ?? [];
-      return year === undefined ? [] : `${number}/${year}`;
-    });
+    const copied = copyLackingVersions(index, previous, restored);
+    return copied.flatMap(({ key }) => parseClaimedNumber(key) ?? []);
   } catch (error) {
     // A damaged folder is a usual reason to restore, so it must not prevent the restore.
     console.error(`suy-ton: the replaced archive cannot be read: ${describeError(error)}`);
@@ -64,6 +43,39 @@ export function carryIssuedObjects(previous: string, restored: string): string[]
   } finally {
     index.close();
   }
+}
+
+/** `index` is the restored folder's, with the replaced one attached as `previous`. */
+function copyLackingVersions(index: ReturnType<typeof openVersionIndex>, previous: string, restored: string) {
+  const lacking = index
+    .prepare(
+      `SELECT key, version, sha256 FROM previous.versions
+         WHERE bucket = ? AND kind = 'object'
+           AND (key GLOB 'decisions/*' OR key GLOB 'numbers/*' OR key GLOB 'issued/*')
+           AND version NOT IN (SELECT version FROM main.versions)
+         ORDER BY sequence`,
+    )
+    .all(localConfig.buckets.decisions)
+    .map((row) => Carried.parse(row));
+  const copyRow = index.prepare(
+    `INSERT INTO main.versions (${columns}) SELECT ${columns} FROM previous.versions WHERE version = ?`,
+  );
+
+  index.exec("BEGIN");
+  for (const { version, sha256 } of lacking) {
+    const content = join("s3/objects", sha256);
+    // The row alone still keeps the number of a lost file from being used again.
+    if (existsSync(join(previous, content))) copyFileSync(join(previous, content), join(restored, content));
+    copyRow.run(version);
+  }
+  index.exec("COMMIT");
+  return lacking;
+}
+
+/** Returns `5/2022` for the key that claims that number, and undefined for any other key. */
+function parseClaimedNumber(key: string): string | undefined {
+  const [, year, number] = /^numbers\/(\d{4})\/0*(\w+)/u.exec(key) ?? [];
+  return year === undefined ? undefined : `${number}/${year}`;
 }
 
 /** Tells the operator which decisions the restored tables lack, or that this is unknown. */
@@ -81,11 +93,13 @@ export function claimLastNumber(restored: string, lastDecision: string): void {
   if (number === undefined || year === undefined) {
     throw new StartFailure(`LAST_DECISION must be a number with its year, such as 07/2022; nothing was changed`);
   }
+
   const body = Buffer.from("{}");
   const hash = (algorithm: string) => createHash(algorithm).update(body).digest("hex");
   const checksum = Buffer.alloc(4);
   checksum.writeUInt32BE(crc32(body));
   writeFileSync(join(restored, "s3/objects", hash("sha256")), body);
+
   const index = openVersionIndex(join(restored, "s3/index.sqlite"));
   try {
     index

@@ -33,35 +33,35 @@ export async function restoreBackup(
   const { files, madeAt } = await verifyBackup(backupFolder);
   const path = resolve(dataDir);
   assertDataFolderWritable(path);
+
   const isUsed = existsSync(path) && listDataEntries(path).length > 0;
   if (isUsed && confirmation !== replaceArgument) {
     throw new StartFailure(
       `${dataDir} holds data: to replace it with the backup, add the argument "${replaceArgument}"; the existing data is moved aside`,
     );
   }
+
   // Throws while a host is using the folder.
   const folder = lockDataFolder(path);
   // Inside the data folder, because a mount point cannot be renamed and its parent is another disk.
   const stagingPath = join(path, restoreStagingName);
+  // A staging folder that already exists was left by an interrupted restore.
   let isHalfReplaced = existsSync(stagingPath);
   try {
-    rmSync(stagingPath, { recursive: true, force: true });
-    // The host requires this folder, and a backup made before the first upload has no file in it.
-    mkdirSync(join(stagingPath, "s3/objects"), { recursive: true, mode: 0o700 });
-    for (const { path: file } of files) {
-      mkdirSync(dirname(join(stagingPath, file)), { recursive: true, mode: 0o700 });
-      copyFileSync(join(backupFolder, file), join(stagingPath, file));
-    }
+    stageBackup(backupFolder, files, stagingPath);
     const laterDecisions = carryIssuedObjects(path, stagingPath);
     if (lastDecision !== undefined) claimLastNumber(stagingPath, lastDecision);
     writeSendingState(stagingPath, "held");
+
     if (statSync(path).uid === process.getuid?.()) chmodSync(path, 0o700);
     const previousName = `before-${formatTimestamp(new Date())}`;
     if (isUsed) mkdirSync(join(path, previousName), { mode: 0o700 });
+
     isHalfReplaced = true;
     moveData(path, join(path, previousName));
     moveData(stagingPath, path);
     isHalfReplaced = false;
+
     const previousDataPath = isUsed ? moveBeside(path, previousName) : undefined;
     return { madeAt, previousDataPath, laterDecisions };
   } finally {
@@ -69,6 +69,17 @@ export async function restoreBackup(
     // The empty folder keeps a host from starting on mixed data.
     if (isHalfReplaced) mkdirSync(stagingPath);
     folder.release();
+  }
+}
+
+function stageBackup(backupFolder: string, files: readonly { readonly path: string }[], stagingPath: string): void {
+  rmSync(stagingPath, { recursive: true, force: true });
+  // The host requires this folder, and a backup made before the first upload has no file in it.
+  mkdirSync(join(stagingPath, "s3/objects"), { recursive: true, mode: 0o700 });
+
+  for (const { path: file } of files) {
+    mkdirSync(dirname(join(stagingPath, file)), { recursive: true, mode: 0o700 });
+    copyFileSync(join(backupFolder, file), join(stagingPath, file));
   }
 }
 

@@ -82,18 +82,16 @@ const inProcessAliases = ["client-dynamodb", "lib-dynamodb"].map(
  */
 function startBuild(root: string, functions: Functions, aliases: readonly string[], path: string) {
   const buildFolder = mkdtempSync(join(path, "../.building-"));
-  const [entry, output] = [join(buildFolder, "functions.js"), join(buildFolder, "made.js")];
-  const handlers = Object.entries(functions).map(([name, spec]) => {
-    const file = JSON.stringify(prepareEntryFile(root, buildFolder, name, spec));
-    return `exports[${JSON.stringify(name)}] = () => require(${file}).handler;`;
-  });
-  writeFileSync(entry, handlers.join("\n"));
+  const entry = writeEntry(root, functions, buildFolder);
+  const output = join(buildFolder, "made.js");
   const metafile = join(buildFolder, metafileName);
+
   const args = [entry, ...flags, ...aliases, `--outfile=${output}`, `--metafile=${metafile}`, "--log-level=error"];
   const child = spawn(findEsbuildBinary(), args, {
     cwd: root,
     stdio: ["ignore", "ignore", "pipe"],
   });
+
   const run = async () => {
     try {
       const [stderr] = await Promise.all([text(child.stderr), once(child, "close")]);
@@ -105,6 +103,18 @@ function startBuild(root: string, functions: Functions, aliases: readonly string
     }
   };
   return { done: run(), stop: () => child.kill() };
+}
+
+/** Writes the bundle's entry, which exports one loader for each function. Returns its path. */
+function writeEntry(root: string, functions: Functions, buildFolder: string): string {
+  const loaders = Object.entries(functions).map(([name, spec]) => {
+    const file = JSON.stringify(prepareEntryFile(root, buildFolder, name, spec));
+    return `exports[${JSON.stringify(name)}] = () => require(${file}).handler;`;
+  });
+
+  const entry = join(buildFolder, "functions.js");
+  writeFileSync(entry, loaders.join("\n"));
+  return entry;
 }
 
 /** The package's own `bin/esbuild` is a script on Windows, and wherever install scripts are off. */

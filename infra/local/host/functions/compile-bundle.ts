@@ -32,10 +32,21 @@ const codeCacheDelayMs = 5_000;
  */
 export function compileBundle(text: string, folder: string): CompiledBundle {
   const source = `(function (${globalNames.join(", ")}) {${text}\n})`;
+  const run: unknown = compileWithCache(source, folder).runInThisContext();
+  if (typeof run !== "function") throw new Error("The bundle did not evaluate to a function");
+
+  return (globals) => {
+    const args = globalNames.map((name) => globals[name]);
+    Reflect.apply(run, undefined, args);
+  };
+}
+
+function compileWithCache(source: string, folder: string): Script {
   // V8 validates the cache only by the length of the source.
   const digest = createHash("sha256").update(source).digest("hex").slice(0, 16);
   const path = join(folder, `${digest}.code`);
   const cachedData = existsSync(path) ? readFileSync(path) : undefined;
+
   const script = new Script(source, {
     filename: "functions.js",
     ...(cachedData && { cachedData }),
@@ -45,15 +56,7 @@ export function compileBundle(text: string, folder: string): CompiledBundle {
       saveCodeCache(path, script.createCachedData());
     }, codeCacheDelayMs).unref();
   }
-  const run: unknown = script.runInThisContext();
-  if (typeof run !== "function") throw new Error("The bundle did not evaluate to a function");
-  return (globals) => {
-    Reflect.apply(
-      run,
-      undefined,
-      globalNames.map((name) => globals[name]),
-    );
-  };
+  return script;
 }
 
 function saveCodeCache(path: string, code: Uint8Array) {

@@ -63,6 +63,8 @@ const outcomes = {
   },
 } as const;
 
+type Outcome = keyof typeof outcomes;
+
 type Advice = { readonly vi: string; readonly en: string };
 
 /** The health check's response while the host refuses requests. */
@@ -79,24 +81,23 @@ export function overloadedHealthReply(): Reply {
 export function busyReply(
   request: IncomingMessage,
   body?: Buffer,
-  outcome: keyof typeof outcomes = "refused",
+  outcome: Outcome = "refused",
   helpLine?: string,
 ): Reply {
   const { accept } = request.headers;
   const { title, titleEn, status, problem, wait } = outcomes[outcome];
   const isPost = request.method === "POST";
   const isStarting = outcome === "starting";
-  const cause = outcomes[isStarting && isPost ? "refused" : outcome];
-  if (helpLine === undefined && !isStarting && (!isPost || prefersJson(accept)))
-    return problemReply(problem, accept, busyHeaders);
-  const { vi, en } =
-    helpLine === undefined
-      ? cause
-      : { vi: `${cause.vi} Xin gọi ${helpLine} để báo.`, en: `${cause.en} Please report it on ${helpLine}.` };
-  if (prefersJson(accept)) return problemReply(problem, accept, busyHeaders, [title, vi]);
-  const form = body && isOwnForm(request) ? body.toString() : undefined;
-  const canKeep = form !== undefined && form.split("&", maxKeptFields + 1).length <= maxKeptFields;
-  const advice = canKeep ? renderKeptForm(form, wait) : renderReloadAdvice(wait);
+
+  const needsOwnWording = helpLine !== undefined || isStarting;
+  const wantsJson = prefersJson(accept);
+  if (!needsOwnWording && (!isPost || wantsJson)) return problemReply(problem, accept, busyHeaders);
+
+  const { vi, en } = describeCause(isStarting && isPost ? "refused" : outcome, helpLine);
+  if (wantsJson) return problemReply(problem, accept, busyHeaders, [title, vi]);
+
+  const form = findFormToKeep(request, body);
+  const advice = form === undefined ? renderReloadAdvice(wait) : renderKeptForm(form, wait);
   // As on the product's pages. The form then passes its check of `Origin` under any host name.
   const referrerPolicy = "no-referrer";
   // Reloading a posted form's page would lose its input.
@@ -114,6 +115,20 @@ export function busyReply(
 ${isPost ? advice : ""}`,
     }),
   };
+}
+
+function describeCause(outcome: Outcome, helpLine: string | undefined): Advice {
+  const { vi, en } = outcomes[outcome];
+  if (helpLine === undefined) return { vi, en };
+  return { vi: `${vi} Xin gọi ${helpLine} để báo.`, en: `${en} Please report it on ${helpLine}.` };
+}
+
+function findFormToKeep(request: IncomingMessage, body: Buffer | undefined): string | undefined {
+  if (!body || !isOwnForm(request)) return undefined;
+
+  const form = body.toString();
+  const fieldCount = form.split("&", maxKeptFields + 1).length;
+  return fieldCount <= maxKeptFields ? form : undefined;
 }
 
 /** Another site's form, sent again from our page, would pass the check on cross-site posts. */

@@ -54,7 +54,7 @@ const queuedHostPath = /^\/(?:_local\/(?:mail|sign-in|clock)|2015-03-31)\b/u;
  * requests, waiting requests and buffered bytes, and refuses the rest with a 503.
  */
 export function createGateway(deps: GatewayDeps) {
-  const { functions, invoke, clock, log, handleHostPath, printedUrl } = deps;
+  const { functions, clock, log, handleHostPath, printedUrl } = deps;
   const findRoute = createRouter(functions);
   const admit = createAdmission(deps.limits);
   const buffers = createBufferBudget(deps.limits);
@@ -96,11 +96,13 @@ export function createGateway(deps: GatewayDeps) {
     const [path = ""] = url.split("?");
     const segments = parsePathSegments(path);
     if (!segments) return problemReply(400, accept);
+
     const hostReply = await replyToHostPath(exchange, path);
     if (hostReply) {
       logged.route = `${method} /${segments[0] ?? ""}`;
       return hostReply;
     }
+
     // HEAD is routed as GET, and the body is dropped when the reply is sent.
     const routedMethod = method === "HEAD" ? "GET" : method;
     const match = findRoute(routedMethod, segments);
@@ -108,64 +110,41 @@ export function createGateway(deps: GatewayDeps) {
     if (match.found === "other methods") {
       return problemReply(405, accept, { allow: match.methods.join(", ") });
     }
+
     logged.route = `${routedMethod} ${match.routeKey.split(" ")[1] ?? ""}`;
-    if (logged.route === "GET /healthz") {
-      if (clock.now() < overloadedUntil) return overloadedHealthReply();
-      const status = deps.findProblem?.();
-      if (status) return jsonReply(200, { status, detail: healthProblems[status] });
-    }
-    return replyToRoute(exchange, match, routedMethod);
+    const unhealthy = logged.route === "GET /healthz" ? findUnhealthyReply() : undefined;
+    return unhealthy ?? replyToRoute(exchange, match, routedMethod);
+  };
+
+  /** The health check's function knows nothing of the host's own problems, so the gateway reports them. */
+  const findUnhealthyReply = (): Reply | undefined => {
+    if (clock.now() < overloadedUntil) return overloadedHealthReply();
+
+    const status = deps.findProblem?.();
+    return status ? jsonReply(200, { status, detail: healthProblems[status] }) : undefined;
   };
 
   const replyToRoute = async (exchange: Exchange, match: RouteMatch, method: string) => {
     const { request } = exchange;
     const { accept, "content-type": type = "" } = request.headers;
     const limit = type.startsWith("multipart/form-data") ? maxFileFormBytes : maxBodyBytes;
+
     using held = new DisposableStack();
-    // A large body waits unread for its turn. Without one, it is kept only if there is room.
+    // A large body waits unread for a turn. If it gets none, it is still read, provided that the buffers have room.
     if (Number(request.headers["content-length"]) >= largeBodyBytes) {
       const release = await largeReads.acquire();
       if (release) held.defer(release);
     }
+
     using reservation = buffers.reserveBody();
     // Read before queueing, so that a slow client occupies no slot.
     const body = await readReservedBody(request, limit, reservation);
     if (body === "too large") return tooLargeReply(request.url ?? "", accept);
     if (body === "no room") return refuse(exchange);
-    const work = () => invokeRoute(request, match, method, body);
+
+    const work = () => invokeRoute(deps, request, match, method, body);
     const queue = async () => (await runInTurn(match.name, body.length, work)) ?? refuse(exchange, body);
     return await deps.aroundRoute(request, body, queue);
-  };
-
-  const invokeRoute = async (
-    request: IncomingMessage,
-    match: RouteMatch,
-    method: string,
-    body: Buffer,
-  ): Promise<Reply> => {
-    const { headers, url = "" } = request;
-    const { accept } = headers;
-    const { name, routeKey, parameters } = match;
-    const [path = "", ...rest] = url.split("?");
-    const event = buildHttpEvent({
-      routeKey,
-      method,
-      path,
-      query: rest.join("?"),
-      headers: printedUrl === undefined ? headers : toPrintedOrigin(headers, printedUrl),
-      body,
-      parameters,
-      sourceIp: request.socket.remoteAddress ?? "127.0.0.1",
-      requestId: randomUUID(),
-      at: clock.now(),
-    });
-    const invocation = await invoke(name, JSON.stringify(event));
-    if (invocation.outcome === "throttled") return busyReply(request, body);
-    // A starved host may reach Lambda's timeout before the function has rendered its own 503.
-    if (invocation.outcome === "failed" && invocation.error.errorType === "Sandbox.Timedout")
-      return busyReply(request, body, "timed out");
-    if (invocation.outcome !== "answered") return problemReply(500, accept);
-    return parseHttpResult(invocation.payload) ?? problemReply(500, accept);
   };
 
   return (request: IncomingMessage, response: ServerResponse): void => {
@@ -194,4 +173,37 @@ export function createGateway(deps: GatewayDeps) {
         response.destroy();
       });
   };
+}
+
+async function invokeRoute(
+  { invoke, clock, printedUrl }: GatewayDeps,
+  request: IncomingMessage,
+  match: RouteMatch,
+  method: string,
+  body: Buffer,
+): Promise<Reply> {
+  const { headers, url = "" } = request;
+  const { accept } = headers;
+  const { name, routeKey, parameters } = match;
+  const [path = "", ...rest] = url.split("?");
+  const event = buildHttpEvent({
+    routeKey,
+    method,
+    path,
+    query: rest.join("?"),
+    headers: printedUrl === undefined ? headers : toPrintedOrigin(headers, printedUrl),
+    body,
+    parameters,
+    sourceIp: request.socket.remoteAddress ?? "127.0.0.1",
+    requestId: randomUUID(),
+    at: clock.now(),
+  });
+
+  const invocation = await invoke(name, JSON.stringify(event));
+  if (invocation.outcome === "throttled") return busyReply(request, body);
+  // A starved host may reach Lambda's timeout before the function has rendered its own 503.
+  if (invocation.outcome === "failed" && invocation.error.errorType === "Sandbox.Timedout")
+    return busyReply(request, body, "timed out");
+  if (invocation.outcome !== "answered") return problemReply(500, accept);
+  return parseHttpResult(invocation.payload) ?? problemReply(500, accept);
 }

@@ -27,7 +27,10 @@ export const readLastBeat = (folder: string): number | undefined => readStored(l
 
 /** Names both dates if they are too far apart for the clock to be believed. */
 export function describeClockJump(lastBeat: number | undefined, now: number): string | undefined {
-  if (lastBeat === undefined || (now >= lastBeat - maxBehindMs && now <= lastBeat + maxAheadMs)) return undefined;
+  if (lastBeat === undefined) return undefined;
+  const isPlausible = now >= lastBeat - maxBehindMs && now <= lastBeat + maxAheadMs;
+  if (isPlausible) return undefined;
+
   const [today, lastDay] = [now, lastBeat].map((time) => toLocalDate(new Date(time).toISOString()));
   return `the clock says ${today}, but the system last ran on ${lastDay}`;
 }
@@ -47,20 +50,24 @@ function openDowntimeLog(folder: string, now: () => number): DowntimeLog {
   const path = logPath(folder);
   const stored = readStored(path);
   let unreported = stored?.unreported ?? [];
+
   // Not flushed to disk: it is written often, and an older beat only lengthens the outage.
   const beat = () => {
     writeFileSync(`${path}.draft`, JSON.stringify({ seenAt: now(), unreported }), { mode: 0o600 });
     renameSync(`${path}.draft`, path);
   };
+
   const add = (fromMs: number) => {
     const [from, to] = [new Date(fromMs).toISOString(), new Date(now()).toISOString()];
     if (now() - fromMs >= minOutageMs)
       unreported = [...unreported.filter((outage) => outage.from !== from), { from, to }];
     beat();
   };
+
   const jump = describeClockJump(stored?.seenAt, now());
   if (jump !== undefined) console.error(`suy-ton: ${jump}`);
   add(stored?.seenAt ?? now());
+
   return {
     beat,
     add,
@@ -72,7 +79,10 @@ function openDowntimeLog(folder: string, now: () => number): DowntimeLog {
   };
 }
 
-/** Opens a data folder's clock and downtime log. Every jump is a beat, so a crash after it adds no outage. */
+/**
+ * Opens a data folder's clock and downtime log. Moving the clock writes a beat, so that the skipped time does not count
+ * as an outage after a crash.
+ */
 export function openClockWithDowntimeLog(folder: string, startAt: number | undefined, mayRunTimers?: () => boolean) {
   const opened: { downtime?: DowntimeLog } = {};
   const clock = createPersistentClock(folder, startAt, () => opened.downtime?.beat(), mayRunTimers);

@@ -44,12 +44,14 @@ export function createSmtpClient(settings: SmtpSettings): SmtpClient {
     disableFileAccess: true,
     disableUrlAccess: true,
   });
+
   let isFailing = false;
   const toOutcome = async (call: Promise<unknown>) => {
     const failure = await call.then(() => undefined, classifySmtpError);
     isFailing = failure?.kind === "unreachable" || failure?.kind === "misconfigured";
     return failure;
   };
+
   return {
     checkLogin: () => toOutcome(transport.verify()),
     send: (mail) => toOutcome(transport.sendMail(mail)),
@@ -68,6 +70,7 @@ const SmtpError = z.object({
   responseCode: z.number().catch(0),
   response: z.string().catch(""),
 });
+type SmtpError = z.infer<typeof SmtpError>;
 
 const outageCode = /^E(?:CONN\w+|TIMEDOUT|DNS|PIPE|HOSTUNREACH|NETUNREACH|ADDRNOTAVAIL)$/u;
 /** RFC 5321: the server is shutting down. RFC 4954: it requires a login. Neither is about one email. */
@@ -76,33 +79,45 @@ const [closingCode, loginRequiredCode] = [421, 530];
 /** RFC 3463's "mail system congestion", with which providers report the sender's daily quota. */
 const congestionDetail = ".4.5";
 
-function classifySmtpError(error: unknown): SmtpFailure {
-  const { message, code, originalCode, command, responseCode, response } = SmtpError.parse(
-    error instanceof Error ? error : {},
-  );
+function classifySmtpError(thrown: unknown): SmtpFailure {
+  const error = SmtpError.parse(thrown instanceof Error ? thrown : {});
+  const { code, originalCode, command, responseCode, response } = error;
   const isTemporary = responseCode >= 400 && responseCode < 500;
   const enhancedCode = /^\d{3}[ -]([45](?:\.\d{1,3}){2})(?![\d.])/u.exec(response)?.[1];
   const status = `${responseCode || originalCode || code} ${enhancedCode ?? ""}`.trim();
-  if (enhancedCode?.endsWith(congestionDetail))
+
+  if (enhancedCode?.endsWith(congestionDetail)) {
     return { kind: "unreachable", reason: `is over its sending limit (${status})` };
-  const isAboutEmail =
-    ["RCPT TO", "DATA"].includes(command) &&
-    responseCode >= 400 &&
-    ![closingCode, loginRequiredCode].includes(responseCode);
-  if (isAboutEmail) {
+  }
+  if (isAboutOneEmail(error)) {
     const isBounce = !isTemporary && refusesRecipient(command, response, enhancedCode);
     return { kind: isBounce ? "rejected" : "deferred", reason: `refused it (${status})` };
   }
-  if (isTemporary || outageCode.test(code) || outageCode.test(originalCode))
-    return { kind: "unreachable", reason: `is not available (${status})` };
-  const misconfigured = (reason: string) => ({ kind: "misconfigured", reason }) as const;
-  if (code === "EAUTH" || responseCode === loginRequiredCode)
-    return misconfigured(`refused the user name or password (${status})`);
-  if (command === "MAIL FROM") return misconfigured(`refused the sender in MAIL_FROM (${status})`);
-  if (code !== "ETLS" && code !== "ESOCKET") return misconfigured(`failed (${status})`);
+  if (isTemporary || isConnectionFailure(error)) return { kind: "unreachable", reason: `is not available (${status})` };
+  return { kind: "misconfigured", reason: describeMisconfiguration(error, status) };
+}
+
+function isAboutOneEmail({ command, responseCode }: SmtpError): boolean {
+  const isAtEmail = command === "RCPT TO" || command === "DATA";
+  const isAboutSession = responseCode === closingCode || responseCode === loginRequiredCode;
+  return isAtEmail && responseCode >= 400 && !isAboutSession;
+}
+
+function isConnectionFailure({ code, originalCode }: SmtpError): boolean {
+  return outageCode.test(code) || outageCode.test(originalCode);
+}
+
+function describeMisconfiguration(
+  { message, code, command, responseCode, response }: SmtpError,
+  status: string,
+): string {
+  if (code === "EAUTH" || responseCode === loginRequiredCode) return `refused the user name or password (${status})`;
+  if (command === "MAIL FROM") return `refused the sender in MAIL_FROM (${status})`;
+  if (code !== "ETLS" && code !== "ESOCKET") return `failed (${status})`;
+
   // Without a response, the message is Node's own, such as "self-signed certificate".
   const detail = response === "" ? message.split("\n")[0] : status;
-  return misconfigured(`offers no TLS with a valid certificate (${detail})`);
+  return `offers no TLS with a valid certificate (${detail})`;
 }
 
 /** RFC 3463 and 7505: the destination address. 5.1.7 and 5.1.8 are the sender's, and 5.1.0 either's. */
@@ -117,6 +132,7 @@ function refusesRecipient(command: string, response: string, enhancedCode: strin
   const isAtRecipient = command === "RCPT TO";
   if (enhancedCode !== undefined && enhancedCode !== "5.0.0")
     return badAddressCodes.has(enhancedCode) || (isAtRecipient && badMailboxCodes.has(enhancedCode));
+
   // RFC 5321's codes for a bad mailbox also serve for policy, so only the words tell them apart.
   const words = response.split(/\s+/u).filter((word) => !word.includes("@"));
   return isAtRecipient && /^55[0136]/u.test(response) && !senderProblem.test(words.join(" "));

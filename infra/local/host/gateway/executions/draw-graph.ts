@@ -17,20 +17,25 @@ export function drawGraph(definition: Definition, path: readonly string[], descr
   const names = Object.keys(definition.States);
   const routes = assignLanes(listEdges(definition), names);
   const margin = (Math.max(0, ...routes.map(({ lane }) => lane)) + 1) * laneWidth;
-  const edges = routes.map((route) =>
-    drawEdge(
-      route,
-      path.some((name, index) => name === route.from && path[index + 1] === route.to),
-    ),
-  );
-  const nodes = Object.entries(definition.States).map(([name, state], row) => {
-    const visits = path.filter((entered) => entered === name).length;
-    const kind = name === path.at(-1) ? "current" : visits > 0 ? "taken" : "";
-    const cornerRadius = state.Type === "Choice" ? box.height / 2 : 4;
-    return markup`<g class="state ${kind}" transform="translate(0 ${row * rowHeight})"><rect width="${box.width}" height="${box.height}" rx="${cornerRadius}"/>${waitsForToken(state) && markup`<path d="M7 0v${box.height}M${box.width - 7} 0v${box.height}"/>`}<text x="${box.width / 2}" y="21">${name}${visits > 1 && ` ×${visits}`}</text></g>`;
-  });
+
+  const isTaken = ({ from, to }: Edge) => path.some((name, index) => name === from && path[index + 1] === to);
+  const edges = routes.map((route) => drawEdge(route, isTaken(route)));
+  const nodes = Object.entries(definition.States).map(([name, state], row) => drawState(name, state, row, path));
+
   const height = (names.length - 1) * rowHeight + box.height + 4;
   return markup`<svg class="graph" role="img" aria-label="${description}" viewBox="${-margin} -2 ${box.width + 2 * margin} ${height}">${edges}${nodes}</svg>`;
+}
+
+function drawState(name: string, state: Definition["States"][string], row: number, path: readonly string[]): Markup {
+  const visits = path.filter((entered) => entered === name).length;
+  const kind = classifyState(name, path);
+  const cornerRadius = state.Type === "Choice" ? box.height / 2 : 4;
+  return markup`<g class="state ${kind}" transform="translate(0 ${row * rowHeight})"><rect width="${box.width}" height="${box.height}" rx="${cornerRadius}"/>${waitsForToken(state) && markup`<path d="M7 0v${box.height}M${box.width - 7} 0v${box.height}"/>`}<text x="${box.width / 2}" y="21">${name}${visits > 1 && ` ×${visits}`}</text></g>`;
+}
+
+function classifyState(name: string, path: readonly string[]): "current" | "taken" | "" {
+  if (name === path.at(-1)) return "current";
+  return path.includes(name) ? "taken" : "";
 }
 
 /** Shorter edges get the inner lanes, which keeps crossings few. Lane 0 is the column itself. */
@@ -40,6 +45,7 @@ function assignLanes(edges: readonly Edge[], names: readonly string[]): readonly
   type Span = (typeof spans)[number];
   const top = ({ fromRow, toRow }: Span) => Math.min(fromRow, toRow);
   const bottom = ({ fromRow, toRow }: Span) => Math.max(fromRow, toRow);
+
   for (const span of spans.toSorted((a, b) => bottom(a) - top(a) - (bottom(b) - top(b)))) {
     const beside = routes.filter(
       (other) => leadsDown(other) === leadsDown(span) && top(other) < bottom(span) && top(span) < bottom(other),
@@ -56,10 +62,12 @@ function drawEdge(route: Route, isTaken: boolean): Markup {
   const { fromRow, toRow, lane, label } = route;
   const draw = (line: string, head: string, labelPlace: string) =>
     markup`<g class="edge${isTaken && " taken"}"><path class="line" d="${line}"/><path d="${line.replace(/^.*L/u, "M")}${head}z"/><text transform="${labelPlace}"${lane > 0 && markup` text-anchor="middle"`}>${label}</text></g>`;
+
   if (lane === 0) {
     const [x, y] = [box.width / 2, toRow * rowHeight];
     return draw(`M${x} ${y - rowHeight + box.height}L${x} ${y - 2}`, "l-4 -7h8", `translate(${x + 8} ${y - 9})`);
   }
+
   const side = leadsDown(route) ? 1 : -1;
   const edgeX = leadsDown(route) ? box.width : 0;
   const laneX = edgeX + side * lane * laneWidth;

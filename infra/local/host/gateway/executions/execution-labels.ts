@@ -14,30 +14,37 @@ type ExecutionLabel = { readonly title: string; readonly facts: string };
 
 /** Names an execution by its dossier, vote or decision, and says where it stands. */
 export function labelExecution(execution: NamedExecution, language: Language): ExecutionLabel {
-  const { machine, name, status, currentState, record } = execution;
+  const { status, currentState } = execution;
+  const { title, facts } = describeRecord(execution, language);
+
+  const statusName = executionMessages[language].statuses.get(status) ?? status;
+  const standing = facts.includes(currentState) ? statusName : `${statusName} (${currentState})`;
+  return { title, facts: [...facts, standing].filter(Boolean).join(" · ") };
+}
+
+function describeRecord(
+  { machine, name, record }: NamedExecution,
+  language: Language,
+): { readonly title: string; readonly facts: readonly (string | undefined)[] } {
+  if (!record) return { title: name, facts: [machine] };
+  if (record.SK === "SESSION") {
+    const vote = stages[`${record.body}-vote`].title[language];
+    return { title: `${vote}: ${record.title}`, facts: [record.bodyName] };
+  }
+
   const messages = executionMessages[language];
-  const label = (title: string, ...facts: (string | undefined)[]) => {
-    const standing =
-      (messages.statuses.get(status) ?? status) + (facts.includes(currentState) ? "" : ` (${currentState})`);
-    return { title, facts: [...facts, standing].filter(Boolean).join(" · ") };
-  };
-  if (!record) return label(name, machine);
-  if (record.SK === "SESSION")
-    return label(`${stages[`${record.body}-vote`].title[language]}: ${record.title}`, record.bodyName);
   const award = shortAwardName(record.award)[language];
   if (record.SK === "DECISION") {
     const { number, date = "", year } = record;
-    const title =
+    const decision =
       number === undefined ? messages.draft : messages.decision(`${padDecisionNumber(number)}/${date.slice(0, 4)}`);
-    return label(`${title}: ${award} ${year}`);
+    return { title: `${decision}: ${award} ${year}`, facts: [] };
   }
+
   const stage = record.route[record.current]?.name;
   const holder = record.state === "returned" ? messages.revision : labelStage(stage, record, language);
-  return label(
-    `${record.nominee.name}: ${award}`,
-    record.reference,
-    record.ending ? messages.endings[record.ending] : holder,
-  );
+  const place = record.ending ? messages.endings[record.ending] : holder;
+  return { title: `${record.nominee.name}: ${award}`, facts: [record.reference, place] };
 }
 
 function labelStage(stage: StageName | undefined, record: NamedExecution["record"], language: Language) {

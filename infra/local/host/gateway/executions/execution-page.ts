@@ -27,19 +27,13 @@ export function renderExecutionPage({ locale, execution, details, related, cliCo
   const { title, facts } = labelExecution(execution, language);
   const label = (visit: StateVisit) => labelVisit(visit, input, execution, language);
   const path = visits.map(({ state }) => state);
+
   const waits = visits
     .filter(({ state }) => waitsForToken(definition.States[state]))
-    .map((visit) => {
-      const name = label(visit) ?? visit.state;
-      return markup`<li${visit.leftAt === undefined && markup` aria-current="step"`}><b>${name}</b> ${describeWait(visit, language)}<small>${name !== visit.state && `${visit.state} · `}${formatTime(visit.enteredAt, language)}</small></li>`;
-    });
+    .map((visit) => renderWait(visit, label(visit) ?? visit.state, language));
   const steps = foldChoices(details);
-  const history = steps.map(({ visit, choices }) => {
-    const holder = label(visit) ?? "";
-    const name = visit.state.includes(holder) ? visit.state : `${visit.state}: ${holder}`;
-    const renderEvents = ({ events }: StateVisit) => events.map((event) => renderEvent(event, language));
-    return markup`<li><details><summary>${name} <small>${formatTime(visit.enteredAt, language)}</small></summary>${renderEvents(visit)}${choices.map((choice) => markup`<p><b>${choice.state}</b></p>${renderEvents(choice)}`)}</details></li>`;
-  });
+  const history = steps.map((step) => renderHistoryStep(step, label(step.visit) ?? "", language));
+
   return renderPlainPage({
     locale,
     title,
@@ -60,9 +54,21 @@ ${cliCommand !== undefined && markup`<h2>${messages.cli}</h2><pre>${cliCommand}<
   });
 }
 
+function renderWait(visit: StateVisit, name: string, language: Language): Markup {
+  return markup`<li${visit.leftAt === undefined && markup` aria-current="step"`}><b>${name}</b> ${describeWait(visit, language)}<small>${name !== visit.state && `${visit.state} · `}${formatTime(visit.enteredAt, language)}</small></li>`;
+}
+
+type HistoryStep = { readonly visit: StateVisit; readonly choices: StateVisit[] };
+
+function renderHistoryStep({ visit, choices }: HistoryStep, holder: string, language: Language): Markup {
+  const name = visit.state.includes(holder) ? visit.state : `${visit.state}: ${holder}`;
+  const renderEvents = ({ events }: StateVisit) => events.map((event) => renderEvent(event, language));
+  return markup`<li><details><summary>${name} <small>${formatTime(visit.enteredAt, language)}</small></summary>${renderEvents(visit)}${choices.map((choice) => markup`<p><b>${choice.state}</b></p>${renderEvents(choice)}`)}</details></li>`;
+}
+
 /** A nomination passes seven Choices at every timeout, so each goes into the row of the state before it. */
 function foldChoices({ definition, visits }: ExecutionDetails) {
-  const steps: { visit: StateVisit; choices: StateVisit[] }[] = [];
+  const steps: HistoryStep[] = [];
   for (const visit of visits) {
     const last = steps.at(-1);
     if (last && definition.States[visit.state]?.Type === "Choice") last.choices.push(visit);
@@ -84,6 +90,7 @@ function describeWait({ enteredAt, leftAt, events }: StateVisit, language: Langu
       ? `${waiting}, ${timesOut} ${formatTime(addSeconds(task.at, seconds), language)}`
       : waiting;
   }
+
   const { output = "null", error } = findLast("TaskSucceeded", "TaskTimedOut", "TaskFailed")?.details ?? {};
   const outcome = error ?? Answer.safeParse(JSON.parse(output)).data?.outcome;
   return [formatDuration(Date.parse(leftAt) - Date.parse(enteredAt), language), outcome].filter(Boolean).join(" → ");

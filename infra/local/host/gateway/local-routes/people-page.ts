@@ -29,15 +29,16 @@ const maxExpandedGroupSize = 16;
 export function renderPeoplePage({ locale, people, returnTo, unknownEmail }: PeoplePageProps): string {
   const messages = localMessages[locale.language].people;
   const action = returnTo === "/" ? "/_local/sign-in" : `/_local/sign-in?to=${encodeURIComponent(returnTo)}`;
+
   const groups = Map.groupBy(people, ({ roles }) => roles);
   const featured = people
     .filter(({ featuredAt }) => featuredAt !== undefined)
     .toSorted((one, other) => (one.featuredAt ?? 0) - (other.featuredAt ?? 0));
   const isLeading = ({ role = "" }: SignInUser) => messages.canDo.has(role);
+  const leading = featured.filter(isLeading);
+  const others = featured.filter((user) => !isLeading(user));
   const opener = people.find(({ voteFormPath }) => voteFormPath !== undefined);
-  const renderLeading = ({ email, name, role = "" }: SignInUser) =>
-    markup`<li><button class="row" name="email" value="${email}"><b>${name}, ${messages.roles.get(role)}</b>${messages.canDo.get(role)}</button>${role === "council-member" && opener && markup`<p><button class="button" name="email" value="${opener.email}" formaction="/_local/sign-in?to=vote">${messages.openVote}</button></p>`}</li>`;
-  const [leading, others] = [featured.filter(isLeading), featured.filter((user) => !isLeading(user))];
+
   return renderPlainPage({
     locale,
     title: messages.title,
@@ -45,7 +46,7 @@ export function renderPeoplePage({ locale, people, returnTo, unknownEmail }: Peo
 <h1>${messages.title}</h1>
 <p class="muted">${messages.lead}</p>
 <form method="post" action="${action}">
-${leading.length > 0 && markup`<h2>${messages.leading}</h2><ul class="rows">${leading.map(renderLeading)}</ul>`}
+${leading.length > 0 && markup`<h2>${messages.leading}</h2><ul class="rows">${leading.map((user) => renderLeadingRow(locale, user, opener))}</ul>`}
 ${others.length > 0 && renderGroup(locale, messages.featured, others)}
 ${[...groups].map(([roles, members]) => renderGroup(locale, roles, members))}
 </form>
@@ -57,6 +58,13 @@ ${unknownEmail !== undefined && markup`<p class="error" id="wrong">${messages.un
 <button class="button secondary">${messages.signIn}</button>
 </form>`,
   });
+}
+
+/** A council member's row also offers to open a vote, as `opener`. */
+function renderLeadingRow({ language }: Locale, user: SignInUser, opener: SignInUser | undefined): Markup {
+  const { email, name, role = "" } = user;
+  const messages = localMessages[language].people;
+  return markup`<li><button class="row" name="email" value="${email}"><b>${name}, ${messages.roles.get(role)}</b>${messages.canDo.get(role)}</button>${role === "council-member" && opener && markup`<p><button class="button" name="email" value="${opener.email}" formaction="/_local/sign-in?to=vote">${messages.openVote}</button></p>`}</li>`;
 }
 
 function renderGroup({ language }: Locale, roles: string, members: readonly SignInUser[]): Markup {
