@@ -51,6 +51,7 @@ export async function commitSheet(
   if (isOwn && "staff" in sheet) return commitStaff(deps, request, sheet);
   if (!isOwn || "staff" in sheet || !sheet.provinces.every((province) => provinces.includes(province)))
     throw new NotFound("Spreadsheet import was not found or does not belong to the viewer");
+
   const lines = await registrySheets.listLines(sheet, request.query.get("after") ?? undefined);
   if (sheet.state === "counted") {
     const progress = await registrySheets.resumeImport(writeBudgetSeconds, sheet.id);
@@ -58,30 +59,39 @@ export async function commitSheet(
     const reply = await htmlReply(pageContext, SheetProgressPage, { progress });
     return { ...reply, headers: { ...reply.headers, refresh: "1" } };
   }
+
   return serveForm(request, {
     form: commitSheetForm(pageContext.language),
     render: (state) => CommitSheetPage({ sheet, lines, form: state }),
     save: async ({ reason }) => {
-      try {
-        if (await hasBlocVotedSince(deps, sheet))
-          throw new IllegalMove(`A bloc of import ${sheet.id} has begun to vote`);
-        const busy = await mapInBatches(sheet.endingIds ?? [], (unitId) => hasNominationsInProgress(deps, unitId));
-        if (busy.includes(true)) throw new IllegalMove(`A unit that import ${sheet.id} ends has submitted a dossier`);
-        await registrySheets.commit(sheet, {
-          kind: "listed",
-          actor: managerActor(viewer),
-          facts: { ...toLogFacts(sheet), reason },
-        });
-      } catch (error) {
-        if (!(error instanceof StaleWrite || error instanceof IllegalMove)) throw error;
-        // After a double click, the first request has already committed it.
-        const current = await registrySheets.find(id);
-        if (current?.state !== "counted")
-          return htmlReply(pageContext, CommitSheetPage, { sheet, lines, stale: true }, 409);
-      }
+      const outcome = await commitUnlessStale(deps, sheet, viewer, reason);
+      if (outcome === "stale") return htmlReply(pageContext, CommitSheetPage, { sheet, lines, stale: true }, 409);
       return path;
     },
   });
+}
+
+async function commitUnlessStale(
+  deps: DepsFrom<typeof dependencies>,
+  sheet: RegistryImport,
+  viewer: SignedInRequest["viewer"],
+  reason: string,
+): Promise<"committed" | "stale"> {
+  const { registrySheets } = deps;
+  try {
+    if (await hasBlocVotedSince(deps, sheet)) throw new IllegalMove(`A bloc of import ${sheet.id} has begun to vote`);
+    const busy = await mapInBatches(sheet.endingIds ?? [], (unitId) => hasNominationsInProgress(deps, unitId));
+    if (busy.includes(true)) throw new IllegalMove(`A unit that import ${sheet.id} ends has submitted a dossier`);
+
+    const facts = { ...toLogFacts(sheet), reason };
+    await registrySheets.commit(sheet, { kind: "listed", actor: managerActor(viewer), facts });
+    return "committed";
+  } catch (error) {
+    if (!(error instanceof StaleWrite || error instanceof IllegalMove)) throw error;
+    // After a double click, the first request has already committed it.
+    const current = await registrySheets.find(sheet.id);
+    return current?.state === "counted" ? "committed" : "stale";
+  }
 }
 
 const toLogFacts = ({ id, provinces, counts, blocs }: RegistryImport) => ({

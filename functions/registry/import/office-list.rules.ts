@@ -74,8 +74,9 @@ function findProvinceGroups(rows: readonly SheetRow[], { home, current, mergedEl
     new Set(alliances.map((one) => normaliseProvince(one.province)));
   const [known, former] = [toNames(current), toNames(mergedElsewhere)];
   const hasRank = ({ text }: Group): boolean => /^(?:tinh |thanh pho |t\.?p)/u.test(normaliseForSearch(text));
+
   const byDepth: Set<Group>[] = [];
-  // A heading's first row stands for the rest.
+  // Only the address in the first row below a heading is checked.
   const communes = new Set<Group>();
   for (const { groups, place } of rows)
     for (const [depth, group] of groups.entries()) {
@@ -83,17 +84,18 @@ function findProvinceGroups(rows: readonly SheetRow[], { home, current, mergedEl
       if (!siblings.has(group) && namesCommune(place, withoutCount(group))) communes.add(group);
       siblings.add(group);
     }
+
   return new Set(
     byDepth.flatMap((siblings) => {
       const places = [...siblings].filter((group) => hasRank(group) || !readKindFromName(withoutCount(group)));
       const hasHome = places.some((group) => nameOf(group) === normaliseProvince(home ?? ""));
-      const named = places.filter(
-        (group) =>
-          (known.has(nameOf(group)) ||
-            (hasHome && former.has(nameOf(group))) ||
-            (/^tỉnh /iu.test(group.text) && !isProvincialLevel(group.text))) &&
-          !/cũ\)?:?$/iu.test(group.text),
-      );
+      const isProvinceName = (group: Group): boolean =>
+        known.has(nameOf(group)) ||
+        (hasHome && former.has(nameOf(group))) ||
+        (/^tỉnh /iu.test(group.text) && !isProvincialLevel(group.text));
+      const isMarkedFormer = ({ text }: Group): boolean => /cũ\)?:?$/iu.test(text);
+
+      const named = places.filter((group) => isProvinceName(group) && !isMarkedFormer(group));
       const areProvinces = hasHome || named.length > places.length / 2;
       return named.filter((group) => hasRank(group) || (areProvinces && !communes.has(group)));
     }),

@@ -37,6 +37,14 @@ type Draft = {
   readonly namedRoles: Set<Role>;
 };
 
+/** A row's unit, with the bloc that it is in once the row is applied. */
+type PlacedUnit = {
+  readonly row: SheetRow;
+  readonly id: string;
+  readonly subject: string;
+  readonly target: Draft | undefined;
+};
+
 type Report = (row: SheetRow, column: "bloc" | "role", problem: SheetProblem) => void;
 
 export const namesBloc = ({ row }: Pick<RowChange, "row">): boolean =>
@@ -57,15 +65,11 @@ export function planSheetBlocs(
   const report: Report = (row, column, problem) => {
     wrong.push({ cell: row.at(column), found: row[column], problem });
   };
+
   const drafts = stored.blocs.map(toDraft);
-  // An old list may use a name that a bloc has given up.
-  const byName = new Map([
-    ...drafts
-      .flatMap((draft) => (draft.bloc.formerly ?? []).map(({ name }) => [name, draft] as const))
-      .filter(([name]) => !stored.blocs.some((bloc) => blocNameKey(bloc.name) === blocNameKey(name))),
-    ...drafts.map((draft) => [draft.bloc.name, draft] as const),
-  ]);
+  const byName = indexDraftsByName(drafts, stored);
   const byMember = new Map(drafts.flatMap((draft) => draft.bloc.members.map((id) => [id, draft])));
+
   const typed = [...new Set(changes.map(({ row }) => row.bloc))].filter((text) => !isBlank(text));
   const problems = new Map(typed.map((text) => [text, findNameProblem(text)]));
   const names = resolveBlocNames(
@@ -86,16 +90,16 @@ export function planSheetBlocs(
     drafts.push(draft);
     return draft;
   };
-  const placed = [];
-  for (const {
-    row,
-    organisation: { id, name: subject },
-  } of changes) {
+
+  const placed: PlacedUnit[] = [];
+  for (const { row, organisation } of changes) {
+    const { id, name: subject } = organisation;
     const name = names.get(row.bloc);
     if (name === undefined && !isBlank(row.bloc)) {
       report(row, "bloc", problems.get(row.bloc) ?? "bloc-unclear");
       continue;
     }
+
     const current = byMember.get(id);
     const target = name === undefined ? current : findOrAdd(name);
     const line = {
@@ -114,17 +118,36 @@ export function planSheetBlocs(
     }
     placed.push({ row, id, subject, target });
   }
-  // A list that names a replaced leader also calls the present one a mere member.
+
+  lines.push(...applyRoles(placed, report));
+  const blocs = drafts.flatMap((draft, index) => finishDraft(draft, index, stored, report) ?? []);
+  return { blocs, wrong, lines };
+}
+
+function indexDraftsByName(drafts: readonly Draft[], stored: BlocYear): Map<string, Draft> {
+  // An old list may use a name that a bloc has given up.
+  return new Map([
+    ...drafts
+      .flatMap((draft) => (draft.bloc.formerly ?? []).map(({ name }) => [name, draft] as const))
+      .filter(([name]) => !stored.blocs.some((bloc) => blocNameKey(bloc.name) === blocNameKey(name))),
+    ...drafts.map((draft) => [draft.bloc.name, draft] as const),
+  ]);
+}
+
+/**
+ * Applies the rows' roles, and returns a line for each outdated one. A bloc with such a row keeps all its roles, because
+ * a list that names a replaced leader also calls the present one a mere member.
+ */
+function applyRoles(placed: readonly PlacedUnit[], report: Report): ImportLine[] {
   const outdated = placed.filter(
     ({ row, id, target }) => target && hasLostPart(target.bloc, parseRole(row.role) ?? "member", id),
   );
-  for (const { row, subject } of outdated) lines.push({ kind: "replaced-value", cell: row.at("role"), subject });
   const keepsRoles = new Set(outdated.map(({ target }) => target));
+
   for (const { row, id, target } of placed) {
     if (!keepsRoles.has(target)) applyRole(id, row, target, report);
   }
-  const blocs = drafts.flatMap((draft, index) => finishDraft(draft, index, stored, report) ?? []);
-  return { blocs, wrong, lines };
+  return outdated.map(({ row, subject }) => ({ kind: "replaced-value", cell: row.at("role"), subject }));
 }
 
 const toDraft = (bloc: Cluster): Draft => ({

@@ -2,7 +2,7 @@ import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { TableNote } from "#schemas/documents/table.ts";
-import type { RegistryImportChange } from "#schemas/registry/registry-sheet.ts";
+import type { RegistryImportChange, UnitWithOfficers } from "#schemas/registry/registry-sheet.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { hasNominationsInProgress } from "../organisations/managed-provinces.ts";
 import { rolesAssignedMail } from "../people/people.mails.ts";
@@ -54,17 +54,14 @@ export async function stageUnits(
   const { clock, hasher, registrySheets } = deps;
   const at = clock.now();
   const today = toLocalDate(at);
+
   // Read the log version first, so that any later registry change is detected when the import is committed.
   const { version: seen } = await deps.seatChanges.getLogHead();
   const id = deps.random.id("l");
   const units = await registrySheets.listUnits(provinces, today);
-  const people = new Map(units.flatMap(({ officers }) => officers.map((entry) => [entry.email.toLowerCase(), entry])));
-  const sheetEmails = new Set(rows.flatMap(({ emails }) => splitCellList(emails.toLowerCase())));
-  const unknownEmails = [...sheetEmails].filter((email) => !people.has(email));
-  const others = await registrySheets.findPeopleByEmail(unknownEmails);
-  for (const person of others) people.set(person.email.toLowerCase(), person);
-  const formerOwners = await registrySheets.findFormerOwners(unknownEmails.filter((email) => !people.has(email)));
+  const { people, formerOwners } = await loadListedPeople(deps, rows, units);
   const officeHolders = await deps.registry.listNonOfficerHolders(today);
+
   // Sequential ids, because adjacent rows are stored together and are written faster.
   const idPrefix = hasher(id).slice(0, 10);
   const idSequence = (kind: "o" | "p") => {
@@ -86,22 +83,23 @@ export async function stageUnits(
     nextUnitId: idSequence("o"),
     personId: idSequence("p"),
   });
+
   const ended = changes.filter(({ effect }) => effect === "ended");
-  const busy = await mapInBatches(ended, ({ organisation }) => hasNominationsInProgress(deps, organisation.id));
-  const busyCells = ended.flatMap(({ until }, index) =>
-    busy[index] === true ? [{ ...until, problem: "busy" as const }] : [],
-  );
-  if (wrong.length + busyCells.length > 0 || questions.some(({ answer }) => answer === undefined))
-    return { wrong: [...wrong, ...busyCells], questions };
+  const invalidCells = [...wrong, ...(await findBusyUnitCells(deps, ended))];
+  const hasOpenQuestion = questions.some(({ answer }) => answer === undefined);
+  if (invalidCells.length > 0 || hasOpenQuestion) return { wrong: invalidCells, questions };
+
   // Checked last, because a row that was left out would make its bloc look too small.
   const { blocs, wrong: blocCells, lines: moves } = await checkSheetBlocs(deps, changes, year);
   if (blocCells.length > 0) return { wrong: blocCells, questions };
+
   const counts = countSheetChanges(changes);
   const notifyOfficers = counts.officers <= maxOfficersNotified;
   const added = changes.filter(({ effect }) => effect === "added");
   const withoutOfficer = added.filter(({ officers }) => officers.length === 0);
   const listNames = (units: typeof changes): string[] =>
     units.slice(0, maxPreviewNames).map(({ organisation }) => organisation.name);
+
   await registrySheets.save(
     {
       id,
@@ -134,6 +132,29 @@ export async function stageUnits(
     [...lines, ...moves],
   );
   return { id };
+}
+
+/** Loads, by address, the units' officers and whoever else has, or once had, an address that the rows list. */
+async function loadListedPeople(
+  { registrySheets }: StageUnitsDeps,
+  rows: readonly SheetRow[],
+  units: readonly UnitWithOfficers[],
+) {
+  const people = new Map(units.flatMap(({ officers }) => officers.map((entry) => [entry.email.toLowerCase(), entry])));
+  const sheetEmails = new Set(rows.flatMap(({ emails }) => splitCellList(emails.toLowerCase())));
+  const unknownEmails = [...sheetEmails].filter((email) => !people.has(email));
+
+  const others = await registrySheets.findPeopleByEmail(unknownEmails);
+  for (const person of others) people.set(person.email.toLowerCase(), person);
+
+  const formerOwners = await registrySheets.findFormerOwners(unknownEmails.filter((email) => !people.has(email)));
+  return { people, formerOwners };
+}
+
+/** A unit cannot end while it has nominations in progress. */
+async function findBusyUnitCells(deps: StageUnitsDeps, ended: readonly RowChange[]): Promise<InvalidSheetCell[]> {
+  const busy = await mapInBatches(ended, ({ organisation }) => hasNominationsInProgress(deps, organisation.id));
+  return ended.flatMap(({ until }, index) => (busy[index] === true ? [{ ...until, problem: "busy" as const }] : []));
 }
 
 const toSheetChange = (

@@ -47,6 +47,7 @@ export function UploadSheetPage(props: Props) {
   const messages = sheetMessages[language];
   const sharedMessages = spreadsheetMessages[language];
   const staff = staffMessages[language];
+
   const refusal = describeTableRefusal(props.refusal, language, (isStaff ? staff : messages).unread);
   const invalidCells = [...refusal.cells, ...(props.invalidCells ?? [])];
   const open = questions.filter(({ answer }) => answer === undefined);
@@ -57,42 +58,14 @@ export function UploadSheetPage(props: Props) {
     ...(isStaff && !isAdministrator ? [{ field: "file", message: staff.onlyAdministrator }] : []),
     ...refusal.errors,
   ];
-  const provinceOptions = provinces.map((entry) => ({ value: entry, label: entry }));
+
   return (
     <Layout title={messages.title} width={invalidCells.length > 0 ? "board" : "reading"}>
       <ErrorSummary errors={errors} />
       <CellErrorTable invalidCells={invalidCells} />
       <TableNotes notes={props.notes} />
       <PageHead title={messages.title} lead={messages.lead} />
-      <section aria-labelledby="download">
-        <h2 id="download">{messages.download}</h2>
-        <p>{messages.downloadLead}</p>
-        <form method="get" action={routes.registrySheet()}>
-          {provinces.length > 1 && (
-            <SelectField
-              name="province"
-              label={messages.province}
-              options={[{ value: "", label: messages.everywhere }, ...provinceOptions]}
-            />
-          )}
-          <input type="hidden" name="year" value={props.year} />
-          <div class="acts">
-            <Button kind="secondary">{messages.get}</Button>
-            <a href={`${routes.registrySheet()}?empty`}>{messages.empty}</a>
-          </div>
-        </form>
-        {isAdministrator && (
-          <>
-            <h3 id="staff">{staff.title}</h3>
-            <p>{staff.lead}</p>
-            <p>
-              <a class="alone" href={`${routes.registrySheet()}?staff&year=${props.year}`}>
-                {staff.template}
-              </a>
-            </p>
-          </>
-        )}
-      </section>
+      <DownloadSection {...props} />
       <section aria-labelledby="upload">
         <h2 id="upload">{messages.upload}</h2>
         <p>{messages.uploadLead}</p>
@@ -120,7 +93,7 @@ export function UploadSheetPage(props: Props) {
               label={messages.listProvince}
               hint={messages.listProvinceHint}
               value={props.homeProvince ?? ""}
-              options={[{ value: "", label: messages.asListed }, ...provinceOptions]}
+              options={[{ value: "", label: messages.asListed }, ...provinces.map(toOption)]}
             />
           )}
           <SelectField
@@ -139,4 +112,45 @@ export function UploadSheetPage(props: Props) {
       </section>
     </Layout>
   );
+}
+
+function DownloadSection({ provinces, isAdministrator, year }: Props) {
+  const { language } = usePageContext();
+  const messages = sheetMessages[language];
+  const staff = staffMessages[language];
+  return (
+    <section aria-labelledby="download">
+      <h2 id="download">{messages.download}</h2>
+      <p>{messages.downloadLead}</p>
+      <form method="get" action={routes.registrySheet()}>
+        {provinces.length > 1 && (
+          <SelectField
+            name="province"
+            label={messages.province}
+            options={[{ value: "", label: messages.everywhere }, ...provinces.map(toOption)]}
+          />
+        )}
+        <input type="hidden" name="year" value={year} />
+        <div class="acts">
+          <Button kind="secondary">{messages.get}</Button>
+          <a href={`${routes.registrySheet()}?empty`}>{messages.empty}</a>
+        </div>
+      </form>
+      {isAdministrator && (
+        <>
+          <h3 id="staff">{staff.title}</h3>
+          <p>{staff.lead}</p>
+          <p>
+            <a class="alone" href={`${routes.registrySheet()}?staff&year=${year}`}>
+              {staff.template}
+            </a>
+          </p>
+        </>
+      )}
+    </section>
+  );
+}
+
+function toOption(text: string) {
+  return { value: text, label: text };
 }

@@ -24,37 +24,46 @@ type Props = {
   readonly remaining?: number;
 };
 
-export function CommitStaffPage({ sheet, lines, form, isStale = false, remaining }: Props) {
-  const pageContext = usePageContext();
-  const shared = sheetMessages[pageContext.language];
-  const messages = staffMessages[pageContext.language];
-  const { counts, list } = sheet.staff;
-  const again = { href: routes.registryUpload(), label: shared.again };
-  const confirmation = (label: string) => (
-    <ConfirmStep action={pagePathname(pageContext)} submitLabel={label} back={again}>
-      <FormFields form={form} />
-    </ConfirmStep>
+export function CommitStaffPage(props: Props) {
+  const { form, isStale = false, remaining } = props;
+  if (isStale) return <StalePage />;
+  if (remaining !== undefined) return <UnfinishedPage form={form} remaining={remaining} />;
+  return <SummaryPage {...props} />;
+}
+
+function StalePage() {
+  const { language, postedForm } = usePageContext();
+  const shared = sheetMessages[language];
+  return (
+    <Layout title={shared.staleTitle}>
+      <PageHead title={shared.staleTitle} lead={staffMessages[language].staleNext} />
+      <TypedTexts form={postedForm} />
+      <div class="acts">
+        <ButtonLink href={routes.registryUpload()}>{shared.again}</ButtonLink>
+      </div>
+    </Layout>
   );
-  if (isStale)
-    return (
-      <Layout title={shared.staleTitle}>
-        <PageHead title={shared.staleTitle} lead={messages.staleNext} />
-        <TypedTexts form={pageContext.postedForm} />
-        <div class="acts">
-          <ButtonLink href={again.href}>{again.label}</ButtonLink>
-        </div>
-      </Layout>
-    );
-  if (remaining !== undefined)
-    return (
-      <Layout title={messages.unfinished}>
-        <PageHead title={messages.unfinished} lead={messages.remaining(remaining)} />
-        {confirmation(messages.continue)}
-      </Layout>
-    );
+}
+
+function UnfinishedPage({ form, remaining }: Pick<Props, "form"> & { readonly remaining: number }) {
+  const messages = staffMessages[usePageContext().language];
+  return (
+    <Layout title={messages.unfinished}>
+      <PageHead title={messages.unfinished} lead={messages.remaining(remaining)} />
+      <CommitForm form={form} label={messages.continue} />
+    </Layout>
+  );
+}
+
+function SummaryPage({ sheet, lines, form }: Props) {
+  const { language } = usePageContext();
+  const shared = sheetMessages[language];
+  const messages = staffMessages[language];
+  const { counts, list } = sheet.staff;
   const isDone = sheet.state === "counted";
   const hasChanges = Object.values(counts).some((count) => count > 0);
   const title = isDone ? shared.done : shared.previewTitle;
+
   return (
     <Layout title={title}>
       <FormProblems form={form} />
@@ -81,7 +90,17 @@ export function CommitStaffPage({ sheet, lines, form, isStale = false, remaining
         </div>
       )}
       <ImportLines {...lines} />
-      {!isDone && hasChanges && confirmation(shared.write)}
+      {!isDone && hasChanges && <CommitForm form={form} label={shared.write} />}
     </Layout>
+  );
+}
+
+function CommitForm({ form, label }: Pick<Props, "form"> & { readonly label: string }) {
+  const pageContext = usePageContext();
+  const back = { href: routes.registryUpload(), label: sheetMessages[pageContext.language].again };
+  return (
+    <ConfirmStep action={pagePathname(pageContext)} submitLabel={label} back={back}>
+      <FormFields form={form} />
+    </ConfirmStep>
   );
 }

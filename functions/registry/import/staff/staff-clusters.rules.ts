@@ -109,6 +109,7 @@ function placeAlliance({ allianceId, cluster }: StaffList["placements"][number],
   if (!target) return true;
   const from = plan.drafts.find((other) => other !== target && other.members.includes(allianceId));
   if (!from && target.members.includes(allianceId)) return true;
+
   const { cell } = cluster;
   const line = {
     cell,
@@ -120,11 +121,13 @@ function placeAlliance({ allianceId, cluster }: StaffList["placements"][number],
     plan.lines.push({ ...line, kind: "replaced-value" });
     return false;
   }
+
   if (from) {
     from.members = from.members.filter((id) => id !== allianceId);
     if (from.deputy === allianceId) delete from.deputy;
     plan.cells.set(from.id, cell);
   }
+
   target.members = [...new Set([...target.members, allianceId])];
   plan.cells.set(target.id, cell);
   plan.lines.push({ ...line, kind: "corrected", after: target.name });

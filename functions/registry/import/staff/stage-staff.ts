@@ -31,9 +31,11 @@ export async function stageStaff(
   wrong.push(...(await findDoubtfulNames(deps, rows, language)));
   // A row that was left out would make its cluster look too small.
   if (wrong.length > 0) return { wrong };
+
   const list = { ...entries, year };
   const { appointments, stored, ...plan } = await planStaff(deps, list, sender, language);
   if (plan.wrong.length > 0) return { wrong: plan.wrong };
+
   const proposed = appointments.flatMap(({ proposedRoles }) => proposedRoles).length;
   const counts = {
     appointed: appointments.flatMap(({ roles }) => roles).length - proposed,
@@ -41,6 +43,7 @@ export async function stageStaff(
     clusters: plan.clusters.length,
     phones: plan.phones.size,
   };
+
   const id = deps.random.id("l");
   const staff = { list, counts, stepHashes: plan.stepHashes, surnames: listPossibleSurnames(appointments) };
   const refusals = await loadDeclinedProposals(
@@ -48,6 +51,7 @@ export async function stageStaff(
     appointments.flatMap(({ email, proposedRoles }) => (proposedRoles.length > 0 ? [email] : [])),
   );
   const lines = [...plan.lines, ...listStaffNotices({ holders: list.holders, appointments, stored, refusals })];
+
   await deps.registrySheets.save({ id, at: deps.clock.now(), by: sender.id, notes, staff }, [], lines);
   return { id };
 }
