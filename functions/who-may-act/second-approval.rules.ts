@@ -41,11 +41,13 @@ export function selectSecondApprovers(
     [person, ...accountsOf(person)].some((account) =>
       proposers.some((proposer) => !areIndependent(proposer, account, at)),
     );
+
   const leaving = holders.filter((candidate) => candidate.person.id === parties.from && !isLinkedToProposer(candidate));
   const withoutRecipient = (approvers: readonly SeatHolder[]) =>
     uniqueByPerson(approvers.filter((other) => !isRecipient(other.person, parties, headIds)));
   const others = [...holders, ...overseers, ...afterLapse].filter((candidate) => !isLinkedToProposer(candidate));
   const approvers = withoutRecipient([...leaving, ...others]);
+
   // In a correction, the stored address may be the mistake, so its owner might never answer and cannot be the only
   // approver. The same holds for the absent holders for whom a stand-in is proposed.
   const mayBeAway = parties.standsIn ? holders : parties.corrects && leaving;

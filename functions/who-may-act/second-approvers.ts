@@ -27,8 +27,9 @@ export async function findSecondApprovers(
     roles.flatMap((roleName) => guarded.filter(({ role }) => role.role === roleName));
   const accounts = [...proposer, ...guarded.map(({ person }) => person)];
   const headIds = guarded.filter(isHeadInOwnRight).map(({ person }) => person.id);
+
   if (parties.refuses) {
-    // These two can already revoke an award.
+    // The chairman and the council chair approve a refusal, because they can already revoke an award.
     const unrecused = (role: RoleName) =>
       holdersOfRoles(role).filter(({ person }) => !parties.refuses?.recused.includes(person.id));
     const chairs = unrecused("council-chair");
@@ -36,6 +37,7 @@ export async function findSecondApprovers(
     const heads = { holders: unrecused("chairman"), heads: chairs, overseers: [], afterLapse: isDue ? chairs : [] };
     return selectSecondApprovers(parties, { ...heads, accounts, headIds }, parties.at ?? clock.now());
   }
+
   const overseers = isDecidingRole(parties.seat.role)
     ? holdersOfRoles("administrator")
     : holdersOfRoles("administrator", "desk");
@@ -48,6 +50,7 @@ export async function findSecondApprovers(
         heads: [],
       };
   const afterLapse = holdersOfRoles(...rolesAskedAfterLapse[parties.renewal ?? "allowed"]);
+
   const select = (heads: readonly SeatHolder[]) =>
     selectSecondApprovers(parties, { ...pool, heads, afterLapse, accounts, headIds }, parties.at ?? clock.now());
   const approvers = select(pool.heads);

@@ -22,30 +22,52 @@ export async function findConflictingAwardees(
     registry.listTermsByPerson(person.id),
     registry.listSeatsByOrganisation(nationalAllianceId),
   ]);
+
   // The signer may have appraised in a term that has ended, as a stand-in for example.
-  const allSeats = [...ownTerms, ...nationalSeats];
-  const appraiserSeats = allSeats.filter(({ role }) => role === "desk" || role === "reviewer");
-  const appraisers = await registry.findPeople(appraiserSeats.map(({ personId }) => personId));
-  // Match every account that may belong to the same person.
-  const accountIds = new Set(appraisers.flatMap((entry) => (areOnePerson(entry, person) ? [entry.id] : [])));
-  const events =
-    accountIds.size > 0 ? await mapInBatches(awardees, ({ nominationId }) => nominations.listEvents(nominationId)) : [];
-  const appraisedIds = new Set(
-    events
-      .flat()
-      .filter(({ kind, actor }) => kind === "stage-approved" && isActorIn(actor, accountIds))
-      .map(({ nominationId }) => nominationId),
+  const appraiserSeats = [...ownTerms, ...nationalSeats].filter(({ role }) => role === "desk" || role === "reviewer");
+  const appraiserIds = await loadAccountIds(
+    { registry },
+    person,
+    appraiserSeats.map(({ personId }) => personId),
   );
-  const editors = await registry.findPeople(
-    awardees.flatMap(({ respelled }) => (respelled?.by.kind === "person" ? respelled.by.personId : [])),
+  const appraisedIds = await loadAppraisedIds({ nominations }, awardees, appraiserIds);
+
+  const allEditorIds = awardees.flatMap(({ respelled }) =>
+    respelled?.by.kind === "person" ? respelled.by.personId : [],
   );
-  const editorIds = new Set(editors.flatMap((entry) => (areOnePerson(entry, person) ? [entry.id] : [])));
+  const editorIds = await loadAccountIds({ registry }, person, allEditorIds);
+
   return awardees.filter(
     ({ nominationId, respelled }) =>
       (respelled?.line.name !== undefined && isActorIn(respelled.by, editorIds)) ||
       appraisedIds.has(nominationId) ||
       ownIds.includes(nominationId),
   );
+}
+
+/** Returns those of the accounts that belong to the person, who may have several. */
+async function loadAccountIds(
+  { registry }: Pick<Deps, "registry">,
+  person: Person,
+  candidateIds: readonly string[],
+): Promise<Set<string>> {
+  const candidates = await registry.findPeople(candidateIds);
+  return new Set(candidates.filter((candidate) => areOnePerson(candidate, person)).map(({ id }) => id));
+}
+
+/** Returns the ids of the awardees' nominations in which one of the accounts approved a stage. */
+async function loadAppraisedIds(
+  { nominations }: Pick<Deps, "nominations">,
+  awardees: readonly Awardee[],
+  accountIds: Set<string>,
+): Promise<Set<string>> {
+  if (accountIds.size === 0) return new Set();
+
+  const events = await mapInBatches(awardees, ({ nominationId }) => nominations.listEvents(nominationId));
+  const approvals = events
+    .flat()
+    .filter(({ kind, actor }) => kind === "stage-approved" && isActorIn(actor, accountIds));
+  return new Set(approvals.map(({ nominationId }) => nominationId));
 }
 
 /** Lists the decisions that a signer cannot sign, because of a conflict of interest. */

@@ -24,65 +24,73 @@ import { loadBlocYear } from "./load-bloc-year.ts";
 
 const dependencies = [providers.clock, providers.hasher, providers.registry, providers.sessions];
 type EditDeps = DepsFrom<typeof dependencies>;
+type BlocRequest = SignedInRequest<{ year: string; bloc: string }>;
 
 /** Lets a province's reviewer add, correct or dissolve one of its blocs. */
-export function editBloc(deps: EditDeps, request: SignedInRequest<{ year: string; bloc: string }>): Promise<Reply> {
+export function editBloc(deps: EditDeps, request: BlocRequest): Promise<Reply> {
+  return retryOnConflict(() => serveBloc(deps, request));
+}
+
+async function serveBloc(deps: EditDeps, request: BlocRequest): Promise<Reply> {
   const { pageContext, params, query, viewer, form, method } = request;
   const { language } = pageContext;
-  return retryOnConflict(async () => {
-    const reviewed = await findReviewedAlliance(deps, viewer, query);
-    if (!reviewed) throw new NotFound("The viewer does not review for the requested alliance");
-    const { alliance, seat } = reviewed;
-    const stored = await loadBlocYear(deps, alliance.id, parseBlocYear(params.year));
-    const { allianceId, year, blocs } = stored;
-    const before = blocs.find(({ id }) => id === params.bloc);
-    if (!before && params.bloc !== "new") {
-      const gone = await deps.registry.findCluster(params.bloc, year);
-      if (gone?.dissolved && gone.allianceId === allianceId) return seeOther(blocsPath(stored));
-      throw new NotFound(`Alliance ${allianceId} has no such bloc in ${year}`);
-    }
-    const members = (await deps.registry.findOrganisations(before?.members ?? [])).toSorted((a, b) =>
-      compareUnitNames(a.name, b.name),
-    );
-    const added = await findTypedUnits(deps, alliance, method === "POST" ? form.get("added") : "");
-    const toBloc = (name: string, leader: string, deputy: string | undefined, kept: readonly string[]): Cluster => ({
-      id: before?.id ?? newBlocId(stored, name, deps.hasher),
-      allianceId,
-      year,
-      name,
-      leader,
-      members: [...new Set([...kept, ...added.units.map(({ id }) => id)])],
-      ...(deputy !== undefined && { deputy }),
-    });
-    const posted = toBloc(
-      Line.parse(form.get("name") ?? ""),
-      form.get("leader") ?? "",
-      form.getAll("deputy").find((id) => id !== ""),
-      form.getAll("members"),
-    );
-    // A form that arrives twice has already been saved.
-    const isSaved = (before ? [before] : blocs).some((one) => one.name === posted.name && hasSameMembers(one, posted));
-    if (isSaved && added.unknown === undefined && !form.has("dissolve")) return seeOther(blocsPath(stored));
-    return serveForm(request, {
-      form: blocForm(language, alliance, members),
-      stored: before && {
-        name: before.name,
-        leader: before.leader,
-        deputy: before.deputy,
-        members: before.members,
-      },
-      defaults: before ? undefined : { leader: allianceId },
-      render: (state) => BlocPage({ year: stored, form: state, isNew: !before }),
-      save: async ({ name, leader, deputy, members: kept = [], dissolve }) => {
-        if (added.unknown !== undefined)
-          return { errors: { added: blocMessages[language].form.unknown(added.unknown) } };
-        const bloc = before && dissolve ? { ...before, dissolved: true as const } : toBloc(name, leader, deputy, kept);
-        const errors = checkBloc(bloc, stored, new Map(added.units.map((unit) => [unit.id, unit.name])), language);
-        if (errors) return { errors };
-        await saveBlocs(deps, seat, stored, [bloc]);
-        return blocsPath(stored);
-      },
-    });
+  const reviewed = await findReviewedAlliance(deps, viewer, query);
+  if (!reviewed) throw new NotFound("The viewer does not review for the requested alliance");
+  const { alliance, seat } = reviewed;
+
+  const stored = await loadBlocYear(deps, alliance.id, parseBlocYear(params.year));
+  const { allianceId, year, blocs } = stored;
+  const before = blocs.find(({ id }) => id === params.bloc);
+  if (!before && params.bloc !== "new") {
+    const gone = await deps.registry.findCluster(params.bloc, year);
+    if (gone?.dissolved && gone.allianceId === allianceId) return seeOther(blocsPath(stored));
+    throw new NotFound(`Alliance ${allianceId} has no such bloc in ${year}`);
+  }
+
+  const members = (await deps.registry.findOrganisations(before?.members ?? [])).toSorted((a, b) =>
+    compareUnitNames(a.name, b.name),
+  );
+  const added = await findTypedUnits(deps, alliance, method === "POST" ? form.get("added") : "");
+  const toBloc = (name: string, leader: string, deputy: string | undefined, kept: readonly string[]): Cluster => ({
+    id: before?.id ?? newBlocId(stored, name, deps.hasher),
+    allianceId,
+    year,
+    name,
+    leader,
+    members: [...new Set([...kept, ...added.units.map(({ id }) => id)])],
+    ...(deputy !== undefined && { deputy }),
+  });
+
+  const posted = toBloc(
+    Line.parse(form.get("name") ?? ""),
+    form.get("leader") ?? "",
+    form.getAll("deputy").find((id) => id !== ""),
+    form.getAll("members"),
+  );
+  // A form that arrives twice has already been saved.
+  const isSaved = (before ? [before] : blocs).some((one) => one.name === posted.name && hasSameMembers(one, posted));
+  if (isSaved && added.unknown === undefined && !form.has("dissolve")) return seeOther(blocsPath(stored));
+
+  return serveForm(request, {
+    form: blocForm(language, alliance, members),
+    stored: before && {
+      name: before.name,
+      leader: before.leader,
+      deputy: before.deputy,
+      members: before.members,
+    },
+    defaults: before ? undefined : { leader: allianceId },
+    render: (state) => BlocPage({ year: stored, form: state, isNew: !before }),
+    save: async ({ name, leader, deputy, members: kept = [], dissolve }) => {
+      if (added.unknown !== undefined) return { errors: { added: blocMessages[language].form.unknown(added.unknown) } };
+
+      const bloc = before && dissolve ? { ...before, dissolved: true as const } : toBloc(name, leader, deputy, kept);
+      const errors = checkBloc(bloc, stored, new Map(added.units.map((unit) => [unit.id, unit.name])), language);
+      if (errors) return { errors };
+
+      await saveBlocs(deps, seat, stored, [bloc]);
+      return blocsPath(stored);
+    },
   });
 }
 

@@ -22,17 +22,11 @@ const daysShownAfterClosing = 120;
 
 /** Shows a province's blocs and their progress: all to its reviewer, and their own to officers. */
 export async function showBlocs(deps: ShowDeps, { pageContext, viewer, query }: SignedInRequest): Promise<Reply> {
-  const { clock, registry } = deps;
+  const { registry } = deps;
   const reviewed = await findReviewedAlliance(deps, viewer, query);
   const alliance = reviewed?.alliance ?? (await loadOfficerAlliance(deps, viewer, query));
-  const all = (await registry.listSeasons(alliance.id)).filter(hasBlocVote);
-  const recent = all.find(
-    ({ closes }) => closes >= toLocalDate(addSeconds(clock.now(), -daysShownAfterClosing * 86_400)),
-  );
-  const thisYear = Number(toLocalDate(clock.now()).slice(0, 4));
-  const year = query.has("year") ? parseBlocYear(query.get("year") ?? "") : (recent?.year ?? thisYear);
-  const seasons = all.filter((one) => one.year === year);
-  const season = seasons.find(({ id }) => id === query.get("season")) ?? seasons[0];
+  const { year, years, seasons, season } = await loadShownSeason(deps, alliance, query);
+
   const [listed, progress] = await Promise.all([
     loadBlocsWithPledges(deps, alliance, { year }),
     loadProgress(deps, season),
@@ -54,26 +48,32 @@ export async function showBlocs(deps: ShowDeps, { pageContext, viewer, query }: 
       };
     }),
   );
-  const canCopy =
-    reviewed !== undefined && listed.length === 0 && (await registry.listClusters(year - 1, alliance.id)).length > 0;
-  const unplaced = reviewed
-    ? listUnplacedNominees(
-        listed.map(({ bloc }) => bloc),
-        progress,
-      )
-    : [];
-  const years = [thisYear - 1, thisYear, thisYear + 1];
-  return htmlReply(pageContext, BlocsPage, {
-    alliance,
-    year,
-    years,
-    seasons,
-    season,
-    rows,
-    canCopy,
-    unplaced,
-    isReviewer: reviewed !== undefined,
-  });
+
+  const isReviewer = reviewed !== undefined;
+  const blocs = listed.map(({ bloc }) => bloc);
+  const canCopy = isReviewer && blocs.length === 0 && (await registry.listClusters(year - 1, alliance.id)).length > 0;
+  const unplaced = isReviewer ? listUnplacedNominees(blocs, progress) : [];
+
+  const props = { alliance, year, years, seasons, season, rows, canCopy, unplaced, isReviewer };
+  return htmlReply(pageContext, BlocsPage, props);
+}
+
+/** Unless the query names a year, that of a season that is open or closed recently is shown. */
+async function loadShownSeason(
+  { clock, registry }: ShowDeps,
+  alliance: Pick<Organisation, "id">,
+  query: URLSearchParams,
+) {
+  const all = (await registry.listSeasons(alliance.id)).filter(hasBlocVote);
+  const recent = all.find(
+    ({ closes }) => closes >= toLocalDate(addSeconds(clock.now(), -daysShownAfterClosing * 86_400)),
+  );
+
+  const thisYear = Number(toLocalDate(clock.now()).slice(0, 4));
+  const year = query.has("year") ? parseBlocYear(query.get("year") ?? "") : (recent?.year ?? thisYear);
+  const seasons = all.filter((one) => one.year === year);
+  const season = seasons.find(({ id }) => id === query.get("season")) ?? seasons[0];
+  return { year, years: [thisYear - 1, thisYear, thisYear + 1], seasons, season };
 }
 
 async function loadOfficerAlliance(

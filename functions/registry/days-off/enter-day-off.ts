@@ -29,9 +29,11 @@ export async function enterDayOff(deps: DaysOffDeps, request: AuthorisedRequest)
   const messages = daysOffMessages[pageContext.language];
   const at = deps.clock.now();
   const [min, max] = [toLocalDate(at), toLocalDate(addSeconds(at, horizonSeconds))];
+
   const { days, version } = await deps.daysOff.load();
   // This instance's calendar may be a minute old.
   setEnteredDaysOff(days.map(({ date }) => date));
+
   const added = method === "GET" ? days.find(({ date }) => date === query.get("added"))?.date : undefined;
   return serveForm(request, {
     form: defineForm(pageContext.language, {
@@ -49,6 +51,7 @@ export async function enterDayOff(deps: DaysOffDeps, request: AuthorisedRequest)
       const savedPath = `${routes.registryDaysOff()}?added=${date}`;
       if (days.some((day) => day.date === date && day.notice === notice)) return savedPath;
       if (!isWorkingDay(date)) return { errors: { date: messages.alreadyOff } };
+
       const facts = { name: `${formatShortDate(date)}, ${notice}`, date };
       await deps.daysOff.save(
         { days: [...days, { date, notice, enteredBy: viewer.person.id, at }], version },

@@ -143,7 +143,11 @@ function findConfirmationProblem(
   return isDoubtfulMatch && details.identity === undefined ? "identity-unanswered" : undefined;
 }
 
-function showProblem({ pageContext }: AnswerRequest, pageProps: PageProps, problem: ConfirmationProblem): Promise<Reply> {
+function showProblem(
+  { pageContext }: AnswerRequest,
+  pageProps: PageProps,
+  problem: ConfirmationProblem,
+): Promise<Reply> {
   const { form } = pageProps;
   if (problem === "changed")
     return htmlReply(pageContext, JoinRequestPage, { ...pageProps, form: withoutConsent(form), changed: true }, 409);

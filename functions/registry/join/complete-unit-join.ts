@@ -16,10 +16,12 @@ export async function completeUnitJoin(
 ): Promise<void> {
   const { joining } = applicant;
   if (joining?.answer?.given !== "confirmed" || joining.answer.settled) return;
+
   const { answer } = joining;
   const { knownAs } = answer;
   const unit = knownAs === undefined ? applicant : await deps.registry.findOrganisation(knownAs);
   if (!unit) return;
+
   const at = deps.clock.now();
   const today = toLocalDate(at);
   const alliance = await deps.registry.findAllianceByProvince(unit.province, today);
@@ -27,6 +29,7 @@ export async function completeUnitJoin(
     const change = alignDraftWithUnit(draft, joining.unit, unit, { allianceId: alliance?.id, at });
     if (change) await saveEdit(deps, { before: draft, ...change });
   }
+
   const seats = knownAs === undefined ? [] : await deps.registry.listSeatsByOrganisation(applicant.id);
   const next = { ...joining, version: joining.version + 1, answer: { ...answer, settled: true } };
   // A concurrent call may have just done the same.
@@ -52,6 +55,7 @@ function alignDraftWithUnit(
   const isSameUnit = ownerId === unit.id && draft.province === unit.province;
   const name = nominee.kind === "collective" && nominee.name === requestedName ? unit.name : nominee.name;
   if (draft.state !== "draft" || (name === nominee.name && isSameUnit)) return undefined;
+
   return {
     after: {
       ...draft,

@@ -62,26 +62,16 @@ export async function confirmRequest(
 ): Promise<void> {
   const at = deps.clock.now();
   const { applicant } = view;
-  const answer = {
-    given: "confirmed",
-    settled: false,
-    ...(duplicate && { knownAs: duplicate.id }),
-  } as const;
-  const corrected = {
-    ...view,
-    unit: duplicate ? view.unit : applyUnitCorrections(view.unit, details),
-  };
+  const answer = { given: "confirmed", settled: false, ...(duplicate && { knownAs: duplicate.id }) } as const;
+  const corrected = { ...view, unit: duplicate ? view.unit : applyUnitCorrections(view.unit, details) };
   const answeredRequest = withAnswer(corrected, answer, manager, at);
   const admitted = { ...answeredRequest, unit: duplicate ?? answeredRequest.unit };
-  const seat = { role: "officer", organisationId: admitted.unit.id } as const;
-  const role: PersonRole = {
-    ...seat,
-    personId: applicant.id,
-    from: toLocalDate(at),
-    givenBy: [manager.person.id],
-  };
+
   // In a new unit, the applicant is already the officer.
   const needsOfficerRole = duplicate !== undefined && !officers.some(({ id }) => id === applicant.id);
+  const seat = { role: "officer", organisationId: admitted.unit.id } as const;
+  const role: PersonRole = { ...seat, personId: applicant.id, from: toLocalDate(at), givenBy: [manager.person.id] };
+
   const existingOfficers = needsOfficerRole ? officers : [];
   const answerMails = duplicate
     ? [joinAnsweredMail(admitted, deps.publicUrl)].filter((mail) => mail !== undefined)
@@ -90,6 +80,7 @@ export async function confirmRequest(
     ...answerMails,
     ...existingOfficers.map((officer) => officerJoinedMail(admitted, officer, manager.person.name)),
   ];
+
   const { name, id } = admitted.unit;
   await deps.registry.saveEdit(
     { roles: needsOfficerRole ? [role] : [] },
@@ -108,15 +99,16 @@ export async function confirmRequest(
       mails,
     },
   );
+
   await deps.mailer.sendQueued(...mails);
   if (needsOfficerRole) await refreshRecusalsOfPeople(deps, [applicant.id]);
-  // The answer is already stored; the sweep retries anything that fails here.
-  await completeUnitJoin(deps, answeredRequest.unit).catch((error: unknown) => {
-    reportFailure(error, {
-      metric: "FollowUpFailures",
-      operation: "Complete join request",
-      recordId: answeredRequest.unit.id,
-    });
+  await tryCompleteUnitJoin(deps, answeredRequest.unit);
+}
+
+/** The answer is already stored, and the sweep retries anything that fails here. */
+async function tryCompleteUnitJoin(deps: AnswerJoinRequestDeps, unit: Organisation): Promise<void> {
+  await completeUnitJoin(deps, unit).catch((error: unknown) => {
+    reportFailure(error, { metric: "FollowUpFailures", operation: "Complete join request", recordId: unit.id });
   });
 }
 

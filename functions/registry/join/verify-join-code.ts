@@ -13,7 +13,7 @@ import { joinWork } from "#functions/work/registry/join-work.rules.ts";
 import { seatRules } from "#schemas/catalogue/seat-rules.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import type { JoinRequest } from "#schemas/registry/joining.ts";
-import type { Organisation, Person } from "#schemas/registry/registry.ts";
+import type { Organisation, Person, PersonRole } from "#schemas/registry/registry.ts";
 import { isListedOrganisation } from "#schemas/rules/registry/join-status.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { dueAfterWorkingDays } from "#schemas/values/working-days.ts";
@@ -50,6 +50,7 @@ export async function verifyJoinCode(deps: VerifyJoinCodeDeps, request: PageRequ
       code: sanitiseLinkCode(query.get("code")),
     });
   }
+
   const verification = await redeemVerificationCode(deps, "join", request);
   const failure = typeof verification === "string" ? verification : "code";
   if (typeof verification === "string" || !verification.joining) {
@@ -61,38 +62,41 @@ export async function verifyJoinCode(deps: VerifyJoinCodeDeps, request: PageRequ
       failure === "code" ? 422 : 429,
     );
   }
+
   const { email, joining } = verification;
   const person = await findOrBuildPerson(deps, { name: joining.name, email });
-  if (!(await submitJoinRequest(deps, person, joining, verification.expires))) {
-    const provinces = await listJoinableProvinces(deps, pageContext);
-    const restored = joinForm(pageContext.language, provinces).blank({ ...joining, email });
-    const province = joinMessages[pageContext.language].errors.busy;
-    return htmlReply(pageContext, JoinPage, { form: withErrors(restored, { province }) }, 429);
-  }
-  return startWebSession(deps, request, person, verification.returnTo);
+  const outcome = await submitJoinRequest(deps, person, joining, verification.expires);
+  if (outcome === "accepted") return startWebSession(deps, request, person, verification.returnTo);
+
+  const provinces = await listJoinableProvinces(deps, pageContext);
+  const restored = joinForm(pageContext.language, provinces).blank({ ...joining, email });
+  const province = joinMessages[pageContext.language].errors.busy;
+  return htmlReply(pageContext, JoinPage, { form: withErrors(restored, { province }) }, 429);
 }
 
 /**
  * Stores a join request, or updates the applicant's open one, and notifies the province's managers. Does nothing if the
- * applicant is already an officer of that cooperative. Returns false if the province's rate limit is exceeded.
+ * applicant is already an officer of that cooperative.
  */
 async function submitJoinRequest(
   deps: VerifyJoinCodeDeps,
   person: Person,
   joinRequest: JoinRequest,
   codeExpires: Instant,
-): Promise<boolean> {
+): Promise<"accepted" | "province-busy"> {
   const { registry, clock, hasher } = deps;
   const at = clock.now();
   const today = toLocalDate(at);
   const seats = (await registry.listSeatsByPerson(person.id, today)).filter(({ role }) => role === "officer");
   const ownUnits = await registry.findOrganisations(seats.map(({ organisationId }) => organisationId));
+
   const details = toUnitDetails(joinRequest);
   const duplicates = await listDuplicateUnits(deps, details, today);
   const isAlreadyOfficer = duplicates.some(
     ({ unit, by }) => by !== "letters" && ownUnits.some(({ id }) => id === unit.id),
   );
-  if (isAlreadyOfficer) return true;
+  if (isAlreadyOfficer) return "accepted";
+
   const duplicate = duplicates[0]?.unit;
   const existing = ownUnits.find((unit) => !isListedOrganisation(unit));
   const unit: Organisation = {
@@ -113,24 +117,31 @@ async function submitJoinRequest(
       version: (existing?.joining?.version ?? 0) + 1,
     },
   };
-  // The same form was resubmitted.
-  if (existing && !existing.joining?.answer && requestFingerprint(existing) === requestFingerprint(unit)) return true;
+
+  const isResubmitted =
+    existing && !existing.joining?.answer && requestFingerprint(existing) === requestFingerprint(unit);
+  if (isResubmitted) return "accepted";
   if (!(await deps.webSessions.tryConsumeRateLimit(`requests of ${joinRequest.province}`, maxJoinRequestsPerHour)))
-    return false;
-  const seat = { role: "officer", organisationId: unit.id, personId: person.id } as const;
-  const [work] = joinWork(await loadJoinRecord(deps, unit, person), deps.clock.now());
+    return "province-busy";
+
+  const officerTerm = { role: "officer", organisationId: unit.id, personId: person.id, from: today } as const;
+  await saveAndNotify(deps, unit, person, existing ? [] : [officerTerm]);
+  return "accepted";
+}
+
+async function saveAndNotify(
+  deps: VerifyJoinCodeDeps,
+  unit: Organisation,
+  applicant: Person,
+  roles: PersonRole[],
+): Promise<void> {
+  const [work] = joinWork(await loadJoinRecord(deps, unit, applicant), deps.clock.now());
   const approvers = work ? (await loadAsked(deps, work)).responsible : [];
-  const mails = buildJoinApprovalMails(deps, { unit, requester: person }, approvers, "1");
-  const isSaved = await tryWrite(
-    registry.saveJoinRequest(unit, {
-      people: [person],
-      mails,
-      roles: existing ? [] : [{ ...seat, from: today }],
-    }),
-  );
-  // Otherwise the request was stored or answered concurrently, and the next page shows its state.
+  const mails = buildJoinApprovalMails(deps, { unit, requester: applicant }, approvers, "1");
+
+  // If the request was stored or answered concurrently, the next page shows its state.
+  const isSaved = await tryWrite(deps.registry.saveJoinRequest(unit, { people: [applicant], mails, roles }));
   if (isSaved) await deps.mailer.sendQueued(...mails);
-  return true;
 }
 
 const toUnitDetails = ({ unit, registrationNumber, province, place }: JoinRequest) => ({

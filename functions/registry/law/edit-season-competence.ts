@@ -26,6 +26,7 @@ export function editSeasonCompetence(
   return retryOnConflict(async () => {
     const season = await registry.findSeason(params.season);
     if (!season) throw new NotFound("The URL names no season");
+
     const { language } = pageContext;
     const { openToCooperatives: before = [] } = season;
     const options = season.awards
@@ -38,6 +39,7 @@ export function editSeasonCompetence(
         field.checkboxes({ label, options, ...(options.length === 0 && { hint: noTitles }) }),
       ),
     });
+
     const stored = { openToCooperatives: before };
     return serveForm(request, {
       form: definition,

@@ -30,12 +30,14 @@ export async function assignRoles(
 ): Promise<void> {
   const { organisationId, roles, next, actor, givenBy, reason, proposal, precondition } = assignment;
   if (roles.length === 0) return;
+
   const { registry, clock, mailer, publicUrl } = deps;
   const { standsIn, signsAs } = assignment;
   const today = toLocalDate(clock.now());
   const day = standsIn && standsIn.from > today ? standsIn.from : today;
   const organisation = await registry.findOrganisation(organisationId);
   if (!organisation) throw new NotFound(`Organisation ${organisationId} was not found`);
+
   const mails = [rolesAssignedMail({ roles, organisation, next, day, until: standsIn?.until, publicUrl })];
   const facts = {
     role: roles.join(" "),
@@ -55,6 +57,7 @@ export async function assignRoles(
     ...(signsAs !== undefined && { signsAs }),
     ...(standsIn && { until: standsIn.until, isStandIn: true as const }),
   };
+
   const held = standsIn ? [] : await registry.listCurrentAndFutureSeats(next.id, today);
   await registry.saveEdit(
     {

@@ -65,6 +65,7 @@ export async function applyProposal(
     if (state !== "waiting") throw new IllegalMove(`Proposal ${proposal.id} is ${state}`);
   };
   const audit = { actor: actorFromSeat(link), proposal, precondition };
+
   if (proposal.refuses)
     return deps.seatChanges.save(
       proposal,
@@ -76,6 +77,7 @@ export async function applyProposal(
   if (proposal.corrects) {
     return saveCorrection(deps, toCorrection(proposal, proposal.corrects), audit);
   }
+
   const approval = { proposal: proposal.id, proposedBy: proposal.by.name };
   if (proposal.merges) {
     const { heir: successor, undone } = proposal.merges;
@@ -84,18 +86,22 @@ export async function applyProposal(
       ? deps.registry.cancelMerger(successor.id, mergerAudit)
       : deps.registry.mergeAlliances(successor, mergerAudit);
   }
+
   if (proposal.regulates) {
     const regulation = { ...proposal.regulates, proposal: proposal.id };
     const facts = { ...regulationLogFacts(regulation), ...approval };
     const mails = await buildRegulationAgreedMails(deps, proposal);
     return deps.registry.saveRegulation(regulation, { ...audit, facts, mails });
   }
+
   if (proposal.ends !== undefined) {
     if (!holding) throw new IllegalMove(`Proposal ${proposal.id} ends a seat that the person does not hold`);
     return endSeat(deps, { holding, until: proposal.ends, reason: proposal.reason, ...audit });
   }
+
   const next = proposedHolder(proposal);
   await revokeForeignPasskeys(deps, next, proposal.id);
+
   // An outgoing holder who only approves did not choose the successor; the proposer always did.
   const givenBy = [proposal.by.personId, ...(link.personId === proposal.from ? [] : [link.personId])];
   const { signsAs, seat, reason, standsIn } = proposal;

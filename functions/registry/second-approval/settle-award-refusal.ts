@@ -26,14 +26,17 @@ export function settleAwardRefusal(deps: AwardRefusalDeps, id: Id): Promise<Nomi
     if (!before) throw new NotFound(`Nomination ${id} was not found`);
     const { refusal, ...released } = before;
     if (!refusal || before.state === "closed") return before;
+
     const proposal = await deps.seatChanges.find(refusal.proposalId);
     if (!proposal?.refuses) throw new NotFound(`Proposal ${refusal.proposalId} was not found`);
     const state = proposal.answer?.given;
     if (state === undefined) return before;
+
     if (state === "agreed") {
       const actor = actorFromSeat({ ...proposal.refuses.proposerSeat, personId: proposal.by.personId });
       return closeAsRefused(deps, before, actor, proposal.reason, "second-person");
     }
+
     const at = deps.clock.now();
     const stage = await deps.nominations.findStage(id, before.visit);
     const resumed = resumeAfterHold(before, released, stage, at);
@@ -41,12 +44,14 @@ export function settleAwardRefusal(deps: AwardRefusalDeps, id: Id): Promise<Nomi
       stage && !isFrozen(released)
         ? await buildMailsForOfficers(deps, resumed.after, (facts) => unfrozenOwnerMail(facts, stage, proposal.id))
         : [];
+
     const saved = await saveEdit(deps, {
       before,
       ...resumed,
       events: [{ kind: "refusal-dropped", at, actor: { kind: "system" }, facts: { proposal: proposal.id, state } }],
       mails,
     });
+
     await deps.mailer.sendQueued(...mails);
     await alignSignatureDeadline(deps, before.decisionId);
     return saved;

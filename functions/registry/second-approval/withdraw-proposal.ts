@@ -36,23 +36,28 @@ export function withdrawProposal(
     const proposal = await seatChanges.find(params.proposal);
     const seat = proposal && (await findWithdrawalSeat(deps, viewer, proposal));
     if (!seat) throw new NotFound("The viewer may withdraw no such proposal");
+
     const [state, from, organisation] = await Promise.all([
       loadProposalState(deps, proposal),
       proposal.from === undefined ? undefined : registry.findPerson(proposal.from),
       registry.findOrganisation(proposal.seat.organisationId),
     ]);
     const at = clock.now();
-    if (method === "GET" || (proposal.answer && state !== "withdrawn")) {
+
+    const isAlreadyDecided = proposal.answer && state !== "withdrawn";
+    if (method === "GET" || isAlreadyDecided) {
       const facts = { organisation: organisation?.name ?? "", fromName: from?.name, today: toLocalDate(at) };
       const status = method === "GET" ? 200 : 409;
       return htmlReply(pageContext, ProposalPage, { proposal, state, ...facts, isOwn: true }, status);
     }
+
     const by = { personId: viewer.person.id, name: viewer.person.name };
     const withdrawn = { ...proposal, answer: proposal.answer ?? ({ given: "withdrawn", by, at } as const) };
     if (!proposal.answer) {
       const facts = proposalLogFacts(proposal, from);
       await seatChanges.save(withdrawn, { kind: "proposal-withdrawn", at, actor: actorFromSeat(seat), facts });
     }
+
     if (proposal.refuses) await settleAwardRefusal(deps, proposal.refuses.nominationId);
     await notifyCouncilOfResult(deps, withdrawn);
     return seeOther(routes.registryProposal(proposal.id));

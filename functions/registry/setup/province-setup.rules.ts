@@ -26,6 +26,7 @@ export type ProvinceSetup = {
 export function buildProvinceTasks(state: SetupState, province: ProvinceSetup): readonly SetupTask[] {
   const { day, officers, administrator } = state;
   const { now, alliance, holders, blocs, seasons } = province;
+
   const reviewers = holders.filter(({ role }) => role.role === "reviewer" && role.organisationId === alliance.id);
   const checkers = [
     ...reviewers,
@@ -33,10 +34,12 @@ export function buildProvinceTasks(state: SetupState, province: ProvinceSetup): 
   ];
   const hasSecondPerson = ({ person }: { readonly person: Person }) =>
     checkers.some((other) => areIndependent(person, other.person, now));
+
   // Only a reviewer can open the pages of blocs and seasons.
   const isReviewer = reviewers.some(({ person }) => person.id === administrator.id);
   const reviewerHref = (path: string) => (isReviewer ? `${path}?alliance=${alliance.id}` : undefined);
   const appointReviewer = appointPath(alliance.id, "reviewer");
+
   return [
     buildOwnNameTask(state),
     { name: "reviewer", done: reviewers.length > 0, href: appointReviewer },

@@ -67,12 +67,14 @@ export function buildSetupTasks(state: SetupState): readonly SetupTask[] {
     done: isHeld(name),
     href: appointPath(nationalAllianceId, name),
   });
+
   const hasChair = isHeld("council-chair");
   // A chair who is also a member has only one ballot.
   const council = new Set(
     seats.flatMap(({ role, personId }) => (role === "council-chair" || role === "council-member" ? [personId] : [])),
   );
   const missingMembers = Math.max(sessionRules.minVotersForSecrecy - council.size, hasChair ? 0 : 1);
+
   const unstaffed = findUnstaffedAlliances(state);
   const [first] = unstaffed;
   return [

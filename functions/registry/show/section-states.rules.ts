@@ -41,6 +41,7 @@ export function describeSections(facts: RegistryFacts, language: Language, isAdm
   const { day, year, seats, clusters, campaigns, regulations, alliances, proposalCount } = facts;
   const { groups, titles, states, links } = sectionMessages[language];
   const registryText = registryMessages[language];
+
   const line = (id: string, title: string, state: string, query = ""): SectionLine => ({
     id,
     href: `${routes.registrySection(id)}${query}`,
@@ -50,17 +51,20 @@ export function describeSections(facts: RegistryFacts, language: Language, isAdm
   const only = (isShown: boolean, ...lines: SectionLine[]) => (isShown ? lines : []);
   const countInForce = (records: readonly Parameters<typeof isInForce>[0][]) =>
     records.filter((record) => isInForce(record, day)).length;
+
   const members = new Set(clusters.flatMap((cluster) => cluster.members));
   const mergers = alliances.filter((alliance) => isPendingMerger(alliance, day));
   const [firstMerger] = mergers.map(({ from }) => from).toSorted();
   const toConfirm = listRowsToConfirm(facts.legalRegister, day).length;
   const proposals = line("proposals", authorityMessages[language].proposals, states.proposals(proposalCount));
+
   const often = [
     ...only(proposalCount > 0, { ...proposals, isDue: true }),
     line("roles", titles.roles, states.roles(seats.length, countVacantSeats(findVacancies(facts)))),
     line("organisations", registryText.organisations.title, registryText.organisations.hint),
     { href: routes.registryLog(), title: links.log, state: states.log },
   ];
+
   const yearly = [
     // These lines count national records, so they would tell a province that no season is open.
     ...only(
@@ -85,6 +89,7 @@ export function describeSections(facts: RegistryFacts, language: Language, isAdm
       state: states.daysOff,
     }),
   ];
+
   const rarely = [
     line("regulations", titles.regulations, states.regulations(countInForce(regulations))),
     line(
@@ -100,6 +105,7 @@ export function describeSections(facts: RegistryFacts, language: Language, isAdm
     ),
     { id: "power", href: routes.registrySection("power"), title: links.power },
   ];
+
   return [
     { title: groups.often, lines: often },
     { title: groups.yearly, lines: yearly },

@@ -69,18 +69,10 @@ async function showStartPage(
   const { registry } = deps;
   const requestedYear = readYear(query);
   const showsSetup = canSeeSetupTasks(pageContext);
-  const loadClusters = async () => {
-    const currentYear = currentClusterYear(await registry.listSeasons(), day);
-    const year = requestedYear ?? currentYear;
-    const [clusters, previousClusters] = await Promise.all([
-      registry.listClusters(year),
-      requestedYear === undefined ? [] : registry.listClusters(year - 1),
-    ]);
-    return { year, clusters, previousClusters, isCurrentYear: year === currentYear };
-  };
+
   const [calendar, ofYear, proposals, seats, alliances, regulations, legalChanges, officers] = await Promise.all([
     loadCalendar(registry),
-    loadClusters(),
+    loadClustersOfYear(deps, requestedYear, day),
     loadPendingProposals(deps),
     registry.listNonOfficerSeats(day),
     registry.listAlliances(),
@@ -89,10 +81,12 @@ async function showStartPage(
     showsSetup ? loadOfficerUnits(registry, day) : undefined,
   ]);
   const facts = { ...calendar, ...ofYear, day, seats, alliances };
+
   const { ownAlliance } = pageContext;
   const province = showsSetup && ownAlliance ? await loadProvinceSetup(deps, ownAlliance.province) : undefined;
   const sent = proposals.find(({ proposal }) => proposal.id === query.get("proposed"));
   const approvers = sent ? await findSecondApprovers(deps, sent.proposal) : [];
+
   return htmlReply(pageContext, RegistryPage, {
     facts: {
       ...facts,
@@ -107,6 +101,16 @@ async function showStartPage(
     handedOver: await loadHandOverSummary(deps, query),
     proposed: sent && { ...sent, approvers: approvers.map(({ person }) => person.name) },
   });
+}
+
+async function loadClustersOfYear({ registry }: RegistryDeps, requestedYear: number | undefined, day: LocalDate) {
+  const currentYear = currentClusterYear(await registry.listSeasons(), day);
+  const year = requestedYear ?? currentYear;
+  const [clusters, previousClusters] = await Promise.all([
+    registry.listClusters(year),
+    requestedYear === undefined ? [] : registry.listClusters(year - 1),
+  ]);
+  return { year, clusters, previousClusters, isCurrentYear: year === currentYear };
 }
 
 /** A registry with this many officers is past its first cooperative, so no more are read. */

@@ -38,6 +38,7 @@ export async function enterRegulation(deps: DepsFrom<typeof dependencies>, reque
   ]);
   const context = { existingRegulations, today, clusters };
   const step = form.getAll("step").join();
+
   return serveForm(request, {
     form: regulationForm(pageContext.language, context),
     defaults: noRuleChange,
@@ -47,6 +48,7 @@ export async function enterRegulation(deps: DepsFrom<typeof dependencies>, reque
       const regulation = toRegulation(values, context);
       const conflict = findConflictError(pageContext.language, regulation, existingRegulations);
       if (conflict) return { errors: conflict };
+
       const showSimulation = async (status: number) => {
         const [simulation, { version }] = await Promise.all([
           simulateRegulation(deps, regulation, form.get("after") ?? ""),
@@ -57,6 +59,7 @@ export async function enterRegulation(deps: DepsFrom<typeof dependencies>, reque
         return htmlReply(pageContext, SimulateRegulationPage, props, status);
       };
       if (step !== "propose") return showSimulation(200);
+
       const { person } = viewer;
       const proposed = await proposeChange(deps, {
         by: { person, seat },

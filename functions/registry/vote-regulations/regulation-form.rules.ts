@@ -131,18 +131,21 @@ export function findConflictError(
 ): { readonly number?: string; readonly from?: string } | undefined {
   const { errors } = regulationMessages[language];
   const { id, awards, changes, from } = regulation;
+
   // An unconfirmed text has no rule in the catalogue yet, so its number is free.
   const builtIn = builtInRegulations.find(
     ({ number, unconfirmed }) => !unconfirmed && number !== undefined && slugify(number) === id,
   );
   if (builtIn) return { number: errors.taken(builtIn.title) };
+
   const conflict = findRegulationConflict(regulation, existingRegulations);
   if (conflict) {
     const { problem, other } = conflict;
     return problem === "taken" ? { number: errors.taken(other.issuer) } : { from: errors[problem](other.number) };
   }
+
   const passing = changes.passingShare ?? changes.passing;
-  const decree = voteRules.find(
+  const contradictedRule = voteRules.find(
     (rule) =>
       regulation.bodies.includes("council") &&
       rule.unconfirmed === undefined &&
@@ -151,7 +154,7 @@ export function findConflictError(
       passing !== undefined &&
       JSON.stringify(passing) !== JSON.stringify(rule.passing),
   );
-  return decree && { from: errors.contradicts(decree.decree) };
+  return contradictedRule && { from: errors.contradicts(contradictedRule.decree) };
 }
 
 export function withdrawalForm(language: Language) {

@@ -18,17 +18,8 @@ export async function simulateRegulation(
   after = "",
 ): Promise<RuleSimulation> {
   const [seasons, unfinished] = await Promise.all([registry.listSeasons(), sessions.listUnfinished("national")]);
-  const [seasonId, sessionCursor] = after.split(" ");
-  const seasonIndex = seasons.findIndex(({ id }) => id === seasonId);
-  const heads: SessionSummary[] = [];
-  let cursor = seasonIndex < 0 ? undefined : sessionCursor;
-  let remainingSeasons = seasons.slice(Math.max(seasonIndex, 0));
-  while (remainingSeasons[0] && heads.length < maxSessionsPerPage) {
-    const batch = await sessions.listPageBySeason(remainingSeasons[0].id, maxSessionsPerPage - heads.length, cursor);
-    heads.push(...batch.items);
-    cursor = batch.next;
-    if (cursor === undefined) remainingSeasons = remainingSeasons.slice(1);
-  }
+  const { heads, next } = await loadSessionPage({ sessions }, seasons, after);
+
   const past = heads.filter((head) => head.state === "announced" && regulationAppliesTo(regulation, head));
   const recountable = (await mapInBatches(past, ({ id }) => sessions.find(id), 6)).filter(
     (session) => session?.candidates.some(({ award }) => regulation.awards.includes(award)) === true,
@@ -37,6 +28,7 @@ export async function simulateRegulation(
     (head) =>
       head.state === "open" && regulationAppliesTo(regulation, head) && regulation.from <= toLocalDate(head.opensAt),
   );
+
   const days = heads.map(({ opensAt }) => toLocalDate(opensAt)).toSorted();
   const [first, last] = [days.at(0), days.at(-1)];
   return {
@@ -44,6 +36,29 @@ export async function simulateRegulation(
     recountedCount: recountable.length,
     alreadyInvited: alreadyInvited.map(({ title }) => title),
     ...(first !== undefined && last !== undefined && { days: { first, last } }),
-    ...(remainingSeasons[0] && { next: [remainingSeasons[0].id, cursor ?? []].flat().join(" ") }),
+    ...(next !== undefined && { next }),
   };
+}
+
+/** A cursor is a season's id, followed by a space and the cursor within that season, if there is one. */
+async function loadSessionPage(
+  { sessions }: Pick<Deps, "sessions">,
+  seasons: readonly { readonly id: string }[],
+  after: string,
+): Promise<{ readonly heads: readonly SessionSummary[]; readonly next: string | undefined }> {
+  const [seasonId, sessionCursor] = after.split(" ");
+  const seasonIndex = seasons.findIndex(({ id }) => id === seasonId);
+  const heads: SessionSummary[] = [];
+  let cursor = seasonIndex < 0 ? undefined : sessionCursor;
+  let remainingSeasons = seasons.slice(Math.max(seasonIndex, 0));
+
+  while (remainingSeasons[0] && heads.length < maxSessionsPerPage) {
+    const batch = await sessions.listPageBySeason(remainingSeasons[0].id, maxSessionsPerPage - heads.length, cursor);
+    heads.push(...batch.items);
+    cursor = batch.next;
+    if (cursor === undefined) remainingSeasons = remainingSeasons.slice(1);
+  }
+
+  const [nextSeason] = remainingSeasons;
+  return { heads, next: nextSeason && [nextSeason.id, cursor ?? []].flat().join(" ") };
 }

@@ -36,15 +36,19 @@ export async function editScale(
     cluster &&
     (findOrganiserSeat(viewer, cluster) ?? (cluster.allianceId === undefined ? findDeskSeat(viewer) : undefined));
   if (!cluster || !seat) throw new NotFound("Cluster was not found, or the viewer may not edit its scale");
+
   const [scale, previousYear] = await Promise.all([
     registry.findScale(id, year, cluster.allianceId),
     registry.findScale(id, year - 1, cluster.allianceId),
   ]);
   const previousScale = scale ? undefined : previousYear;
-  if (path.split("?")[0]?.endsWith(".xlsx")) {
+
+  const isDownload = path.split("?")[0]?.endsWith(".xlsx");
+  if (isDownload) {
     const { criteria } = scale ?? previousScale ?? { criteria: [] };
     return xlsxReply(await deps.makeWorkbook(buildScaleWorkbook(criteria)), scaleSheetText.fileName(year));
   }
+
   const pageProps = { cluster, year, scale, previousScale };
   if (method === "GET")
     return htmlReply(pageContext, ScalePage, {
@@ -52,6 +56,7 @@ export async function editScale(
       justSaved: query.has("kept"),
       notes: parseNotesQuery(query),
     });
+
   const isReuse = form.get("take") === "last";
   // Last year's scale is offered only while there is none.
   const shownVersion = isReuse ? 0 : readShownVersion(form);
@@ -59,30 +64,25 @@ export async function editScale(
     const saved = seeOther(`${routes.registryClusterScale(year, id)}?kept${formatNotesQuery(notes)}`);
     // A resubmitted form changes nothing, so nothing is written.
     if (scale && !scale.used && canonicalJson(scale.criteria) === canonicalJson(criteria)) return saved;
+
     const newScale = { clusterId: id, allianceId: cluster.allianceId, year, criteria };
     const facts = {
       name: `${scaleSheetText.list}: ${cluster.name}, ${year}`,
       ...(cluster.allianceId !== undefined && { ownedBy: cluster.allianceId }),
     };
+
     try {
       await registry.saveScale(newScale, { actor: actorFromSeat(seat), facts }, shownVersion);
     } catch (error) {
       if (!(error instanceof IllegalMove) && !(error instanceof StaleWrite)) throw error;
       // The scale was used or changed concurrently; show its current state.
-      return htmlReply(
-        pageContext,
-        ScalePage,
-        {
-          ...pageProps,
-          ...(await reloadScale(deps, pageProps.scale, newScale)),
-          unsaved: criteria,
-        },
-        409,
-      );
+      const current = await reloadScale(deps, scale, newScale);
+      return htmlReply(pageContext, ScalePage, { ...pageProps, ...current, unsaved: criteria }, 409);
     }
     return saved;
   };
   if (isReuse && previousYear) return saveCriteria(previousYear.criteria);
+
   const table = await readUploadedTable(deps, readUpload, scaleTable);
   const { notes } = table;
   if (table.outcome !== "read") return htmlReply(pageContext, ScalePage, { ...pageProps, refusal: table, notes }, 422);

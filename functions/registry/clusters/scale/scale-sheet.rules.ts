@@ -63,11 +63,8 @@ export function parseScaleSheet(rows: readonly SheetDataRow<ScaleColumn>[]): Sca
     most: Line.parse(text("most")),
     at,
   }));
-  const named: { readonly id: string; readonly name: string }[] = [];
-  // Every pair of names is compared, so one that is refused as too long is cut first.
-  for (const name of dataRows.map((row) => row.name.slice(0, maxCellLength)))
-    named.push({ id: idForName(name, named), name });
-  const ids = named.map(({ id }) => id);
+  const ids = deriveIds(dataRows.map(({ name }) => name));
+
   const wrong = dataRows.flatMap((row, index): InvalidCell[] => {
     const cellError = (column: ScaleColumn, problem: InvalidCell["problem"]) => ({
       cell: row.at(column),
@@ -86,8 +83,10 @@ export function parseScaleSheet(rows: readonly SheetDataRow<ScaleColumn>[]): Sca
     ];
   });
   if (wrong.length > 0) return { outcome: "wrong", wrong };
+
   const sum = dataRows.reduce((total, { most }) => total + parsePoints(most), 0);
   if (sum !== scoreRules.totalPoints) return { outcome: "sum", sum };
+
   return {
     outcome: "read",
     criteria: dataRows.map(({ name, unit, target, source, most }, index) => ({
@@ -99,6 +98,14 @@ export function parseScaleSheet(rows: readonly SheetDataRow<ScaleColumn>[]): Sca
       ...(target !== "" && { target }),
     })),
   };
+}
+
+function deriveIds(names: readonly string[]): string[] {
+  const named: { readonly id: string; readonly name: string }[] = [];
+  // Every pair of names is compared, so one that is refused as too long is cut first.
+  for (const name of names.map((text) => text.slice(0, maxCellLength)))
+    named.push({ id: idForName(name, named), name });
+  return named.map(({ id }) => id);
 }
 
 /** Reads whole points: "20", "20,0" or "20 điểm". NaN for "1.000", which may mean a thousand. */

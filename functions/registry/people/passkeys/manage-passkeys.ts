@@ -42,6 +42,7 @@ export async function managePasskeys(deps: PasskeyDeps, request: SignedInRequest
   // The challenge depends on the passkey list, so a response cannot be replayed after an addition or removal.
   const passkeyIds = ownPasskeys.map(({ id }) => id);
   const challenge = derivePasskeyChallenge(deps.hasher, cookies["session"] ?? "", passkeyIds);
+
   const [add, lost] = [addPasskeyForm(pageContext.language), lostPasskeysForm(pageContext.language)];
   const pageProps = {
     passkeys: ownPasskeys,
@@ -53,12 +54,14 @@ export async function managePasskeys(deps: PasskeyDeps, request: SignedInRequest
     const notice = (["added", "removed", "asked"] as const).find((value) => value === query.get("said"));
     return htmlReply(pageContext, PasskeysPage, { ...pageProps, notice });
   }
+
   const action = form.getAll("act").join();
   const [addForm, lostForm] = [add.parse(form), lost.parse(form)];
   const posted = { ...(action === "add" && { addForm }), ...(action === "ask" && { lostForm }) };
   const refuse = (refused?: PasskeyRefusal) =>
     htmlReply(pageContext, PasskeysPage, { ...pageProps, ...posted, refused }, refused ? 409 : 422);
   const context = { ownPasskeys, challenge, refuse };
+
   if (action === "add") return addForm.values ? addPasskey(deps, request, context, addForm.values.name) : refuse();
   if (action === "remove") return removePasskey(deps, request, context);
   if (action === "ask")

@@ -45,7 +45,7 @@ export async function appointPerson(
 ): Promise<Reply> {
   const { pageContext, viewer, params, query, form } = request;
   const administrator = findViewerSeat(viewer, ["administrator"]);
-  // The only administrator may be gone for good.
+  // The chairman or council chair may appoint an administrator, because the only one may be gone for good.
   const head = administrator ? undefined : findViewerSeat(viewer, ["chairman", "council-chair"], params.organisation);
   const organisation =
     (head && (await deps.registry.findOrganisation(head.organisationId))) ??
@@ -55,12 +55,14 @@ export async function appointPerson(
     : assignableRoles(organisation, administrator !== undefined);
   const actingSeat = administrator ?? head ?? findViewerSeat(viewer, ["desk", "reviewer"]);
   if (!actingSeat || roles.length === 0) throw new Forbidden("The viewer may not assign any role at this organisation");
+
   const fromList = administrator !== undefined && (query.has("role") || form.get("to") === "registry");
   const guardedRole = roles.find((role) => isGuardedSeat({ role }));
   const needsApproval =
     guardedRole !== undefined && (await mustPropose(deps, guardedRole, { person: viewer.person, seat: actingSeat }));
   const { language } = pageContext;
   const pageProps = { organisation, fromList, needsApproval, isHead: head !== undefined };
+
   return serveForm(request, {
     form: appointForm(language, roles),
     defaults: {
@@ -80,12 +82,14 @@ export async function appointPerson(
         reason,
         formVersion: toLocalDate(deps.clock.now()),
       });
+
       if (result.outcome === "refused") {
         const { field, message } = describeAppointmentRefusal(result.refusal, language);
         return { errors: { [field]: message } };
       }
       if (result.outcome === "no-reason") return { errors: { reason: errors.reason } };
       if (result.outcome === "no-approver") return { errors: { email: errors.nobody } };
+
       const { proposalId } = result;
       if (proposalId !== undefined) return proposedPath(viewer, { id: proposalId });
       if (head) return { errors: { email: errors.isAdministrator } };

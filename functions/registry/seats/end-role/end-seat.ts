@@ -34,6 +34,7 @@ export async function endSeat(
   const { person, role } = holding;
   const yesterday = dayBefore(toLocalDate(clock.now()));
   const lastDay = until < yesterday ? yesterday : until;
+
   const organisation = await registry.findOrganisation(role.organisationId);
   const mails = [seatEndedMail(role, organisation?.name ?? role.organisationId, person, lastDay)];
   const facts = {
@@ -45,10 +46,12 @@ export async function endSeat(
     reason,
     ...(proposal && { proposal: proposal.id, proposedBy: proposal.by.name }),
   };
+
   await registry.endSeat(
     { ...role, until: lastDay },
     { actor, facts, proposal, mails, precondition, followUp: "changed-seat" },
   );
+
   await mailer.sendQueued(...mails);
   await refreshVoterChangesAtSeats(deps, [role]);
   await refreshRecusalsOfPeople(deps, [person.id]);

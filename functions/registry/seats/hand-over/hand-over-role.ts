@@ -53,12 +53,14 @@ export async function handOverRole(
   const seatParams = { role: params.role, organisationId: params.organisation };
   const { data: seat } = Seat.safeParse(seatParams);
   if (!seat) throw new NotFound("The path does not name a valid seat");
+
   const [organisation, holders, { needsApproval, duringVote }] = await Promise.all([
     deps.registry.findOrganisation(seat.organisationId),
     deps.registry.listSeatHolders(seat, toLocalDate(deps.clock.now())),
     loadApprovalNeed(deps, seat, viewer.person, form.get("from")),
   ]);
   if (!organisation) throw new NotFound(`Organisation ${seat.organisationId} was not found`);
+
   const people = holders.map(({ person }) => person);
   const by = { person: viewer.person, seat: administrator };
   const definition = handOverForm(pageContext.language, seat.role, holders, needsApproval);
@@ -79,6 +81,7 @@ export async function handOverRole(
       next: existingSuccessor,
       by: viewer.person.id,
     });
+
   return serveForm(request, {
     form: definition,
     defaults: { from: people.length === 1 ? people[0]?.id : undefined },
@@ -93,6 +96,7 @@ export async function handOverRole(
         const explain = ineligibilityMessages[pageContext.language][ineligibility.reason];
         return { errors: { email: explain(ineligibility.name) } };
       }
+
       if (needsApproval) {
         const formVersion = form.get("shown") ?? "";
         const proposalInput = {
@@ -110,6 +114,7 @@ export async function handOverRole(
           ? `${routes.registry()}?proposed=${proposed.proposal.id}#proposals`
           : htmlReply(pageContext, HandOverPage, { ...pageProps, form: posted, approvers: [] }, 409);
       }
+
       const givenBy = [viewer.person.id];
       const occasion = idempotencyKeyFor(deps, seat, holding.person, next);
       const audit = { actor: actorFromSeat(administrator), givenBy, occasion };

@@ -53,9 +53,11 @@ export async function nameStandIn(deps: StandInDeps, request: SignedInRequest): 
   const today = toLocalDate(deps.clock.now());
   const seats = listCoveredSeats(viewer.seats);
   const described = await mapInBatches(seats, (seat) => describeSeat(deps, seat, language, today));
+
   // An email may ask for a stand-in for a seat that nobody holds.
   const vacant = described.find((seat) => seat.isVacant && seatKey(seat) === query.get("seat"));
   if (vacant && request.method === "GET") return seeOther(appointPath(vacant.organisationId, vacant.role));
+
   const props = {
     hasSeats: seats.length > 0,
     needsApproval: seats.some(({ role }) => isDecidingRole(role)),
@@ -71,6 +73,7 @@ export async function nameStandIn(deps: StandInDeps, request: SignedInRequest): 
       const outcome = await retryOnConflict(() => appointStandIn(deps, viewer.person, seat, values));
       if (outcome === "done" || outcome === "proposed")
         return `${routes.standIn()}?said=${outcome === "done" ? "named" : outcome}`;
+
       const message = standInMessages[language].errors[outcome];
       return { errors: outcome === "term" ? { until: message } : { email: message } };
     },
