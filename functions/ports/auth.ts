@@ -11,8 +11,8 @@ import type { Person } from "#schemas/registry/registry.ts";
  * changes or is erased, and when the data is restored or declared live.
  */
 export type ApiKeyStore = {
-  /** Queues the email in the same transaction. Throws `StaleWrite` if a key has or had this id. */
-  readonly create: (key: ApiKey, owner: Person, mail: Mail) => Promise<void>;
+  /** Queues the email in the same transaction. `exists` means that a key has or had this id. */
+  readonly create: (key: ApiKey, owner: Person, mail: Mail) => Promise<"created" | "exists" | "too-many">;
   readonly find: (personId: string, id: string) => Promise<ApiKey | undefined>;
   /** Oldest first. */
   readonly listByPerson: (personId: string) => Promise<ApiKey[]>;

@@ -1,8 +1,10 @@
 import * as z from "zod";
+import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { ApiKeyStore } from "#functions/ports/auth.ts";
 import type { CurrentOperation, OperationStore } from "#functions/ports/operation.ts";
 import type { Clock } from "#functions/ports/system.ts";
-import { ApiKey } from "#schemas/auth/api-key.ts";
+import { ApiKey, maxApiKeys } from "#schemas/auth/api-key.ts";
+import type { Mail } from "#schemas/messaging/mail.ts";
 import { Person } from "#schemas/registry/registry.ts";
 import type { RecordSigning } from "../kms/kms-record-signing.ts";
 import { keys } from "./keys.ts";
@@ -10,7 +12,12 @@ import { buildOutboxWrites } from "./messaging/mail-outbox.ts";
 import type { WorkTable } from "./work-table.ts";
 
 /** A revoked key leaves a marker, so that sending its form again cannot bring it back. */
-const Row = z.union([ApiKey.extend({ stamp: z.string() }), z.object({ revoked: z.literal(true) })]);
+const RevokedKey = z.object({ revoked: z.literal(true) });
+
+/** Every new key raises it, so that two simultaneous forms cannot both take the last place. It sorts first. */
+const Lock = z.object({ version: z.int() });
+
+const Row = z.union([ApiKey.extend({ stamp: z.string() }), RevokedKey, Lock]);
 type Row = z.infer<typeof Row>;
 
 /** DynamoDB's TTL deletes late, so expiry is checked on every read. */
@@ -33,21 +40,35 @@ export function dynamoApiKeys(
     return unexpired.flatMap(({ stamp, ...key }) => (isSigned(toSignedFields(key, owner, status), stamp) ? [key] : []));
   }
 
+  function listRows(personId: string): Promise<Row[]> {
+    const { PK: partition, SK: prefix } = keys.apiKey(personId, "");
+    return table.queryAll(Row, { partition, prefix });
+  }
+
+  async function create(key: ApiKey, owner: Person, mail: Mail): ReturnType<ApiKeyStore["create"]> {
+    const rows = await listRows(owner.id);
+    if (await table.get(Row, keys.apiKey(owner.id, key.id))) return "exists";
+    const working = await loadWorkingKeys(owner.id, () => Promise.resolve(rows));
+    if (working.length >= maxApiKeys) return "too-many";
+
+    const lock = rows.find((row) => "version" in row);
+    const stamp = await sign(toSignedFields(key, owner, await operation.load()));
+    await table.write([
+      { put: { ...toRowKeys({ ...key, id: "" }), version: (lock?.version ?? 0) + 1 }, when: lock ?? "absent" },
+      { put: { ...toRowKeys(key), ...key, stamp }, when: "absent" },
+      ...buildOutboxWrites([mail], key.createdAt),
+    ]);
+    return "created";
+  }
+
   return {
-    create: async (key, owner, mail) => {
-      const stamp = await sign(toSignedFields(key, owner, await operation.load()));
-      await table.write([
-        { put: { ...toRowKeys(key), ...key, stamp }, when: "absent" },
-        ...buildOutboxWrites([mail], key.createdAt),
-      ]);
-    },
+    create: (key, owner, mail) => retryOnConflict(() => create(key, owner, mail)),
     find: async (personId, id) => {
       const working = await loadWorkingKeys(personId, () => table.getMany(Row, [keys.apiKey(personId, id)]));
       return working.find((key) => key.id === id);
     },
     listByPerson: async (personId) => {
-      const { PK: partition, SK: prefix } = keys.apiKey(personId, "");
-      const working = await loadWorkingKeys(personId, () => table.queryAll(Row, { partition, prefix }));
+      const working = await loadWorkingKeys(personId, () => listRows(personId));
       return working.toSorted((one, other) => one.createdAt.localeCompare(other.createdAt));
     },
     revoke: (key) => table.write([{ put: { ...toRowKeys(key), revoked: true } }]),

@@ -4,9 +4,8 @@ import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { derivePasskeyChallenge } from "#functions/platform/pure/challenge.ts";
 import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import { htmlReply, type Reply, seeOther } from "#functions/platform/reply.ts";
-import { tryWrite } from "#functions/platform/try-write.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
-import { type ApiKey, formatApiSecret, maxApiKeys } from "#schemas/auth/api-key.ts";
+import { type ApiKey, formatApiSecret } from "#schemas/auth/api-key.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
 import { apiKeyMadeMail } from "./api-key.mails.ts";
@@ -86,11 +85,9 @@ async function makeKey(
   const answerRepeat = (made: ApiKey | undefined) =>
     made?.name === name && now < addSeconds(made.createdAt, repeatSeconds) ? { name, secret } : "already-made";
 
-  const keys = await apiKeys.listByPerson(person.id);
-  const earlier = keys.find((key) => key.id === id);
+  const earlier = (await apiKeys.listByPerson(person.id)).find((made) => made.id === id);
   if (earlier) return answerRepeat(earlier);
   if (seats.length === 0) return "no-seat";
-  if (keys.length >= maxApiKeys) return "too-many";
   if (await lacksPasskeyProof(deps, request, salt)) return "proof";
 
   const key = {
@@ -103,7 +100,9 @@ async function makeKey(
     expires: addSeconds(now, Number(days) * daySeconds),
   };
   const mail = apiKeyMadeMail(person, key, deps.publicUrl);
-  if (!(await tryWrite(apiKeys.create(key, person, mail)))) return answerRepeat(await apiKeys.find(person.id, id));
+  const outcome = await apiKeys.create(key, person, mail);
+  if (outcome === "too-many") return outcome;
+  if (outcome === "exists") return answerRepeat(await apiKeys.find(person.id, id));
 
   await deps.mailer.sendQueued(mail);
   return { name, secret };
