@@ -4,8 +4,8 @@ import { withCount } from "#schemas/values/plural.ts";
 export const apiKeyMessages = defineMessages({
   vi: {
     title: "Khóa API",
-    lead: "Khóa API cho một phần mềm đọc dữ liệu thay ông/bà. Khóa không bao giờ thẩm định, bỏ phiếu hay ký được. Nếu không dùng phần mềm nào như vậy, ông/bà không cần khóa này.",
-    own: "Khóa đang dùng được",
+    lead: "Khóa API cho một phần mềm đọc dữ liệu thay ông/bà; khóa của cán bộ lập hồ sơ còn có thể được phép nộp hồ sơ. Khóa không bao giờ thẩm định, bỏ phiếu hay ký được. Nếu không dùng phần mềm nào như vậy, ông/bà không cần khóa này.",
+    own: "Khóa của ông/bà",
     none: "Ông/bà không có khóa API nào đang dùng được.",
     reads: "Chỉ đọc",
     submits: "Đọc và nộp hồ sơ",
@@ -30,7 +30,7 @@ export const apiKeyMessages = defineMessages({
   },
   en: {
     title: "API keys",
-    lead: "An API key lets a program read data in your name. It can never appraise, vote or sign. If you use no such program, you need no key.",
+    lead: "An API key lets a program read data in your name, and an officer may also let it submit dossiers. It can never appraise, vote or sign. If you use no such program, you need no key.",
     own: "Your keys",
     none: "You have no working API key.",
     reads: "Reads only",

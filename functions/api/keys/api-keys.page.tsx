@@ -44,10 +44,15 @@ export function ApiKeysPage(props: Props) {
       <PageHead title={messages.title} lead={messages.lead} />
       <section aria-labelledby="own">
         <h2 id="own">{messages.own}</h2>
-        {keys.length === 0 && <p>{messages.none}</p>}
-        {keys.map((apiKey) => (
-          <KeyItem apiKey={apiKey} />
-        ))}
+        {keys.length === 0 ? (
+          <p>{messages.none}</p>
+        ) : (
+          <ul class="tasks">
+            {keys.map((apiKey) => (
+              <KeyItem apiKey={apiKey} />
+            ))}
+          </ul>
+        )}
       </section>
       {hasSeat ? <MakeForm {...props} /> : <p>{messages.needsSeat}</p>}
     </Layout>
@@ -60,17 +65,22 @@ function KeyItem({ apiKey }: { readonly apiKey: ApiKey }) {
   const { id, name, maySubmit, createdAt, expires } = apiKey;
   const period = messages.period(formatShortDate(toLocalDate(createdAt)), formatShortDate(toLocalDate(expires)));
   return (
-    <form method="post" action={routes.apiKeys()}>
-      <p>
-        <strong>{name}</strong>. {maySubmit ? messages.submits : messages.reads}; {period}.
-      </p>
-      {selectKeySeats(apiKey, viewer?.seats ?? []).length === 0 && <p>{messages.seatsEnded}</p>}
-      <CsrfField />
-      <Button kind="secondary" name="revoke" value={id}>
-        {messages.revoke}
-        <span class="hidden"> – {name}</span>
-      </Button>
-    </form>
+    <li>
+      <div>
+        <strong>{name}</strong>
+        <p class="hint">
+          {maySubmit ? messages.submits : messages.reads}; {period}.
+        </p>
+        {selectKeySeats(apiKey, viewer?.seats ?? []).length === 0 && <p>{messages.seatsEnded}</p>}
+      </div>
+      <form method="post" action={routes.apiKeys()}>
+        <CsrfField />
+        <Button kind="secondary" name="revoke" value={id}>
+          {messages.revoke}
+          <span class="hidden"> – {name}</span>
+        </Button>
+      </form>
+    </li>
   );
 }
 

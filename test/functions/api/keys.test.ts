@@ -35,7 +35,7 @@ describe("making an API key", () => {
     const queued = await dynamoMailRecords(openTable()).findMany(deps.mails.map(({ id }) => id));
     expect(queued).toMatchObject([{ state: "pending" }]);
     const page = await deps.askKeys("hoa");
-    expect(page.text).toContain("Kế toán. Đọc và nộp hồ sơ; tạo ngày 10/10/2022, hết hạn ngày 09/11/2022.");
+    expect(page.text).toMatch(/Kế toán\s*Đọc và nộp hồ sơ; tạo ngày 10\/10\/2022, hết hạn ngày 09\/11\/2022\./u);
     expect(JSON.stringify([stored, queued, page.html])).not.toContain(secret.slice(7, 71));
   });
 
@@ -72,6 +72,22 @@ describe("making an API key", () => {
     expect([refused.status, refused.text]).toEqual([409, expect.stringContaining("đã có 20 khóa")]);
     await deps.askKeys("hoa", { revoke: deps.hasher(first) });
     expect(await deps.makeKey("hoa")).not.toBe("");
+  });
+
+  it("gives the last place to one of two simultaneous forms", async () => {
+    const deps = await programFixture();
+    for (let count = 1; count < maxApiKeys; count += 1) await deps.makeKey("hoa");
+
+    const pages = await Promise.all(["Một", "Hai"].map((name) => deps.askKeys("hoa", { name, days: "30" })));
+    expect(pages.map(({ status }) => status)).toEqual(expect.arrayContaining([200, 409]));
+    expect(await deps.apiKeys.listByPerson("hoa")).toHaveLength(maxApiKeys);
+    expect(deps.mails).toHaveLength(maxApiKeys);
+  });
+
+  it("makes both keys of two simultaneous forms below the limit", async () => {
+    const deps = await programFixture();
+    await Promise.all(["Một", "Hai"].map((name) => deps.makeKey("hoa", { name })));
+    expect(await deps.apiKeys.listByPerson("hoa")).toHaveLength(2);
   });
 
   it("lets only an officer's key submit", async () => {
