@@ -76,6 +76,7 @@ export const startMessages = defineMessages({
     otherAward: "Chọn hình thức khác",
     many: "Nhiều người? Gửi một bảng Excel",
     chooseWho: "Chọn đề nghị cho ai",
+    teamNameMissing: "Điền tên tập thể, như sẽ in trên bằng. Ví dụ: Tổ sản xuất số 2, HTX Pô Kô",
     nameMissing: "Điền tên, như sẽ in trên bằng. Ví dụ: Nguyễn Thị Hoa",
     positionMissing: "Điền chức vụ và nơi làm việc. Ví dụ: Giám đốc HTX nông nghiệp Pô Kô",
     noAlliance: (province: string) =>
@@ -148,6 +149,7 @@ export const startMessages = defineMessages({
     otherAward: "Choose another award",
     many: "Many people? Send one spreadsheet",
     chooseWho: "Choose who is nominated",
+    teamNameMissing: "Enter the team’s name as it should be printed. For example: Production team 2, Pô Kô cooperative",
     nameMissing: "Enter the name as it should be printed. For example: Nguyễn Thị Hoa",
     positionMissing: "Enter the position and workplace. For example: Director of the Pô Kô cooperative",
     noAlliance: (province: string) =>

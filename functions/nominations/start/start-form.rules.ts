@@ -32,7 +32,7 @@ export function startForm(
     teamName: field.onlyIf(
       "who",
       "team",
-      field.line({ label: messages.teamName, hint: messages.teamHint, error, maxChars }),
+      field.line({ label: messages.teamName, hint: messages.teamHint, error: messages.teamNameMissing, maxChars }),
     ),
     personName: field.onlyIf(
       "who",
