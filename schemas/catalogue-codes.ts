@@ -5,7 +5,9 @@ import { stages, type StageName, nationalStages } from "./catalogue/stages.ts";
 
 const keyOfSchema = <Key extends string>(record: Readonly<Partial<Record<Key, unknown>>>) =>
   z
-    .custom<Key>((value) => typeof value === "string" && Object.hasOwn(record, value))
+    .custom<Key>((value) => typeof value === "string" && Object.hasOwn(record, value), {
+      error: `Expected one of ${Object.keys(record).join(", ")}`,
+    })
     // JSON Schema cannot be derived from a custom check, so it is given here.
     .meta({ type: "string", enum: Object.keys(record) });
 

@@ -32,7 +32,7 @@ export const listDecisions = (deps: Pick<Deps, "decisions" | "registry">) =>
     }),
     answer: DecisionsResponse,
     act: async ({ season, after }, viewer) => {
-      if (!findDeskSeat(viewer)) throw new Forbidden("Only the desk may list decisions");
+      if (!findDeskSeat(viewer)) throw new Forbidden("Only the desk and administrators may list decisions");
       await assertNationalSeason(deps, season);
       if (after && !deps.decisions.isSeasonCursor(season, after)) throw new UnknownCursor();
       return readNonEmptyPage(after, async (cursor) => {

@@ -163,6 +163,9 @@ function resolveList(viewer: Viewer, requested: ListName | undefined): ListName 
     ...(findDeskSeat(viewer) ? (["open", "all"] as const) : []),
   ];
   const list = requested === undefined ? allowed[0] : allowed.find((name) => name === requested);
-  if (list === undefined) throw new Forbidden("The caller has no role that may read this list of nominations");
+  if (list === undefined)
+    throw new Forbidden(
+      "The list `own` is for officers and `waiting` for reviewers. `open`, `all` and `stalled` are for the desk and administrators",
+    );
   return list;
 }

@@ -79,6 +79,10 @@ type OperationHandler<Params extends z.ZodType, Output extends z.ZodType, Body e
       readonly act: (params: z.output<Params>, viewer: Viewer, body: z.output<Body>) => Outcome<Output>;
     };
 
+/** One text for every cause, so that it tells nothing about a key or its owner. */
+const noWorkingKey =
+  "Send a working API key as `Authorization: Bearer …`. A key ends when it expires, is revoked or loses its roles, when its owner's address changes, and when the data is restored";
+
 /** Far more than the longest valid body. Papers go straight to S3. */
 export const maxBodyBytes = 64 * 1024;
 
@@ -93,7 +97,7 @@ export function defineOperation<Params extends StrictParams, Output extends z.Zo
     if (spec.for === "everyone") return runOperation(spec, params, spec.act);
 
     const caller = await viewer();
-    if (!caller) return refuseStranger("Send an API key that has not expired, been revoked or lost its roles");
+    if (!caller) return refuseStranger(noWorkingKey);
     if (spec.for === "signed-in") return runOperation(spec, params, (parsed) => spec.act(parsed, caller));
 
     if (!caller.key) return refuseStranger("This operation takes an API key, and no cookie");

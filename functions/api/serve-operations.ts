@@ -1,7 +1,7 @@
 import type { APIGatewayProxyEventV2 } from "aws-lambda";
 import * as providers from "#functions/adapters/providers.ts";
 import { inject } from "#functions/platform/inject.ts";
-import { NotFound } from "#functions/platform/pure/errors.ts";
+import { Forbidden, NotFound } from "#functions/platform/pure/errors.ts";
 import type { Reply } from "#functions/platform/reply.ts";
 import { parseCookies } from "#functions/platform/request.ts";
 import { loadViewer } from "#functions/serving/http/authentication.ts";
@@ -29,8 +29,20 @@ export function apiHandler(name: string, listOperations: () => readonly Operatio
     name,
     errors: "json",
     middlewares: [{ before: refreshCalendar }],
-    run: (event) => handleApiRequest(listOperations())(parseApiRequest(event)),
+    run: (event) => serveEvent(listOperations(), event),
   });
+}
+
+/** The message of `NotFound` stays out, because it tells a hidden record from a missing one. */
+async function serveEvent(operations: readonly Operation[], event: APIGatewayProxyEventV2): Promise<Reply> {
+  try {
+    return await handleApiRequest(operations)(parseApiRequest(event));
+  } catch (error) {
+    if (error instanceof Forbidden) return problemDetails(403, "forbidden", { detail: error.message });
+    if (!(error instanceof NotFound)) throw error;
+    const detail = "The operation or the record does not exist, or the caller may not use it";
+    return problemDetails(404, "not-found", { detail });
+  }
 }
 
 /** Routes an API request to its operation and returns JSON or a problem details response. */
@@ -40,7 +52,8 @@ export function handleApiRequest(operations: readonly Operation[]) {
     const found = findOperation(operations, method, operationPath);
     if (found.outcome === "nothing") throw new NotFound("No API operation matches the request path");
     if (found.outcome === "other-methods") {
-      return problemDetails(405, "method-not-allowed", {}, { allow: found.methods.join(", ") });
+      const allow = found.methods.join(", ");
+      return problemDetails(405, "method-not-allowed", { detail: `This path takes only ${allow}` }, { allow });
     }
 
     const { operation } = found;
