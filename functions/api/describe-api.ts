@@ -36,7 +36,7 @@ A person makes an API key at \`${routes.apiKeys()}\`. It reads what she may read
 
 To submit, create a draft, set its merit line and upload its papers. Then read it until nothing is being checked, and submit the version that you read. Every request may be repeated. A body is JSON of at most ${maxBodyBytes} bytes. Every error is a problem document. Ignore unknown fields and codes in an answer, because a release may add some.
 
-The API leaves out provincial and State awards, downloading a dossier’s files, and every review, vote and signature. These stay on the pages too: questions about namesakes, points on a scoring scale, typed reports, earlier awards, removing a file, withdrawal, and writing for another unit. So do the warnings about doubtful figures and about flags that are already given.
+The API leaves out provincial and State awards, downloading a dossier’s files, and every review, vote and signature. These stay on the pages too: questions about namesakes, points on a scoring scale, typed reports, earlier awards, removing an accepted file, withdrawal, and writing for another unit. So do the warnings about doubtful figures and about flags that are already given.
 
 An administrator can register webhooks. None reports a stall, so poll \`/nominations?stalled=yes\`.`;
 

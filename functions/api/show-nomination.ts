@@ -2,6 +2,7 @@ import * as z from "zod";
 import { toRelatedDecision } from "#functions/decisions/verify/published-facts.rules.ts";
 import { loadRowsWithStalls, loadSurroundings, type RowDeps } from "#functions/desk/board/alerts/stalled-rows.ts";
 import { findDossierGaps } from "#functions/nominations/dossier/checklist.rules.ts";
+import { isEditable } from "#functions/nominations/dossier/editing.rules.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { findDeskSeat, findOwnerSeat } from "#functions/platform/pure/permissions.ts";
@@ -13,6 +14,7 @@ import { isNationalAward } from "#schemas/catalogue/awards.ts";
 import type { NominationEvent } from "#schemas/nominations/event.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { Id, Language } from "#schemas/primitives.ts";
+import { toMissing } from "./missing.rules.ts";
 import { NominationResponse, toNominationListItem, toStallField } from "./nomination-response.ts";
 import { defineOperation } from "./operation.ts";
 
@@ -96,11 +98,6 @@ function findNextStage({ trackSteps }: NominationStatus) {
 }
 
 function listMissingItems(viewer: Viewer, { nomination, checklist }: NominationStatus) {
-  const editable = nomination.state === "draft" || nomination.state === "returned";
-  if (!editable || !findOwnerSeat(viewer, nomination)) return undefined;
-  const gaps = findDossierGaps(checklist);
-  return {
-    fields: gaps.flatMap((gap) => (gap.kind === "text" ? [gap.field] : [])),
-    papers: gaps.flatMap((gap) => (gap.kind === "slot" ? [gap.slot] : [])),
-  };
+  if (!isEditable(nomination) || !findOwnerSeat(viewer, nomination)) return undefined;
+  return toMissing(findDossierGaps(checklist));
 }

@@ -10,6 +10,7 @@ import { maxBodyBytes } from "#infra/local/host/gateway/limited-body.ts";
 import { apiKeyPrefix } from "#schemas/auth/api-key.ts";
 import { playProgram } from "#test/rehearsal/program-case.ts";
 import { minimalEnv } from "#test/support/child-env.ts";
+import { createDraftNomination } from "./create-nomination.ts";
 import { type SeasonHost, startSeasonHost } from "./season-host.ts";
 
 let host: SeasonHost;
@@ -41,9 +42,10 @@ it("runs the README's script twice, and finds one dossier", async () => {
   const { id, reference } = submitted as { id: string; reference: string };
 
   await host.advanceTime(10 * 86_400_000);
-  const [again, ...stalled] = await runExample();
+  const [again, list] = await runExample();
   expect(again).toEqual(submitted);
-  expect(stalled).toContainEqual({ reference, stall: expect.objectContaining({ cause: "overdue" }) });
+  const overdue = { reference, stall: expect.objectContaining({ cause: "overdue" }) };
+  expect(list).toEqual({ stalled: expect.arrayContaining([overdue]), next: null });
 
   const rows = await host.items("work");
   const dossiers = rows.filter(
@@ -63,6 +65,17 @@ it("opens no page with a key", async () => {
   expect((await fetch(`${host.url}/api/v1/seasons`, { headers })).status).toBe(200);
   const page = await fetch(`${host.url}/desk`, { headers, redirect: "manual" });
   expect(page.headers.get("location")).toContain("/sign-in");
+});
+
+it("says why it refuses a read, but not whether another unit's dossier exists", async () => {
+  const { id } = await createDraftNomination(host, { nominee: "htx-cong-bang-thuan-an" });
+  const headers = { authorization: `Bearer ${await fetchKey("hoso@htx-namyang.example")}` };
+  const read = async (path: string): Promise<unknown> => (await fetch(`${host.url}/api/v1${path}`, { headers })).json();
+
+  expect(await read("/nominations?stalled=yes")).toMatchObject({ status: 403, detail: expect.stringMatching(/desk/u) });
+  const hidden = await read(`/drafts/${id}`);
+  expect(hidden).toMatchObject({ status: 404, detail: expect.any(String) });
+  expect(await read("/drafts/n-0000000000000000")).toEqual(hidden);
 });
 
 it("answers a body beyond the host's own limit with a problem document", async () => {

@@ -1,5 +1,6 @@
 import { normaliseMerit } from "#functions/nominations/achievement-report/merit.rules.ts";
 import { listTextErrors, loadPartSpec, savePart } from "#functions/nominations/achievement-report/save-part.ts";
+import { editFile } from "#functions/nominations/documents/edit-file.ts";
 import { signUploadForms, takesFiles } from "#functions/nominations/documents/show-upload-page.ts";
 import { buildChecklist } from "#functions/nominations/dossier/checklist.rules.ts";
 import { isEditable } from "#functions/nominations/dossier/editing.rules.ts";
@@ -16,9 +17,17 @@ import type { Deps } from "#functions/ports/deps.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Id } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { toMissing } from "../missing.rules.ts";
 import { Refusal } from "../operation.ts";
-import type { DraftResponse, NewDraft, NewUpload, Submission, UploadResponse } from "./draft-operations.ts";
-import { asOfficer, loadDraftResponse, loadOwnDossier, loadUnsettledFiles, toMissing } from "./load-draft.ts";
+import type {
+  DraftChange,
+  DraftResponse,
+  NewDraft,
+  NewUpload,
+  Submission,
+  UploadResponse,
+} from "./draft-operations.ts";
+import { asOfficer, loadDraftResponse, loadOwnDossier, loadUnsettledFiles } from "./load-draft.ts";
 
 export type DraftDeps = SubmitDossierDeps & Pick<Deps, "earlierAwards" | "files" | "uploadInbox">;
 
@@ -38,7 +47,7 @@ export async function createDraft(deps: DraftDeps, viewer: Viewer, body: NewDraf
   if (!seat || !owner)
     return new Refusal(403, "forbidden", {
       parameter: "organisation",
-      detail: "The key is not of this unit's officer",
+      detail: "The key does not hold an officer's role in this unit",
     });
 
   const choicePage = routes.newNomination();
@@ -57,11 +66,22 @@ export async function createDraft(deps: DraftDeps, viewer: Viewer, body: NewDraf
     case "id-taken":
       return refuseAsStale(id, "This externalId belongs to a dossier for another nominee or award", "externalId");
     case "refused":
-      return refuseFields(result.errors, `${choicePage}?season=${seasonId}&award=${award}`);
+      return refuseFields(result.errors.map(toBodyError), `${choicePage}?season=${seasonId}&award=${award}`);
   }
 }
 
-export async function describeDraft(deps: DraftDeps, viewer: Viewer, id: Id, merit: string): DraftOutcome {
+/** The form's errors about namesakes name boxes that the API does not have. */
+function toBodyError(error: FieldError): FieldError {
+  if (error.field !== "whichPerson" && error.field !== "anotherPerson") return error;
+  return { field: "personName", message: "To tell this person from a namesake, start the dossier on the page" };
+}
+
+export function describeDraft(deps: DraftDeps, viewer: Viewer, id: Id, change: DraftChange): DraftOutcome {
+  const { merit = "", dismiss } = change;
+  return dismiss === undefined ? setMerit(deps, viewer, id, merit) : dismissFile(deps, viewer, id, dismiss);
+}
+
+async function setMerit(deps: DraftDeps, viewer: Viewer, id: Id, merit: string): DraftOutcome {
   const { nomination, seat } = await loadOwnDossier(deps, viewer, id);
   const spec = await loadPartSpec(deps, nomination, { part: "merit", language });
   const form = new URLSearchParams({ merit });
@@ -71,6 +91,17 @@ export async function describeDraft(deps: DraftDeps, viewer: Viewer, id: Id, mer
 
   const isRepeat = result.nomination.merit === normaliseMerit(merit);
   return result.outcome === "saved" || isRepeat ? loadDraftResponse(deps, viewer, id) : refuseLateEdit(id);
+}
+
+async function dismissFile(deps: DraftDeps, viewer: Viewer, id: Id, fileId: Id): DraftOutcome {
+  const { nomination, seat } = await loadOwnDossier(deps, viewer, id);
+  const file = (await deps.nominations.listFiles(id)).find((candidate) => candidate.id === fileId);
+  if (file?.state !== "refused")
+    return refuseField("dismiss", `The dossier has no refused file ${fileId}`, routes.nomination(id));
+  if (!file.removed && !isEditable(nomination)) return refuseLateEdit(id);
+
+  await editFile(deps, id, { form: new URLSearchParams({ remove: fileId }), seat });
+  return loadDraftResponse(deps, viewer, id);
 }
 
 export async function createUpload(
@@ -143,7 +174,7 @@ async function findPageWarning(
   if (checking.length > 0) return refuseUnchecked(id);
   if (refused.length === 0) return undefined;
   const detail = refused.map(({ name, text }) => `The file ${name} was refused. ${text}`).join(" ");
-  return new Refusal(422, "refused", { detail, page });
+  return new Refusal(422, "refused", { detail: `${detail} To submit without a refused file, dismiss it.`, page });
 }
 
 function refuseIncomplete(id: Id, { gaps, obstacles }: Extract<SubmitResult, { outcome: "refused" }>): Refusal {
@@ -156,7 +187,7 @@ function refuseIncomplete(id: Id, { gaps, obstacles }: Extract<SubmitResult, { o
 }
 
 function refuseFields(errors: readonly FieldError[], page: string): Refusal {
-  return refuseField(errors[0]?.field, errors.map(({ message }) => message).join(" "), page);
+  return refuseField(errors[0]?.field, errors.map(({ message }) => message).join("; "), page);
 }
 
 function refuseField(parameter: string | undefined, detail: string, page: string): Refusal {

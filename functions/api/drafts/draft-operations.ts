@@ -33,6 +33,22 @@ export const NewDraft = z
   });
 export type NewDraft = z.infer<typeof NewDraft>;
 
+export const DraftChange = z
+  .strictObject({
+    merit: z
+      .string()
+      .trim()
+      .min(1)
+      .optional()
+      .describe(`What the nominee has achieved, in Vietnamese and at most ${maxMeritChars} characters`),
+    dismiss: Id.optional().describe("The `id` of a file in `refused`, which then no longer stops the submission"),
+  })
+  .refine(
+    ({ merit, dismiss }) => (merit === undefined) !== (dismiss === undefined),
+    "Send either `merit` or `dismiss`",
+  );
+export type DraftChange = z.infer<typeof DraftChange>;
+
 export const NewUpload = z.strictObject({
   slot: SlotSchema.describe("The paper that the file is. `/awards` lists each award's papers"),
   // S3 takes 2 KB of metadata, and a character may need nine bytes there.
@@ -74,9 +90,9 @@ export const DraftResponse = z.object({
     .array(z.object({ kind: z.string().describe("The rule's code, such as `season-closed`"), text }))
     .describe("The rules that stop the submission"),
   refused: z
-    .array(z.object({ slot, name: z.string(), reason: z.string().describe("The cause's code"), text }))
+    .array(z.object({ id: Id, slot, name: z.string(), reason: z.string().describe("The cause's code"), text }))
     .describe(
-      "Files that failed their check and stop the submission. Upload the paper again, or dismiss them on `page`",
+      "Files that failed their check and stop the submission. Upload the paper again, or send the `id` as `dismiss`. Refused evidence must be dismissed",
     ),
   page: z.string().describe("The path of the dossier's page"),
 });
@@ -100,7 +116,7 @@ export const draftOperations = {
     path: toApiPath(routes.apiDrafts),
     summary: {
       vi: "Lập hồ sơ nháp cho đơn vị của mình",
-      en: "Creates a draft for the officer’s unit. A repeat returns the same dossier in its present state. Another nominee or award under the same `externalId` gets 409",
+      en: "Creates a draft for the officer’s unit. A repeat returns the same dossier in its present state, and corrects nothing in it. Another nominee or award under the same `externalId` gets 409",
     },
     params: z.strictObject({}),
     body: NewDraft,
@@ -123,17 +139,11 @@ export const draftOperations = {
     name: "describeDraft",
     path: toApiPath(routes.apiDraft),
     summary: {
-      vi: "Ghi trích ngang thành tích",
-      en: "Sets the merit line. A change removes the report and letter that the unit’s head has confirmed on the pages",
+      vi: "Ghi trích ngang thành tích, hoặc bỏ qua một tệp bị từ chối",
+      en: "Sets the merit line, or dismisses a refused file. Send one of the two. A new merit line removes the report and letter that the unit’s head has confirmed on the pages",
     },
     params,
-    body: z.strictObject({
-      merit: z
-        .string()
-        .trim()
-        .min(1)
-        .describe(`What the nominee has achieved, in Vietnamese and at most ${maxMeritChars} characters`),
-    }),
+    body: DraftChange,
     answer: DraftResponse,
   },
   upload: {

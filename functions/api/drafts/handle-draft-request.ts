@@ -25,7 +25,7 @@ export function listDraftOperations(deps: DraftDeps): Operation[] {
   return [
     defineOperation({ ...create, act: (_, viewer, body) => createDraft(deps, viewer, body) }),
     defineOperation({ ...show, for: "signed-in", act: ({ id }, viewer) => loadDraftResponse(deps, viewer, id) }),
-    defineOperation({ ...describe, act: ({ id }, viewer, { merit }) => describeDraft(deps, viewer, id, merit) }),
+    defineOperation({ ...describe, act: ({ id }, viewer, body) => describeDraft(deps, viewer, id, body) }),
     defineOperation({ ...upload, act: ({ id }, viewer, body) => createUpload(deps, viewer, id, body) }),
     defineOperation({ ...submit, act: ({ id }, viewer, body) => submitDraft(deps, viewer, id, body) }),
   ];

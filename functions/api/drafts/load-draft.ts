@@ -1,6 +1,6 @@
 import { loadUnrecordedUploads } from "#functions/nominations/documents/pending/pending-uploads.ts";
 import { describeFileRefusal } from "#functions/nominations/documents/refusals.messages.ts";
-import { buildChecklist, type DossierGap } from "#functions/nominations/dossier/checklist.rules.ts";
+import { buildChecklist } from "#functions/nominations/dossier/checklist.rules.ts";
 import { isEditable } from "#functions/nominations/dossier/editing.rules.ts";
 import { loadNominationForAuthor } from "#functions/nominations/dossier/find-nomination.ts";
 import { formatObstacle } from "#functions/nominations/eligibility/start.messages.ts";
@@ -13,6 +13,7 @@ import type { DossierFile } from "#schemas/files/dossier.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Id } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { toMissing } from "../missing.rules.ts";
 import type { DraftResponse } from "./draft-operations.ts";
 
 type DraftDeps = Pick<Deps, "clock" | "hasher" | "nominations" | "registry" | "uploadInbox">;
@@ -58,16 +59,9 @@ export async function loadUnsettledFiles(
   const refused = buildChecklist({ nomination, files }).slots.flatMap((entry) => entry.refused);
   return {
     checking: [...pending],
-    refused: refused.map(({ slot, name, reason, details }) => {
+    refused: refused.map(({ id, slot, name, reason, details }) => {
       const { why, next } = describeFileRefusal(reason, "en", details);
-      return { slot, name, reason, text: `${why} ${next}` };
+      return { id, slot, name, reason, text: `${why} ${next}` };
     }),
-  };
-}
-
-export function toMissing(gaps: readonly DossierGap[]): DraftResponse["missing"] {
-  return {
-    fields: gaps.flatMap((gap) => (gap.kind === "text" ? [gap.field] : [])),
-    papers: gaps.flatMap((gap) => (gap.kind === "slot" ? [gap.slot] : [])),
   };
 }

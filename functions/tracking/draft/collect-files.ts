@@ -1,18 +1,16 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { findIndependentWriter } from "#functions/nominations/achievement-report/assisted-writing/find-writer.ts";
-import { fileEditRedirectSuffix, parseFileEdit } from "#functions/nominations/documents/files.rules.ts";
+import { editFile } from "#functions/nominations/documents/edit-file.ts";
+import { fileEditRedirectSuffix } from "#functions/nominations/documents/files.rules.ts";
 import { discardUpload } from "#functions/nominations/documents/pending/pending-uploads.ts";
-import { changeDraft } from "#functions/nominations/dossier/change-draft.ts";
 import { isEditable } from "#functions/nominations/dossier/editing.rules.ts";
 import { loadNominationForAuthor } from "#functions/nominations/dossier/find-nomination.ts";
-import { noteRemoval } from "#functions/nominations/submit/timely-attempt.rules.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
-import { actorFromSeat, findOwnerSeat } from "#functions/platform/pure/permissions.ts";
+import { findOwnerSeat } from "#functions/platform/pure/permissions.ts";
 import { seeOther, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
-import type { DossierFile } from "#schemas/files/dossier.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { PersonRole } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
@@ -44,27 +42,12 @@ export async function collectFiles(
 }
 
 async function applyEdit(
-  { nominations, clock }: Pick<Deps, "clock" | "nominations">,
+  deps: Pick<Deps, "clock" | "nominations">,
   { form, query }: SignedInRequest,
   { id }: Nomination,
   seat: PersonRole,
 ): Promise<Reply> {
-  let files: readonly DossierFile[] = [];
-  const at = clock.now();
-  await changeDraft({ nominations }, id, async (nomination) => {
-    files = await nominations.listFiles(id);
-    const edit = parseFileEdit(form, files);
-    const press = noteRemoval(nomination.press, form.get("remove"));
-    const after = { ...nomination, ...(press && { press }), updatedAt: at };
-    if (!edit) return press && { after, events: [] };
-    const { kind, file, changed } = edit;
-    const facts = { slot: file.slot, name: file.name, file: file.id };
-    return {
-      after,
-      files: changed,
-      events: [{ kind, at, actor: actorFromSeat(seat), facts }],
-    };
-  });
+  const files = await editFile(deps, id, { form, seat });
   if (query.get("from") === "draft") return seeOther(routes.nomination(id));
   return seeOther(`${routes.nominationFiles(id)}${fileEditRedirectSuffix(form, files)}`);
 }

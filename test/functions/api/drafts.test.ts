@@ -48,6 +48,13 @@ async function complete(deps: Fixture): Promise<void> {
   await deps.addFiles(...individualSlots.map((slot) => anAcceptedFile(deps.id, slot)));
 }
 
+/** Returns the file's id. */
+async function refuseEvidence(deps: Fixture): Promise<string> {
+  const file = anAcceptedFile(deps.id, "evidence");
+  await deps.addFiles({ ...file, state: "refused", reason: "damaged", details: [] });
+  return file.id;
+}
+
 async function passDeadline(deps: Fixture): Promise<void> {
   await complete(deps);
   deps.setNow(afterSeason);
@@ -232,6 +239,16 @@ describe("a program", () => {
     expect((await deps.call(await deps.makeKey("khac"), "/drafts", another)).status).toBe(200);
   });
 
+  it("is sent to the page to tell namesakes apart", async () => {
+    const deps = await draftFixture();
+    const form = new URLSearchParams({ ...nominee, id: anId("n", 9), position: "Lái xe", anotherPerson: "yes" });
+    await startNomination(deps, aSignedInRequest(signedInAs("hoa"), { method: "POST", form }));
+
+    const body = { ...newDraft, externalId: "hs-2", award: "MEDAL_COOP", position: "Kế toán" };
+    const { json } = await deps.call(deps.key, "/drafts", body);
+    expect(json).toMatchObject({ status: 422, parameter: "personName", detail: expect.stringContaining("namesake") });
+  });
+
   it("resubmits only with a reply", async () => {
     const deps = await draftFixture();
     await sendAndReturn(deps);
@@ -251,9 +268,40 @@ describe("a program", () => {
   it("cannot submit while a file is refused", async () => {
     const deps = await draftFixture();
     await complete(deps);
-    await deps.addFiles({ ...anAcceptedFile(deps.id, "evidence"), state: "refused", reason: "damaged", details: [] });
+    await refuseEvidence(deps);
     const { json } = await withoutWrites(deps, deps.submit);
     expect(json).toMatchObject({ status: 422, detail: expect.stringContaining("evidence.pdf was refused") });
+  });
+
+  it("dismisses a refused file, also twice, and then submits", async () => {
+    const deps = await draftFixture();
+    await complete(deps);
+    const dismiss = await refuseEvidence(deps);
+    expect((await deps.call(deps.key, deps.path)).json["refused"]).toMatchObject([{ id: dismiss }]);
+
+    const { json } = await deps.call(deps.key, deps.path, { dismiss });
+    expect(json["refused"]).toEqual([]);
+    expect((await deps.call(deps.key, deps.path, { dismiss })).json).toEqual(json);
+    expect((await deps.submit()).json).toMatchObject({ state: "in-stage" });
+    expect((await withoutWrites(deps, () => deps.call(deps.key, deps.path, { dismiss }))).status).toBe(200);
+  });
+
+  it("dismisses neither an accepted file nor another unit's", async () => {
+    const deps = await draftFixture();
+    const accepted = anAcceptedFile(deps.id, "minutes");
+    await deps.addFiles(accepted);
+    const dismiss = await refuseEvidence(deps);
+    const strangerKey = await deps.makeKey("khac");
+
+    const { json } = await withoutWrites(deps, () => deps.call(deps.key, deps.path, { dismiss: accepted.id }));
+    expect(json).toMatchObject({ status: 422, parameter: "dismiss" });
+    expect(await withoutWrites(deps, () => statusOf(deps.call(strangerKey, deps.path, { dismiss })))).toBe(404);
+  });
+
+  it.each([{}, { merit: "Khác", dismiss: anId("f", 1) }])("makes exactly one change at a time: %j", async (body) => {
+    const deps = await draftFixture();
+    const { json } = await withoutWrites(deps, () => deps.call(deps.key, deps.path, body));
+    expect(json).toMatchObject({ status: 400, detail: "Send either `merit` or `dismiss`" });
   });
 
   it("writes neither with a cookie, nor with a reading key, nor for another unit", async () => {
@@ -282,6 +330,12 @@ describe("a program", () => {
     ["an unknown field", { ...newDraft, seasn: "x" }, { status: 400, parameter: "seasn" }],
     ["a missing field", nominee, { status: 400, parameter: "externalId" }],
     ["a provincial award", { ...newDraft, award: "COMMENDATION" }, { status: 400, parameter: "award" }],
+    ["an unknown award", { ...newDraft, award: "X" }, { detail: expect.stringContaining("MERIT_CHAIR") }],
+    [
+      "a team without a name",
+      { externalId: "1", season: "nam-2022", award: "MERIT_CHAIR", who: "team" },
+      { status: 422, parameter: "teamName", detail: expect.not.stringContaining("Nguyễn") },
+    ],
     ["a person's name for a unit", { ...newDraft, who: "unit" }, { status: 400, parameter: "personName" }],
     ["a form", "a=b", { status: 415 }, "application/x-www-form-urlencoded"],
   ])("is told the cause for %s", async (_, body, problem, contentType?: string) => {

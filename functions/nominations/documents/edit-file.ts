@@ -1,0 +1,30 @@
+import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
+import type { Deps } from "#functions/ports/deps.ts";
+import type { DossierFile } from "#schemas/files/dossier.ts";
+import type { Id } from "#schemas/primitives.ts";
+import type { PersonRole } from "#schemas/registry/registry.ts";
+import { changeDraft } from "../dossier/change-draft.ts";
+import { noteRemoval } from "../submit/timely-attempt.rules.ts";
+import { parseFileEdit } from "./files.rules.ts";
+
+/** Removes, moves or turns a dossier's file, for the page and for the API. Returns the files as they were before. */
+export async function editFile(
+  { nominations, clock }: Pick<Deps, "clock" | "nominations">,
+  id: Id,
+  { form, seat }: { readonly form: URLSearchParams; readonly seat: PersonRole },
+): Promise<readonly DossierFile[]> {
+  let files: readonly DossierFile[] = [];
+  const at = clock.now();
+  await changeDraft({ nominations }, id, async (nomination) => {
+    files = await nominations.listFiles(id);
+    const edit = parseFileEdit(form, files);
+    const press = noteRemoval(nomination.press, form.get("remove"));
+    const after = { ...nomination, ...(press && { press }), updatedAt: at };
+    if (!edit) return press && { after, events: [] };
+
+    const { kind, file, changed } = edit;
+    const facts = { slot: file.slot, name: file.name, file: file.id };
+    return { after, files: changed, events: [{ kind, at, actor: actorFromSeat(seat), facts }] };
+  });
+  return files;
+}
