@@ -196,7 +196,7 @@ describe("after the announcement, a receipt", () => {
   it("is not needed to read the published ballots, which the voter's link shows", async () => {
     const { body } = await deps.ballotRoute(aBallotRequest(deps.ballotToken("an-lam-dong")));
     const page = String(body);
-    expect(page.replaceAll(/<[^>]+>/g, "")).toContain("HTX dak-lak Trả lại để bổ sung");
+    expect(page.replaceAll(/<[^>]+>/g, "")).toContain("HTX dak-lak Không được chọn");
     const codes = [...page.matchAll(/<code>([A-Z2-7]{10})<\/code>/g)].map(([, code]) => code);
     expect(new Set(codes).size).toBe(9);
     expect(page).toContain(`href="/receipts?session=${sessionId}"`);
