@@ -23,6 +23,7 @@ import type { FormState } from "#functions/platform/forms/form.rules.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import type { AcceptedFile } from "#schemas/files/dossier.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
+import { isWaiting } from "#schemas/nominations/submit-attempt.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
@@ -65,7 +66,7 @@ export function AnswerQuestionsPage({
   const { language } = pageContext;
   const messages = questionMessages[language];
   const openQuestions = nomination.state === "closed" ? [] : questions.filter(({ answer }) => !answer);
-  const isReturned = nomination.state === "returned";
+  const mustResubmit = nomination.state === "returned" && !isWaiting(nomination.press);
   const answered = questions.filter(({ answer }) => answer);
   const refresh = attachments.find(({ status }) => status.refresh)?.status.refresh;
   return (
@@ -77,17 +78,17 @@ export function AnswerQuestionsPage({
       {tooLate && <TooLateNotice />}
       {done && (
         <Notice kind="done" title={messages.answeredTitle}>
-          {openQuestions.length === 0 && !isReturned && <p>{messages.answered}</p>}
+          {openQuestions.length === 0 && !mustResubmit && <p>{messages.answered}</p>}
         </Notice>
       )}
       <PageHead
         title={messages.answerTitle}
         caption={labelNominee(nomination.nominee)}
         lead={
-          isReturned ? messages.stillReturned : openQuestions.length > 0 ? messages.answerLead : messages.nothingOpen
+          mustResubmit ? messages.stillReturned : openQuestions.length > 0 ? messages.answerLead : messages.nothingOpen
         }
       />
-      {isReturned && (
+      {mustResubmit && (
         <p>
           <a class="action" href={routes.nomination(nomination.id)}>
             {messages.back}

@@ -388,6 +388,16 @@ describe("an unanswered request of the council", () => {
     expect(text).not.toMatch(/không phải nộp lại|Xin trả lời trước/u);
   });
 
+  it("has a page that asks for no resubmission while one waits for a scan", async () => {
+    const deps = await returnWithRequest();
+    deps.beginUpload();
+    await deps.resubmit();
+
+    const { text } = await deps.ask("questions");
+    expect(text).toContain("Xin gửi giấy OCOP.");
+    expect(text).not.toContain("vẫn cần bổ sung và nộp lại");
+  });
+
   async function resubmitWithRequest() {
     const deps = await returnWithRequest();
     await deps.resubmit();
