@@ -3,6 +3,7 @@ import {
   nominationFactsBlock,
   type NominationMailContext,
   nominationPageButton,
+  withoutDueDate,
 } from "#functions/nominations/dossier/nomination.mails.ts";
 import { paragraph } from "#functions/platform/mails/mail-body.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
@@ -18,7 +19,7 @@ export const undecidedMail = (context: NominationMailContext, sessionId: string)
       paragraph(
         "Phiên bỏ phiếu đã kết thúc mà chưa quyết định gì về hồ sơ dưới đây. Người tổ chức được đề nghị mở phiên mới. Ông/bà không cần làm gì thêm.",
       ),
-      nominationFactsBlock(context),
+      nominationFactsBlock(withoutDueDate(context)),
       nominationPageButton(context, "Xem hồ sơ"),
     ],
   ),

@@ -4,7 +4,9 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { SessionResponse, showSession as sessionApi } from "#functions/api/show-session.ts";
 import { checkAnnouncedResults } from "#functions/audit/checks/check-announced.rules.ts";
 import { showHome } from "#functions/home/show-home.ts";
+import { checkReceipt } from "#functions/votes/ballot/receipts/check-receipt.ts";
 import { printMinutes } from "#functions/votes/minutes/print-minutes.ts";
+import { undecidedMail } from "#functions/votes/results/undecided.mails.ts";
 import { showSession } from "#functions/votes/session/view/show-session.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { MinutesDocument } from "#schemas/documents/minutes-document.ts";
@@ -116,6 +118,32 @@ describe("a nominee that only a silent member failed", () => {
       expect(text).not.toMatch(/không đủ (số thành viên|người)|có dưới 3 phiếu/iu);
     }
     await expectChainToMatch();
+  });
+
+  it("gives its officer no deadline, because the next vote is not hers to open", async () => {
+    const nomination = (await deps.nominations.find(firstId))!;
+    const to = { personId: "hoa", name: "Hoa", email: "hoa@htx.example" };
+
+    const { text } = undecidedMail({ nomination, to, publicUrl: deps.publicUrl, season: { name: "2022" } }, sessionId);
+
+    expect(nomination.due).toBeDefined();
+    expect(text).toContain("Xem hồ sơ");
+    expect(text).not.toContain("Hạn:");
+  });
+
+  it("shows a voter her own vote on it, and does not call that vote published", async () => {
+    const mail = deps.mails.find(
+      ({ to, subject }) => to.personId === "council-1" && subject.startsWith("Đã nhận phiếu"),
+    );
+    const [, receipt = ""] = /Mã biên nhận:\s+(\w{16})/u.exec(mail?.text ?? "") ?? [];
+    const form = new URLSearchParams({ session: sessionId, receipt });
+
+    const { text } = parsePage(
+      await checkReceipt(deps, { pageContext, method: "POST", query: new URLSearchParams(), form }),
+    );
+
+    expect(text).toContain("Trả lại hồ sơ");
+    expect(text).not.toMatch(/đã công bố dưới mã|Mã trong danh sách/u);
   });
 
   it("has its counts, its reasons and its counted ballots withheld", async () => {
