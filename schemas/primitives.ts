@@ -13,13 +13,16 @@ export const PositiveInt = z.int().positive();
 /** A string of at least one character, taken as it is. */
 export const NonEmptyString = z.string().min(1);
 
-/** An ISO 8601 timestamp in UTC with milliseconds. */
-export const Instant = z.iso.datetime({ precision: 3 });
-export type Instant = z.infer<typeof Instant>;
+/**
+ * An ISO 8601 timestamp in UTC with milliseconds. No value has `format`: it only keeps the compiler from taking a day
+ * for a moment. A plain `string` passes as either.
+ */
+export type Instant = string & { readonly format?: "instant" };
+export const Instant: z.ZodType<Instant, string> = z.iso.datetime({ precision: 3 });
 
 /** A calendar date in Vietnam: `2022-10-16`. */
-export const LocalDate = z.iso.date();
-export type LocalDate = z.infer<typeof LocalDate>;
+export type LocalDate = string & { readonly format?: "date" };
+export const LocalDate: z.ZodType<LocalDate, string> = z.iso.date();
 
 /** A readable identifier of lower-case letters, digits and hyphens, which a data file may choose. */
 export const Slug = z
