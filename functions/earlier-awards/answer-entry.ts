@@ -14,24 +14,27 @@ import { loadPeopleWho } from "#functions/who-may-act/load-people-who.ts";
 import { loadJudge } from "#functions/who-may-act/own-case.ts";
 import { listScanPages, isVoided } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
-import type { Person, Seat } from "#schemas/registry/registry.ts";
+import type { Person, PersonRole, Seat } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import type { Judge } from "#schemas/rules/registry/own-case.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { confirmOthersOfAnswer } from "./confirm-together.ts";
 import { prepareCorrection } from "./correction/confirm-correction.ts";
 import { earlierAwardWork } from "./earlier-award-work.rules.ts";
 import {
+  type EntryAction,
   findConfirmerSeat,
   findEntrySeat,
   findOverseerSeat,
   listEntryActions,
+  type PaperLine,
   selectConfirmable,
   summariseEntry,
   type UnitScope,
 } from "./earlier-award.rules.ts";
 import { earlierAwardMail } from "./earlier-awards.mails.ts";
 import { confirmForm, reasonForm } from "./entry-form.rules.ts";
-import { EntryPage } from "./entry.page.tsx";
+import { EntryPage, type EntryPageProps } from "./entry.page.tsx";
 import { findRecordedDuplicate, loadEntry, markIfInRegistryFile } from "./load-entries.ts";
 import { findNextInLine, loadPaperLines } from "./paper-lines.ts";
 import { markVoidedGrant } from "./void-grant.ts";
@@ -48,6 +51,7 @@ const dependencies = [
   providers.uploadInbox,
 ];
 type AnswerDeps = DepsFrom<typeof dependencies>;
+type AnswerRequest = SignedInRequest<{ id: string }>;
 
 const moves = [
   { action: "send", state: "waiting", recordedAs: "sent" },
@@ -55,103 +59,171 @@ const moves = [
   { action: "refuse", state: "refused", recordedAs: "answered" },
   { action: "withdraw", state: "withdrawn", recordedAs: "withdrawn" },
 ] as const;
+type Move = (typeof moves)[number];
+
+/** An entry as one viewer sees it, with what she may do. */
+type ViewedEntry = {
+  readonly entry: EarlierAward;
+  readonly scope: UnitScope;
+  readonly viewer: Judge;
+  readonly seat: PersonRole;
+  readonly actions: readonly EntryAction[];
+  readonly lines: readonly PaperLine[];
+};
 
 /**
  * Sends, confirms, refuses or withdraws an entry, or removes a page of a draft's scan. The first answer wins, and
  * repeating it changes nothing.
  */
-export function answerEntry(
-  deps: AnswerDeps,
-  { pageContext, viewer: signedIn, params, form, query }: SignedInRequest<{ id: string }>,
-): Promise<Reply> {
+export function answerEntry(deps: AnswerDeps, request: AnswerRequest): Promise<Reply> {
+  const { pageContext, form } = request;
   return retryOnConflict(async () => {
-    const viewer = await loadJudge(deps, signedIn);
-    const { entry, seat, ...scope } = await loadEntry(deps, viewer, params.id);
-    const path = routes.earlierAward(entry.id);
-    const actions = listEntryActions(viewer, scope, entry);
-    const definition = reasonForm(pageContext.language);
-    const lines = await loadPaperLines(deps, viewer, scope, entry);
-    const props = {
-      entry,
-      unit: scope.unit,
-      actions,
-      lines,
-      form: definition.blank(),
-    };
-    if (form.has("remove")) {
-      if (!actions.includes("send")) return htmlReply(pageContext, EntryPage, { ...props, problem: "changed" }, 409);
-      await discardUpload(deps, entry.id, form);
-      await removePage(deps, entry, form.get("remove"));
-      return seeOther(path);
+    const viewed = await loadViewedEntry(deps, request);
+    if (form.has("remove")) return removeScanPage(deps, request, viewed);
+
+    // The confirmation's checkbox carries the action, so an unticked form posts none.
+    if (!form.has("action") && viewed.actions.includes("confirm")) {
+      const confirmable = selectConfirmable(viewed.entry, viewed.lines);
+      const confirmation = confirmForm(pageContext.language, confirmable.length).parse(form);
+      return showAgain(request, viewed, { confirmation }, 422);
     }
-    if (!form.has("action") && actions.includes("confirm")) {
-      const confirmation = confirmForm(pageContext.language, selectConfirmable(entry, lines).length).parse(form);
-      return htmlReply(pageContext, EntryPage, { ...props, confirmation }, 422);
-    }
+
     const move = moves.find(({ action }) => action === form.get("action"));
     if (!move) throw new InvalidInput('Form field "action" must be send, confirm, refuse or withdraw');
-    const { action, state, recordedAs } = move;
-    if (recordedAs === "answered" && !findConfirmerSeat(viewer, scope, entry))
-      throw new Forbidden(`The viewer may not confirm or refuse entry ${entry.id}`);
-    if (entry.state === state) {
-      await markVoidedGrant(deps, entry);
-      const { by, reason } = entry[recordedAs] ?? {};
-      const isRepeat =
-        reason === undefined || (by?.id === viewer.person.id && reason === definition.parse(form).values?.reason);
-      return isRepeat ? seeOther(path) : htmlReply(pageContext, EntryPage, { ...props, problem: "changed" }, 409);
-    }
-    if (!actions.includes(action)) return htmlReply(pageContext, EntryPage, { ...props, problem: "changed" }, 409);
-    if (action === "send") {
-      const uploadOwner = { ownerId: entry.id, files: entry.files, isOpen: true };
-      const uploadStatus = await loadUploadStatus(deps, { pageContext, query }, uploadOwner);
-      if (uploadStatus.pending.length > 0) return htmlReply(pageContext, EntryPage, { ...props, uploadStatus }, 409);
-      if (listScanPages(entry).length === 0) return seeOther(`${path}?said=no-scan`);
-    }
-    const isDuplicate = async () => action === "confirm" && (await findRecordedDuplicate(deps, entry)) !== undefined;
-    // A duplicate stops its correction of a whole paper, but not the confirmation of the other waiting lines.
-    const takesOthers = entry.corrects ? !(await isDuplicate()) : form.get("together") === "yes";
-    // This entry's page offers to confirm the rest, so it is confirmed last.
-    if (action === "confirm" && takesOthers && !(await confirmOthersOfAnswer(deps, viewer, entry)))
-      return seeOther(`${path}?said=more`);
-    if (await isDuplicate()) return htmlReply(pageContext, EntryPage, { ...props, problem: "duplicate" }, 409);
-    const needsReason = action === "refuse" || entry.state === "confirmed";
-    const posted = needsReason ? definition.parse(form) : undefined;
-    if (posted && !posted.values) return htmlReply(pageContext, EntryPage, { ...props, form: posted }, posted.status);
-
-    const act = { by: viewer.person, at: deps.clock.now(), ...posted?.values };
-    const mark = action === "confirm" && (await markIfInRegistryFile(deps, entry));
-    const next = { ...entry, ...mark, state, [recordedAs]: act };
-    const recipients = await (action === "send" ? listConfirmers(deps, scope, next) : listAuthors(deps, scope, next));
-    const mails = recipients
-      .filter(({ id }) => id !== viewer.person.id)
-      .map((to) => earlierAwardMail(next, scope.unit, to, deps.publicUrl));
-    const actor = actorFromSeat(findOverseerSeat(viewer, scope) ?? seat);
-    const correction = await prepareCorrection(deps, next, actor);
-    await deps.earlierAwards.save(correction ? { ...next, source: correction.source } : next, {
-      actor,
-      correction: correction?.effects,
-      facts: {
-        name: summariseEntry(entry, scope.unit),
-        organisation: entry.organisationId,
-        ...posted?.values,
-      },
-      mails,
-      nextInLine: correction?.nextInLine ?? (await findNextInLine(deps, entry)),
-      precondition: async () => {
-        if (await isDuplicate()) throw new StaleWrite(`The award of entry ${entry.id} was just recorded`);
-      },
-    });
-    await markVoidedGrant(deps, next);
-    await deps.mailer.send(...mails, ...(correction?.effects.dossier?.mails ?? []));
-    if ([entry.state, state].includes("confirmed")) await refreshUnitConcerns(deps, [entry.organisationId]);
-    return seeOther(path);
+    return makeMove(deps, request, viewed, move);
   });
 }
 
-async function removePage(deps: AnswerDeps, entry: EarlierAward, fileId: string | null): Promise<void> {
-  if (!listScanPages(entry).some(({ id }) => id === fileId)) return;
-  const files = entry.files.map((file) => (file.id === fileId ? { ...file, removed: true } : file));
-  await deps.earlierAwards.save({ ...entry, files });
+async function loadViewedEntry(deps: AnswerDeps, request: AnswerRequest): Promise<ViewedEntry> {
+  const viewer = await loadJudge(deps, request.viewer);
+  const { entry, seat, ...scope } = await loadEntry(deps, viewer, request.params.id);
+  const actions = listEntryActions(viewer, scope, entry);
+  const lines = await loadPaperLines(deps, viewer, scope, entry);
+  return { entry, scope, viewer, seat, actions, lines };
+}
+
+async function removeScanPage(deps: AnswerDeps, request: AnswerRequest, viewed: ViewedEntry): Promise<Reply> {
+  const { entry, actions } = viewed;
+  if (!actions.includes("send")) return showAgain(request, viewed, { problem: "changed" });
+
+  await discardUpload(deps, entry.id, request.form);
+  const fileId = request.form.get("remove");
+  if (listScanPages(entry).some(({ id }) => id === fileId)) {
+    const files = entry.files.map((file) => (file.id === fileId ? { ...file, removed: true } : file));
+    await deps.earlierAwards.save({ ...entry, files });
+  }
+  return seeOther(routes.earlierAward(entry.id));
+}
+
+async function makeMove(deps: AnswerDeps, request: AnswerRequest, viewed: ViewedEntry, move: Move): Promise<Reply> {
+  const { entry, scope, viewer, actions } = viewed;
+  if (move.recordedAs === "answered" && !findConfirmerSeat(viewer, scope, entry))
+    throw new Forbidden(`The viewer may not confirm or refuse entry ${entry.id}`);
+  if (entry.state === move.state) return answerMoveAlreadyMade(deps, request, viewed, move);
+  if (!actions.includes(move.action)) return showAgain(request, viewed, { problem: "changed" });
+
+  if (move.action === "send") {
+    const refusal = await refuseIncompleteScan(deps, request, viewed);
+    if (refusal) return refusal;
+  }
+  if (move.action === "confirm") {
+    // This entry's page offers to confirm the rest, so it is confirmed last.
+    const hasMoreToConfirm =
+      (await includesOtherLines(deps, request, entry)) && !(await confirmOthersOfAnswer(deps, viewer, entry));
+    if (hasMoreToConfirm) return seeOther(`${routes.earlierAward(entry.id)}?said=more`);
+    if (await isDuplicate(deps, entry)) return showAgain(request, viewed, { problem: "duplicate" });
+  }
+
+  const needsReason = move.action === "refuse" || entry.state === "confirmed";
+  const posted = needsReason ? reasonForm(request.pageContext.language).parse(request.form) : undefined;
+  if (posted && !posted.values) return showAgain(request, viewed, { form: posted }, posted.status);
+
+  await recordMove(deps, viewed, move, posted?.values);
+  return seeOther(routes.earlierAward(entry.id));
+}
+
+/** A repeat succeeds, unless the recorded act has a reason that is another person's or another text. */
+async function answerMoveAlreadyMade(
+  deps: AnswerDeps,
+  request: AnswerRequest,
+  viewed: ViewedEntry,
+  move: Move,
+): Promise<Reply> {
+  const { entry, viewer } = viewed;
+  await markVoidedGrant(deps, entry);
+
+  const { by, reason } = entry[move.recordedAs] ?? {};
+  const postedReason = reasonForm(request.pageContext.language).parse(request.form).values?.reason;
+  const isRepeat = reason === undefined || (by?.id === viewer.person.id && reason === postedReason);
+  return isRepeat ? seeOther(routes.earlierAward(entry.id)) : showAgain(request, viewed, { problem: "changed" });
+}
+
+async function refuseIncompleteScan(
+  deps: AnswerDeps,
+  request: AnswerRequest,
+  viewed: ViewedEntry,
+): Promise<Reply | undefined> {
+  const { pageContext, query } = request;
+  const { entry } = viewed;
+  const uploadOwner = { ownerId: entry.id, files: entry.files, isOpen: true };
+  const uploadStatus = await loadUploadStatus(deps, { pageContext, query }, uploadOwner);
+
+  if (uploadStatus.pending.length > 0) return showAgain(request, viewed, { uploadStatus });
+  if (listScanPages(entry).length === 0) return seeOther(`${routes.earlierAward(entry.id)}?said=no-scan`);
+  return undefined;
+}
+
+/** A duplicate stops its correction of a whole paper, but not the confirmation of the other waiting lines. */
+async function includesOtherLines(deps: AnswerDeps, { form }: AnswerRequest, entry: EarlierAward): Promise<boolean> {
+  return entry.corrects ? !(await isDuplicate(deps, entry)) : form.get("together") === "yes";
+}
+
+async function isDuplicate(deps: AnswerDeps, entry: EarlierAward): Promise<boolean> {
+  return (await findRecordedDuplicate(deps, entry)) !== undefined;
+}
+
+async function recordMove(
+  deps: AnswerDeps,
+  { entry, scope, viewer, seat }: ViewedEntry,
+  { action, state, recordedAs }: Move,
+  explanation: { readonly reason: string } | undefined,
+): Promise<void> {
+  const act = { by: viewer.person, at: deps.clock.now(), ...explanation };
+  const mark = action === "confirm" && (await markIfInRegistryFile(deps, entry));
+  const next = { ...entry, ...mark, state, [recordedAs]: act };
+
+  const recipients = await (action === "send" ? listConfirmers(deps, scope, next) : listAuthors(deps, scope, next));
+  const mails = recipients
+    .filter(({ id }) => id !== viewer.person.id)
+    .map((to) => earlierAwardMail(next, scope.unit, to, deps.publicUrl));
+
+  const actor = actorFromSeat(findOverseerSeat(viewer, scope) ?? seat);
+  const correction = await prepareCorrection(deps, next, actor);
+  await deps.earlierAwards.save(correction ? { ...next, source: correction.source } : next, {
+    actor,
+    correction: correction?.effects,
+    facts: { name: summariseEntry(entry, scope.unit), organisation: entry.organisationId, ...explanation },
+    mails,
+    nextInLine: correction?.nextInLine ?? (await findNextInLine(deps, entry)),
+    precondition: async () => {
+      if (action === "confirm" && (await isDuplicate(deps, entry)))
+        throw new StaleWrite(`The award of entry ${entry.id} was just recorded`);
+    },
+  });
+
+  await markVoidedGrant(deps, next);
+  await deps.mailer.send(...mails, ...(correction?.effects.dossier?.mails ?? []));
+  if ([entry.state, state].includes("confirmed")) await refreshUnitConcerns(deps, [entry.organisationId]);
+}
+
+function showAgain(
+  { pageContext }: AnswerRequest,
+  { entry, scope, actions, lines }: ViewedEntry,
+  feedback: Partial<Pick<EntryPageProps, "confirmation" | "form" | "problem" | "uploadStatus">>,
+  status = 409,
+): Promise<Reply> {
+  const form = reasonForm(pageContext.language).blank();
+  return htmlReply(pageContext, EntryPage, { entry, unit: scope.unit, actions, lines, form, ...feedback }, status);
 }
 
 async function listConfirmers(deps: AnswerDeps, scope: UnitScope, entry: EarlierAward): Promise<Person[]> {

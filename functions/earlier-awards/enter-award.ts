@@ -6,6 +6,7 @@ import type { FieldInput } from "#functions/platform/forms/form.rules.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { InvalidInput } from "#functions/platform/pure/errors.ts";
+import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import type { Reply } from "#functions/platform/reply.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
@@ -34,7 +35,10 @@ const dependencies = [
   providers.submissions,
 ];
 
-/** Lists a unit's entered awards and saves a new one as a draft. The form's `id` makes it idempotent. With `submission`, it corrects a line of that paper instead. */
+/**
+ * Lists a unit's entered awards and saves a new one as a draft. The form's `id` makes it idempotent. With `submission`,
+ * it corrects a line of that paper instead.
+ */
 export function enterAward(
   deps: DepsFrom<typeof dependencies>,
   request: SignedInRequest<{ unit: string }>,
@@ -45,10 +49,12 @@ export function enterAward(
     const { unit } = await loadUnitAccess(deps, viewer, params.unit);
     const entries = await listUnitEntries(deps, unit.id);
     const { language } = pageContext;
+
     const at = deps.clock.now();
     const { data: nominationId } = Id.safeParse(form.get("nomination") ?? query.get("nomination"));
     const id = method === "GET" ? deps.random.id("e") : Id.safeParse(form.get("id")).data;
     if (!id?.startsWith("e-")) throw new InvalidInput('Form field "id" is not the id of an earlier award');
+
     const model = entries.find((entry) => entry.id === query.get("from"));
     const loadDefaults = async () =>
       model ? toEntryInput(model) : loadDeclaredAward(deps, unit.id, nominationId, entries);
@@ -73,14 +79,10 @@ export function enterAward(
           entered: { by: viewer.person, at },
           version: 0,
         };
-        const nextPath = async (saved: EarlierAward) => {
-          if (nominationId === undefined) await listAwardInNomineeDrafts(deps, viewer, saved);
-          else if (await addToDossier(deps, viewer, nominationId, saved))
-            return `${routes.nominationDetails(nominationId)}?part=awards`;
-          return routes.earlierAward(saved.id);
-        };
+
         const existing = entries.find((other) => other.id === id);
-        if (existing && hasSameFacts(existing, entry)) return nextPath(existing);
+        if (existing && hasSameFacts(existing, entry)) return listInDossiers(deps, viewer, existing, nominationId);
+
         // The user went back to a form that was already used, and entered another award.
         const fresh = existing ? { ...entry, id: deps.random.id("e") } : entry;
         const duplicate = await findRecordedDuplicate(deps, fresh, entries);
@@ -91,11 +93,27 @@ export function enterAward(
           );
           return { errors: { award } };
         }
+
         await deps.earlierAwards.save(fresh);
-        return nextPath(fresh);
+        return listInDossiers(deps, viewer, fresh, nominationId);
       },
     });
   });
+}
+
+/** Lists the award in the dossier that the user came from, or else in the nominee's drafts. Returns the next page. */
+async function listInDossiers(
+  deps: DepsFrom<typeof dependencies>,
+  viewer: Viewer,
+  saved: EarlierAward,
+  nominationId: Id | undefined,
+): Promise<string> {
+  if (nominationId === undefined) {
+    await listAwardInNomineeDrafts(deps, viewer, saved);
+    return routes.earlierAward(saved.id);
+  }
+  const isAdded = await addToDossier(deps, viewer, nominationId, saved);
+  return isAdded ? `${routes.nominationDetails(nominationId)}?part=awards` : routes.earlierAward(saved.id);
 }
 
 /** Returns the form's input for the first award of a dossier that is not entered yet. */

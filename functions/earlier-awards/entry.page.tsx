@@ -8,7 +8,6 @@ import { Button, type ButtonKind } from "#functions/platform/components/forms/bu
 import { type PresignedUploadForm, UploadForm } from "#functions/platform/components/forms/upload-form.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
-import { SummaryList } from "#functions/platform/components/summary-list.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { Form, FormFields, FormProblems } from "#functions/platform/forms/form.page.tsx";
 import type { FormState } from "#functions/platform/forms/form.rules.ts";
@@ -16,16 +15,14 @@ import { isOpenEntry, isVoided, listScanPages } from "#schemas/earlier-awards/ea
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
-import { formatDateTime, formatShortDate } from "#schemas/values/dates.ts";
 import { correctionMessages } from "./correction/correction.messages.ts";
-import { formatLine } from "./correction/correction.rules.ts";
 import { type EntryAction, type PaperLine, selectConfirmable } from "./earlier-award.rules.ts";
 import { earlierAwardMessages } from "./earlier-awards.messages.ts";
 import { confirmForm } from "./entry-form.rules.ts";
-import { EntryStateTag, LineList } from "./entry-lists.page.tsx";
+import { LineList } from "./entry-lists.page.tsx";
+import { EntrySummary } from "./entry-summary.page.tsx";
 
-type Props = {
+export type EntryPageProps = {
   readonly entry: EarlierAward;
   readonly unit: Organisation;
   readonly actions: readonly EntryAction[];
@@ -44,16 +41,14 @@ type Props = {
 };
 
 /** Renders an entered award: its facts, its scan, who handled it, and the viewer's actions. */
-export function EntryPage(props: Props) {
-  const pageContext = usePageContext();
+export function EntryPage(props: EntryPageProps) {
+  const { language } = usePageContext();
   const { entry, unit, lines, form, upload, uploadStatus, problem } = props;
-  const { language } = pageContext;
   const messages = earlierAwardMessages[language];
-  const { fields } = messages;
   const title = `${pastAwardTitle(entry, language)} (${entry.year})`;
-  const unitPath = routes.unitEarlierAwards(unit.id);
   const { corrects, replacedBy } = entry;
   const correcting = correctionMessages[language];
+
   return (
     <Layout title={title} {...(upload && { script: "upload" as const })} refresh={uploadStatus?.refresh}>
       <FormProblems form={props.confirmation ?? form} />
@@ -67,42 +62,7 @@ export function EntryPage(props: Props) {
           <a href={routes.earlierAward(replacedBy)}>{correcting.replaced}</a>
         </p>
       )}
-      <SummaryList
-        rows={[
-          { label: messages.state, value: <EntryStateTag entry={entry} /> },
-          ...(corrects
-            ? [
-                {
-                  label: correcting.before,
-                  value: formatLine(corrects.before.name, corrects.before.award, language, corrects.before.paper),
-                },
-                {
-                  label: correcting.after,
-                  value: formatLine(entry.nominee, corrects.award, language, corrects.before.paper && entry),
-                },
-              ]
-            : []),
-          {
-            label: messages.awardee,
-            value: labelNominee({ name: entry.nominee, position: entry.namesake }),
-          },
-          ...(entry.nominee === unit.name ? [] : [{ label: messages.unit, value: unit.name }]),
-          { label: fields.number, value: entry.number },
-          { label: fields.date, value: formatShortDate(entry.date) },
-          { label: fields.issuer, value: entry.issuer },
-          ...(["entered", "sent", "answered", "withdrawn"] as const).flatMap((name) => {
-            const act = entry[name];
-            if (!act) return [];
-            return [
-              {
-                label: messages.acts[name],
-                value: `${act.by.name}, ${formatDateTime(act.at, language)}`,
-              },
-              ...(act.reason === undefined ? [] : [{ label: messages.reason, value: act.reason }]),
-            ];
-          }),
-        ]}
-      />
+      <EntrySummary entry={entry} unit={unit} />
       <Scan {...props} />
       {corrects && isOpenEntry(entry) && lines.length > 0 && (
         <>
@@ -116,8 +76,22 @@ export function EntryPage(props: Props) {
         </p>
       )}
       <Actions {...props} />
-      {/* A paper's award that is declared again would be missing from the year's report. */}
-      {entry.state !== "draft" && !entry.source && !corrects && !props.actions.includes("confirm") && (
+      <OnwardLinks {...props} />
+    </Layout>
+  );
+}
+
+function OnwardLinks({ entry, unit, actions }: EntryPageProps) {
+  const { language, viewer } = usePageContext();
+  const messages = earlierAwardMessages[language];
+  const unitPath = routes.unitEarlierAwards(unit.id);
+  // A paper's award that is declared again would be missing from the year's report.
+  const isDeclared = !entry.source && !entry.corrects;
+  const offersCopy = entry.state !== "draft" && isDeclared && !actions.includes("confirm");
+
+  return (
+    <>
+      {offersCopy && (
         <p class="action">
           <a href={`${unitPath}?from=${entry.id}#add`}>{isVoided(entry) ? messages.again : messages.another}</a>
         </p>
@@ -125,17 +99,17 @@ export function EntryPage(props: Props) {
       <p class="action">
         <a href={unitPath}>{messages.forUnit(unit.name)}</a>
       </p>
-      {entry.answered?.by.id === pageContext.viewer?.person.id && (
+      {entry.answered?.by.id === viewer?.person.id && (
         <p class="action">
           <a href={routes.earlierAwards()}>{messages.toConfirm}</a>
         </p>
       )}
-    </Layout>
+    </>
   );
 }
 
 /** Tells a confirmer which lines of the paper her answer has not reached. */
-function LinesLeft({ entry, lines }: Props) {
+function LinesLeft({ entry, lines }: EntryPageProps) {
   const { language } = usePageContext();
   const { left, leftWhy } = correctionMessages[language];
   if (isOpenEntry(entry) || lines.length === 0) return null;
@@ -149,25 +123,16 @@ function LinesLeft({ entry, lines }: Props) {
 
 const scanTypes = ".pdf,.jpg,.jpeg,.png,application/pdf,image/jpeg,image/png";
 
-function Scan({ entry, form, upload }: Props) {
+function Scan({ entry, form, upload }: EntryPageProps) {
   const { language } = usePageContext();
   const messages = earlierAwardMessages[language];
   const pages = listScanPages(entry);
-  // A refusal stays until its sender has sent another file since.
-  const last = entry.files.findLast((file) => file.state === "refused");
-  const isSuperseded = entry.files
-    .slice(entry.files.findLastIndex((file) => file === last) + 1)
-    .some((file) => !wasSentBefore(file, last?.receivedAt));
-  const refusal = last && !isSuperseded && describeFileRefusal(last.reason, language, last.details);
   if (pages.length === 0 && !upload) return null;
+
   return (
     <section aria-labelledby="scan">
       <h2 id="scan">{messages.scan}</h2>
-      {upload && refusal && (
-        <Notice kind="problem" title={messages.refusedFile(last.name)}>
-          <p>{last.reason === "not-a-scan" ? messages.notAScan : `${refusal.why} ${refusal.next}`}</p>
-        </Notice>
-      )}
+      {upload && <RefusedFile files={entry.files} />}
       {pages.length > 0 && (
         <FileList>
           {pages.map(({ id, name, size, pages: count }) => (
@@ -199,15 +164,31 @@ function Scan({ entry, form, upload }: Props) {
   );
 }
 
-function Actions(props: Props) {
+/** A refusal stays until its sender has sent another file since. */
+function RefusedFile({ files }: Pick<EarlierAward, "files">) {
+  const { language } = usePageContext();
+  const refused = files.findLast((file) => file.state === "refused");
+  if (!refused) return null;
+
+  const laterFiles = files.slice(files.lastIndexOf(refused) + 1);
+  if (laterFiles.some((file) => !wasSentBefore(file, refused.receivedAt))) return null;
+
+  const messages = earlierAwardMessages[language];
+  const { why, next } = describeFileRefusal(refused.reason, language, refused.details);
+  return (
+    <Notice kind="problem" title={messages.refusedFile(refused.name)}>
+      <p>{refused.reason === "not-a-scan" ? messages.notAScan : `${why} ${next}`}</p>
+    </Notice>
+  );
+}
+
+function Actions(props: EntryPageProps) {
   const { language } = usePageContext();
   const { entry, actions, form } = props;
-  const together = selectConfirmable(entry, props.lines);
-  const forOthers = entry.corrects ? [] : props.lines.filter(({ mayConfirm }) => !mayConfirm);
-  const { confirmation = confirmForm(language, together.length).blank({ together: "yes" }) } = props;
   const messages = earlierAwardMessages[language];
   const { refuseLine, refuseHint } = correctionMessages[language];
   const labels = { ...messages, ...(entry.source && { refuse: refuseLine }) };
+
   const renderForm = (action: EntryAction, kind: ButtonKind, needsReason = false) => (
     <Form form={form}>
       {needsReason && <FormFields form={form} />}
@@ -218,22 +199,13 @@ function Actions(props: Props) {
       </div>
     </Form>
   );
+
   const hasErrors = form.errors.length > 0;
   return (
     <>
       {actions.includes("send") && listScanPages(entry).length > 0 && renderForm("send", "primary")}
       {entry.state === "waiting" && <p>{actions.includes("confirm") ? messages.confirmHint : messages.waitingNext}</p>}
-      {actions.includes("confirm") && (
-        <Form form={confirmation}>
-          {together.length > 1 && <LineList lines={together} />}
-          <FormFields form={confirmation} />
-          {forOthers.length > 0 && <p>{messages.needAnother(forOthers.length)}</p>}
-          <LineList lines={forOthers} />
-          <div class="acts">
-            <Button>{messages.confirm}</Button>
-          </div>
-        </Form>
-      )}
+      {actions.includes("confirm") && <Confirmation {...props} />}
       {actions.includes("refuse") && (
         <details open={hasErrors}>
           <summary>{labels.refuse}</summary>
@@ -249,5 +221,25 @@ function Actions(props: Props) {
         </details>
       )}
     </>
+  );
+}
+
+function Confirmation({ entry, lines, confirmation }: EntryPageProps) {
+  const { language } = usePageContext();
+  const messages = earlierAwardMessages[language];
+  const together = selectConfirmable(entry, lines);
+  const forOthers = entry.corrects ? [] : lines.filter(({ mayConfirm }) => !mayConfirm);
+  const form = confirmation ?? confirmForm(language, together.length).blank({ together: "yes" });
+
+  return (
+    <Form form={form}>
+      {together.length > 1 && <LineList lines={together} />}
+      <FormFields form={form} />
+      {forOthers.length > 0 && <p>{messages.needAnother(forOthers.length)}</p>}
+      <LineList lines={forOthers} />
+      <div class="acts">
+        <Button>{messages.confirm}</Button>
+      </div>
+    </Form>
   );
 }

@@ -109,6 +109,7 @@ async function compareWithHistory(deps: EntryDeps, entry: EarlierAward, others: 
   const { awards, names } = await loadUnitAwards(deps, nominee);
   const find = (record: PastAward, among: readonly PastAward[]) =>
     findSameAward(record, selectOwnAwards({ ...nominee, name: record.nominee }, among, names));
+
   const own = toPastAward(entry);
   const { source, corrects, year } = entry;
   const isAsRecorded = corrects
@@ -117,6 +118,7 @@ async function compareWithHistory(deps: EntryDeps, entry: EarlierAward, others: 
   const isFileRow = (past: PastAward) =>
     !past.entry && !past.decidedHere && past.revokedBy === undefined && past.year === year;
   const fileRow = isAsRecorded ? find(own, awards.filter(isFileRow)) : undefined;
+
   // One row stands for one grant, and the history omits the entry that it already stands for.
   const omitted = (fileRow ? await listUnitEntries(deps, entry.organisationId) : []).filter(
     ({ state, isInRegistryFile }) => state === "confirmed" && isInRegistryFile,
@@ -124,12 +126,14 @@ async function compareWithHistory(deps: EntryDeps, entry: EarlierAward, others: 
   const records = [...awards, ...[...others.filter(isOpenEntry), ...omitted].map(toPastAward)].filter(
     (past) => past !== fileRow && (!past.entry || ![entry.id, corrects?.before.entryId].includes(past.entry.id)),
   );
+
   // The file's row would keep the wording that a correction replaces.
   const [before] = listFormerWordings([entry]);
   const rows = records.filter((past) => !past.entry);
   if (before) return { fileRow, duplicate: find(own, records) ?? find(before, rows) };
   // A recorded paper may rightly list the name that another of its lines has lost.
   if (source) return { fileRow, duplicate: find(own, records) };
+
   // As in `listFormerWordings`, the mark of a revocation makes the old name match only its own paper.
   const renamed = awards.flatMap(({ correctedTo, ...past }) =>
     correctedTo === undefined ? [] : { ...past, revokedBy: correctedTo },

@@ -35,9 +35,11 @@ export async function showEntry(
   const uploadPath = `${path}?${uploadReturnQuery("evidence", entry.files)}`;
   const judge = await loadJudge(deps, viewer);
   const actions = listEntryActions(judge, scope, entry);
+
   const isDraft = actions.includes("send");
   const uploadOwner = { ownerId: entry.id, files: entry.files, isOpen: isDraft };
   const uploadStatus = await loadUploadStatus(deps, { pageContext, query }, uploadOwner);
+
   return htmlReply(pageContext, EntryPage, {
     entry,
     unit: scope.unit,

@@ -16,6 +16,7 @@ type VoidDeps = Pick<
 export async function markVoidedGrant(deps: VoidDeps, entry: EarlierAward): Promise<void> {
   const voided = entry.withdrawn ?? entry.answered;
   if (!entry.source || !isVoided(entry) || !voided) return;
+
   const { submissionId, answerId } = entry.source;
   const [submission, answer] = await Promise.all([
     deps.submissions.find(submissionId),
@@ -24,11 +25,13 @@ export async function markVoidedGrant(deps: VoidDeps, entry: EarlierAward): Prom
   const grants = submission && answer ? listGrantedEntries(submission, answer) : [];
   const nominationId = grants.find(({ id }) => id === entry.id)?.nominationId;
   if (nominationId === undefined) return;
+
   await retryOnConflict(async () => {
     const before = await deps.nominations.find(nominationId);
     if (before?.provinceSubmission?.id !== submissionId || before.voidedGrantId) return;
     // Read after the nomination, whose version then guards against a correction in between.
     if ((await deps.earlierAwards.find(entry.id))?.replacedBy !== undefined) return;
+
     const act = { ...voided, name: voided.by.name };
     const mails = await buildAuthorNotices(deps, before, voided.by.id, (to) => grantVoidedMail(to, entry.id, act));
     await saveEdit(deps, { before, after: { ...before, voidedGrantId: entry.id }, events: [], mails });

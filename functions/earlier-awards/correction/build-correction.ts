@@ -23,12 +23,14 @@ export async function findRecordedLine(deps: BuildDeps, submissionId: Id, index:
   const listed = submission?.entries[index];
   const line = mapAnsweredLines(answers).get(index);
   if (submission?.year === undefined || !listed?.nominee || line?.answer.state !== "recorded") return undefined;
+
   const { nominee } = listed;
   const [unit, entries] = await Promise.all([
     deps.registry.findOrganisation(nominee.organisationId),
     deps.earlierAwards.listByOrganisation(nominee.organisationId),
   ]);
   if (!unit) throw new NotFound(`Line ${index} of submission ${submissionId} names no unit of the registry`);
+
   return {
     submission,
     year: submission.year,
@@ -42,7 +44,7 @@ export async function findRecordedLine(deps: BuildDeps, submissionId: Id, index:
   };
 }
 
-type Change = NumberAndDate & {
+export type Change = NumberAndDate & {
   readonly name: string;
   readonly award: AwardCode;
   readonly entered: EarlierAward["entered"];
@@ -59,6 +61,7 @@ export async function buildCorrection(
   // Otherwise a recorder could have her own line confirmed, by confirming a friend's correction of it.
   const isUnchecked =
     old?.state === "waiting" && !findConfirmerSeat(await loadJudge(deps, { person: entered.by }), scope, old);
+
   return {
     // Two corrections that are entered at once get one id, so only one is saved.
     id: `e-${deps.hasher(`correction ${submission.id} ${line.entry} ${earlier.length}`).slice(0, 16)}`,

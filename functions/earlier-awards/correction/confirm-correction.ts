@@ -31,6 +31,7 @@ export async function prepareCorrection(
 ): Promise<Confirmation | undefined> {
   const { id, corrects, answered, state, nominee: name, nomineeKind, number, date, issuer } = entry;
   if (!corrects || !answered || state !== "confirmed") return undefined;
+
   const { submissionId, line, award, before } = corrects;
   const [submission, answers, old] = await Promise.all([
     deps.submissions.find(submissionId),
@@ -38,6 +39,7 @@ export async function prepareCorrection(
     before.entryId === undefined ? undefined : deps.earlierAwards.find(before.entryId),
   ]);
   if (!submission) throw new NotFound(`Entry ${id} corrects submission ${submissionId}, which was not found`);
+
   const answer: SubmissionAnswer = {
     id: id.replace("e-", "a-"),
     submissionId,
@@ -51,6 +53,7 @@ export async function prepareCorrection(
     state: "recorded",
     revision: (mapAnsweredLines(answers).get(line)?.answer.revision ?? 0) + 1,
   };
+
   const withdrawal = old && !isVoided(old) && ({ state: "withdrawn", withdrawn: answered } as const);
   const nominationId = submission.entries[line]?.nominationId;
   const nomination = nominationId === undefined ? undefined : await deps.nominations.find(nominationId);
@@ -87,6 +90,7 @@ async function buildDossierChange(
   const after = { ...kept, correction: { ...correction, ...paper }, updatedAt: at };
   // The store of earlier awards writes it, in the transaction of the correction.
   checkEdit({ before, after });
+
   const facts = {
     answerCitation: formatAnswerCitation(answer, "vi"),
     ...correction,

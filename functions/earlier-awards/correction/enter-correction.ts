@@ -9,24 +9,28 @@ import { serveForm } from "#functions/serving/serve-form.ts";
 import { loadJudge } from "#functions/who-may-act/own-case.ts";
 import { isOpenEntry, isVoided } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
-import { Id } from "#schemas/primitives.ts";
+import { Id, type Language } from "#schemas/primitives.ts";
+import type { PastAward } from "#schemas/registry/registry.ts";
 import { correctionPath } from "#schemas/routes/correction-path.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import type { Judge } from "#schemas/rules/registry/own-case.rules.ts";
 import type { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import { isSamePaper } from "#schemas/submissions/submission-reference.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
-import { findConfirmerSeat, type UnitScope } from "../earlier-award.rules.ts";
+import { findConfirmerSeat, type PaperLine, type UnitScope } from "../earlier-award.rules.ts";
 import { earlierAwardMessages } from "../earlier-awards.messages.ts";
 import { findRecordedDuplicate, loadUnitAccess } from "../load-entries.ts";
 import { describeLines, loadLinesCiting } from "../paper-lines.ts";
-import { buildCorrection, findRecordedLine } from "./build-correction.ts";
+import { buildCorrection, type Change, findRecordedLine, type RecordedLine } from "./build-correction.ts";
 import { correctionMessages } from "./correction.messages.ts";
 import { CorrectionPage } from "./correction.page.tsx";
 import { asksPaper, correctionForm } from "./correction.rules.ts";
 
 type CorrectionDeps = Pick<Deps, "clock" | "earlierAwards" | "hasher" | "registry" | "submissions">;
 type CorrectionRequest = SignedInRequest<{ unit: string }>;
+
+/** What a line says once it is corrected. */
+type Wording = Pick<Change, "award" | "date" | "name" | "number">;
 
 /** Saves the correction of one line of a recorded paper as a draft entry, with that paper's scan. */
 export function enterCorrection(deps: CorrectionDeps, request: CorrectionRequest): Promise<Reply> {
@@ -35,19 +39,12 @@ export function enterCorrection(deps: CorrectionDeps, request: CorrectionRequest
   return retryOnConflict(async () => {
     const judge = await loadJudge(deps, viewer);
     const { recorded, right } = await loadLine(deps, judge, request);
-    const { submission, listed, line, scope, entries, old } = recorded;
+    const { submission, listed, line, scope } = recorded;
     const open = recorded.earlier.find(isOpenEntry);
     if (open && method === "GET") return seeOther(routes.earlierAward(open.id));
+
     const { answer } = line;
-    const messages = correctionMessages[language];
-    const citing = asksPaper(submission, line)
-      ? await loadLinesCiting(deps, { submissionId: submission.id, line: line.entry }, answer)
-      : [];
-    const others = await describeLines(
-      deps,
-      judge,
-      citing.map(({ entry }) => entry).filter((entry) => !isVoided(entry)),
-    );
+    const others = await loadOtherLines(deps, judge, recorded);
     const shown = { submission, line, others, isPaperOnly: right === "paper" };
     return serveForm(request, {
       form: correctionForm(language, { ...shown, listed }, toLocalDate(deps.clock.now())),
@@ -64,29 +61,50 @@ export function enterCorrection(deps: CorrectionDeps, request: CorrectionRequest
         if (!award) throw new NotFound(`Line ${line.entry} of submission ${submission.id} has no award`);
         const { reason, wholePaper: isForWholePaper } = values;
         const refuse = (error: string) => ({ errors: shown.isPaperOnly ? { number: error } : { name: error } });
-        const isRepeated = open?.nominee === name && open.corrects?.award === award && open.entered.reason === reason;
-        if (isRepeated && isSamePaper(open, { number, date })) return routes.earlierAward(open.id);
-        if (open) return { ...refuse(messages.alreadyOpen), status: 409 };
-        if (
-          old &&
-          !isVoided(old) &&
-          name === line.name &&
-          award === line.granted?.award &&
-          isSamePaper(answer, { number, date })
-        )
-          return refuse(messages.unchanged);
+
+        const wording = { name, award, number, date };
+        if (open && isResubmission(open, wording, reason)) return routes.earlierAward(open.id);
+        if (open) return { ...refuse(correctionMessages[language].alreadyOpen), status: 409 };
+        if (changesNothing(recorded, wording)) return refuse(correctionMessages[language].unchanged);
+
         const entered = { by: viewer.person, at: deps.clock.now(), reason };
-        const entry = await buildCorrection(deps, recorded, { name, award, number, date, entered, isForWholePaper });
-        const duplicate = await findRecordedDuplicate(deps, entry, entries);
-        if (duplicate) {
-          const { errors } = earlierAwardMessages[language];
-          return refuse(errors.duplicate(pastAwardTitle(duplicate, language), duplicate.year));
-        }
+        const entry = await buildCorrection(deps, recorded, { ...wording, entered, isForWholePaper });
+        const duplicate = await findRecordedDuplicate(deps, entry, recorded.entries);
+        if (duplicate) return refuse(describeDuplicate(duplicate, language));
+
         await deps.earlierAwards.save(entry);
         return routes.earlierAward(entry.id);
       },
     });
   });
+}
+
+/** Loads the other granted lines that cite the same paper, unless they are voided. */
+async function loadOtherLines(
+  deps: CorrectionDeps,
+  judge: Judge,
+  { submission, line }: RecordedLine,
+): Promise<PaperLine[]> {
+  const citing = asksPaper(submission, line)
+    ? await loadLinesCiting(deps, { submissionId: submission.id, line: line.entry }, line.answer)
+    : [];
+  const entries = citing.map(({ entry }) => entry).filter((entry) => !isVoided(entry));
+  return describeLines(deps, judge, entries);
+}
+
+function isResubmission(open: EarlierAward, wording: Wording, reason: string): boolean {
+  const hasSameGrant = open.nominee === wording.name && open.corrects?.award === wording.award;
+  return hasSameGrant && open.entered.reason === reason && isSamePaper(open, wording);
+}
+
+/** A line that was not granted, or was voided, is changed by any correction, because every correction grants. */
+function changesNothing({ line, old }: RecordedLine, wording: Wording): boolean {
+  if (!old || isVoided(old)) return false;
+  return wording.name === line.name && wording.award === line.granted?.award && isSamePaper(line.answer, wording);
+}
+
+function describeDuplicate(duplicate: PastAward, language: Language): string {
+  return earlierAwardMessages[language].errors.duplicate(pastAwardTitle(duplicate, language), duplicate.year);
 }
 
 /** Throws `NotFound` unless the viewer may correct the line, and its answer is fully recorded. */
@@ -128,11 +146,13 @@ export async function findCorrectionPath(
   const { id, source, corrects, replacedBy } = entry;
   const submissionId = (source ?? corrects)?.submissionId;
   if (submissionId === undefined || replacedBy !== undefined || (corrects && isOpenEntry(entry))) return undefined;
+
   const [submission, answer] = await Promise.all([
     deps.submissions.find(submissionId),
     source && deps.submissions.findAnswer(submissionId, source.answerId),
   ]);
   if (!submission || answer?.state === "recording") return undefined;
+
   const line = corrects?.line ?? answer?.outcomes.find(({ granted }) => granted?.earlierAwardId === id)?.entry;
   const right = await findRight(deps, viewer, { submission, scope, old: entry });
   return right && line !== undefined ? correctionPath(submission, line) : undefined;
