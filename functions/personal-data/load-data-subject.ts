@@ -73,17 +73,16 @@ export async function loadDataSubject(
   key: DataSubjectKey,
   viewer?: Viewer,
 ): Promise<DataSubject> {
-  const { registry, personalData } = deps;
   if ("organisation" in key) return loadNominee(deps, key);
+
+  const { registry } = deps;
   const person = await ("person" in key ? registry.findPerson(key.person) : registry.findPersonByEmail(key.email));
   const email = "email" in key ? (person?.email ?? key.email) : person?.email;
   if (email === undefined) throw new NotFound("No person has this id");
-  const sent = await personalData.listObjections(email);
-  const judge = viewer && (await loadJudge(deps, viewer));
-  const objected = await deps.nominations.findMany(sent.map(({ nominationId }) => nominationId));
-  const ownIds = objected.flatMap((one) => (judge && isOwnDeskCase(one, judge) ? one.id : []));
-  const objections = sent.filter(({ nominationId }) => !ownIds.includes(nominationId));
+
+  const objections = await loadSentObjections(deps, email, viewer);
   if (!person) return { ...noRecords, key, name: objections[0]?.name ?? "", email, objections };
+
   const [terms, passkeys, apiKeys, events] = await Promise.all([
     registry.listTermsByPerson(person.id),
     deps.passkeys.listByPerson(person.id),
@@ -94,6 +93,7 @@ export async function loadDataSubject(
     registry.findOrganisations(terms.map(({ organisationId }) => organisationId)),
     registry.findPeople((person.ties ?? []).map(({ personId }) => personId)),
   ]);
+
   return {
     ...noRecords,
     key: { person: person.id },
@@ -109,6 +109,14 @@ export async function loadDataSubject(
     corrections: events.filter(({ kind, facts }) => kind === "corrected" && facts["person"] === person.id),
     objections,
   };
+}
+
+async function loadSentObjections(deps: DataSubjectDeps, email: string, viewer: Viewer | undefined) {
+  const sent = await deps.personalData.listObjections(email);
+  const judge = viewer && (await loadJudge(deps, viewer));
+  const objected = await deps.nominations.findMany(sent.map(({ nominationId }) => nominationId));
+  const ownIds = objected.flatMap((one) => (judge && isOwnDeskCase(one, judge) ? one.id : []));
+  return sent.filter(({ nominationId }) => !ownIds.includes(nominationId));
 }
 
 async function loadNominee(

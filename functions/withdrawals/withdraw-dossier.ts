@@ -17,6 +17,8 @@ import type { Id, LocalDate } from "#schemas/primitives.ts";
 import type { PersonRole } from "#schemas/registry/registry.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 
+type WithdrawDeps = WithdrawalDeps & Pick<Deps, "decisions" | "executions" | "links" | "publicUrl" | "registry">;
+
 /**
  * The result of a withdrawal. `moving`: the nomination is between stages, so the caller should retry. `signed`: its
  * decision was signed first. `chosen`: see `findWithdrawalWait`.
@@ -32,7 +34,7 @@ type WithdrawResult = {
  * is refused once the decision is signed.
  */
 export async function withdrawDossier(
-  deps: WithdrawalDeps & Pick<Deps, "decisions" | "executions" | "links" | "publicUrl" | "registry">,
+  deps: WithdrawDeps,
   nominationId: Id,
   seat: PersonRole,
   /** Given by the desk when it closes a duplicate. The unit reads it. */
@@ -40,55 +42,62 @@ export async function withdrawDossier(
 ): Promise<WithdrawResult> {
   const nomination = await deps.nominations.find(nominationId);
   if (!nomination) throw new NotFound(`Nomination ${nominationId} was not found`);
+
   if (nomination.state === "closed") {
     // Resume the workflow again, in case it missed the withdrawal.
     const lastStage = await deps.nominations.findStage(nominationId, nomination.visit);
     if (lastStage) await resumeWorkflow(deps, lastStage);
     return { outcome: nomination.ending === "withdrawn" ? "already" : "closed", nomination };
   }
-  const actor = actorFromSeat(seat);
-  if (nomination.state === "draft") {
-    const at = deps.clock.now();
-    const act = { name: (await deps.registry.findPerson(seat.personId))?.name ?? seat.personId, at };
-    const buildMails = (after: Nomination) =>
-      buildAuthorNotices(deps, after, seat.personId, (context) => draftDiscardedMail(context, act));
-    const saved = await saveMove(deps, { move: { name: "withdraw" }, before: nomination, actor, at, buildMails });
-    await deps.mailer.sendQueued(...saved.mails);
-    return { outcome: "withdrawn", nomination: saved.nomination };
-  }
+  if (nomination.state === "draft") return discardDraft(deps, nomination, seat);
+
   const stage = await deps.nominations.findStage(nominationId, nomination.visit);
   if (!stage) return { outcome: "moving", nomination };
   if (await findWithdrawalWait(deps, nomination, seat)) return { outcome: "chosen", nomination };
-  const answered = await answerWithWithdrawal(deps, nomination, { actor, reason });
+
+  const answered = await answerWithWithdrawal(deps, nomination, { actor: actorFromSeat(seat), reason });
   if (answered === "signed") return { outcome: "signed", nomination };
   if (answered.stage.answer?.outcome !== "withdrawn") {
     return { outcome: "moving", nomination: answered.nomination };
   }
+
   await deps.links.revoke(nominationId, "withdrawn");
-  if (stage.kind === "vote") {
-    // If this fails, the sweep retries it.
-    await removeFromVote(deps, nomination).catch((error: unknown) => {
-      reportFailure(error, {
-        metric: "FollowUpFailures",
-        operation: "Remove nominee from vote",
-        recordId: nominationId,
-      });
-    });
-  }
-  if (nomination.decisionId !== undefined) {
-    // Cancel the decision if it has no awardees left. If this fails, the sweep retries it.
-    await cancelIfNoAwardeesLeft(deps, nomination.decisionId).catch((error: unknown) => {
-      reportFailure(error, {
-        metric: "FollowUpFailures",
-        operation: "Cancel empty decision",
-        recordId: nomination.decisionId,
-      });
-    });
-  }
+  if (stage.kind === "vote") await tryRemoveFromVote(deps, nomination);
+  if (nomination.decisionId !== undefined) await tryCancelEmptyDecision(deps, nomination.decisionId);
   return {
     outcome: answered.outcome === "recorded" ? "withdrawn" : "already",
     nomination: answered.nomination,
   };
+}
+
+async function discardDraft(deps: WithdrawDeps, nomination: Nomination, seat: PersonRole): Promise<WithdrawResult> {
+  const actor = actorFromSeat(seat);
+  const at = deps.clock.now();
+  const act = { name: (await deps.registry.findPerson(seat.personId))?.name ?? seat.personId, at };
+  const buildMails = (after: Nomination) =>
+    buildAuthorNotices(deps, after, seat.personId, (context) => draftDiscardedMail(context, act));
+
+  const saved = await saveMove(deps, { move: { name: "withdraw" }, before: nomination, actor, at, buildMails });
+  await deps.mailer.sendQueued(...saved.mails);
+  return { outcome: "withdrawn", nomination: saved.nomination };
+}
+
+/** If this fails, the sweep retries it. */
+async function tryRemoveFromVote(deps: WithdrawDeps, nomination: Nomination): Promise<void> {
+  await removeFromVote(deps, nomination).catch((error: unknown) => {
+    reportFailure(error, {
+      metric: "FollowUpFailures",
+      operation: "Remove nominee from vote",
+      recordId: nomination.id,
+    });
+  });
+}
+
+/** If this fails, the sweep retries it. */
+async function tryCancelEmptyDecision(deps: WithdrawDeps, decisionId: Id): Promise<void> {
+  await cancelIfNoAwardeesLeft(deps, decisionId).catch((error: unknown) => {
+    reportFailure(error, { metric: "FollowUpFailures", operation: "Cancel empty decision", recordId: decisionId });
+  });
 }
 
 /** Returns the day from which an officer may withdraw a chosen dossier, if that has not come yet. */

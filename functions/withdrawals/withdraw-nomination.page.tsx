@@ -35,6 +35,7 @@ export function WithdrawNominationPage({ nomination, obstacle, allowedFrom, isSe
   const messages = withdrawMessages[language];
   const nominationPath = routes.nomination(nomination.id);
   const over = `${labelNominee(nomination.nominee)} · ${getAward(proposedAward(nomination)).name[language]}`;
+
   if (obstacle !== undefined) {
     const { title, next } = messages.obstacles[obstacle];
     const lead = next ?? formatCurrentEnding(nomination, language);
@@ -48,6 +49,7 @@ export function WithdrawNominationPage({ nomination, obstacle, allowedFrom, isSe
       </Layout>
     );
   }
+
   const isDraft = nomination.state === "draft";
   const title = isDraft ? messages.discardTitle : messages.withdrawTitle;
   return (

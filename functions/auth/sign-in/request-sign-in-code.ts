@@ -44,6 +44,7 @@ export async function requestSignInCode(deps: SignInDeps, request: PageRequest):
   if (method === "GET" && pageContext.viewer) return seeOther(returnTo);
   const kept = readCarriedInput(request);
   if (kept && pageContext.viewer) return htmlReply(pageContext, ResendPage, { kept });
+
   const messages = signInMessages[pageContext.language].errors;
   const reply = await serveForm(request, {
     form: signInForm(pageContext.language, messages.address),
@@ -51,9 +52,11 @@ export async function requestSignInCode(deps: SignInDeps, request: PageRequest):
     save: async ({ email }) => {
       // Before the limits, so that attempts during a hold do not lock anyone out after it.
       if (await deps.mailer.isHeld()) return { errors: { email: messages.held }, status: 503 };
+
       const browser = readBrowserId(cookies) ?? deps.random.token();
       const limit = await checkCodeLimits(deps, { browser, email, network });
       if (limit === "tooOften") return { errors: { email: messages.tooOften }, status: 429 };
+
       const isCrowded = limit === "crowded";
       const [sent] = await Promise.all([
         sendSignInMail(deps, { browser, email, network, returnTo, isCrowded }),
@@ -61,6 +64,7 @@ export async function requestSignInCode(deps: SignInDeps, request: PageRequest):
       ]);
       // While crowded, an unknown address gets no email, so a failure must not show either.
       if (!sent && !isCrowded) return { errors: { email: messages.notSent }, status: 503 };
+
       const codePage = await htmlReply(
         { ...pageContext, path: routes.signInCode() },
         EnterCodePage,
@@ -92,6 +96,7 @@ async function sendSignInMail(
     const { registered } = publicMailLimits;
     if (!person || !(await deps.webSessions.tryConsumeRateLimit("registered mail", registered))) return false;
   }
+
   if (!person) {
     const id = `sign-in-${hasher(random.token()).slice(0, 16)}`;
     const [isSent] = await Promise.all([
@@ -100,6 +105,7 @@ async function sendSignInMail(
     ]);
     return isSent;
   }
+
   return sendOneTimeCode(deps, browser, {
     grant: { email: person.email, returnTo },
     network,

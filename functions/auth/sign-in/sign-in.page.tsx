@@ -54,36 +54,55 @@ type CodeProps = Props & {
 
 /** Renders the form for the sign-in code. It looks the same whether or not the address is registered. */
 export function EnterCodePage(props: CodeProps) {
+  const { isKnownBrowser, formInput = "", refused } = props;
+  if (isLongSecret(formInput) && refused === undefined) return <ConfirmLinkPage {...props} />;
+
+  const isCodeOfOtherBrowser = !isKnownBrowser && formInput !== "" && refused === undefined;
+  if (refused === "elsewhere" || isCodeOfOtherBrowser) return <OtherBrowserPage code={formInput} />;
+  return <TypeCodePage {...props} />;
+}
+
+/** An emailed link with a long secret needs no typing, only the reader's consent. */
+function ConfirmLinkPage(props: CodeProps) {
   const { language } = usePageContext();
-  const { email, isKnownBrowser, formInput = "", refused, consent = "asked" } = props;
+  const { formInput = "", consent = "asked" } = props;
   const messages = signInMessages[language];
-  const byLink = isLongSecret(formInput) && refused === undefined;
-  if (refused === "elsewhere" || (!isKnownBrowser && !byLink && formInput !== "" && !refused)) {
-    return <OtherBrowserPage code={formInput} />;
-  }
-  const message = refused === "tooOften" ? messages.errors.codesTooOften : messages.errors.code;
-  const form = codeForm(language, messages, isLongSecret(formInput) ? "" : formInput, refused && message);
-  const errors = refused ? form.errors : consentErrors(consent, language);
-  const sent = props.isCrowded ? messages.crowded : messages.sent;
-  const lead = byLink ? messages.linkLead : email === "" ? messages.codeLead : sent(email);
   return (
-    <Layout title={byLink ? messages.title : messages.codeTitle}>
-      <ErrorSummary errors={errors} />
-      <PageHead title={byLink ? messages.title : messages.codeTitle} lead={lead} />
+    <Layout title={messages.title}>
+      <ErrorSummary errors={consentErrors(consent, language)} />
+      <PageHead title={messages.title} lead={messages.linkLead} />
       <form method="post" action={routes.signInCode()}>
         <PreservedFields {...props} />
-        {byLink ? (
-          <>
-            <input type="hidden" name="code" value={formInput} />
-            <ConsentField label={messages.consent} consent={consent} />
-          </>
-        ) : (
-          <FormFields form={form} />
-        )}
+        <input type="hidden" name="code" value={formInput} />
+        <ConsentField label={messages.consent} consent={consent} />
         <Button>{messages.signIn}</Button>
       </form>
       {props.kept && <p class="hint">{formMessages[language].otherTab}</p>}
-      {!byLink && <NoEmailHelp {...props} />}
+    </Layout>
+  );
+}
+
+function TypeCodePage(props: CodeProps) {
+  const { language } = usePageContext();
+  const { email, formInput = "", refused, consent = "asked" } = props;
+  const messages = signInMessages[language];
+
+  const message = refused === "tooOften" ? messages.errors.codesTooOften : messages.errors.code;
+  const form = codeForm(language, messages, isLongSecret(formInput) ? "" : formInput, refused && message);
+  const errors = refused ? form.errors : consentErrors(consent, language);
+  const describeSent = props.isCrowded ? messages.crowded : messages.sent;
+
+  return (
+    <Layout title={messages.codeTitle}>
+      <ErrorSummary errors={errors} />
+      <PageHead title={messages.codeTitle} lead={email === "" ? messages.codeLead : describeSent(email)} />
+      <form method="post" action={routes.signInCode()}>
+        <PreservedFields {...props} />
+        <FormFields form={form} />
+        <Button>{messages.signIn}</Button>
+      </form>
+      {props.kept && <p class="hint">{formMessages[language].otherTab}</p>}
+      <NoEmailHelp {...props} />
     </Layout>
   );
 }

@@ -44,6 +44,7 @@ export async function admitLate(deps: AdmitLateDeps, request: SignedInRequest<{ 
   const { found } = searchResult;
   const year = years.find(({ id }) => id === params.campaign);
   if (!year) throw new NotFound("Campaign year was not found");
+
   const judge = await loadJudge(deps, viewer);
   const isOwnUnit = ({ id, name }: Organisation) =>
     isOwnDeskCase(
@@ -51,8 +52,9 @@ export async function admitLate(deps: AdmitLateDeps, request: SignedInRequest<{ 
       judge,
     );
   const others = found.filter((unit) => !isOwnUnit(unit));
+
   return serveForm(request, {
-    // A posted own unit stays a choice, so that its refusal gives the reason.
+    // The viewer's own unit is not offered. If it is posted anyway, the form accepts it, so that `save` can say why not.
     form: lateAdmissionForm(pageContext.language, request.method === "GET" ? others : found),
     defaults: { unit: others.length === 1 ? others[0]?.id : undefined },
     render: (state) =>
@@ -65,6 +67,7 @@ export async function admitLate(deps: AdmitLateDeps, request: SignedInRequest<{ 
       if (isOwnUnit(unit)) return { errors: { unit: errors.ownUnit }, status: 403 };
       const [existing] = await registry.findPledges(year, [unit.id]);
       if (existing?.signed) return { errors: { unit: errors.signed } };
+
       const late = existing?.late ?? {
         reason: values.reason,
         by: viewer.person.name,
@@ -85,6 +88,7 @@ export async function admitLate(deps: AdmitLateDeps, request: SignedInRequest<{ 
         reason: late.reason,
         office: pageContext.ownAlliance?.name,
       });
+
       if (!existing) await registry.savePledge(pledge, undefined, mails);
       await deps.mailer.send(...mails);
       return `${routes.campaigns()}?year=${year.id}&alliance=${responsibleAlliance.allianceId}`;

@@ -33,12 +33,14 @@ export function defaultLaunchForm(
   const earliestDeadline = new Date(Date.parse(today) + minRegistrationDays * 86_400_000).toISOString().slice(0, 10);
   const usualDeadline = `${year}-02-28`;
   const until = usualDeadline > earliestDeadline ? usualDeadline : earliestDeadline;
+
   const inForce = campaigns.filter((campaign) => isInForce(campaign, until));
   // Only a pledge under the season's own campaign is checked.
   const ofSeason = inForce.find(({ id }) =>
     seasons.some((one) => one.year === year && one.kind === "annual" && one.campaignId === id),
   );
   const campaign = ofSeason ?? inForce[0];
+
   return {
     year: String(year),
     until,

@@ -26,16 +26,12 @@ type Props = {
 /** Renders the campaign registration form: the titles a unit aims for, its targets and the pledge to sign. */
 export function PledgeFormPage(props: Props) {
   const pageContext = usePageContext();
-  const { year, unit, person, pledge, form, predefinedCount, isOnPaper } = props;
+  const { year, unit, person, pledge, form, isOnPaper } = props;
   const { language } = pageContext;
   const messages = registerMessages[language];
   const title = messages.title(year.year);
   const late = pledge?.late;
-  const rows = listTargetRows(form);
-  const textOf = (name: string) => form.input.get(name) ?? "";
-  const customNames = rows
-    .filter((row) => row >= predefinedCount)
-    .flatMap((row) => [`name-${row}`, `figure-${row}`, `unit-${row}`] as const);
+
   return (
     <Layout title={title}>
       <FormProblems form={form} />
@@ -55,21 +51,7 @@ export function PledgeFormPage(props: Props) {
         draftChoices
       >
         <FormField form={form} name="titles" />
-        <h2>{messages.targets}</h2>
-        <p class="hint">{messages.targetsHint}</p>
-        {rows
-          .filter((row) => row < predefinedCount)
-          .map((row) => (
-            <>
-              <input type="hidden" name={`name-${row}`} value={textOf(`name-${row}`)} />
-              <input type="hidden" name={`unit-${row}`} value={textOf(`unit-${row}`)} />
-              <FormField form={form} name={`figure-${row}`} />
-            </>
-          ))}
-        <details open={customNames.some((name) => textOf(name) !== "")}>
-          <summary>{messages.other}</summary>
-          <FormFields form={form} names={customNames} />
-        </details>
+        <Targets {...props} />
         <h2>{messages.pledge}</h2>
         <p class="as-typed">{year.pledge}</p>
         <input type="hidden" name="correctedAt" value={year.correctedAt ?? ""} />
@@ -78,5 +60,34 @@ export function PledgeFormPage(props: Props) {
         {props.asksConsent && <FormField form={form} name="consent" />}
       </ConfirmStep>
     </Layout>
+  );
+}
+
+function Targets({ form, predefinedCount }: Props) {
+  const messages = registerMessages[usePageContext().language];
+  const rows = listTargetRows(form);
+  const textOf = (name: string) => form.input.get(name) ?? "";
+  const customNames = rows
+    .filter((row) => row >= predefinedCount)
+    .flatMap((row) => [`name-${row}`, `figure-${row}`, `unit-${row}`] as const);
+
+  return (
+    <>
+      <h2>{messages.targets}</h2>
+      <p class="hint">{messages.targetsHint}</p>
+      {rows
+        .filter((row) => row < predefinedCount)
+        .map((row) => (
+          <>
+            <input type="hidden" name={`name-${row}`} value={textOf(`name-${row}`)} />
+            <input type="hidden" name={`unit-${row}`} value={textOf(`unit-${row}`)} />
+            <FormField form={form} name={`figure-${row}`} />
+          </>
+        ))}
+      <details open={customNames.some((name) => textOf(name) !== "")}>
+        <summary>{messages.other}</summary>
+        <FormFields form={form} names={customNames} />
+      </details>
+    </>
   );
 }

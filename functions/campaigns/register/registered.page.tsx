@@ -53,6 +53,7 @@ export function RegisteredPage(props: Props) {
   const messages = registeredMessages[language];
   const isDesk = findDeskSeat(pageContext.viewer) !== undefined;
   const launchHref = keepListFilter(routes.newCampaign(), pageContext);
+
   if (!year) {
     return (
       <Layout title={messages.none}>
@@ -66,8 +67,8 @@ export function RegisteredPage(props: Props) {
       </Layout>
     );
   }
+
   const until = formatLongDate(year.until, language);
-  const otherYears = years.filter(({ id }) => id !== year.id);
   const allianceParam = view.alliance ? `&alliance=${view.alliance.id}` : "";
   return (
     <Layout title={messages.title(year.year)} width="board">
@@ -103,21 +104,27 @@ export function RegisteredPage(props: Props) {
       {view.alliance && view.unpledged && (
         <UnpledgedUnits {...props} year={year} alliance={view.alliance} {...view.unpledged} />
       )}
-      {otherYears.length > 0 && (
-        <>
-          <p>{messages.otherYears}</p>
-          <ul class="action">
-            {otherYears.map((other) => (
-              <li>
-                <a href={`${routes.campaigns()}?year=${other.id}`}>
-                  {other.name}, {other.year}
-                </a>
-              </li>
-            ))}
-          </ul>
-        </>
-      )}
+      <OtherYears years={years.filter(({ id }) => id !== year.id)} />
     </Layout>
+  );
+}
+
+function OtherYears({ years }: Pick<Props, "years">) {
+  const messages = registeredMessages[usePageContext().language];
+  if (years.length === 0) return null;
+  return (
+    <>
+      <p>{messages.otherYears}</p>
+      <ul class="action">
+        {years.map((other) => (
+          <li>
+            <a href={`${routes.campaigns()}?year=${other.id}`}>
+              {other.name}, {other.year}
+            </a>
+          </li>
+        ))}
+      </ul>
+    </>
   );
 }
 

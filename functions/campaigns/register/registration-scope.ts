@@ -34,26 +34,26 @@ export async function resolveRegistrationScope(
   const reviewerSeats = viewer.seats.filter(({ role }) => role === "reviewer");
   if (!isDesk && reviewerSeats.length === 0)
     throw new Forbidden("Only the desk and reviewers may list campaign registrations");
+
   const requestedId = query.get("alliance");
   const allianceIds = isDesk ? [requestedId ?? []].flat() : reviewerSeats.map(({ organisationId }) => organisationId);
   const [years, organisations] = await Promise.all([
     registry.listCampaignYears(),
     registry.findOrganisations(allianceIds),
   ]);
+
   const year = query.has("year") ? years.find(({ id }) => id === query.get("year")) : years[0];
   if (query.has("year") && !year) throw new NotFound("Campaign year was not found");
+
   const predecessorIds = isDesk ? [] : organisations.flatMap(({ predecessors }) => predecessors);
   const predecessors = predecessorIds.length > 0 ? await registry.findOrganisations(predecessorIds) : [];
   const alliances = [
     ...organisations,
     ...predecessors.filter((one) => one.id === requestedId || !year || !hasEndedBefore(one, year)),
   ];
-  const alliance =
-    requestedId === null
-      ? alliances.length === 1 && !isDesk
-        ? alliances[0]
-        : undefined
-      : alliances.find(({ id }) => id === requestedId);
+
+  const defaultAlliance = alliances.length === 1 && !isDesk ? alliances[0] : undefined;
+  const alliance = requestedId === null ? defaultAlliance : alliances.find(({ id }) => id === requestedId);
   if (requestedId !== null && !alliance) throw new NotFound("Alliance was not found or is not visible to the viewer");
   return { years, year, alliance, alliances: isDesk ? "all" : alliances };
 }

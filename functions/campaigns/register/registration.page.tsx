@@ -29,17 +29,13 @@ export function PledgeStatusPage({ year, unit, pledge, open, isOfficers, isOnPap
   const messages = registerMessages[language];
   const title = messages.title(year.year);
   const signed = pledge?.signed;
+  const whyFinal = isOfficers ? messages.paper.officers : messages.final;
+
   return (
     <Layout title={title}>
       {signed ? (
         <Notice kind="done" title={messages.doneTitle}>
-          <p>
-            {open
-              ? messages.done(formatLongDate(year.until, language))
-              : isOfficers
-                ? messages.paper.officers
-                : messages.final}
-          </p>
+          <p>{open ? messages.done(formatLongDate(year.until, language)) : whyFinal}</p>
         </Notice>
       ) : (
         <Notice kind="warning" title={messages.closedTitle(formatShortDate(year.until))}>

@@ -19,6 +19,7 @@ import {
   editPledgeForm,
   parsePledgeForm,
   type PledgeFields,
+  type PledgeOffer,
   type PredefinedTarget,
   toRegistration,
 } from "./register.rules.ts";
@@ -33,73 +34,101 @@ type PledgeContext = {
   readonly isOnPaper?: boolean;
 };
 
+type PledgeDeps = Pick<Deps, "clock" | "registry">;
+type PledgeRequest = Pick<PageRequest, "form" | "pageContext" | "method" | "query">;
+
+/** A unit's registration that can still be signed. */
+type OpenRegistration = Omit<PledgeContext, "isOnPaper"> & {
+  readonly pledge: Pledge | undefined;
+  readonly offer: PledgeOffer;
+  readonly allianceId: Pledge["allianceId"];
+};
+
 /**
  * Shows the pledge form on GET and stores the signed pledge on POST. Until the deadline a unit may sign again. A
  * version that was signed after the form was opened is shown before it is replaced. Resubmitting the same form changes
  * nothing.
  */
 export function signPledge(
-  deps: Pick<Deps, "clock" | "registry">,
-  { pageContext, method, form, query }: Pick<PageRequest, "form" | "pageContext" | "method" | "query">,
+  deps: PledgeDeps,
+  request: PledgeRequest,
   { year, unit, person, isOnPaper = false }: PledgeContext,
 ): Promise<Reply> {
+  const { pageContext, method, query } = request;
   return retryOnConflict(async () => {
-    const { registry, clock } = deps;
-    const { language } = pageContext;
     const responsibleAlliance = await findResponsibleAlliance(deps, unit);
     if (!responsibleAlliance) throw new NotFound(`No alliance is responsible for organisation ${unit.id}`);
     const [[pledge], predefined] = await Promise.all([
-      registry.findPledges(year, [unit.id]),
+      deps.registry.findPledges(year, [unit.id]),
       loadPredefinedTargets(deps, year, unit, responsibleAlliance),
     ]);
-    // An officer may replace a paper pledge, but a reviewer never an officer's.
-    const isOfficers = isOnPaper && pledge?.signed !== undefined && pledge.enteredBy === undefined;
-    const open = !isOfficers && registrationState(year, pledge, toLocalDate(clock.now())) !== "over";
-    if (!open || (method === "GET" && pledge?.signed && !query.has("edit")))
-      return htmlReply(
-        pageContext,
-        PledgeStatusPage,
-        { year, unit, pledge, open, isOfficers, isOnPaper },
-        method === "POST" && (isOfficers || !pledge?.signed) ? 409 : 200,
-      );
-    const pageProps = {
-      year,
-      unit,
-      person,
-      pledge,
-      predefinedCount: predefined.length,
-      isOnPaper,
-    };
-    const offer = { titles: listPledgeTitles(unit), predefined, isOnPaper };
-    const showForm = (state: FormState<PledgeFields>, asksConsent: boolean, status = 200) =>
-      htmlReply(pageContext, PledgeFormPage, { ...pageProps, form: state, asksConsent }, status);
-    if (method === "GET") return showForm(editPledgeForm(language, offer, pledge), pledge?.signed !== undefined);
 
-    const { own, compared } = parsePledgeForm(language, offer, pledge, form);
-    const refuse = () => showForm(compared, compared.status === 409 || form.has("consentAsked"), compared.status);
-    if (!own.values) return refuse();
-    const registration = toRegistration(own.values);
-    const signer = { personId: person.id, name: own.values.signer ?? person.name, position: own.values.position };
-    const redirect = seeOther(pagePathname(pageContext));
-    if (pledge && isSamePledge(pledge, { ...registration, signed: signer })) return redirect;
-    if (!compared.values) return refuse();
-    if (form.has("correctedAt") && form.get("correctedAt") !== (year.correctedAt ?? ""))
-      return showForm(withErrors(compared, { position: registerMessages[language].corrected }), false, 409);
-    const next: Pledge = {
-      campaignId: year.campaignId,
-      year: year.year,
-      organisationId: unit.id,
-      name: unit.name,
-      version: 0,
-      allianceId: pledge?.allianceId ?? responsibleAlliance.allianceId,
-      ...(pledge?.late && { late: pledge.late }),
-      ...registration,
-      signed: { ...signer, at: clock.now() },
-      ...(isOnPaper && { enteredBy: person.name }),
-    };
-    await registry.savePledge(next, pledge);
-    return redirect;
+    const isSigned = pledge?.signed !== undefined;
+    // An officer may replace a paper pledge, but a reviewer never an officer's.
+    const isOfficers = isOnPaper && isSigned && pledge.enteredBy === undefined;
+    const open = !isOfficers && registrationState(year, pledge, toLocalDate(deps.clock.now())) !== "over";
+    const isViewingSigned = method === "GET" && isSigned && !query.has("edit");
+    if (!open || isViewingSigned) {
+      const status = method === "POST" && (isOfficers || !isSigned) ? 409 : 200;
+      return htmlReply(pageContext, PledgeStatusPage, { year, unit, pledge, open, isOfficers, isOnPaper }, status);
+    }
+
+    const offer = { titles: listPledgeTitles(unit), predefined, isOnPaper };
+    const registration = { year, unit, person, pledge, offer, allianceId: responsibleAlliance.allianceId };
+    if (method !== "GET") return savePostedPledge(deps, request, registration);
+    const form = editPledgeForm(pageContext.language, offer, pledge);
+    return showForm(request, registration, { form, asksConsent: isSigned });
   });
+}
+
+async function savePostedPledge(
+  deps: PledgeDeps,
+  request: PledgeRequest,
+  registration: OpenRegistration,
+): Promise<Reply> {
+  const { pageContext, form } = request;
+  const { year, unit, person, pledge, offer } = registration;
+  const { own, compared } = parsePledgeForm(pageContext.language, offer, pledge, form);
+  const asksConsent = compared.status === 409 || form.has("consentAsked");
+  const refuse = () => showForm(request, registration, { form: compared, asksConsent }, compared.status);
+  if (!own.values) return refuse();
+
+  const pledged = toRegistration(own.values);
+  const signer = { personId: person.id, name: own.values.signer ?? person.name, position: own.values.position };
+  const redirect = seeOther(pagePathname(pageContext));
+  if (pledge && isSamePledge(pledge, { ...pledged, signed: signer })) return redirect;
+  if (!compared.values) return refuse();
+
+  const wasYearCorrectedSince = form.has("correctedAt") && form.get("correctedAt") !== (year.correctedAt ?? "");
+  if (wasYearCorrectedSince) {
+    const refused = withErrors(compared, { position: registerMessages[pageContext.language].corrected });
+    return showForm(request, registration, { form: refused, asksConsent: false }, 409);
+  }
+
+  const next: Pledge = {
+    campaignId: year.campaignId,
+    year: year.year,
+    organisationId: unit.id,
+    name: unit.name,
+    version: 0,
+    allianceId: pledge?.allianceId ?? registration.allianceId,
+    ...(pledge?.late && { late: pledge.late }),
+    ...pledged,
+    signed: { ...signer, at: deps.clock.now() },
+    ...(offer.isOnPaper && { enteredBy: person.name }),
+  };
+  await deps.registry.savePledge(next, pledge);
+  return redirect;
+}
+
+function showForm(
+  { pageContext }: PledgeRequest,
+  { year, unit, person, pledge, offer }: OpenRegistration,
+  state: { readonly form: FormState<PledgeFields>; readonly asksConsent: boolean },
+  status = 200,
+): Promise<Reply> {
+  const props = { year, unit, person, pledge, predefinedCount: offer.predefined.length, isOnPaper: offer.isOnPaper };
+  return htmlReply(pageContext, PledgeFormPage, { ...props, ...state }, status);
 }
 
 /**

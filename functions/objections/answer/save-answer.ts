@@ -32,11 +32,13 @@ export async function saveObjectionAnswer(
   const { clock, mailer, nominations, publicUrl, registry } = deps;
   const organisation = await registry.findOrganisation(seat.organisationId);
   const from = [person.name, organisation?.name].filter(Boolean).join(", ");
+
   return retryOnConflict(async () => {
     const [before, objections] = await Promise.all([nominations.find(id), nominations.listObjections(id)]);
     if (!before) throw new NotFound(`Nomination ${id} was not found`);
     const answered = selectObjectionsToAnswer(objections, shownNumber, { all });
     if (answered.length === 0) return hasSameAnswer(await nominations.listEvents(id), shownNumber, { finding, answer });
+
     const at = clock.now();
     const remaining = objections.filter((entry) => !entry.answeredAt && !answered.includes(entry));
     const events = answered.map(({ number, text }): NewEvent => ({
@@ -51,9 +53,11 @@ export async function saveObjectionAnswer(
         ...(finding !== "vague" && { objection: text }),
       },
     }));
+
     const noted = addEventConcerns(before, [...(await nominations.listEvents(id)), ...events]);
     const { objected: _objected, ...withoutObjection } = noted;
     const mails = answered.map((entry) => objectionAnswerMail(before, entry, { finding, answer, from, publicUrl }));
+
     await saveEdit(deps, {
       before,
       ...(remaining.length === 0 && before.state !== "closed"

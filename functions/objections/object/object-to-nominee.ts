@@ -109,12 +109,14 @@ async function redeemCode(
     const props = { ...verificationProps, code: form.get("code") ?? "", refused } as const;
     return htmlReply(pageContext, VerifyEmailPage, props, refused === "code" ? 422 : 429);
   }
+
   const { text: what, name, nominationId } = objection;
   const unsaved = objectionForm(language).blank({ what, name, email: verification.email });
   if (!(await isWithinRateLimits(deps, verification.email, nominationId))) {
     const restored = withErrors(unsaved, { email: objectionFormMessages[language].errors.busy });
     return htmlReply(pageContext, ObjectionFormPage, { ...pageProps, form: restored }, 429);
   }
+
   const outcome = await raiseObjection(deps, objection, verification.email);
   if (outcome === "sent") return seeOther(`${pagePathname(pageContext)}?said=sent`);
   const status = outcome === "over" ? 410 : 409;
