@@ -23,13 +23,7 @@ export function HelpPage({ helpRole }: { readonly helpRole: HelpRole }) {
   return (
     <Layout title={title}>
       <PageHead title={title} caption={`${messages.helpFor} ${messages.audiences[helpRole]}`} />
-      {helpRole === "administrator" ? (
-        <LongGuide guide={deskGuideMessages[language]} />
-      ) : helpRole === "province" ? (
-        <LongGuide guide={provinceGuideMessages[language]} />
-      ) : (
-        <ShortGuide helpRole={helpRole} />
-      )}
+      <RoleGuide helpRole={helpRole} />
       <section class="card" aria-labelledby="more">
         <h2 id="more">{messages.more}</h2>
         <p>{messages.phoneLead(ownAlliance?.name ?? messages.nationalOffice)}</p>
@@ -49,6 +43,13 @@ export function HelpPage({ helpRole }: { readonly helpRole: HelpRole }) {
       </p>
     </Layout>
   );
+}
+
+function RoleGuide({ helpRole }: { readonly helpRole: HelpRole }) {
+  const { language } = usePageContext();
+  if (helpRole === "administrator") return <LongGuide guide={deskGuideMessages[language]} />;
+  if (helpRole === "province") return <LongGuide guide={provinceGuideMessages[language]} />;
+  return <ShortGuide helpRole={helpRole} />;
 }
 
 function ShortGuide({ helpRole }: { readonly helpRole: ShortGuideRole }) {

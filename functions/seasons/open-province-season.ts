@@ -38,6 +38,7 @@ export function openProvinceSeason(deps: DepsFrom<typeof dependencies>, request:
   const { pageContext, query, viewer } = request;
   const { language } = pageContext;
   if (request.method !== "POST" && query.has("season")) return showProvinceSeason(deps, request);
+
   return retryOnConflict(async () => {
     const allianceId = query.get("alliance") ?? request.seat.organisationId;
     const seat = findViewerSeat(viewer, ["reviewer"], allianceId);
@@ -46,6 +47,7 @@ export function openProvinceSeason(deps: DepsFrom<typeof dependencies>, request:
       : [];
     if (!seat || !seasons || alliance?.kind !== "provincial-alliance")
       throw new NotFound("The province was not found, or the viewer does not review there");
+
     const today = toLocalDate(clock.now());
     const hasCurrent = seasons.some(({ closes }) => closes >= today);
     const isServedAlone = pageContext.ownAlliance?.province === alliance.province;
@@ -56,6 +58,7 @@ export function openProvinceSeason(deps: DepsFrom<typeof dependencies>, request:
       save: async (values) => {
         const farDay = questionFarDay(language, values, request.form);
         if (farDay !== undefined) return { errors: { closes: farDay } };
+
         const named = seasons.map(({ id, name }) => ({ id, name: `${allianceId} ${name}` }));
         const id = await findSeasonId(deps, `${allianceId} ${values.name}`, named);
         const season = toProvinceSeason(values, { id, allianceId });
@@ -63,12 +66,14 @@ export function openProvinceSeason(deps: DepsFrom<typeof dependencies>, request:
           if (isServedAlone) await announceSeason(deps, season, alliance);
           return `${provinceSeasonsPath(allianceId)}&said=saved`;
         };
+
         const namesake = await registry.findSeason(id);
         // An identical season means that the form was sent twice.
         if (canonicalJson(namesake ?? {}) === canonicalJson(season)) return finish();
         if (namesake) return { errors: { name: seasonMessages[language].errors.taken } };
         const tooMany = checkPlaces(language, season, await registry.listClusters(season.year, allianceId));
         if (tooMany !== undefined) return { errors: { flags: tooMany } };
+
         await registry.saveEdit(
           { seasons: [season] },
           {

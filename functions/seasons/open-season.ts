@@ -38,6 +38,7 @@ export function openSeason(deps: DepsFrom<typeof dependencies>, request: Authori
       // year's.
       return seeOther(`${routes.newSeason()}?like=${last?.id ?? ""}`);
     }
+
     const campaigns = await registry.findCampaignsForSeasons([...seasons, ...campaignYears]);
     const template = method === "GET" ? seasons.find(({ id }) => id === templateId) : undefined;
     const { errors } = seasonMessages[pageContext.language];
@@ -58,6 +59,7 @@ export function openSeason(deps: DepsFrom<typeof dependencies>, request: Authori
         const campaign = getChosenCampaign(values, campaigns);
         if (isWarningUnseen(findPledgeWarning(form, campaignYears), form))
           return { errors: { pledge: errors.warning } };
+
         const season = toSeason(
           values,
           campaign,
@@ -70,6 +72,7 @@ export function openSeason(deps: DepsFrom<typeof dependencies>, request: Authori
           // An identical season means that the form was resubmitted.
           return canonicalJson(existing) === canonicalJson(season) ? redirect : { errors: { name: errors.taken } };
         }
+
         await registry.saveEdit(
           {
             seasons: [season],

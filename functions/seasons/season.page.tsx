@@ -26,13 +26,12 @@ export function SeasonPage({ isFirst, template, warning, form }: Props) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = seasonMessages[language];
+  const firstLead = isFirst ? messages.first : undefined;
+
   return (
     <Layout title={messages.title}>
       <FormProblems form={form} />
-      <PageHead
-        title={messages.title}
-        lead={template ? messages.lead(template.name) : isFirst ? messages.first : undefined}
-      />
+      <PageHead title={messages.title} lead={template ? messages.lead(template.name) : firstLead} />
       <ConfirmStep
         draftChoices
         action={pagePathname(pageContext)}

@@ -111,7 +111,11 @@ function SiteHeader() {
   const items = navigationItemsFor(viewer, ownAlliance !== undefined);
   const pathname = path.split("?")[0] ?? path;
   const current = findCurrentItem(items, pathname);
-  const ariaCurrent = (href: string) => (href === pathname ? "page" : href === current?.href ? "true" : undefined);
+  const ariaCurrent = (href: string) => {
+    if (href === pathname) return "page";
+    return href === current?.href ? "true" : undefined;
+  };
+
   return (
     <header class="site">
       <div class={items.length > maxHeaderLinks ? "bar crowded" : "bar"}>

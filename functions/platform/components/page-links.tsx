@@ -27,6 +27,7 @@ export function PageLinks({ next, parameter = "after", label, note }: Props) {
   const query = new URLSearchParams(pageContext.path.slice(pathname.length));
   const isFirst = !query.has(parameter);
   if (isFirst && next === undefined) return null;
+
   const messages = pagingMessages[pageContext.language];
   const urlOf = (cursor?: string) => {
     const target = new URLSearchParams(query);
@@ -34,6 +35,7 @@ export function PageLinks({ next, parameter = "after", label, note }: Props) {
     else target.set(parameter, cursor);
     return target.size === 0 ? pathname : `${pathname}?${target.toString()}`;
   };
+
   return (
     <nav class="acts" aria-label={label ?? messages.label}>
       {next !== undefined && (

@@ -71,13 +71,13 @@ export function StageDots({ current, count }: DotsProps) {
       aria-label={uiMessages[language].stepOf(current + 1, count)}
     >
       {Array.from({ length: count }, (_, index) => (
-        <circle
-          cx={index * 14 + 6}
-          cy={6}
-          r={3.5}
-          class={index > current ? undefined : index < current ? "is-done" : "is-current"}
-        />
+        <circle cx={index * 14 + 6} cy={6} r={3.5} class={chooseDotClass(index, current)} />
       ))}
     </svg>
   );
+}
+
+function chooseDotClass(index: number, current: number): string | undefined {
+  if (index > current) return undefined;
+  return index < current ? "is-done" : "is-current";
 }

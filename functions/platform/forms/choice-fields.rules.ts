@@ -53,8 +53,8 @@ export const checkbox = (options: FieldTexts): FieldDefinition<boolean> => ({
 
 export const consent = (options: FieldTexts & { readonly value?: string }): FieldDefinition<true> => ({
   control: { ...options, kind: "consent" },
-  read: (input, name, language) =>
-    (options.value === undefined ? readConsent(input) !== "missing" : input.get(name) === options.value)
-      ? { value: true }
-      : { error: options.error ?? uiMessages[language].unticked },
+  read: (input, name, language) => {
+    const isTicked = options.value === undefined ? readConsent(input) !== "missing" : input.get(name) === options.value;
+    return isTicked ? { value: true } : { error: options.error ?? uiMessages[language].unticked };
+  },
 });

@@ -97,6 +97,7 @@ export function FormField<F extends Fields>({ form, name, more, omit = [] }: For
   const fields: Fields = form.fields;
   const definition = fields[name];
   if (!definition) throw new Error(`The form has no field ${name}`);
+
   const { control } = definition;
   const { label, hint, optional } = control;
   const props = { name, label, hint, optional, errors };
@@ -104,6 +105,7 @@ export function FormField<F extends Fields>({ form, name, more, omit = [] }: For
   const result = definition.read(input, name, language);
   const understood = "error" in result ? undefined : result.understood;
   const offered = "options" in control ? control.options.filter((option) => !omit.includes(option.value)) : [];
+
   switch (control.kind) {
     case "omitted":
       return null;

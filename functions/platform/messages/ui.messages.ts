@@ -56,8 +56,10 @@ export const uiMessages = defineMessages({
     stepOf: (number: number, count: number) => `Bước ${number} trên ${count}`,
     tasks: { done: "Đã đủ", missing: "Còn thiếu", fix: "Cần sửa", waiting: "Chưa tới lượt" },
     due: (day: string) => `hạn ${day}`,
-    daysLeft: (days: number) =>
-      days < 0 ? `quá hạn ${-days} ngày làm việc` : days === 0 ? "hạn là hôm nay" : `còn ${days} ngày làm việc`,
+    daysLeft: (days: number) => {
+      if (days < 0) return `quá hạn ${-days} ngày làm việc`;
+      return days === 0 ? "hạn là hôm nay" : `còn ${days} ngày làm việc`;
+    },
     pages: (count: number) => `${count} trang`,
     version: (version: number) => `bản ${version}`,
     filter: "Lọc",
@@ -133,12 +135,10 @@ export const uiMessages = defineMessages({
     stepOf: (number: number, count: number) => `Step ${number} of ${count}`,
     tasks: { done: "Complete", missing: "Missing", fix: "To correct", waiting: "Not yet" },
     due: (day: string) => `due ${day}`,
-    daysLeft: (days: number) =>
-      days < 0
-        ? `${-days} working ${days === -1 ? "day" : "days"} late`
-        : days === 0
-          ? "due today"
-          : `${withCount(days, "working day")} left`,
+    daysLeft: (days: number) => {
+      if (days < 0) return `${-days} working ${days === -1 ? "day" : "days"} late`;
+      return days === 0 ? "due today" : `${withCount(days, "working day")} left`;
+    },
     pages: (count: number) => withCount(count, "page"),
     version: (version: number) => `version ${version}`,
     filter: "Filter",

@@ -53,6 +53,7 @@ async function serveEditForms(deps: EditDeps, request: EditRequest): Promise<Rep
   const { registry, clock } = deps;
   const { pageContext, params, viewer, form } = request;
   const { language } = pageContext;
+
   const before = await registry.findSeason(params.season);
   const isNational = before?.allianceId === undefined;
   const reviewerSeat = isNational ? undefined : findViewerSeat(viewer, ["reviewer"], before.allianceId);
@@ -61,6 +62,7 @@ async function serveEditForms(deps: EditDeps, request: EditRequest): Promise<Rep
   const isRemoval = request.method === "POST" && form.get("action") === "remove";
   if (!before || !seat || (isRemoval ? isDatesOnly : before.removed))
     throw new NotFound("The season was not found among those that the viewer runs");
+
   const [seasons, years] = isNational
     ? await Promise.all([registry.listSeasons(), registry.listCampaignYears()])
     : [[], []];
@@ -68,6 +70,7 @@ async function serveEditForms(deps: EditDeps, request: EditRequest): Promise<Rep
   const { ownAlliance } = pageContext;
   const alliance = ownAlliance && !isNational ? await registry.findOrganisation(seat.organisationId) : undefined;
   const isServedAlone = alliance !== undefined && alliance.province === ownAlliance?.province;
+
   const definition = editSeasonForm(language, before, campaigns, toLocalDate(clock.now()), {
     isDatesOnly,
     isServedAlone,
@@ -77,6 +80,7 @@ async function serveEditForms(deps: EditDeps, request: EditRequest): Promise<Rep
     const warning = isNational ? findPledgeWarning(state.input, years, before) : undefined;
     return EditSeasonPage({ season: before, form: state, removal, warning, isDatesOnly });
   };
+
   if (isRemoval)
     return serveForm(request, {
       form: removalForm(language),
@@ -87,6 +91,7 @@ async function serveEditForms(deps: EditDeps, request: EditRequest): Promise<Rep
         return errors ? { errors: { consent: errors.awards }, status: 409 } : savedPath(before, after, seat);
       },
     });
+
   return serveForm(
     { ...request, form: withStoredFields(form, stored) },
     {
@@ -98,6 +103,7 @@ async function serveEditForms(deps: EditDeps, request: EditRequest): Promise<Rep
         if (farDay !== undefined && values.closes !== before.closes) return { errors: { closes: farDay } };
         if (isNational && isWarningUnseen(findPledgeWarning(input, years, before), input))
           return { errors: { pledge: seasonMessages[language].errors.warning } };
+
         const campaign = resolveCampaign(values, campaigns);
         const after = toEditedSeason(before, values, campaign, clock.now());
         const context = {

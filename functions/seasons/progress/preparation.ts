@@ -70,6 +70,7 @@ async function loadClustersStep({ clock, registry }: PreparationDeps, reader: Re
     (alliance) => isInForce(alliance, day) && !clusters.some(({ members }) => members.includes(alliance.id)),
   );
   const seats = [...voters, ...(isAnyOutside ? await registry.listSeatsByRole("reviewer", day) : [])];
+
   const {
     done,
     href,
@@ -79,8 +80,9 @@ async function loadClustersStep({ clock, registry }: PreparationDeps, reader: Re
   } = buildClustersTask({ day, year, clusters, alliances, seats });
   const messages = setupMessages[reader.language];
   const covered = coverage && messages.coverage(year, coverage.inClusters, coverage.all);
-  const gap =
-    lacking.length > 0 ? messages.lacking(lacking) : outside.length > 0 ? messages.outside(outside) : undefined;
+  const outsideHint = outside.length > 0 ? messages.outside(outside) : undefined;
+  const gap = lacking.length > 0 ? messages.lacking(lacking) : outsideHint;
+
   // Only an administrator can appoint a leader's voter.
   const ownHref = findViewerSeat(reader.viewer, ["administrator"]) && href;
   return toStep(reader, {

@@ -59,34 +59,57 @@ export function titleStage(stage: Stop, isProvincial: boolean, language: Languag
 }
 
 function buildIntakeStep(facts: SeasonFacts): Step {
-  const { season, today, counts, hasDossiers, language } = facts;
+  const { season, counts, language } = facts;
   const { title, between } = progressMessages[language].intake;
-  const ended = hasDossiers ? "done" : undefined;
   return {
     title,
     href: counts.length > 0 ? boardHref(facts) : undefined,
-    state: today < season.opens ? "later" : today <= season.closes ? "running" : ended,
+    state: judgeIntake(facts),
     hint: between(formatShortDate(season.opens), formatShortDate(season.closes)),
   };
 }
 
+function judgeIntake({ season, today, hasDossiers }: SeasonFacts): Step["state"] {
+  if (today < season.opens) return "later";
+  if (today <= season.closes) return "running";
+  return hasDossiers ? "done" : undefined;
+}
+
 function buildStageStep(stage: Stop, facts: SeasonFacts): Step {
-  const { season, counts, viewer, language, amendment } = facts;
+  const here = facts.counts.filter(({ awaited }) => awaited === stage);
+  return here.length === 0 ? buildEmptyStep(stage, facts) : buildOccupiedStep(stage, here, facts);
+}
+
+function describeStage(
+  stage: Stop,
+  facts: SeasonFacts,
+): { readonly title: string; readonly how: string; readonly state: Step["state"] } {
+  const { season, language } = facts;
   const messages = progressMessages[language];
   const isProvincial = season.allianceId !== undefined;
-  const title = titleStage(stage, isProvincial, language);
-  const how = isProvincial && stage === "cluster-vote" ? messages.blocVote.how : messages.how[stage];
   const judged = judgeStage(stage, facts);
-  // Giấy khen by list needs no dossier, so such a season has begun without one.
-  const state = judged === "later" && facts.papers.length > 0 ? "clear" : judged;
-  const here = counts.filter(({ awaited }) => awaited === stage);
-  if (here.length === 0) {
-    if (stage === "decision" && amendment) return buildAmendmentStep(title, amendment, facts);
-    const hint = state === "done" ? undefined : how.charAt(0).toLocaleUpperCase(language) + how.slice(1);
-    return { title, state, hint, ...(stage === "decision" && describeDecided(facts)) };
-  }
+  return {
+    title: titleStage(stage, isProvincial, language),
+    how: isProvincial && stage === "cluster-vote" ? messages.blocVote.how : messages.how[stage],
+    // Giấy khen by list needs no dossier, so such a season has begun without one.
+    state: judged === "later" && facts.papers.length > 0 ? "clear" : judged,
+  };
+}
+
+function buildEmptyStep(stage: Stop, facts: SeasonFacts): Step {
+  const { language, amendment } = facts;
+  const { title, how, state } = describeStage(stage, facts);
+  if (stage === "decision" && amendment) return buildAmendmentStep(title, amendment, facts);
+
+  const hint = state === "done" ? undefined : how.charAt(0).toLocaleUpperCase(language) + how.slice(1);
+  return { title, state, hint, ...(stage === "decision" && describeDecided(facts)) };
+}
+
+function buildOccupiedStep(stage: Stop, here: readonly SeasonCount[], facts: SeasonFacts): Step {
+  const { season, language } = facts;
+  const messages = progressMessages[language];
+  const { title, how, state } = describeStage(stage, facts);
   const late = sumCounts(here.filter(({ isLate }) => isLate));
-  const own = here.filter((count) => awaitsViewer(count, viewer));
   const step: Step = {
     title,
     state,
@@ -97,22 +120,28 @@ function buildStageStep(stage: Stop, facts: SeasonFacts): Step {
       ["late", late],
       ["open", sumCounts(here) - late],
     ],
-    next:
-      own.length === 0
-        ? undefined
-        : {
-            kind: own.some(({ isLate }) => isLate) ? "late" : "own",
-            title: `${title}: ${messages.dossiers(sumCounts(own))}${describeWaiting(own, language)}`,
-            button: findStageButton(stage, facts),
-          },
+    next: findOwnAction(stage, title, here, facts),
   };
+
   if (stage === "cluster-vote" && facts.today <= endOfIntake(season) && step.state !== "late") {
     const hint = `${describeWaiting(here, language)}, ${messages.voteCanWait}. ${describeIntake(endOfIntake(season), season.closes, language)}`;
     return { ...step, state: "running", hint, next: undefined };
   }
+
   if (stage !== "council-vote" || facts.publishedUntil === undefined) return step;
   const wait = messages.published(formatShortDate(facts.publishedUntil));
   return { ...step, state: "running", hint: `, ${wait}.`, next: undefined };
+}
+
+function findOwnAction(stage: Stop, title: string, here: readonly SeasonCount[], facts: SeasonFacts): Step["next"] {
+  const { viewer, language } = facts;
+  const own = here.filter((count) => awaitsViewer(count, viewer));
+  if (own.length === 0) return undefined;
+  return {
+    kind: own.some(({ isLate }) => isLate) ? "late" : "own",
+    title: `${title}: ${progressMessages[language].dossiers(sumCounts(own))}${describeWaiting(own, language)}`,
+    button: findStageButton(stage, facts),
+  };
 }
 
 const isVoting = ({ seat, awaited }: SeasonCount): boolean => !seat && awaited !== "revision";

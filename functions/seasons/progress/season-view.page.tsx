@@ -54,8 +54,7 @@ export function SeasonLayout({ view, parent, edits, notice, aside, children }: P
   const { language } = usePageContext();
   const { season, next, groups, counts, awarded, now } = view;
   const { lead, heads, next: titles } = progressMessages[language];
-  const today = toLocalDate(now);
-  const intake = today < season.opens ? lead.before : today <= season.closes ? lead.during : lead.after;
+  const intake = lead[findIntakePhase(season, now)];
   const result = awarded > 0 && next.kind !== "result" ? ` ${titles.granted(awarded)}.` : "";
   return (
     <Layout title={season.name} width="board">
@@ -95,6 +94,12 @@ export function SeasonLayout({ view, parent, edits, notice, aside, children }: P
       {children}
     </Layout>
   );
+}
+
+function findIntakePhase({ opens, closes }: Season, now: Instant): "after" | "before" | "during" {
+  const today = toLocalDate(now);
+  if (today < opens) return "before";
+  return today <= closes ? "during" : "after";
 }
 
 function Papers({ season, papers }: SeasonView) {

@@ -33,6 +33,7 @@ export function findNameParts<Column extends string>(
 ): { readonly parts: readonly number[]; readonly problems: readonly ProblemCell[] } {
   const parts = [...(header.indexes.get(spec.key) ?? [])];
   if (!spec.headings[spec.key].last) return { parts, problems: [] };
+
   const [first = 0] = parts;
   const filledAt = (index: number) => records.filter(({ cells }) => cellText(cells[index]) !== "");
   const continuesName = (index: number): boolean =>
@@ -42,16 +43,19 @@ export function findNameParts<Column extends string>(
       filledAt(index).map(({ cells }) => cellText(cells[index])),
       records.length,
     );
+
   // Only a bare family name leaves room for two more parts.
   const maxParts = records.some(({ cells }) => cellText(cells[first]).includes(" ")) ? 2 : 3;
   if (parts.length === 1)
     for (let index = first + 1; parts.length < maxParts && continuesName(index); index += 1) parts.push(index);
+
   const [, second] = parts;
   if (second === undefined || parts.length > 2) return { parts, problems: [] };
   const filled = filledAt(second);
   // "Lê Thị Thanh" and "Thanh" may be one name, unless the headings or other rows say otherwise.
   const roleAt = (index: number) => createMatcher(spec)(header.labels[index] ?? "")?.role;
   if (roleAt(first) === "first" || (filled.length === 1 && roleAt(second) !== "last")) return { parts, problems: [] };
+
   const others = filled.filter(({ cells }) => !containsWords(cells[first], cells[second]));
   if (others.length > 0 && others.length >= filled.length / 2) return { parts, problems: [] };
   const problems = others.map(({ number, cells }): ProblemCell => ({

@@ -16,11 +16,13 @@ export function explainHeader<Column extends string>(
 ): HeaderRefusal {
   const missing = header?.missing ?? needed;
   const row = header?.rows[0]?.number;
+
   const [ambiguous] = header?.ambiguous ?? [];
   if (ambiguous && missing.length === 0) {
     const at = ambiguous[1].map((index) => `${columnName(index)}${row}`).join(", ");
     return { outcome: "twice", title: headings[ambiguous[0]].title, at };
   }
+
   const hidden = header?.hidden.find(([column]) => missing.includes(column));
   if (hidden)
     return {
@@ -28,10 +30,12 @@ export function explainHeader<Column extends string>(
       title: headings[hidden[0]].title,
       at: columnName(hidden[1]),
     };
+
   const garbled = table.rows
     .slice(0, 10)
     .find(({ cells }) => cells.some((cell) => findCellProblem(cell) === "garbled" || hasLostAccents(cellText(cell))));
   if (garbled) return { outcome: "encoding", row: garbled.number };
+
   return {
     outcome: "no-heads",
     missing: missing.map((column) => headings[column].title),

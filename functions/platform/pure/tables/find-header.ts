@@ -90,30 +90,47 @@ export function findHeader<Column extends string>(table: Table, spec: HeaderSpec
   const rows = table.rows.filter(({ hidden }) => !hidden).slice(0, maxTitleRows + maxHeaderRows);
   const namesFallback = (texts: readonly string[]): boolean =>
     spec.needed.some((column) => findLabels(texts, spec.headings[column].fallbacks).length > 0);
+
   let best: Header<Column> | undefined;
   for (const [index, row] of rows.slice(0, maxTitleRows).entries()) {
     const texts = spreadMerges(table, row);
     if (!texts.some((text) => match(text)) && !(texts.some(isSerialLabel) && namesFallback(texts))) continue;
-    const lines = [texts];
-    for (const next of rows.slice(index + 1, index + maxHeaderRows)) {
-      const below = spreadMerges(table, next);
-      const isSpanned = table.merges.some(
-        ({ top, bottom, left }) => top === row.number && bottom >= next.number && match(texts[left] ?? ""),
-      );
-      if (!isSpanned && !continuesHeader(lines, below, match)) break;
-      lines.push(below);
-    }
+
+    const lines = collectHeaderLines(table, { row, texts }, rows.slice(index + 1, index + maxHeaderRows), match);
     const header = {
       rows: rows.slice(index, index + lines.length),
       ...assignColumns(table, lines, { spec, match }),
     };
-    const fewerMissing = (best ? countLacking(best) : Infinity) - countLacking(header);
-    // A letterhead can have a single known heading, such as "Tên đơn vị:".
-    const beatsLetterhead = best?.indexes.size === 1 && header.indexes.size > 1;
-    if (!best || fewerMissing > 0 || (fewerMissing === 0 && beatsLetterhead)) best = header;
+    if (!best || isBetterHeader(header, best)) best = header;
     if (countLacking(best) === 0 && best.indexes.size > 1) break;
   }
   return best;
+}
+
+/** Returns the texts of a header's first row, and of the following rows that continue it. */
+function collectHeaderLines<Column>(
+  table: Table,
+  { row, texts }: { readonly row: TableRow; readonly texts: string[] },
+  following: readonly TableRow[],
+  match: Matcher<Column>,
+): string[][] {
+  const lines = [texts];
+  for (const next of following) {
+    const below = spreadMerges(table, next);
+    const isSpanned = table.merges.some(
+      ({ top, bottom, left }) => top === row.number && bottom >= next.number && match(texts[left] ?? ""),
+    );
+    if (!isSpanned && !continuesHeader(lines, below, match)) break;
+    lines.push(below);
+  }
+  return lines;
+}
+
+function isBetterHeader(header: Header<string>, best: Header<string>): boolean {
+  const fewerMissing = countLacking(best) - countLacking(header);
+  // A letterhead can have a single known heading, such as "Tên đơn vị:".
+  const beatsLetterhead = best.indexes.size === 1 && header.indexes.size > 1;
+  return fewerMissing > 0 || (fewerMissing === 0 && beatsLetterhead);
 }
 
 /** Returns a row's texts, with a merged cell's text repeated in each of its columns. */
@@ -147,6 +164,16 @@ function continuesHeader<Column>(
   return cells.some(({ isHeading }) => isHeading) && !cells.some(({ isData }) => isData);
 }
 
+/** The header's text for each sheet column. */
+type SheetHeadings<Column> = {
+  /** The texts of a sheet column, from the top down. */
+  readonly stacks: readonly (readonly string[])[];
+  readonly labels: readonly string[];
+  /** The lowest text of a sheet column that has several, or else empty. */
+  readonly subheadings: readonly string[];
+  readonly matches: readonly (Match<Column> & { readonly index: number; readonly hidden: boolean })[];
+};
+
 function assignColumns<Column extends string>(
   table: Table,
   lines: readonly (readonly string[])[],
@@ -159,40 +186,19 @@ function assignColumns<Column extends string>(
     const found = [stack.join(" "), ...stack.toReversed()].map(match).find(Boolean);
     return found ? [{ ...found, index, hidden: isHiddenColumn(table, index) }] : [];
   });
+  const subheadings = stacks.map((stack) => stack.slice(1).at(-1) ?? "");
+  const sheet = { stacks, labels, subheadings, matches };
+
   const indexes = new Map<Column, number[]>();
   const ambiguous: [Column, number[]][] = [];
   const guessed: Column[] = [];
-  const findOnly = (fallbacks: Headings["fallbacks"]): number[] => {
-    const found = findLabels(labels, fallbacks).filter((at) => !isHiddenColumn(table, at));
-    return found.length === 1 && !matches.some(({ index }) => index === found[0]) ? found : [];
-  };
-  const subheadings = stacks.map((stack) => stack.slice(1).at(-1) ?? "");
   for (const column of spec.columns) {
-    const headings = spec.headings[column];
-    const [title = [], aliases = [], first = [], named = []] = roles.map((role) =>
-      matches.filter((one) => one.column === column && one.role === role && !one.hidden).map(({ index }) => index),
-    );
-    const last = named.length > 0 ? named : findOnly(headings.lastFallbacks);
-    const picked = findLabels(subheadings, headings.subheadings).filter((at) => [...title, ...aliases].includes(at));
-    const whole = [picked, title].find(({ length }) => length > 0) ?? aliases;
-    const [start = 0] = whole;
-    const isOneCell = table.merges.some(({ left, right }) => left === start && right === whole.at(-1));
-    const isOneHeading =
-      (picked.length > 0 || headings.isOneAddress === true) &&
-      whole.every(
-        (at, index) => at === start + index && subheadings[at] !== "" && stacks[at]?.[0] === stacks[start]?.[0],
-      );
-    if (whole.length > 1 && !isOneCell && !isOneHeading) ambiguous.push([column, whole]);
-    // The template's heading covers the whole column, except that "Họ và tên" may precede "Tên".
-    const isComplete = title.length > 0 && !headings.first;
-    if (whole.length > 0) indexes.set(column, isComplete ? whole : [...whole, ...last]);
-    else if (first.length > 0 && last.length > 0) indexes.set(column, [...first, ...last]);
-    else
-      for (const only of findOnly(headings.fallbacks)) {
-        indexes.set(column, [only]);
-        if (spec.needed.includes(column)) guessed.push(column);
-      }
+    const { parts, rivals, isGuessed } = locateColumn(table, sheet, column, spec.headings[column]);
+    if (parts.length > 0) indexes.set(column, parts);
+    if (rivals) ambiguous.push([column, rivals]);
+    if (isGuessed && spec.needed.includes(column)) guessed.push(column);
   }
+
   return {
     labels,
     indexes,
@@ -201,6 +207,50 @@ function assignColumns<Column extends string>(
     missing: spec.needed.filter((column) => !indexes.has(column)),
     hidden: matches.filter(({ hidden }) => hidden).map(({ column, index }) => [column, index]),
   };
+}
+
+/** Finds the sheet columns that make up one column. `rivals` is set if several compete for it. */
+function locateColumn<Column>(
+  table: Table,
+  sheet: SheetHeadings<Column>,
+  column: Column,
+  headings: Headings,
+): { readonly parts: number[]; readonly rivals?: number[]; readonly isGuessed?: boolean } {
+  const { stacks, subheadings, matches } = sheet;
+  const [title = [], aliases = [], first = [], named = []] = roles.map((role) =>
+    matches.filter((one) => one.column === column && one.role === role && !one.hidden).map(({ index }) => index),
+  );
+  const last = named.length > 0 ? named : findOnlyFallback(table, sheet, headings.lastFallbacks);
+  const picked = findLabels(subheadings, headings.subheadings).filter((at) => [...title, ...aliases].includes(at));
+  const whole = [picked, title].find(({ length }) => length > 0) ?? aliases;
+
+  const [start] = whole;
+  if (start === undefined) {
+    if (first.length > 0 && last.length > 0) return { parts: [...first, ...last] };
+    const parts = findOnlyFallback(table, sheet, headings.fallbacks);
+    return { parts, isGuessed: parts.length > 0 };
+  }
+
+  const isOneCell = table.merges.some(({ left, right }) => left === start && right === whole.at(-1));
+  const isOneHeading =
+    (picked.length > 0 || headings.isOneAddress === true) &&
+    whole.every(
+      (at, index) => at === start + index && subheadings[at] !== "" && stacks[at]?.[0] === stacks[start]?.[0],
+    );
+  const isAmbiguous = whole.length > 1 && !isOneCell && !isOneHeading;
+  // The template's heading covers the whole column, except that "Họ và tên" may precede "Tên".
+  const isComplete = title.length > 0 && !headings.first;
+  return { parts: isComplete ? whole : [...whole, ...last], ...(isAmbiguous && { rivals: whole }) };
+}
+
+/** A fallback counts only if it heads exactly one visible sheet column, which no known heading claims. */
+function findOnlyFallback<Column>(
+  table: Table,
+  { labels, matches }: SheetHeadings<Column>,
+  fallbacks: Headings["fallbacks"],
+): number[] {
+  const found = findLabels(labels, fallbacks).filter((at) => !isHiddenColumn(table, at));
+  return found.length === 1 && !matches.some(({ index }) => index === found[0]) ? found : [];
 }
 
 function findLabels(labels: readonly string[], headings: readonly string[] | undefined): number[] {

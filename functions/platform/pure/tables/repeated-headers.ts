@@ -20,6 +20,7 @@ export function findRepeatedHeaders<Column extends string>(
     if (!known.has(text)) known.set(text, match(text) !== undefined);
     return known.get(text) === true;
   };
+
   const details = spec.details.flatMap((column) => header.indexes.get(column) ?? []);
   const numbers = new Set<number>();
   const problems: ProblemCell[] = [];
@@ -27,6 +28,7 @@ export function findRepeatedHeaders<Column extends string>(
     if (!details.some((index) => isHeading(cellText(row.cells[index])))) continue;
     const repeated = findHeader({ ...table, rows: [row], merges: [] }, spec);
     if (repeated?.missing.length !== 0) continue;
+
     numbers.add(row.number);
     for (const [column, [index = 0]] of repeated.indexes)
       if (index !== header.indexes.get(column)?.[0])

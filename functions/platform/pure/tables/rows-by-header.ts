@@ -66,12 +66,14 @@ export function readRowsByHeader<Column extends string>(table: Table, spec: Tabl
   const header = findHeader(table, spec);
   if (!header || header.missing.length + header.ambiguous.length > 0)
     return { ...explainHeader(table, spec, header), notes: [] };
+
   const headerEnd = header.rows.at(-1)?.number ?? 0;
   const [keyIndex = 0] = header.indexes.get(spec.key) ?? [];
   const columns = [...header.indexes.values()];
   const serialIndex = header.labels.findIndex(isSerialLabel);
   const resolved = resolveMergedRows(table, { headerEnd, columns, keyIndex, serialIndex });
   const { body, notes: struckNotes } = dropStruckRows(table, resolved, header.indexes.get(spec.key) ?? []);
+
   const isHidden = memoiseByIndex((index) => isHiddenColumn(table, index));
   const layout = { spec, header, isHidden };
   const repeated = findRepeatedHeaders(table, body, layout);
@@ -85,6 +87,7 @@ export function readRowsByHeader<Column extends string>(table: Table, spec: Tabl
   const converted: TableNote["examples"] = [];
   const unread = findUnreadColumns(records, header, indexes);
   const visibleUnread = unread.filter((index) => !isHidden(index));
+
   let groups: readonly Group[] = findFirstGroups(table, header.rows[0]?.number ?? 0);
   let followsRecord = false;
   const entries = body.flatMap((row, index) => {
@@ -107,9 +110,11 @@ export function readRowsByHeader<Column extends string>(table: Table, spec: Tabl
     };
     return [{ record, row, name: record.text(spec.key), hasAllDetails: shape?.details === "all" }];
   });
+
   const byGroup = isHidden(serialIndex) ? [] : [...Map.groupBy(entries, ({ record }) => record.groups).values()];
   const unnumbered = new Set(byGroup.flatMap((group) => findUnnumbered(group, serialIndex)));
   const rows = entries.map(({ record }) => ({ ...record, isUnnumbered: unnumbered.has(record.number) }));
+
   const describeColumn = (index: number) => ({
     at: columnName(index),
     text: header.labels[index] ?? "",
@@ -139,6 +144,7 @@ export function readRowsByHeader<Column extends string>(table: Table, spec: Tabl
     ...buildNote("joined-columns", joined.map(describeColumn)),
     ...buildNote("legacy-font", converted),
   ];
+
   const cells = [
     ...repeated.problems,
     ...name.problems,
@@ -175,16 +181,22 @@ function describeRow<Column extends string>(
   const values = [...header.indexes.values()].flat().filter((index) => isFilled(cells[index]));
   const repeats = (line: Header<Column>["rows"][number]): boolean =>
     values.length > 1 && values.every((index) => cells[index] === line.cells[index]);
+
   return {
     texts: cells
       .filter((_, index) => !isHidden(index))
       .filter(isFilled)
       .map((cell) => cellText(cell) || "="),
     hasValues: values.length > 0,
-    details: details === 0 ? "none" : details === spec.details.length ? "all" : "some",
+    details: gradeDetails(details, spec.details.length),
     isBanner,
     repeatsHeader: isHeader || header.rows.some(repeats),
   };
+}
+
+function gradeDetails(filledCount: number, detailCount: number): RowShape["details"] {
+  if (filledCount === 0) return "none";
+  return filledCount === detailCount ? "all" : "some";
 }
 
 function toDataRow<Column extends string>(
