@@ -50,14 +50,16 @@ type Props = HomeView & {
 /** Renders new awards, what waits for a person, and what they sent. Overdue or returned work precedes the awards. */
 export function TasksPage(props: Props) {
   const { language } = usePageContext();
-  const { viewer, rows, awards, sent, now, said, linkPath = "" } = props;
+  const { viewer, rows, awards, now, said, linkPath = "" } = props;
   const messages = taskMessages[language];
   const title = rowMessages[language].count(rows.length);
   const standsInUntil = viewer.seats.find(({ isStandIn }) => isStandIn)?.until;
+
   const isFirst = awards.length > 0 && !rows.some((row) => row.kind === "revision" || isLate(row, now));
   const panel = awards.length > 0 && (
     <NewAwards awards={awards} isCut={props.areAwardsCut} caption={props.caption} isFirst={isFirst} />
   );
+
   return (
     <Layout title={title} width="board">
       {props.notice}
@@ -92,23 +94,34 @@ export function TasksPage(props: Props) {
       )}
       {props.children}
       {!isFirst && panel}
-      <SentRows id="awarded" title={messages.provinceAwards.title} rows={props.provinceAwards}>
+      <PastWork {...props} />
+      <FurtherLinks {...props} />
+    </Layout>
+  );
+}
+
+/** Renders what the person's province has awarded, and what they have sent or signed. */
+function PastWork({ viewer, provinceAwards, sent, isSentCut, signed, isSignedCut, linkPath = "" }: Props) {
+  const { language } = usePageContext();
+  const messages = taskMessages[language];
+  return (
+    <>
+      <SentRows id="awarded" title={messages.provinceAwards.title} rows={provinceAwards}>
         <p class="hint">
           {messages.provinceAwards.cut} <a href={routes.awards()}>{uiMessages[language].nav.awards}</a>
         </p>
       </SentRows>
       <SentRows id="sent" title={messages.sentTitle} rows={sent}>
-        {props.isSentCut && (
+        {isSentCut && (
           <p class="hint">
             {messages.sentCut} <a href={fullListPath(viewer, linkPath)}>{messages.sentMore}</a>
           </p>
         )}
       </SentRows>
-      <SentRows id="signed" title={messages.signedTitle} rows={props.signed}>
-        {props.isSignedCut && <p class="hint">{messages.signedCut}</p>}
+      <SentRows id="signed" title={messages.signedTitle} rows={signed}>
+        {isSignedCut && <p class="hint">{messages.signedCut}</p>}
       </SentRows>
-      <FurtherLinks {...props} />
-    </Layout>
+    </>
   );
 }
 

@@ -38,11 +38,13 @@ export async function loadHome(
     findViewerSeat(viewer, ["chairman"]) ? loadRecentDecisions(deps) : { items: [], isCut: false },
     findViewerSeat(viewer, ["cluster-voter"]) ? deps.sessions.listUnfinished("national") : [],
   ]);
+
   const awards = selectNewAwards(owned.items, now);
   const others = sent.filter((one) => !awards.some(({ id }) => id === one.id) && !isProvinceAward(one, viewer));
   const shown = selectSentDossiers(others);
   const votes = await loadAwaitedVotes(deps, shown);
   const opened = sessions.filter(({ openedBy, state }) => openedBy === viewer.person.id && state !== "cancelled");
+
   // An administrator's seat is at the national Alliance, also on a province's own server.
   const nameOffice = ({ id, name }: Organisation) =>
     ownAlliance && id === nationalAllianceId ? ownAlliance.name : name;

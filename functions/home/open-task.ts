@@ -46,26 +46,40 @@ export async function openTask(
   { viewer, form }: Pick<SignedInRequest, "form" | "viewer">,
 ): Promise<Reply> {
   const { person } = viewer;
-  const isOneDossier = form.get("task") === "dossier" || form.get("task") === "reconsider";
-  const row: OpenedRow | undefined = isOneDossier
-    ? await findOwnReview(deps, viewer, form.get("subject"))
-    : await (form.has("season") ? findSeasonReviews : findRowWithCurrentRecusals)(deps, viewer, form);
+  const row = await findRowToOpen(deps, viewer, form);
   if (!row || row.needsEmail) return seeOther(homeNoticeUrl("gone"));
-  if (!(await deps.webSessions.tryConsumeRateLimit(`open ${person.id}`, maxOpenedLinksPerHour)))
-    return seeOther(homeNoticeUrl("tooOften"));
+
+  const isWithinLimit = await deps.webSessions.tryConsumeRateLimit(`open ${person.id}`, maxOpenedLinksPerHour);
+  if (!isWithinLimit) return seeOther(homeNoticeUrl("tooOften"));
+
   if (row.kind === "review" && row.nomination) {
     const link = buildReviewerLink(person, row.tasks, deps.clock.now());
     const waiting = row.together ?? row.tasks.flatMap(({ nomination }) => nomination ?? []);
-    const path = isOneDossier ? buildReviewPath(row.nomination) : chooseFirstPath(row.nomination, waiting);
+    const path = namesOneDossier(form) ? buildReviewPath(row.nomination) : chooseFirstPath(row.nomination, waiting);
     if (link) {
       const token = await deps.issueLink(link);
       // A long queue opens at its provinces.
       return seeOther(row.hasMore ? routes.reviewList(token) : routes.reviewNomination(token, path));
     }
   }
+
   const [link] = await loadOwnLinks(deps, viewer, row);
   if (!link) return seeOther(homeNoticeUrl("gone"));
   return seeOther(linkRoutes[link.purpose](await deps.issueLink(copyLink(link))));
+}
+
+function findRowToOpen(
+  deps: DepsFrom<typeof dependencies>,
+  viewer: Viewer,
+  form: URLSearchParams,
+): Promise<OpenedRow | undefined> {
+  if (namesOneDossier(form)) return findOwnReview(deps, viewer, form.get("subject"));
+  if (form.has("season")) return findSeasonReviews(deps, viewer, form);
+  return findRowWithCurrentRecusals(deps, viewer, form);
+}
+
+function namesOneDossier(form: URLSearchParams): boolean {
+  return form.get("task") === "dossier" || form.get("task") === "reconsider";
 }
 
 /**
@@ -80,6 +94,7 @@ async function findRowWithCurrentRecusals(
   const row = await findLinkedRow(deps, viewer, form);
   const first = row?.kind === "review" ? await deps.nominations.find(row.subject.id) : undefined;
   if (!row || !first || !(await findChangedReview(deps, first))) return row;
+
   await refreshRecusals(deps, await deps.nominations.findMany(row.tasks.map(({ subject }) => subject.id)));
   return (await findLinkedRow(deps, viewer, form)) ?? row;
 }
@@ -94,12 +109,14 @@ async function findSeasonReviews(
   const seasonId = Slug.safeParse(form.get("season")).data;
   const stage = form.get("stage") ?? "";
   if (seasonId === undefined || !isStage(stage) || getStageRule(stage).kind !== "review") return undefined;
+
   const { items, next } = await deps.nominations.listByStage(seasonId, stage, { limit: reviewsPerRead, cursor });
   const own = items
     .filter(
       (one) => one.holder && findViewerSeat(viewer, [one.holder.role], one.holder.organisationId) && !isBlocked(one),
     )
     .toSorted((a, b) => (a.due ?? "").localeCompare(b.due ?? ""));
+
   for (const first of own) {
     await refreshRecusals(deps, await deps.nominations.findMany([first.id]));
     const row = await findOwnReview(deps, viewer, first.id);
@@ -121,8 +138,10 @@ async function findOwnReview(
   const id = Id.safeParse(subject);
   const nomination = id.success ? await nominations.find(id.data) : undefined;
   if (!nomination?.holder || !isInReview(nomination)) return undefined;
+
   const stage = await nominations.findStage(nomination.id, nomination.visit);
   if (stage?.kind !== "review" || stage.recused?.includes(viewer.person.id)) return undefined;
+
   const review = { ...aboutStage(nomination, clock.now()), responsible: [nomination.holder] };
   const task = toTask({ ...review, kind: "review", blockedBy: undefined }, viewer, clock.now());
   return task && { ...task, tasks: [task] };

@@ -44,24 +44,21 @@ export async function showPendingReviews(
     if (hasPage) return seeOther(`${pagePathname(pageContext)}/${reviewPath}`);
   }
   if (resolved.outcome === "dead") return showDeadLink(deps, pageContext, resolved.why);
+
   const viewer = await loadLinkRecipient(deps, resolved.link.personId);
   const view = await loadHome(deps, viewer, pageContext, query);
   // The home page has read all of this into the request cache.
   const seats = viewer.seats.filter(({ role }) => reviewingRoles.includes(role));
   const { reviews, more } = await loadPendingWork(deps, seats);
-  const skipped = reviews.find(({ nomination }) => nomination.id === query.get("past"));
-  const next =
-    skipped &&
-    nextReviewPath(
-      reviews.map(({ nomination }) => nomination),
-      skipped.nomination,
-    );
+  const next = findPathAfter(reviews, query.get("past"));
   if (next !== undefined) return seeOther(`${pagePathname(pageContext)}/${next}`);
+
   const counts = more
     ? await deps.nominations.countOpen(seats)
     : reviews.flatMap(({ nomination }) => toOpenCount(nomination) ?? []);
   const rows = more || reviews.length > 1 ? buildQueueRows(selectReviewCounts(counts, seats)) : [];
   const alliances = await deps.registry.findOrganisations(rows.map(({ allianceId }) => allianceId));
+
   return htmlReply(pageContext, PendingReviewsPage, {
     reviews,
     named: await loadNamedReview(deps, viewer, { reviews, more }, query.get("dossier")),
@@ -71,6 +68,13 @@ export async function showPendingReviews(
     query,
     acceptsAnswer: reviews.some(({ nomination }) => buildReviewPath(nomination) === reviewPath),
   });
+}
+
+/** Returns the path of the review that follows the one which the reviewer has skipped. */
+function findPathAfter(reviews: PendingWork["reviews"], skippedId: string | null): string | undefined {
+  const nominations = reviews.map(({ nomination }) => nomination);
+  const skipped = nominations.find(({ id }) => id === skippedId);
+  return skipped && nextReviewPath(nominations, skipped);
 }
 
 /** Returns the review that the email's subject names, while it waits for this viewer. A cut list may lack it. */

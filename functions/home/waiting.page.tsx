@@ -46,6 +46,7 @@ export function PendingReviewsPage(props: Props) {
   const { language } = pageContext;
   const messages = pendingReviewMessages[language];
   const linkPath = pagePathname(pageContext);
+
   const open = excludeBlocked(reviews);
   const waiting = open.map(({ nomination }) => nomination);
   const firstPath = (more ? queue.rows[0]?.path : undefined) ?? (waiting[0] && chooseFirstPath(waiting[0], waiting));
@@ -54,6 +55,7 @@ export function PendingReviewsPage(props: Props) {
     if (task.href?.startsWith(routes.submissions())) return { ...task, href: linkPath + task.href };
     return task.kind === "review" && firstPath !== undefined ? { ...task, href: `${linkPath}/${firstPath}` } : task;
   });
+
   return (
     <TasksPage
       {...view}

@@ -83,9 +83,11 @@ function summariseByKind(held: readonly Mail[], detail: DailyDigestDetail, publi
       const parts = summary?.split("\n", detail.hasWholeSummaries ? undefined : 1);
       return parts ? `${name}. ${parts.join(" ")}` : name;
     });
+
+    const generalTopic = first.result ? "Kết quả khen thưởng" : "Thông báo";
     return {
       ...first,
-      subject: `${isOneTopic ? topic : first.result ? "Kết quả khen thưởng" : "Thông báo"} (${mails.length} tin)`,
+      subject: `${isOneTopic ? topic : generalTopic} (${mails.length} tin)`,
       ...renderMailBody([
         greet(first.to),
         { kind: "list", items: abridgeList(lines, "vi", detail.maxNames) },
@@ -107,6 +109,7 @@ function buildButtons(
 ): MailBlock[] {
   const urls = mails.map((mail) => findButtonUrl(mail, publicUrl));
   const commonUrl = new Set(urls).size === 1 ? urls[0] : undefined;
+
   // No page lists a province's decisions, so each keeps its own link.
   if (kind === "province-awarded")
     return mails.slice(0, maxNames).map(({ subject }, index) => ({
@@ -114,11 +117,13 @@ function buildButtons(
       label: `Xem kết quả: ${subject.split(": ")[0]}`,
       url: urls[index] ?? publicUrl,
     }));
+
   // A deputy has no account, and this page needs none.
   if (kind === "result-told")
     return [
       { kind: "button", label: "Kiểm tra phiếu bằng mã biên nhận", url: commonUrl ?? publicUrl + routes.receipts() },
     ];
+
   const isAboutOwnDossiers =
     NominationEnding.safeParse(kind).success && urls.some((url) => url?.startsWith(publicUrl + routes.nominations()));
   const otherList = kind === "session-announced" ? routes.sessions() : routes.home();

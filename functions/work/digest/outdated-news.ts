@@ -11,6 +11,11 @@ import { routes } from "#schemas/routes/routes.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { findButtonUrl } from "./held-notices.mails.ts";
 
+/** The page that an email's button opens. */
+type Target =
+  | { readonly page: "earlier-award" | "nomination" | "session"; readonly id: string }
+  | { readonly page: "awardees-sheet" | "desk" | "other" };
+
 type NewsDeps = Pick<Deps, "clock" | "nominations" | "publicUrl" | "registry" | "taskSources">;
 
 /** Selects the held emails that are for a seat which was left, or whose news was undone or answered since. */
@@ -23,48 +28,87 @@ export async function selectOutdatedNews(
   if (held.length === 0) return [];
   // A deputy is not in the registry, and never had a seat.
   if (viewer.seats.length === 0) return (await deps.registry.findPerson(viewer.person.id)) ? held : [];
+
+  // The desk may open every page, so only a request to confirm an earlier award can be outdated.
   const doubtful = findDeskSeat(viewer) ? held.filter(({ kind }) => kind === "earlier-award-asked") : held;
-  const opens = await mapInBatches(doubtful, ({ waiting }) => isCurrent(deps, viewer, waiting));
+  const areCurrent = await mapInBatches(doubtful, ({ waiting }) => isCurrent(deps, viewer, waiting));
+  return [...doubtful.filter((_, index) => !areCurrent[index]), ...selectMovedBack(held, rows)];
+}
+
+/** Selects the notices that a review has moved away, if that review is the reader's task again. */
+function selectMovedBack(held: readonly MailRecord[], rows: readonly TaskRow[]): MailRecord[] {
   const reviews = rows.flatMap(({ tasks }) => tasks).filter(({ kind }) => kind === "review");
-  const movedBack = held.filter(({ id }) =>
-    reviews.some(({ subject }) => id.startsWith(movedNoticePrefix(subject.id))),
-  );
-  return [...doubtful.filter((_, index) => !opens[index]), ...movedBack];
+  return held.filter((record) => reviews.some(({ subject }) => isMovedNoticeOf(record, subject.id)));
 }
 
 async function isCurrent(deps: NewsDeps, viewer: Viewer, mail?: Mail): Promise<boolean> {
-  const { nominations, publicUrl, registry, taskSources } = deps;
-  const path = (mail && findButtonUrl(mail, publicUrl))?.slice(publicUrl.length) ?? "";
-  const id = path.slice(path.lastIndexOf("/") + 1);
-  // A viewer who may read one of the notice's dossiers may also open its decision in the register.
-  const awardeeId = path.startsWith(`${routes.awards()}?`) ? mail?.result?.nominationIds[0] : undefined;
-  if (awardeeId !== undefined || path === routes.nomination(id)) {
-    const nomination = await nominations.find(awardeeId ?? id);
-    // The digest's subject would count the award, although its own notice says that it is lost.
-    const isLost = nomination?.voidedGrantId !== undefined && mail?.result?.outcome === "awarded";
-    return !nomination || (canReadNomination(viewer, nomination) && !isLost);
-  }
-  if (path === routes.session(id)) {
-    const session = await taskSources.findSessionHead(id);
-    const season = session && (await registry.findSeason(session.seasonId));
-    if (!session || !season) return true;
-    const cluster = session.clusterId && (await registry.findCluster(session.clusterId, season.year));
-    return maySeeSession(viewer, session, cluster ? [cluster] : []);
-  }
-  // Data format 8 held notices to reviewers that link a decision's list of awardees.
-  const isForReviewers = path === routes.decisionAwardeesSheet(path.split("/")[2] ?? "");
-  if (isForReviewers) return findViewerSeat(viewer, ["reviewer"]) !== undefined;
-  return path === routes.earlierAward(id) ? isEntryCurrent(deps, viewer, id, mail) : path !== routes.desk();
+  if (!mail) return true;
+
+  const target = parseTarget(mail, deps.publicUrl);
+  if (target.page === "nomination") return isNominationCurrent(deps, viewer, target.id, mail);
+  if (target.page === "session") return isSessionCurrent(deps, viewer, target.id);
+  if (target.page === "earlier-award") return isEntryCurrent(deps, viewer, target.id, mail);
+  if (target.page === "awardees-sheet") return findViewerSeat(viewer, ["reviewer"]) !== undefined;
+  return target.page !== "desk";
 }
 
-async function isEntryCurrent(deps: NewsDeps, viewer: Viewer, id: string, mail?: Mail): Promise<boolean> {
+async function isNominationCurrent(
+  { nominations }: NewsDeps,
+  viewer: Viewer,
+  id: string,
+  mail: Mail,
+): Promise<boolean> {
+  const nomination = await nominations.find(id);
+  if (!nomination) return true;
+
+  // The digest's subject would count the award, although its own notice says that it is lost.
+  const isLost = nomination.voidedGrantId !== undefined && mail.result?.outcome === "awarded";
+  return canReadNomination(viewer, nomination) && !isLost;
+}
+
+async function isSessionCurrent({ registry, taskSources }: NewsDeps, viewer: Viewer, id: string): Promise<boolean> {
+  const session = await taskSources.findSessionHead(id);
+  const season = session && (await registry.findSeason(session.seasonId));
+  if (!session || !season) return true;
+
+  const cluster = session.clusterId && (await registry.findCluster(session.clusterId, season.year));
+  return maySeeSession(viewer, session, cluster ? [cluster] : []);
+}
+
+async function isEntryCurrent(deps: NewsDeps, viewer: Viewer, id: string, mail: Mail): Promise<boolean> {
   const { clock, registry, taskSources } = deps;
   const entry = await taskSources.findEarlierAwardById(id);
   const unit = entry && (await registry.findOrganisation(entry.organisationId));
-  if (!unit || (mail?.kind === "earlier-award-asked" && entry.state !== "waiting")) return false;
-  if (mail?.id.startsWith(`${id}-confirmed-`) && entry.state === "withdrawn") return false;
+  if (!unit || (mail.kind === "earlier-award-asked" && entry.state !== "waiting")) return false;
+  if (isConfirmationOf(mail, id) && entry.state === "withdrawn") return false;
+
   const alliance = await registry.findAllianceByProvince(unit.province, toLocalDate(clock.now()));
   // A unit that ended before a merger keeps its former province, and any reviewer may be of the successor.
   const allianceId = alliance?.id ?? findViewerSeat(viewer, ["reviewer"])?.organisationId;
   return findEntrySeat(viewer, { unit, allianceId }) !== undefined;
+}
+
+// A stored email has no field for what it is about, so the functions below read its button and its id.
+
+function parseTarget(mail: Mail, publicUrl: string): Target {
+  const path = findButtonUrl(mail, publicUrl)?.slice(publicUrl.length) ?? "";
+  // A viewer who may read one of the notice's dossiers may also open its decision in the register.
+  const awardeeId = path.startsWith(`${routes.awards()}?`) ? mail.result?.nominationIds[0] : undefined;
+  if (awardeeId !== undefined) return { page: "nomination", id: awardeeId };
+
+  const id = path.slice(path.lastIndexOf("/") + 1);
+  if (path === routes.nomination(id)) return { page: "nomination", id };
+  if (path === routes.session(id)) return { page: "session", id };
+  // Data format 8 held notices to reviewers that link a decision's list of awardees.
+  if (path === routes.decisionAwardeesSheet(path.split("/")[2] ?? "")) return { page: "awardees-sheet" };
+  if (path === routes.earlierAward(id)) return { page: "earlier-award", id };
+  return { page: path === routes.desk() ? "desk" : "other" };
+}
+
+function isMovedNoticeOf({ id }: MailRecord, subjectId: string): boolean {
+  return id.startsWith(movedNoticePrefix(subjectId));
+}
+
+function isConfirmationOf({ id }: Mail, entryId: string): boolean {
+  return id.startsWith(`${entryId}-confirmed-`);
 }

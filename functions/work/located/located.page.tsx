@@ -90,18 +90,9 @@ type CellProps = LocatedDossier & { readonly now: Instant };
 function Place({ nomination, year, work, organisation, holders, now }: CellProps) {
   const { language } = usePageContext();
   const messages = locatedMessages[language];
-  const { state, route, current, amended, decisionNumber } = nomination;
-  if (state === "closed") {
-    const shape = awardStanding(nomination).state === "held" ? "tick" : "info";
-    return (
-      <>
-        <StateTag shape={shape} text={formatCurrentEnding(nomination, language)} />{" "}
-        {decisionNumber !== undefined && <span class="facts">{messages.decision(decisionNumber)}</span>}{" "}
-        {amended && <span class="facts">{formatAmendedBy(nomination, language)}</span>}{" "}
-        {year !== undefined && <span class="facts">{messages.year(year)}</span>}
-      </>
-    );
-  }
+  const { state, route, current } = nomination;
+  if (state === "closed") return <Ending nomination={nomination} year={year} />;
+
   const stage = route[current];
   if (state === "draft" || !stage)
     return (
@@ -109,6 +100,7 @@ function Place({ nomination, year, work, organisation, holders, now }: CellProps
         {messages.draft} <span class="facts">{messages.edited(shortDay(nomination.updatedAt))}</span>
       </>
     );
+
   const title = state === "returned" ? messages.returned : getStageTitles(stage.name, nomination).shortTitle[language];
   return (
     <>
@@ -130,10 +122,32 @@ function Place({ nomination, year, work, organisation, holders, now }: CellProps
   );
 }
 
+function Ending({
+  nomination,
+  year,
+}: {
+  readonly nomination: CellProps["nomination"];
+  readonly year: CellProps["year"];
+}) {
+  const { language } = usePageContext();
+  const messages = locatedMessages[language];
+  const { amended, decisionNumber } = nomination;
+  const shape = awardStanding(nomination).state === "held" ? "tick" : "info";
+  return (
+    <>
+      <StateTag shape={shape} text={formatCurrentEnding(nomination, language)} />{" "}
+      {decisionNumber !== undefined && <span class="facts">{messages.decision(decisionNumber)}</span>}{" "}
+      {amended && <span class="facts">{formatAmendedBy(nomination, language)}</span>}{" "}
+      {year !== undefined && <span class="facts">{messages.year(year)}</span>}
+    </>
+  );
+}
+
 function Due({ nomination, work, voteClosesAt, seasonCloses, now }: CellProps) {
   const { language } = usePageContext();
   const messages = locatedMessages[language];
   const label = <span class="on-phone">{messages.columns.due} </span>;
+
   if (nomination.state === "closed") return null;
   if (isBlocked(nomination)) return <StateTag shape="pause" text={formatBlock(nomination, language)} />;
   if (nomination.state === "draft" && seasonCloses !== undefined)
@@ -145,6 +159,7 @@ function Due({ nomination, work, voteClosesAt, seasonCloses, now }: CellProps) {
     );
   if (voteClosesAt !== undefined) return <>{messages.votingUntil(formatDateTime(voteClosesAt, language))}</>;
   if (!work?.deadline) return null;
+
   const { due } = work.deadline;
   const days = workingDaysBetween(now, due);
   const left = uiMessages[language].daysLeft(days);

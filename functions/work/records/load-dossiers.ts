@@ -46,11 +46,14 @@ export async function loadDossiers<Item extends ListedNomination>(
     loadOnce(seasons, id, async () => findById(known.seasons, id) ?? deps.registry.findSeason(id));
   const findDecision = (id: string) =>
     loadOnce(decisions, id, async () => findById(known.decisions, id) ?? deps.decisions.find(id));
+
   const drafts = nominations.filter(({ state }) => state === "draft");
   const checkedUnitIds = [...new Set(drafts.map(({ ownerId }) => ownerId))].slice(0, maxCheckedUnits);
+
   const pending = (await withListSubmitAttempts(deps, nominations)).map(async (nomination) => {
     const { state, seasonId, decisionId, ownerId } = nomination;
     if (state === "closed" || waitsForAnswer(nomination)) return { nomination };
+
     const [scope] = votingScopes(nomination);
     const pendingSeason = findSeason(seasonId);
     const [season, owner, body, decision] = await Promise.all([
@@ -62,9 +65,9 @@ export async function loadDossiers<Item extends ListedNomination>(
         ),
       decisionId === undefined ? undefined : findDecision(decisionId),
     ]);
+
     const isBlocked = decision && isDecisionBlocked(decision, known.counts ?? []);
-    const session = body?.sessions.find((one) => isOnList(one, nomination)) ?? body?.sessions[0];
-    const vote = body && { cluster: body.cluster, seats: body.seats, canOnlyMeet: body.canOnlyMeet, session };
+    const vote = body && toVoteConditions(body, nomination);
     const isHeld = await isAwardHeld(
       deps,
       { nomination, season, owner },
@@ -72,6 +75,7 @@ export async function loadDossiers<Item extends ListedNomination>(
     );
     return { nomination, season, owner, vote, decision, isDecisionBlocked: isBlocked, isAwardHeld: isHeld };
   });
+
   const [stages, dossiers] = await Promise.all([
     known.stages ?? deps.nominations.findCurrentStages(nominations.filter(waitsForAnswer)),
     Promise.all(pending),
@@ -98,6 +102,12 @@ function loadOnce<Value>(loaded: Map<string, Value>, key: string, load: () => Va
 
 type BodyConditions = Omit<VoteConditions, "session"> & { readonly sessions: readonly SessionSummary[] };
 
+/** Prefers the session that lists the nomination to any other of its body. */
+function toVoteConditions({ cluster, seats, canOnlyMeet, sessions }: BodyConditions, nomination: ListedNomination) {
+  const session = sessions.find((one) => isOnList(one, nomination)) ?? sessions[0];
+  return { cluster, seats, canOnlyMeet, session };
+}
+
 type VoteInput = {
   readonly nomination: ListedNomination;
   readonly scope: Omit<SessionScope, "state">;
@@ -112,6 +122,7 @@ async function loadVoteConditions(
   const { body, clusterId } = scope;
   const findCluster = async (year: number) =>
     clusterId === undefined ? undefined : registry.findCluster(clusterId, year);
+
   const loadVoters = async () => {
     const season = await pendingSeason;
     if (!season) return undefined;
@@ -122,6 +133,7 @@ async function loadVoteConditions(
     const isSmall = cluster !== undefined && cluster.members.length < sessionRules.minVotersForSecrecy;
     return { cluster, seats, canOnlyMeet: isSmall && (await hasOpenedSession({ registry, sessions }, cluster)) };
   };
+
   const [running, voters] = await Promise.all([
     (isProvincial(nomination) ? undefined : known.sessions) ?? sessions.listInProgress([scope]),
     loadVoters(),

@@ -9,6 +9,7 @@ import { mayCheckScores } from "#functions/who-may-act/recusals.ts";
 import { findSecondApprovers } from "#functions/who-may-act/second-approvers.ts";
 import type { Link } from "#schemas/auth/link.ts";
 import type { NominationEvent } from "#schemas/nominations/event.ts";
+import type { Instant } from "#schemas/primitives.ts";
 import type { Proposal } from "#schemas/registry/seat-change.ts";
 import { areIndependent } from "#schemas/rules/registry/independence.rules.ts";
 import { isDecidingRole } from "#schemas/rules/registry/seat-log.rules.ts";
@@ -18,6 +19,8 @@ import { listWork } from "../kinds.rules.ts";
 import { type KnownRecords, loadDossiers } from "./load-dossiers.ts";
 import { loadProposalFacts } from "./load-proposal.ts";
 import type { WorkDeps } from "./work-deps.ts";
+
+type WorkLink = WorkRecords["link"]["link"];
 
 /** Each question and each session without a listed link costs a query of its own. */
 const maxRows = { questions: 3, sessions: 3 };
@@ -33,15 +36,16 @@ export async function loadLinkedWork(
   const questions = links
     .filter(({ purpose }) => purpose === "question" || purpose === "office")
     .toSorted((a, b) => b.issuedAt.localeCompare(a.issuedAt));
+
   const perLink = links.map(async (link) => {
     const index = questions.indexOf(link);
     if (index >= maxRows.questions) return [];
     const work = await loadWorkOfLink(deps, link, known);
     return markCut(work, index >= 0 && questions.length > maxRows.questions);
   });
-  const linked = (
-    await Promise.all([...perLink, loadUnlinkedQuestions(deps, viewer, questions.slice(0, maxRows.questions))])
-  ).flat();
+  const unlinkedQuestions = loadUnlinkedQuestions(deps, viewer, questions.slice(0, maxRows.questions));
+  const linked = (await Promise.all([...perLink, unlinkedQuestions])).flat();
+
   const linkedIds = linked.flatMap(({ kind, subject }) => (kind === "ballot" ? [subject.id] : []));
   // A vote stays listed if its link went to an earlier address or has not been issued yet.
   const unlinked = await loadOwnOpenVotes(deps, viewer, linkedIds);
@@ -50,41 +54,50 @@ export async function loadLinkedWork(
 }
 
 /** Loads the record that a link is about, and lists the work that the link can still do. */
-export async function loadWorkOfLink(
-  deps: WorkDeps,
-  link: WorkRecords["link"]["link"],
-  known: KnownRecords = {},
-): Promise<Work[]> {
-  const { nominations, registry, taskSources } = deps;
-  const { purpose, subjectId, email, role, organisationId } = link;
+export function loadWorkOfLink(deps: WorkDeps, link: WorkLink, known: KnownRecords = {}): Promise<Work[]> {
+  const { purpose } = link;
   const now = deps.clock.now();
-  if (purpose === "seat") {
-    const proposal = await taskSources.findProposal(subjectId);
-    if (!proposal) return [];
-    const [facts, isApprover] = await Promise.all([
-      loadProposalFacts(deps, proposal),
-      mayApprove(deps, link, proposal),
-    ]);
-    return isApprover ? listWork("link", { link, proposal: facts }, now) : [];
-  }
-  if (purpose === "ballot" || purpose === "chair") {
-    const session = await taskSources.findSessionHead(subjectId);
-    if (purpose === "chair") return listWork("link", { link, session }, now);
-    if (session?.round !== link.occasion) return [];
-    const isDeputy = link.deputyFor !== undefined;
-    return listWork("session", { session, voters: [{ email }], isDeputy }, now);
-  }
-  if (purpose === "pledge") {
-    const year = await taskSources.findCampaignYearById(subjectId);
-    if (!year) return [];
-    const [pledge] = await registry.findPledges(year, [organisationId]);
-    return listWork("pledge", { year, seat: { role, organisationId }, pledge }, now);
-  }
+  if (purpose === "seat") return loadApprovalWork(deps, link, now);
+  if (purpose === "ballot" || purpose === "chair") return loadSessionWork(deps, link, now);
+  if (purpose === "pledge") return loadPledgeWork(deps, link, now);
+  return loadDossierWork(deps, link, known, now);
+}
+
+async function loadApprovalWork(deps: WorkDeps, link: WorkLink, now: Instant): Promise<Work[]> {
+  const proposal = await deps.taskSources.findProposal(link.subjectId);
+  if (!proposal) return [];
+
+  const [facts, isApprover] = await Promise.all([loadProposalFacts(deps, proposal), mayApprove(deps, link, proposal)]);
+  return isApprover ? listWork("link", { link, proposal: facts }, now) : [];
+}
+
+async function loadSessionWork({ taskSources }: WorkDeps, link: WorkLink, now: Instant): Promise<Work[]> {
+  const session = await taskSources.findSessionHead(link.subjectId);
+  if (link.purpose === "chair") return listWork("link", { link, session }, now);
+  if (session?.round !== link.occasion) return [];
+
+  const isDeputy = link.deputyFor !== undefined;
+  return listWork("session", { session, voters: [{ email: link.email }], isDeputy }, now);
+}
+
+async function loadPledgeWork({ registry, taskSources }: WorkDeps, link: WorkLink, now: Instant): Promise<Work[]> {
+  const { subjectId, role, organisationId } = link;
+  const year = await taskSources.findCampaignYearById(subjectId);
+  if (!year) return [];
+
+  const [pledge] = await registry.findPledges(year, [organisationId]);
+  return listWork("pledge", { year, seat: { role, organisationId }, pledge }, now);
+}
+
+async function loadDossierWork(deps: WorkDeps, link: WorkLink, known: KnownRecords, now: Instant): Promise<Work[]> {
+  const { nominations, registry } = deps;
+  const { purpose, subjectId, email } = link;
   const [nomination, events] = await Promise.all([
     nominations.find(subjectId),
     purpose === "question" || purpose === "office" ? nominations.listEvents(subjectId) : [],
   ]);
   if (!nomination) return [];
+
   if (purpose === "facts" && nomination.writing) {
     // The officer may have become affiliated with the writer since the email was sent.
     const [writer, officer] = await Promise.all(
@@ -92,17 +105,20 @@ export async function loadWorkOfLink(
     );
     if (!mayConfirmFacts(nomination, writer, officer)) return [];
   }
+
   const [draft] = nomination.state === "draft" ? await loadDossiers(deps, [nomination], known) : [];
   const dossier = { ...draft, nomination, events };
   if (purpose === "question")
     return listWork("link", { link, dossier, session: await loadAskingSession(deps, events) }, now);
-  if (purpose === "scores") {
-    const work = listWork("link", { link, dossier }, now);
-    return work.length > 0 && (await mayCheckScores(deps, nomination, link.personId)) ? work : [];
+
+  if (purpose === "report") {
+    const isHead = nomination.head?.email.toLowerCase() === email.toLowerCase();
+    return isHead ? listWork("dossier", dossier, now).filter(({ kind }) => kind === purpose) : [];
   }
-  if (purpose !== "report") return listWork("link", { link, dossier }, now);
-  const isHead = nomination.head?.email.toLowerCase() === email.toLowerCase();
-  return isHead ? listWork("dossier", dossier, now).filter(({ kind }) => kind === purpose) : [];
+
+  const work = listWork("link", { link, dossier }, now);
+  if (purpose !== "scores") return work;
+  return work.length > 0 && (await mayCheckScores(deps, nomination, link.personId)) ? work : [];
 }
 
 /**
@@ -110,11 +126,12 @@ export async function loadWorkOfLink(
  * check. For anyone else it would take a home page beyond its 20 requests, and only their independence is checked
  * again.
  */
-async function mayApprove(deps: WorkDeps, link: WorkRecords["link"]["link"], proposal: Proposal): Promise<boolean> {
+async function mayApprove(deps: WorkDeps, link: WorkLink, proposal: Proposal): Promise<boolean> {
   const { role } = proposal.seat;
   const replacesHeads = link.role === "desk" && role !== "desk" && isDecidingRole(role);
   if (link.role === "chairman" || link.role === "council-chair" || replacesHeads)
     return (await findSecondApprovers(deps, proposal)).some(({ person }) => person.id === link.personId);
+
   const [proposer, approver] = await Promise.all([
     deps.registry.findPerson(proposal.by.personId),
     deps.registry.findPerson(link.personId),
@@ -135,6 +152,7 @@ async function loadUnlinkedQuestions(deps: WorkDeps, { seats }: Viewer, links: r
     .map(({ organisationId }) => taskSources.listQuestionedIds(organisationId));
   const all = (await Promise.all(perUnit)).flat();
   const ids = all.filter((id) => !links.some(({ subjectId }) => subjectId === id));
+
   const room = Math.max(0, maxRows.questions - (all.length - ids.length));
   const work = (await nominations.findMany(ids.slice(0, room))).map(async (nomination) => {
     const events = await nominations.listEvents(nomination.id);
@@ -153,6 +171,7 @@ async function loadOwnOpenVotes(
   const isInCouncil = findViewerSeat(viewer, ["council-member", "council-chair"]) !== undefined;
   const isInCluster = findViewerSeat(viewer, ["cluster-voter"]) !== undefined;
   if (!isInCouncil && !isInCluster) return [];
+
   const summaries = await sessions.listUnfinished("national");
   const ofOwnBody = await Promise.all(
     summaries
@@ -165,6 +184,7 @@ async function loadOwnOpenVotes(
         return cluster?.members.some(isOwn) ? [id] : [];
       }),
   );
+
   const found = await Promise.all(ofOwnBody.flat().slice(0, maxRows.sessions).map(sessions.find));
   return found.filter((session) => session !== undefined).filter((session) => hasOwnBallot(viewer, session));
 }

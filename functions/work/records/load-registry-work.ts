@@ -21,6 +21,7 @@ export async function loadRequestWork(
 ): Promise<ListedWork[]> {
   const { registry, clock } = deps;
   if (!findViewerSeat(viewer, ["desk", "reviewer"])) return [];
+
   const [alliances, units] = await Promise.all([
     registry.findOrganisations(organisationsOf(viewer, "reviewer")),
     registry.findOrganisations(earlierAwards.items.map(({ organisationId }) => organisationId)),
@@ -30,6 +31,7 @@ export async function loadRequestWork(
     registry.listUnansweredJoinRequests(provinces),
     ...alliances.map((alliance) => loadMergedAlliances(deps, alliance)),
   ]);
+
   // A unit that ended before a merger keeps the name of its former province.
   const scopeOf = (unit: Organisation) => ({
     unit,
@@ -61,6 +63,7 @@ export async function loadUnitWork(
   const today = toLocalDate(now);
   const ids = organisationsOf(viewer, "officer");
   if (ids.length === 0) return [];
+
   const current = years.filter(({ year }) => year >= Number(today.slice(0, 4)));
   const open = seasons.filter(({ opens, closes }) => opens <= today && today <= closes);
   const [organisations, campaigns, ...pledges] = await Promise.all([
@@ -68,6 +71,7 @@ export async function loadUnitWork(
     registry.findCampaignsForSeasons(open),
     ...current.map((year) => registry.findPledges(year, ids)),
   ]);
+
   const units = organisations.filter((unit) => ids.includes(unit.id) && unitObstacles(unit, today).length === 0);
   const provinces = new Set(units.map(getRegisterProvince));
   provinces.delete(nationalProvince);
@@ -76,6 +80,7 @@ export async function loadUnitWork(
     return [province, alliance ? await registry.listSeasons(alliance.id) : []] as const;
   };
   const provincial = new Map(await Promise.all([...provinces].map(listOwnSeasons)));
+
   return units.flatMap((unit) => [
     ...listWork("join", { unit, allianceId: undefined }, now),
     ...current.flatMap((year, index) => {
@@ -97,6 +102,7 @@ export async function loadRegistryWork(
 ): Promise<Work[]> {
   // Only an administrator's lists have the seats.
   if (!seats) return [];
+
   const ownProvince = (await taskSources.findOwnAlliance())?.province;
   const alliance =
     ownProvince === undefined
@@ -106,6 +112,7 @@ export async function loadRegistryWork(
     const hasSeason = (await registry.listSeasons(alliance.id)).length > 0;
     return listWork("registry", { organisations: [alliance], seats, hasSeason, servesOneProvince: true }, clock.now());
   }
+
   const ids = [nationalAllianceId, ...clusters.flatMap(({ members }) => members)];
   const organisations = await registry.findOrganisations(ids);
   return listWork("registry", { organisations, seats, hasSeason: seasons.length > 0 }, clock.now());

@@ -72,6 +72,7 @@ export type TaskOverview = {
 export async function loadTasks(deps: WorkDeps, viewer: Viewer): Promise<TaskOverview> {
   const now = deps.clock.now();
   const [lists, judge] = await Promise.all([queryLists(deps, viewer), loadJudge(deps, viewer)]);
+
   const pendingOrganisations = deps.registry.findOrganisations(
     viewer.seats.map(({ organisationId }) => organisationId),
   );
@@ -101,17 +102,20 @@ export async function loadTasks(deps: WorkDeps, viewer: Viewer): Promise<TaskOve
     loadEscalatedWork(deps, lists.escalations, lists.known),
     ...lists.missed.map((missed) => loadMissedWork(deps, missed)),
   ]);
+
   const listDossiers = (nominations: readonly ListedNomination[]) =>
     nominations.flatMap((nomination) => listWork("dossier", { nomination }, now));
   // No queue lists a national dossier under its writer, and its revision is work only with its stage.
   const returned = appraised.filter((one) => one.state === "returned" && findWriterSeat(viewer, one));
   const revisions = (await loadDossiers(deps, returned)).flatMap((dossier) => listWork("dossier", dossier, now));
+
   const { unsigned, owned } = lists;
   const blocked = unsigned.items.filter((decision) => isDecisionBlocked(decision, lists.counts));
   const isInBlockedDecision = (one: ListedNomination) => blocked.some(({ id }) => id === one.decisionId);
   const conflictingIds = findViewerSeat(viewer, ["chairman"])
     ? await listConflictingDecisionIds(deps, unsigned.items, viewer.person)
     : [];
+
   const tasks = [
     // First, because a decision's task also comes with each of its dossiers, whose list may be cut.
     ...markCut(
@@ -132,6 +136,7 @@ export async function loadTasks(deps: WorkDeps, viewer: Viewer): Promise<TaskOve
   ]
     .flatMap((one) => toTask(one, judge, now) ?? [])
     .filter(({ kind, subject }) => !(kind === "sign" && conflictingIds.includes(subject.id)));
+
   const held = new Set(tasks.flatMap(({ isStage, nomination }) => (isStage ? [nomination?.id] : [])));
   const loaded = lists.dossiers.flatMap(({ items }) => items);
   // A resubmitted dossier may wait for this reviewer again, in the unread part of a long queue.

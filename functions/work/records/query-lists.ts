@@ -53,58 +53,38 @@ export type PersonLists = Awaited<ReturnType<typeof queryLists>>;
 
 /** Runs the bounded index queries that find the records in which a person may have work. */
 export async function queryLists(deps: WorkDeps, { person, seats }: Viewer) {
-  const { decisions, nominations, registry, taskSources, clock } = deps;
-  const withRole = (...roles: readonly RoleName[]) => seats.filter(({ role }) => roles.includes(role));
-  const has = (...roles: readonly RoleName[]) => withRole(...roles).length > 0;
-  const oversees = has("desk", "administrator");
-  const queue = (seat: Seat, votes: boolean) =>
-    firstOf(maxRows.queue, (limit) => taskSources.listQueue(seat, votes, limit));
+  const { nominations, registry, taskSources, clock } = deps;
+  const has = (...roles: readonly RoleName[]) => hasRole(seats, ...roles);
   const today = toLocalDate(clock.now());
-  const [links, offices, clusters, units, held, queues, appraised, written, ...others] = await Promise.all([
-    taskSources.listLinksSentTo(person.email, clock.now()),
-    has("administrator") ? registry.listNonOfficerSeats(today) : undefined,
-    has("administrator") ? registry.listClusters(Number(today.slice(0, 4))) : [],
-    Promise.all(withRole("officer").map((seat) => queryUnit(deps, seat))),
-    Promise.all(withRole("reviewer", "desk").map((seat) => nominations.listQueueEnds(seat))),
-    Promise.all([
-      ...withRole("cluster-voter", "officer", "desk", "reviewer", "administrator").map((seat) => queue(seat, true)),
-      ...(has("desk")
-        ? [queue(signingSeat, false)]
-        : withRole("cluster-voter").map((seat) =>
-            firstOf(maxRows.queue, (limit) => taskSources.listPassedOnVotes(seat, limit)),
-          )),
-    ]),
-    Promise.all(withRole("reviewer").map((seat) => queryAppraisals(deps, seat.organisationId))),
-    oversees || has("reviewer") ? nominations.listDraftsByWriter(person.id).then(fromPage) : none,
-    has("officer") ? registry.listCampaignYears() : [],
-    has("officer", "administrator") ? registry.listSeasons() : undefined,
-    oversees || has("chairman", "council-chair")
-      ? decisions.listUnfinishedPage(maxRows.decisions).then(fromPage)
-      : none,
-    has("desk", "reviewer")
-      ? firstOf(maxRows.earlierAwards, (limit) => taskSources.listEarlierAwards("waiting", limit))
-      : none,
-    oversees ? taskSources.listStalls(maxRows.stalls).then(fromPage) : none,
-    // For the desk, these four share one query.
-    Promise.all(withRole("reviewer", "desk").map((seat) => taskSources.listAwaitedAnswers(seat.organisationId))),
-    oversees ? taskSources.listOpenObjections().then(fromPage) : none,
-    oversees ? taskSources.listEscalations() : [],
-    has("desk") ? taskSources.listMissedDrafts() : [],
-  ]);
-  const [years, seasons, unsigned, earlierAwards, stalls, awaited, ...alerts] = others;
-  const [objections, escalations, missed] = alerts;
-  const room = has("reviewer")
-    ? maxRows.earlierAwards
-    : Math.max(0, maxRows.reviewsAndAwards - held.flatMap(({ items }) => items).length);
+  const [links, offices, clusters, units, held, queues, appraised, written, years, seasons, approvals, alerts] =
+    await Promise.all([
+      taskSources.listLinksSentTo(person.email, clock.now()),
+      has("administrator") ? registry.listNonOfficerSeats(today) : undefined,
+      has("administrator") ? registry.listClusters(Number(today.slice(0, 4))) : [],
+      Promise.all(selectSeats(seats, "officer").map((seat) => queryUnit(deps, seat))),
+      Promise.all(selectSeats(seats, "reviewer", "desk").map((seat) => nominations.listQueueEnds(seat))),
+      queryQueues(deps, seats),
+      Promise.all(selectSeats(seats, "reviewer").map((seat) => queryAppraisals(deps, seat.organisationId))),
+      has("desk", "administrator", "reviewer") ? nominations.listDraftsByWriter(person.id).then(fromPage) : none,
+      has("officer") ? registry.listCampaignYears() : [],
+      has("officer", "administrator") ? registry.listSeasons() : undefined,
+      queryApprovals(deps, seats),
+      queryAlerts(deps, seats),
+    ]);
+  const { unsigned } = approvals;
+
   // Only the counters of every alliance show whether a decision is blocked.
-  const needsAllCounts = oversees || unsigned.items.length > 0;
+  const needsAllCounts = has("desk", "administrator") || unsigned.items.length > 0;
   const needsCounts = needsAllCounts || [...held, ...queues].some(({ hasMore }) => hasMore);
-  const counts = needsCounts ? await nominations.countOpen(needsAllCounts ? undefined : withRole("reviewer")) : [];
+  const countedSeats = needsAllCounts ? undefined : selectSeats(seats, "reviewer");
+  const counts = needsCounts ? await nominations.countOpen(countedSeats) : [];
+
   const mayBeReturned = !needsAllCounts || counts.some((count) => count.awaited === "revision" && isProvincial(count));
   const [hidden, returned] = await Promise.all([
     queryHiddenGroups(deps, seats, counts, queues),
     mayBeReturned ? queryReturnedToOffice(deps, { person, seats }) : [],
   ]);
+
   const dossiers: CutList<ListedNomination>[] = [
     ...held,
     ...queues,
@@ -124,16 +104,74 @@ export async function queryLists(deps: WorkDeps, { person, seats }: Viewer) {
     clusters,
     known: { counts, seasons, seats: offices, decisions: unsigned.items } satisfies KnownRecords,
     unsigned,
-    earlierAwards: {
-      items: earlierAwards.items.slice(0, room),
-      hasMore: earlierAwards.hasMore || earlierAwards.items.length > room,
-    },
-    stalls,
-    awaitedAnswers: awaited.flat(),
-    objections,
-    escalations: escalations.filter(({ to }) => to !== undefined && (to === "administrator" ? oversees : has(to))),
-    missed,
+    earlierAwards: fitEarlierAwards(approvals.earlierAwards, seats, held),
+    ...alerts,
   };
+}
+
+function selectSeats(seats: Viewer["seats"], ...roles: readonly RoleName[]) {
+  return seats.filter(({ role }) => roles.includes(role));
+}
+
+function hasRole(seats: Viewer["seats"], ...roles: readonly RoleName[]): boolean {
+  return selectSeats(seats, ...roles).length > 0;
+}
+
+/** Reads each seat's votes, and then the desk's signature queue or else a cluster's passed-on votes. */
+function queryQueues({ taskSources }: WorkDeps, seats: Viewer["seats"]) {
+  const readQueue = (seat: Seat, votes: boolean) =>
+    firstOf(maxRows.queue, (limit) => taskSources.listQueue(seat, votes, limit));
+  const readPassedOn = (seat: Seat) => firstOf(maxRows.queue, (limit) => taskSources.listPassedOnVotes(seat, limit));
+
+  const voteOpeners = selectSeats(seats, "cluster-voter", "officer", "desk", "reviewer", "administrator");
+  return Promise.all([
+    ...voteOpeners.map((seat) => readQueue(seat, true)),
+    ...(hasRole(seats, "desk")
+      ? [readQueue(signingSeat, false)]
+      : selectSeats(seats, "cluster-voter").map(readPassedOn)),
+  ]);
+}
+
+/** Reads the decisions that await a signature, and the earlier awards that await a confirmation. */
+async function queryApprovals({ decisions, taskSources }: WorkDeps, seats: Viewer["seats"]) {
+  const [unsigned, earlierAwards] = await Promise.all([
+    hasRole(seats, "desk", "administrator", "chairman", "council-chair")
+      ? decisions.listUnfinishedPage(maxRows.decisions).then(fromPage)
+      : none,
+    hasRole(seats, "desk", "reviewer")
+      ? firstOf(maxRows.earlierAwards, (limit) => taskSources.listEarlierAwards("waiting", limit))
+      : none,
+  ]);
+  return { unsigned, earlierAwards };
+}
+
+async function queryAlerts({ taskSources }: WorkDeps, seats: Viewer["seats"]) {
+  const oversees = hasRole(seats, "desk", "administrator");
+  const askers = selectSeats(seats, "reviewer", "desk");
+  const [stalls, awaited, objections, escalations, missed] = await Promise.all([
+    oversees ? taskSources.listStalls(maxRows.stalls).then(fromPage) : none,
+    // For the desk, these four share one query.
+    Promise.all(askers.map((seat) => taskSources.listAwaitedAnswers(seat.organisationId))),
+    oversees ? taskSources.listOpenObjections().then(fromPage) : none,
+    oversees ? taskSources.listEscalations() : [],
+    hasRole(seats, "desk") ? taskSources.listMissedDrafts() : [],
+  ]);
+
+  const own = escalations.filter(
+    ({ to }) => to !== undefined && (to === "administrator" ? oversees : hasRole(seats, to)),
+  );
+  return { stalls, awaitedAnswers: awaited.flat(), objections, escalations: own, missed };
+}
+
+/** For anyone but a reviewer, the earlier awards get only the rows that the reviews leave. */
+function fitEarlierAwards<Item>(
+  { items, hasMore }: CutList<Item>,
+  seats: Viewer["seats"],
+  held: readonly CutList<unknown>[],
+): { items: Item[]; hasMore: boolean } {
+  const reviewCount = held.flatMap((list) => list.items).length;
+  const room = hasRole(seats, "reviewer") ? maxRows.earlierAwards : Math.max(0, maxRows.reviewsAndAwards - reviewCount);
+  return { items: items.slice(0, room), hasMore: hasMore || items.length > room };
 }
 
 /** Unless she also reviews, an administrator or a member of the desk has work only in what she wrote. */

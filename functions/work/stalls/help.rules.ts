@@ -6,6 +6,7 @@ import {
 import { canReassignStage, nominationFormId } from "#functions/nominations/stages/desk-actions.rules.ts";
 import { abridgeNames } from "#functions/platform/messages/long-list.messages.ts";
 import { findResponsibleSeat, isLate, listRequests, type Work } from "#functions/who-may-act/asked/task.rules.ts";
+import type { Decision } from "#schemas/decision.ts";
 import type { ListedNomination, Nomination } from "#schemas/nominations/nomination.ts";
 import type { Stall } from "#schemas/nominations/stage.ts";
 import type { Instant, Language } from "#schemas/primitives.ts";
@@ -91,24 +92,12 @@ function withoutOwnReminder({ wait, judge }: HelpFacts, steps: readonly HelpActi
 /** Lists the step that the desk can take itself, or the reminder to the person who must. */
 function listNextSteps(facts: HelpFacts, work: Work): HelpAction[] {
   const { wait, stall, queueHead, returnTo, now } = facts;
-  const { nomination, decision, eligible, unreached } = wait;
+  const { nomination } = wait;
   if (isSigningWork(work)) return [{ name: "decision", href: routes.decision(work.subject.id) }];
-  if (work.kind === "sign" && decision) {
-    const href = routes.decision(decision.id);
-    const signer = {
-      hasSigner: eligible.length > 0,
-      hasBounced: unreached.some(({ mail }) => mail === "bounced"),
-      // This nomination is not on hold, and the other awardees are not read here. The handler checks them all.
-      isBlocked: false,
-    };
-    const fields = { form: String(decision.version) };
-    return [
-      ...offerReminder(findSignerReminderRefusal(decision, signer, now), routes.decisionRemind(decision.id), fields),
-      { name: "decision", href, isPlain: stall !== undefined },
-    ];
-  }
+  if (work.kind === "sign" && wait.decision) return listSignatureSteps(facts, wait.decision);
   if (work.blockedBy === "places") return [{ name: "refuse", href: routes.deskNominationRefuse(nomination.id) }];
   if (work.blockedBy || work.kind === "cluster") return [];
+
   const { href } = listRequests(work, now).find((task) => findResponsibleSeat(task)?.role === "desk") ?? {};
   if (href !== undefined) {
     if (work.kind === "blocMeeting") return [{ name: "meeting", href }];
@@ -116,11 +105,26 @@ function listNextSteps(facts: HelpFacts, work: Work): HelpAction[] {
     return [{ name: work.kind === "decision" ? "draft" : vote, href }];
   }
   if (work.intakeEnds !== undefined && stall?.kind === "undecided") return [{ name: "afterIntake" }];
+
   const refusal = findReminderRefusal(wait, queueHead, now);
   const fields = { form: nominationFormId(nomination), to: returnTo };
   // Those who were consulted get a reminder of their own.
   const isOffered = refusal === "before" && stall?.kind === "asked";
   return offerReminder(isOffered ? undefined : refusal, routes.deskNominationRemind(nomination.id), fields);
+}
+
+function listSignatureSteps({ wait, stall, now }: HelpFacts, decision: Decision): HelpAction[] {
+  const signer = {
+    hasSigner: wait.eligible.length > 0,
+    hasBounced: wait.unreached.some(({ mail }) => mail === "bounced"),
+    // This nomination is not on hold, and the other awardees are not read here. The handler checks them all.
+    isBlocked: false,
+  };
+  const refusal = findSignerReminderRefusal(decision, signer, now);
+  return [
+    ...offerReminder(refusal, routes.decisionRemind(decision.id), { form: String(decision.version) }),
+    { name: "decision", href: routes.decision(decision.id), isPlain: stall !== undefined },
+  ];
 }
 
 export function offerReminder(

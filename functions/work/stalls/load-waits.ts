@@ -84,21 +84,14 @@ async function loadSignerConflicts(
   return new Set((await Promise.all(pairs)).flat());
 }
 
-/** At the last stage, includes those who draft a decision or confirm its signed copy. */
 async function loadHolders(
   { clock, mailRecords, registry }: WaitDeps,
   nominations: readonly ListedNomination[],
   { seats: offices, withReminders }: WaitOptions,
 ) {
   const today = toLocalDate(clock.now());
-  const wanted = new Map(
-    nominations
-      .map(findHolderSeat)
-      .flatMap((holder) =>
-        holder?.role === "chairman" ? [...leaderSeats, deskSeat, administratorSeat] : (holder ?? []),
-      )
-      .map((seat) => [seatKey(seat), seat]),
-  );
+  const wanted = new Map(nominations.flatMap(listActingSeats).map((seat) => [seatKey(seat), seat]));
+
   const loadSeats = async (seats: readonly PersonRole[]) => {
     const held = seats.filter((seat) => wanted.has(seatKey(seat)) && isInForce(seat, today));
     const ids = held.map(({ personId }) => personId);
@@ -112,6 +105,7 @@ async function loadHolders(
     });
     return { holders, reminders };
   };
+
   const unknown = [...wanted.values()].filter(({ role }) => !offices || role === "officer");
   const organisationIds = [...new Set(unknown.map(({ organisationId }) => organisationId))];
   const parts = await Promise.all([
@@ -120,6 +114,7 @@ async function loadHolders(
       loadSeats(seats.flat().filter(({ role }) => !offices || role === "officer")),
     ),
   ]);
+
   const delivered = parts.flatMap(({ reminders }) => reminders).filter(({ state }) => state !== "bounced");
   return {
     holders: Map.groupBy(
@@ -128,6 +123,13 @@ async function loadHolders(
     ),
     remindedIds: new Set(delivered.map(({ personId }) => personId)),
   };
+}
+
+/** At the last stage, includes those who draft a decision or confirm its signed copy. */
+function listActingSeats(nomination: ListedNomination) {
+  const holder = findHolderSeat(nomination);
+  if (!holder) return [];
+  return holder.role === "chairman" ? [...leaderSeats, deskSeat, administratorSeat] : [holder];
 }
 
 const maxQueueRead = 20;

@@ -108,7 +108,8 @@ export const offerRemedies = (remedies: readonly Remedy[], { isAdministrator, ap
       changes?.[key] !== undefined && changes[key] === approval[key];
     const { approvers } = approvals.find((one) => isSame("seat", one) || isSame("personId", one)) ?? {};
     if (approvers) return [{ name: "awaitsApproval", approvers }, ...(maySend ? [{ ...action, isPlain: true }] : [])];
-    return maySend ? [action] : advice ? [{ name: advice }] : [];
+    if (maySend) return [action];
+    return advice ? [{ name: advice }] : [];
   });
 
 const isInProvince = ({ wait }: RemedyFacts): boolean => wait !== undefined && isProvincial(wait.nomination);

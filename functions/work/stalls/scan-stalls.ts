@@ -47,20 +47,27 @@ export async function createStallRecorder(
     sessions.filter(({ id, state }) => state === "open" && undelivered.has(id)),
   );
 
+  /** Returns what is known without the history: a session's lack of quorum, or else the recorded stall if it holds. */
+  const findKnownStall = (nomination: Nomination): Stall | undefined => {
+    const short = belowQuorum.get(nomination.id);
+    if (short) return buildStall(nomination, "short", nomination.since, short);
+
+    const before = previous.get(nomination.id);
+    const isKept = before && !["adrift", "short"].includes(before.kind) && isStallCurrent(before, nomination);
+    return isKept ? before : undefined;
+  };
+
   const findStall = async (wait: DossierWait<Nomination>): Promise<Stall | undefined> => {
     const { nomination, stage, work } = wait;
-    const { id, since, updatedAt } = nomination;
     if (!stage || !work) return undefined;
-    const short = belowQuorum.get(id);
-    const before = previous.get(id);
-    const isKept = before && !["adrift", "short"].includes(before.kind) && isStallCurrent(before, nomination);
-    const stall = short ? buildStall(nomination, "short", since, short) : isKept ? before : undefined;
-    const events =
-      isPaused(work) || updatedAt <= stage.openedAt || !mayHistoryShowStall(nomination, work)
-        ? []
-        : needsHistoryReload(nomination, clock.now(), lastScanAt)
-          ? await nominations.listEvents(id)
-          : undefined;
+
+    const stall = findKnownStall(nomination);
+    const isHistoryIrrelevant =
+      isPaused(work) || nomination.updatedAt <= stage.openedAt || !mayHistoryShowStall(nomination, work);
+    if (isHistoryIrrelevant) return loadStallToRecord(deps, { ...wait, events: [], stall });
+
+    const needsReload = needsHistoryReload(nomination, clock.now(), lastScanAt);
+    const events = needsReload ? await nominations.listEvents(nomination.id) : undefined;
     return loadStallToRecord(deps, { ...wait, events, stall });
   };
 
@@ -80,6 +87,7 @@ export async function createStallRecorder(
       sound.map(({ nomination }) => nomination),
       { stages, sessions, seats, undelivered, withSigners: true },
     );
+
     const found = [
       ...(await mapInBatches(waits, async (wait) => ({ wait, stall: await findStall(wait) }))),
       ...(await mapInBatches(
@@ -87,6 +95,7 @@ export async function createStallRecorder(
         buildAdrift,
       )),
     ];
+
     await stalls.saveMany(
       found
         .map(({ wait, stall }) => ({ nominationId: wait.nomination.id, stall }))

@@ -19,36 +19,28 @@ const obstacles: readonly StallKind[] = ["adrift", "vacant", "recused", "unreach
 
 /** The desk and the administrators remove what obstructs a stage. */
 export function stallWork(
-  { nomination, stall }: DossierRecord,
+  dossier: DossierRecord,
   stage: Work | undefined,
   now: Instant,
 ): Obligation<"stalled" | "undecided">[] {
+  const { nomination, stall } = dossier;
   if (isBlocked(nomination) || nomination.state === "closed") return [];
-  const due = stage?.deadline?.due ?? nomination.due;
-  const request = {
-    ...aboutNomination(nomination),
-    href: routes.nomination(nomination.id),
-    // The digest reports it once, when the holder's deadline passes.
-    deadline: due === undefined ? undefined : { due, askedAt: due },
-  };
-  const stalledSince =
-    stall && obstacles.includes(stall.kind)
-      ? stall.since
-      : isVoteObstacle(stage?.blockedBy)
-        ? nomination.since
-        : undefined;
-  const stalled = { ...request, kind: "stalled", listHref: routes.desk() } as const;
+
+  const stalled = describeStalled(dossier, stage);
   const administrators = { ...stalled, responsible: [administratorSeat], digest: "never" } as const;
+  const stalledSince = findObstacleStart(dossier, stage);
   if (stalledSince !== undefined)
     return [
       // The desk can only reassign a review. An administrator can also appoint, even in their own case.
       { ...stalled, responsible: [deskSeat], stalledSince, decides: stage?.kind === "review" ? nomination : undefined },
       { ...administrators, stalledSince },
     ];
+
   // For the desk, assigning the cluster or opening another session is the stage's own work.
   const isNotDesk = (viewer: Viewer) => !findViewerSeat(viewer, ["desk"]);
   if (stall?.kind === "no-cluster") return [{ ...administrators, stalledSince: stall.since, mayAct: isNotDesk }];
   if (isProvincial(nomination)) return [];
+
   const count = toOpenCount(nomination);
   if (count?.mark !== "undecided" || !stage || stage.blockedBy) return [];
   return [
@@ -61,6 +53,23 @@ export function stallWork(
       group: { key: `${count.seasonId} ${count.awaited} ${count.clusterId}`, name: "" },
     },
   ];
+}
+
+function describeStalled({ nomination }: DossierRecord, stage: Work | undefined) {
+  const due = stage?.deadline?.due ?? nomination.due;
+  return {
+    ...aboutNomination(nomination),
+    href: routes.nomination(nomination.id),
+    // The digest reports it once, when the holder's deadline passes.
+    deadline: due === undefined ? undefined : { due, askedAt: due },
+    kind: "stalled",
+    listHref: routes.desk(),
+  } as const;
+}
+
+function findObstacleStart({ nomination, stall }: DossierRecord, stage: Work | undefined): Instant | undefined {
+  if (stall && obstacles.includes(stall.kind)) return stall.since;
+  return isVoteObstacle(stage?.blockedBy) ? nomination.since : undefined;
 }
 
 /**

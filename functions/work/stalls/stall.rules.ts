@@ -126,43 +126,6 @@ export const buildStall = (
 export const areAllRecused = ({ work, holders, eligible }: DossierWait): boolean =>
   (work?.kind === "review" || work?.kind === "sign") && holders.length > 0 && eligible.length === 0;
 
-/**
- * Returns the most severe reason why a nomination has stalled, or undefined if it is rightly waiting. The recorded
- * stall supplies only what the other facts cannot: a failed workflow, a session's invitations, an officer's other seat,
- * and a history or an undelivered email that was not loaded.
- */
-export function detectStall(wait: DossierWait, now: Instant): Stall | undefined {
-  const { nomination, work, holders, unreached, stall: recorded } = wait;
-  const { since } = nomination;
-  if (recorded?.kind === "adrift") return recorded;
-  if (!work || work.blockedBy === "hold") return undefined;
-  if (work.kind === "cluster" && !isProvincial(nomination)) return buildStall(nomination, "no-cluster", since);
-  // The person who wrote a dossier for a unit can act without the unit's officers.
-  if (holders.length === 0 && work.responsible.length === 1) return buildStall(nomination, "vacant", since);
-  const missing = work.blockedBy === "voters" && wait.vote ? countMissingVoters(wait.vote, now) : 0;
-  if (missing > 0) return buildStall(nomination, "voters", since, { missing });
-  if (isVoteObstacle(work.blockedBy)) return buildStall(nomination, work.blockedBy, since);
-  if (work.kind === "noPlace") return buildStall(nomination, "places", since);
-  if (areAllRecused(wait)) return buildStall(nomination, "recused", since);
-  if (work.blockedBy === "session" && recorded?.kind === "short") return recorded;
-  const [first] = unreached.toSorted((a, b) => a.since.localeCompare(b.since));
-  if (first) {
-    const names = unreached.map(({ name }) => name);
-    const hasOtherSeat = recorded?.personId === first.personId ? recorded.hasOtherSeat : undefined;
-    return buildStall(nomination, "unreached", first.since, { names, personId: first.personId, hasOtherSeat });
-  }
-  if (wait.areMailsCut && recorded?.kind === "unreached") return recorded;
-  const isBeingResubmitted = work.kind === "revision" && work.blockedBy === "system";
-  if (isPaused(work) || isBeingResubmitted) return undefined;
-  // Like a vote, a conference may wait until intake ends.
-  if (work.kind === "clusterConference")
-    return work.isOptional ? undefined : buildStall(nomination, "conference", since);
-  if (!isProvincial(nomination)) return detectInactivity(wait, work, now);
-  // Nobody chases a province's own season, until its reviewer has ignored every reminder.
-  const silentSince = findProvinceSilence(nomination, now);
-  return silentSince === undefined ? undefined : buildStall(nomination, "overdue", silentSince);
-}
-
 /** The counters show lateness. Only that which the administrators must take up needs a record. */
 export function detectStallToRecord(wait: DossierWait, now: Instant): Stall | undefined {
   const { nomination } = wait;
@@ -173,33 +136,107 @@ export function detectStallToRecord(wait: DossierWait, now: Instant): Stall | un
   return stall?.kind === "overdue" && !isForAdministrators ? undefined : stall;
 }
 
+/**
+ * Returns the most severe reason why a nomination has stalled, or undefined if it is rightly waiting. The recorded
+ * stall supplies only what the other facts cannot: a failed workflow, a session's invitations, an officer's other seat,
+ * and a history or an undelivered email that was not loaded.
+ */
+export function detectStall(wait: DossierWait, now: Instant): Stall | undefined {
+  const { work, stall: recorded } = wait;
+  if (recorded?.kind === "adrift") return recorded;
+  if (!work || work.blockedBy === "hold") return undefined;
+
+  return detectObstacle(wait, work, now) ?? detectUnreachedHolder(wait) ?? detectDelay(wait, work, now);
+}
+
+/** Detects the stalls in which nobody can act. */
+function detectObstacle(wait: DossierWait, work: Work, now: Instant): Stall | undefined {
+  const { nomination, holders, stall: recorded } = wait;
+  const { since } = nomination;
+  if (work.kind === "cluster" && !isProvincial(nomination)) return buildStall(nomination, "no-cluster", since);
+
+  // The person who wrote a dossier for a unit can act without the unit's officers.
+  const isVacant = holders.length === 0 && work.responsible.length === 1;
+  if (isVacant) return buildStall(nomination, "vacant", since);
+
+  const missing = work.blockedBy === "voters" && wait.vote ? countMissingVoters(wait.vote, now) : 0;
+  if (missing > 0) return buildStall(nomination, "voters", since, { missing });
+  if (isVoteObstacle(work.blockedBy)) return buildStall(nomination, work.blockedBy, since);
+  if (work.kind === "noPlace") return buildStall(nomination, "places", since);
+  if (areAllRecused(wait)) return buildStall(nomination, "recused", since);
+
+  const lacksQuorum = work.blockedBy === "session" && recorded?.kind === "short";
+  return lacksQuorum ? recorded : undefined;
+}
+
+function detectUnreachedHolder({
+  nomination,
+  unreached,
+  areMailsCut,
+  stall: recorded,
+}: DossierWait): Stall | undefined {
+  const [first] = unreached.toSorted((a, b) => a.since.localeCompare(b.since));
+  if (!first) return areMailsCut && recorded?.kind === "unreached" ? recorded : undefined;
+
+  const names = unreached.map(({ name }) => name);
+  const hasOtherSeat = recorded?.personId === first.personId ? recorded.hasOtherSeat : undefined;
+  return buildStall(nomination, "unreached", first.since, { names, personId: first.personId, hasOtherSeat });
+}
+
+/** Detects the stalls of work that has reached a holder who may do it. */
+function detectDelay(wait: DossierWait, work: Work, now: Instant): Stall | undefined {
+  const { nomination } = wait;
+  const isBeingResubmitted = work.kind === "revision" && work.blockedBy === "system";
+  if (isPaused(work) || isBeingResubmitted) return undefined;
+
+  // Like a vote, a conference may wait until intake ends.
+  if (work.kind === "clusterConference")
+    return work.isOptional ? undefined : buildStall(nomination, "conference", nomination.since);
+  if (!isProvincial(nomination)) return detectInactivity(wait, work, now);
+
+  // Nobody chases a province's own season, until its reviewer has ignored every reminder.
+  const silentSince = findProvinceSilence(nomination, now);
+  return silentSince === undefined ? undefined : buildStall(nomination, "overdue", silentSince);
+}
+
 /** Detects the stalls in which the holder could act but has not. */
-function detectInactivity(
-  { nomination, stage, events, stall: recorded }: DossierWait,
-  work: Work,
-  now: Instant,
-): Stall | undefined {
-  const openedAt = stage?.openedAt ?? nomination.since;
-  const lastEvent = (...kinds: readonly EventKind[]) =>
-    events?.findLast((event) => event.at >= openedAt && kinds.includes(event.kind) && !isCouncilRequest(event));
-  const vote = lastEvent("undecided");
-  if (vote) {
-    const why = UndecidedReason.parse(vote.facts["why"]);
-    return buildStall(nomination, "undecided", vote.at, { why });
-  }
-  if (!events && recorded?.kind === "undecided") return recorded;
-  if (work.stalledSince !== undefined) return buildStall(nomination, "undecided", work.stalledSince);
+function detectInactivity(wait: DossierWait, work: Work, now: Instant): Stall | undefined {
+  const { nomination, events, stall: recorded } = wait;
+  const undecided = detectUndecidedVote(wait, work);
+  if (undecided) return undecided;
   if (work.deadline && isLate(work, now)) return buildStall(nomination, "overdue", work.deadline.due);
   if (!events) return recorded?.kind === "begun" || recorded?.kind === "asked" ? recorded : undefined;
-  const { offices, questions } = findUnansweredQuestions(events, { openedAt }, now);
+
+  const { offices, questions } = findUnansweredQuestions(events, { openedAt: stageOpenedAt(wait) }, now);
   const [unanswered] = [...offices, ...questions];
   if (unanswered) {
     const bounced = offices.filter(({ unreached }) => unreached);
     const names = (bounced.length > 0 ? bounced : offices).map(({ office }) => office);
     return buildStall(nomination, "asked", unanswered.at, { names, ...(bounced.length > 0 && { hasBounced: true }) });
   }
-  const activity = lastEvent(...(work.kind === "revision" ? unitActivityKinds : reviewerActivityKinds));
+
+  const activity = findLastStageEvent(wait, work.kind === "revision" ? unitActivityKinds : reviewerActivityKinds);
   return activity && !isWithinGrace(activity.at, now) ? buildStall(nomination, "begun", activity.at) : undefined;
+}
+
+function detectUndecidedVote(wait: DossierWait, { stalledSince }: Work): Stall | undefined {
+  const { nomination, events, stall: recorded } = wait;
+  const vote = findLastStageEvent(wait, ["undecided"]);
+  if (vote) return buildStall(nomination, "undecided", vote.at, { why: UndecidedReason.parse(vote.facts["why"]) });
+
+  if (!events && recorded?.kind === "undecided") return recorded;
+  return stalledSince === undefined ? undefined : buildStall(nomination, "undecided", stalledSince);
+}
+
+function findLastStageEvent(wait: DossierWait, kinds: readonly EventKind[]) {
+  const openedAt = stageOpenedAt(wait);
+  return wait.events?.findLast(
+    (event) => event.at >= openedAt && kinds.includes(event.kind) && !isCouncilRequest(event),
+  );
+}
+
+function stageOpenedAt({ nomination, stage }: DossierWait): Instant {
+  return stage?.openedAt ?? nomination.since;
 }
 
 /*
