@@ -48,18 +48,22 @@ async function reconcileSession(deps: SessionDeps, id: Id, seatLog: readonly Sea
   // A session of an earlier release has no list of changed voters.
   const listed = await sessions.find(id);
   if (listed && !listed.voterChanges) await refreshVoterChanges(deps, [listed]);
+
   const stored = await sessions.find(id);
   // The session may have finished since it was listed.
   if (!stored || stored.done) return false;
+
   const seated = stored.state === "open" ? await recordMissedHandovers(deps, stored, seatLog) : stored;
   const session = await followTieBreakerSeat(deps, await recordWithdrawals(deps, seated));
   if (session.state === "cancelled" && session.taskToken === undefined) return false;
+
   const seconds = secondsBetween(clock.now(), session.closesAt);
   const status = await executions.getStatus("session", session);
   if (status === "running") {
     if (await wakeSession(deps, session, await hasUntoldSuccessor(deps, session))) return true;
     if (!isLateToFinish(session, clock.now())) return false;
   }
+
   const next = status === "absent" ? session : await sessions.save({ ...session, runs: (session.runs ?? 1) + 1 });
   await executions.startSession(next, seconds);
   return true;

@@ -46,28 +46,35 @@ export async function watchOperation(deps: WatchDeps, input: WatchOperationInput
   const isVotingPossible = await probeVoting(deps, open[0]);
   const recorded = await recordCheck(deps, input, isVotingPossible);
   const { isHeld, silentVotes: known } = recorded;
+
   // While an outage lasts, only the count extends a vote. Voters get one email when it is over.
   const extended = isVotingPossible ? await mapInBatches(open, ({ id }) => extend(deps, id)) : [];
   const silentVotes = await findSilentVotes(deps, open, known);
   if (open.length + known.length > 0) await deps.operation.update((status) => ({ ...status, silentVotes }));
-  const yesterday = addSeconds(deps.clock.now(), -86_400);
+
   const result = {
     sending: isHeld ? "held" : "live",
     isVotingPossible,
     extendedVotes: extended.filter(Boolean).length,
-    silentVotes: silentVotes.filter((vote) => (vote.closed ? vote.since > yesterday : silenceOf(vote) === "open"))
-      .length,
+    silentVotes: countAlarmingVotes(silentVotes, deps.clock.now()),
     oldestUnsentMailSeconds: await measureOldestUnsentMail(deps),
   } as const;
   recordMetric("OldestUnsentMailAge", result.oldestUnsentMailSeconds);
   recordMetric("SilentVotes", result.silentVotes);
   recordMetric("VotingOutages", isVotingPossible ? result.extendedVotes : 1);
   recordMetric("SendingHeld", Number(isHeld));
+
   const certificateExpiresAt = await watchCertificate(deps, recorded.certificateExpiresAt).catch((error: unknown) => {
     reportFailure(error, { metric: "FollowUpFailures", operation: "Check certificate" });
     return recorded.certificateExpiresAt;
   });
   return { ...result, certificateExpiresAt };
+}
+
+/** Counts the open votes that nobody answers, and those that were found closed without ballots in the last day. */
+function countAlarmingVotes(votes: readonly SilentVote[], now: Instant): number {
+  const yesterday = addSeconds(now, -86_400);
+  return votes.filter((vote) => (vote.closed ? vote.since > yesterday : silenceOf(vote) === "open")).length;
 }
 
 /** Returns whether the services that a ballot needs respond. Without an open vote none is asked. */
@@ -140,41 +147,42 @@ async function findSilentVotes(
   known: readonly SilentVote[],
 ): Promise<SilentVote[]> {
   const now = deps.clock.now();
-  const check = async (id: Id, before: SilentVote | undefined): Promise<SilentVote[]> => {
-    if (before?.closed) return addSeconds(before.since, closedNoticeSeconds) > now ? [before] : [];
-    // The lists are most of a session's size, and this runs every few minutes for each open vote.
-    const head = await deps.sessions.findUncounted(id);
-    if (head?.state === "open" && !isTimeToWarn(head, now)) return [];
-    const session = await deps.sessions.find(id);
-    const box = session && (await deps.ballotBoxes.find(id, session.round));
-    const silence = session && findSilence(session, box, now);
-    if (!silence) return [];
-    const atRiskUntil = silence === "at-risk" ? session.closesAt : undefined;
-    const organisers = await loadOrganisers(deps, session);
-    const isWarned = before && countWarnedExtensions(session, before.since) === countWarnedExtensions(session, now);
-    if (isWarned && silenceOf(before) === silence)
-      return [{ ...before, ...organisers, ...(atRiskUntil && { atRiskUntil }) }];
-    await warnOfSilence(deps, session, organisers, silence);
-    const vote = {
-      sessionId: id,
-      title: session.title,
-      since: now,
-      closed: silence === "closed",
-      ...organisers,
-    };
-    if (atRiskUntil !== undefined) return [{ ...vote, atRiskUntil }];
-    log("warn", "Almost nobody has voted", { recordId: id, metric: "SilentVotes" });
-    return [vote];
-  };
   const ids = new Set([...known.map(({ sessionId }) => sessionId), ...open.map(({ id }) => id)]);
   const checked = await mapInBatches([...ids], (id) => {
     const before = known.find(({ sessionId }) => sessionId === id);
-    return check(id, before).catch((error: unknown) => {
+    return checkVote(deps, id, before, now).catch((error: unknown) => {
       reportFailure(error, { metric: "FollowUpFailures", operation: "Check vote", recordId: id });
       return before ? [before] : [];
     });
   });
   return checked.flat();
+}
+
+/** Returns the vote if it is silent, and warns its organisers unless `before` shows that they know. */
+async function checkVote(deps: WatchDeps, id: Id, before: SilentVote | undefined, now: Instant): Promise<SilentVote[]> {
+  if (before?.closed) return addSeconds(before.since, closedNoticeSeconds) > now ? [before] : [];
+
+  // The lists are most of a session's size, and this runs every few minutes for each open vote.
+  const head = await deps.sessions.findUncounted(id);
+  if (head?.state === "open" && !isTimeToWarn(head, now)) return [];
+
+  const session = await deps.sessions.find(id);
+  const box = session && (await deps.ballotBoxes.find(id, session.round));
+  const silence = session && findSilence(session, box, now);
+  if (!silence) return [];
+
+  const atRiskUntil = silence === "at-risk" ? session.closesAt : undefined;
+  const organisers = await loadOrganisers(deps, session);
+  const isWarned = before && countWarnedExtensions(session, before.since) === countWarnedExtensions(session, now);
+  if (isWarned && silenceOf(before) === silence)
+    return [{ ...before, ...organisers, ...(atRiskUntil && { atRiskUntil }) }];
+
+  await warnOfSilence(deps, session, organisers, silence);
+  const vote = { sessionId: id, title: session.title, since: now, closed: silence === "closed", ...organisers };
+  if (atRiskUntil !== undefined) return [{ ...vote, atRiskUntil }];
+
+  log("warn", "Almost nobody has voted", { recordId: id, metric: "SilentVotes" });
+  return [vote];
 }
 
 async function measureOldestUnsentMail({ clock, mailRecords }: WatchDeps): Promise<number> {

@@ -71,6 +71,7 @@ async function updateClusters(
   const years = [-2, -1, 0, 1].map((offset) => thisYear + offset);
   const clusters = (await mapInBatches(years, (year) => registry.listClusters(year))).flat();
   await moveBlocs({ registry }, successors, pending, years);
+
   const merged = clusters.filter(({ members }) => members.some((id) => successors.has(id)));
   const updatable = merged.filter(({ id }) => !openVotes.some(({ clusterId }) => clusterId === id));
   for (const cluster of updatable) {

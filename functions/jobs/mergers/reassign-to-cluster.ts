@@ -6,6 +6,7 @@ import type { Deps } from "#functions/ports/deps.ts";
 import { listHolderIds } from "#functions/who-may-act/list-holder-ids.ts";
 import { getStageRule } from "#schemas/catalogue/stages.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
+import type { StageRecord } from "#schemas/nominations/stage.ts";
 import type { Cluster, Seat } from "#schemas/registry/registry.ts";
 import { extendDeadline } from "#schemas/rules/deadline.rules.ts";
 import { clusterVoteDue } from "#schemas/rules/intake.rules.ts";
@@ -16,59 +17,84 @@ import { dueAfterWorkingDays } from "#schemas/values/working-days.ts";
 import type { SessionSummary } from "#schemas/votes/session.ts";
 import { seatKey } from "#schemas/work/obligation.ts";
 
+type ReassignDeps = Pick<Deps, "clock" | "nominations" | "registry">;
+
+/** The seat that opens a nomination's cluster vote, and its cluster if it has one. */
+type Placement = ReturnType<typeof clusterSeat>;
+
 /**
  * Creates a function that reassigns a nomination awaiting a cluster vote to the cluster's current leader. This is
  * needed when a nomination predates its year's clusters or the leader changes. One for which its bloc has no place left
  * goes to the reviewer. Those in a running vote are skipped. The function returns the new holder, or undefined if
  * nothing changed.
  */
-export function createClusterReassigner(
-  deps: Pick<Deps, "clock" | "nominations" | "registry">,
-  unfinished: readonly SessionSummary[],
-) {
+export function createClusterReassigner(deps: ReassignDeps, unfinished: readonly SessionSummary[]) {
   const clustersBySeason = new Map<string, Promise<readonly Cluster[]>>();
   const cachedClusters = (seasonId: string) => {
     const clusters = clustersBySeason.get(seasonId) ?? loadSeasonClusters(deps, seasonId);
     clustersBySeason.set(seasonId, clusters);
     return clusters;
   };
+
   return async ({ nomination, stage }: NominationWorkflowState): Promise<Seat | undefined> => {
     if (stage?.stage !== "cluster-vote" || stage.kind !== "vote" || stage.answer) return undefined;
     if (isFrozen(nomination) || isCoveredBySession(unfinished, nomination, stage.stage)) return undefined;
-    const owner = isProvincial(nomination) ? nomination : {};
-    const led = clusterSeat(await cachedClusters(nomination.seasonId), nomination, owner);
-    const lacksPlace = isProvincial(nomination) && nomination.wait?.voteObstacle === "places";
-    const next =
-      lacksPlace || (await isBlocLeaderGone(deps, led.holder)) ? { ...led, holder: overseerSeat(owner) } : led;
-    const hasOtherBloc = isProvincial(nomination) && next.clusterId !== nomination.clusterId;
+
+    const next = await findPlacement(deps, nomination, await cachedClusters(nomination.seasonId));
     const isInPlace = seatKey(next.holder) === seatKey(stage.holder) || isWithReviewer(nomination);
-    if (nomination.blocMeeting || (isInPlace && !hasOtherBloc)) return undefined;
-    const at = deps.clock.now();
-    const season =
-      next.clusterId === undefined || lacksPlace ? undefined : await deps.registry.findSeason(nomination.seasonId);
-    const due = season ? clusterVoteDue(season, at) : dueAfterWorkingDays(at, getStageRule(stage.stage).workingDays);
-    const { clusterId: _clusterId, ...extended } = extendDeadline(nomination, {
-      to: due,
-      at,
-      reason: "reassigned",
-    });
-    const wait = { ...extended.wait, ...(lacksPlace && !hasOtherBloc && ({ voteObstacle: "places" } as const)) };
-    const after = { ...extended, ...next, wait, updatedAt: at };
-    const updatedStage = { ...stage, holder: next.holder, due };
-    const facts = {
-      stage: stage.stage,
-      from: stage.holder.organisationId,
-      due,
-      organisation: next.holder.organisationId,
-    };
-    await saveEdit(deps, {
-      before: nomination,
-      after,
-      stage: updatedStage,
-      events: [{ kind: "reassigned", at, actor: { kind: "system" }, facts }],
-    });
+    if (nomination.blocMeeting || (isInPlace && !changesBloc(nomination, next))) return undefined;
+
+    await saveReassignment(deps, nomination, stage, next);
     return next.holder;
   };
+}
+
+async function findPlacement(
+  deps: ReassignDeps,
+  nomination: Nomination,
+  clusters: readonly Cluster[],
+): Promise<Placement> {
+  const owner = isProvincial(nomination) ? nomination : {};
+  const withLeader = clusterSeat(clusters, nomination, owner);
+  const needsOverseer = lacksPlace(nomination) || (await isBlocLeaderGone(deps, withLeader.holder));
+  return needsOverseer ? { ...withLeader, holder: overseerSeat(owner) } : withLeader;
+}
+
+async function saveReassignment(
+  deps: ReassignDeps,
+  nomination: Nomination,
+  stage: StageRecord,
+  next: Placement,
+): Promise<void> {
+  const at = deps.clock.now();
+  const canBeVotedOn = next.clusterId !== undefined && !lacksPlace(nomination);
+  const season = canBeVotedOn ? await deps.registry.findSeason(nomination.seasonId) : undefined;
+  const due = season ? clusterVoteDue(season, at) : dueAfterWorkingDays(at, getStageRule("cluster-vote").workingDays);
+
+  const { clusterId: _clusterId, ...extended } = extendDeadline(nomination, { to: due, at, reason: "reassigned" });
+  const stillLacksPlace = lacksPlace(nomination) && !changesBloc(nomination, next);
+  const wait = { ...extended.wait, ...(stillLacksPlace && ({ voteObstacle: "places" } as const)) };
+  const facts = {
+    stage: stage.stage,
+    from: stage.holder.organisationId,
+    due,
+    organisation: next.holder.organisationId,
+  };
+
+  await saveEdit(deps, {
+    before: nomination,
+    after: { ...extended, ...next, wait, updatedAt: at },
+    stage: { ...stage, holder: next.holder, due },
+    events: [{ kind: "reassigned", at, actor: { kind: "system" }, facts }],
+  });
+}
+
+function lacksPlace(nomination: Nomination): boolean {
+  return isProvincial(nomination) && nomination.wait?.voteObstacle === "places";
+}
+
+function changesBloc(nomination: Nomination, next: Placement): boolean {
+  return isProvincial(nomination) && next.clusterId !== nomination.clusterId;
 }
 
 async function loadSeasonClusters({ registry }: Pick<Deps, "registry">, seasonId: string): Promise<readonly Cluster[]> {

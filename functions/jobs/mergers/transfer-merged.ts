@@ -109,9 +109,11 @@ async function moveSeat(
   const [holder, next] = [await registry.findPerson(from.personId), await registry.findPerson(to.personId)];
   const predecessor = merged.find(({ id }) => id === from.organisationId);
   if (!holder || !next || !predecessor) return;
+
   // First, because an interrupted sweep comes back only to a seat that has not moved.
   const mergedIds = merged.map(({ id }) => id);
   if (holder.id === next.id) await resendLinksOfSeat(deps, holder, from, successor.id, mergedIds);
+
   const mail = seatMergedMail({ ...moved, holder, next, before: predecessor, heir: successor });
   const facts = {
     role: from.role,
@@ -124,6 +126,7 @@ async function moveSeat(
     reason: mergerReason(predecessor, successor),
   };
   const ended = { ...from, until: dayBefore(toLocalDate(clock.now())) };
+
   try {
     await registry.handOverSeat(ended, to, next, {
       actor: { kind: "system" },
@@ -148,8 +151,10 @@ export async function transferNomination(
 ): Promise<Nomination> {
   const { nominations, registry, mailer, clock } = deps;
   const { holder, allianceId, ownerId, id, visit } = nomination;
-  if (!holder || ![holder.organisationId, allianceId, ownerId].some((organisationId) => successors.has(organisationId)))
-    return nomination;
+  if (!holder) return nomination;
+  const isAffected = [holder.organisationId, allianceId, ownerId].some((one) => successors.has(one));
+  if (!isAffected) return nomination;
+
   const at = clock.now();
   const after = nominationAfterMergers(nomination, successors);
   const next = seatAfterMergers(holder, successors);
@@ -164,6 +169,7 @@ export async function transferNomination(
       ? nomination
       : saveEdit(deps, { before: nomination, after: moved, events: [] });
   }
+
   const predecessor = await registry.findOrganisation(holder.organisationId);
   const successor = successors.get(holder.organisationId);
   const reason = predecessor && successor ? mergerReason(predecessor, successor) : "";
@@ -172,6 +178,7 @@ export async function transferNomination(
     at,
     reason,
   });
+
   const occasion = `m${toLocalDate(at).replaceAll("-", "")}`;
   const mails = await buildNoReviewerAlerts(deps, reassignment.after, reassignment.stage, occasion);
   const saved = await saveEdit(deps, {

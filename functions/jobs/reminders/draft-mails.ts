@@ -37,9 +37,11 @@ export async function remindOfDraft(
 ): Promise<Mail[]> {
   const nomination = await deps.nominations.find(id);
   if (!nomination || !season) return [];
+
   // After the last day only the writer of a paper draft can submit it, and she has had her reminders.
   const isLate = season.closes < toLocalDate(deps.clock.now());
   if (isLate && responsible.some(({ person }) => person.id === nomination.writing?.personId)) return [];
+
   const notice = {
     // A fixed number gives all late reminders one id, so only one is sent.
     id: `draft-reminder-${mailSubjectId(nomination)}-${reminderOccasion(isLate ? 0 : number, season)}`,
@@ -50,6 +52,7 @@ export async function remindOfDraft(
     return buildMailsForNextWriters(deps, nomination, (context) =>
       draftReminderMail(context, { ...notice, progress: "no-writer" }),
     );
+
   const buildMails = (progress: Parameters<typeof draftReminderMail>[1]["progress"]) =>
     responsible.map(({ person: to }) =>
       draftReminderMail({ nomination, season, to, publicUrl: deps.publicUrl }, { ...notice, progress }),
@@ -57,6 +60,7 @@ export async function remindOfDraft(
   // The ids do not depend on the progress, which takes many reads.
   const isDue = (await excludeStoredMails(deps, buildMails("incomplete"))).length > 0;
   if (!isDue) return [];
+
   const { listId, ownerId, createdAt } = nomination;
   if (listId === undefined) return buildMails(await loadDraftProgress(deps, nomination));
   const own = await deps.nominations.listAllByOwner(ownerId, dayBefore(toLocalDate(createdAt)));
@@ -106,10 +110,12 @@ export async function remindHead(
   const nomination = await deps.nominations.find(id);
   const due = dueOf(work);
   if (!nomination?.head || due < deps.clock.now() || !(await awaitsHead(deps, nomination))) return [];
+
   const { head, seasonId, visit } = nomination;
   const links = await deps.links.listUnrevoked(id, "report");
   const link = links.find(({ email }) => email === head.email);
   if (!link) return [];
+
   const context = {
     nomination,
     publicUrl: deps.publicUrl,

@@ -37,7 +37,8 @@ export function draftReminderMail(
   const { name, facts, url } = nameDraftOrList(context, context.nomination.listId);
   const isList = typeof progress === "object";
   const text = isList ? `Danh sách dưới đây còn ${progress.drafts} hồ sơ chưa được nộp.` : progressTexts[progress];
-  const label = isList ? "Mở danh sách" : progress === "complete" ? "Mở hồ sơ để nộp" : "Mở hồ sơ";
+  const draftLabel = progress === "complete" ? "Mở hồ sơ để nộp" : "Mở hồ sơ";
+  const label = isList ? "Mở danh sách" : draftLabel;
   return withSharedId(
     buildNominationMail(context, "draft-reminder", id, `Nhắc: cần nộp hồ sơ, hạn ${formatDay(due)}: ${name}`, [
       paragraph(`${text} ${describeIntake(toLocalDate(due), closes, "vi")}`),

@@ -26,6 +26,8 @@ import { passedOnMail, type PassOnNotice, takeOverMail } from "./pass-on.mails.t
 
 type PassOnDeps = Pick<Deps, "clock" | "mailer" | "mailRecords" | "nominations" | "publicUrl" | "registry">;
 
+type AwaitedParty = NonNullable<Work["deadline"]>["party"];
+
 const actor = { kind: "system" } as const;
 const reason = "Quá hạn mà chưa trả lời";
 
@@ -36,13 +38,9 @@ const reason = "Quá hạn mà chưa trả lời";
  */
 export async function passOnIfSilent(deps: PassOnDeps, work: Work): Promise<void> {
   const now = deps.clock.now();
-  // This is one task, which passes on by the decision's own dates.
-  if (isSigningWork(work)) return;
-  // A signature's dates are the decision's, but each of its nominations records the passing.
-  const deadline = work.nomination && nominationDeadline(work.nomination, now);
-  if (!work.nomination || isPaused(work) || !deadline?.passesOn || now < deadline.passesOn.at) return;
-  // The holder is not silent, and the desk already has the stall.
-  if (isVoteObstacle(work.blockedBy) || work.kind === "clusterConference") return;
+  const due = findIgnoredDueDate(work, now);
+  if (!work.nomination || due === undefined) return;
+
   const { id: nominationId, visit, version } = work.nomination;
   const [nomination, stage] = await Promise.all([
     deps.nominations.find(nominationId),
@@ -50,33 +48,61 @@ export async function passOnIfSilent(deps: PassOnDeps, work: Work): Promise<void
   ]);
   if (nomination?.version !== version || !stage || stage.answer) return;
 
-  const { due } = deadline;
   const party = work.deadline?.party;
-  const change =
-    (party === "bloc-leader" ? moveVoteToReviewer(nomination, stage, now) : undefined) ??
-    (party === "reviewer" ? await moveReviewToDesk(deps, nomination, stage, now) : undefined) ??
-    markPassedOn(nomination, stage, party === "cluster-leader" ? "desk" : "administrator", now);
-  const isWithDesk = change.after.wait?.passedOn?.to !== "administrator";
-  const silent =
-    party === "chairman" ||
-    party === "bloc-leader" ||
-    (isWithDesk && (party === "reviewer" || party === "cluster-leader"))
-      ? party
-      : "desk";
+  const change = await preparePassOn(deps, nomination, stage, party, now);
+
+  const silent = nameSilentParty(party, change.after);
   const id = `${submittedListId(nomination) ?? nomination.id}-${stage.visit}-${compactDay(due)}`;
-  const notice: PassOnNotice = { id, party: silent, due };
   // A vote is one task, however many nominations wait for it.
-  const taskId =
-    stage.kind === "vote"
-      ? `${compactDay(now).slice(0, 6)}-${nomination.clusterId ?? "council"}-${nomination.seasonId}`
-      : id;
+  const taskId = stage.kind === "vote" ? buildVoteTaskId(nomination, now) : id;
   // The desk learns of its new task from its digest, and a signature has its own notice.
-  const mails = await buildPassOnNotices(deps, change.after, notice, silent === "desk" && taskId);
+  const mails = await buildPassOnNotices(deps, change.after, { id, party: silent, due }, silent === "desk" && taskId);
+
   await saveEdit(deps, {
     ...change,
     before: nomination,
     mails: await excludeStoredMails(deps, [...mails, ...(change.mails ?? [])]),
   });
+}
+
+/** Returns the due date that the holder has missed, once it is time to pass the work on. */
+function findIgnoredDueDate(work: Work, now: Instant): Instant | undefined {
+  // The signing of a whole decision passes on by the decision's own dates.
+  if (isSigningWork(work) || !work.nomination) return undefined;
+
+  const deadline = nominationDeadline(work.nomination, now);
+  if (isPaused(work) || !deadline?.passesOn || now < deadline.passesOn.at) return undefined;
+
+  // Here the holder is not silent but obstructed, and the desk already has the stall.
+  const isObstructed = isVoteObstacle(work.blockedBy) || work.kind === "clusterConference";
+  return isObstructed ? undefined : deadline.due;
+}
+
+async function preparePassOn(
+  deps: PassOnDeps,
+  nomination: Nomination,
+  stage: StageRecord,
+  party: AwaitedParty,
+  at: Instant,
+): Promise<NominationChange> {
+  if (party === "bloc-leader") return moveVoteToReviewer(nomination, stage, at);
+  if (party === "cluster-leader") return markPassedOn(nomination, stage, "desk", at);
+
+  const moved = party === "reviewer" ? await moveReviewToDesk(deps, nomination, stage, at) : undefined;
+  return moved ?? markPassedOn(nomination, stage, "administrator", at);
+}
+
+/** Chooses whom the notice names as silent. Apart from these four parties, it names the desk. */
+function nameSilentParty(party: AwaitedParty, passedOn: Nomination): PassOnNotice["party"] {
+  if (party === "chairman" || party === "bloc-leader") return party;
+
+  const isWithDesk = passedOn.wait?.passedOn?.to !== "administrator";
+  return isWithDesk && (party === "reviewer" || party === "cluster-leader") ? party : "desk";
+}
+
+function buildVoteTaskId({ clusterId, seasonId }: Nomination, now: Instant): string {
+  const month = compactDay(now).slice(0, "YYYYMM".length);
+  return `${month}-${clusterId ?? "council"}-${seasonId}`;
 }
 
 export const compactDay = (moment: Instant): string => toLocalDate(moment).replaceAll("-", "");

@@ -1,0 +1,28 @@
+import * as providers from "#functions/adapters/providers.ts";
+import type { DepsFrom } from "#functions/platform/inject.ts";
+
+export const sweepDependencies = [
+  providers.clock,
+  providers.decisions,
+  providers.hasher,
+  providers.earlierAwards,
+  providers.executions,
+  providers.followUps,
+  providers.links,
+  providers.mailer,
+  providers.mailRecords,
+  providers.mode,
+  providers.nominations,
+  providers.ownAlliance,
+  providers.peopleLists,
+  providers.publicUrl,
+  providers.registry,
+  providers.registrySheets,
+  providers.seatChanges,
+  providers.sessions,
+  providers.submissions,
+  providers.taskSources,
+  providers.stalls,
+  providers.waitingCounts,
+];
+export type SweepDeps = DepsFrom<typeof sweepDependencies>;
