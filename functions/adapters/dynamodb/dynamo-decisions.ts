@@ -137,9 +137,11 @@ export function dynamoDecisions(table: WorkTable, clock: Clock): DecisionStore {
     const last = counter?.last ?? 0;
     const { number, check } =
       exactly === undefined ? await findFreeNumber(Math.max(last, above) + 1, year) : { number: exactly };
+
     const numbered: Decision = { ...decision, state: "numbered", number, date };
     const ids = new Set(decision.awardees.map(({ nominee }) => nominee.organisationId));
     const organisations = await table.getMany(Organisation, [...ids].map(keys.organisation));
+
     await table.write([
       {
         put: {

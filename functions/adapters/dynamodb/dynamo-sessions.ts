@@ -71,6 +71,7 @@ export function dynamoSessions(table: WorkTable): SessionStore {
       const version = bodySessions?.version ?? 0;
       if (version !== snapshot.openings)
         throw new StaleWrite(`Another session was opened in season ${seasonId} while opening ${session.id}`);
+
       const sessionIds = [...(bodySessions?.sessionIds ?? []), session.id];
       const writes: TableWrite[] = [
         ...buildSessionWrites(session),
@@ -80,6 +81,7 @@ export function dynamoSessions(table: WorkTable): SessionStore {
         },
         ...(snapshot.clusterYear ? [buildClusterYearWrite(snapshot.clusterYear, seasonId)] : []),
       ];
+
       // Only as many nominations are checked as fit in the transaction. A concurrent change to a later one counts as
       // made just after the opening.
       const checked = snapshot.nominations.slice(0, maxTransactionItems - writes.length);

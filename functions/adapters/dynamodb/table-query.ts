@@ -60,6 +60,7 @@ export function createQueryRunner(client: TableClient, TableName: string) {
     const { partitionKey, sortKey, partition, range, start } = resolveBounds(query);
     // DynamoDB rejects an empty key, and a range that starts after its end. Neither holds anything.
     if (partition === "" || (range && !isInRange(range.from, range))) return { rows: [], matched: 0, scanned: 0 };
+
     // A range equals begins_with on DynamoDB. The embedded database answers begins_with by scanning the partition and
     // ignoring case, but a range by its index.
     const bounds = range?.from ? "BETWEEN :s AND :t" : "<= :t";
@@ -86,6 +87,7 @@ export function createQueryRunner(client: TableClient, TableName: string) {
       Limit: limit,
       ExclusiveStartKey: start,
     };
+
     const output = await cached(JSON.stringify(input), () => client.query(input));
     const { Items = [], LastEvaluatedKey, Count = 0, ScannedCount = 0 } = output;
     return { rows: Items, lastKey: LastEvaluatedKey, matched: Count, scanned: ScannedCount };

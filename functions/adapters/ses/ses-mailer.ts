@@ -181,8 +181,10 @@ export function sesMailer(
         throughPrefix: now,
       });
       if (rows.length === 0) return 0;
+
       const { isHeld, liveSince = "" } = await operation.load();
       if (isHeld) return 0;
+
       const waiting = rows.flatMap(parseMailRecord);
       const waitingByPerson = Map.groupBy(waiting, ({ personId }) => personId);
       const sendIfNeeded = async (record: MailRecord): Promise<boolean> => {
@@ -196,6 +198,7 @@ export function sesMailer(
         await recordOutcome(record, { state: current ? "bounced" : "dropped" });
         return true;
       };
+
       let count = 0;
       // One at a time, so that the sender's waits after a throttling error keep to SES's rate.
       for (const record of selectLeftMails(waiting, { now, liveSince, backsOff })) {

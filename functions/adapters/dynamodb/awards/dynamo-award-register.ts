@@ -79,6 +79,7 @@ async function listByYear(
       getCursorAttribute(cursor ?? "", "holderPK") === partition &&
       getCursorAttribute(cursor ?? "", "holderSK")?.startsWith(prefix),
   );
+
   const found: z.infer<typeof KeyedRow>[] = [];
   for (const [index, range] of ranges.entries()) {
     // One row beyond the page shows whether another range continues it.
@@ -91,6 +92,7 @@ async function listByYear(
       after = page.next;
     } while (after !== undefined && found.length <= limit);
   }
+
   const next = found.length > limit ? encodeCursor(found[limit - 1]?.key) : undefined;
   return { items: found.slice(0, limit).map(({ row }) => row), ...(next !== undefined && { next }) };
 }

@@ -42,13 +42,18 @@ const memberKey = (list: IndexList, { PK, SK }: ItemKey): ItemKey => ({
 
 /** Lists the index partitions into which a write puts its row, with the row's sort key in each. */
 export function listIndexPlaces(write: TableWrite): (IndexList & { readonly sortKey: string })[] {
-  const fields = "put" in write ? write.put : "set" in write ? write.set : {};
+  const fields = getWrittenFields(write);
   return workTable.indexes.flatMap((keyNames) => {
     const [partition, sortKey] = [fields[keyNames.partitionKey], fields[keyNames.sortKey]];
     return typeof partition === "string" && typeof sortKey === "string"
       ? [{ index: keyNames.name, partition, sortKey }]
       : [];
   });
+}
+
+function getWrittenFields(write: TableWrite): Readonly<Record<string, unknown>> {
+  if ("put" in write) return write.put;
+  return "set" in write ? write.set : {};
 }
 
 /** Builds the member rows for what the writes put into tracked lists. */

@@ -63,19 +63,22 @@ export async function issueMailLink(
   const unrevoked = links.flatMap((candidate) => (candidate && !candidate.void ? [candidate] : []));
   const hasNewer = unrevoked.some((candidate) => candidate.issuedAt > writtenAt && candidate.occasion >= link.occasion);
   if (hasNewer && !mail.keepsLinks) return undefined;
+
   // Bind the link to the address that it is sent to, not to the one in the queued link data.
   const token = await storeLink(table, deps, { ...link, email: mail.to.email }, mail.id);
   const isReissued =
     !mail.keepsLinks && purpose !== "review" && links.some((candidate) => candidate?.occasion === link.occasion);
   return {
     mail: insertMailSecret({ ...mail, ...(isReissued && withReplacedLinkNotice(mail)) }, token),
-    revocations: (mail.keepsLinks ? [] : unrevoked)
-      .toSorted((candidate, other) => (candidate.issuedAt < other.issuedAt ? 1 : -1))
-      // Keep the previous review link valid: the reviewer may be reading a dossier when the daily
-      // email is sent.
-      .slice(purpose === "review" ? 1 : 0)
-      .map((candidate) => buildRevokeWrite(candidate.hash, "resent")),
+    revocations: mail.keepsLinks ? [] : buildRevocations(unrevoked, purpose),
   };
+}
+
+function buildRevocations(unrevoked: readonly Link[], purpose: Link["purpose"]) {
+  const newestFirst = unrevoked.toSorted((link, other) => (link.issuedAt < other.issuedAt ? 1 : -1));
+  // The previous review link stays valid: the reviewer may be reading a dossier when the daily email is sent.
+  const replaced = purpose === "review" ? newestFirst.slice(1) : newestFirst;
+  return replaced.map(({ hash }) => buildRevokeWrite(hash, "resent"));
 }
 
 /** Stores a signed link and returns its token, which is stored nowhere. */

@@ -1,6 +1,7 @@
 import type { NominationChange, NominationClaim } from "#functions/ports/nominations/nominations.ts";
 import { isNationalAward } from "#schemas/catalogue/awards.ts";
 import type { Decision } from "#schemas/decision.ts";
+import type { NominationEvent } from "#schemas/nominations/event.ts";
 import { Nomination } from "#schemas/nominations/nomination.ts";
 import type { StageRecord } from "#schemas/nominations/stage.ts";
 import { summariseHistory } from "#schemas/rules/history-summary.rules.ts";
@@ -29,6 +30,108 @@ import { loadOpenQuestionWrites } from "./open-questions.ts";
 import { allocateReference, restoreReference } from "./references.ts";
 import { buildSubmitterWrites } from "./submit-counts.ts";
 import { buildWaitingDossierWrites } from "./waiting-submit-attempts.ts";
+
+/** Builds the writes that save a nomination, for a transaction that may hold other records too. */
+export async function prepareNominationSave(
+  table: WorkTable,
+  change: NominationChange,
+): Promise<{ readonly saved: Nomination; readonly writes: TableWrite[] }> {
+  const { before, listedIn, stage, exclusive, objections = [], mails = [] } = change;
+  if (before?.ownerId !== change.after.ownerId) await indexDossierOwner(table, change.after.ownerId);
+
+  const { reference, writes: referenceWrites } =
+    before?.reference === undefined
+      ? await (before ? restoreReference : allocateReference)(table, change.after)
+      : { reference: before.reference, writes: [] };
+  const after = { ...change.after, reference, ...summariseHistory(change.after, change.events) };
+  const { saved, chained } = appendToHistory(after, change);
+
+  const writes: TableWrite[] = [
+    buildNominationWrite(saved, change),
+    ...(exclusive ? buildNominationClaim(saved, exclusive) : []),
+    ...(change.submitter ? buildSubmitterWrites(change.submitter) : []),
+    ...buildNomineeLookupWrites(before, saved),
+    ...referenceWrites,
+    ...buildReportWrites(before, saved),
+    ...buildOpenCountWrites(before, saved),
+    ...buildPublicationWrites(before, saved),
+    ...buildConcernChangeWrites(before, saved),
+    ...buildWaitingDossierWrites(before, saved),
+    ...objections.map(buildObjectionWrite),
+    ...(await loadOpenQuestionWrites(table, change)),
+    ...(change.requestCount ? [buildRequestCountWrite(change.requestCount)] : []),
+    ...(change.decision ? buildDecisionWrites(change.decision) : []),
+    ...(listedIn ? [buildDecisionVersionBump(listedIn)] : []),
+    ...buildHistoryWrites(saved, chained),
+    ...(stage ? [buildStageWrite(stage), ...buildStageSumWrites(saved, stage)] : []),
+    ...buildDossierWrites(change),
+    ...buildClosingFollowUp(saved, stage),
+    ...buildRequestFollowUp(change),
+    ...buildOutboxWrites(mails, after.updatedAt),
+  ];
+  return { saved, writes };
+}
+
+/** Chains the change's events to the history. The last one carries the hashes of the records that the change leaves. */
+function appendToHistory(
+  after: Nomination,
+  { before, events, stage, dossier, files = [] }: NominationChange,
+): { readonly saved: Nomination; readonly chained: readonly NominationEvent[] } {
+  const left = hashNominationRecords(
+    { nomination: after, files, stages: stage ? [stage] : [], dossiers: dossier ? [dossier] : [] },
+    sha256Hex,
+  );
+  const eventsToChain = events.map((event, index) => (index === events.length - 1 ? { ...event, left } : event));
+  const chained = chainEvents(after, eventsToChain, sha256Hex);
+
+  const saved: Nomination = {
+    ...after,
+    version: (before?.version ?? 0) + 1,
+    eventCount: after.eventCount + chained.length,
+    chainHead: chained.at(-1)?.hash ?? after.chainHead,
+  };
+  return { saved, chained };
+}
+
+function buildNominationWrite(saved: Nomination, { before, stage }: NominationChange): TableWrite {
+  return {
+    put: {
+      ...keys.nomination(saved.id),
+      ...buildIndexKeys(saved),
+      ...buildOpenReviewMark(saved, stage),
+      ...saved,
+    },
+    when: before ? { version: before.version } : "absent",
+    skipsMemberRows: before?.ownerId === saved.ownerId,
+  };
+}
+
+function buildHistoryWrites(saved: Nomination, chained: readonly NominationEvent[]): TableWrite[] {
+  if (chained.length === 0) return [];
+
+  const eventWrites = chained.map((event): TableWrite => ({
+    put: {
+      ...keys.event(event.nominationId, event.number),
+      ...(isNationalAward(saved.award) && buildChangeFeedKeys(event)),
+      ...event,
+    },
+    when: "absent",
+  }));
+  return [
+    ...eventWrites,
+    buildChainHeadWrite({ kind: "nomination", id: saved.id, count: saved.eventCount, head: saved.chainHead }),
+  ];
+}
+
+function buildDossierWrites({ files = [], dossier }: NominationChange): TableWrite[] {
+  const fileWrites = files.map((file): TableWrite => ({ put: { ...keys.file(file.nominationId, file.id), ...file } }));
+  if (!dossier) return fileWrites;
+
+  return [
+    ...fileWrites,
+    { put: { ...keys.dossier(dossier.nominationId, dossier.number), ...dossier }, when: "absent" },
+  ];
+}
 
 const buildStageWrite = (stage: StageRecord): TableWrite => ({
   put: {
@@ -66,96 +169,4 @@ function buildRequestFollowUp({ after, events, requestCount }: NominationChange)
   const answer = events.find(({ kind }) => kind === "question-answered");
   if (!requestCount || !answer) return [];
   return [buildFollowUpWrite({ kind: "answered-request", recordId: after.id, at: answer.at })];
-}
-
-/** Builds the writes that save a nomination, for a transaction that may hold other records too. */
-export async function prepareNominationSave(
-  table: WorkTable,
-  change: NominationChange,
-): Promise<{ readonly saved: Nomination; readonly writes: TableWrite[] }> {
-  const { before, listedIn, events, stage, dossier, exclusive } = change;
-  const { files = [], objections = [], mails = [] } = change;
-  if (before?.ownerId !== change.after.ownerId) await indexDossierOwner(table, change.after.ownerId);
-  const { reference, writes: referenceWrites } =
-    before?.reference === undefined
-      ? await (before ? restoreReference : allocateReference)(table, change.after)
-      : { reference: before.reference, writes: [] };
-  const after = { ...change.after, reference, ...summariseHistory(change.after, events) };
-  const left = hashNominationRecords(
-    {
-      nomination: after,
-      files,
-      stages: stage ? [stage] : [],
-      dossiers: dossier ? [dossier] : [],
-    },
-    sha256Hex,
-  );
-  const eventsToChain = events.map((event, index) => (index === events.length - 1 ? { ...event, left } : event));
-  const chained = chainEvents(after, eventsToChain, sha256Hex);
-  const saved: Nomination = {
-    ...after,
-    version: (before?.version ?? 0) + 1,
-    eventCount: after.eventCount + chained.length,
-    chainHead: chained.at(-1)?.hash ?? after.chainHead,
-  };
-  const writes: TableWrite[] = [
-    {
-      put: {
-        ...keys.nomination(saved.id),
-        ...buildIndexKeys(saved),
-        ...buildOpenReviewMark(saved, stage),
-        ...saved,
-      },
-      when: before ? { version: before.version } : "absent",
-      skipsMemberRows: before?.ownerId === saved.ownerId,
-    },
-    ...(exclusive ? buildNominationClaim(saved, exclusive) : []),
-    ...(change.submitter ? buildSubmitterWrites(change.submitter) : []),
-    ...buildNomineeLookupWrites(before, saved),
-    ...referenceWrites,
-    ...buildReportWrites(before, saved),
-    ...buildOpenCountWrites(before, saved),
-    ...buildPublicationWrites(before, saved),
-    ...buildConcernChangeWrites(before, saved),
-    ...buildWaitingDossierWrites(before, saved),
-    ...objections.map(buildObjectionWrite),
-    ...(await loadOpenQuestionWrites(table, change)),
-    ...(change.requestCount ? [buildRequestCountWrite(change.requestCount)] : []),
-    ...(change.decision ? buildDecisionWrites(change.decision) : []),
-    ...(listedIn ? [buildDecisionVersionBump(listedIn)] : []),
-    ...chained.map((event): TableWrite => ({
-      put: {
-        ...keys.event(event.nominationId, event.number),
-        ...(isNationalAward(saved.award) && buildChangeFeedKeys(event)),
-        ...event,
-      },
-      when: "absent",
-    })),
-    ...(chained.length > 0
-      ? [
-          buildChainHeadWrite({
-            kind: "nomination",
-            id: saved.id,
-            count: saved.eventCount,
-            head: saved.chainHead,
-          }),
-        ]
-      : []),
-    ...(stage ? [buildStageWrite(stage), ...buildStageSumWrites(saved, stage)] : []),
-    ...files.map((file): TableWrite => ({
-      put: { ...keys.file(file.nominationId, file.id), ...file },
-    })),
-    ...(dossier
-      ? [
-          {
-            put: { ...keys.dossier(dossier.nominationId, dossier.number), ...dossier },
-            when: "absent",
-          } satisfies TableWrite,
-        ]
-      : []),
-    ...buildClosingFollowUp(saved, stage),
-    ...buildRequestFollowUp(change),
-    ...buildOutboxWrites(mails, after.updatedAt),
-  ];
-  return { saved, writes };
 }

@@ -86,6 +86,7 @@ async function listOpenAfter<Schema extends z.ZodType<ListedNomination>>(
       }),
     ),
   );
+
   // Results are complete only up to the earliest position at which a shard has more rows.
   const [end] = shardPages
     .flatMap(({ next }) => (next === undefined ? [] : (getCursorAttribute(next, "dueSK") ?? [])))
@@ -94,6 +95,7 @@ async function listOpenAfter<Schema extends z.ZodType<ListedNomination>>(
     .flatMap(({ items }) => items)
     .filter((nomination) => end === undefined || buildDueSortKey(nomination) <= end)
     .toSorted(compareByDue);
+
   const items = merged.slice(0, limit);
   const last = merged.length > limit ? items.at(-1) : undefined;
   const next = last ? buildDueSortKey(last) : end;

@@ -38,6 +38,7 @@ export async function blankCopies(table: WorkTable, email: string, person: Perso
     mapInBatches([...new Set(formerAddresses)], (address) => listCopies(table, address)),
     table.getMany(Proposal, [...proposalIds].map(keys.seatProposal)),
   ]);
+
   // An address may have belonged to another account before or since.
   const ownerIds = new Set(current.flatMap(({ personId }) => personId ?? []));
   const owners = await table.getMany(Person, [...ownerIds].map(keys.person));
@@ -46,6 +47,7 @@ export async function blankCopies(table: WorkTable, email: string, person: Perso
     ...current.filter((row) => !isOthers(row)),
     ...former.flat().filter(({ personId }) => personId === person?.id),
   ].filter((row) => !isObjectionRow(row));
+
   const writes = [
     ...new Map(rows.map((row) => [row.PK, buildBlankWrite(row)])).values(),
     ...proposals.flatMap((proposal) => (person ? buildBlankProposalWrites(proposal, person.id) : [])),

@@ -76,12 +76,14 @@ export function dynamoRegistrySheets(table: WorkTable, clock: Clock): RegistrySh
     );
     const terms = seats.flat().filter(({ role, from }) => role === "officer" && from <= day);
     const termsByUnit = Map.groupBy(terms, ({ organisationId }) => organisationId);
+
     const ids = new Set(terms.map(({ personId }) => personId));
     const people = await table.getMany(Person, [...ids].map(keys.person));
     const byId = new Map(people.map((person) => [person.id, person]));
     const toPeople = (held: typeof terms): Person[] => [
       ...new Set(held.flatMap(({ personId }) => byId.get(personId) ?? [])),
     ];
+
     return units.map((organisation) => {
       const own = termsByUnit.get(organisation.id) ?? [];
       const officers = toPeople(own.filter((term) => isInForce(term, day)));

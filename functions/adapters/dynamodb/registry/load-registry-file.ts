@@ -49,37 +49,46 @@ const EditFlagRow = z.object({ PK: z.string(), SK: z.string(), keptHere: z.boole
  * signs its awards.
  */
 export function createRegistryImporter(table: WorkTable, clock: Clock, access: RecordSigning): RegistryImporter {
-  const load = async (loaded: RegistryFile): Promise<void> => {
-    const before = await loadSeatLogHead(table);
-    const file = {
-      ...(await applyLaterChanges(table, loaded, toLocalDate(clock.now()))),
-      pastAwards: await signLoadedAwards(table, access, loaded.pastAwards),
-    };
-    await assertAddressesFree(table, file.people);
-    const isOutdated = (await table.get(RegistryLayoutRow, keys.registryLayout()))?.layout !== registryLayoutVersion;
-    const migrationWrites = isOutdated ? await buildMigrationWrites(table) : [];
-    const years = isOutdated ? reportedYears(clock) : [];
-    const writes = [
-      ...(await buildUneditedWrites(table, await keepFormerFacts(table, file, clock.now()))),
-      ...(await rebuildAwardSums(table, file, years)),
-      // Last, so that an interrupted load rebuilds the indexes and sums again.
-      ...(isOutdated ? [{ put: { ...keys.registryLayout(), layout: registryLayoutVersion } }] : []),
-    ];
-    const event = await buildImportEvent(table, file, clock.now());
-    if (event) await writeWithSeatLog(table, () => Promise.resolve({ event, writes: [] }));
-    // The first event also writes the log's initial event.
-    const version = before.version + (event ? (before.version === 0 ? 2 : 1) : 0);
-    const when = version === 0 ? "absent" : { version };
-    // Migrated rows may also be in the file, and a transaction cannot include a row twice.
-    for (const batch of [migrationWrites, writes].map(forceClaims).flatMap(toBatches)) {
-      await table.write([{ check: keys.seatLogHead(), when }, ...batch]);
-    }
-    // An edit in the web UI may have kept the file's row out.
-    const unitKeys = file.organisations.map(({ id }) => keys.organisation(id));
-    await indexEditedUnits(table, await table.getMany(Organisation, unitKeys));
-  };
   // After a concurrent change to the registry, starting again preserves that change.
-  return (file) => retryOnConflict(() => load(file));
+  return (file) => retryOnConflict(() => importFile(table, clock, access, file));
+}
+
+async function importFile(table: WorkTable, clock: Clock, access: RecordSigning, loaded: RegistryFile): Promise<void> {
+  const before = await loadSeatLogHead(table);
+  const file = {
+    ...(await applyLaterChanges(table, loaded, toLocalDate(clock.now()))),
+    pastAwards: await signLoadedAwards(table, access, loaded.pastAwards),
+  };
+  await assertAddressesFree(table, file.people);
+
+  const isOutdated = (await table.get(RegistryLayoutRow, keys.registryLayout()))?.layout !== registryLayoutVersion;
+  const migrationWrites = isOutdated ? await buildMigrationWrites(table) : [];
+  const years = isOutdated ? reportedYears(clock) : [];
+  const writes = [
+    ...(await buildUneditedWrites(table, await keepFormerFacts(table, file, clock.now()))),
+    ...(await rebuildAwardSums(table, file, years)),
+    // Last, so that an interrupted load rebuilds the indexes and sums again.
+    ...(isOutdated ? [{ put: { ...keys.registryLayout(), layout: registryLayoutVersion } }] : []),
+  ];
+
+  const event = await buildImportEvent(table, file, clock.now());
+  if (event) await writeWithSeatLog(table, () => Promise.resolve({ event, writes: [] }));
+
+  const version = event ? nextSeatLogVersion(before.version) : before.version;
+  const when = version === 0 ? "absent" : { version };
+  // Migrated rows may also be in the file, and a transaction cannot include a row twice.
+  for (const batch of [migrationWrites, writes].map(forceClaims).flatMap(toBatches)) {
+    await table.write([{ check: keys.seatLogHead(), when }, ...batch]);
+  }
+
+  // An edit in the web UI may have kept the file's row out.
+  const unitKeys = file.organisations.map(({ id }) => keys.organisation(id));
+  await indexEditedUnits(table, await table.getMany(Organisation, unitKeys));
+}
+
+/** The first event also writes the log's initial event. */
+function nextSeatLogVersion(version: number): number {
+  return version === 0 ? 2 : version + 1;
 }
 
 /** Checks only new and changed addresses, because earlier releases may have stored duplicates. */
@@ -110,6 +119,7 @@ async function buildUneditedWrites(table: WorkTable, file: RegistryFile): Promis
     writes.map(({ put }) => keyOf(put)),
   );
   const editedKeys = new Set(stored.filter(({ keptHere }) => keptHere).map((row) => canonicalJson(keyOf(row))));
+
   const awardUnitIds = new Set(pastAwards.map(({ organisationId }) => organisationId));
   const units = new Map(
     [
@@ -117,6 +127,7 @@ async function buildUneditedWrites(table: WorkTable, file: RegistryFile): Promis
       ...file.organisations.filter(({ id }) => !editedKeys.has(canonicalJson(keys.organisation(id)))),
     ].map((unit) => [unit.id, unit]),
   );
+
   return [
     ...writes.filter(({ put }) => !editedKeys.has(canonicalJson(keyOf(put)))),
     ...buildRegistryWrites({ ...emptyRegistryFile, people, roles }),
@@ -150,6 +161,7 @@ async function buildMigrationWrites(table: WorkTable): Promise<TableWrite[]> {
       isRechecked: true,
     }),
   );
+
   const rolePartitions = new Set(
     RoleName.options.flatMap((role) => [indexPartitions.queueOfRole(role), indexPartitions.queueOfLegacyRole(role)]),
   );
@@ -160,6 +172,7 @@ async function buildMigrationWrites(table: WorkTable): Promise<TableWrite[]> {
     Person,
     [...new Set(roles.flat().map(({ personId }) => personId))].map(keys.person),
   );
+
   const joinRequests = await table.queryTracked(Organisation, {
     index: "byDue",
     partition: indexPartitions.dueOf("UNITS"),
@@ -169,6 +182,7 @@ async function buildMigrationWrites(table: WorkTable): Promise<TableWrite[]> {
     partition: indexPartitions.holderOfLegacyObjections(),
     isRechecked: true,
   });
+
   return [
     ...objections.map(buildObjectionWrite),
     ...units.flat().flatMap(buildUnitNameWrites),
@@ -195,6 +209,7 @@ async function buildMigrationWrites(table: WorkTable): Promise<TableWrite[]> {
 async function applyLaterChanges(table: WorkTable, file: RegistryFile, today: LocalDate): Promise<RegistryFile> {
   const { people, roles } = file;
   if (people.length + roles.length === 0) return file;
+
   const [log, knownRoles, knownPeople] = await Promise.all([
     loadSeatEvents(table),
     table.getMany(PersonRole, roles.map(buildSeatKey)),
@@ -203,6 +218,7 @@ async function applyLaterChanges(table: WorkTable, file: RegistryFile, today: Lo
       people.map(({ id }) => keys.person(id)),
     ),
   ]);
+
   const storedRoles = new Map(knownRoles.map((row) => [canonicalJson(buildSeatKey(row)), row]));
   const findStoredRole = (row: PersonRole) => storedRoles.get(canonicalJson(buildSeatKey(row)));
   const deciding = new Set(

@@ -37,23 +37,8 @@ export async function rebuildNominationSums(table: WorkTable): Promise<TableWrit
   const batches = await mapInBatches(seasons, ({ id }) =>
     table.queryAll(ReportedNomination, { partition: keys.season(id).PK, prefix: "NOMINATED#" }),
   );
-  const organisationsById = await loadWithPredecessors(
-    table,
-    batches.flat().map(({ nominee }) => nominee.organisationId),
-  );
-  const awards = await mapInBatches([...organisationsById.keys()], (id) =>
-    table.queryAll(PastAward, { partition: keys.organisation(id).PK, prefix: "AWARD#" }),
-  );
-  const yearOf = new Map(seasons.map(({ id, year }) => [id, year]));
-  const counted = batches.flat().map((entry): ReportedNomination => {
-    const lineage = organisationLineage(entry.nominee.organisationId, organisationsById);
-    const lineageAwards = awards.flat().filter((award) => lineage.some(({ id }) => id === award.organisationId));
-    const history = selectNomineeAwards(entry.nominee, lineageAwards, lineageNames(lineage));
-    return {
-      standing: classifyNominee(history, yearOf.get(entry.seasonId) ?? 0, lineage[0]),
-      ...entry,
-    };
-  });
+  const counted = await loadStandings(table, batches.flat(), seasons);
+
   const before = await table.queryAll(NominationSum, {
     partition: keys.nominationSum("", "", "").PK,
   });
@@ -65,6 +50,32 @@ export async function rebuildNominationSums(table: WorkTable): Promise<TableWrit
     ),
     ...(await loadAnnouncedSessions(table, seasons)).flatMap(buildComparisonWrites),
   ];
+}
+
+/** Adds the nominee's standing to each entry that was stored without one. */
+async function loadStandings(
+  table: WorkTable,
+  entries: readonly ReportedNomination[],
+  seasons: readonly Season[],
+): Promise<ReportedNomination[]> {
+  const organisationsById = await loadWithPredecessors(
+    table,
+    entries.map(({ nominee }) => nominee.organisationId),
+  );
+  const awards = await mapInBatches([...organisationsById.keys()], (id) =>
+    table.queryAll(PastAward, { partition: keys.organisation(id).PK, prefix: "AWARD#" }),
+  );
+
+  const yearOf = new Map(seasons.map(({ id, year }) => [id, year]));
+  return entries.map((entry): ReportedNomination => {
+    const lineage = organisationLineage(entry.nominee.organisationId, organisationsById);
+    const lineageAwards = awards.flat().filter((award) => lineage.some(({ id }) => id === award.organisationId));
+    const history = selectNomineeAwards(entry.nominee, lineageAwards, lineageNames(lineage));
+    return {
+      standing: classifyNominee(history, yearOf.get(entry.seasonId) ?? 0, lineage[0]),
+      ...entry,
+    };
+  });
 }
 
 /** Builds the writes that recompute the totals of awards granted by numbered decisions. */

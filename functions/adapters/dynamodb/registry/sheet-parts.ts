@@ -129,6 +129,7 @@ async function applyPart(table: WorkTable, part: SheetPart, committedAt = part.a
   const mails = partChanges.flatMap((change) => change.mails);
   const added = partChanges.flatMap((change) => (change.isNew ? change.organisations : []));
   const edited = partChanges.flatMap((change) => (change.isNew ? [] : change.organisations));
+
   // A spreadsheet adds people but renames none.
   const kept = await keepFormerFacts(table, { organisations: edited, clusters }, committedAt);
   const all = forceClaims([
@@ -136,11 +137,13 @@ async function applyPart(table: WorkTable, part: SheetPart, committedAt = part.a
     ...buildEditedRowWrites(kept),
     ...buildOutboxWrites(mails, at),
   ]);
+
   // An earlier release filled its parts without counting middle names and claims. Those go first.
   const isLookup = (write: TableWrite) => isMiddleNameWrite(write) || isClaimWrite(write);
   const early = all.length > maxWritesPerPart ? all.filter(isLookup) : [];
   await indexEditedUnits(table, kept.organisations);
   await mapInBatches(early, (write) => table.write([write]));
+
   // A concurrent caller may have applied this part.
   await tryWrite(
     table.write([

@@ -128,13 +128,20 @@ export async function findLookups(
   const [firstWord = ""] = words;
   // "M'gar" begins with a word that is too short to name a partition.
   const first = await readPrefix(table, query, words.slice(0, firstWord.length < partitionChars ? 2 : 1));
-  // The first word of a long name has no row.
-  const tried = first.isCut ? [words, words.slice(-1)] : first.matches.length === 0 ? [words.slice(-1)] : [];
+  const tried = listNarrowerPhrases(words, first);
   const narrower = await Promise.all(tried.map((part) => readPrefix(table, query, part)));
+
   const rows = [...narrower, first].flatMap(({ matches }) => matches).filter((row) => row.kind === kind);
   const last = narrower.at(-1);
   const hasAllOfLastWord = last?.isCut === false && last.matches.length > 0;
   return { ids: toClosestIds(rows, search), hasMore: first.isCut && !hasAllOfLastWord };
+}
+
+function listNarrowerPhrases(words: string[], first: Awaited<ReturnType<typeof readPrefix>>): string[][] {
+  const lastWord = words.slice(-1);
+  if (first.isCut) return [words, lastWord];
+  // The first word of a long name has no row.
+  return first.matches.length === 0 ? [lastWord] : [];
 }
 
 /**

@@ -64,11 +64,13 @@ export async function writeWithSeatLog(
       );
       for (const id of listImportIds(logHead))
         if (!unrelated.some((other) => other.id === id)) await applyPendingSheetParts(table, id);
+
       if (precondition) {
         // Cached rows may be older than the log head, on which the write is conditional.
         invalidateRequestCache();
         await precondition();
       }
+
       const { event, writes, followUp, sheet } = await change();
       const first = logHead.version === 0 ? [await buildInitialEvent(table, event.at)] : [];
       const events = chainEntries(
@@ -78,6 +80,7 @@ export async function writeWithSeatLog(
       );
       const last = events.at(-1);
       const sheets = [...unrelated, ...(sheet ? [sheet] : [])];
+
       logVersion = logHead.version;
       await table.write([
         {
@@ -165,12 +168,15 @@ export async function buildImportEvent(
   at: Instant,
 ): Promise<NewSeatEvent | undefined> {
   if (roles.length + people.length === 0) return undefined;
+
   const file = sha256Hex(canonicalJson({ roles, people }));
   const events = await loadSeatEvents(table);
   if (events.findLast(({ kind }) => kind === "loaded")?.facts["file"] === file) return undefined;
+
   const filled = roles.filter(({ role }) => isDecidingRole(role));
   const changedEmails = await findSeatsWithNewEmail(table, people);
   const seats = serialiseSeats([...changedEmails, ...(await attachEmails(table, filled, people))]);
+
   const stored = await table.getMany(Person, [...new Set(people.map(({ id }) => id))].map(keys.person));
   const emails = new Map(people.map(({ id, email }) => [id, email]));
   const readdressed = stored
@@ -178,6 +184,7 @@ export async function buildImportEvent(
     .slice(0, maxReaddressed)
     .map(({ id }) => id)
     .join(" ");
+
   return {
     kind: "loaded",
     at,
