@@ -58,40 +58,50 @@ export function checkListRows(
 ) {
   const listed: (Listed & Partial<Pick<Nomination, "dossierVersion" | "id">>)[] = [];
   const problems: ListProblem[] = [];
+
   const read = rows.map((row) => ({ row, nominee: readNominee(row, findUnits) }));
   const nominees = read.flatMap(({ nominee }) => ("kind" in nominee ? [nominee] : []));
   const identities = identifyListed(nominees, known).values();
   const storedNames = new Set(known.map(({ name }) => normalisePersonName(name)));
+
   for (const { row, nominee } of read) {
     const merit = normaliseMerit(row.merit);
     const identity = "kind" in nominee ? identities.next().value : undefined;
     const found: ColumnProblem[] = [
       ...("kind" in nominee ? [] : [nominee]),
       ...(identity?.outcome === "identified" ? findDoubts(row, identity.nominee, storedNames) : []),
-      ...(isMeritTooLong(merit) ? [["merit", "long-merit"] as const] : []),
-      ...(["name", "position", "merit"] as const)
-        .filter((column) => !isPrintable(row[column]))
-        .map((column) => [column, "unprintable"] as const),
+      ...findTextProblems(row, merit),
     ];
-    problems.push(...found.map(([column, problem]) => ({ cell: row.at(column), found: row[column], problem })));
-    if (identity?.outcome === "identified") {
-      const award = "COMMENDATION";
-      const dossier = findDossier?.(identity.nominee);
-      const taken = dossier && { id: dossier.id, dossierVersion: dossier.dossierVersion };
-      listed.push({ award, nominee: identity.nominee, ...(merit !== "" && { merit }), ...taken });
-      if (dossier?.isReady === false)
-        problems.push({
-          cell: row.at("name"),
-          found: row.name,
-          problem: "open-dossier",
-          href: routes.nomination(dossier.id),
-        });
-    } else if (identity) {
-      const { outcome: problem, ...choices } = identity;
-      problems.push({ cell: row.at("name"), found: row.name, problem, ...choices });
+    problems.push(...found.map((problem) => locateProblem(row, problem)));
+    if (!identity) continue;
+
+    if (identity.outcome !== "identified") {
+      const { outcome, ...choices } = identity;
+      problems.push({ ...locateProblem(row, ["name", outcome]), ...choices });
+      continue;
     }
+
+    const dossier = findDossier?.(identity.nominee);
+    const taken = dossier && { id: dossier.id, dossierVersion: dossier.dossierVersion };
+    listed.push({ award: "COMMENDATION", nominee: identity.nominee, ...(merit !== "" && { merit }), ...taken });
+    if (dossier?.isReady === false)
+      problems.push({ ...locateProblem(row, ["name", "open-dossier"]), href: routes.nomination(dossier.id) });
   }
+
   return { listed, problems };
+}
+
+const locateProblem = (row: ListRow, [column, problem]: ColumnProblem): ListProblem => ({
+  cell: row.at(column),
+  found: row[column],
+  problem,
+});
+
+function findTextProblems(row: ListRow, merit: string): ColumnProblem[] {
+  const unprintable = (["name", "position", "merit"] as const)
+    .filter((column) => !isPrintable(row[column]))
+    .map((column): ColumnProblem => [column, "unprintable"]);
+  return isMeritTooLong(merit) ? [["merit", "long-merit"], ...unprintable] : unprintable;
 }
 
 /** A registered unit and a stored name are not judged, and neither is a namesake's answer in brackets. */

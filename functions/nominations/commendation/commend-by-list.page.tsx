@@ -38,6 +38,7 @@ export function CommendByListPage(props: CommendByListProps) {
   const messages = commendationMessages[language];
   const { prepare, issue } = getSubmissionMessages(language, "decision");
   const path = `${pagePathname(pageContext)}?commend=${season.id}`;
+
   const refusal = describeTableRefusal(props.refusal, language, messages.unread);
   const errors = [
     ...(linesError === undefined ? [] : [{ field: "lines", message: linesError }]),
@@ -51,12 +52,13 @@ export function CommendByListPage(props: CommendByListProps) {
       return { ...cell, right: `${messages.problems[cell.problem]} ${answers}`.trim() };
     }),
   ];
+
   return (
     <Layout title={messages.title}>
       <ErrorSummary errors={errors} />
       <CellErrorTable invalidCells={invalidCells} />
       <TableNotes notes={notes} />
-      {notes.length > 0 && errors.length + invalidCells.length === 0 && (
+      {notes.length > 0 && errors.length === 0 && invalidCells.length === 0 && (
         <Notice kind="info" title={messages.checkNotes} />
       )}
       <PageHead title={messages.title} caption={season.name} lead={messages.lead} />

@@ -6,7 +6,7 @@ import { htmlReply, type Reply, seeOther, xlsxReply } from "#functions/platform/
 import type { Deps } from "#functions/ports/deps.ts";
 import { readUploadedTable } from "#functions/serving/http/uploaded-table.ts";
 import { maxMeritChars } from "#schemas/nominations/merit.ts";
-import { Slug } from "#schemas/primitives.ts";
+import { type Language, type LocalDate, Slug } from "#schemas/primitives.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { nameCharacters } from "#schemas/values/printable.ts";
 import { normaliseMerit } from "../achievement-report/merit.rules.ts";
@@ -31,53 +31,53 @@ import { loadKnownPeople } from "./load-known-people.ts";
 
 type ListDeps = DrawDeps & Pick<Deps, "makeWorkbook" | "nominations" | "readTable">;
 
+type OwnSeason = Awaited<ReturnType<typeof loadOwnSeason>>;
+
 /**
  * Draws a decision and its certificates from a list, for the season in `?commend=`. The rows become no nominations, so
  * a long list starts no workflow and fills no shared queue. A row takes its nominee's waiting dossier, so that the
  * decision ends it.
  */
 export async function commendByList(deps: ListDeps, request: SenderRequest): Promise<Reply> {
-  const { pageContext, query } = request;
-  const { language } = pageContext;
-  const { alliance, season, existing } = await loadOwnSeason(deps, request);
-  if (request.method === "GET" && query.has("template"))
+  const own = await loadOwnSeason(deps, request);
+
+  if (request.method !== "GET") return drawFromList(deps, request, own);
+  if (request.query.has("template"))
     return xlsxReply(await deps.makeWorkbook(buildListTemplate()), listSheetText.fileName);
+  return showListForm(deps, request, own);
+}
+
+/** The form starts from the season's unsigned list, if there is one. */
+async function showListForm(deps: ListDeps, { pageContext }: SenderRequest, own: OwnSeason): Promise<Reply> {
+  const { alliance, season, existing } = own;
+  const today = toLocalDate(deps.clock.now());
+  const draft = findUnsignedList(own);
+  const signer = (draft ?? existing[0])?.signer;
+  const form = defineListForm(pageContext.language, own, today).blank({
+    number: draft && String(draft.number),
+    sharedMerit: draft?.sharedMerit,
+    date: today,
+    signer: signer?.name,
+    signsAs: signer?.signsAs ?? "own",
+    statute: findLatestStatute(existing, alliance.id),
+  });
+
+  const source = draft?.listSource;
+  const stored = source && (await deps.files.download(source.key, source.versionId));
+  const lines = typeof stored === "object" ? new TextDecoder().decode(stored.bytes) : "";
+
+  return htmlReply(pageContext, CommendByListPage, { season, hasDraft: draft !== undefined, form, lines });
+}
+
+async function drawFromList(deps: ListDeps, request: SenderRequest, own: OwnSeason): Promise<Reply> {
+  const { pageContext } = request;
+  const { language } = pageContext;
+  const { alliance, season, existing } = own;
   const messages = commendationMessages[language];
   const today = toLocalDate(deps.clock.now());
-  const statute = findLatestStatute(existing, alliance.id);
-  const definition = defineForm(
-    language,
-    {
-      sharedMerit: field.optional(
-        field.line({ label: messages.sharedMerit, hint: messages.sharedMeritHint, maxChars: maxMeritChars }),
-      ),
-      ...headingFields(language, today, { kind: "decision", statute }),
-    },
-    ({ date = today }) => ({
-      date: date < `${season.year}-01-01` && messages.dateTooEarly(season.year),
-    }),
-  );
-  const draft = existing.find(
-    ({ seasonId, state, listSource }) => seasonId === season.id && state === "drawn" && listSource,
-  );
-  const props = { season, hasDraft: draft !== undefined };
-  if (request.method === "GET") {
-    const signer = (draft ?? existing[0])?.signer;
-    const form = definition.blank({
-      number: draft && String(draft.number),
-      sharedMerit: draft?.sharedMerit,
-      date: today,
-      signer: signer?.name,
-      signsAs: signer?.signsAs ?? "own",
-      statute,
-    });
-    const source = draft?.listSource;
-    const stored = source && (await deps.files.download(source.key, source.versionId));
-    const lines = typeof stored === "object" ? new TextDecoder().decode(stored.bytes) : "";
-    return htmlReply(pageContext, CommendByListPage, { ...props, form, lines });
-  }
+  const props = { season, hasDraft: findUnsignedList(own) !== undefined };
 
-  const form = definition.parse(request.form);
+  const form = defineListForm(language, own, today).parse(request.form);
   const typed = request.form.get("lines") ?? "";
   const fixed = { nameColumn: "name", award: "COMMENDATION", onlyPeople: false } as const;
   const table = refuseContradictions(await readList(deps, request), fixed);
@@ -85,6 +85,7 @@ export async function commendByList(deps: ListDeps, request: SenderRequest): Pro
   const show = (shown: Partial<CommendByListProps>, status = 422) =>
     htmlReply(pageContext, CommendByListPage, { ...props, form, notes, lines: typed, ...shown }, status);
   if (table.outcome !== "read" && table.outcome !== "none") return show({ refusal: table });
+
   const units = await deps.registry.listOrganisations(alliance.province, today);
   const findUnits = createUnitFinder(units);
   const rows =
@@ -93,6 +94,7 @@ export async function commendByList(deps: ListDeps, request: SenderRequest): Pro
       : parseListLines(typed, (name) => findUnits(name).length > 0, messages.line);
   if (!rows) return show({ linesError: messages.unread["too-many"] });
   if (rows.length === 0) return show({ linesError: messages.noList });
+
   // A browser forgets the chosen file, so its rows come back as lines.
   const lines = table.outcome === "read" ? formatListLines(rows) : typed;
   const { known, dossiers } = await loadKnownPeople(deps, season, listEmployerIds(rows, findUnits), existing);
@@ -115,11 +117,32 @@ export async function commendByList(deps: ListDeps, request: SenderRequest): Pro
     existing,
   });
   if (result.outcome === "drawn") return seeOther(`${pagePathname(pageContext)}/${result.id}`);
+
   const { numberTaken, unprintableText } = getSubmissionMessages(language, "decision").prepare;
   return result.outcome === "number-taken"
     ? show({ lines, form: withErrors(form, { number: numberTaken }) })
     : show({ lines, linesError: unprintableText(nameCharacters(result.characters), result.text) });
 }
+
+function defineListForm(language: Language, { alliance, season, existing }: OwnSeason, today: LocalDate) {
+  const messages = commendationMessages[language];
+  const statute = findLatestStatute(existing, alliance.id);
+  return defineForm(
+    language,
+    {
+      sharedMerit: field.optional(
+        field.line({ label: messages.sharedMerit, hint: messages.sharedMeritHint, maxChars: maxMeritChars }),
+      ),
+      ...headingFields(language, today, { kind: "decision", statute }),
+    },
+    ({ date = today }) => ({
+      date: date < `${season.year}-01-01` && messages.dateTooEarly(season.year),
+    }),
+  );
+}
+
+const findUnsignedList = ({ season, existing }: OwnSeason) =>
+  existing.find(({ seasonId, state, listSource }) => seasonId === season.id && state === "drawn" && listSource);
 
 async function loadOwnSeason(deps: ListDeps, { query, seats }: SenderRequest) {
   const { registry } = deps;
@@ -134,6 +157,7 @@ async function loadOwnSeason(deps: ListDeps, { query, seats }: SenderRequest) {
   return { alliance, season, existing: await listOwnSubmissions(deps, alliance) };
 }
 
+/** A sheet that lacks the headings of a mixed list may be a list of collectives. */
 async function readList(deps: ListDeps, { readUpload }: SenderRequest) {
   const mixed = await readUploadedTable(deps, readUpload, mixedTable);
   if (mixed.outcome !== "no-heads") return mixed;

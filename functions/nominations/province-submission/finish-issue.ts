@@ -66,6 +66,7 @@ export async function finishIssue(
   const { issue, kind, entries } = submission;
   const reference = buildSubmissionReference(submission, deps.hasher);
   if (!issue || !reference) return;
+
   const { number, date, issuer, hash } = reference;
   const facts = {
     submission: reference.id,
@@ -79,6 +80,7 @@ export async function finishIssue(
   const addToNomination = async (nominationId: string) => {
     const before = await deps.nominations.find(nominationId);
     if (!before || before.state === "closed" || before.provinceSubmission) return;
+
     const actor = issue.by;
     if (kind) {
       await completeDispatch(deps, { nomination: before, actor, facts, updateNomination });
@@ -91,17 +93,20 @@ export async function finishIssue(
       events: [{ kind: "submission-issued", at, actor, facts }],
     });
   };
-  const done = await mapInBatches(listNominationIds(submission), async (nominationId) => {
+
+  const wereAdded = await mapInBatches(listNominationIds(submission), async (nominationId) => {
     if (deps.clock.now() > deadline) return false;
     await retryOnConflict(() => addToNomination(nominationId));
     return true;
   });
-  if (!done.every(Boolean)) return;
+  if (!wereAdded.every(Boolean)) return;
+
   const issued = { ...submission, state: "issued" } as const;
   if (kind !== "decision") {
     await deps.submissions.save(issued);
     return;
   }
+
   const answer = await buildAnswer(deps, submission, {
     number,
     date,

@@ -56,6 +56,7 @@ export function DrawnSubmissionPage(props: DrawnProps) {
   const pageContext = usePageContext();
   const { submission, certificates, problem, uploadForms, discardConsent = "asked" } = props;
   const { issue: messages, problems } = getSubmissionMessages(pageContext.language, submission.kind);
+
   const isAboutList = problem === "number-taken" || problem === "outdated";
   const form = withErrors(props.form, { how: isAboutList && problems[problem] });
   const errors = {
@@ -65,6 +66,7 @@ export function DrawnSubmissionPage(props: DrawnProps) {
     ],
     minutes: refusalErrors(props, "minutes"),
   };
+
   // "No nominee has a warning" would contradict the warning above it.
   const isSpoiledWithoutConcerns =
     props.concerns.some(({ spoilsPaper }) => spoilsPaper) && props.concerns.every((one) => one.concerns.length === 0);

@@ -27,7 +27,7 @@ import {
   submissionSlots,
   uploadsOfPart,
 } from "./province-submission.rules.ts";
-import { loadOwnSubmission, type SenderRequest } from "./sender.ts";
+import { loadOwnSubmission, type SenderRequest, type SubmissionWithFiles } from "./sender.ts";
 import { listSpoilingDossiers } from "./spoiled-paper.rules.ts";
 import { type IssueProblem, issueForm, preventsIssue } from "./submission-forms.rules.ts";
 
@@ -40,71 +40,100 @@ type IssueDeps = FinishDeps & RedrawDeps & Pick<Deps, "checkSignedCopy" | "files
  */
 export function issueSubmission(deps: IssueDeps, request: SenderRequest): Promise<Reply> {
   return retryOnConflict(async () => {
-    const { pageContext, query, form, method } = request;
+    const { query, form, method } = request;
     const { submission, seat } = await loadOwnSubmission(deps, request);
     const files = await deps.submissions.listFiles(submission.id);
-    const self = seeOther(pagePathname(pageContext));
-    if (method === "GET" && query.has("file")) {
-      const name = query.get("file") ?? "";
-      if (name === "word") return downloadWordPaper(deps, submission);
-      const line = /^certificate-(\d+)$/u.exec(name)?.[1];
-      if (line !== undefined) return reprintCertificate(deps, submission, Number(line));
-      const file = await findFile(deps, submission, files, name);
-      if (!file) throw new NotFound("The submission has no such file");
-      return seeOther(await deps.files.createViewUrl(file));
-    }
+    const own = { submission, files, seat };
+
+    if (method === "GET" && query.has("file")) return openFile(deps, own, query.get("file") ?? "");
     if (method === "POST" && submission.state === "issuing") {
       await finishIssue(deps, submission, files);
-      return self;
+      return reloadPage(request);
     }
-    if (method === "POST" && form.has("remove")) {
-      await discardUpload(deps, submission.id, form);
-      const removable = submission.state === "drawn" ? files : uploadsOfPart(files, "answer");
-      const file = removable.find((one) => one.id === form.get("remove") && !one.removed);
-      if (file) await deps.submissions.save(submission, [{ ...file, removed: true }]);
-      return self;
-    }
-    if (form.has("discard") && submission.state === "drawn" && readConsent(form) !== "missing") {
-      await deps.submissions.save({ ...submission, state: "replaced" });
-      return self;
-    }
-    if (form.has("discard") && submission.state !== "drawn") return self;
-    if (submission.state !== "drawn") return followSubmission(deps, request, { submission, files, seat });
-
-    const check = await checkUploads(deps, submission, files);
-    const uploadOwner = { ownerId: submission.id, files, isOpen: true };
-    const uploadStatus = await loadUploadStatus(deps, request, uploadOwner);
-    const shown = { submission, files, uploadStatus, certificates: check.certificates };
-    if (form.has("discard")) {
-      const blank = issueForm(pageContext.language, submission.kind).blank();
-      return showDrawn(deps, request, { ...shown, form: blank, discardConsent: "missing" }, 422);
-    }
-    // Before the reviewer says how it was signed, only what is wrong either way is an error.
-    const isWrong =
-      method === "GET" && check.problem && check.problem !== "missing" && preventsIssue(check.problem, "scan");
-    return serveForm(request, {
-      form: issueForm(pageContext.language, submission.kind),
-      show: (state, status) =>
-        showDrawn(deps, request, { ...shown, form: state, problem: isWrong ? check.problem : undefined }, status),
-      save: async ({ how }, posted) => {
-        if (uploadStatus.pending.length > 0) return showDrawn(deps, request, { ...shown, form: posted }, 409);
-        const problem =
-          check.problem && preventsIssue(check.problem, how) ? check.problem : await findConflict(deps, submission);
-        if (problem) return showDrawn(deps, request, { ...shown, form: posted, problem }, 422);
-        const issue = {
-          at: deps.clock.now(),
-          by: actorFromSeat(seat),
-          through: request.through,
-          signed: pinUploads(files, "signed"),
-          certificates: check.certificates ?? [],
-          minutes: pinUploads(files, "minutes"),
-        };
-        const issuing = await deps.submissions.save({ ...submission, issue, state: "issuing" });
-        await finishIssue(deps, issuing, files);
-        return self;
-      },
-    });
+    if (method === "POST" && form.has("remove")) return removeUpload(deps, request, own);
+    if (form.has("discard")) return discardSubmission(deps, request, own);
+    if (submission.state !== "drawn") return followSubmission(deps, request, own);
+    return serveIssueForm(deps, request, own);
   });
+}
+
+const reloadPage = ({ pageContext }: SenderRequest): Reply => seeOther(pagePathname(pageContext));
+
+async function openFile(deps: IssueDeps, { submission, files }: SubmissionWithFiles, name: string): Promise<Reply> {
+  if (name === "word") return downloadWordPaper(deps, submission);
+
+  const line = /^certificate-(\d+)$/u.exec(name)?.[1];
+  if (line !== undefined) return reprintCertificate(deps, submission, Number(line));
+
+  const file = await findFile(deps, submission, files, name);
+  if (!file) throw new NotFound("The submission has no such file");
+  return seeOther(await deps.files.createViewUrl(file));
+}
+
+async function removeUpload(
+  deps: IssueDeps,
+  request: SenderRequest,
+  { submission, files }: SubmissionWithFiles,
+): Promise<Reply> {
+  const { form } = request;
+  await discardUpload(deps, submission.id, form);
+
+  const removable = submission.state === "drawn" ? files : uploadsOfPart(files, "answer");
+  const file = removable.find((one) => one.id === form.get("remove") && !one.removed);
+  if (file) await deps.submissions.save(submission, [{ ...file, removed: true }]);
+  return reloadPage(request);
+}
+
+async function discardSubmission(deps: IssueDeps, request: SenderRequest, own: SubmissionWithFiles): Promise<Reply> {
+  const { submission } = own;
+  if (submission.state !== "drawn") return reloadPage(request);
+
+  if (readConsent(request.form) === "missing") {
+    const { shown } = await loadDrawn(deps, request, own);
+    const blank = issueForm(request.pageContext.language, submission.kind).blank();
+    return showDrawn(deps, request, { ...shown, form: blank, discardConsent: "missing" }, 422);
+  }
+
+  await deps.submissions.save({ ...submission, state: "replaced" });
+  return reloadPage(request);
+}
+
+async function serveIssueForm(deps: IssueDeps, request: SenderRequest, own: SubmissionWithFiles): Promise<Reply> {
+  const { submission, files, seat } = own;
+  const { shown, uploadProblem } = await loadDrawn(deps, request, own);
+  // Before the reviewer says how it was signed, only what is wrong either way is an error.
+  const isWrong =
+    request.method === "GET" && uploadProblem && uploadProblem !== "missing" && preventsIssue(uploadProblem, "scan");
+
+  return serveForm(request, {
+    form: issueForm(request.pageContext.language, submission.kind),
+    show: (state, status) =>
+      showDrawn(deps, request, { ...shown, form: state, problem: isWrong ? uploadProblem : undefined }, status),
+    save: async ({ how }, posted) => {
+      if (shown.uploadStatus.pending.length > 0) return showDrawn(deps, request, { ...shown, form: posted }, 409);
+      const problem =
+        uploadProblem && preventsIssue(uploadProblem, how) ? uploadProblem : await findConflict(deps, submission);
+      if (problem) return showDrawn(deps, request, { ...shown, form: posted, problem }, 422);
+
+      const issue = {
+        at: deps.clock.now(),
+        by: actorFromSeat(seat),
+        through: request.through,
+        signed: pinUploads(files, "signed"),
+        certificates: shown.certificates ?? [],
+        minutes: pinUploads(files, "minutes"),
+      };
+      const issuing = await deps.submissions.save({ ...submission, issue, state: "issuing" });
+      await finishIssue(deps, issuing, files);
+      return reloadPage(request);
+    },
+  });
+}
+
+async function loadDrawn(deps: IssueDeps, request: SenderRequest, { submission, files }: SubmissionWithFiles) {
+  const { problem, certificates } = await checkUploads(deps, submission, files);
+  const uploadStatus = await loadUploadStatus(deps, request, { ownerId: submission.id, files, isOpen: true });
+  return { shown: { submission, files, uploadStatus, certificates }, uploadProblem: problem };
 }
 
 async function findFile(
@@ -120,6 +149,7 @@ async function findFile(
     return files
       .filter((file) => file.state === "accepted")
       .find((file) => file.id === name && (!file.removed || file.slot === submissionSlots.answer));
+
   const part = (await deps.submissions.listBundleParts(id)).find((one) => `bundle-${one.number}` === name);
   const fileName = `ho-so-to-trinh-${number}-phan-${part?.number}.zip`;
   return part && ({ ...part, name: fileName, type: "zip", mediaType: "application/zip" } as const);
@@ -137,11 +167,13 @@ async function checkUploads(
   if (uploads.some(({ type }) => type === "docx")) return { problem: "not-a-scan" };
   if (uploads.some(({ sha256 }) => sha256 === drawn.sha256)) return { problem: "original" };
   if (uploads.length > 1 || upload.type !== "pdf") return { problem: "not-one-pdf" };
+
   const [copy, original] = await Promise.all(
     [upload, drawn].map(({ key, versionId }) => deps.files.download(key, versionId)),
   );
   if (typeof copy !== "object" || typeof original !== "object")
     throw new Altered(`A file of submission ${id} cannot be read`);
+
   const at = deps.clock.now();
   const result = await deps.checkSignedCopy({ signed: copy.bytes, drawn: original.bytes, at });
   return result.outcome === "verified" ? { certificates: result.certificates } : { problem: result.outcome };
@@ -157,7 +189,7 @@ type DrawnView = {
   readonly discardConsent?: "missing";
 };
 
-/** Leaves out that they lack a submission, since this is the one. */
+/** Omits the concern that a dossier has no submission, because this submission will settle it. */
 async function loadListedConcerns(deps: IssueDeps, submission: ProvinceSubmission): Promise<ListedNominee[]> {
   const { entries } = submission;
   const listed = await deps.nominations.findMany(entries.flatMap(({ nominationId }) => nominationId ?? []));
@@ -186,6 +218,7 @@ async function showDrawn(
   };
   // The pages of a scan add up. A refused or digitally signed file gives way to the next upload.
   const isComplete = certificates !== undefined || (problem !== undefined && problem !== "not-one-pdf");
+
   const [signed, minutes, unsignedBallots, concerns, units] = await Promise.all([
     signForm("signed", isComplete ? "all" : undefined),
     signForm("minutes"),
@@ -193,6 +226,7 @@ async function showDrawn(
     loadListedConcerns(deps, submission),
     deps.registry.findOrganisations(listEmployerIds(submission)),
   ]);
+
   const uploadForms = { signed, minutes };
   return htmlReply(
     pageContext,

@@ -53,43 +53,11 @@ export function SubmissionsPage({ groups, submissions, listSeasons, preparing, n
   const messages = getSubmissionMessages(language);
   const { title } = messages;
   const isCut = next !== undefined || /[?&]after=/u.test(pageContext.path);
-  const toTask = (submission: ProvinceSubmission): TaskListItem => {
-    const { id, kind, addressee, entries, state } = submission;
-    const { dossiers, states } = getSubmissionMessages(language, kind);
-    const isAwaited = awaitsAnswer(submission);
-    const sentLabel = addressee === undefined ? states.sent : states.answered;
-    return {
-      title: titleOf({ submission }),
-      href: `${pagePathname(pageContext)}/${id}`,
-      hint: [addressee, dossiers(entries.length)].filter(Boolean).join(" · "),
-      ...(state === "issued"
-        ? {
-            state: isAwaited ? "waiting" : "done",
-            stateLabel: isAwaited ? states.awaited : sentLabel,
-          }
-        : { state: "missing", stateLabel: states.unfinished }),
-    };
-  };
-  const others = groups
-    .filter((group) => group !== preparing?.group && hasUndrawn(group))
-    .map((group): TaskListItem => ({
-      title: withRecipient(
-        getSubmissionMessages(language, group.kind).prepare.title(group.season.name),
-        group,
-        language,
-      ),
-      href: groupUrl(pageContext, group),
-      hint: `${group.alliance.name} · ${messages.waiting(group.awaiting.length, isCut)}`,
-      state: "missing",
-      stateLabel: messages.states.waiting,
-    }));
-  const section = (heading: string, items: readonly TaskListItem[]) =>
-    items.length > 0 && (
-      <>
-        <h2>{heading}</h2>
-        <TaskList items={items} />
-      </>
-    );
+
+  const unfinished = submissions.filter(({ state }) => state !== "issued");
+  const sent = submissions.filter(({ state }) => state === "issued");
+  const others = groups.filter((group) => group !== preparing?.group && hasUndrawn(group));
+
   return (
     <Layout title={title}>
       {preparing && <FormProblems form={preparing.form} />}
@@ -99,21 +67,59 @@ export function SubmissionsPage({ groups, submissions, listSeasons, preparing, n
           <p>{messages.nothingNext}</p>
         </Notice>
       )}
-      {section(messages.unfinished, submissions.filter(({ state }) => state !== "issued").map(toTask))}
+      <TaskSection heading={messages.unfinished} items={unfinished.map(toSubmissionTask)} />
       {preparing && <PrepareForm {...preparing} isCut={isCut} />}
-      {section(messages.others, others)}
+      <TaskSection heading={messages.others} items={others.map((group) => toGroupTask(group, isCut))} />
       <PageLinks next={next} />
       {listSeasons.map(({ id, name }) => (
         <p class="action">
           <a href={`${pagePathname(pageContext)}?commend=${id}`}>{messages.commendByList(name)}</a>
         </p>
       ))}
-      {section(messages.sent, submissions.filter(({ state }) => state === "issued").map(toTask))}
+      <TaskSection heading={messages.sent} items={sent.map(toSubmissionTask)} />
       <p class="action">
         <a href={backUrl}>{messages.backToReviews}</a>
       </p>
     </Layout>
   );
+}
+
+function TaskSection({ heading, items }: { readonly heading: string; readonly items: readonly TaskListItem[] }) {
+  if (items.length === 0) return null;
+  return (
+    <>
+      <h2>{heading}</h2>
+      <TaskList items={items} />
+    </>
+  );
+}
+
+function toSubmissionTask(submission: ProvinceSubmission): TaskListItem {
+  const pageContext = usePageContext();
+  const { id, kind, addressee, entries, state } = submission;
+  const { dossiers, states } = getSubmissionMessages(pageContext.language, kind);
+  const link = {
+    title: titleOf({ submission }),
+    href: `${pagePathname(pageContext)}/${id}`,
+    hint: [addressee, dossiers(entries.length)].filter(Boolean).join(" · "),
+  };
+
+  if (state !== "issued") return { ...link, state: "missing", stateLabel: states.unfinished };
+  if (awaitsAnswer(submission)) return { ...link, state: "waiting", stateLabel: states.awaited };
+  return { ...link, state: "done", stateLabel: addressee === undefined ? states.sent : states.answered };
+}
+
+function toGroupTask(group: AwaitingGroup, isCut: boolean): TaskListItem {
+  const pageContext = usePageContext();
+  const { language } = pageContext;
+  const messages = getSubmissionMessages(language);
+  return {
+    title: withRecipient(getSubmissionMessages(language, group.kind).prepare.title(group.season.name), group, language),
+    href: groupUrl(pageContext, group),
+    hint: `${group.alliance.name} · ${messages.waiting(group.awaiting.length, isCut)}`,
+    state: "missing",
+    stateLabel: messages.states.waiting,
+  };
 }
 
 const withRecipient = (title: string, { isNational }: AwaitingGroup, language: Language): string =>

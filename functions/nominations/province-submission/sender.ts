@@ -3,6 +3,7 @@ import { Forbidden, NotFound } from "#functions/platform/pure/errors.ts";
 import type { Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { PageRequest } from "#functions/serving/page.ts";
+import type { DossierFile } from "#schemas/files/dossier.ts";
 import type { Actor } from "#schemas/nominations/event.ts";
 import { Id } from "#schemas/primitives.ts";
 import type { Organisation, RoleName, Seat } from "#schemas/registry/registry.ts";
@@ -23,6 +24,13 @@ export type SenderRequest = Pick<
   readonly through: "mailed-link" | "session";
   /** The page from which the sender came. */
   readonly backUrl: string;
+};
+
+/** A submission, its uploads, and the seat in which the sender acts on it. */
+export type SubmissionWithFiles = {
+  readonly submission: ProvinceSubmission;
+  readonly files: readonly DossierFile[];
+  readonly seat: SenderSeat;
 };
 
 /** A reviewer sends for a province, and the desk for the national units. */

@@ -48,31 +48,16 @@ export function answerForm(
     label: labelLine(entry.name, entry.nominee, units),
     hint: entry.award && shortAwardName(entry.award)[language],
   }));
-  const names = (label: string, hint?: string): FieldDefinition<readonly string[]> => {
-    const { control, read } = field.checkboxes({ label, options, ...(hint && { hint }) });
-    return {
-      control,
-      read: (...args) => {
-        const result = read(...args);
-        if (!("error" in result)) return result;
-        return result.isEmpty === true ? { value: [] } : { error: messages.notProposed };
-      },
-    };
-  };
+  const names = (label: string, hint?: string) =>
+    optionalCheckboxes(language, { label, options, ...(hint && { hint }) });
+
   const otherAwards: Record<`award-${string}`, FieldDefinition<AwardCode | undefined>> = {};
   for (const [index, entry] of submission.entries.entries()) {
     const { label = entry.name, hint: proposed } = options[index] ?? {};
-    otherAwards[otherAwardField(entryKey(entry, index))] = field.optional(
-      field.choice({
-        label: proposed === undefined ? label : messages.proposedFor(label, proposed),
-        as: "select",
-        options: listOtherAwards(entry).map((value) => ({
-          value,
-          label: shortAwardName(value)[language],
-        })),
-      }),
-    );
+    const fullLabel = proposed === undefined ? label : messages.proposedFor(label, proposed);
+    otherAwards[otherAwardField(entryKey(entry, index))] = otherAwardChoice(language, entry, fullLabel);
   }
+
   const facts = {
     ...paperFields(language, submission, today),
     issuer: field.line({ label: messages.issuer, maxChars: 200 }),
@@ -80,6 +65,7 @@ export function answerForm(
     refused: names(messages.refused),
   };
   const fields: typeof facts & typeof otherAwards = Object.assign(facts, otherAwards);
+
   return defineForm(language, fields, (values) => {
     const { granted = [], refused = [] } = values;
     const twice = options.find(({ value }) => granted.includes(value) && refused.includes(value));
@@ -92,6 +78,31 @@ export function answerForm(
       refused: twice && messages.both(twice.label),
     };
   });
+}
+
+/** Either list of names may be empty, so nothing ticked is no error. */
+function optionalCheckboxes(
+  language: Language,
+  texts: Parameters<typeof field.checkboxes<string>>[0],
+): FieldDefinition<readonly string[]> {
+  const { control, read } = field.checkboxes(texts);
+  return {
+    control,
+    read: (...args) => {
+      const result = read(...args);
+      if (!("error" in result)) return result;
+      return result.isEmpty === true ? { value: [] } : { error: answerMessages[language].notProposed };
+    },
+  };
+}
+
+function otherAwardChoice(
+  language: Language,
+  entry: SubmissionEntry,
+  label: string,
+): FieldDefinition<AwardCode | undefined> {
+  const options = listOtherAwards(entry).map((value) => ({ value, label: shortAwardName(value)[language] }));
+  return field.optional(field.choice({ label, as: "select", options }));
 }
 
 export const listOtherAwards = ({ award, nominee }: SubmissionEntry): AwardCode[] =>

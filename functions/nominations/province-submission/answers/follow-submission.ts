@@ -5,7 +5,7 @@ import { htmlReply, type Reply, seeOther } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { isStateAward } from "#schemas/catalogue/awards.ts";
 import { isVoided } from "#schemas/earlier-awards/earlier-award.rules.ts";
-import type { DossierFile } from "#schemas/files/dossier.ts";
+import type { Instant, Language } from "#schemas/primitives.ts";
 import { awaitsAnswer, type ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import {
   citeAnswer,
@@ -18,30 +18,41 @@ import { uploadReturnQuery } from "../../documents/files.rules.ts";
 import { loadUploadStatus } from "../../documents/pending/pending-uploads.ts";
 import { loadUnsignedBallots } from "../draw/load-bloc-rankings.ts";
 import { listEmployerIds, submissionSlots, uploadsOfPart } from "../province-submission.rules.ts";
-import type { SenderRequest, SenderSeat } from "../sender.ts";
+import type { SenderRequest, SenderSeat, SubmissionWithFiles } from "../sender.ts";
 import { answerForm, hasSameNumber, listOutcomes, type Outcome } from "./answer-form.rules.ts";
 import { answerMessages } from "./answers.messages.ts";
 import { type AnswerDeps, applyAnswer, buildAnswer, startWriteBudget } from "./apply-answer.ts";
 import type { RemainingProps } from "./remaining.page.tsx";
 import { type AnswerFormProps, SettledSubmissionPage } from "./settled-submission.page.tsx";
 
-type Settled = {
-  readonly submission: ProvinceSubmission;
-  readonly files: readonly DossierFile[];
-  readonly seat: SenderSeat;
-};
+type FollowDeps = AnswerDeps & Pick<Deps, "files" | "sessions" | "uploadInbox">;
+
+type Settled = Awaited<ReturnType<typeof loadSettled>>;
 
 /**
  * Shows a submission that can no longer be changed, and records an answer (`number`) to a proposal. Any POST also
  * finishes an interrupted recording.
  */
 export async function followSubmission(
-  deps: AnswerDeps & Pick<Deps, "files" | "sessions" | "uploadInbox">,
-  { pageContext, method, query, form: posted }: SenderRequest,
-  { submission, files, seat }: Settled,
+  deps: FollowDeps,
+  request: SenderRequest,
+  own: SubmissionWithFiles,
 ): Promise<Reply> {
-  const { id, kind, addressee, entries } = submission;
-  const path = pagePathname(pageContext);
+  const settled = await loadSettled(deps, request, own);
+  if (request.method === "GET") return showWithBlankForm(deps, request, settled);
+
+  const { submission, answers } = settled;
+  const deadline = startWriteBudget(deps);
+  for (const answer of answers) await applyAnswer(deps, submission, answer, deadline);
+
+  const takesAnswers = submission.kind === "proposal" && submission.state === "issued";
+  if (!takesAnswers || !request.form.has("number")) return seeOther(pagePathname(request.pageContext));
+  return recordAnswer(deps, request, settled, deadline);
+}
+
+async function loadSettled(deps: FollowDeps, { pageContext, query }: SenderRequest, own: SubmissionWithFiles) {
+  const { submission, files } = own;
+  const { id, kind } = submission;
   const [units, answers, parts, uploadStatus] = await Promise.all([
     deps.registry.findOrganisations(listEmployerIds(submission)),
     kind ? deps.submissions.listAnswers(id) : [],
@@ -52,75 +63,100 @@ export async function followSubmission(
       { ownerId: id, files, isOpen: awaitsAnswer(submission) && submissionSlots.answer },
     ),
   ]);
-  const show = async (state?: Pick<AnswerFormProps, "form" | "scanError">, status = 200) => {
-    const returnTo = `${deps.publicUrl}${path}?${uploadReturnQuery(submissionSlots.answer, files)}`;
-    const answering = state && {
-      ...state,
-      uploadForm: await deps.files.createUploadForm(id, submissionSlots.answer, returnTo),
-    };
-    const grants = answers.flatMap((answer) => listGrantedEntries(submission, answer));
-    const voided = (await deps.earlierAwards.findMany(grants)).filter((one) => isVoided(one) && !one.replacedBy);
-    const unsignedBallots = parts.length === 0 ? await loadUnsignedBallots(deps, submission) : [];
-    const remaining = await countRemaining(deps, submission, seat);
-    const props = {
-      submission,
-      remaining,
-      files,
-      units,
-      answers,
-      parts,
-      answering,
-      voided,
-      uploadStatus,
-      unsignedBallots,
-    };
-    return htmlReply(pageContext, SettledSubmissionPage, props, status);
-  };
-  const definition = () => answerForm(pageContext.language, submission, units, toLocalDate(deps.clock.now()));
-  // The addressee may only pass a State award on.
-  const usualIssuer = entries.some(({ award }) => award && isStateAward(award)) ? "" : addressee;
-  if (method === "GET")
-    return show(awaitsAnswer(submission) ? { form: definition().blank({ issuer: usualIssuer }) } : undefined);
+  return { ...own, units, answers, parts, uploadStatus };
+}
 
-  const deadline = startWriteBudget(deps);
-  for (const answer of answers) await applyAnswer(deps, submission, answer, deadline);
-  if (kind !== "proposal" || submission.state !== "issued" || !posted.has("number")) return seeOther(path);
-  const messages = answerMessages[pageContext.language];
-  const form = definition().parse(posted);
-  if (!form.values) return show({ form }, form.status);
+function showWithBlankForm(deps: FollowDeps, request: SenderRequest, settled: Settled): Promise<Reply> {
+  const { submission } = settled;
+  if (!awaitsAnswer(submission)) return showSettled(deps, request, settled);
+
+  // The addressee does not grant a State award itself, but passes the proposal on.
+  const proposesStateAward = submission.entries.some(({ award }) => award && isStateAward(award));
+  const issuer = proposesStateAward ? "" : submission.addressee;
+  const form = defineAnswerForm(deps, request.pageContext.language, settled).blank({ issuer });
+  return showSettled(deps, request, settled, { form });
+}
+
+async function recordAnswer(
+  deps: FollowDeps,
+  request: SenderRequest,
+  settled: Settled,
+  deadline: Instant,
+): Promise<Reply> {
+  const { submission, files, seat, answers, uploadStatus } = settled;
+  const { language } = request.pageContext;
+  const path = pagePathname(request.pageContext);
+  const messages = answerMessages[language];
+
+  const form = defineAnswerForm(deps, language, settled).parse(request.form);
+  if (!form.values) return showSettled(deps, request, settled, { form }, form.status);
+
   const { number, date, issuer } = form.values;
   const outcomes = listOutcomes(submission, form.values);
   const lines = mapAnsweredLines(answers);
   const sameNumber = answers.find((answer) => hasSameNumber(citeAnswer(answer, lines), { number, date }));
-  if (sameNumber?.date === date && hasOutcomes(sameNumber, outcomes)) return seeOther(path);
-  const answered = answers
-    .flatMap((answer) => answer.outcomes)
-    .find((earlier) => outcomes.some(({ entry }) => entry === earlier.entry));
+  const isRepeat = sameNumber?.date === date && hasOutcomes(sameNumber, outcomes);
+  if (isRepeat) return seeOther(path);
+
+  const answered = findEarlierOutcome(answers, outcomes);
   const checked = withErrors(form, {
     number: sameNumber && messages.numberTaken,
     granted: answered && messages.answered(answered.name),
   });
-  if (uploadStatus.pending.length > 0) return show({ form: checked }, 409);
+  if (uploadStatus.pending.length > 0) return showSettled(deps, request, settled, { form: checked }, 409);
+
   const scan = uploadsOfPart(files, "answer");
-  const hasWordFile = scan.some(({ type }) => type === "docx");
-  const scanError = scan.length === 0 ? messages.noScan : hasWordFile && messages.notAScan;
-  if (checked.errors.length > 0 || scanError) return show({ form: checked, scanError }, 422);
+  const scanError = findScanError(scan, language);
+  if (checked.errors.length > 0 || scanError)
+    return showSettled(deps, request, settled, { form: checked, scanError }, 422);
 
   const actor = actorFromSeat(seat);
-  const answer = await buildAnswer(deps, submission, {
-    number,
-    date,
-    issuer,
-    scan,
-    outcomes,
-    actor,
-  });
+  const answer = await buildAnswer(deps, submission, { number, date, issuer, scan, outcomes, actor });
   const answeredEntries = (submission.answeredEntries ?? 0) + outcomes.length;
   // The answer keeps its scan, and the slot is emptied for the next one.
   const emptied = scan.map((page) => ({ ...page, removed: true }));
   await deps.submissions.save({ ...submission, answeredEntries }, emptied, answer);
   await applyAnswer(deps, submission, answer, deadline);
   return seeOther(`${path}#answers`);
+}
+
+const defineAnswerForm = ({ clock }: FollowDeps, language: Language, { submission, units }: Settled) =>
+  answerForm(language, submission, units, toLocalDate(clock.now()));
+
+/** Finds a recorded outcome for one of the entries that are now being answered. */
+const findEarlierOutcome = (answers: readonly SubmissionAnswer[], outcomes: readonly Outcome[]) =>
+  answers.flatMap((answer) => answer.outcomes).find((earlier) => outcomes.some(({ entry }) => entry === earlier.entry));
+
+function findScanError(scan: ReturnType<typeof uploadsOfPart>, language: Language): string | false {
+  const messages = answerMessages[language];
+  if (scan.length === 0) return messages.noScan;
+  return scan.some(({ type }) => type === "docx") && messages.notAScan;
+}
+
+async function showSettled(
+  deps: FollowDeps,
+  { pageContext }: SenderRequest,
+  { submission, files, seat, units, answers, parts, uploadStatus }: Settled,
+  formState?: Pick<AnswerFormProps, "form" | "scanError">,
+  status = 200,
+): Promise<Reply> {
+  const returnTo = `${deps.publicUrl}${pagePathname(pageContext)}?${uploadReturnQuery(submissionSlots.answer, files)}`;
+  const answering = formState && {
+    ...formState,
+    uploadForm: await deps.files.createUploadForm(submission.id, submissionSlots.answer, returnTo),
+  };
+
+  const grants = answers.flatMap((answer) => listGrantedEntries(submission, answer));
+  const voided = (await deps.earlierAwards.findMany(grants)).filter((one) => isVoided(one) && !one.replacedBy);
+  const unsignedBallots = parts.length === 0 ? await loadUnsignedBallots(deps, submission) : [];
+  const remaining = await countRemaining(deps, submission, seat);
+
+  return htmlReply(
+    pageContext,
+    SettledSubmissionPage,
+    { submission, remaining, files, units, answers, parts, answering, voided, uploadStatus, unsignedBallots },
+    status,
+  );
 }
 
 async function countRemaining(

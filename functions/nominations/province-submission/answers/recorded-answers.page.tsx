@@ -29,15 +29,18 @@ export function RecordedAnswers({ submission, answers, units, voided }: Props) {
   const { language } = pageContext;
   const messages = answerMessages[language];
   const isProposal = submission.kind === "proposal";
-  const current = mapAnsweredLines(answers);
+
   const label = ({ entry, name }: Line) => labelLine(name, submission.entries[entry]?.nominee, units);
   const describe = (line: Line) => {
     const refusal = line.hasLeft ? messages.noEntry : messages.notGranted;
     return `${label(line)}: ${line.granted ? getAward(line.granted.award).name[language] : refusal}`;
   };
-  const leftNames = [...current.values()].filter(({ hasLeft }) => hasLeft).map(label);
   const cite = ({ number, date }: NumberAndDate) => messages.answer(number, formatShortDate(date));
+
+  const current = mapAnsweredLines(answers);
+  const leftNames = [...current.values()].filter(({ hasLeft }) => hasLeft).map(label);
   const corrected = [...current.values()].filter(({ answer }) => answer.revision !== undefined);
+
   return (
     <section aria-labelledby="answers">
       <h2 id="answers">{isProposal ? messages.answers : messages.awards}</h2>

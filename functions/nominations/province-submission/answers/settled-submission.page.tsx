@@ -108,13 +108,16 @@ function StateNotice({ submission, answers, remaining }: Props) {
   const { language } = pageContext;
   const { issue, state, kind, addressee } = submission;
   const messages = getSubmissionMessages(language, kind).issue;
+
   if (!issue)
     return (
       <Notice kind="warning" title={messages.replacedTitle}>
         <p>{messages.replaced}</p>
       </Notice>
     );
-  if (state === "issuing" || answers.some((answer) => answer.state === "recording"))
+
+  const isPartlyRecorded = state === "issuing" || answers.some((answer) => answer.state === "recording");
+  if (isPartlyRecorded)
     return (
       <Notice kind="warning" title={messages.partTitle}>
         <p>{messages.part}</p>
@@ -124,6 +127,7 @@ function StateNotice({ submission, answers, remaining }: Props) {
         </form>
       </Notice>
     );
+
   const at = formatDateTime(issue.at, language);
   return (
     <Notice kind="done" title={messages.doneTitle}>
@@ -176,10 +180,12 @@ function AnswerForm(props: Props & AnswerFormProps & { readonly scanErrors: Retu
   const { language } = usePageContext();
   const { submission, answers, form } = props;
   const messages = answerMessages[language];
+
   const answered = new Set(answers.flatMap(({ outcomes }) => outcomes.map(({ entry }) => entry)));
   const keys = submission.entries.map(entryKey);
   const omit = keys.filter((_, index) => answered.has(index));
   const awardFields = keys.filter((_, index) => !answered.has(index)).map(otherAwardField);
+
   return (
     <>
       <h2>{messages.record}</h2>

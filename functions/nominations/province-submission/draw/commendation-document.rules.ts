@@ -39,10 +39,12 @@ export function buildCommendationDocuments(facts: SubmissionFacts): {
     code: provincialDecisionCode,
     date,
   } as const;
+
   const standardMerits = formatMerits({ award: "COMMENDATION", year: season.year }, season.kind);
   // An abbreviation such as `HTX` keeps its capital inside a sentence.
   const merits = sharedMerit?.replace(/^.(?!\p{Lu})/u, lowerFirst) ?? standardMerits;
   const hasOwnMerits = nominations.some(({ merit }) => merit !== undefined);
+
   const lines = nominations.map((listed) => ({
     ...listed,
     ...buildRow({ ...listed, merit: listed.merit ?? sharedMerit }, facts),
@@ -53,10 +55,12 @@ export function buildCommendationDocuments(facts: SubmissionFacts): {
     ...(unit !== "" && { place: isAnnexed ? upperFirst(unit) : unit }),
     ...(hasOwnMerits && { merit }),
   }));
+
   const grant = `Tặng Giấy khen của ${decidedBy} cho ${formatAwardeeCount(nominations)}${hasOwnMerits ? "" : ` ${merits}`}`;
   const firstArticle: Article = isAnnexed
     ? { paragraphs: [`${grant} (có danh sách kèm theo).`] }
     : { paragraphs: [`${grant}${rows.length > 1 ? ", gồm:" : ":"}`], awardees: rows };
+
   const kinds = formatAwardeeKinds(nominations);
   const headline = certificateHeadline("COMMENDATION");
   return {

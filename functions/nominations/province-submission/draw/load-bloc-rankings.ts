@@ -10,6 +10,10 @@ import type { BlocRanking } from "./submission-document.rules.ts";
 
 type RankingDeps = Pick<Deps, "nominations" | "registry" | "sessions">;
 
+// A vote is a session's ballot or a meeting, and its id's prefix tells which.
+const isSessionId = (voteId: string): boolean => voteId.startsWith("s-");
+const isMeetingId = (voteId: string): boolean => voteId.startsWith("m-");
+
 /** Loads, by nomination id, the ballot or meeting in which a bloc ranked each of the nominations. */
 export async function loadBlocRankings(
   deps: RankingDeps,
@@ -20,6 +24,7 @@ export async function loadBlocRankings(
     const voteId = blocResult?.meetingId ?? sessionId;
     return blocResult && voteId !== undefined ? [{ id, voteId, rank: blocResult.rank }] : [];
   });
+
   const byVote = [...Map.groupBy(ranked, ({ voteId }) => voteId)];
   const rankings = await mapInBatches(byVote, async ([voteId, winners]) => {
     const { entries, ...minutes } = await loadVote(deps, season, voteId);
@@ -35,7 +40,7 @@ type Ballots = NonNullable<ProvinceSubmission["ballots"]>;
 
 export const listBallots = (rankings: readonly BlocRanking[]): Ballots =>
   [...new Map(rankings.map(({ voteId, bloc }) => [voteId, bloc]))]
-    .filter(([id]) => id.startsWith("s-"))
+    .filter(([id]) => isSessionId(id))
     .map(([sessionId, bloc]) => ({ sessionId, bloc }));
 
 /** Loads the ballots of a submission whose signed minutes are not uploaded. A meeting always has them. */
@@ -48,12 +53,13 @@ export async function loadUnsignedBallots(
 }
 
 async function loadVote({ registry, sessions }: RankingDeps, { year }: Pick<Season, "year">, id: Id) {
-  if (id.startsWith("m-")) {
+  if (isMeetingId(id)) {
     const meeting = await sessions.findMeeting(id);
     const bloc = meeting && (await registry.findCluster(meeting.clusterId, year));
     if (!meeting || !bloc) throw new NotFound(`Meeting ${id} or its bloc was not found`);
     return { bloc: bloc.name, date: meeting.date, entries: meeting.entries };
   }
+
   const session = await sessions.find(id);
   if (!session) throw new NotFound(`Session ${id} was not found`);
   return { bloc: session.bodyName, date: toLocalDate(sessionEndTime(session)), entries: [] };

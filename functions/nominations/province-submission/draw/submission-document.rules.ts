@@ -97,6 +97,7 @@ export function buildSubmissionDocument(facts: SubmissionFacts): SubmissionDocum
   const { addressee = letterMessages.submission.national } = facts;
   const issuer = formatIssuerName(alliance.name);
   const numbered = { number, ...(alliance.id !== undefined && { allianceId: alliance.id }) };
+
   // The best rank opens the first section, so that a bloc's flag precedes its certificates.
   const bestFirst = nominations.toSorted((a, b) => rankOf(a) - rankOf(b));
   const groups = [...Map.groupBy(bestFirst, ({ award }) => award)].map(([award, listed]) => ({
@@ -104,6 +105,7 @@ export function buildSubmissionDocument(facts: SubmissionFacts): SubmissionDocum
     isPassedOn: isStateAward(award) && !addressee.includes(awardGrantors[getAward(award).grantor].vi),
     listed,
   }));
+
   const [first, second] = groups;
   const matter = first && !second ? first.grant : `khen thưởng năm ${season.year}`;
   const asks = earlier.length > 0 ? "đề nghị bổ sung" : "đề nghị";
@@ -112,9 +114,11 @@ export function buildSubmissionDocument(facts: SubmissionFacts): SubmissionDocum
       `${isPassedOn ? "trình cấp có thẩm quyền " : ""}${grant} cho ${formatAwardeeCount(listed)}`,
   );
   const opening = `${issuer} đã thẩm định hồ sơ và kính trình ${addressee} xem xét`;
+
   const minutes = citeBlocMinutes(nominations);
   const isToNational = facts.addressee === undefined || nominations.some(({ award }) => isPaperAward(award));
   const citeLaws = isToNational ? standardLegalBases : stateLegalBases;
+
   return {
     ...buildLetterhead(facts),
     number,
