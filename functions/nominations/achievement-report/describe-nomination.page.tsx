@@ -46,6 +46,7 @@ export function DescribeNominationPage(props: Props) {
   const reasons = listReasonsAbout(nomination, (slot) => slot === undefined || isGeneratedSlot(slot));
   const step = part === "merit" ? "" : `${messages.step(parts.indexOf(part) + 1, parts.length)} · `;
   const action = routes.nominationDetails(nomination.id);
+
   return (
     <Layout title={title}>
       <FormProblems form={form} />
@@ -73,21 +74,28 @@ export function DescribeNominationPage(props: Props) {
             <EarlierAwards {...props} />
           </>
         )}
-        <div class="acts">
-          <Button>
-            {part === "merit" && !props.leadsToReport ? meritMessages[language].saveAndCheck : messages.save}
-          </Button>
-          {part === "awards" && (
-            <Button kind="secondary" name="prove" value="yes">
-              {messages.addAward}
-            </Button>
-          )}
-          <Button kind="secondary" name="later" value="yes">
-            {messages.later}
-          </Button>
-        </div>
+        <SaveButtons {...props} />
       </Form>
     </Layout>
+  );
+}
+
+function SaveButtons({ part, leadsToReport }: Props) {
+  const { language } = usePageContext();
+  const messages = describeMessages[language];
+
+  return (
+    <div class="acts">
+      <Button>{part === "merit" && !leadsToReport ? meritMessages[language].saveAndCheck : messages.save}</Button>
+      {part === "awards" && (
+        <Button kind="secondary" name="prove" value="yes">
+          {messages.addAward}
+        </Button>
+      )}
+      <Button kind="secondary" name="later" value="yes">
+        {messages.later}
+      </Button>
+    </div>
   );
 }
 
@@ -95,13 +103,16 @@ export function DescribeNominationPage(props: Props) {
 function EarlierAwards({ form, nomination, registryAwards }: Props) {
   const { language } = usePageContext();
   const messages = describeMessages[language];
+
   const { confirmed, entered, recorded } = registryAwards;
   const ticked = (form.input.get("earlierAwards") ?? "").split("\n").filter((line) => line !== "");
   const declared = [...new Set([...ticked, ...entered])].filter(
     (line) => !confirmed.includes(line) && !recorded.includes(line),
   );
+
   const scanLink = <a href={routes.unitEarlierAwards(nomination.nominee.organisationId)}>{messages.sendScan}</a>;
   const toOptions = (lines: readonly string[]) => lines.map((line) => ({ value: line, label: withoutListMark(line) }));
+
   return (
     <>
       <h2>{dossierMessages[language].fields.earlierAwards}</h2>

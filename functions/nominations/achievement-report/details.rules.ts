@@ -46,6 +46,7 @@ export function parseDetailsForm(
     achievements: readField("achievements", (text) => Prose.parse(text)),
     earlierAwards: readField("earlierAwards", (text) => Prose.parse(text)),
   };
+
   const invalid = NominationDetails.keyof().options.flatMap((field): DetailError[] => {
     const [max, length] = [maxDetailChars[field], formInput[field].length];
     if (length > max) return [{ field, kind: "too-long", max, length }];
@@ -75,18 +76,21 @@ export function applyDetailChanges(
 ): NominationUpdate | undefined {
   const before = getNominationDetails(nomination);
   const reportChanged = canonicalJson(report ?? null) !== canonicalJson(nomination.report ?? null);
-  const fields = editable.filter(
-    (field) =>
-      (formInput[field] !== before[field] && !(field === "nomineeName" && formInput[field] === "")) ||
-      (field === "achievements" && reportChanged),
-  );
+  const isChanged = (field: DetailField): boolean => {
+    if (field === "achievements" && reportChanged) return true;
+    if (field === "nomineeName" && formInput.nomineeName === "") return false;
+    return formInput[field] !== before[field];
+  };
+  const fields = editable.filter(isChanged);
   const meritChanged = isEditable(nomination) && merit !== (nomination.merit ?? "");
   if (fields.length === 0 && !meritChanged) return undefined;
+
   const next = {
     ...before,
     ...Object.fromEntries(fields.map((field) => [field, formInput[field]])),
   };
   const { position: _position, ...nominee } = nomination.nominee;
+
   return {
     after: {
       ...withMerit(nomination, merit),

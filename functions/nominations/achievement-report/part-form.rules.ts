@@ -154,16 +154,19 @@ export function parsePart(
     part === "merit" && isValidMerit(merit) ? withMeritAsAnswer(stored, merit) : stored.answers,
   );
   const report = dropAmbiguousFigures(outline, answers, stored.answers);
+
   const composed = new URLSearchParams(form);
   composed.set("achievements", composeAchievements(outline, report));
+  if (needsOnlyMerit(nomination.award)) composed.set("achievements", isValidMerit(merit) ? merit : stored.merit);
   const earlier = parseEarlierAwards(form);
   if (earlier !== undefined) composed.set("earlierAwards", earlier);
-  if (needsOnlyMerit(nomination.award)) composed.set("achievements", isValidMerit(merit) ? merit : stored.merit);
+
   const { formInput, errors } = parseDetailsForm(composed, stored.formInput);
   // `achievements` is composed of all answers, so its characters are reported at each question.
   const ownErrors = errors.filter(({ field: name, kind }) => kind !== "unprintable" || name !== "achievements");
   if (submittedName !== undefined && !isTypoCorrection(submittedName, formInput.nomineeName))
     ownErrors.push({ field: "nomineeName", kind: "not-a-typo" });
+
   return { formInput, errors: ownErrors, answers, report, merit };
 }
 

@@ -45,8 +45,10 @@ export function ReportFigures(props: Props) {
 
 function formatChange(change: number, language: Language): string {
   const messages = describeMessages[language];
+  if (change === 0) return messages.same;
+
   const percent = formatFigure(Math.abs(change), language);
-  return change === 0 ? messages.same : change > 0 ? messages.rise(percent) : messages.fall(percent);
+  return change > 0 ? messages.rise(percent) : messages.fall(percent);
 }
 
 /** Changes outside these bounds, in percent, suggest a typing mistake and are not shown. */

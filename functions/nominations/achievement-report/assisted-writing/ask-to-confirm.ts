@@ -47,8 +47,10 @@ export async function askToConfirm(deps: ConfirmationDeps, request: SignedInRequ
       viewer,
       seenWriterId: form.get("takeOver"),
     });
+
   const { nomination, seat } = await loadNominationForAuthor(deps, viewer, params.id);
   if (!nomination.writing) throw new NotFound(`Nomination ${nomination.id} was not written on a cooperative's behalf`);
+
   const nominationUrl = routes.nomination(nomination.id);
   if (findOwnerSeat(viewer, nomination)) {
     const { person } = viewer;
@@ -58,6 +60,7 @@ export async function askToConfirm(deps: ConfirmationDeps, request: SignedInRequ
       filesUrl: routes.nominationFiles(nomination.id),
     });
   }
+
   if (method === "GET" || !isEditable(nomination)) return seeOther(nominationUrl);
   const mails = await buildConfirmationMails(deps, nomination, viewer.person);
   await deps.mailer.send(...mails);
@@ -87,6 +90,7 @@ async function buildConfirmationMails(
       expires,
     },
   }));
+
   const officers = await deps.registry.findPeople(mails.map(({ to }) => to.personId));
   const independent = officers.filter((one) => mayConfirmFacts(nomination, writer, one));
   return mails.filter(({ to }) => independent.some(({ id }) => id === to.personId));

@@ -40,13 +40,10 @@ type Props = {
 /** Renders the generated report and letter, and asks who is the head of the unit that confirms them. */
 export function AskHeadPage(props: Props) {
   const { language } = usePageContext();
-  const { nomination, missing, unscored, open, form } = props;
+  const { nomination, missing, form } = props;
   const messages = reportMessages[language];
-  const nominationUrl = routes.nomination(nomination.id);
-  const [unanswered] = missing;
-  const needsScores = open.length > 0 && !unanswered && unscored;
-  const needsConfirmation = open.length > 0 && !unanswered && !unscored;
-  const isAwaitingHead = pendingHeadName(nomination) !== undefined && !props.bounced && form.errors.length === 0;
+  const step = findNextStep(props);
+
   return (
     <Layout title={messages.title}>
       <FormProblems form={form} />
@@ -54,64 +51,103 @@ export function AskHeadPage(props: Props) {
       <PageHead
         title={messages.title}
         caption={labelNominee(nomination.nominee)}
-        {...(needsConfirmation && !isAwaitingHead && { lead: messages.ready })}
+        {...(step.kind === "ask-head" && { lead: messages.ready })}
       />
-      {needsScores && (
-        <>
-          <Notice kind="info" title={messages.scoreTitle}>
-            <p>{messages.score}</p>
-          </Notice>
-          <div class="acts">
-            <ButtonLink href={routes.nominationScores(nomination.id)}>{messages.toScore}</ButtonLink>
-            <a href={nominationUrl}>{messages.back}</a>
-          </div>
-        </>
-      )}
-      {needsConfirmation && !isAwaitingHead && <HeadForm {...props} />}
-      {(open.length === 0 || (needsConfirmation && isAwaitingHead)) && (
+      <StepActions {...props} step={step} />
+      {missing.length === 0 && <DocumentsCard {...props} step={step} />}
+    </Layout>
+  );
+}
+
+type NextStep =
+  | { readonly kind: "answer"; readonly question: MissingAnswer }
+  | { readonly kind: "score" | "ask-head" | "await-head" | "done" };
+
+type StepProps = Props & { readonly step: NextStep };
+
+function findNextStep({ nomination, missing, unscored, open, bounced, form }: Props): NextStep {
+  if (open.length === 0) return { kind: "done" };
+
+  const [question] = missing;
+  if (question) return { kind: "answer", question };
+  if (unscored) return { kind: "score" };
+
+  const isAwaitingHead = pendingHeadName(nomination) !== undefined && !bounced && form.errors.length === 0;
+  return { kind: isAwaitingHead ? "await-head" : "ask-head" };
+}
+
+function StepActions(props: StepProps) {
+  const { language } = usePageContext();
+  const { nomination, step } = props;
+  const messages = reportMessages[language];
+  const nominationUrl = routes.nomination(nomination.id);
+
+  if (step.kind === "ask-head") return <HeadForm {...props} />;
+  if (step.kind === "answer") {
+    return (
+      <div class="acts">
+        <ButtonLink href={missingAnswerPath(nomination.id, step.question)}>{messages.fill}</ButtonLink>
+        <a href={nominationUrl}>{messages.back}</a>
+      </div>
+    );
+  }
+  if (step.kind === "score") {
+    return (
+      <>
+        <Notice kind="info" title={messages.scoreTitle}>
+          <p>{messages.score}</p>
+        </Notice>
         <div class="acts">
-          <ButtonLink href={nominationUrl}>{messages.back}</ButtonLink>
-        </div>
-      )}
-      {open.length > 0 && unanswered && (
-        <div class="acts">
-          <ButtonLink href={missingAnswerPath(nomination.id, unanswered)}>{messages.fill}</ButtonLink>
+          <ButtonLink href={routes.nominationScores(nomination.id)}>{messages.toScore}</ButtonLink>
           <a href={nominationUrl}>{messages.back}</a>
         </div>
+      </>
+    );
+  }
+  return (
+    <div class="acts">
+      <ButtonLink href={nominationUrl}>{messages.back}</ButtonLink>
+    </div>
+  );
+}
+
+function DocumentsCard(props: StepProps) {
+  const { language } = usePageContext();
+  const { nomination, documents, toConfirm, step } = props;
+  const messages = reportMessages[language];
+  const needsConfirmation = step.kind === "ask-head" || step.kind === "await-head";
+
+  return (
+    <section class="card" aria-label={messages.title}>
+      {toConfirm.map((slot) => (
+        <Fold title={messages.read[slot]}>
+          <LetterText paper={documents[slot]} />
+        </Fold>
+      ))}
+      {step.kind === "await-head" && (
+        <Fold title={messages.askAgain}>
+          <HeadForm {...props} />
+        </Fold>
       )}
-      {missing.length === 0 && (
-        <section class="card" aria-label={messages.title}>
-          {props.toConfirm.map((slot) => (
-            <Fold title={messages.read[slot]}>
-              <LetterText paper={props.documents[slot]} />
-            </Fold>
-          ))}
-          {needsConfirmation && isAwaitingHead && (
-            <Fold title={messages.askAgain}>
-              <HeadForm {...props} />
-            </Fold>
-          )}
-          {needsConfirmation && (
-            <Fold title={messages.own}>
-              <p>{messages.ownLead}</p>
-              <ul class="action">
-                {props.toConfirm.map((slot) => (
-                  <li>
-                    <a href={`${routes.nominationReport(nomination.id)}?print=${slot}`}>{messages.download[slot]}</a>
-                  </li>
-                ))}
-                <li>
-                  <a href={`${routes.nominationFiles(nomination.id)}#submission-letter`}>{messages.upload}</a>
-                </li>
-              </ul>
-            </Fold>
-          )}
-          <p class="action">
-            <a href={textEditPath(nomination)}>{messages.change}</a>
-          </p>
-        </section>
+      {needsConfirmation && (
+        <Fold title={messages.own}>
+          <p>{messages.ownLead}</p>
+          <ul class="action">
+            {toConfirm.map((slot) => (
+              <li>
+                <a href={`${routes.nominationReport(nomination.id)}?print=${slot}`}>{messages.download[slot]}</a>
+              </li>
+            ))}
+            <li>
+              <a href={`${routes.nominationFiles(nomination.id)}#submission-letter`}>{messages.upload}</a>
+            </li>
+          </ul>
+        </Fold>
       )}
-    </Layout>
+      <p class="action">
+        <a href={textEditPath(nomination)}>{messages.change}</a>
+      </p>
+    </section>
   );
 }
 

@@ -7,6 +7,7 @@ import { NotFound } from "#functions/platform/pure/errors.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { page, type PageRequest } from "#functions/serving/page.ts";
+import type { DossierFile } from "#schemas/files/dossier.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { changeDraft } from "../../dossier/change-draft.ts";
@@ -27,51 +28,64 @@ import { loadDocumentInput } from "./load-document-input.ts";
 import { reportConfirmedMail, reportReturnedMail } from "./report.mails.ts";
 import { storeConfirmedDocuments } from "./store-confirmed-documents.ts";
 
+type LinkRequest = Pick<PageRequest, "pageContext" | "method" | "form"> & { readonly token: string };
+
 /** Lets the head of a unit read (GET) and confirm or send back (POST) the report and letter through an emailed link. */
-export async function confirmReport(
-  deps: ConfirmationDeps,
-  {
-    pageContext,
-    method,
-    form,
-    token,
-  }: Pick<PageRequest, "pageContext" | "method" | "form"> & {
-    readonly token: string;
-  },
-): Promise<Reply> {
+export async function confirmReport(deps: ConfirmationDeps, request: LinkRequest): Promise<Reply> {
+  const { pageContext, method, form, token } = request;
   const resolved = await resolveLink(deps, token, "report");
   if (resolved.outcome === "dead") return showDeadLink(deps, pageContext, resolved.why);
+
   const { link } = resolved;
   const nomination = await deps.nominations.find(link.subjectId);
   if (!nomination?.head) throw new NotFound(`Nomination ${link.subjectId} was not found or names no head of unit`);
   if (nomination.state === "closed" || nomination.head.email !== link.email) {
     return showDeadLink(deps, pageContext, "superseded");
   }
+
   if (method === "GET") return showReport(deps, pageContext, nomination);
-  if (form.get("answer") === "return") {
-    const posted = returnReportForm(pageContext.language).parse(form);
-    if (!posted.values) return showReport(deps, pageContext, nomination, undefined, posted);
-    await returnReport(deps, nomination, posted.values.reason);
-    return seeOther(pagePathname(pageContext));
-  }
+  if (form.get("answer") === "return") return sendBack(deps, request, nomination);
+  return confirmDocuments(deps, request, nomination, nomination.head);
+}
+
+async function sendBack(
+  deps: ConfirmationDeps,
+  { pageContext, form }: LinkRequest,
+  nomination: Nomination,
+): Promise<Reply> {
+  const posted = returnReportForm(pageContext.language).parse(form);
+  if (!posted.values) return showReport(deps, pageContext, nomination, undefined, posted);
+
+  await returnReport(deps, nomination, posted.values.reason);
+  return seeOther(pagePathname(pageContext));
+}
+
+async function confirmDocuments(
+  deps: ConfirmationDeps,
+  { pageContext, form }: LinkRequest,
+  nomination: Nomination,
+  { name: by, email }: NonNullable<Nomination["head"]>,
+): Promise<Reply> {
   const [facts, files] = await Promise.all([
     loadDocumentInput(deps, nomination),
     deps.nominations.listFiles(nomination.id),
   ]);
-  if (isEditable(nomination) && findMissingReportFields(facts, files).length === 0) {
-    const posted = confirmReportForm(pageContext.language).parse(form);
-    if (!posted.values) return showReport(deps, pageContext, nomination, posted);
-    const { name: by, email } = nomination.head;
-    const result = await storeConfirmedDocuments(deps, nomination, {
-      seen: form.get("seen") ?? "",
-      actor: { kind: "body", name: by },
-      confirmed: { by, email, at: deps.clock.now() },
-      through: "mailed-link",
-      buildMails: (confirmed) => buildConfirmedMails(deps, confirmed, by),
-    });
-    if (result.outcome === "changed") return showReport(deps, pageContext, result.nomination, "changed");
-    await deps.mailer.sendQueued(...result.mails);
-  }
+  const canBeConfirmed = isEditable(nomination) && findMissingReportFields(facts, files).length === 0;
+  if (!canBeConfirmed) return seeOther(pagePathname(pageContext));
+
+  const posted = confirmReportForm(pageContext.language).parse(form);
+  if (!posted.values) return showReport(deps, pageContext, nomination, posted);
+
+  const result = await storeConfirmedDocuments(deps, nomination, {
+    seen: form.get("seen") ?? "",
+    actor: { kind: "body", name: by },
+    confirmed: { by, email, at: deps.clock.now() },
+    through: "mailed-link",
+    buildMails: (confirmed) => buildConfirmedMails(deps, confirmed, by),
+  });
+  if (result.outcome === "changed") return showReport(deps, pageContext, result.nomination, "changed");
+
+  await deps.mailer.sendQueued(...result.mails);
   return seeOther(pagePathname(pageContext));
 }
 
@@ -124,15 +138,12 @@ async function showReport(
     loadDocumentInput(deps, nomination),
     deps.nominations.listFiles(nomination.id),
   ]);
-  const status = !isEditable(nomination)
-    ? "not-editable"
-    : emptyGeneratedSlots(dossierFiles).length === 0
-      ? "done"
-      : findMissingReportFields(facts, dossierFiles).length > 0
-        ? "unfinished"
-        : "open";
+
+  const status = findReportStatus(nomination, facts, dossierFiles);
   const changed = refusal === "changed";
   const unticked = typeof refusal === "object" && status === "open";
+  const formStatus = unticked || returnForm.errors.length > 0 ? 422 : 200;
+
   return htmlReply(
     pageContext,
     ConfirmReportPage,
@@ -150,8 +161,18 @@ async function showReport(
       preparedBy: nomination.head?.askedBy ?? "",
       seen: hashReportContent(nomination, deps.hasher),
     },
-    changed ? 409 : unticked || returnForm.errors.length > 0 ? 422 : 200,
+    changed ? 409 : formStatus,
   );
+}
+
+function findReportStatus(
+  nomination: Nomination,
+  facts: Awaited<ReturnType<typeof loadDocumentInput>>,
+  files: readonly DossierFile[],
+): "done" | "open" | "not-editable" | "unfinished" {
+  if (!isEditable(nomination)) return "not-editable";
+  if (emptyGeneratedSlots(files).length === 0) return "done";
+  return findMissingReportFields(facts, files).length > 0 ? "unfinished" : "open";
 }
 
 export const handler = page({

@@ -49,8 +49,10 @@ export async function manageReportConfirmation(
   const { nomination, seat } = await loadNominationForAuthor(deps, viewer, params.id);
   const nominationUrl = routes.nomination(nomination.id);
   if (!isEditable(nomination)) return seeOther(`${nominationUrl}?said=sealed`);
+
   const toPrint = generatedSlots.find((slot) => slot === query.get("print"));
   if (toPrint) return printUnsignedDocument(deps, nomination, toPrint);
+
   const canConfirm = findOwnerSeat(viewer, nomination) !== undefined;
   if (method === "GET") return showDocuments(deps, request, nomination, { canConfirm });
 
@@ -64,6 +66,7 @@ export async function manageReportConfirmation(
   if (!posted.values || isIncomplete || (posted.values.who === "me" && !canConfirm)) {
     return showDocuments(deps, request, nomination, { canConfirm, posted });
   }
+
   const { headName, headEmail } = posted.values;
   if (headName !== undefined && headEmail !== undefined) {
     const head = { name: headName, email: headEmail, askedBy: viewer.person.name };
@@ -73,6 +76,7 @@ export async function manageReportConfirmation(
     });
     return seeOther(`${nominationUrl}?said=headAsked`);
   }
+
   const { name: by, email } = viewer.person;
   const result = await storeConfirmedDocuments(deps, nomination, {
     seen: form.get("seen") ?? "",
@@ -124,6 +128,7 @@ async function requestHeadConfirmation(
     };
   });
   if (changed.outcome === "not-editable") return;
+
   // The page refuses a former head's link even if the request dies before this.
   if (previousHead && previousHead.email !== changed.nomination.head?.email) {
     await deps.links.revoke(id, "superseded", { purpose: "report" });
@@ -145,6 +150,7 @@ async function buildHeadMail(
     .flatMap((file) => (file.state === "accepted" && file.confirmed?.email === email ? [file.confirmed.at] : []))
     .toSorted()
     .at(-1);
+
   const personId = `head-${deps.hasher(email.toLowerCase()).slice(0, 16)}`;
   const mail = reportAskedMail(
     {
@@ -197,6 +203,8 @@ async function showDocuments(
     listOwnedPastLists(deps.nominations, nomination.ownerId),
   ]);
   const lastHead = nomination.head ?? items.find(({ head }) => head)?.head;
+  const formStatus = posted && posted.errors.length > 0 ? 422 : 200;
+
   return htmlReply(
     pageContext,
     AskHeadPage,
@@ -221,7 +229,7 @@ async function showDocuments(
           headEmail: lastHead?.email,
         }),
     },
-    changed ? 409 : posted && posted.errors.length > 0 ? 422 : 200,
+    changed ? 409 : formStatus,
   );
 }
 

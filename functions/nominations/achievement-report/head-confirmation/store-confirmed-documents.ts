@@ -45,8 +45,11 @@ export async function storeConfirmedDocuments(
 ): Promise<StoreResult> {
   const { hasher, nominations } = deps;
   if (hashReportContent(nomination, hasher) !== seen) return { outcome: "changed", nomination, mails: [] };
+
   const open = emptyGeneratedSlots(await nominations.listFiles(nomination.id));
   const generated = await generateDocuments(deps, nomination, { confirmed, through, open });
+
+  // The text or the slots may have changed while the documents were being drawn.
   const result = await changeDraft(deps, nomination.id, async (current) => {
     const files = await nominations.listFiles(current.id);
     const emptySlots = emptyGeneratedSlots(files);
@@ -54,6 +57,7 @@ export async function storeConfirmedDocuments(
       .filter(({ slot }) => emptySlots.some((item) => item === slot))
       .map((file) => addCheckedFile(current, files, file));
     if (hashReportContent(current, hasher) !== seen || updates.length === 0) return undefined;
+
     return {
       after: {
         ...current,
@@ -73,6 +77,7 @@ export async function storeConfirmedDocuments(
       mails: (await buildMails?.(current)) ?? [],
     };
   });
+
   const { mails = [] } = result;
   if (result.outcome === "not-editable") return { outcome: "not-editable", nomination: result.nomination, mails };
   const isUnchanged = hashReportContent(result.nomination, hasher) === seen;
@@ -99,12 +104,14 @@ async function generateDocuments(
 ): Promise<readonly AcceptedFile[]> {
   const facts = await loadDocumentInput(deps, nomination);
   const documents = buildSubmissionDocuments({ ...facts, confirmed: { ...confirmed, through } });
+
   const generate = async (slot: GeneratedSlot): Promise<AcceptedFile> => {
     const bytes = await deps.drawLetter(documents[slot]);
     const id = deps.random.id("f");
     const inspection = await deps.inspector({ bytes, declaredType: "application/pdf" });
     if (inspection.outcome === "refused")
       throw new Error(`The generated ${slot} of nomination ${nomination.id} failed inspection: ${inspection.reason}`);
+
     const { type, mediaType, sha256, pages, size } = inspection;
     return {
       id,
@@ -123,5 +130,6 @@ async function generateDocuments(
       ...(await deps.files.save(nomination.id, id, bytes, mediaType)),
     };
   };
+
   return Promise.all(open.map(generate));
 }
