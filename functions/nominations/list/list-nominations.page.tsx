@@ -58,6 +58,7 @@ export function ListNominationsPage(props: Props) {
   const title = mine ? messages.title : messages.allianceTitle;
   const signed = props.registrations.filter(({ state }) => state === "signed");
   const invited = props.registrations.filter(({ state }) => state !== "signed");
+
   return (
     <Layout title={title}>
       <PageHead
@@ -148,52 +149,74 @@ type Rows = Props & {
 
 const Rows = (props: Rows) => <TaskList items={props.nominations.map((nomination) => toTask(nomination, props))} />;
 
-function toTask(nomination: Nomination, { seasons, organisations, votes, now, byList, mine }: Rows): TaskListItem {
-  const pageContext = usePageContext();
-  const { language } = pageContext;
-  const messages = listMessages[language];
-  const { holder, due } = nomination;
+function toTask(nomination: Nomination, rows: Rows): TaskListItem {
+  const { language } = usePageContext();
   const nominee = printedNominee(nomination);
-  const state = displayedState(nomination);
-  const season = seasons.find(({ id }) => id === nomination.seasonId);
-  const holderName = organisations.find(({ id }) => id === holder?.organisationId)?.name;
-  const listId = byList && currentListId(nomination);
-  const closesAt = isBlocked(nomination) ? undefined : findVoteClosing(nomination, votes, now);
-  const isSuperfluous = state === "draft" && mine?.ended.includes(nomination) === true;
-  const dueText =
-    due === undefined || state === "closed" || state === "pressed" || isSuperfluous
-      ? undefined
-      : messages.due(formatDeadline(due, pageContext, "short"));
-  const facts = [
-    listId === undefined ? nomination.reference : undefined,
-    shortAwardName(awardStanding(nomination).award)[language],
-    state === "in-stage" && holderName !== undefined ? messages.at(holderName) : season?.name,
-    closesAt === undefined ? dueText : locatedMessages[language].votingUntil(formatDateTime(closesAt, language)),
-    listId === undefined ? formatAmendedBy(nomination, language) : undefined,
-  ];
+  const listId = rows.byList && currentListId(nomination);
+  const facts = listFacts(nomination, rows, listId !== undefined);
+
   return {
-    title: listId === undefined ? labelNominee(nominee) : messages.listOf(nominee.name),
+    title: listId === undefined ? labelNominee(nominee) : listMessages[language].listOf(nominee.name),
     href: listId === undefined ? routes.nomination(nomination.id) : routes.peopleList(listId),
     hint: (
       <>
-        {state === "in-stage" && <RouteDots nomination={nomination} />}
-        {facts.filter((fact) => fact !== undefined).join(" · ")}
+        {displayedState(nomination) === "in-stage" && <RouteDots nomination={nomination} />}
+        {facts.join(" · ")}
       </>
     ),
-    ...(state === "closed"
-      ? {
-          state: awardStanding(nomination).state === "held" ? "done" : "waiting",
-          stateLabel: formatCurrentEnding(nomination, language),
-        }
-      : {
-          state: state === "returned" ? "fix" : state === "draft" && !isSuperfluous ? "missing" : "waiting",
-          stateLabel: isSuperfluous ? messages.alreadyHeld : messages.states[state],
-          badge: isBlocked(nomination) ? (
-            <StateTag shape="pause" text={formatBlock(nomination, language)} />
-          ) : undefined,
-        }),
+    ...describeState(nomination, rows),
   };
 }
+
+/** A row that stands for a whole people list omits the facts of its single nomination. */
+function listFacts(nomination: Nomination, rows: Rows, isListRow: boolean): string[] {
+  const { language } = usePageContext();
+  const season = rows.seasons.find(({ id }) => id === nomination.seasonId);
+  const holderName = rows.organisations.find(({ id }) => id === nomination.holder?.organisationId)?.name;
+  const isWithHolder = displayedState(nomination) === "in-stage" && holderName !== undefined;
+
+  return [
+    isListRow ? undefined : nomination.reference,
+    shortAwardName(awardStanding(nomination).award)[language],
+    isWithHolder ? listMessages[language].at(holderName) : season?.name,
+    describeDeadline(nomination, rows),
+    isListRow ? undefined : formatAmendedBy(nomination, language),
+  ].filter((fact) => fact !== undefined);
+}
+
+function describeDeadline(nomination: Nomination, rows: Rows): string | undefined {
+  const pageContext = usePageContext();
+  const { language } = pageContext;
+  const closesAt = isBlocked(nomination) ? undefined : findVoteClosing(nomination, rows.votes, rows.now);
+  if (closesAt !== undefined) return locatedMessages[language].votingUntil(formatDateTime(closesAt, language));
+
+  const { due } = nomination;
+  const state = displayedState(nomination);
+  if (due === undefined || state === "closed" || state === "pressed") return undefined;
+  if (isDraftOfHeldAward(nomination, rows)) return undefined;
+  return listMessages[language].due(formatDeadline(due, pageContext, "short"));
+}
+
+function describeState(nomination: Nomination, rows: Rows): Pick<TaskListItem, "badge" | "state" | "stateLabel"> {
+  const { language } = usePageContext();
+  const messages = listMessages[language];
+  const state = displayedState(nomination);
+  if (state === "closed") {
+    const isHeld = awardStanding(nomination).state === "held";
+    return { state: isHeld ? "done" : "waiting", stateLabel: formatCurrentEnding(nomination, language) };
+  }
+
+  const badge = isBlocked(nomination) ? <StateTag shape="pause" text={formatBlock(nomination, language)} /> : undefined;
+  if (isDraftOfHeldAward(nomination, rows)) return { state: "waiting", stateLabel: messages.alreadyHeld, badge };
+
+  const stateLabel = messages.states[state];
+  if (state === "returned") return { state: "fix", stateLabel, badge };
+  return { state: state === "draft" ? "missing" : "waiting", stateLabel, badge };
+}
+
+/** A draft is grouped with the ended nominations only if its nominee already holds the award. */
+const isDraftOfHeldAward = (nomination: Nomination, { mine }: Rows): boolean =>
+  displayedState(nomination) === "draft" && mine?.ended.includes(nomination) === true;
 
 /** An applicant is in no bloc, and keeps its former province after a merger. */
 const mayHaveBloc = (unit: Organisation): boolean =>

@@ -4,6 +4,7 @@ import { audiences } from "#functions/platform/pure/audiences.ts";
 import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
+import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { isAwardHeld } from "../eligibility/is-award-held.ts";
 import { withListSubmitAttempts } from "../submit/list-submit-attempts.ts";
@@ -21,27 +22,21 @@ const dependencies = [
   providers.taskSources,
 ];
 
-/** As many as the store lists of the returned dossiers. */
+type ListDeps = DepsFrom<typeof dependencies>;
+
+/** The store lists at most this many returned dossiers, and drafts get the same limit. */
 const maxDrafts = 50;
 
 /** Lists an officer's own nominations and, for a reviewer, those pending at the province. */
-export async function listNominations(
-  deps: DepsFrom<typeof dependencies>,
-  { viewer, pageContext, query }: SignedInRequest,
-): Promise<Reply> {
-  const isOfficer = findViewerSeat(viewer, ["officer"]) !== undefined;
-  const isReviewer = findViewerSeat(viewer, ["reviewer"]) !== undefined;
+export async function listNominations(deps: ListDeps, request: SignedInRequest): Promise<Reply> {
+  const { viewer, pageContext, query } = request;
   const cursor = query.get("after") ?? undefined;
   const ownIds = viewer.seats.filter(({ role }) => role === "officer").map(({ organisationId }) => organisationId);
-  const [{ items: written, next: nextWritten }, mine, waiting, registrations] = await Promise.all([
-    deps.nominations.listDraftsByWriter(viewer.person.id, query.get("written") ?? undefined),
-    isOfficer ? loadOwnNominations(deps, viewer, cursor, { skipsLists: true }) : undefined,
-    isReviewer && cursor === undefined
-      ? loadNominationsToReview(deps, viewer, query.get("waiting") ?? undefined)
-      : undefined,
-    loadUnitRegistrations(deps, ownIds),
-  ]);
-  if (!isOfficer && !isReviewer && written.length === 0 && !query.has("written")) return seeOther(routes.desk());
+
+  const { written, nextWritten, mine, waiting, registrations } = await loadSections(deps, request, ownIds, cursor);
+  const isOfficerOrReviewer = findViewerSeat(viewer, ["officer", "reviewer"]) !== undefined;
+  if (!isOfficerOrReviewer && written.length === 0 && !query.has("written")) return seeOther(routes.desk());
+
   // A draft belongs on the first page, however many nominations were created after it.
   const mayHideDrafts = cursor === undefined && mine?.next !== undefined;
   const drafts = await Promise.all(
@@ -49,29 +44,20 @@ export async function listNominations(
   );
   const ownById = new Map([...(mine?.items ?? []), ...drafts.flat()].map((one) => [one.id, one]));
   const own = await withListSubmitAttempts(deps, [...ownById.values()]);
-  const listed = [...written, ...own, ...(waiting?.items ?? [])];
-  const relatedIds = listed.flatMap(({ ownerId, holder }) => (holder ? [ownerId, holder.organisationId] : [ownerId]));
-  const [votes, organisations, ...seasons] = await Promise.all([
-    loadAwaitedVotes(deps, listed),
-    deps.registry.findOrganisations([...ownIds, ...relatedIds]),
-    ...[...new Set(listed.map(({ seasonId }) => seasonId))].map((id) => deps.registry.findSeason(id)),
-  ]);
-  const single = own.filter((one) => displayedState(one) === "draft" && one.listId === undefined).slice(0, maxDrafts);
-  const awarded = await Promise.all(
-    single.map(async (nomination) => {
-      const season = seasons.find((one) => one?.id === nomination.seasonId);
-      const owner = organisations.find(({ id }) => id === nomination.ownerId);
-      return (await isAwardHeld(deps, { nomination, season, owner })) ? [nomination] : [];
-    }),
-  );
+
+  const related = await loadRelated(deps, [...written, ...own, ...(waiting?.items ?? [])], ownIds);
+  const { votes, organisations, seasons } = related;
+  const alreadyAwarded = await findDraftsOfHeldAwards(deps, own, related);
+  const returned = own.filter(({ state }) => state === "returned");
+
   return htmlReply(pageContext, ListNominationsPage, {
-    mine: mine && groupNominations(own, awarded.flat()),
-    isToDoCut: [...drafts, own.filter(({ state }) => state === "returned")].some(({ length }) => length >= maxDrafts),
+    mine: mine && groupNominations(own, alreadyAwarded),
+    isToDoCut: [...drafts, returned].some(({ length }) => length >= maxDrafts),
     waiting: waiting?.items,
     nextWaiting: waiting?.next,
     written,
     nextWritten,
-    seasons: seasons.filter((season) => season !== undefined),
+    seasons,
     votes,
     now: deps.clock.now(),
     registrations,
@@ -80,6 +66,54 @@ export async function listNominations(
     nextCursor: mine?.next,
     isLaterPage: cursor !== undefined,
   });
+}
+
+/** Loads one page of each section that the viewer's seats give her. */
+async function loadSections(
+  deps: ListDeps,
+  { viewer, query }: SignedInRequest,
+  ownIds: string[],
+  cursor: string | undefined,
+) {
+  const isOfficer = findViewerSeat(viewer, ["officer"]) !== undefined;
+  const isReviewer = findViewerSeat(viewer, ["reviewer"]) !== undefined;
+  const [{ items: written, next: nextWritten }, mine, waiting, registrations] = await Promise.all([
+    deps.nominations.listDraftsByWriter(viewer.person.id, query.get("written") ?? undefined),
+    isOfficer ? loadOwnNominations(deps, viewer, cursor, { skipsLists: true }) : undefined,
+    isReviewer && cursor === undefined
+      ? loadNominationsToReview(deps, viewer, query.get("waiting") ?? undefined)
+      : undefined,
+    loadUnitRegistrations(deps, ownIds),
+  ]);
+  return { written, nextWritten, mine, waiting, registrations };
+}
+
+/** Loads the votes, organisations and seasons that the rows name. */
+async function loadRelated(deps: ListDeps, listed: readonly Nomination[], ownIds: readonly string[]) {
+  const relatedIds = listed.flatMap(({ ownerId, holder }) => (holder ? [ownerId, holder.organisationId] : [ownerId]));
+  const [votes, organisations, ...seasons] = await Promise.all([
+    loadAwaitedVotes(deps, listed),
+    deps.registry.findOrganisations([...ownIds, ...relatedIds]),
+    ...[...new Set(listed.map(({ seasonId }) => seasonId))].map((id) => deps.registry.findSeason(id)),
+  ]);
+  return { votes, organisations, seasons: seasons.filter((season) => season !== undefined) };
+}
+
+/** Finds the drafts whose nominee already holds the award. Drafts of a people list are not checked. */
+async function findDraftsOfHeldAwards(
+  deps: ListDeps,
+  own: readonly Nomination[],
+  { seasons, organisations }: Awaited<ReturnType<typeof loadRelated>>,
+): Promise<Nomination[]> {
+  const single = own.filter((one) => displayedState(one) === "draft" && one.listId === undefined).slice(0, maxDrafts);
+  const awarded = await Promise.all(
+    single.map(async (nomination) => {
+      const season = seasons.find(({ id }) => id === nomination.seasonId);
+      const owner = organisations.find(({ id }) => id === nomination.ownerId);
+      return (await isAwardHeld(deps, { nomination, season, owner })) ? [nomination] : [];
+    }),
+  );
+  return awarded.flat();
 }
 
 export const handler = page({

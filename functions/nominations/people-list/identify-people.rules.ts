@@ -21,20 +21,25 @@ export function identifyPeople(
 ): PeopleSheetRow[] {
   const nominated = Map.groupBy(seasonNominations, ({ nominee }) => normalisePersonName(nominee.name));
   const known = Map.groupBy(knownElsewhere, ({ name }) => normalisePersonName(name));
+
   return rows.map((row) => {
     const { nomineeName: name, position, whichPerson } = row.person;
-    // The row is compared with every namesake above it, so its limits come first.
+    // The row is compared with every namesake above it, so an overlong name or position is not compared at all.
     if (row.errors.some(isIdentityTooLong)) return row;
+
     const key = normalisePersonName(name);
     const earlier = nominated.get(key) ?? [];
-    if (earlier.filter((other) => other.award === award).length >= maxNamesakes)
-      return { ...row, identityProblem: { kind: "too-many-namesakes" } };
+    const namesakesForAward = earlier.filter((other) => other.award === award);
+    if (namesakesForAward.length >= maxNamesakes) return { ...row, identityProblem: { kind: "too-many-namesakes" } };
+
     const people = { award, seasonNominations: earlier, knownElsewhere: known.get(key) ?? [] };
     const { marks } = identifyPerson({ name, position }, noAnswer, people);
     const answers = whichPerson === undefined ? noAnswer : parseAnswer(whichPerson, marks);
     if (!answers) return { ...row, identityProblem: { kind: "which-person", marks } };
+
     const identity = identifyPerson({ name, position }, answers, people);
     if (identity.outcome !== "identified") return { ...row, identityProblem: { kind: identity.outcome, marks } };
+
     const { namesake } = identity;
     const nominee = { kind: "individual", name, position, namesake } as const;
     // One person gets one certificate of merit a season, so a guess could doom the draft.
@@ -42,10 +47,11 @@ export function identifyPeople(
       whichPerson === undefined &&
       listAwardsMatchedByName(nominee, earlier).some((other) => areRivalCertificates(other, award));
     if (isRiskyGuess) return { ...row, identityProblem: { kind: "which-person", marks } };
+
     const isChosenTwice =
-      whichPerson !== undefined &&
-      earlier.some((other) => other.award === award && isSameNominee(other.nominee, nominee));
+      whichPerson !== undefined && namesakesForAward.some((other) => isSameNominee(other.nominee, nominee));
     if (isChosenTwice) return { ...row, identityProblem: { kind: "nominated-already" } };
+
     nominated.set(key, [...earlier, { award, nominee }]);
     return namesake === undefined ? row : { ...row, person: { ...row.person, namesake } };
   });
@@ -61,9 +67,9 @@ function parseAnswer(cell: string, marks: readonly string[]): NamesakeAnswers | 
   const isNamed = (choice: string) => normaliseForSearch(choice) === normaliseForSearch(cell);
   const { first, another } = peopleSheetText.namesakeChoices;
   if (isNamed(another)) return { ...noAnswer, anotherPerson: true };
-  const [only, second] = marks.filter((mark) => mayBeSameSpelling(mark, cell));
-  const whichPerson = isNamed(first)
-    ? firstOfName
-    : (marks.find((mark) => mark === cell) ?? (second === undefined ? only : undefined));
+  if (isNamed(first)) return { ...noAnswer, whichPerson: firstOfName };
+
+  const similar = marks.filter((mark) => mayBeSameSpelling(mark, cell));
+  const whichPerson = marks.find((mark) => mark === cell) ?? (similar.length === 1 ? similar[0] : undefined);
   return whichPerson === undefined ? undefined : { ...noAnswer, whichPerson };
 }

@@ -50,13 +50,21 @@ type Props = {
 /** Renders a people list: a preview before its nominations are created, and their status afterwards. */
 export function NominatePeoplePage(props: Props) {
   const pageContext = usePageContext();
-  const { list, target, created, stale = false } = props;
+  const { list, target, created } = props;
+  const caption = `${getAward(target.award).name[pageContext.language]} · ${target.season.name}`;
+
+  if (!created) return <CheckedListPage {...props} caption={caption} />;
+  if (props.isDiscarding || list.state === "discarded")
+    return <DiscardPage {...props} created={created} caption={caption} />;
+  return <CreatedNominationsPage {...props} created={created} caption={caption} />;
+}
+
+function CheckedListPage(props: Props & { readonly caption: string }) {
+  const pageContext = usePageContext();
+  const { list, target, caption, stale = false } = props;
   const messages = bySheetMessages[pageContext.language];
-  const over = `${getAward(target.award).name[pageContext.language]} · ${target.season.name}`;
-  if (created && (props.isDiscarding || list.state === "discarded"))
-    return <DiscardPage {...props} created={created} over={over} />;
-  if (created) return <CreatedNominationsPage {...props} created={created} over={over} />;
   const title = messages.checked(list.people);
+
   return (
     <Layout title={title} width="board">
       {stale && (
@@ -64,7 +72,7 @@ export function NominatePeoplePage(props: Props) {
           <p>{messages.staleNext}</p>
         </Notice>
       )}
-      <PageHead title={title} caption={over} lead={messages.checkedLead} />
+      <PageHead title={title} caption={caption} lead={messages.checkedLead} />
       {list.namesakes.length > 0 && (
         <Notice kind="warning" title={messages.namesakes}>
           <p>{messages.namesakesNext(list.namesakes.join("; "))}</p>
@@ -119,21 +127,24 @@ function PeoplePreview({ people }: Props) {
   );
 }
 
-type CreatedProps = Props & { readonly created: readonly Nomination[]; readonly over: string };
+type CreatedProps = Props & { readonly created: readonly Nomination[]; readonly caption: string };
 
 function CreatedNominationsPage(props: CreatedProps) {
   const { language } = usePageContext();
-  const { list, created, over, obstacles = [] } = props;
+  const { list, created, caption, obstacles = [] } = props;
   const messages = bySheetMessages[language];
   const isSubmitted = list.state === "submitted";
   const left = created.filter(({ state }) => state === "draft").length;
   const submitted = created.filter(({ dossierVersion }) => dossierVersion > 0).length;
-  const lead =
-    submitted > 0 ? (isSubmitted ? messages.submittedLead : messages.partlySubmitted(submitted)) : messages.draftedLead;
+
+  const submittedLead = isSubmitted ? messages.submittedLead : messages.partlySubmitted(submitted);
+  const lead = submitted > 0 ? submittedLead : messages.draftedLead;
   const title = isSubmitted ? messages.submitted(submitted) : messages.drafted(created.length);
   const isPressed = willBeSubmitted(props.press?.status);
+
   const filesUrl = routes.peopleListFiles(list.id);
   const refused = isSubmitted ? [] : props.papers.flatMap((paper) => paper.refused);
+
   return (
     <Layout title={title} width="board">
       {!isSubmitted && props.press && <TimelyAttemptNotice {...props.press} />}
@@ -141,7 +152,7 @@ function CreatedNominationsPage(props: CreatedProps) {
       {refused.map((file) => (
         <FileRefusalNotice uploadUrl={filesUrl} file={file} />
       ))}
-      <PageHead title={title} caption={over} lead={isPressed || obstacles.length > 0 ? undefined : lead} />
+      <PageHead title={title} caption={caption} lead={isPressed || obstacles.length > 0 ? undefined : lead} />
       {obstacles.length > 0 && (
         <Notice kind="warning" title={messages.stopped}>
           {obstacles.map((obstacle) => (
@@ -169,7 +180,7 @@ function CreatedNominationsPage(props: CreatedProps) {
   );
 }
 
-function DiscardPage({ list, target, created, over, obstacles = [] }: CreatedProps) {
+function DiscardPage({ list, target, created, caption, obstacles = [] }: CreatedProps) {
   const { language } = usePageContext();
   const { discard, again } = bySheetMessages[language];
   const listUrl = routes.peopleList(list.id);
@@ -177,11 +188,12 @@ function DiscardPage({ list, target, created, over, obstacles = [] }: CreatedPro
   const title = isDone ? discard.done : discard.act;
   const open = created.filter(({ state }) => state !== "closed").length;
   const withdrawn = created.filter(({ ending }) => ending === "withdrawn").length;
+
   return (
     <Layout title={title} width="board">
       <PageHead
         title={title}
-        caption={over}
+        caption={caption}
         lead={isDone ? discard.result(withdrawn, open) : discard.next(created.length)}
       />
       {obstacles.length > 0 && (

@@ -23,6 +23,10 @@ import { loadPeopleListObstacles, validatePeopleList } from "./validate-people-l
 
 type PageDeps = PeopleListDeps & Pick<Deps, "uploadInbox">;
 
+type ListJob = Awaited<ReturnType<typeof loadListJob>>;
+
+type OwnList = Awaited<ReturnType<typeof loadOwnPeopleList>>;
+
 /** Time budget per request. The page then shows the progress, and the next request continues. */
 const timeBudgetSeconds = 12;
 
@@ -34,20 +38,24 @@ export async function nominatePeople(deps: PageDeps, request: SignedInRequest<{ 
   const now = deps.clock.now();
   if (method === "POST" && (await retryOnConflict(() => changeList(deps, request, now))))
     return seeOther(pagePathname(pageContext));
+
   const { list, seat } = await loadOwnPeopleList(deps, viewer, params.list);
   const job = await loadListJob(deps, list);
   const { people, papers, files, purpose: target } = job;
   const uploadStatus = await loadUploadStatus(deps, request, { ownerId: list.id, files, isOpen: takesFiles(list) });
   const pageProps = { target, people, papers, uploadStatus };
+  // A POST gets this far only if it was refused.
   const status = method === "POST" ? 409 : 200;
   if (list.state === "checked")
     return htmlReply(pageContext, NominatePeoplePage, { ...pageProps, list, stale: method === "POST" }, status);
+
   const deadline = addSeconds(deps.clock.now(), timeBudgetSeconds);
   const processed = await processPeopleList(deps, { ...job, seat }, () => deps.clock.now() > deadline);
   if (processed.done < people.length) {
     const reply = await htmlReply(pageContext, PeopleListProgressPage, { list: processed });
     return { ...reply, headers: { ...reply.headers, refresh: "1" } };
   }
+
   const members = await loadListMembers(deps, job);
   const created = processed.press ? await withListSubmitAttempts(deps, members) : members;
   const press = {
@@ -55,11 +63,13 @@ export async function nominatePeople(deps: PageDeps, request: SignedInRequest<{ 
     isSeasonClosed: target.season.closes < toLocalDate(now),
     submitUrl: routes.peopleList(list.id),
   };
+
   const isDiscarding = query.has("discard");
-  const isDiscard = isDiscarding || list.state === "discarded";
-  const pressedAt = !isDiscard && press.status?.counts ? press.status.pressedAt : now;
-  const needsObstacles = isDiscard || members.some(({ state }) => state === "draft");
+  const showsDiscardPage = isDiscarding || list.state === "discarded";
+  const pressedAt = !showsDiscardPage && press.status?.counts ? press.status.pressedAt : now;
+  const needsObstacles = showsDiscardPage || members.some(({ state }) => state === "draft");
   const obstacles = needsObstacles ? await loadPeopleListObstacles(deps, target, pressedAt) : [];
+
   return htmlReply(
     pageContext,
     NominatePeoplePage,
@@ -74,32 +84,59 @@ async function changeList(
   { viewer, params, form }: SignedInRequest<{ list: string }>,
   now: Instant,
 ): Promise<boolean> {
-  const { list, seat } = await loadOwnPeopleList(deps, viewer, params.list);
-  const save = async (change: Partial<PeopleList>) => Boolean(await deps.peopleLists.save({ ...list, ...change }));
-  const isDrafted = list.state === "drafted" && list.done === list.people;
-  if (form.get("action") === "discard") {
-    const press = { ...buildSubmitAttempt(seat, now), stoppedAt: now };
-    return isDrafted || list.state === "submitted" ? save({ state: "discarded", done: 0, press }) : true;
-  }
-  if (form.get("action") === "cancel")
-    return isDrafted && list.press && isWaiting(list.press) ? save({ press: { ...list.press, stoppedAt: now } }) : true;
+  const own = await loadOwnPeopleList(deps, viewer, params.list);
+  const { list } = own;
+  if (form.get("action") === "discard") return discardList(deps, own, now);
+  if (form.get("action") === "cancel") return cancelSubmitAttempt(deps, list, now);
+
   const job = await loadListJob(deps, list);
-  const { people, papers, files, purpose } = job;
-  if (list.state === "checked") {
-    if (!(await isStillValid(deps, people, purpose))) return false;
-    await deps.peopleLists.retain(list.id);
-    return save({ state: "drafted" });
-  }
-  if (!isDrafted) return true;
+  if (list.state === "checked") return startDrafting(deps, list, job);
+  if (!isFullyDrafted(list)) return true;
+  return submitList(deps, own, job, now);
+}
+
+const isFullyDrafted = ({ state, done, people }: PeopleList): boolean => state === "drafted" && done === people;
+
+async function discardList(deps: PageDeps, { list, seat }: OwnList, now: Instant): Promise<boolean> {
+  if (!isFullyDrafted(list) && list.state !== "submitted") return true;
+
+  const press = { ...buildSubmitAttempt(seat, now), stoppedAt: now };
+  return saveChange(deps, list, { state: "discarded", done: 0, press });
+}
+
+async function cancelSubmitAttempt(deps: PageDeps, list: PeopleList, now: Instant): Promise<boolean> {
+  const { press } = list;
+  if (!isFullyDrafted(list) || !press || !isWaiting(press)) return true;
+  return saveChange(deps, list, { press: { ...press, stoppedAt: now } });
+}
+
+async function startDrafting(deps: PageDeps, list: PeopleList, { people, purpose }: ListJob): Promise<boolean> {
+  if (!(await isStillValid(deps, people, purpose))) return false;
+
+  await deps.peopleLists.retain(list.id);
+  return saveChange(deps, list, { state: "drafted" });
+}
+
+/** While an upload is still being checked, only the attempt is recorded. */
+async function submitList(deps: PageDeps, { list, seat }: OwnList, job: ListJob, now: Instant): Promise<boolean> {
+  const { papers, files, purpose } = job;
   const { pending } = await loadUnrecordedUploads(deps, { ownerId: list.id, files, isOpen: true });
   if (!hasSentDocuments(papers, pending)) return pending.length === 0;
+
   const fresh = buildSubmitAttempt(seat, now, files, pending);
-  const earlier = purpose.season.closes < toLocalDate(now) ? judgeListSubmitAttempt(list, files, now) : undefined;
+  const isSeasonClosed = purpose.season.closes < toLocalDate(now);
+  const earlier = isSeasonClosed ? judgeListSubmitAttempt(list, files, now) : undefined;
   const pressed = earlier?.counts
     ? { press: backdateSubmitAttempt(fresh, earlier.pressedAt, list.press) }
     : { press: fresh, rowDigests: await loadRowDigests(deps, job) };
+
   const obstacles = await loadPeopleListObstacles(deps, purpose, pressed.press.at);
-  return obstacles.length === 0 && save(pending.length === 0 ? { ...pressed, state: "submitted", done: 0 } : pressed);
+  if (obstacles.length > 0) return false;
+  return saveChange(deps, list, pending.length === 0 ? { ...pressed, state: "submitted", done: 0 } : pressed);
+}
+
+async function saveChange(deps: PageDeps, list: PeopleList, change: Partial<PeopleList>): Promise<boolean> {
+  return Boolean(await deps.peopleLists.save({ ...list, ...change }));
 }
 
 async function loadRowDigests(
@@ -123,7 +160,7 @@ async function isStillValid(
     validatePeopleList(deps, personRows, target),
   ]);
   const hasNewNamesake = latest.some(({ namesake }, index) => namesake !== people[index]?.namesake);
-  return obstacles.length + wrong.length === 0 && !hasNewNamesake;
+  return obstacles.length === 0 && wrong.length === 0 && !hasNewNamesake;
 }
 
 export const handler = page({

@@ -47,12 +47,8 @@ export function listSubmittedMail(
 ): Mail {
   const count = members.filter(({ dossierVersion }) => dossierVersion > 0).length;
   const left = members.filter(({ state }) => state === "draft");
-  const subject =
-    count === 0
-      ? "Danh sách chưa nộp được"
-      : left.length === 0
-        ? "Đã nhận danh sách đề nghị"
-        : `Đã nhận ${count} hồ sơ, còn ${left.length} hồ sơ chưa nộp được`;
+  const subject = buildReceiptSubject(count, left.length);
+
   const due = formatDueDate(context.nomination);
   const received = [
     `Hồ sơ của ${count} người trong danh sách đã được nộp và chuyển tới ${holder}.`,
@@ -63,6 +59,12 @@ export function listSubmittedMail(
     ...(count === 0 ? [] : [paragraph(received.join(" "))]),
     ...listNames(`${left.length} hồ sơ chưa được nộp. Xin mở từng hồ sơ để xem lý do và nộp riêng:`, left),
   ]);
+}
+
+function buildReceiptSubject(submitted: number, left: number): string {
+  if (submitted === 0) return "Danh sách chưa nộp được";
+  if (left === 0) return "Đã nhận danh sách đề nghị";
+  return `Đã nhận ${submitted} hồ sơ, còn ${left} hồ sơ chưa nộp được`;
 }
 
 export function listDiscardedMail(context: NominationMailContext, { listId, members }: ListResult): Mail {

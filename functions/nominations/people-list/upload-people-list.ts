@@ -40,25 +40,30 @@ export async function uploadPeopleList(
   deps: UploadDeps,
   { pageContext, viewer, method, path, query, form, readUpload }: SignedInRequest,
 ): Promise<Reply> {
-  if (path.split("?")[0]?.endsWith(".xlsx"))
-    return xlsxReply(await deps.makeWorkbook(buildPeopleTemplate()), peopleSheetText.fileName);
+  const asksForTemplate = path.split("?")[0]?.endsWith(".xlsx");
+  if (asksForTemplate) return xlsxReply(await deps.makeWorkbook(buildPeopleTemplate()), peopleSheetText.fileName);
+
   const fields = method === "POST" ? form : query;
   const seats = viewer.seats.filter(({ role }) => role === "officer");
   const owners = await deps.registry.findOrganisations(seats.map(({ organisationId }) => organisationId));
   const target = await loadTarget(deps, fields, owners);
   const { owner } = target;
+
   const obstacles = await loadPeopleListObstacles(deps, target);
   const pageProps = { owners, obstacles, ...target };
   if (method === "GET" || obstacles.length > 0)
     return htmlReply(pageContext, UploadPeopleListPage, pageProps, method === "GET" ? 200 : 422);
+
   const fixed = { nameColumn: "nomineeName", award: target.award, onlyPeople: true } as const;
   const table = refuseContradictions(await readUploadedTable(deps, readUpload, peopleTable), fixed);
   if (table.outcome !== "read")
     return htmlReply(pageContext, UploadPeopleListPage, { ...pageProps, refusal: table, notes: table.notes }, 422);
+
   const { personRows, notes: titleNotes } = parsePeopleSheet(table.rows);
   const notes = [...table.notes, ...titleNotes];
   const { wrong, people, namesakes } = await validatePeopleList(deps, personRows, target);
   if (wrong.length > 0) return htmlReply(pageContext, UploadPeopleListPage, { ...pageProps, wrong, notes }, 422);
+
   const id = deps.random.id("l");
   await deps.peopleLists.create(
     {
@@ -88,6 +93,7 @@ async function loadTarget(
   const owners = await requireOfferedOwners(deps, selection, organisations);
   const [first] = owners;
   if (!first) throw new Forbidden("Uploading a people list requires an officer seat");
+
   const day = toLocalDate(deps.clock.now());
   const legalChanges = await deps.registry.listLegalChanges();
   const chosen =

@@ -45,9 +45,11 @@ export async function validatePeopleList(
     loadNomineesElsewhere(deps, { season, award, owner }),
     deps.registry.findSeasonCampaign(season),
   ]);
+
   const { awards = [], names = [] } = units.get(owner.id) ?? {};
   const rivals = seasonNominations.flatMap((other) => (other.award === award ? other.nominee : []));
   const knownElsewhere = [...listAwardedNamesakes(awards), ...elsewhere];
+
   // A stored name must stay as it is, or the person would lose her awards.
   const storedNames = new Set(
     [
@@ -60,6 +62,7 @@ export async function validatePeopleList(
       ? { ...row, doubt: undefined }
       : row,
   );
+
   const rows = identifyPeople(listed, { award, seasonNominations, knownElsewhere });
   return validatePeopleRows(rows, {
     season,
