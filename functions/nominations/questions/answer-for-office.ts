@@ -33,6 +33,7 @@ export async function answerForOffice(
   const { pageContext, method, token } = request;
   const resolved = await resolveLink(deps, token, "office");
   if (resolved.outcome === "dead") return showDeadLink(deps, pageContext, resolved.why);
+
   const { subjectId, occasion } = resolved.link;
   const [nomination, events] = await Promise.all([
     deps.nominations.find(subjectId),
@@ -42,11 +43,14 @@ export async function answerForOffice(
   if (!nomination || !consultation)
     throw new NotFound(`Office question ${occasion} of nomination ${subjectId} was not found`);
   if (!consultation.answer && nomination.state === "closed") return showDeadLink(deps, pageContext, "superseded");
+
   const unit = await deps.registry.findOrganisation(nomination.ownerId);
   const pageProps = { nomination, consultation, unit: unit?.name ?? "" };
   const definition = officeAnswerForm(pageContext.language);
+
   if (method === "POST" && consultation.answer) {
     const posted = definition.parse(request.form);
+    // A repeat of the recorded answer is not late.
     const tooLate =
       posted.values?.verdict !== consultation.verdict || (posted.values?.what ?? "") !== consultation.answer.text;
     return htmlReply(pageContext, AnswerForOfficePage, {
@@ -55,6 +59,7 @@ export async function answerForOffice(
       tooLate,
     });
   }
+
   return serveForm(request, {
     form: definition,
     render: (form) => AnswerForOfficePage({ ...pageProps, form }),

@@ -33,6 +33,7 @@ export async function askByReview(
   const address = reviewAddressFromParams(request.token, request.params);
   const resolved = await resolveLinkToReview(deps, address);
   if (resolved.outcome === "dead") return showDeadLink(deps, request.pageContext, resolved.why);
+
   const { link } = resolved;
   const [nomination, person] = await Promise.all([
     deps.nominations.find(link.subjectId),
@@ -41,18 +42,15 @@ export async function askByReview(
   const stage = nomination?.route[nomination.current];
   if (!nomination || !stage || !person)
     throw new NotFound(`Nomination ${link.subjectId}, its current stage or reviewer ${link.personId} was not found`);
+
   // A reviewer whose link is outdated, or who is recused, may not ask.
   const outdatedReason = outdatedLinkReason(link, nomination, undefined);
   if (outdatedReason !== undefined) return showDeadLink(deps, request.pageContext, outdatedReason);
   const isRecused = await loadRecusalCheck(deps, nomination, stage.name);
   if (isRecused(person)) return showDeadLink(deps, request.pageContext, "own-matter");
-  return askUnitOrOffice(
-    deps,
-    request,
-    nomination,
-    { person, seat: link },
-    pagePathname(request.pageContext).replace(/\/questions$/, ""),
-  );
+
+  const reviewPath = pagePathname(request.pageContext).replace(/\/questions$/, "");
+  return askUnitOrOffice(deps, request, nomination, { person, seat: link }, reviewPath);
 }
 
 export const handler = page({

@@ -24,6 +24,7 @@ export async function buildQuestionReminders(
   const events = await deps.nominations.listEvents(id);
   const now = deps.clock.now();
   const unanswered = findUnansweredQuestions(events, stage, now);
+
   const countRemindersSince = (askedAt: Instant): number => {
     const days = events.flatMap(({ kind, at }) => (kind === "reminded" && at >= askedAt ? [toLocalDate(at)] : []));
     return new Set(days.filter((day) => day < toLocalDate(now))).size;
@@ -32,14 +33,15 @@ export async function buildQuestionReminders(
     ({ at }) => countRemindersSince(at) + waitPolicies.office.remindOn.length < maxReminders,
   );
   const questions = unanswered.questions.filter(({ at }) => countRemindersSince(at) < maxReminders);
+
   const links = offices.length === 0 ? [] : await deps.links.listUnrevoked(id, "office");
   // The link for the latest question opens all of them.
-  const [last] = questions.slice(-1);
+  const latest = questions.at(-1);
   const mails = await Promise.all([
-    last ? buildUnitQuestionMails(deps, nomination, { ...last, again: occasion }, questionAskedMail) : [],
+    latest ? buildUnitQuestionMails(deps, nomination, { ...latest, again: occasion }, questionAskedMail) : [],
     ...offices.flatMap((consultation) =>
       links
-        .filter(({ occasion }) => occasion === consultation.number)
+        .filter((link) => link.occasion === consultation.number)
         .map((link) => buildOfficeQuestionMail(deps, nomination, link, { ...consultation, again: occasion })),
     ),
   ]);

@@ -76,52 +76,63 @@ export async function recordQuestionOrAnswer(
   const { addressee = "question" } = entry;
   const facts: ReadableEvent["facts"] = entry.facts ?? {};
   const { from, actor } = await resolveAuthor(deps, author);
+
   return retryOnConflict(async () => {
     const nomination = await nominations.find(id);
     if (!nomination) throw new NotFound(`Nomination ${id} was not found`);
     const events = await nominations.listEvents(id);
     const questions = extractQuestions(events, addressee);
+
     const isQuestion = "question" in entry;
     const answeredQuestion = isQuestion ? undefined : questions.find(({ number }) => number === entry.to);
     if (!isQuestion && !answeredQuestion)
       throw new NotFound(`The question being answered was not found on nomination ${id}`);
+
     const isDuplicate = isQuestion
-      ? questions.some(
-          (question) =>
-            question.text === entry.question &&
-            question.facts.mailbox === facts.mailbox &&
-            question.facts.askedIn === facts.askedIn &&
-            !question.answer,
-        )
+      ? isAlreadyOpen(questions, entry.question, facts)
       : answeredQuestion?.answer !== undefined;
     if (isDuplicate) return { outcome: "duplicate", mailCount: 0 };
-    if (isQuestion ? nomination.state !== "in-stage" : nomination.state === "closed")
-      return { outcome: "over", mailCount: 0 };
+    const isOver = isQuestion ? nomination.state !== "in-stage" : nomination.state === "closed";
+    if (isOver) return { outcome: "over", mailCount: 0 };
+
     const at = clock.now();
     const number = isQuestion ? questions.length + 1 : entry.to;
     const event = { ...toEventContent(entry, from), at, actor };
+    const eventsAfter = [...events, event];
     const sessionId = (answeredQuestion?.facts ?? facts).askedIn;
     const requestCount =
-      sessionId === undefined ? undefined : countRequests([...events, event], { sessionId, nominationId: id });
+      sessionId === undefined ? undefined : countRequests(eventsAfter, { sessionId, nominationId: id });
     if (requestCount && requestCount.open > maxOpenRequests) return { outcome: "full", mailCount: 0 };
+
     const mails = await buildMails(nomination, number, from, answeredQuestion);
     await saveEdit(deps, {
       before: nomination,
       after: {
-        ...addEventConcerns(nomination, [...events, event]),
+        ...addEventConcerns(nomination, eventsAfter),
         updatedAt: at,
         ...(facts.verdict === "against" && { against: (nomination.against ?? 0) + 1 }),
       },
       events: [event],
       requestCount,
-      hasOpenQuestion: extractQuestions([...events, event]).some(awaitsAnswer),
+      hasOpenQuestion: extractQuestions(eventsAfter).some(awaitsAnswer),
       mails,
     });
+
     const immediateMails = mails.filter(({ notBefore }) => notBefore === undefined);
     await mailer.sendQueued(...immediateMails);
     return { outcome: "said", mailCount: immediateMails.length };
   });
 }
+
+/** The same text is a new question if it goes to another mailbox or is asked in another session. */
+const isAlreadyOpen = (questions: readonly Question[], text: string, facts: ReadableEvent["facts"]): boolean =>
+  questions.some(
+    (question) =>
+      question.text === text &&
+      question.facts.mailbox === facts.mailbox &&
+      question.facts.askedIn === facts.askedIn &&
+      !question.answer,
+  );
 
 /**
  * Resolves the display name and actor of an author. A string is the name that an outside office gave in its answer, or
@@ -156,6 +167,7 @@ export const buildAnswerMails =
     ]);
     const person = reader ?? seated;
     if (!person) return [];
+
     const facts = {
       nomination,
       to: person,

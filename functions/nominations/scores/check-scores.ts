@@ -39,36 +39,49 @@ export async function checkScores(deps: DepsFrom<typeof dependencies>, request: 
   const { pageContext, method, token, form } = request;
   const resolved = await resolveLink(deps, token, "scores");
   const { link } = resolved;
+
   return retryOnConflict(async () => {
     const nomination = await deps.nominations.find(link.subjectId);
     const sheet = nomination?.scoreSheet;
+
     if (sheet && isForCurrentVersion(link, nomination) && sumScoreColumn(sheet.lines, "checked") !== undefined)
       return htmlReply(pageContext, ScoresCheckedPage, {
         nomination,
         sheet,
         tooLate: method === "POST" && !repeatsCheck(form, sheet),
       });
+
     if (resolved.outcome === "dead") return showDeadLink(deps, pageContext, resolved.why);
     if (!sheet || !isForCurrentVersion(link, nomination)) return showDeadLink(deps, pageContext, "new-version");
     if (nomination.state !== "in-stage") return showDeadLink(deps, pageContext, "superseded");
     if (!(await mayCheckScores(deps, nomination, link.personId))) return showDeadLink(deps, pageContext, "recused");
+
     const files = currentFiles(await deps.nominations.listFiles(nomination.id));
     const pageProps = { nomination, sheet, files, due: link.expires };
     return serveForm(request, {
       form: crossCheckForm(pageContext.language, sheet.lines),
       show: (state, status) => htmlReplyWithFrames(pageContext, CheckScoresPage, { ...pageProps, form: state }, status),
       save: async (values) => {
-        const scoreSheet = withGivenPoints(sheet, "checked", toGivenPoints(values, sheet.lines));
-        const at = deps.clock.now();
-        const score = String(sumScoreColumn(scoreSheet.lines, "checked"));
-        await saveEdit(deps, {
-          before: nomination,
-          after: { ...nomination, scoreSheet, updatedAt: at },
-          events: [{ kind: "scores-checked", at, actor: actorFromSeat(link), facts: { score } }],
-        });
+        const checked = withGivenPoints(sheet, "checked", toGivenPoints(values, sheet.lines));
+        await saveCheck(deps, nomination, checked, link);
         return pageContext.path;
       },
     });
+  });
+}
+
+async function saveCheck(
+  deps: DepsFrom<typeof dependencies>,
+  nomination: Nomination,
+  scoreSheet: ScoreSheet,
+  link: Link,
+): Promise<void> {
+  const at = deps.clock.now();
+  const score = String(sumScoreColumn(scoreSheet.lines, "checked"));
+  await saveEdit(deps, {
+    before: nomination,
+    after: { ...nomination, scoreSheet, updatedAt: at },
+    events: [{ kind: "scores-checked", at, actor: actorFromSeat(link), facts: { score } }],
   });
 }
 
@@ -80,7 +93,6 @@ function repeatsCheck(form: URLSearchParams, { lines }: ScoreSheet): boolean {
   });
 }
 
-/** Checks whether a link is bound to the nomination's current dossier version. */
 const isForCurrentVersion = ({ dossierHash }: Link, nomination: Nomination | undefined): nomination is Nomination =>
   nomination?.dossierHash === dossierHash;
 

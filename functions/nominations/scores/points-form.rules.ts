@@ -58,7 +58,10 @@ export const toGivenPoints = (values: FormValues, lines: readonly ScoreLine[]): 
 
 /** A large difference from earlier points needs a reason, unless the appraiser follows the cross-checker. */
 export function needsReason({ criterion, self, checked }: ScoreLine, points: number, column: GivenColumn): boolean {
-  const earlierScores = column === "checked" ? [self] : checked?.points === points ? [] : [self, checked];
+  const followsCrossChecker = column === "appraised" && checked?.points === points;
+  if (followsCrossChecker) return false;
+
+  const earlierScores = column === "checked" ? [self] : [self, checked];
   return earlierScores.some(
     (earlier) =>
       earlier?.points !== undefined && Math.abs(earlier.points - points) >= minDifferenceNeedingReason(criterion),

@@ -11,6 +11,8 @@ import { morningBeforeDue } from "#schemas/values/working-days.ts";
 import { scoresAskedMail } from "../stages/stages.mails.ts";
 import { sumScoreColumn } from "./scores.rules.ts";
 
+const minSecondsBeforeReminder = 86_400;
+
 /**
  * Builds the emails that ask the cross-checking alliance's reviewers, or its voters if it has none, to check a score
  * sheet. In a bloc they go to the checking unit's officers. Includes a scheduled reminder, sent only if the sheet is
@@ -24,16 +26,19 @@ export async function buildScoreCheckMails(
   const { scoreSheet, id, dossierVersion, dossierHash, seasonId } = nomination;
   const check = scoreSheet?.check;
   if (!check || check.due <= clock.now() || sumScoreColumn(scoreSheet.lines, "checked") !== undefined) return [];
+
   const [holders, season, isRecused] = await Promise.all([
     registry.listHoldersByOrganisation(check.allianceId, toLocalDate(clock.now())),
     registry.findSeason(seasonId),
     loadRecusalCheck(deps, nomination, "cluster-vote"),
   ]);
+
   const eligible = holders.filter(({ person }) => !isRecused(person));
-  const roles: RoleName[] = season?.allianceId === undefined ? ["reviewer", "cluster-voter"] : ["officer"];
-  const [seats = []] = roles
+  const rolesByPreference: RoleName[] = season?.allianceId === undefined ? ["reviewer", "cluster-voter"] : ["officer"];
+  const [seats = []] = rolesByPreference
     .map((roleName) => eligible.filter(({ role }) => role.role === roleName))
     .filter((group) => group.length > 0);
+
   const { due } = check;
   const notBefore = morningBeforeDue(due, -waitPolicies["score-checker"].remindOn[0]);
   return seats.flatMap(({ person: to, role: { role, organisationId } }): Mail[] => {
@@ -50,11 +55,10 @@ export async function buildScoreCheckMails(
       email: to.email,
       ...(dossierHash !== undefined && { dossierHash }),
     };
-    return [
-      { ...scoresAskedMail(facts, { due, link: linkUrl }), link },
-      ...(notBefore > addSeconds(clock.now(), 86_400)
-        ? [{ ...scoresAskedMail(facts, { due, link: linkUrl, again: true }), link, notBefore }]
-        : []),
-    ];
+
+    const request = { ...scoresAskedMail(facts, { due, link: linkUrl }), link };
+    const hasTimeForReminder = notBefore > addSeconds(clock.now(), minSecondsBeforeReminder);
+    if (!hasTimeForReminder) return [request];
+    return [request, { ...scoresAskedMail(facts, { due, link: linkUrl, again: true }), link, notBefore }];
   });
 }

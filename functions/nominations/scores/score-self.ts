@@ -6,7 +6,10 @@ import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { tryWrite } from "#functions/platform/try-write.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
+import type { Actor } from "#schemas/nominations/event.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
+import type { ScoringScale } from "#schemas/nominations/scale.ts";
+import type { Instant } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
 import { changeDraft, refuseEdit } from "../dossier/change-draft.ts";
@@ -21,89 +24,130 @@ import { selfScoreForm, toSelfScoreTexts } from "./self-score-form.rules.ts";
 
 const dependencies = [providers.clock, providers.hasher, providers.nominations, providers.registry];
 
+type ScoreDeps = DepsFrom<typeof dependencies>;
+
+type Scale = Pick<ScoringScale, "criteria">;
+
+/** A nomination and the scale on which it is being scored. */
+type Scoring = {
+  readonly nomination: Nomination;
+  readonly scale: Scale;
+  readonly scaleHash: string;
+  readonly confirmedBy: ReturnType<typeof findConfirmingHead>;
+};
+
+type Authorship = { readonly actor: Actor; readonly at: Instant };
+
 /** Shows (GET) and saves (POST) a unit's self-scores on its cluster's scale. Incomplete input is saved too. */
-export async function scoreSelf(
-  deps: DepsFrom<typeof dependencies>,
-  request: SignedInRequest<{ id: string }>,
-): Promise<Reply> {
-  const { pageContext, viewer, params, method, form } = request;
+export async function scoreSelf(deps: ScoreDeps, request: SignedInRequest<{ id: string }>): Promise<Reply> {
+  const { viewer, params, method, form } = request;
   const { nomination, seat } = await loadNominationForAuthor(deps, viewer, params.id);
-  const nominationUrl = routes.nomination(nomination.id);
   const [groupScale, files] = await Promise.all([
     loadScoringScale(deps, nomination),
     deps.nominations.listFiles(nomination.id),
   ]);
+
   // A unit that has moved to a group without a scale finishes on the one that it began with.
   const begun = nomination.scoreSheet?.lines.map(({ criterion }) => criterion);
   const scale = groupScale ?? (begun && { criteria: begun });
-  const { language } = pageContext;
-  const definition = selfScoreForm(language, scale ?? { criteria: [] });
-  const storedTexts = toSelfScoreTexts(nomination.scoreSheet);
-  const refuse = () => refuseEdit(request, nomination.id, definition.edit(storedTexts));
-  if (!isEditable(nomination)) return refuse();
+  if (!isEditable(nomination)) return refuseScores(request, nomination, scale ?? { criteria: [] });
   if (!scale) throw new NotFound(`Nomination ${nomination.id} has no scoring scale`);
-  const withHash = (shown: typeof scale) => ({
-    scale: shown,
-    scaleHash: deps.hasher(canonicalJson(shown.criteria)),
-  });
-  const pageProps = { nomination, ...withHash(scale), confirmedBy: findConfirmingHead(files) };
-  if (method === "GET")
-    return htmlReply(pageContext, ScoreSelfPage, {
-      ...pageProps,
-      form: definition.edit(storedTexts),
-      changed: nomination.scoreSheet !== undefined && hasOtherScale(nomination.scoreSheet, scale),
-    });
-  const showChanged = (current: typeof scale) => {
-    const kept = { ...selfScoreForm(language, current).edit(storedTexts), input: form };
-    const props = { ...pageProps, ...withHash(current), form: kept, changed: true };
-    return htmlReply(pageContext, ScoreSelfPage, props, 409);
-  };
+
+  const scoring = { nomination, scale, scaleHash: hashScale(deps, scale), confirmedBy: findConfirmingHead(files) };
+  if (method === "GET") return showScores(request, scoring);
+
   // The forms of earlier releases name no scale.
-  if (form.has("scale") && form.get("scale") !== pageProps.scaleHash) return showChanged(scale);
+  const isForOtherScale = form.has("scale") && form.get("scale") !== scoring.scaleHash;
+  if (isForOtherScale) return showChangedScale(deps, request, scoring, scale);
   if (groupScale && !(await tryWrite(deps.registry.markScaleUsed(groupScale))))
-    return showChanged((await loadScoringScale(deps, nomination)) ?? scale);
-  const by = { actor: actorFromSeat(seat), at: deps.clock.now() };
-  const parseAgainst = ({ scoreSheet }: Nomination) => definition.parse(form, toSelfScoreTexts(scoreSheet));
-  const applyScores = (current: Nomination): NominationUpdate | undefined => {
-    if (parseAgainst(current).changes) return undefined;
-    const { lines } = parseSelfScores(form, scale, current.scoreSheet);
-    const scoreSheet = updateSelfScores(current.scoreSheet, lines, by.at);
-    const score = String(sumScoreColumn(lines, "self") ?? "–");
-    return (
-      scoreSheet && {
-        after: { ...current, scoreSheet, updatedAt: by.at },
-        events: [{ ...by, kind: "scored", facts: { score } }],
-      }
-    );
-  };
-  const changed = await changeDraft(deps, nomination.id, async (current) => {
-    const change = applyScores(current);
-    // The scores are part of the report, so it must be confirmed again.
-    return (
-      change && removeConfirmedDocuments(change, confirmedDocuments(await deps.nominations.listFiles(current.id)), by)
-    );
+    return showChangedScale(deps, request, scoring, (await loadScoringScale(deps, nomination)) ?? scale);
+
+  return saveScores(deps, request, scoring, { actor: actorFromSeat(seat), at: deps.clock.now() });
+}
+
+const hashScale = ({ hasher }: ScoreDeps, { criteria }: Scale): string => hasher(canonicalJson(criteria));
+
+const editStoredScores = ({ pageContext }: SignedInRequest, { scoreSheet }: Nomination, scale: Scale) =>
+  selfScoreForm(pageContext.language, scale).edit(toSelfScoreTexts(scoreSheet));
+
+const refuseScores = (request: SignedInRequest<{ id: string }>, nomination: Nomination, scale: Scale) =>
+  refuseEdit(request, nomination.id, editStoredScores(request, nomination, scale));
+
+function showScores(request: SignedInRequest, scoring: Scoring): Promise<Reply> {
+  const { nomination, scale } = scoring;
+  return htmlReply(request.pageContext, ScoreSelfPage, {
+    ...scoring,
+    form: editStoredScores(request, nomination, scale),
+    changed: nomination.scoreSheet !== undefined && hasOtherScale(nomination.scoreSheet, scale),
   });
-  if (changed.outcome === "not-editable") return refuse();
+}
+
+/** Shows what was typed under the scale that now applies. */
+function showChangedScale(deps: ScoreDeps, request: SignedInRequest, scoring: Scoring, scale: Scale): Promise<Reply> {
+  const form = { ...editStoredScores(request, scoring.nomination, scale), input: request.form };
+  const props = { ...scoring, scale, scaleHash: hashScale(deps, scale), form, changed: true };
+  return htmlReply(request.pageContext, ScoreSelfPage, props, 409);
+}
+
+async function saveScores(
+  deps: ScoreDeps,
+  request: SignedInRequest<{ id: string }>,
+  scoring: Scoring,
+  by: Authorship,
+): Promise<Reply> {
+  const { pageContext, form } = request;
+  const { nomination, scale } = scoring;
+  const definition = selfScoreForm(pageContext.language, scale);
+  const parseAgainst = ({ scoreSheet }: Nomination) => definition.parse(form, toSelfScoreTexts(scoreSheet));
+
+  const changed = await changeDraft(deps, nomination.id, async (current) => {
+    const wasEditedElsewhere = parseAgainst(current).changes !== undefined;
+    const change = wasEditedElsewhere ? undefined : applyScores(current, form, scale, by);
+    if (!change) return undefined;
+
+    // The scores are part of the report, so it must be confirmed again.
+    return removeConfirmedDocuments(change, confirmedDocuments(await deps.nominations.listFiles(current.id)), by);
+  });
+  if (changed.outcome === "not-editable") return refuseScores(request, nomination, scale);
+
   const posted = parseAgainst(changed.nomination);
   if (changed.outcome === "unchanged" && posted.changes)
-    return htmlReply(pageContext, ScoreSelfPage, { ...pageProps, form: posted }, posted.status);
+    return htmlReply(pageContext, ScoreSelfPage, { ...scoring, form: posted }, posted.status);
+
   // These messages name the criterion, which the fields' own do not.
   const errors = parseSelfScores(form, scale, changed.nomination.scoreSheet).errors.map((error) => ({
     field: error.field,
-    message: formatScoreError(error, language),
+    message: formatScoreError(error, pageContext.language),
   }));
-  return errors.length > 0
-    ? htmlReply(
-        pageContext,
-        ScoreSelfPage,
-        {
-          ...pageProps,
-          ...(changed.outcome === "changed" && { confirmedBy: undefined }),
-          form: { ...posted, input: form, errors, changes: [] },
-        },
-        422,
-      )
-    : seeOther(`${nominationUrl}?said=saved`);
+  if (errors.length === 0) return seeOther(`${routes.nomination(nomination.id)}?said=saved`);
+
+  return htmlReply(
+    pageContext,
+    ScoreSelfPage,
+    {
+      ...scoring,
+      ...(changed.outcome === "changed" && { confirmedBy: undefined }),
+      form: { ...posted, input: form, errors, changes: [] },
+    },
+    422,
+  );
+}
+
+function applyScores(
+  current: Nomination,
+  form: URLSearchParams,
+  scale: Scale,
+  by: Authorship,
+): NominationUpdate | undefined {
+  const { lines } = parseSelfScores(form, scale, current.scoreSheet);
+  const scoreSheet = updateSelfScores(current.scoreSheet, lines, by.at);
+  if (!scoreSheet) return undefined;
+
+  const score = String(sumScoreColumn(lines, "self") ?? "–");
+  return {
+    after: { ...current, scoreSheet, updatedAt: by.at },
+    events: [{ ...by, kind: "scored", facts: { score } }],
+  };
 }
 
 export const handler = page({

@@ -61,27 +61,42 @@ export function parseSelfScores(
   before: ScoreSheet | undefined,
 ): SelfScoresResult {
   const parsed = criteria.map((criterion) => {
-    const { id } = criterion;
     const savedLine = before?.lines.find((line) => canonicalJson(line.criterion) === canonicalJson(criterion));
-    const errors: ScoreError[] = [];
-    const text = (part: "evidence" | "reached"): string => {
-      const formInput = Prose.parse(form.get(`${part}-${id}`) ?? "");
-      if (formInput.length <= maxScoreTextChars[part]) return formInput;
-      errors.push({ field: `${part}-${id}`, problem: "long", criterion });
-      return savedLine?.self[part] ?? "";
-    };
-    const points = parsePoints(form.get(`points-${id}`) ?? "", criterion);
-    if (typeof points === "string") errors.push({ field: `points-${id}`, problem: points, criterion });
-    const pointsToSave = typeof points === "number" ? points : points === "most" ? savedLine?.self.points : undefined;
-    const self: SelfAssessment = {
-      reached: text("reached"),
-      evidence: text("evidence"),
-      ...(pointsToSave !== undefined && { points: pointsToSave }),
-    };
-    const isUnchanged = savedLine && canonicalJson(savedLine.self) === canonicalJson(self);
-    return { line: isUnchanged ? savedLine : { criterion, self }, errors };
+    return parseSelfScoreLine(form, criterion, savedLine);
   });
   return { lines: parsed.map(({ line }) => line), errors: parsed.flatMap(({ errors }) => errors) };
+}
+
+/** A refused value leaves the saved one in place. Blank points clear it. */
+function parseSelfScoreLine(
+  form: URLSearchParams,
+  criterion: Criterion,
+  savedLine: ScoreLine | undefined,
+): { readonly line: ScoreLine; readonly errors: readonly ScoreError[] } {
+  const { id } = criterion;
+  const errors: ScoreError[] = [];
+
+  const readPoints = (): number | undefined => {
+    const parsed = parsePoints(form.get(`points-${id}`) ?? "", criterion);
+    if (typeof parsed === "number") return parsed;
+    errors.push({ field: `points-${id}`, problem: parsed, criterion });
+    return parsed === "most" ? savedLine?.self.points : undefined;
+  };
+  const readText = (part: "evidence" | "reached"): string => {
+    const formInput = Prose.parse(form.get(`${part}-${id}`) ?? "");
+    if (formInput.length <= maxScoreTextChars[part]) return formInput;
+    errors.push({ field: `${part}-${id}`, problem: "long", criterion });
+    return savedLine?.self[part] ?? "";
+  };
+
+  const points = readPoints();
+  const self: SelfAssessment = {
+    reached: readText("reached"),
+    evidence: readText("evidence"),
+    ...(points !== undefined && { points }),
+  };
+  const isUnchanged = savedLine && canonicalJson(savedLine.self) === canonicalJson(self);
+  return { line: isUnchanged ? savedLine : { criterion, self }, errors };
 }
 
 /** Returns the smallest difference from another party's points that requires a reason. */
