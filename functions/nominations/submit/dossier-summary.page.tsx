@@ -3,6 +3,7 @@ import { usePageContext } from "#functions/platform/components/use-page-context.
 import { getAward } from "#schemas/catalogue/awards.ts";
 import { slots } from "#schemas/catalogue/documents/slots.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
+import type { Language } from "#schemas/primitives.ts";
 import type { Organisation, Season } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { meritMessages } from "../achievement-report/merit.messages.ts";
@@ -83,26 +84,15 @@ function textRow({ nomination }: Props, field: DetailField, required: boolean): 
 }
 
 function slotRow({ nomination, uploadStatus }: Props, entry: SlotEntry): SummaryRow {
+  if (entry.byScale) return scoreSheetRow(nomination, entry);
+
   const { language } = usePageContext();
-  const messages = submitMessages[language];
-  const { slot, files, required, byScale } = entry;
-  const change = { href: slotEditPath(nomination, entry) };
-  if (byScale) {
-    const points = sumScoreColumn(nomination.scoreSheet?.lines ?? [], "self");
-    return {
-      label: slots[slot][language],
-      value: points === undefined || !entry.filled ? messages.noFile : scoreMessages[language].points(points),
-      change: { ...change, label: dossierMessages[language].change },
-    };
-  }
-  const isPending = uploadStatus.pending.some((upload) => upload.slot === slot);
-  const { states, none } = dossierMessages[language];
-  const absent = entry.isCovered ? states.covered : required ? messages.noFile : none;
+  const { slot, files } = entry;
   return {
     label: slots[slot][language],
     value:
       files.length === 0 ? (
-        <span class="muted">{isPending ? dossierMessages[language].checking : absent}</span>
+        <span class="muted">{describeEmptySlot(entry, uploadStatus, language)}</span>
       ) : (
         files.map(({ id, name }) => (
           <div class="file-link">
@@ -110,6 +100,24 @@ function slotRow({ nomination, uploadStatus }: Props, entry: SlotEntry): Summary
           </div>
         ))
       ),
-    change: { ...change, label: messages.changeFiles },
+    change: { href: slotEditPath(nomination, entry), label: submitMessages[language].changeFiles },
   };
+}
+
+function scoreSheetRow(nomination: Nomination, entry: SlotEntry): SummaryRow {
+  const { language } = usePageContext();
+  const points = sumScoreColumn(nomination.scoreSheet?.lines ?? [], "self");
+  const isScored = points !== undefined && entry.filled;
+  return {
+    label: slots[entry.slot][language],
+    value: isScored ? scoreMessages[language].points(points) : submitMessages[language].noFile,
+    change: { href: slotEditPath(nomination, entry), label: dossierMessages[language].change },
+  };
+}
+
+function describeEmptySlot(entry: SlotEntry, { pending }: UploadStatus, language: Language): string {
+  const messages = dossierMessages[language];
+  if (pending.some(({ slot }) => slot === entry.slot)) return messages.checking;
+  if (entry.isCovered) return messages.states.covered;
+  return entry.required ? submitMessages[language].noFile : messages.none;
 }

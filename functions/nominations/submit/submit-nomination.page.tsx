@@ -57,16 +57,16 @@ type Props = {
 /** Renders the check-your-answers page: what is missing, the whole dossier, then the submit button. */
 export function SubmitNominationPage(props: Props) {
   const { language } = usePageContext();
-  const { nomination, obstacles, doubts, list, next, changed, declaration } = props;
+  const { nomination, obstacles, doubts, list, changed, declaration } = props;
   const messages = submitMessages[language];
-  const isResubmission = nomination.dossierVersion > 0;
-  const title = isResubmission ? messages.titleAgain : messages.title;
+  const title = nomination.dossierVersion > 0 ? messages.titleAgain : messages.title;
+  const filesUrl = routes.nominationFiles(nomination.id);
+
   const { pending } = props.uploadStatus;
   const gaps = excludeAwaitedGaps(props.gaps, pending);
   const awaitsCheck = declaration !== undefined && declaration.digest === undefined;
-  const ready = gaps.length === 0 && obstacles.length === 0 && !awaitsCheck;
-  const { declare, declareLate } = nominationMessages[language].writing.paper;
-  const filesUrl = routes.nominationFiles(nomination.id);
+  const isReady = gaps.length === 0 && obstacles.length === 0 && !awaitsCheck;
+
   return (
     <Layout title={title}>
       <FormProblems form={props.replyForm} />
@@ -108,38 +108,54 @@ export function SubmitNominationPage(props: Props) {
       <DoubtNotice doubts={doubts} />
       <DossierSummary {...props} />
       {nomination.nominee.kind === "individual" && <InformNominee />}
-      {ready && (
-        <>
-          <h2>{messages.nextTitle}</h2>
-          <p>{messages.next(next.holderName, formatLongDate(toLocalDate(next.due), language))}</p>
-          {pending.length > 0 && !willBeSubmitted(props.press) && <p>{messages.press.invite}</p>}
-          {declaration && (
-            <p>
-              <strong>{declaration.isLate ? declareLate(formatShortDate(props.season.closes)) : declare}.</strong>
-            </p>
-          )}
-          <ConfirmStep
-            action={routes.nominationSubmit(nomination.id)}
-            submitLabel={declaration ? messages.declareAndAct : isResubmission ? messages.actAgain : messages.act}
-            values={{ seen: props.seen, ...(declaration?.digest !== undefined && { onPaper: declaration.digest }) }}
-            back={{ href: routes.nomination(nomination.id), label: dossierMessages[language].back }}
-          >
-            {isResubmission && <FormFields form={props.replyForm} />}
-          </ConfirmStep>
-        </>
+      {isReady ? <SubmitStep {...props} /> : <NotReadyLinks {...props} awaitsCheck={awaitsCheck} />}
+    </Layout>
+  );
+}
+
+function SubmitStep({ nomination, season, next, declaration, uploadStatus, press, seen, replyForm }: Props) {
+  const { language } = usePageContext();
+  const messages = submitMessages[language];
+  const { declare, declareLate } = nominationMessages[language].writing.paper;
+  const isResubmission = nomination.dossierVersion > 0;
+  const plainLabel = isResubmission ? messages.actAgain : messages.act;
+
+  return (
+    <>
+      <h2>{messages.nextTitle}</h2>
+      <p>{messages.next(next.holderName, formatLongDate(toLocalDate(next.due), language))}</p>
+      {uploadStatus.pending.length > 0 && !willBeSubmitted(press) && <p>{messages.press.invite}</p>}
+      {declaration && (
+        <p>
+          <strong>{declaration.isLate ? declareLate(formatShortDate(season.closes)) : declare}.</strong>
+        </p>
       )}
-      {!ready && <UnsavedInput form={props.replyForm} />}
+      <ConfirmStep
+        action={routes.nominationSubmit(nomination.id)}
+        submitLabel={declaration ? messages.declareAndAct : plainLabel}
+        values={{ seen, ...(declaration?.digest !== undefined && { onPaper: declaration.digest }) }}
+        back={{ href: routes.nomination(nomination.id), label: dossierMessages[language].back }}
+      >
+        {isResubmission && <FormFields form={replyForm} />}
+      </ConfirmStep>
+    </>
+  );
+}
+
+function NotReadyLinks({ nomination, replyForm, awaitsCheck }: Props & { readonly awaitsCheck: boolean }) {
+  const { language } = usePageContext();
+  return (
+    <>
+      <UnsavedInput form={replyForm} />
       {awaitsCheck && (
         <p class="action">
-          <a href={routes.nominationSubmit(nomination.id)}>{messages.declareAfterCheck}</a>
+          <a href={routes.nominationSubmit(nomination.id)}>{submitMessages[language].declareAfterCheck}</a>
         </p>
       )}
-      {!ready && (
-        <p class="action">
-          <a href={routes.nomination(nomination.id)}>{dossierMessages[language].back}</a>
-        </p>
-      )}
-    </Layout>
+      <p class="action">
+        <a href={routes.nomination(nomination.id)}>{dossierMessages[language].back}</a>
+      </p>
+    </>
   );
 }
 

@@ -7,6 +7,7 @@ import type { Deps } from "#functions/ports/deps.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { getReportOutline } from "#schemas/catalogue/documents/outlines.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
+import type { Organisation, Season } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { findLastDay } from "../achievement-report/assisted-writing/paper-copy.rules.ts";
@@ -29,6 +30,12 @@ import { SubmitNominationPage } from "./submit-nomination.page.tsx";
 import { digestSeen, judgeDossierSubmitAttempt } from "./timely-attempt.rules.ts";
 import { cancelSubmitAttempt } from "./waiting-attempt.ts";
 
+type SummaryDeps = Pick<Deps, "clock" | "hasher" | "nominations" | "registry" | "uploadInbox">;
+
+const failureStatuses = { refused: 422, "changed-meanwhile": 409, "uploads-pending": 409 } as const;
+
+type Failure = keyof typeof failureStatuses;
+
 /** Shows a dossier for a final check (GET) and submits it or cancels its waiting submission (POST). */
 export async function submitNomination(
   deps: SubmitDossierDeps & Pick<Deps, "uploadInbox">,
@@ -36,6 +43,7 @@ export async function submitNomination(
 ): Promise<Reply> {
   const { nomination, seat } = await loadNominationForAuthor(deps, request.viewer, request.params.id);
   const nominationUrl = routes.nomination(nomination.id);
+
   if (request.method === "GET") {
     return isEditable(nomination) ? showSummary(deps, request, nomination) : seeOther(nominationUrl);
   }
@@ -43,8 +51,17 @@ export async function submitNomination(
     await cancelSubmitAttempt(deps, nomination.id, seat);
     return seeOther(nominationUrl);
   }
+  return submit(deps, request, nomination);
+}
 
+async function submit(
+  deps: SubmitDossierDeps & Pick<Deps, "uploadInbox">,
+  request: SignedInRequest<{ id: string }>,
+  nomination: Nomination,
+): Promise<Reply> {
   const result = await submitAsAuthor(deps, nomination.id, request);
+
+  const nominationUrl = routes.nomination(nomination.id);
   switch (result.outcome) {
     case "invalid-reply":
       return showSummary(deps, request, nomination, "refused");
@@ -66,33 +83,27 @@ export async function submitNomination(
 }
 
 async function showSummary(
-  deps: Pick<Deps, "clock" | "hasher" | "nominations" | "registry" | "uploadInbox">,
+  deps: SummaryDeps,
   request: SignedInRequest,
   nomination: Nomination,
-  failure?: "changed-meanwhile" | "refused" | "uploads-pending",
+  failure?: Failure,
 ): Promise<Reply> {
-  const { nominations, registry } = deps;
-  const { season, owner } = await loadSeasonAndOwner(registry, nomination);
-  // After a refusal, the page must find its cause, which the index may not show yet.
-  const listed = await (failure ? loadSeasonNominations : loadLatestNominations)(deps, season, owner.id);
-  const [files, events, obstacles, doubts] = await Promise.all([
-    nominations.listFiles(nomination.id),
-    nominations.listEvents(nomination.id),
-    loadSubmitObstacles(deps, nomination, listed),
-    loadDoubts(deps, nomination, getReportOutline(nomination.award, nomination.nominee.kind, owner.kind)),
-  ]);
-  const stage = getStageRoute(nomination, season, owner)[nomination.current];
-  if (!stage) throw new NotFound(`The route of nomination ${nomination.id} has no step ${nomination.current}`);
-  const { holder, due } = await determineNextHolder(deps, nomination, stage.name);
-  const [body, scale, submitted, uploadStatus] = await Promise.all([
-    registry.findOrganisation(holder.organisationId),
+  const { season, owner, files, events, readiness, doubts } = await loadDossier(deps, nomination, failure);
+  const { holder, due } = await findNextHolder(deps, nomination, season, owner);
+  const [holderOrganisation, scale, submitted, uploadStatus] = await Promise.all([
+    deps.registry.findOrganisation(holder.organisationId),
     loadScoringScale(deps, nomination),
-    nomination.state === "returned" ? nominations.findDossier(nomination.id, nomination.dossierVersion) : undefined,
+    nomination.state === "returned"
+      ? deps.nominations.findDossier(nomination.id, nomination.dossierVersion)
+      : undefined,
     loadUploadStatus(deps, request, { ownerId: nomination.id, files, isOpen: true }),
   ]);
+
   const { pending } = uploadStatus;
   const declaration = offerDeclaration(deps, request.viewer, { nomination, season, files, pending });
-  const standing = obstacles.obstacles.filter(({ kind }) => !declaration || kind !== "facts-unconfirmed");
+  // The writer's declaration confirms the open facts.
+  const obstacles = readiness.obstacles.filter(({ kind }) => !declaration || kind !== "facts-unconfirmed");
+
   return htmlReply(
     request.pageContext,
     SubmitNominationPage,
@@ -101,24 +112,50 @@ async function showSummary(
       season,
       owner,
       list: buildChecklist({ nomination, files, submitted, scale }),
-      gaps: obstacles.gaps,
-      obstacles: standing,
+      gaps: readiness.gaps,
+      obstacles,
       declaration,
       uploadStatus,
       doubts,
-      replyForm: request.form.has("reply")
-        ? replyForm(request.language).parse(request.form)
-        : replyForm(request.language).blank({ reply: nomination.press?.reply }),
-      next: { holderName: body?.name ?? holder.organisationId, due },
+      replyForm: fillReplyForm(request, nomination),
+      next: { holderName: holderOrganisation?.name ?? holder.organisationId, due },
       press: judgeDossierSubmitAttempt(deps.hasher, nomination, { files, events }, deps.clock.now()),
-      isSeasonClosed:
-        nomination.state === "draft" &&
-        findLastDay(season, nomination.award, nomination.writing !== undefined) < toLocalDate(deps.clock.now()),
+      isSeasonClosed: isPastLastDay(deps, nomination, season),
       seen: digestSeen(deps.hasher, nomination, { files, events, pending }),
-      changed: failure === "changed-meanwhile" && standing.length === 0,
+      changed: failure === "changed-meanwhile" && obstacles.length === 0,
     },
-    failure === undefined ? 200 : failure === "refused" ? 422 : 409,
+    failure === undefined ? 200 : failureStatuses[failure],
   );
+}
+
+async function loadDossier(deps: SummaryDeps, nomination: Nomination, failure: Failure | undefined) {
+  const { season, owner } = await loadSeasonAndOwner(deps.registry, nomination);
+  // After a refusal, the page must find its cause, which the index may not show yet.
+  const listed = await (failure ? loadSeasonNominations : loadLatestNominations)(deps, season, owner.id);
+
+  const [files, events, readiness, doubts] = await Promise.all([
+    deps.nominations.listFiles(nomination.id),
+    deps.nominations.listEvents(nomination.id),
+    loadSubmitObstacles(deps, nomination, listed),
+    loadDoubts(deps, nomination, getReportOutline(nomination.award, nomination.nominee.kind, owner.kind)),
+  ]);
+  return { season, owner, files, events, readiness, doubts };
+}
+
+function findNextHolder(deps: SummaryDeps, nomination: Nomination, season: Season, owner: Organisation) {
+  const stage = getStageRoute(nomination, season, owner)[nomination.current];
+  if (!stage) throw new NotFound(`The route of nomination ${nomination.id} has no step ${nomination.current}`);
+  return determineNextHolder(deps, nomination, stage.name);
+}
+
+/** Keeps the reply that was just posted, or else the reply of the waiting attempt. */
+function fillReplyForm({ form, language }: SignedInRequest, { press }: Nomination) {
+  return form.has("reply") ? replyForm(language).parse(form) : replyForm(language).blank({ reply: press?.reply });
+}
+
+/** Only a draft is bound by the season's last day. A returned dossier may be resubmitted later. */
+function isPastLastDay({ clock }: SummaryDeps, { state, award, writing }: Nomination, season: Season): boolean {
+  return state === "draft" && findLastDay(season, award, writing !== undefined) < toLocalDate(clock.now());
 }
 
 export const handler = page({

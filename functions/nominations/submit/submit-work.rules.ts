@@ -72,12 +72,15 @@ export function draftWork(
 ): Obligation<"draft" | "endedUnitDraft" | "missedDraft" | "missedSeason" | "pendingSubmission" | "unofferedDraft">[] {
   const { nomination, season, wasFinished } = dossier;
   if (nomination.state !== "draft" || !season || dossier.isAwardHeld) return [];
+
   const hasEnded = hasOwnerEnded(dossier, now);
   if (isWaiting(nomination.press) && !hasEnded) return [optionalWork("pendingSubmission", nomination)];
+
   const deadline = draftDeadline(nomination, season, now);
   if (addSeconds(deadline.due, missedDraftDays * 86_400) < now) return [];
   if (hasEnded) return [optionalWork("endedUnitDraft", nomination)];
   if (!offersAward(season, nomination.award)) return [optionalWork("unofferedDraft", nomination)];
+
   const draft = { ...aboutNomination(nomination), deadline, digest: "never" } as const;
   const graceEnd = findLateSubmitEnd(nomination, season, now);
   if (!deadline.isOverdue || graceEnd !== undefined)
@@ -89,6 +92,7 @@ export function draftWork(
         ...(graceEnd !== undefined && { deadline: { due: graceEnd, reminders: [deadline.due] } }),
       },
     ];
+
   const missed = { ...draft, isOptional: true };
   const { allianceId } = season;
   const organiser: Seat = allianceId === undefined ? deskSeat : { role: "reviewer", organisationId: allianceId };

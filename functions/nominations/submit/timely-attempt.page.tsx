@@ -13,6 +13,7 @@ export function TimelyAttemptNotice({ status, isSeasonClosed, submitUrl }: Submi
   const { language } = pageContext;
   const isInGrace = isSeasonClosed && status?.counts === true;
   if (!status || (status.next === undefined && !isInGrace)) return null;
+
   const { press, title } = submitMessages[language];
   const at = formatDateTime(status.pressedAt, language);
   const link = pagePathname(pageContext) !== submitUrl && (
@@ -20,7 +21,17 @@ export function TimelyAttemptNotice({ status, isSeasonClosed, submitUrl }: Submi
       <a href={submitUrl}>{title}</a>
     </p>
   );
-  return willBeSubmitted(status) ? (
+
+  if (!willBeSubmitted(status)) {
+    return (
+      <Notice kind="warning" title={press.stopped(at)}>
+        <p>{isSeasonClosed ? press.pressAgainBy(formatDateTime(status.graceEndsAt, language)) : press.pressAgain}</p>
+        {link}
+      </Notice>
+    );
+  }
+
+  return (
     <Notice kind="info" title={press.waiting}>
       <p>{press[status.next === "submit" ? "checked" : "scanning"](at)}</p>
       <p>{press.editsStop}</p>
@@ -31,11 +42,6 @@ export function TimelyAttemptNotice({ status, isSeasonClosed, submitUrl }: Submi
           {press.cancel}
         </Button>
       </form>
-    </Notice>
-  ) : (
-    <Notice kind="warning" title={press.stopped(at)}>
-      <p>{isSeasonClosed ? press.pressAgainBy(formatDateTime(status.graceEndsAt, language)) : press.pressAgain}</p>
-      {link}
     </Notice>
   );
 }
