@@ -25,22 +25,15 @@ type Props = {
 export function ChooseAwardPage(props: Props) {
   const { language } = usePageContext();
   const { seasons, blockedBy, unit } = props;
+  if (blockedBy) return <BlockedPage obstacle={blockedBy} />;
+
   const messages = startMessages[language];
-  if (blockedBy) {
-    return (
-      <Layout title={messages.title}>
-        <PageHead title={messages.title} />
-        <Notice kind="warning" title={messages.hindered}>
-          <p>{formatObstacle(blockedBy, language)}</p>
-        </Notice>
-      </Layout>
-    );
-  }
   const offers = listAwardOffers(seasons);
   const national = offers.filter(({ award }) => isNationalAward(award));
   const onPaper = offers.filter(({ award }) => isPaperAward(award));
   const others = offers.filter((offer) => !national.includes(offer) && !onPaper.includes(offer));
   const deadline = formatFirstDeadline(national.length > 0 ? national : offers, language);
+
   return (
     <Layout title={messages.title}>
       <PageHead
@@ -73,10 +66,25 @@ export function ChooseAwardPage(props: Props) {
   );
 }
 
+function BlockedPage({ obstacle }: { readonly obstacle: NominationObstacle }) {
+  const { language } = usePageContext();
+  const messages = startMessages[language];
+  return (
+    <Layout title={messages.title}>
+      <PageHead title={messages.title} />
+      <Notice kind="warning" title={messages.hindered}>
+        <p>{formatObstacle(obstacle, language)}</p>
+      </Notice>
+    </Layout>
+  );
+}
+
 const nomineeGroups = ["both", "collective", "individual"] as const;
 
-const nomineeGroupOf = ({ for: kinds }: Award) =>
-  kinds.length > 1 ? "both" : kinds.includes("collective") ? "collective" : "individual";
+function nomineeGroupOf({ for: kinds }: Award): (typeof nomineeGroups)[number] {
+  if (kinds.length > 1) return "both";
+  return kinds.includes("collective") ? "collective" : "individual";
+}
 
 function formatFirstDeadline(offers: readonly AwardOffer[], language: Language) {
   const [first] = offers.flatMap(({ seasons }) => seasons.map(({ closes }) => closes)).toSorted();

@@ -36,6 +36,7 @@ export async function loadOfferedSeasons(
 ) {
   const { registry, clock } = deps;
   const day = toLocalDate(clock.now());
+
   const [organisations, national, legalChanges] = await Promise.all([
     loadOwners(registry, seats, unit),
     registry.listSeasons(),
@@ -45,10 +46,12 @@ export async function loadOfferedSeasons(
     placeOwners(deps, organisations),
     registry.findCampaignsForSeasons(national),
   ]);
-  const allianceIds = new Set(owners.flatMap(({ allianceId }) => allianceId ?? []));
-  allianceIds.delete(nationalAllianceId);
-  const provincial = await mapInBatches([...allianceIds], (id) => registry.listSeasons(id));
-  const seasons = [...provincial.flat(), ...national]
+  const provincial = await loadProvincialSeasons(
+    registry,
+    owners.flatMap(({ allianceId }) => allianceId ?? []),
+  );
+
+  const seasons = [...provincial, ...national]
     .map((season) => ({
       ...season,
       awards: season.awards
@@ -57,14 +60,16 @@ export async function loadOfferedSeasons(
         .filter((award) => owners.some((owner) => isOfferedTo(season, award, owner))),
     }))
     .filter(({ awards }) => awards.length > 0);
+
   const ended = owners.map((owner) => unitObstacles(owner, day));
   // Block the user only if all their organisations have ended.
   const [blockedBy] = ended.every((obstacles) => obstacles.length > 0) ? ended.flat() : [];
+
   const campaignOf = ({ campaignId }: Season): Campaign | undefined => campaigns.find(({ id }) => id === campaignId);
   return {
     blockedBy,
     seasons: await mapInBatches(seasons, async (season) => {
-      // The awards that are left all take a draft today.
+      // Awards past their last day were filtered out above, so today is passed as the last day.
       const obstacles = seasonObstacles({ season, campaign: campaignOf(season), lastDay: day }, day);
       const isOpen = obstacles.length === 0;
       return {
@@ -73,14 +78,19 @@ export async function loadOfferedSeasons(
         grantedByOthers: season.awards.flatMap(
           (award) => findSharedCompetenceObstacle({ season, award, legalChanges }, owners, day) ?? [],
         ),
-        unpledged: isOpen ? await unpledged(deps, season, owners) : [],
+        unpledged: isOpen ? await findSharedPledgeObstacles(deps, season, owners) : [],
       };
     }),
   };
 }
 
+async function loadProvincialSeasons(registry: Registry, allianceIds: readonly string[]) {
+  const provincialIds = [...new Set(allianceIds)].filter((id) => id !== nationalAllianceId);
+  return (await mapInBatches(provincialIds, (id) => registry.listSeasons(id))).flat();
+}
+
 /** Returns the pledge obstacles if none of the organisations can nominate for the titles of the season's year. */
-async function unpledged(
+async function findSharedPledgeObstacles(
   deps: Pick<Deps, "clock" | "registry">,
   season: Season,
   owners: readonly Organisation[],

@@ -43,6 +43,7 @@ export function identifyPerson(
     ...knownElsewhere.filter(({ name }) => isSameName(name, person.name)),
   ];
   const marks = [...new Set(known.flatMap(({ namesake }) => namesake ?? []))];
+
   if (anotherPerson) {
     // Documents tell namesakes apart by their positions.
     const isTaken = known.some(({ position, namesake }) =>
@@ -50,8 +51,10 @@ export function identifyPerson(
     );
     return isTaken ? { outcome: "same-position", marks } : { outcome: "identified", namesake: person.position, marks };
   }
+
   const chosen = marks.find((mark) => mark === whichPerson);
   if (chosen !== undefined || whichPerson === firstOfName) return { outcome: "identified", namesake: chosen, marks };
+
   const rivals = nominated.filter((other) => other.award === award).map(({ nominee }) => nominee);
   const { namesake, isCertain } = inferNamesake(person, known, rivals);
   return isCertain || marks.length === 0

@@ -50,27 +50,15 @@ type Props = {
 
 /** Renders the form that names the nominee. Submitting it creates the draft. */
 export function StartNominationPage(props: Props) {
-  const pageContext = usePageContext();
-  const { season, choices, award, organisations, isScored, unit, form, id } = props;
-  const { language } = pageContext;
+  const { language } = usePageContext();
+  const { season, choices, award, organisations, grantedByOthers, unit, form } = props;
+  if (grantedByOthers) return <GrantedByOthersPage {...props} obstacle={grantedByOthers} />;
+
   const messages = startMessages[language];
   const rule = getAward(award);
-  const chooserUrl = `${routes.newNomination()}${unit === undefined ? "" : `?unit=${unit}`}`;
-  if (props.grantedByOthers) {
-    return (
-      <Layout title={messages.title}>
-        <PageHead title={messages.title} caption={season.name} />
-        <Notice kind="info" title={messages.grantedByOthers}>
-          <p>{formatObstacle(props.grantedByOthers, language)}</p>
-        </Notice>
-        <p class="action">
-          <a href={chooserUrl}>{messages.otherAward}</a>
-        </p>
-      </Layout>
-    );
-  }
-  const slotsToUpload = rule.required.filter((slot) => !(isScored && slot === "score-sheet"));
   const asksSeason = choices.length > 1;
+  const dependsOnEarlierAwards = rule.follows !== undefined || rule.once;
+
   return (
     <Layout title={messages.nomineeTitle}>
       <FormProblems form={form} />
@@ -80,15 +68,7 @@ export function StartNominationPage(props: Props) {
         lead={messages.nomineeLead}
       />
       <NoFlagNotice group={props.fullGroup} />
-      {unit !== undefined && <LateTypingNotice season={season} award={award} today={props.today} />}
-      {unit !== undefined && props.today <= season.closes && (
-        <p>
-          {acceptsPaperCopy({ award, allianceId: season.allianceId ?? nationalAllianceId })
-            ? messages.byPaperOrEmail
-            : messages.byEmail}{" "}
-          {needsOnlyMerit(award) && messages.byList}
-        </p>
-      )}
+      {unit !== undefined && <WriterGuidance {...props} />}
       {props.lacksAppraiser && (
         <Notice kind="warning" title={messages.noAppraiser}>
           <p>{messages.noAppraiserNext}</p>
@@ -101,67 +81,132 @@ export function StartNominationPage(props: Props) {
           unitName={organisations.length > 1 ? organisations[index]?.name : undefined}
         />
       ))}
-      {(rule.follows !== undefined || rule.once) && (
+      {dependsOnEarlierAwards && (
         <EarlierAwardsLink unitId={organisations.length === 1 ? organisations[0]?.id : undefined} />
       )}
-      <Form form={form} action={pageContext.path} draftChoices>
-        <input type="hidden" name="id" value={id} />
-        {asksSeason ? <SeasonField {...props} /> : <input type="hidden" name="season" value={season.id} />}
-        <input type="hidden" name="award" value={award} />
-        {unit !== undefined && <input type="hidden" name="unit" value={unit} />}
-        {organisations.length > 1 && (
-          <SelectField
-            name="organisation"
-            label={messages.organisation}
-            options={organisations.map((organisation) => ({
-              value: organisation.id,
-              label: organisation.name,
-            }))}
-            value={form.input.get("organisation") ?? ""}
-          />
-        )}
-        {rule.for.includes("collective") ? (
-          <FormField
-            form={form}
-            name="who"
-            omit={rule.for.includes("individual") ? [] : ["person"]}
-            more={{
-              team: <FormField form={form} name="teamName" />,
-              person: <PersonFields {...props} />,
-            }}
-          />
-        ) : (
-          <>
-            <input type="hidden" name="who" value="person" />
-            <PersonFields {...props} />
-          </>
-        )}
-        <div class="acts">
-          <Button>{messages.act}</Button>
-          <a href={chooserUrl}>{messages.otherAward}</a>
-        </div>
-      </Form>
+      <NomineeForm {...props} />
       {unit === undefined && rule.for.includes("individual") && <PeopleListLinks {...props} />}
-      <section aria-labelledby="papers">
-        <h2 id="papers">{messages.papers}</h2>
-        {needsOnlyMerit(award) ? (
-          <p>{messages.meritOnly}</p>
-        ) : (
-          <>
-            <p>{messages.papersHint}</p>
-            <BulletList items={slotsToUpload.map((slot) => slots[slot][language])} />
-            <p>
-              {messages.drawn} {isScored && messages.scored(nameScaleOwner(language, award))}
-            </p>
-          </>
-        )}
-        {rule.optional.length > 0 && (
-          <p class="muted">
-            {messages.extraPapers} {rule.optional.map((slot) => slots[slot][language]).join(", ")}.
-          </p>
-        )}
-      </section>
+      <PapersToPrepare {...props} />
     </Layout>
+  );
+}
+
+function GrantedByOthersPage({ season, unit, obstacle }: Props & { readonly obstacle: CompetenceObstacle }) {
+  const { language } = usePageContext();
+  const messages = startMessages[language];
+  return (
+    <Layout title={messages.title}>
+      <PageHead title={messages.title} caption={season.name} />
+      <Notice kind="info" title={messages.grantedByOthers}>
+        <p>{formatObstacle(obstacle, language)}</p>
+      </Notice>
+      <p class="action">
+        <a href={buildChooserUrl(unit)}>{messages.otherAward}</a>
+      </p>
+    </Layout>
+  );
+}
+
+function buildChooserUrl(unit: string | undefined): string {
+  return unit === undefined ? routes.newNomination() : `${routes.newNomination()}?unit=${unit}`;
+}
+
+/** Tells somebody who writes on a cooperative's behalf how the cooperative confirms the dossier. */
+function WriterGuidance({ season, award, today }: Props) {
+  const messages = startMessages[usePageContext().language];
+  const acceptsPaper = acceptsPaperCopy({ award, allianceId: season.allianceId ?? nationalAllianceId });
+  return (
+    <>
+      <LateTypingNotice season={season} award={award} today={today} />
+      {today <= season.closes && (
+        <p>
+          {acceptsPaper ? messages.byPaperOrEmail : messages.byEmail} {needsOnlyMerit(award) && messages.byList}
+        </p>
+      )}
+    </>
+  );
+}
+
+function NomineeForm(props: Props) {
+  const { language, path } = usePageContext();
+  const { season, choices, award, organisations, unit, form, id } = props;
+  const messages = startMessages[language];
+  return (
+    <Form form={form} action={path} draftChoices>
+      <input type="hidden" name="id" value={id} />
+      {choices.length > 1 ? <SeasonField {...props} /> : <input type="hidden" name="season" value={season.id} />}
+      <input type="hidden" name="award" value={award} />
+      {unit !== undefined && <input type="hidden" name="unit" value={unit} />}
+      {organisations.length > 1 && (
+        <SelectField
+          name="organisation"
+          label={messages.organisation}
+          options={organisations.map((organisation) => ({
+            value: organisation.id,
+            label: organisation.name,
+          }))}
+          value={form.input.get("organisation") ?? ""}
+        />
+      )}
+      <NomineeFields {...props} />
+      <div class="acts">
+        <Button>{messages.act}</Button>
+        <a href={buildChooserUrl(unit)}>{messages.otherAward}</a>
+      </div>
+    </Form>
+  );
+}
+
+function NomineeFields(props: Props) {
+  const { award, form } = props;
+  const nomineeKinds = getAward(award).for;
+  if (!nomineeKinds.includes("collective")) {
+    return (
+      <>
+        <input type="hidden" name="who" value="person" />
+        <PersonFields {...props} />
+      </>
+    );
+  }
+
+  return (
+    <FormField
+      form={form}
+      name="who"
+      omit={nomineeKinds.includes("individual") ? [] : ["person"]}
+      more={{
+        team: <FormField form={form} name="teamName" />,
+        person: <PersonFields {...props} />,
+      }}
+    />
+  );
+}
+
+function PapersToPrepare({ award, isScored }: Props) {
+  const { language } = usePageContext();
+  const messages = startMessages[language];
+  const rule = getAward(award);
+  const slotsToUpload = rule.required.filter((slot) => !(isScored && slot === "score-sheet"));
+  return (
+    <section aria-labelledby="papers">
+      <h2 id="papers">{messages.papers}</h2>
+      {needsOnlyMerit(award) ? (
+        <p>{messages.meritOnly}</p>
+      ) : (
+        <>
+          <p>{messages.papersHint}</p>
+          <BulletList items={slotsToUpload.map((slot) => slots[slot][language])} />
+          <p>
+            {messages.drawn} {isScored && messages.scored(nameScaleOwner(language, award))}
+          </p>
+        </>
+      )}
+      {rule.optional.length > 0 && (
+        <p class="muted">
+          {messages.extraPapers} {rule.optional.map((slot) => slots[slot][language]).join(", ")}.
+        </p>
+      )}
+    </section>
   );
 }
 

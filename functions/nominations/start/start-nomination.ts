@@ -45,24 +45,36 @@ const dependencies = [
 export async function startNomination(deps: DepsFrom<typeof dependencies>, request: SignedInRequest): Promise<Reply> {
   const fields = request.method === "POST" ? request.form : request.query;
   const unit = fields.get("unit") ?? undefined;
-  const seats =
-    unit === undefined
-      ? request.viewer.seats.filter(({ role }) => role === "officer")
-      : [await requireWriterSeat(deps, request.viewer, unit)];
-  if (seats.length === 0) throw new Forbidden("Starting a nomination requires an officer seat");
+  const seats = await requireNominatingSeats(deps, request.viewer, unit);
+
   const award = fields.get("award") ?? "";
-  const seasonId = fields.get("season");
   if (!isAwardCode(award)) return chooseAward(deps, request, seats, unit);
-  // A form that asked for the season posts to its own address, which names none.
+
+  const seasonId = fields.get("season");
+  // A form that asked for the season posts to a URL without one. Its choices are needed again if it has errors.
   const asksSeason = seasonId === null || (request.query.has("award") && !request.query.has("season"));
   const choices = asksSeason ? listSeasonsOffering((await loadOfferedSeasons(deps, seats, unit)).seasons, award) : [];
   if (seasonId === null && choices.length === 0) return chooseAward(deps, request, seats, unit);
+
   const season = seasonId === null ? choices[0] : await deps.registry.findSeason(seasonId);
   if (!season || !offersAward(season, award))
     throw new NotFound(`The requested season was not found or does not offer award ${award}`);
-  return request.method === "POST"
-    ? submitStartForm(deps, request, { season, choices, award, seats, unit })
-    : showForm(deps, request, { season, choices, award, seats, unit });
+
+  const selection = { season, choices, award, seats, unit };
+  return request.method === "POST" ? submitStartForm(deps, request, selection) : showForm(deps, request, selection);
+}
+
+/** Returns the viewer's officer seats, or the one seat with which they write on behalf of `unit`. */
+async function requireNominatingSeats(
+  deps: Pick<Deps, "clock" | "registry">,
+  viewer: Viewer,
+  unit: string | undefined,
+): Promise<readonly PersonRole[]> {
+  if (unit !== undefined) return [await requireWriterSeat(deps, viewer, unit)];
+
+  const seats = viewer.seats.filter(({ role }) => role === "officer");
+  if (seats.length === 0) throw new Forbidden("Starting a nomination requires an officer seat");
+  return seats;
 }
 
 type Selection = {
@@ -88,6 +100,7 @@ async function showForm(
     loadOwners(deps.registry, seats, unit).then((owners) => requireOfferedOwners(deps, { season, award }, owners)),
     deps.registry.listLegalChanges(),
   ]);
+
   return htmlReply(
     pageContext,
     StartNominationPage,
@@ -124,6 +137,7 @@ async function loadGroupFacts(
   const competes = owner && (perCluster || required.includes("score-sheet"));
   const home = competes && (await findResponsibleAlliance(deps, owner));
   if (!home) return { isScored: false, fullGroup: undefined };
+
   const competitor = { award, seasonId: season.id, ownerId: owner.id, ...home };
   const [scale, fullGroup] = await Promise.all([loadScoringScale(deps, competitor), findFullGroup(deps, competitor)]);
   return { isScored: scale !== undefined, fullGroup };
@@ -136,9 +150,8 @@ async function submitStartForm(
 ): Promise<Reply> {
   const { season, choices, award, seats, unit } = selection;
   const { language } = request.pageContext;
-  const id = Id.safeParse(request.form.get("id"));
-  if (!id.success || !id.data.startsWith("n-"))
-    throw new InvalidInput("The form field id is not a valid nomination id");
+  const id = parseNominationId(request.form);
+
   const chosenId = request.form.get("organisation");
   const seat = seats.find(({ organisationId }) => organisationId === chosenId) ?? seats.at(0);
   const [owner] = seat ? await loadOwners(deps.registry, [seat], unit) : [];
@@ -147,16 +160,23 @@ async function submitStartForm(
   const parseForm = (namesakes?: readonly string[]) =>
     startForm(language, seats.length === 1 ? [owner] : [], namesakes).parse(request.form);
   const showErrors = (errors: readonly FieldError[], namesakes?: readonly string[]) =>
-    showForm(deps, request, { ...selection, form: { ...parseForm(namesakes), errors }, id: id.data });
+    showForm(deps, request, { ...selection, form: { ...parseForm(namesakes), errors }, id });
   if (choices.length > 1 && !request.form.has("season"))
     return showErrors([{ field: "season", message: startMessages[language].seasonMissing }, ...parseForm().errors]);
 
   const input = { season, award, owner, seat, fields: request.form, language };
-  const first = await startDraft(deps, { ...input, id: id.data });
+  const first = await startDraft(deps, { ...input, id });
   // The user went back to a form that was already used, and entered another nomination.
   const result = first.outcome === "id-taken" ? await startDraft(deps, { ...input, id: deps.random.id("n") }) : first;
   if (result.outcome === "refused") return showErrors(result.errors, result.marks);
   return seeOther(routes.nomination(result.nomination.id));
+}
+
+function parseNominationId(form: URLSearchParams): Id {
+  const id = Id.safeParse(form.get("id"));
+  if (!id.success || !id.data.startsWith("n-"))
+    throw new InvalidInput("The form field id is not a valid nomination id");
+  return id.data;
 }
 
 /**
@@ -171,6 +191,7 @@ async function requireWriterSeat(
   const owner = await registry.findOrganisation(unit);
   const alliance = owner && (await registry.findAllianceByProvince(owner.province, toLocalDate(clock.now())));
   const seat = findAllianceManagerSeat(viewer, alliance?.id);
+
   const canBeWrittenFor = owner && isListedOrganisation(owner) && owner.kind !== "provincial-alliance";
   if (!seat || !canBeWrittenFor || findViewerSeat(viewer, ["officer"], unit))
     throw new NotFound("The organisation was not found, or the viewer may not write on its behalf");
