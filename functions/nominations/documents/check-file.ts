@@ -30,36 +30,40 @@ const dependencies = [
 export async function checkFile(deps: DepsFrom<typeof dependencies>, event: ReceivedFile): Promise<FileCheckResult> {
   const id = deriveFileId(deps.hasher, event);
   if (await deps.uploadInbox.findDropped(id)) return { outcome: "ignored" };
-  const result = await recordUpload(deps, id, event);
-  // Otherwise it would count as pending if its record opened again.
+
+  const opinionTarget = deps.files.parseOpinionKey(event.key);
+  const result = opinionTarget
+    ? await receiveOpinionScan(deps, opinionTarget, id, event, scanRefusalReason(event.verdict))
+    : await receiveDocument(deps, id, event);
+
+  // Unless it is marked as dropped, an ignored upload counts as pending when its record accepts files again.
   if (result.outcome === "ignored") await deps.uploadInbox.saveDropped({ id, reason: "late" });
   return result;
 }
 
-async function recordUpload(
+async function receiveDocument(
   deps: DepsFrom<typeof dependencies>,
   id: Id,
   event: ReceivedFile,
 ): Promise<FileCheckResult> {
-  const { clock, files } = deps;
-  const scanRefusal = scanRefusalReason(event.verdict);
-  const opinionTarget = files.parseOpinionKey(event.key);
-  if (opinionTarget) return receiveOpinionScan(deps, opinionTarget, id, event, scanRefusal);
+  const target = deps.files.parseUploadKey(event.key);
+  const destination = target && (await loadUploadDestination(deps, target));
+  if (!destination) return { outcome: "ignored" };
 
-  const location = files.parseUploadKey(event.key);
-  const target = location && (await loadUploadDestination(deps, location));
-  if (!target) return { outcome: "ignored" };
-  const existing = target.files.find((file) => file.id === id);
-  if (existing) return { outcome: existing.state };
+  const alreadyRecorded = destination.files.find((file) => file.id === id);
+  if (alreadyRecorded) return { outcome: alreadyRecorded.state };
 
-  const uploaded = scanRefusal ?? (await files.download(event.key, event.versionId));
+  // A file that the malware scan refused is never downloaded.
+  const uploaded = scanRefusalReason(event.verdict) ?? (await deps.files.download(event.key, event.versionId));
   if (uploaded === undefined) return { outcome: "ignored" };
-  const { nominationId, slot, formId, index, replaces } = location;
+
+  const { nominationId, slot, formId, index, replaces } = target;
   const inspection = await inspectAndStoreUpload(deps, nominationId, id, uploaded);
+
   const sentAt = typeof uploaded === "object" ? uploaded.sentAt : undefined;
   const batch = { formId, index, ...(sentAt !== undefined && { sentAt }) };
-  const received = { receivedAt: clock.now(), removed: false, batch };
-  return target.addFile({ id, nominationId, slot, ...received, ...inspection }, replaces);
+  const received = { receivedAt: deps.clock.now(), removed: false, batch };
+  return destination.addFile({ id, nominationId, slot, ...received, ...inspection }, replaces);
 }
 
 /** Maps the malware scan's verdict to a reason for refusing the file unopened; undefined if it may be opened. */

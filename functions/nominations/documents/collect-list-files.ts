@@ -32,6 +32,7 @@ export async function collectListFiles(
   const { list } = await loadOwnPeopleList(deps, request.viewer, request.params.list);
   const listUrl = routes.peopleList(list.id);
   if (!takesFiles(list)) return seeOther(listUrl);
+
   await discardUpload(deps, list.id, request.form);
   const files = await deps.peopleLists.listFiles(list.id);
   if (request.method === "POST") {
@@ -40,6 +41,7 @@ export async function collectListFiles(
     if (edit ?? press) await deps.peopleLists.save({ ...list, ...(press && { press }) }, edit?.changed);
     return seeOther(`${routes.peopleListFiles(list.id)}${fileEditRedirectSuffix(request.form, files)}`);
   }
+
   const { language } = request.pageContext;
   const messages = filesMessages[language];
   return showUploadPage(deps, request, {

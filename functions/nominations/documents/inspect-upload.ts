@@ -32,6 +32,7 @@ export async function inspectAndStoreUpload(
     const name = sanitiseFileName("");
     return { name, size: maxDossierFileBytes, state: "refused", reason: uploaded, details: [] };
   }
+
   const { bytes, declaredType } = uploaded;
   const nameAndSize = { name: sanitiseFileName(uploaded.name), size: bytes.length };
   const inspection = await inspector({ bytes, declaredType });
@@ -39,6 +40,7 @@ export async function inspectAndStoreUpload(
     const { reason, details = [] } = inspection;
     return { ...nameAndSize, state: "refused", reason, details };
   }
+
   const { type, mediaType, sha256, pages, thumbnail } = inspection;
   const stored = await files.save(ownerId, fileId, bytes, mediaType);
   const name = fileNameForType(uploaded.name, type);

@@ -20,11 +20,14 @@ export async function receiveOpinionScan(
   const session = await deps.sessions.find(sessionId);
   const voter = session && withCurrentHolders(session).electorate.find((entry) => entry.personId === personId);
   if (session?.state !== "open" || !voter) return { outcome: "ignored" };
+
   const scans = await deps.opinionScans.listByMember(sessionId, personId);
   const existing = scans.find((entry) => entry.id === id);
   if (existing) return { outcome: existing.state };
+
   const uploaded = scanRefusal ?? (await deps.files.download(event.key, event.versionId));
   if (uploaded === undefined) return { outcome: "ignored" };
+
   const inspected = refuseWordFiles(await inspectAndStoreUpload(deps, sessionId, id, uploaded));
   const received: OpinionScan = {
     sessionId,

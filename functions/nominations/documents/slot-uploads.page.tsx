@@ -20,7 +20,7 @@ type Props = {
   readonly uploadUrl: string;
   readonly entry: SlotEntry;
   readonly forms: readonly SlotUploadForm[];
-  /** Its button is the page's primary one. */
+  /** Whether this slot's upload button is the page's primary button. */
   readonly isNext?: boolean;
 };
 
@@ -67,6 +67,7 @@ function AddFiles({ entry, forms, isNext = false }: Props) {
   const { language } = usePageContext();
   const { slot, files, several, state } = entry;
   const messages = filesMessages[language];
+
   const target = forms.find(({ replaces }) => replaces === undefined);
   if (!target) {
     const slotIsFull = files.length >= maxFilesInSlot(slot);
@@ -74,6 +75,7 @@ function AddFiles({ entry, forms, isNext = false }: Props) {
       <p class="hint">{slotIsFull ? messages.full(maxFilesInSlot(slot)) : messages.dossierFull(maxFilesPerDossier)}</p>
     );
   }
+
   const add = several ? messages.more : messages.addPage;
   const form = (
     <SlotUpload
@@ -85,6 +87,7 @@ function AddFiles({ entry, forms, isNext = false }: Props) {
       submitLabel={files.length === 0 ? messages.send : add}
     />
   );
+
   if (state !== "asked") return form;
   return (
     <details>

@@ -17,6 +17,12 @@ import { addToDecision, addToReplacement } from "./decision-copy.ts";
 import { addToEarlierAward } from "./earlier-award-scan.ts";
 import { addCheckedFile } from "./files.rules.ts";
 import { exceededFileLimit, insertIntoSlot } from "./pages.rules.ts";
+import { parseOwnerKind } from "./upload-owner.rules.ts";
+
+type DestinationDeps = Pick<
+  Deps,
+  "decisions" | "earlierAwards" | "nominations" | "peopleLists" | "sessions" | "submissions" | "uploadInbox"
+>;
 
 type UploadDestination = {
   /** The files received so far. */
@@ -29,58 +35,82 @@ type UploadDestination = {
  * function to add the file; undefined if it no longer accepts files.
  */
 export async function loadUploadDestination(
-  deps: Pick<
-    Deps,
-    "decisions" | "earlierAwards" | "nominations" | "peopleLists" | "sessions" | "submissions" | "uploadInbox"
-  >,
+  deps: DestinationDeps,
   { nominationId: id, slot, question }: UploadTarget,
 ): Promise<UploadDestination | undefined> {
   if (question !== undefined) return loadAnswerDestination(deps, id, question);
-  if (id.startsWith("d-")) {
-    const { state, external } = (await deps.decisions.find(id)) ?? {};
-    if (slot === signedCopySlots.replacement && state === "published") {
-      const { files, filing } = await deps.decisions.findReplacement(id);
-      return filing ? undefined : { files, addFile: (file) => addToReplacement(deps, file) };
-    }
-    if (state !== "signing" || !external) return undefined;
-    return { files: external.files, addFile: (file) => addToDecision(deps, file) };
+
+  switch (parseOwnerKind(id)) {
+    case "decision":
+      return loadDecisionDestination(deps, id, slot);
+    case "earlier-award":
+      return loadEarlierAwardDestination(deps, id);
+    case "people-list":
+      return loadListDestination(deps, id);
+    case "submission":
+      return loadSubmissionDestination(deps, id, slot);
+    case "meeting":
+      return loadMeetingDestination(deps, id);
+    case "session":
+      return loadSignedMinutesDestination(deps, id);
+    case "nomination":
+      return loadDossierDestination(deps, id);
   }
-  if (id.startsWith("e-")) {
-    const entry = await deps.earlierAwards.find(id);
-    return entry?.state === "draft"
-      ? { files: entry.files, addFile: (file) => addToEarlierAward(deps, file) }
-      : undefined;
+}
+
+async function loadDecisionDestination(
+  deps: DestinationDeps,
+  id: Id,
+  slot: Slot,
+): Promise<UploadDestination | undefined> {
+  const { state, external } = (await deps.decisions.find(id)) ?? {};
+  if (slot === signedCopySlots.replacement && state === "published") {
+    const { files, filing } = await deps.decisions.findReplacement(id);
+    return filing ? undefined : { files, addFile: (file) => addToReplacement(deps, file) };
   }
-  if (id.startsWith("l-")) {
-    const list = await deps.peopleLists.find(id);
-    if (!list || !takesFiles(list)) return undefined;
-    return {
-      files: await deps.peopleLists.listFiles(id),
-      addFile: (file, replaces) => addToList(deps, file, replaces),
-    };
-  }
-  if (id.startsWith("t-")) {
-    const submission = await deps.submissions.find(id);
-    if (!submission || !acceptsUpload(submission, slot)) return undefined;
-    return {
-      files: await deps.submissions.listFiles(id),
-      addFile: (file, replaces) => addToSubmission(deps, file, replaces),
-    };
-  }
-  if (id.startsWith("m-")) {
-    if ((await deps.sessions.findMeeting(id))?.state !== "draft") return undefined;
-    return {
-      files: await deps.sessions.listMeetingFiles(id),
-      addFile: (file) => addToMeeting(deps, file),
-    };
-  }
-  if (id.startsWith("s-")) {
-    if ((await deps.sessions.find(id))?.state !== "announced") return undefined;
-    return {
-      files: await deps.sessions.listMeetingFiles(id),
-      addFile: (file) => addToSignedMinutes(deps, file),
-    };
-  }
+
+  if (state !== "signing" || !external) return undefined;
+  return { files: external.files, addFile: (file) => addToDecision(deps, file) };
+}
+
+async function loadEarlierAwardDestination(deps: DestinationDeps, id: Id): Promise<UploadDestination | undefined> {
+  const entry = await deps.earlierAwards.find(id);
+  if (entry?.state !== "draft") return undefined;
+  return { files: entry.files, addFile: (file) => addToEarlierAward(deps, file) };
+}
+
+async function loadListDestination(deps: DestinationDeps, id: Id): Promise<UploadDestination | undefined> {
+  const list = await deps.peopleLists.find(id);
+  if (!list || !takesFiles(list)) return undefined;
+  return { files: await deps.peopleLists.listFiles(id), addFile: (file, replaces) => addToList(deps, file, replaces) };
+}
+
+async function loadSubmissionDestination(
+  deps: DestinationDeps,
+  id: Id,
+  slot: Slot,
+): Promise<UploadDestination | undefined> {
+  const submission = await deps.submissions.find(id);
+  if (!submission || !acceptsUpload(submission, slot)) return undefined;
+  return {
+    files: await deps.submissions.listFiles(id),
+    addFile: (file, replaces) => addToSubmission(deps, file, replaces),
+  };
+}
+
+async function loadMeetingDestination(deps: DestinationDeps, id: Id): Promise<UploadDestination | undefined> {
+  const meeting = await deps.sessions.findMeeting(id);
+  if (meeting?.state !== "draft") return undefined;
+  return { files: await deps.sessions.listMeetingFiles(id), addFile: (file) => addToMeeting(deps, file) };
+}
+
+async function loadSignedMinutesDestination(deps: DestinationDeps, id: Id): Promise<UploadDestination | undefined> {
+  const session = await deps.sessions.find(id);
+  if (session?.state !== "announced") return undefined;
+  return { files: await deps.sessions.listMeetingFiles(id), addFile: (file) => addToSignedMinutes(deps, file) };
+}
+
+async function loadDossierDestination(deps: DestinationDeps, id: Id): Promise<UploadDestination | undefined> {
   const dossier = await deps.nominations.findWithFiles(id);
   if (!dossier || !isEditable(dossier.nomination)) return undefined;
   return { files: dossier.files, addFile: (file, replaces) => addToDossier(deps, file, replaces) };
@@ -110,9 +140,11 @@ function addToDossier(deps: Pick<Deps, "nominations">, file: DossierFile, replac
   return retryOnConflict(async () => {
     const dossier = await deps.nominations.findWithFiles(file.nominationId);
     if (!dossier || !isEditable(dossier.nomination)) return { outcome: "ignored" };
+
     const { nomination, files } = dossier;
     const existing = files.find(({ id }) => id === file.id);
     if (existing) return { outcome: existing.state };
+
     const toSave = enforceFileLimits(file, files, replaces);
     const change = addCheckedFile(nomination, files, toSave, replaces);
     await saveEdit(deps, { before: nomination, ...change });
@@ -128,9 +160,11 @@ function addToList(
   return retryOnConflict(async () => {
     const list = await peopleLists.find(file.nominationId);
     if (!list || !takesFiles(list)) return { outcome: "ignored" };
+
     const files = await peopleLists.listFiles(list.id);
     const existing = files.find(({ id }) => id === file.id);
     if (existing) return { outcome: existing.state };
+
     const toSave = enforceFileLimits(file, files, replaces);
     await peopleLists.save(list, insertIntoSlot(files, toSave, replaces));
     return { outcome: toSave.state };
@@ -148,10 +182,12 @@ function addToSubmission(
   return retryOnConflict(async () => {
     const submission = await submissions.find(file.nominationId);
     if (!submission || !acceptsUpload(submission, file.slot)) return { outcome: "ignored" };
+
     const files = await submissions.listFiles(submission.id);
     const existing = files.find(({ id }) => id === file.id);
     if (existing) return { outcome: existing.state };
-    // What was sent must not use up the room for the scan of an answer.
+
+    // Once the submission is sent, its own files do not count towards the limits of the answer's scan.
     const counted = files.filter(({ slot }) => submission.state === "drawn" || slot === file.slot);
     const toSave = enforceFileLimits(file, counted, replaces);
     await submissions.save(submission, insertIntoSlot(files, toSave, replaces));
@@ -163,9 +199,11 @@ function addToMeeting({ sessions }: Pick<Deps, "sessions">, file: DossierFile): 
   return retryOnConflict(async () => {
     const meeting = await sessions.findMeeting(file.nominationId);
     if (meeting?.state !== "draft") return { outcome: "ignored" };
+
     const files = await sessions.listMeetingFiles(meeting.id);
     const existing = files.find(({ id }) => id === file.id);
     if (existing) return { outcome: existing.state };
+
     const toSave = enforceFileLimits(file, files, undefined);
     await sessions.saveMeeting(meeting, { files: insertIntoSlot(files, toSave) });
     return { outcome: toSave.state };
