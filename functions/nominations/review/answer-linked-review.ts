@@ -20,6 +20,7 @@ export async function answerLinkedReview(
 ): Promise<Reply> {
   const link = await deps.links.find(request.token);
   if (link?.purpose !== "review") throw new NotFound("No review link was found for the token");
+
   const reviewPath = reviewPathOfLink(link);
   if (reviewPath === undefined) {
     const resolved = await resolveReviewerLink(deps, request.token);
@@ -27,6 +28,7 @@ export async function answerLinkedReview(
       ? showDeadLink(deps, request.pageContext, resolved.why)
       : htmlReply(request.pageContext, AnswerRefusedPage, {}, 409);
   }
+
   const [nomination = "", seen = ""] = reviewPath.split("/");
   return reviewDossier(deps, {
     ...request,

@@ -47,6 +47,7 @@ function CriterionRows({ form, line }: { readonly form: FormState; readonly line
   const { criterion, self, checked } = line;
   const { id, name, most, unit, target } = criterion;
   const points = { name: `points-${id}`, label: name, errors };
+
   const reasonName = `reason-${id}`;
   const reason = input.get(reasonName) ?? "";
   const pointsNeedingReason = Array.from({ length: most + 1 }, (_, value) => value).filter((value) =>
@@ -54,11 +55,13 @@ function CriterionRows({ form, line }: { readonly form: FormState; readonly line
   );
   const given = parsePoints(input.get(points.name) ?? "", criterion);
   const showsReason = reason !== "" || pointsNeedingReason.some((value) => value === given);
+
   const facts = [
     messages.most(most),
     ...(self.reached === "" ? [] : [`${messages.reachedShort}: ${self.reached} (${unit})`]),
     ...(target === undefined ? [] : [messages.target(target)]),
   ];
+
   return (
     <>
       <tr>

@@ -1,7 +1,9 @@
 import { IllegalMove } from "#functions/platform/pure/errors.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import type { Link } from "#schemas/auth/link.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
+import type { Instant } from "#schemas/primitives.ts";
 import { isBlocked } from "#schemas/rules/blocks.rules.ts";
 import { listConcerns, needsOwnAnswer } from "#schemas/rules/concerns.rules.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
@@ -24,41 +26,61 @@ export async function recordReview(
 ): Promise<boolean> {
   const { link, stage } = context;
   if (stage.stage === "dispatch" && review.answer === "approve") return false;
+
   try {
     const result = await recordAnswerAndResume(deps, {
       nominationId: link.subjectId,
       visit: link.occasion,
       move: toVerdict(stage.stage, review),
       actor: actorFromSeat(link),
+      // Runs on every retry, because the nomination may have been reassigned or blocked in the meantime.
       updateNomination: (nomination) => {
-        // Checked on every retry, because the review may have been reassigned in the meantime.
-        if (outdatedLinkReason(link, nomination, undefined))
-          throw new IllegalMove(
-            `The review link for stage ${link.occasion} of nomination ${link.subjectId} is outdated`,
-          );
-        if (review.answer === "approve" && isBlocked(nomination))
-          throw new IllegalMove(`Nomination ${link.subjectId} is on hold or a duplicate, and cannot be approved`);
-        if (isForList && listConcerns(nomination, { now: deps.clock.now() }).some(needsOwnAnswer))
-          throw new IllegalMove(`Nomination ${link.subjectId} needs its own answer`);
-        if (review.answer !== "approve" || review.score === undefined) return nomination;
-        const after = { ...nomination, appraisedScore: review.score };
-        const { scoreSheet } = nomination;
-        if (!scoreSheet || !review.given) return after;
-        const ownScore = sumScoreColumn(scoreSheet.lines, "self");
-        return {
-          ...after,
-          scoreSheet: withGivenPoints(scoreSheet, "appraised", review.given),
-          ...(ownScore !== undefined && { ownScore }),
-        };
+        requireAnswerable(link, nomination, review);
+        if (isForList) requireNoSeparateConcern(nomination, deps.clock.now());
+        return withAppraisedScore(nomination, review);
       },
     });
     if (result.outcome === "recorded") return true;
+
+    // The stage has an answer already, which is this one if the form arrived twice.
     const nomination = await deps.nominations.find(link.subjectId);
     return nomination !== undefined && isRepeatedAnswer({ link, nomination, stage: result.stage }, review);
   } catch (error) {
-    if (!(error instanceof IllegalMove)) throw error;
-    return false;
+    if (error instanceof IllegalMove) return false;
+    throw error;
   }
+}
+
+function requireAnswerable(link: Link, nomination: Nomination, review: ReviewAnswer): void {
+  if (outdatedLinkReason(link, nomination, undefined)) {
+    throw new IllegalMove(`The review link for stage ${link.occasion} of nomination ${link.subjectId} is outdated`);
+  }
+  if (review.answer === "approve" && isBlocked(nomination)) {
+    throw new IllegalMove(`Nomination ${link.subjectId} is on hold or a duplicate, and cannot be approved`);
+  }
+}
+
+/** An answer for a whole list does not cover a nomination with a concern that the reviewer must weigh separately. */
+function requireNoSeparateConcern(nomination: Nomination, now: Instant): void {
+  if (listConcerns(nomination, { now }).some(needsOwnAnswer)) {
+    throw new IllegalMove(`Nomination ${nomination.id} needs its own answer`);
+  }
+}
+
+/** Adds an approval's score to the nomination and, if it has a score sheet, the points for each criterion. */
+function withAppraisedScore(nomination: Nomination, review: ReviewAnswer): Nomination {
+  if (review.answer !== "approve" || review.score === undefined) return nomination;
+
+  const scored = { ...nomination, appraisedScore: review.score };
+  const { scoreSheet } = nomination;
+  if (!scoreSheet || !review.given) return scored;
+
+  const ownScore = sumScoreColumn(scoreSheet.lines, "self");
+  return {
+    ...scored,
+    scoreSheet: withGivenPoints(scoreSheet, "appraised", review.given),
+    ...(ownScore !== undefined && { ownScore }),
+  };
 }
 
 /** Checks whether a posted review repeats the answer that the same reviewer already recorded. */
@@ -68,6 +90,7 @@ export function isRepeatedAnswer(
 ): boolean {
   const { answer, answeredBy } = stage;
   if (review === false || answeredBy?.kind !== "person") return false;
+
   const outcome = toStageOutcome(toVerdict(stage.stage, review));
   return (
     answeredBy.personId === link.personId &&
@@ -79,11 +102,8 @@ export function isRepeatedAnswer(
 /** The stage record holds only the outcome; an approval's points are stored on the nomination. */
 function hasSameScore({ appraisedScore, scoreSheet }: Nomination, review: ReviewAnswer): boolean {
   if (review.answer !== "approve" || review.score === undefined) return true;
-  const { score, given } = review;
-  return (
-    score === appraisedScore &&
-    (!scoreSheet ||
-      !given ||
-      canonicalJson(withGivenPoints(scoreSheet, "appraised", given)) === canonicalJson(scoreSheet))
-  );
+  if (review.score !== appraisedScore) return false;
+  if (!scoreSheet || !review.given) return true;
+
+  return canonicalJson(withGivenPoints(scoreSheet, "appraised", review.given)) === canonicalJson(scoreSheet);
 }

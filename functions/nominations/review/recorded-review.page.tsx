@@ -30,11 +30,8 @@ export function RecordedReviewPage({ recorded, tooLate, listUrl }: Props) {
   const messages = reviewMessages[language].recorded;
   const { nomination, stage, answer } = recorded;
   const title = messages.titles[answer.outcome];
-  const next =
-    answer.outcome === "advanced"
-      ? messages.then.advanced(nextStageTitle(nomination, stage.stage, language))
-      : messages.then[answer.outcome];
   const newVersion = linkProblemMessages[language].reasons["new-version"];
+
   return (
     <Layout title={title}>
       {tooLate && (
@@ -48,15 +45,7 @@ export function RecordedReviewPage({ recorded, tooLate, listUrl }: Props) {
         caption={`${labelNominee(nomination.nominee)} – ${getStageRule(stage.stage).title[language]}`}
         lead={formatAnsweredBy(recorded, language)}
       />
-      <SummaryList
-        rows={[
-          ...reasonRows(answer, language),
-          ...(stage.stage === "appraisal" && answer.outcome === "advanced" && nomination.appraisedScore !== undefined
-            ? [{ label: messages.score, value: `${nomination.appraisedScore}/100` }]
-            : []),
-          { label: messages.next, value: next },
-        ]}
-      />
+      <SummaryList rows={buildRows(recorded, language)} />
       {recorded.newVersion && (
         <Notice kind="info" title={newVersion.title}>
           <p>{newVersion.next}</p>
@@ -67,6 +56,19 @@ export function RecordedReviewPage({ recorded, tooLate, listUrl }: Props) {
       </div>
     </Layout>
   );
+}
+
+function buildRows({ nomination, stage, answer }: RecordedReview, language: PageContext["language"]): SummaryRow[] {
+  const messages = reviewMessages[language].recorded;
+  if (answer.outcome !== "advanced") {
+    return [...reasonRows(answer, language), { label: messages.next, value: messages.then[answer.outcome] }];
+  }
+
+  const score = stage.stage === "appraisal" ? nomination.appraisedScore : undefined;
+  return [
+    ...(score === undefined ? [] : [{ label: messages.score, value: `${score}/100` }]),
+    { label: messages.next, value: messages.then.advanced(nextStageTitle(nomination, stage.stage, language)) },
+  ];
 }
 
 function formatAnsweredBy({ by, stage }: RecordedReview, language: PageContext["language"]) {

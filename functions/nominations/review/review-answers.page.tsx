@@ -27,30 +27,17 @@ export function ReviewAnswers(props: Props) {
   const { content, form } = props;
   const { approve, returnDossier, reject, frozen, send, atDispatch, duplicate } = reviewMessages[language];
   const { nomination } = content;
-  const recipient = isOfficeDossier(nomination) ? reviewMessages[language].writer : content.ownerName;
   const score = form.input.get("score") ?? "";
   const lines = scoredLines({ nomination, stage: content.stage.stage });
   const isBlocked = content.concerns.some(isBlocking);
+
+  const recipient = isOfficeDossier(nomination) ? reviewMessages[language].writer : content.ownerName;
   const more = {
     approve: <ApprovalFields {...props} />,
-    return: (
-      <>
-        <p>{returnDossier.then(recipient)}</p>
-        {listReturnableParts(nomination.award).map((part) => (
-          <div class="part">
-            <FormField form={form} name={`fix-${part}`} />
-            <FormField form={form} name={`why-${part}`} />
-          </div>
-        ))}
-      </>
-    ),
-    reject: (
-      <>
-        <p>{reject.then(recipient)}</p>
-        <FormField form={form} name="reason" />
-      </>
-    ),
+    return: <ReturnFields {...props} consequence={returnDossier.then(recipient)} />,
+    reject: <RejectionFields {...props} consequence={reject.then(recipient)} />,
   };
+
   return (
     <Form form={form} draftChoices>
       {content.stage.stage === "dispatch" && <p>{atDispatch}</p>}
@@ -74,6 +61,29 @@ function ApprovalFields({ content: { nomination, stage }, form }: Props) {
     <>
       <p>{reviewMessages[form.language].approve.then(next)}</p>
       {takesScore(stage.stage, nomination.award) && !nomination.scoreSheet && <FormField form={form} name="score" />}
+    </>
+  );
+}
+
+function ReturnFields({ content, form, consequence }: Props & { readonly consequence: string }) {
+  return (
+    <>
+      <p>{consequence}</p>
+      {listReturnableParts(content.nomination.award).map((part) => (
+        <div class="part">
+          <FormField form={form} name={`fix-${part}`} />
+          <FormField form={form} name={`why-${part}`} />
+        </div>
+      ))}
+    </>
+  );
+}
+
+function RejectionFields({ form, consequence }: Props & { readonly consequence: string }) {
+  return (
+    <>
+      <p>{consequence}</p>
+      <FormField form={form} name="reason" />
     </>
   );
 }

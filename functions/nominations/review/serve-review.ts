@@ -28,6 +28,7 @@ import { RecordedReviewPage } from "./recorded-review.page.tsx";
 import { type ReviewParams, reviewAddressFromParams } from "./resolve-review-link.ts";
 import { blankReviewForm, parseReviewForm } from "./review-form.rules.ts";
 import { ReviewPage } from "./review.page.tsx";
+import type { ReviewAnswer } from "./review.rules.ts";
 
 type LinkRequest = Pick<PageRequest<ReviewParams>, "method" | "form" | "pageContext" | "params" | "query"> & {
   readonly token: string;
@@ -44,54 +45,97 @@ export const reviewProviders = [
   providers.sessions,
 ];
 
+type ReviewDeps = DepsFrom<typeof reviewProviders>;
+
+type LoadedContent = NonNullable<Awaited<ReturnType<typeof loadReviewContent>>>;
+
 /**
  * Handles the review of one dossier through an emailed link: shows it on GET and records the answer on POST. The first
  * answer wins.
  */
-export async function reviewDossier(deps: DepsFrom<typeof reviewProviders>, request: LinkRequest): Promise<Reply> {
-  const { pageContext, method, token, params, form, query } = request;
+export async function reviewDossier(deps: ReviewDeps, request: LinkRequest): Promise<Reply> {
+  const { pageContext, method, token, params } = request;
   const address = reviewAddressFromParams(token, params);
   const unchecked = await loadReviewRecords(deps, address);
+
+  // The dossier is loaded beside the access check, so that their reads share a batch.
   const showsDossier = method === "GET" && !unchecked.stage.answer;
-  const [access, preloadedContent] = await Promise.all([
+  const [access, content] = await Promise.all([
     checkReviewAccess(deps, address, unchecked),
     showsDossier ? loadReviewContent(deps, unchecked) : undefined,
   ]);
   if (access.outcome === "dead") return showDeadLink(deps, pageContext, access.why);
+
   const { link, nomination, stage } = access;
   const context = { link, nomination, stage };
-  const reviewed = { stage: stage.stage, nomination };
-  const parsed = method === "POST" ? parseReviewForm(pageContext.language, reviewed, form) : undefined;
-  const review = parsed?.review;
-  if (access.outcome === "answered") {
-    // A repeated POST retries resuming a workflow that missed the recorded answer.
-    if (method === "POST") await resumeWorkflow(deps, stage);
-    const isTooLate = method === "POST" && !isRepeatedAnswer(context, review ?? false);
-    return showRecordedAnswer(deps, pageContext, context, isTooLate);
-  }
-  const refused = review?.answer === "approve" && (await checkBlocked(deps, nomination));
-  if (review && !refused) {
-    const storedLink = await deps.links.find(token);
-    // If the state changed concurrently, handle the request again, which shows the new state and preserves the input.
-    if (!(await recordReview(deps, context, review))) return reviewDossier(deps, request);
-    // A single-dossier link opens no next review, so it leads to the recorded answer.
-    if (storedLink && isSingleDossierLink(storedLink)) return seeOther(pagePathname(pageContext));
-    return seeOther(await findNextReviewUrl(deps, request, nomination, link));
-  }
-  const content = showsDossier ? preloadedContent : await loadReviewContent(deps, context);
-  if (!content) throw new NotFound(`The dossier of nomination ${nomination.id} was not found`);
-  if (parsed) {
-    const status = refused ? 409 : parsed.notOffered ? 400 : 422;
-    return htmlReplyWithFrames(pageContext, ReviewPage, { content, ...parsed, refused }, status);
-  }
-  const done = parsePreviousReviewPath(query.get("after") ?? "");
+  if (access.outcome === "answered") return serveAnsweredReview(deps, request, context);
+  if (method === "POST") return answerReview(deps, request, context);
+  return showReview(deps, request, context, requireContent(content, nomination));
+}
+
+async function showReview(
+  deps: ReviewDeps,
+  { pageContext, query }: LinkRequest,
+  { nomination, stage }: ReviewContext,
+  content: LoadedContent,
+): Promise<Reply> {
+  const previousPath = parsePreviousReviewPath(query.get("after") ?? "");
   return htmlReplyWithFrames(pageContext, ReviewPage, {
     content,
     fullGroup: await findFullGroup(deps, nomination),
-    form: blankReviewForm(pageContext.language, reviewed),
+    form: blankReviewForm(pageContext.language, { stage: stage.stage, nomination }),
     left: /^\d{1,4}\+?$/.exec(query.get("left") ?? "")?.[0],
-    done: done && `${pendingReviewsUrl(pageContext)}/${done}`,
+    done: previousPath && `${pendingReviewsUrl(pageContext)}/${previousPath}`,
   });
+}
+
+async function answerReview(deps: ReviewDeps, request: LinkRequest, context: ReviewContext): Promise<Reply> {
+  const { nomination } = context;
+  const parsed = parsePostedReview(request, context);
+  const { review } = parsed;
+  const refused = review?.answer === "approve" && (await checkBlocked(deps, nomination));
+  if (review && !refused) return recordAndRedirect(deps, request, context, review);
+
+  const content = requireContent(await loadReviewContent(deps, context), nomination);
+  const invalidStatus = parsed.notOffered ? 400 : 422;
+  const status = refused ? 409 : invalidStatus;
+  return htmlReplyWithFrames(request.pageContext, ReviewPage, { content, ...parsed, refused }, status);
+}
+
+async function recordAndRedirect(
+  deps: ReviewDeps,
+  request: LinkRequest,
+  context: ReviewContext,
+  review: ReviewAnswer,
+): Promise<Reply> {
+  const storedLink = await deps.links.find(request.token);
+  const isRecorded = await recordReview(deps, context, review);
+  // If the state changed concurrently, handle the request again, which shows the new state and preserves the input.
+  if (!isRecorded) return reviewDossier(deps, request);
+
+  // A single-dossier link opens no next review, so it leads to the recorded answer.
+  if (storedLink && isSingleDossierLink(storedLink)) return seeOther(pagePathname(request.pageContext));
+  return seeOther(await findNextReviewUrl(deps, request, context.nomination, context.link));
+}
+
+async function serveAnsweredReview(deps: ReviewDeps, request: LinkRequest, context: ReviewContext): Promise<Reply> {
+  if (request.method !== "POST") return showRecordedAnswer(deps, request.pageContext, context, false);
+
+  const { review } = parsePostedReview(request, context);
+  // A repeated POST retries resuming a workflow that missed the recorded answer.
+  await resumeWorkflow(deps, context.stage);
+
+  const isTooLate = !isRepeatedAnswer(context, review ?? false);
+  return showRecordedAnswer(deps, request.pageContext, context, isTooLate);
+}
+
+function parsePostedReview({ pageContext, form }: LinkRequest, { nomination, stage }: ReviewContext) {
+  return parseReviewForm(pageContext.language, { stage: stage.stage, nomination }, form);
+}
+
+function requireContent(content: LoadedContent | undefined, { id }: Nomination): LoadedContent {
+  if (!content) throw new NotFound(`The dossier of nomination ${id} was not found`);
+  return content;
 }
 
 /** A duplicate may have appeared or ended since the stage opened. The answer's own write checks the stored notes. */
@@ -114,6 +158,7 @@ async function findNextReviewUrl(
   const { queue, more } = await loadReviewQueue(deps, seat, answered.id);
   // In a long queue the next due dossier may be of any province, so stay with this one.
   const next = (more ? findTablePath(answered) : undefined) ?? nextReviewPath(queue, answered);
+
   const left = queue.filter((review) => !isBlocked(review)).length;
   const after = new URLSearchParams({
     after: buildReviewPath(answered),
@@ -137,6 +182,7 @@ async function showRecordedAnswer(
   if (!answer || answer.outcome === "withdrawn" || answer.outcome === "lapsed") {
     throw new IllegalMove(`Stage ${stage.visit} of nomination ${nomination.id} has no recorded review answer`);
   }
+
   const person = by?.kind === "person" ? await registry.findPerson(by.personId) : undefined;
   const recorded = {
     nomination,

@@ -12,64 +12,79 @@ import { submittedListId } from "../../people-list/people-list.rules.ts";
 import { parseReviewPath, type PendingStage } from "../../stages/waiting.rules.ts";
 import { isRepeatedAnswer, recordReview } from "../record-review.ts";
 import { bindLinkToNomination } from "../resolve-review-link.ts";
-import { takesScore } from "../review.rules.ts";
+import { type ReviewAnswer, takesScore } from "../review.rules.ts";
 import { reviewsPerPage, selectInReview, type TableScope } from "./load-review-table.ts";
 import { findSeparateReason, type GroupResult } from "./review-queue.rules.ts";
 
 type ApproveDeps = Pick<Deps, "clock" | "executions" | "nominations" | "registry">;
 
-/** What is not approved by then is offered again. */
+/** The page offers again the reviews that a request does not reach within this time. */
 const timeBudgetSeconds = 20;
 
 type Selection = {
   readonly chosen: readonly PendingStage[];
-  /** Those that a person has answered already: the same one, if the form arrives twice. */
+  /** The reviews that have an answer already. If the form arrives twice, that is the reviewer's own answer. */
   readonly answered: readonly PendingStage[];
   /** The ids of those that have changed since they were shown, or now need an answer of their own. */
   readonly refused: readonly string[];
 };
 
 /** Loads the reviews that a form approves: each `approve` without a `hold`, in the version that `seen` names. */
-export async function loadSelection(
-  deps: ApproveDeps,
-  { seats, members }: TableScope,
-  form: URLSearchParams,
-): Promise<Selection> {
+export async function loadSelection(deps: ApproveDeps, scope: TableScope, form: URLSearchParams): Promise<Selection> {
   const isGroupAnswer = form.has("seen");
-  const seen = [...new Set(form.getAll("seen"))].map((path) => {
-    const target = parseReviewPath(...path.split("/"));
-    if (!target) throw new InvalidInput("The field `seen` names no review");
-    return target;
-  });
-  if (seen.length > reviewsPerPage) throw new InvalidInput(`One form approves at most ${reviewsPerPage} dossiers`);
-  if (!isGroupAnswer && !members && form.has("approve")) throw new InvalidInput("Each `approve` needs its `seen`");
-  // The forms of earlier releases tick a list's people one by one, and mean their first versions.
-  const offered = isGroupAnswer ? seen : selectInReview(members ?? [], seats).filter(submittedListId);
-  const targets = offered.filter(({ id }) => form.has("approve", id) && !form.has("hold", id));
+  const targets = parseApprovedTargets(scope, form);
+
   const [found, stages] = await Promise.all([
     deps.nominations.findMany(targets.map(({ id }) => id)),
     deps.nominations.findCurrentStages(targets),
   ]);
-  const held = await refreshConcerns(deps, selectInReview(found, seats));
-  const concerns = await loadConcerns(deps, held);
+  const inReview = await refreshConcerns(deps, selectInReview(found, scope.seats));
+  const concerns = await loadConcerns(deps, inReview);
+
   const chosen: PendingStage[] = [];
   const answered: PendingStage[] = [];
   const refused: string[] = [];
   for (const { id, visit, dossierHash } of targets) {
     const stage = stages.find((one) => one.nominationId === id && one.visit === visit);
     const stored = found.find((one) => one.id === id);
-    const isOwnSeat = stage && seats.some((seat) => seatKey(seat) === seatKey(stage.holder));
-    if (stored && isOwnSeat && stage.answeredBy?.kind === "person" && stage.answer?.outcome !== "withdrawn") {
+    if (stored && stage && isAnsweredAtOwnSeat(stage, scope)) {
       answered.push({ nomination: stored, stage });
       continue;
     }
-    const nomination = held.find((one) => one.id === id && one.visit === visit && one.dossierHash === dossierHash);
-    const review = nomination && stage?.kind === "review" && !stage.answer && { nomination, stage };
-    const separateReason = nomination && findSeparateReason(nomination, concerns.get(id) ?? []);
-    if (review && (isGroupAnswer ? !separateReason : separateReason !== "concern")) chosen.push(review);
-    else refused.push(id);
+
+    const nomination = inReview.find((one) => one.id === id && one.visit === visit && one.dossierHash === dossierHash);
+    if (!nomination || stage?.kind !== "review" || stage.answer) {
+      refused.push(id);
+      continue;
+    }
+
+    const separateReason = findSeparateReason(nomination, concerns.get(id) ?? []);
+    const needsOwnAnswer = isGroupAnswer ? Boolean(separateReason) : separateReason === "concern";
+    if (needsOwnAnswer) refused.push(id);
+    else chosen.push({ nomination, stage });
   }
   return { chosen, answered, refused };
+}
+
+function parseApprovedTargets({ seats, members }: TableScope, form: URLSearchParams) {
+  const seen = [...new Set(form.getAll("seen"))].map((path) => {
+    const target = parseReviewPath(...path.split("/"));
+    if (!target) throw new InvalidInput("The field `seen` names no review");
+    return target;
+  });
+  if (seen.length > reviewsPerPage) throw new InvalidInput(`One form approves at most ${reviewsPerPage} dossiers`);
+
+  const isGroupAnswer = form.has("seen");
+  if (!isGroupAnswer && !members && form.has("approve")) throw new InvalidInput("Each `approve` needs its `seen`");
+
+  // The forms of earlier releases have no `seen`. They tick a list's people one by one, and mean their first versions.
+  const offered = isGroupAnswer ? seen : selectInReview(members ?? [], seats).filter(submittedListId);
+  return offered.filter(({ id }) => form.has("approve", id) && !form.has("hold", id));
+}
+
+function isAnsweredAtOwnSeat({ holder, answer, answeredBy }: PendingStage["stage"], { seats }: TableScope): boolean {
+  const isOwnSeat = seats.some((seat) => seatKey(seat) === seatKey(holder));
+  return isOwnSeat && answeredBy?.kind === "person" && answer?.outcome !== "withdrawn";
 }
 
 /** Approves until the time budget runs out. */
@@ -81,29 +96,36 @@ export async function approveGroup(
 ): Promise<GroupResult> {
   const deadline = addSeconds(deps.clock.now(), timeBudgetSeconds);
   const person = await deps.registry.findPerson(link.personId);
-  const result = { approved: 0, left: 0, refused: [...selection.refused] };
-  // The desk's table also holds the reviews of a silent province, which take no score.
-  const answerFor = ({ stage }: PendingStage) =>
-    ({ answer: "approve", ...(score !== undefined && takesScore(stage.stage) && { score }) }) as const;
-  const approve = async ({ nomination, stage }: PendingStage) => {
+
+  async function approve({ nomination, stage }: PendingStage): Promise<boolean> {
     const isRecused = await loadRecusalCheck(deps, nomination, stage.stage);
     if (!person || isRecused(person)) return false;
-    return recordReview(
-      deps,
-      { link: bindLinkToNomination(link, nomination), nomination, stage },
-      answerFor({ nomination, stage }),
-      { isForList: true },
-    );
-  };
+
+    const context = { link: bindLinkToNomination(link, nomination), nomination, stage };
+    return recordReview(deps, context, buildApproval(stage, score), { isForList: true });
+  }
+
+  const result = { approved: 0, left: 0, refused: [...selection.refused] };
   await mapInBatches(selection.chosen, async (review) => {
     if (deps.clock.now() > deadline) result.left += 1;
     else if (await approve(review)) result.approved += 1;
     else result.refused.push(review.nomination.id);
   });
-  const others = selection.answered.filter((review) => !isRepeatedAnswer({ link, ...review }, answerFor(review)));
-  const standing = await mapInBatches(others, async ({ nomination, stage: { answeredBy } }) => {
-    const author = answeredBy?.kind === "person" ? await deps.registry.findPerson(answeredBy.personId) : undefined;
-    return { nominee: labelNominee(nomination.nominee), by: author?.name ?? "" };
-  });
-  return { ...result, approved: result.approved + selection.answered.length - others.length, standing };
+
+  const answeredOtherwise = selection.answered.filter(
+    (review) => !isRepeatedAnswer({ link, ...review }, buildApproval(review.stage, score)),
+  );
+  const repeatedCount = selection.answered.length - answeredOtherwise.length;
+  const standing = await mapInBatches(answeredOtherwise, (review) => describeStandingAnswer(deps, review));
+  return { ...result, approved: result.approved + repeatedCount, standing };
+}
+
+/** The desk's table also holds the reviews of a silent province, which take no score. */
+function buildApproval({ stage }: PendingStage["stage"], score: number | undefined): ReviewAnswer {
+  return { answer: "approve", ...(score !== undefined && takesScore(stage) && { score }) };
+}
+
+async function describeStandingAnswer({ registry }: ApproveDeps, { nomination, stage: { answeredBy } }: PendingStage) {
+  const author = answeredBy?.kind === "person" ? await registry.findPerson(answeredBy.personId) : undefined;
+  return { nominee: labelNominee(nomination.nominee), by: author?.name ?? "" };
 }

@@ -42,9 +42,11 @@ export function ReviewListPage(props: Props) {
   const { name, total, reviews, recusedCount, next, nextTable, now } = props.content;
   const messages = reviewListMessages[language];
   const title = messages.title(name, total);
+
   const stages = new Set(reviews.map(({ stage }) => getStageRule(stage.stage).title[language]));
   const queueUrl = pendingReviewsUrl(pageContext);
   const content = { ...props.content, reviews: splitShared(reviews).nominees };
+
   return (
     <Layout title={title} width="board" script="viewer">
       <FormProblems form={props.form} />
@@ -168,13 +170,15 @@ function ApprovalForm({ content, cursor, form }: Props) {
   const messages = reviewListMessages[language];
   const together = content.reviews.filter(({ separateReason }) => !separateReason);
   const nominations = together.map(({ nomination }) => nomination);
+  if (nominations.length === 0) return null;
+
   const named = together.map(({ nomination: { id, nominee }, concerns }): NomineeConcerns => ({
     name: labelNominee(nominee),
     href: `#row-${id}`,
     concerns,
   }));
-  if (nominations.length === 0) return null;
   const query = cursor === undefined ? "" : `?from=${encodeURIComponent(cursor)}`;
+
   return (
     <>
       <h2 id="together">{messages.together(nominations.length)}</h2>

@@ -6,6 +6,8 @@ import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import { seeOther, type Reply } from "#functions/platform/reply.ts";
 import { htmlReplyWithFrames } from "#functions/serving/http/framing.ts";
 import { page, type PageRequest } from "#functions/serving/page.ts";
+import type { Link } from "#schemas/auth/link.ts";
+import type { Language } from "#schemas/primitives.ts";
 import { buildReviewPath, pendingReviewsUrl, type PendingStage } from "../../stages/waiting.rules.ts";
 import { resolveReviewerLink } from "../resolve-review-link.ts";
 import { listReviewForm } from "../review-form.rules.ts";
@@ -13,6 +15,7 @@ import { approveGroup, loadSelection } from "./approve-group.ts";
 import { loadReviewTable, loadTableScope, type TableScope } from "./load-review-table.ts";
 import { reviewListMessages } from "./review-list.messages.ts";
 import { ReviewListPage } from "./review-list.page.tsx";
+import type { GroupResult } from "./review-queue.rules.ts";
 
 const dependencies = [
   providers.clock,
@@ -30,53 +33,72 @@ type LinkRequest = Pick<PageRequest<{ nomination: string }>, "method" | "form" |
   readonly token: string;
 };
 
+type Table = { readonly link: Link; readonly scope: TableScope };
+
 /** Shows the reviews of an alliance or a people list as one table, and on POST approves them. */
 export async function reviewTable(deps: DepsFrom<typeof dependencies>, request: LinkRequest): Promise<Reply> {
-  const { pageContext, method, token, params, query } = request;
-  const { language } = pageContext;
+  const { pageContext, method, token, params } = request;
   const resolved = await resolveReviewerLink(deps, token);
   if (resolved.outcome === "dead") return showDeadLink(deps, pageContext, resolved.why);
-  const { link } = resolved;
-  const scope = await loadTableScope(deps, link, params.nomination);
-  const cursor = query.get("from") ?? undefined;
-  const defineFor = (reviews: readonly PendingStage[]) =>
-    listReviewForm(
-      language,
-      reviews.map(({ stage }) => stage.stage),
-    );
-  const loadPage = async () => {
-    const content = await loadReviewTable(deps, link, scope, cursor);
-    const form = defineFor(content.reviews.filter(({ separateReason }) => !separateReason)).blank();
-    return { content, cursor, query, form };
-  };
-  if (method === "GET") return htmlReplyWithFrames(pageContext, ReviewListPage, await loadPage());
 
+  const { link } = resolved;
+  const table = { link, scope: await loadTableScope(deps, link, params.nomination) };
+  if (method === "GET") return htmlReplyWithFrames(pageContext, ReviewListPage, await loadPage(deps, request, table));
+  return approveTable(deps, request, table);
+}
+
+async function loadPage(
+  deps: DepsFrom<typeof dependencies>,
+  { pageContext, query }: LinkRequest,
+  { link, scope }: Table,
+) {
+  const cursor = query.get("from") ?? undefined;
+  const content = await loadReviewTable(deps, link, scope, cursor);
+
+  const approvable = content.reviews.filter(({ separateReason }) => !separateReason);
+  return { content, cursor, query, form: defineForm(pageContext.language, approvable).blank() };
+}
+
+async function approveTable(deps: DepsFrom<typeof dependencies>, request: LinkRequest, table: Table): Promise<Reply> {
+  const { pageContext } = request;
+  const { language } = pageContext;
+  const { link, scope } = table;
   const input = new URLSearchParams(request.form);
   if (input.has("seen")) input.set("consentAsked", "yes");
-  const selection = await loadSelection(deps, scope, input);
-  const parsed = defineFor([...selection.chosen, ...selection.answered]).parse(input);
-  const isEmpty = input.getAll("approve").every((id) => input.has("hold", id));
-  const { errors } = withErrors(parsed, {
-    consent: isEmpty && reviewListMessages[language].nobody,
-  });
-  const result = parsed.values && !isEmpty ? await approveGroup(deps, link, selection, parsed.values.score) : undefined;
-  const isPartial = result !== undefined && result.refused.length + result.standing.length > 0;
-  if (result?.left === 0 && !isPartial) return seeOther(buildNextUrl(request, scope, result.approved));
 
-  const shown = await loadPage();
-  // The box is still ticked, so whatever the reviewer has not yet seen is held back.
+  const selection = await loadSelection(deps, scope, input);
+  const parsed = defineForm(language, [...selection.chosen, ...selection.answered]).parse(input);
+  const isEmpty = input.getAll("approve").every((id) => input.has("hold", id));
+  const { errors } = withErrors(parsed, { consent: isEmpty && reviewListMessages[language].nobody });
+
+  const result = parsed.values && !isEmpty ? await approveGroup(deps, link, selection, parsed.values.score) : undefined;
+  if (result?.left === 0 && !hasConflict(result)) return seeOther(buildNextUrl(request, scope, result.approved));
+
+  const shown = await loadPage(deps, request, table);
+  // The consent box stays ticked on the page shown again, so hold back each review that this form did not cover.
   for (const { nomination } of shown.content.reviews) {
     const isSeen = !input.has("seen") || input.has("seen", buildReviewPath(nomination));
-    if (!isSeen || !input.has("approve", nomination.id) || result?.refused.includes(nomination.id))
-      input.append("hold", nomination.id);
+    const isStillApproved = isSeen && input.has("approve", nomination.id) && !result?.refused.includes(nomination.id);
+    if (!isStillApproved) input.append("hold", nomination.id);
   }
-  const status = result ? (isPartial ? 409 : 200) : 422;
-  return htmlReplyWithFrames(
-    pageContext,
-    ReviewListPage,
-    { ...shown, form: { ...shown.form, input, errors }, result },
-    status,
-  );
+
+  const form = { ...shown.form, input, errors };
+  return htmlReplyWithFrames(pageContext, ReviewListPage, { ...shown, form, result }, chooseStatus(result));
+}
+
+function defineForm(language: Language, reviews: readonly PendingStage[]) {
+  const stages = reviews.map(({ stage }) => stage.stage);
+  return listReviewForm(language, stages);
+}
+
+function hasConflict({ refused, standing }: GroupResult): boolean {
+  return refused.length > 0 || standing.length > 0;
+}
+
+/** There is no result if the form was invalid. */
+function chooseStatus(result: GroupResult | undefined) {
+  if (!result) return 422;
+  return hasConflict(result) ? 409 : 200;
 }
 
 /** Leads to the next page, then to the next alliance, and last to the queue. A list stays on its page. */

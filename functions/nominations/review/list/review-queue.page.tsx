@@ -26,22 +26,11 @@ export function ReviewQueue({ rows, alliances, now }: QueueProps) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = reviewListMessages[language].queue;
+
   const all = rows.flatMap(({ counts }) => counts);
-  const awards = [...Map.groupBy(all, ({ award }) => award)]
-    .toSorted(([codeA, a], [codeB, b]) => sumCounts(b) - sumCounts(a) || codeA.localeCompare(codeB))
-    .map(([award]) => award);
+  const awards = listAwardsByFrequency(all);
   const named = awards.slice(0, maxAwardColumns);
-  const countCells = (counts: readonly OpenCount[]) => {
-    const byColumn = Map.groupBy(counts, ({ award }) => (named.includes(award) ? award : "other"));
-    return {
-      ...Object.fromEntries([...byColumn].map(([key, part]) => [key, sumCounts(part)])),
-      all: <strong>{sumCounts(counts)}</strong>,
-    };
-  };
-  const nameOf = (allianceId: string) => {
-    const alliance = alliances.find(({ id }) => id === allianceId);
-    return alliance?.kind === "provincial-alliance" ? alliance.province : (alliance?.name ?? allianceId);
-  };
+
   return (
     <section aria-labelledby="places" class="queue">
       <h2 id="places">{messages.title}</h2>
@@ -56,14 +45,34 @@ export function ReviewQueue({ rows, alliances, now }: QueueProps) {
           { key: "due", title: messages.due },
         ]}
         rows={rows.map(({ path, allianceId, counts }) => ({
-          place: <a href={`${pendingReviewsUrl(pageContext)}/${path}`}>{nameOf(allianceId)}</a>,
-          ...countCells(counts),
+          place: <a href={`${pendingReviewsUrl(pageContext)}/${path}`}>{nameAlliance(alliances, allianceId)}</a>,
+          ...countCells(counts, named),
           due: <EarliestDue counts={counts} now={now} />,
         }))}
-        total={rows.length > 1 ? { place: messages.all, ...countCells(all) } : undefined}
+        total={rows.length > 1 ? { place: messages.all, ...countCells(all, named) } : undefined}
       />
     </section>
   );
+}
+
+function listAwardsByFrequency(counts: readonly OpenCount[]) {
+  return [...Map.groupBy(counts, ({ award }) => award)]
+    .toSorted(([codeA, a], [codeB, b]) => sumCounts(b) - sumCounts(a) || codeA.localeCompare(codeB))
+    .map(([award]) => award);
+}
+
+function countCells(counts: readonly OpenCount[], namedAwards: readonly OpenCount["award"][]) {
+  const byColumn = Map.groupBy(counts, ({ award }) => (namedAwards.includes(award) ? award : "other"));
+  return {
+    ...Object.fromEntries([...byColumn].map(([key, part]) => [key, sumCounts(part)])),
+    all: <strong>{sumCounts(counts)}</strong>,
+  };
+}
+
+function nameAlliance(alliances: QueueProps["alliances"], allianceId: string): string {
+  const alliance = alliances.find(({ id }) => id === allianceId);
+  if (alliance?.kind === "provincial-alliance") return alliance.province;
+  return alliance?.name ?? allianceId;
 }
 
 export function EarliestDue({ counts, now }: Pick<QueueRow, "counts"> & Pick<QueueProps, "now">) {

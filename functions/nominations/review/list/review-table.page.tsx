@@ -44,14 +44,12 @@ export function ReviewTable(props: Props) {
 }
 
 function GroupHead({ content, nominations }: Props) {
-  const pageContext = usePageContext();
-  const { language } = pageContext;
+  const { language } = usePageContext();
   const messages = reviewListMessages[language];
   const [first] = nominations;
   if (!first) return null;
+
   const listId = submittedListId(first);
-  const token = pendingReviewsUrl(pageContext).split("/").at(-1) ?? "";
-  const files = content.documents.get(listId ?? "");
   return (
     <tr class="group">
       <th scope="rowgroup" colspan={4}>
@@ -60,21 +58,31 @@ function GroupHead({ content, nominations }: Props) {
           ? messages.singles(nominations.length)
           : `${content.unitNames.get(first.ownerId) ?? ""} · ${messages.people(nominations.length)}`}
         {content.total > content.reviews.length && ` ${messages.onThisPage}`}
-        {listId !== undefined && (
-          <span class="row-acts">
-            {files ? `${messages.papers}:` : <a href={routes.reviewNomination(token, listId)}>{messages.papers}</a>}
-            {[...Map.groupBy(files ?? [], ({ slot }) => slot)].flatMap(([slot, pages]) =>
-              pages.map(({ id }, index) => (
-                <a href={routes.reviewFile(token, listId, "all", id)} target="_blank">
-                  {slots[slot][language]}
-                  {pages.length > 1 && ` (${index + 1}/${pages.length})`}
-                </a>
-              )),
-            )}
-          </span>
-        )}
+        {listId !== undefined && <ListDocuments content={content} listId={listId} />}
       </th>
     </tr>
+  );
+}
+
+function ListDocuments({ content, listId }: Pick<Props, "content"> & { readonly listId: string }) {
+  const pageContext = usePageContext();
+  const { language } = pageContext;
+  const messages = reviewListMessages[language];
+  const token = pendingReviewsUrl(pageContext).split("/").at(-1) ?? "";
+  const files = content.documents.get(listId);
+
+  return (
+    <span class="row-acts">
+      {files ? `${messages.papers}:` : <a href={routes.reviewNomination(token, listId)}>{messages.papers}</a>}
+      {[...Map.groupBy(files ?? [], ({ slot }) => slot)].flatMap(([slot, pages]) =>
+        pages.map(({ id }, index) => (
+          <a href={routes.reviewFile(token, listId, "all", id)} target="_blank">
+            {slots[slot][language]}
+            {pages.length > 1 && ` (${index + 1}/${pages.length})`}
+          </a>
+        )),
+      )}
+    </span>
   );
 }
 
