@@ -13,7 +13,7 @@ import { canonicalJson } from "#schemas/values/audit-chain.ts";
 import { citesLaw, type Doubt } from "../achievement-report/doubts.rules.ts";
 import { loadDoubts } from "../achievement-report/load-doubts.ts";
 import { resumeAfterHold } from "../eligibility/freeze.rules.ts";
-import { loadAwardsByUnit } from "../eligibility/past-awards.ts";
+import { loadAwardsByUnit, type UnitAwards } from "../eligibility/past-awards.ts";
 import { findRivals } from "../eligibility/rivals.ts";
 import { saveEdit } from "../lifecycle/save-nomination.ts";
 import { listLegalWarnings } from "./legal-warnings.rules.ts";
@@ -22,16 +22,15 @@ import { listAwardConcerns, listDoubtConcerns, listEventConcerns, listRivalConce
 
 export type RefreshDeps = Pick<Deps, "clock" | "nominations" | "registry">;
 
+type NoteChange = Pick<NominationChange, "after" | "exclusive">;
+
 /** Returns the nominations with `noted` as the records stand now. Writes nothing. */
 export async function withCurrentNotes(deps: RefreshDeps, nominations: readonly Nomination[]): Promise<Nomination[]> {
   return (await buildNoteChanges(deps, nominations)).map(({ after }) => after);
 }
 
 /** A dossier that an earlier release accepted, or whose rival has ended, also takes its award's claim. */
-async function buildNoteChanges(
-  deps: RefreshDeps,
-  nominations: readonly Nomination[],
-): Promise<Pick<NominationChange, "after" | "exclusive">[]> {
+async function buildNoteChanges(deps: RefreshDeps, nominations: readonly Nomination[]): Promise<NoteChange[]> {
   const [awardsByUnit, contextOf] = await Promise.all([
     loadAwardsByUnit(
       deps,
@@ -39,45 +38,52 @@ async function buildNoteChanges(
     ),
     loadUnitContexts(deps, nominations),
   ]);
-  return mapInBatches(nominations, async (nomination) => {
-    const { id, seasonId, nominee, blocResult } = nomination;
-    const [season, events, doubts] = await Promise.all([
-      deps.registry.findSeason(seasonId),
-      mayHaveEvent(nomination, ["objection-answered", "question-asked", "office-asked", "told-apart"])
-        ? deps.nominations.listEvents(id)
-        : [],
-      loadSubmittedDoubts(deps, nomination),
-    ]);
-    const context = contextOf(nomination);
-    const unitAwards = awardsByUnit.get(nominee.organisationId) ?? { awards: [], names: [] };
-    const {
-      duplicate,
-      namesake,
-      freeClaim,
-      history = [],
-    } = season ? await findRivals(deps, nomination, unitAwards) : {};
-    const award = proposedAward(nomination);
-    // A bloc that has yet to vote cannot have ranked anyone.
-    const isRanked = blocResult !== undefined || awaitsRanking(nomination);
-    const warnings = season
-      ? listLegalWarnings({ award, nominee, history, isRanked, year: season.year, unitSince: context.unit?.from })
-      : [];
-    const noted: Concern[] = [
-      ...listRivalConcerns(duplicate, namesake),
-      ...listEventConcerns(events),
-      ...listAwardConcerns(history, award, season?.year),
-      ...listDoubtConcerns(doubts),
-      ...listUnitConcerns(nomination, context),
-      ...(warnings.length > 0 ? [{ kind: "legal-condition", warnings } as const] : []),
-    ];
-    return { after: { ...nomination, noted: sortConcerns(noted) }, exclusive: freeClaim };
+
+  return mapInBatches(nominations, (nomination) => {
+    const unitAwards = awardsByUnit.get(nomination.nominee.organisationId) ?? { awards: [], names: [] };
+    return buildNoteChange(deps, nomination, unitAwards, contextOf);
   });
+}
+
+async function buildNoteChange(
+  deps: RefreshDeps,
+  nomination: Nomination,
+  unitAwards: UnitAwards,
+  contextOf: Awaited<ReturnType<typeof loadUnitContexts>>,
+): Promise<NoteChange> {
+  const { id, seasonId, nominee, blocResult } = nomination;
+  const [season, events, doubts] = await Promise.all([
+    deps.registry.findSeason(seasonId),
+    mayHaveEvent(nomination, ["objection-answered", "question-asked", "office-asked", "told-apart"])
+      ? deps.nominations.listEvents(id)
+      : [],
+    loadSubmittedDoubts(deps, nomination),
+  ]);
+  const context = contextOf(nomination);
+  const { duplicate, namesake, freeClaim, history = [] } = season ? await findRivals(deps, nomination, unitAwards) : {};
+
+  const award = proposedAward(nomination);
+  // A bloc that has yet to vote cannot have ranked anyone.
+  const isRanked = blocResult !== undefined || awaitsRanking(nomination);
+  const warnings = season
+    ? listLegalWarnings({ award, nominee, history, isRanked, year: season.year, unitSince: context.unit?.from })
+    : [];
+
+  const noted: Concern[] = [
+    ...listRivalConcerns(duplicate, namesake),
+    ...listEventConcerns(events),
+    ...listAwardConcerns(history, award, season?.year),
+    ...listDoubtConcerns(doubts),
+    ...listUnitConcerns(nomination, context),
+    ...(warnings.length > 0 ? [{ kind: "legal-condition", warnings } as const] : []),
+  ];
+  return { after: { ...nomination, noted: sortConcerns(noted) }, exclusive: freeClaim };
 }
 
 const awaitsRanking = ({ route, current }: Nomination): boolean =>
   route.slice(current).some(({ name }) => name === "cluster-vote");
 
-/** Citations are judged on the day of submission, which is read only if the text has one. */
+/** Legal citations are judged as of the day of submission. That day is loaded only if the text cites a law. */
 async function loadSubmittedDoubts(deps: RefreshDeps, nomination: Nomination): Promise<readonly Doubt[]> {
   const { id, dossierVersion, createdAt } = nomination;
   const dossier = citesLaw(nomination) ? await deps.nominations.findDossier(id, dossierVersion) : undefined;
@@ -91,12 +97,14 @@ async function loadSubmittedDoubts(deps: RefreshDeps, nomination: Nomination): P
 export async function refreshConcerns(deps: RefreshDeps, nominations: readonly Nomination[]): Promise<Nomination[]> {
   const current = await buildNoteChanges(deps, nominations.filter(isInStage));
   const byId = new Map(current.map((one) => [one.after.id, one]));
+
   return mapInBatches(nominations, (read) =>
     retryOnConflict(async (attempt) => {
       const before = attempt === 1 ? read : ((await deps.nominations.find(read.id)) ?? read);
       const [change] = attempt === 1 ? [byId.get(read.id)] : await buildNoteChanges(deps, [before].filter(isInStage));
       const isNoted = before.noted && canonicalJson(before.noted) === canonicalJson(change?.after.noted);
       if (!change || (isNoted && !change.exclusive)) return before;
+
       return saveEdit(deps, {
         before,
         ...change,

@@ -161,11 +161,12 @@ export const findDossierGaps = ({ texts, slots }: Checklist): readonly DossierGa
 
 function buildTextEntries(nomination: Nomination): TextEntry[] {
   const details = getNominationDetails(nomination);
-  const entry = (field: DetailField, required: boolean): TextEntry => ({
-    field,
-    required,
-    state: details[field] !== "" ? "done" : required ? "missing" : "optional",
-  });
+
+  function entry(field: DetailField, required: boolean): TextEntry {
+    if (details[field] !== "") return { field, required, state: "done" };
+    return { field, required, state: required ? "missing" : "optional" };
+  }
+
   return [
     entry("nomineeName", true),
     ...(nomination.nominee.kind === "individual" ? [entry("position", true)] : []),
@@ -210,6 +211,7 @@ function buildSlotEntry(
 /** Turns the score sheet entry into one filled by points. A file uploaded before the scale existed does not count. */
 function toScoredEntry({ scoreSheet }: DocumentOwner, entry: SlotEntry, scale: ScoringScale | undefined): SlotEntry {
   const filled = isSelfScored(scoreSheet, scale);
-  const state = entry.reasons.length > 0 ? "fix" : filled ? "done" : "missing";
+  const scoringState = filled ? "done" : "missing";
+  const state = entry.reasons.length > 0 ? "fix" : scoringState;
   return { ...entry, byScale: true, isCovered: false, filled, state };
 }

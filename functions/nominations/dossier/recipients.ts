@@ -171,15 +171,18 @@ export async function buildNoReviewerAlerts(
   attempt: string,
 ): Promise<Mail[]> {
   if (kind !== "review") return [];
+
   const occasion = `${visit}-${attempt}`;
   const holders = await deps.registry.listSeatHolders(holder, toLocalDate(deps.clock.now()));
   if (holders.some(({ person }) => !recused.includes(person.id))) return [];
+
   if (holders.length > 0) {
     const names = holders.map(({ person }) => person.name);
     return buildMailsForDeciders(deps, nomination, (context) =>
       allReviewersRecusedMail(context, stage, names, occasion),
     );
   }
+
   // The desk would get one email per person on the list; its board shows them all.
   if (submittedListId(nomination) !== undefined) return [];
   const body = await deps.registry.findOrganisation(holder.organisationId);
@@ -190,7 +193,7 @@ export async function buildNoReviewerAlerts(
   );
 }
 
-/** The administrators decide a case that is the own case of the whole desk. */
+/** Writes to the desk, or to the administrators if every member of the desk has a conflict of interest. */
 async function buildMailsForDeciders(
   deps: RecipientDeps,
   nomination: Nomination,

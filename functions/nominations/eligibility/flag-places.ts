@@ -19,18 +19,35 @@ export async function findFullGroup(
   competitor: Competitor,
 ): Promise<FullGroup | undefined> {
   if (!hasLimitedPlaces(competitor) || hasPlace(competitor)) return undefined;
-  const { nominations, registry, sessions } = deps;
-  const season = await registry.findSeason(competitor.seasonId);
+
+  const season = await deps.registry.findSeason(competitor.seasonId);
   if (season?.kind !== "annual") return undefined;
-  const groups = await registry.listClusters(season.year, season.allianceId);
+
+  const groups = await deps.registry.listClusters(season.year, season.allianceId);
   const group = groups.find((one) => competesIn(one, competitor));
   if (!group) return undefined;
-  const { seasonIds } = await sessions.findClusterYear(group.id, season.year);
+
+  const placed = await loadPlacedNominations(deps, group.id, season.year);
+  const flagCount = placed.filter((one) => proposedAward(one) === one.award).length;
+  if (flagCount < season.flagsPerCluster) return undefined;
+
+  const meritCount = placed.length - flagCount;
+  return { name: group.name, hasMeritPlace: meritCount < (season.meritsPerCluster ?? 0) };
+}
+
+/** Loads the nominations to which a group's announced votes of a year gave a flag or a certificate of merit. */
+async function loadPlacedNominations(
+  { nominations, sessions }: Pick<Deps, "nominations" | "sessions">,
+  clusterId: string,
+  year: number,
+) {
+  const { seasonIds } = await sessions.findClusterYear(clusterId, year);
   const votes = await Promise.all(
     seasonIds.map((seasonId) =>
-      sessions.listByBody({ seasonId, body: "cluster", clusterId: group.id }, ({ state }) => state === "announced"),
+      sessions.listByBody({ seasonId, body: "cluster", clusterId }, ({ state }) => state === "announced"),
     ),
   );
+
   const ids = votes
     .flatMap((held) => [
       ...held.sessions.flatMap(({ candidates }) => candidates),
@@ -38,11 +55,5 @@ export async function findFullGroup(
     ])
     .filter(hasLimitedPlaces)
     .map(({ nominationId }) => nominationId);
-  const placed = (await nominations.findMany([...new Set(ids)])).filter(hasPlace);
-  const flags = placed.filter((one) => proposedAward(one) === one.award).length;
-  if (flags < season.flagsPerCluster) return undefined;
-  return {
-    name: group.name,
-    hasMeritPlace: placed.length - flags < (season.meritsPerCluster ?? 0),
-  };
+  return (await nominations.findMany([...new Set(ids)])).filter(hasPlace);
 }

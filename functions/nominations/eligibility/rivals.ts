@@ -13,9 +13,9 @@ import { loadLineages } from "./load-lineages.ts";
 import type { UnitAwards } from "./past-awards.ts";
 
 export type Rivals = {
-  /** It has the award for the same nominee, so this nomination must not advance. */
+  /** A dossier or recorded award that has this award for the same nominee. This nomination must then not advance. */
   readonly duplicate: Rival | undefined;
-  /** It has the award for a person of the same name in the same unit. */
+  /** A dossier or recorded award that has this award for a person of the same name in the same unit. */
   readonly namesake: Rival | undefined;
   /** The nominee's awards on record, without those that the desk found to be another person's. */
   readonly history: readonly PastAward[];
@@ -33,6 +33,7 @@ export async function findRivals(
 ): Promise<Rivals> {
   const { id, nominee, distinctFrom = [] } = nomination;
   const { season, own, alike, inherited } = await loadClaims(deps, nomination);
+
   const isUnmarked = nominee.kind === "individual" && nominee.namesake === undefined;
   // An author can still mark a namesake. Once two dossiers are in, only their positions tell them apart.
   const isSamePerson = (other: Nomination) =>
@@ -48,6 +49,7 @@ export async function findRivals(
   const othersDecisions = rivals
     .filter((one) => one.isDistinct)
     .flatMap(({ dossier }) => findGrantNumber(dossier) ?? []);
+
   // `checkEligibility` compares a submission with the awards on record.
   const { awards, names } = stage === "submitting" ? { awards: [], names: [] } : stage;
   const isToldApart = ({ award, year, citation = "" }: PastAward, kind: RecordKind) =>
@@ -59,6 +61,7 @@ export async function findRivals(
     );
   const findRecorded = (kind: RecordKind, select: typeof selectNomineeAwards) =>
     findRecordedRival(nomination, season, selectUnderEachName(kind, select), kind);
+
   const duplicate = open.find(({ isDuplicate }) => isDuplicate) ?? findRecorded("award", selectOwnAwards);
   const wanted = own.rival && isUnmarked ? alike : own;
   return {
@@ -126,12 +129,14 @@ async function loadClaims({ nominations, registry }: RivalDeps, nomination: Nomi
       : registry.findOrganisations([organisationId]),
   ]);
   if (!season) throw new NotFound(`Season ${seasonId} of nomination ${id} was not found`);
+
   const load = async (identity: Partial<Pick<Nominee, "namesake" | "organisationId">>) => {
     const claim = buildAwardClaim({ id, award, nominee: { ...nominee, ...identity } }, season, unit);
     const holder = await nominations.findClaimHolder(claim);
     const rival = holder && claim.isRival(holder) ? holder : undefined;
     return { claim, holder, rival, isFree: !rival && holder?.id !== id };
   };
+
   const [own, alike, inherited] = await Promise.all([
     load({}),
     nominee.kind === "individual" ? load({ namesake: namesake === undefined ? position : undefined }) : undefined,

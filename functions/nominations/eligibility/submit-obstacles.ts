@@ -4,6 +4,7 @@ import type { Deps } from "#functions/ports/deps.ts";
 import type { Registry } from "#functions/ports/registry/registry.ts";
 import type { NominationSummary, Nomination } from "#schemas/nominations/nomination.ts";
 import type { Instant } from "#schemas/primitives.ts";
+import type { Organisation } from "#schemas/registry/registry.ts";
 import { mayHaveEvent } from "#schemas/rules/history-summary.rules.ts";
 import { isListedOrganisation } from "#schemas/rules/registry/join-status.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
@@ -41,41 +42,41 @@ export async function loadSubmitObstacles(
     const open = listOpenFacts(facts, files, isLate).map(({ name }) => name);
     return open.length > 0 ? [{ kind: "facts-unconfirmed", facts: open } as const] : [];
   };
-  const unconfirmed = requireFacts(false);
+
   const { award, nominee, state } = nomination;
-  if (state !== "draft" && state !== "returned") return { gaps, obstacles: unconfirmed };
+  if (state !== "draft" && state !== "returned") return { gaps, obstacles: requireFacts(false) };
+
   const { season, owner } = await loadSeasonAndOwner(registry, nomination);
   const listed = preloaded ?? (await loadIndexedNominations({ nominations }, season, owner.id));
-  const submitted = (await loadOtherDossiers({ nominations }, nomination, owner, listed)).filter(
-    (other) => other.state !== "draft",
-  );
+  const others = await loadOtherDossiers({ nominations }, nomination, owner, listed);
+  const submitted = others.filter((other) => other.state !== "draft");
   const submittedAwards = submitted.map((other) => other.award);
   const first = await findFirstDossier({ nominations, registry }, { nomination, season }, submitted);
   const duplicate = first ? [{ kind: "duplicate", ...first } as const] : [];
+
   // A revision may correct the nominee's name to one that already has a dossier.
-  if (state === "returned")
-    return {
-      gaps,
-      obstacles: [...unconfirmed, ...duplicate, ...certificateObstacles(award, submittedAwards)],
-    };
+  if (state === "returned") {
+    return { gaps, obstacles: [...requireFacts(false), ...duplicate, ...certificateObstacles(award, submittedAwards)] };
+  }
+
   const [campaign, pastAwards, unpledged, press] = await Promise.all([
     registry.findSeasonCampaign(season),
     loadPastAwards({ registry }, nominee),
     findPledgeObstacles({ registry, clock }, { season, award, owner }),
     loadSubmitAttemptStatus({ nominations, clock, hasher }, nomination),
   ]);
+
   const day = toLocalDate(clock.now());
   const pressedAt = press?.counts ? press.pressedAt : undefined;
   const pressDay = pressedAt === undefined ? day : toLocalDate(pressedAt);
   const lastDay = findLastDay(season, award, nomination.writing !== undefined);
-  const { province, joining } = owner;
-  const refused = joining?.answer?.given === "refused";
+
   return {
     gaps,
     obstacles: [
       ...requireFacts(isTypedLate(season, nomination, pressDay)),
       ...duplicate,
-      ...(isListedOrganisation(owner) ? [] : [{ kind: "unit-unconfirmed", province, refused } as const]),
+      ...listJoiningObstacles(owner),
       ...unitObstacles(owner, day),
       ...checkEligibility({ season, campaign, award, nominee, pastAwards, submittedAwards, lastDay }, pressDay),
       ...findRevokedAwardLines(nomination, pastAwards),
@@ -83,6 +84,13 @@ export async function loadSubmitObstacles(
     ],
     pressedAt,
   };
+}
+
+/** A unit that asked to join may prepare drafts, but submits only once its request is accepted. */
+function listJoiningObstacles(owner: Organisation): NominationObstacle[] {
+  const { province, joining } = owner;
+  const refused = joining?.answer?.given === "refused";
+  return isListedOrganisation(owner) ? [] : [{ kind: "unit-unconfirmed", province, refused }];
 }
 
 export async function loadSubmitAttemptStatus(

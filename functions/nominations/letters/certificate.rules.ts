@@ -11,9 +11,13 @@ import { normalisePersonName, stripTitles } from "#schemas/values/normalise-text
 export function addressHolder(name: string, nominee: Pick<Nominee, "kind" | "salutation"> | undefined): string {
   const isAddressed = /^(?:ông|bà)[ :/]/iu.test(name) && stripTitles(name) !== name;
   if (nominee?.kind !== "individual" || isAddressed) return name;
+  return `${nominee.salutation ?? inferSalutation(name)} ${name}`;
+}
+
+function inferSalutation(name: string): string {
   const middleNames = normalisePersonName(name).split(" ").slice(1, -1);
-  const inferred = middleNames.includes("thị") ? "Bà" : middleNames[0] === "văn" ? "Ông" : "Ông (Bà)";
-  return `${nominee.salutation ?? inferred} ${name}`;
+  if (middleNames.includes("thị")) return "Bà";
+  return middleNames[0] === "văn" ? "Ông" : "Ông (Bà)";
 }
 
 /** Whether a certificate's name is this one, with or without what `addressHolder` puts before it. */
@@ -40,7 +44,7 @@ export function certificateHeadline(
   };
 }
 
-/** An annual award is signed in the next year, and a holder's own merit line need not name any. */
+/** An annual award's certificate names its year, because it is signed in the next and the merit line may omit it. */
 export const inscribeYear = (
   award: AwardCode,
   { kind, year }: Pick<Season, "kind" | "year">,

@@ -18,13 +18,15 @@ type Awardee = { readonly nominee: Pick<Nominee, "kind"> };
  * and an amendment repeats the name in the amended decision.
  */
 export function printedAwardName({ award, year, amends, approval, legalTerms, day }: Grant): string {
-  const names = listAwardNames(award);
-  return (
-    names.find((name) => amends?.subject.includes(name) === true) ??
-    legalTerms?.awardName ??
-    (approval && names[0]) ??
-    awardNameOn(award, day ?? `${year}-12-31`)
-  );
+  const amendedName = amends && parseAwardName(amends.subject, award);
+  // A signed decision without legal terms dates from data format 1 or 2, which printed the award's first name.
+  const signedName = legalTerms?.awardName ?? (approval && listAwardNames(award)[0]);
+  return amendedName ?? signedName ?? awardNameOn(award, day ?? `${year}-12-31`);
+}
+
+/** An amendment stores only the subject line of the amended decision, so the award's name is read from that. */
+function parseAwardName(subject: string, award: Grant["award"]): string | undefined {
+  return listAwardNames(award).find((name) => subject.includes(name));
 }
 
 /**

@@ -27,6 +27,7 @@ export async function printReturnNotice(
   const stageSeq = /^\d{1,3}$/.test(params.visit) ? Number(params.visit) : 0;
   const notice = await loadReturnNotice(deps, nomination, stageSeq);
   if (!notice) throw new NotFound(`Nomination ${nomination.id} has no return notice for stage ${stageSeq}`);
+
   const bytes = await deps.drawLetter(notice);
   const name = toFileSlug(`thong bao tra ho so ${notice.date ?? ""}`);
   return pdfReply(bytes, `${name}.pdf`);
@@ -39,11 +40,13 @@ async function loadReturnNotice(
 ) {
   const { id, seasonId, ownerId, allianceId, clusterId } = nomination;
   if (stageSeq < 2) return undefined;
+
   const [returned, revision] = await Promise.all([
     nominations.findStage(id, stageSeq - 1),
     nominations.findStage(id, stageSeq),
   ]);
   if (revision?.kind !== "revision" || returned?.answeredAt === undefined) return undefined;
+
   const { answeredAt, holder } = returned;
   const [season, owner, alliance, reviewedVersion, reviewer] = await Promise.all([
     registry.findSeason(seasonId),
@@ -54,6 +57,7 @@ async function loadReturnNotice(
     loadReviewerName(registry, returned),
   ]);
   if (!season || !owner || !alliance || !reviewedVersion) return undefined;
+
   const cluster = clusterId === undefined ? undefined : await registry.findCluster(clusterId, season.year);
   return buildReturnNotice({
     nomination,

@@ -44,7 +44,7 @@ export function buildReturnNotice(facts: ReturnNoticeInput): LetterDocument | un
   const { nomination, season, owner, returned, reviewedVersion } = facts;
   const { answer, answeredAt, stage } = returned;
   if (answer?.outcome !== "returned" || answeredAt === undefined) return undefined;
-  const { ofWhole, ofParts } = readReturnReasons(stage, answer.reasons);
+
   const reviewStage = isProvincial(nomination) ? "province-review" : "appraisal";
   const issuingStage = stage === "dispatch" ? reviewStage : stage;
   const isBloc = stage === "cluster-vote" && isProvincial(nomination);
@@ -52,10 +52,12 @@ export function buildReturnNotice(facts: ReturnNoticeInput): LetterDocument | un
     ...returnNoticeTemplates[issuingStage],
     ...(isBloc && { code: "TB-KTĐ", title: "KHỐI TRƯỞNG" }),
   };
+
   const grant = formatGrantPhrase({ award: nomination.award, year: season.year }, season.kind);
   const due = toLocalDate(findNoticeDue(facts.revision));
   const submittedOn = formatOfficialDate(toLocalDate(reviewedVersion.submittedAt));
   const { name } = nameNominee({ kind: nomination.nominee.kind, name: reviewedVersion.nomineeName }, owner);
+
   return {
     ...(form.parent !== undefined && { parent: [form.parent] }),
     issuer: form.issuer ? [...form.issuer] : [issuerName(facts).toLocaleUpperCase("vi")],
@@ -78,10 +80,7 @@ export function buildReturnNotice(facts: ReturnNoticeInput): LetterDocument | un
             getStageTitles(issuingStage, nomination).title.vi,
           ),
         ],
-        table:
-          ofWhole.length > 0
-            ? { columns: [...messages.voteColumns], rows: ofWhole.map((reason) => [reason]) }
-            : { columns: [...messages.columns], rows: ofParts.map(reasonRow) },
+        table: buildReasonsTable(stage, answer.reasons),
       },
       {
         paragraphs: [
@@ -97,6 +96,14 @@ export function buildReturnNotice(facts: ReturnNoticeInput): LetterDocument | un
       name: facts.reviewer ?? "",
     },
   };
+}
+
+/** A vote gives reasons about the whole dossier, and a review gives one for each part. */
+function buildReasonsTable(stage: ReturnNoticeInput["returned"]["stage"], reasons: readonly ReturnReason[]) {
+  const { ofWhole, ofParts } = readReturnReasons(stage, reasons);
+  return ofWhole.length > 0
+    ? { columns: [...messages.voteColumns], rows: ofWhole.map((reason) => [reason]) }
+    : { columns: [...messages.columns], rows: ofParts.map(reasonRow) };
 }
 
 /** An older record has only `due`, which an extension may have moved beyond the usual time. */

@@ -1,5 +1,6 @@
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
+import type { Language } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { formatDateTime, toLocalDate, formatShortDate } from "#schemas/values/dates.ts";
 import { RequestList } from "../../questions/council-requests.page.tsx";
@@ -50,35 +51,45 @@ type ConsultationProps = {
 
 /** Renders the questions to outside offices, each with its answer or status. */
 export function ConsultationList({ consulted }: ConsultationProps) {
-  const { language } = usePageContext();
-  const messages = officeMessages[language];
   return (
     <dl class="summary">
-      {consulted.map(({ office, text, from, at, due, late, unreached, verdict, answer }) => (
-        <div>
-          <dt>{office}</dt>
-          <dd>
-            <p>
-              <strong>
-                {verdict ? messages.verdicts[verdict] : messages[unreached ? "unreached" : late ? "silent" : "waits"]}
-              </strong>
-            </p>
-            {answer?.text && <p class="as-typed">{answer.text}</p>}
-            {answer && (
-              <p class="hint">
-                {messages.answeredBy(answer.from, formatDateTime(answer.at, language))}
-                {late && ` – ${messages.late}`}
-              </p>
-            )}
-            <p class="as-typed">{text}</p>
-            <p class="hint">
-              {messages.askedBy(from, formatDateTime(at, language), formatShortDate(toLocalDate(due)))}
-            </p>
-          </dd>
-        </div>
+      {consulted.map((consultation) => (
+        <Consultation consultation={consultation} />
       ))}
     </dl>
   );
+}
+
+function Consultation({ consultation }: { readonly consultation: OfficeConsultation }) {
+  const { language } = usePageContext();
+  const { office, text, from, at, due, late, answer } = consultation;
+  const messages = officeMessages[language];
+  return (
+    <div>
+      <dt>{office}</dt>
+      <dd>
+        <p>
+          <strong>{describeStatus(consultation, language)}</strong>
+        </p>
+        {answer?.text && <p class="as-typed">{answer.text}</p>}
+        {answer && (
+          <p class="hint">
+            {messages.answeredBy(answer.from, formatDateTime(answer.at, language))}
+            {late && ` – ${messages.late}`}
+          </p>
+        )}
+        <p class="as-typed">{text}</p>
+        <p class="hint">{messages.askedBy(from, formatDateTime(at, language), formatShortDate(toLocalDate(due)))}</p>
+      </dd>
+    </div>
+  );
+}
+
+function describeStatus({ verdict, unreached, late }: OfficeConsultation, language: Language): string {
+  const messages = officeMessages[language];
+  if (verdict) return messages.verdicts[verdict];
+  if (unreached) return messages.unreached;
+  return late ? messages.silent : messages.waits;
 }
 
 /** Renders the section on outside offices, with a link to ask one if `askAt` is set; nothing if both are absent. */

@@ -29,6 +29,7 @@ export function SummaryCard(props: Props) {
   const { language } = usePageContext();
   const { merit, results = [], history, declaredAwards = "" } = props;
   const messages = summaryCardMessages[language];
+
   const lines = props.scores?.lines ?? [];
   const totals = {
     self: sumScoreColumn(lines, "self"),
@@ -36,6 +37,7 @@ export function SummaryCard(props: Props) {
     appraised: props.appraisedScore ?? sumScoreColumn(lines, "appraised"),
   };
   const hasScores = Object.values(totals).some((total) => total !== undefined);
+
   const rows = [
     ...results.map((result) => ({
       label: getStageTitles(result.stage, props).shortTitle[language],
@@ -52,6 +54,7 @@ export function SummaryCard(props: Props) {
       : [{ label: messages.declaredAwards, value: <span lang="vi">{declaredAwards}</span> }]),
   ];
   if (merit === undefined && !hasScores && rows.length === 0) return null;
+
   return (
     <div class="card">
       <h2>{messages.title}</h2>
@@ -64,25 +67,32 @@ export function SummaryCard(props: Props) {
       {hasScores && (
         <dl class="scores">
           {(["self", "checked", "appraised"] as const).map((column) => (
-            <div>
-              <dt>{scoreMessages[language].columns[column]}</dt>
-              <dd>
-                {totals[column] === undefined ? (
-                  messages.noScore
-                ) : (
-                  <>
-                    <strong>{totals[column]}</strong> /100
-                  </>
-                )}
-                <svg class="meter" aria-hidden="true">
-                  <rect width={`${totals[column] ?? 0}%`} height={5} />
-                </svg>
-              </dd>
-            </div>
+            <ScoreMeter label={scoreMessages[language].columns[column]} total={totals[column]} />
           ))}
         </dl>
       )}
       {rows.length > 0 && <SummaryList rows={rows} />}
+    </div>
+  );
+}
+
+function ScoreMeter({ label, total }: { readonly label: string; readonly total: number | undefined }) {
+  const messages = summaryCardMessages[usePageContext().language];
+  return (
+    <div>
+      <dt>{label}</dt>
+      <dd>
+        {total === undefined ? (
+          messages.noScore
+        ) : (
+          <>
+            <strong>{total}</strong> /100
+          </>
+        )}
+        <svg class="meter" aria-hidden="true">
+          <rect width={`${total ?? 0}%`} height={5} />
+        </svg>
+      </dd>
     </div>
   );
 }
