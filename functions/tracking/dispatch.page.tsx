@@ -18,6 +18,7 @@ import { traceMessages } from "./trace/trace.messages.ts";
 export function DispatchActions({ nomination, holders }: NominationView) {
   const { language, viewer } = usePageContext();
   if (!holders.some(({ id }) => id === viewer?.person.id)) return null;
+
   const messages = traceMessages[language].dispatch;
   const query = new URLSearchParams({
     alliance: nomination.allianceId,
@@ -44,22 +45,27 @@ export function Proposed({ nomination, is }: NominationView) {
   const { provinceSubmission: submission, voidedGrantId } = nomination;
   const answer = citeGrantorAnswer(nomination);
   const { grantedNext, notGrantedNext, voidedNext, voidedWhy } = submissionFactMessages[language];
-  if (answer && voidedGrantId !== undefined)
+  const title = formatCurrentEnding(nomination, language);
+
+  if (answer && voidedGrantId !== undefined) {
+    const mayReadWhy = is.desk || is.reviewer || (is.owner && !is.writer);
     return (
-      <Notice kind="warning" title={formatCurrentEnding(nomination, language)}>
+      <Notice kind="warning" title={title}>
         <p>{formatAnswerCitation(answer, language)}.</p>
         <p>{voidedNext}</p>
-        {(is.desk || is.reviewer || (is.owner && !is.writer)) && (
+        {mayReadWhy && (
           <p class="action">
             <a href={routes.earlierAward(voidedGrantId)}>{voidedWhy}</a>
           </p>
         )}
       </Notice>
     );
+  }
+
   const isHeld = awardStanding(nomination).state === "held";
   const answeredNext = isHeld ? grantedNext : notGrantedNext;
   return (
-    <Notice kind={isHeld ? "done" : "info"} title={formatCurrentEnding(nomination, language)}>
+    <Notice kind={isHeld ? "done" : "info"} title={title}>
       {answer ? (
         <p>{formatAnswerCitation(answer, language)}.</p>
       ) : (

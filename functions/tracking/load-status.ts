@@ -28,7 +28,8 @@ import type { DossierVersion } from "#schemas/files/dossier.ts";
 import type { MailRecord } from "#schemas/messaging/mail.ts";
 import type { NominationEvent } from "#schemas/nominations/event.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
-import { type Language } from "#schemas/primitives.ts";
+import type { Instant, Language } from "#schemas/primitives.ts";
+import type { Seat } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { findRevisingOfficeSeat, isAppraisedOfficeDossier } from "#schemas/rules/provincial.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
@@ -42,6 +43,7 @@ import {
 } from "./timeline/timeline.rules.ts";
 
 type StatusDeps = Pick<Deps, "clock" | "decisions" | "hasher" | "mailRecords" | "nominations" | "registry">;
+type Records = Awaited<ReturnType<typeof loadRecords>>;
 
 /**
  * Loads a nomination's status by its id, with a timeline of every event and email. Throws `NotFound` unless the viewer
@@ -79,50 +81,27 @@ export async function loadStatusOf(
   nomination: Nomination,
   language: Language,
 ): Promise<NominationStatus> {
-  const { nominations, registry, clock } = deps;
-  const { id, seasonId, ownerId, award, state } = nomination;
-  const holder = findRevisingOfficeSeat(nomination) ?? nomination.holder;
+  const holderSeat = findRevisingOfficeSeat(nomination) ?? nomination.holder;
   const otherDeciders = findFreezeSeat(viewer) && (await loadOtherDeciders(deps, nomination, viewer));
   const showsGrounds = findFreezeSeat(viewer) !== undefined && !otherDeciders;
-  const now = clock.now();
-  const [season, owner, files, events, versions, holders, amended] = await Promise.all([
-    registry.findSeason(seasonId),
-    registry.findOrganisation(ownerId),
-    nominations.listFiles(id),
-    nominations.listEvents(id),
-    loadRecentVersions(nominations, nomination),
-    holder ? registry.listSeatHolders(holder, toLocalDate(now)) : [],
-    loadAmendments(deps, nomination),
+
+  const now = deps.clock.now();
+  const records = await loadRecords(deps, nomination, holderSeat, now);
+  const { season, owner, files, events, versions, holders, amended } = records;
+  const [eventNames, { scale, pledge, unpledged, comparers }] = await Promise.all([
+    loadEventNames(deps.registry)(events, holderSeat ? [holderSeat.organisationId] : []),
+    loadRequirements(deps, nomination, records),
   ]);
-  if (!season || !owner)
-    throw new NotFound(`Season ${seasonId} or organisation ${ownerId} of nomination ${id} was not found`);
-  const [names, scale, pledge, unpledged, comparers] = await Promise.all([
-    loadEventNames(registry)(events, holder ? [holder.organisationId] : []),
-    isEditable(nomination) ? loadScoringScale(deps, nomination) : undefined,
-    findSignedPledge(deps, season, owner),
-    state === "draft" ? findPledgeObstacles(deps, { season, award, owner }) : [],
-    isEditable(nomination) && isAppraisedOfficeDossier(nomination) ? loadComparers(deps, nomination) : undefined,
-  ]);
-  const [pressed = nomination] = await withListSubmitAttempts(deps, [nomination]);
-  const press = isEditable(nomination)
-    ? judgeDossierSubmitAttempt(deps.hasher, pressed, { files, events }, now)
-    : undefined;
-  const lastDay = findLastDay(season, award, nomination.writing !== undefined);
-  const isSeasonClosed = state === "draft" && lastDay < toLocalDate(now);
-  const isUnderAppraisal = state !== "returned" && nomination.route[nomination.current]?.name === "province-review";
-  const recusedId = isUnderAppraisal && nomination.writing?.personId;
+  const { hasMissedSeason, press } = await loadTimeliness(deps, nomination, records, now);
+
+  const names = { ...eventNames, award: nomination.award };
   const facts = listConfirmableFacts(nomination, files, deps.hasher);
+  const stages = getStageRoute(nomination, season, owner).map(({ name }) => name);
   return {
     nomination,
     season,
-    hasMissedSeason:
-      (state === "draft" && !offersAward(season, award)) ||
-      (isSeasonClosed && !(press?.counts && toLocalDate(press.pressedAt) <= lastDay)),
-    press: press && {
-      status: press,
-      isSeasonClosed,
-      submitUrl: pressed === nomination ? routes.nominationSubmit(id) : routes.peopleList(nomination.listId ?? ""),
-    },
+    hasMissedSeason,
+    press,
     owner,
     ownerEnded: isEditable(nomination) ? unitObstacles(owner, toLocalDate(now))[0] : undefined,
     pledge,
@@ -130,15 +109,12 @@ export async function loadStatusOf(
     questions: extractQuestions(events),
     consulted: extractConsultations(events, now),
     objections: extractAnsweredObjections(events),
-    holder: holder && {
-      organisationName: names.organisations.find((entry) => entry.id === holder.organisationId)?.name ?? "",
-      person: holders.find(({ person }) => person.id !== recusedId)?.person.name,
+    holder: holderSeat && {
+      organisationName: names.organisations.find(({ id }) => id === holderSeat.organisationId)?.name ?? "",
+      person: findActingHolderName(nomination, records),
       daysLeft: nomination.due === undefined ? undefined : workingDaysBetween(now, nomination.due),
     },
-    trackSteps: buildProgressTrack(
-      nomination,
-      getStageRoute(nomination, season, owner).map(({ name }) => name),
-    ),
+    trackSteps: buildProgressTrack(nomination, stages),
     checklist: buildChecklist({ nomination, files, submitted: versions[0], scale }),
     files,
     facts,
@@ -148,12 +124,82 @@ export async function loadStatusOf(
     amended,
     showsGrounds,
     otherDeciders,
-    frozenBy: names.people.find((entry) => entry.id === nomination.frozen?.by)?.name ?? "",
+    frozenBy: names.people.find(({ id }) => id === nomination.frozen?.by)?.name ?? "",
     holders: holders.map(({ person }) => person),
     events,
-    names: { ...names, award },
-    history: buildNominationTimeline(events.filter(isHistory), [], { ...names, award }, language, showsGrounds),
+    names,
+    history: buildNominationTimeline(events.filter(isHistory), [], names, language, showsGrounds),
   };
+}
+
+/** Loads the records that the nomination itself refers to. Throws `NotFound` without its season or its unit. */
+async function loadRecords(deps: StatusDeps, nomination: Nomination, holderSeat: Seat | undefined, now: Instant) {
+  const { nominations, registry } = deps;
+  const { id, seasonId, ownerId } = nomination;
+  const [season, owner, files, events, versions, holders, amended] = await Promise.all([
+    registry.findSeason(seasonId),
+    registry.findOrganisation(ownerId),
+    nominations.listFiles(id),
+    nominations.listEvents(id),
+    loadRecentVersions(nominations, nomination),
+    holderSeat ? registry.listSeatHolders(holderSeat, toLocalDate(now)) : [],
+    loadAmendments(deps, nomination),
+  ]);
+
+  if (!season || !owner)
+    throw new NotFound(`Season ${seasonId} or organisation ${ownerId} of nomination ${id} was not found`);
+  return { season, owner, files, events, versions, holders, amended };
+}
+
+/** Loads what a submission depends on: the scoring scale, the unit's pledge, and who may compare a paper copy. */
+async function loadRequirements(deps: StatusDeps, nomination: Nomination, { season, owner }: Records) {
+  const { state, award } = nomination;
+  const [scale, pledge, unpledged, comparers] = await Promise.all([
+    isEditable(nomination) ? loadScoringScale(deps, nomination) : undefined,
+    findSignedPledge(deps, season, owner),
+    state === "draft" ? findPledgeObstacles(deps, { season, award, owner }) : [],
+    isEditable(nomination) && isAppraisedOfficeDossier(nomination) ? loadComparers(deps, nomination) : undefined,
+  ]);
+
+  return { scale, pledge, unpledged, comparers };
+}
+
+/** A draft has not missed its season if its unit tried to submit it in time, alone or with its list. */
+async function loadTimeliness(
+  deps: StatusDeps,
+  nomination: Nomination,
+  { season, files, events }: Records,
+  now: Instant,
+): Promise<Pick<NominationStatus, "hasMissedSeason" | "press">> {
+  const { id, state, award, listId } = nomination;
+  const [attempted = nomination] = await withListSubmitAttempts(deps, [nomination]);
+  const attempt = isEditable(nomination)
+    ? judgeDossierSubmitAttempt(deps.hasher, attempted, { files, events }, now)
+    : undefined;
+
+  const lastDay = findLastDay(season, award, nomination.writing !== undefined);
+  const isSeasonClosed = state === "draft" && lastDay < toLocalDate(now);
+  const isAwardDropped = state === "draft" && !offersAward(season, award);
+  const wasInTime = attempt?.counts && toLocalDate(attempt.pressedAt) <= lastDay;
+
+  return {
+    hasMissedSeason: isAwardDropped || (isSeasonClosed && !wasInTime),
+    press: attempt && {
+      status: attempt,
+      isSeasonClosed,
+      submitUrl: attempted === nomination ? routes.nominationSubmit(id) : routes.peopleList(listId ?? ""),
+    },
+  };
+}
+
+/** A reviewer who wrote the dossier may not appraise it, and so is passed over. */
+function findActingHolderName(
+  { state, route, current, writing }: Nomination,
+  { holders }: Records,
+): string | undefined {
+  const isUnderAppraisal = state !== "returned" && route[current]?.name === "province-review";
+  const recusedId = isUnderAppraisal ? writing?.personId : undefined;
+  return holders.find(({ person }) => person.id !== recusedId)?.person.name;
 }
 
 /** Loads the later decisions that amended this award, in order. */

@@ -15,45 +15,56 @@ import type { NominationView } from "./status.rules.ts";
 import { traceMessages } from "./trace/trace.messages.ts";
 
 /** Renders a nomination's current text, pledge and scores. */
-export function NominationFacts({ nomination, season, owner, pledge }: NominationView) {
+export function NominationFacts(view: NominationView) {
   const { language } = usePageContext();
-  const messages = nominationMessages[language];
-  const { folds } = traceMessages[language];
-  const lines = nomination.scoreSheet?.lines ?? [];
-  const labels = dossierMessages[language];
-  const { nominee, achievements, earlierAwards } = nomination;
-  const text = (value: string) => (value === "" ? <span class="muted">{labels.none}</span> : value);
+  const { nomination, season, pledge } = view;
   return (
     <>
-      <Fold title={messages.about} result={withReference(folds.about, nomination, language)}>
-        <SummaryList
-          rows={[
-            { label: labels.award, value: getAward(nomination.award).name[language] },
-            { label: labels.season, value: season.name },
-            { label: labels.organisation, value: owner.name },
-            ...(nominee.position === undefined ? [] : [{ label: labels.fields.position, value: nominee.position }]),
-            { label: labels.fields.achievements, value: text(achievements) },
-            { label: labels.fields.earlierAwards, value: text(earlierAwards) },
-          ]}
-        />
-      </Fold>
+      <AboutFold {...view} />
       {pledge && (
         <Fold title={pledgeMessages[language].title} result={String(season.year)}>
           <PledgeSummary pledge={pledge} lines={nomination.scoreSheet?.lines} />
         </Fold>
       )}
-      {nomination.scoreSheet && (
-        <Fold
-          title={getScaleMessages(language, nomination.award).tableTitle}
-          result={folds.scores(
-            String(sumScoreColumn(lines, "self") ?? "–"),
-            sumScoreColumn(lines, "checked")?.toString(),
-          )}
-        >
-          <ScoreTable award={nomination.award} sheet={nomination.scoreSheet} draft={nomination.dossierVersion === 0} />
-        </Fold>
-      )}
+      <ScoresFold {...view} />
     </>
+  );
+}
+
+function AboutFold({ nomination, season, owner }: NominationView) {
+  const { language } = usePageContext();
+  const labels = dossierMessages[language];
+  const { nominee, achievements, earlierAwards } = nomination;
+  const result = withReference(traceMessages[language].folds.about, nomination, language);
+  const renderText = (value: string) => (value === "" ? <span class="muted">{labels.none}</span> : value);
+
+  return (
+    <Fold title={nominationMessages[language].about} result={result}>
+      <SummaryList
+        rows={[
+          { label: labels.award, value: getAward(nomination.award).name[language] },
+          { label: labels.season, value: season.name },
+          { label: labels.organisation, value: owner.name },
+          ...(nominee.position === undefined ? [] : [{ label: labels.fields.position, value: nominee.position }]),
+          { label: labels.fields.achievements, value: renderText(achievements) },
+          { label: labels.fields.earlierAwards, value: renderText(earlierAwards) },
+        ]}
+      />
+    </Fold>
+  );
+}
+
+function ScoresFold({ nomination: { award, scoreSheet, dossierVersion } }: NominationView) {
+  const { language } = usePageContext();
+  if (!scoreSheet) return null;
+
+  const selfScore = String(sumScoreColumn(scoreSheet.lines, "self") ?? "–");
+  const checkedScore = sumScoreColumn(scoreSheet.lines, "checked")?.toString();
+  const result = traceMessages[language].folds.scores(selfScore, checkedScore);
+  return (
+    <Fold title={getScaleMessages(language, award).tableTitle} result={result}>
+      <ScoreTable award={award} sheet={scoreSheet} draft={dossierVersion === 0} />
+    </Fold>
   );
 }
 

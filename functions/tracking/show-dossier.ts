@@ -10,6 +10,7 @@ import { findFullGroup } from "#functions/nominations/eligibility/flag-places.ts
 import { willBeSubmitted } from "#functions/nominations/submit/timely-attempt.rules.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
+import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import {
   findDeskSeat,
   findNextWriterSeat,
@@ -21,11 +22,13 @@ import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { loadRemindersFromQuery } from "#functions/work/stalls/reminded-today.ts";
 import { withAwaitedSeat } from "#functions/work/stalls/stall.rules.ts";
+import type { Decision } from "#schemas/decision.ts";
+import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { showDraft } from "./draft/show-draft.ts";
 import { loadPastMails, loadStatusOf } from "./load-status.ts";
 import { ShowNominationPage } from "./show-nomination.page.tsx";
-import type { NominationNotice, NominationView } from "./status.rules.ts";
+import type { NominationNotice, NominationStatus, NominationView } from "./status.rules.ts";
 import { loadTrace } from "./trace/load-trace.ts";
 
 const dependencies = [
@@ -43,72 +46,104 @@ const dependencies = [
   providers.uploadInbox,
 ];
 
+type DossierDeps = DepsFrom<typeof dependencies>;
+type DossierRequest = SignedInRequest<{ id: string }>;
+type DossierRecords = Awaited<ReturnType<typeof loadRecords>>;
+
 /** Shows a nomination's status page: its certificate, or its stage, holder and next step. */
-export async function showDossier(
-  deps: DepsFrom<typeof dependencies>,
-  request: SignedInRequest<{ id: string }>,
-): Promise<Reply> {
-  const { viewer, params, pageContext, query } = request;
-  const stored = await loadReadableNomination(deps, viewer, params.id);
-  const { state, decisionId } = stored;
-  const decision =
-    (state === "in-stage" || stored.ending === "decided") && decisionId !== undefined
-      ? await deps.decisions.find(decisionId)
-      : undefined;
-  const nomination = withAwaitedSeat(stored, state === "in-stage" ? decision : undefined, deps.clock.now());
+export async function showDossier(deps: DossierDeps, request: DossierRequest): Promise<Reply> {
+  const stored = await loadReadableNomination(deps, request.viewer, request.params.id);
+  const records = await loadRecords(deps, request, stored);
+  const view = await loadView(deps, request, stored, records);
+
+  const isUnsent = stored.state === "draft" || willBeSubmitted(view.press?.status);
+  if (isUnsent && view.is.owner && !view.ownerEnded)
+    return showDraft(deps, request, routes.nomination(stored.id), view);
+
+  const uploadOwner = { ownerId: stored.id, files: view.files, isOpen: isEditable(stored) };
+  const uploadStatus = view.is.owner ? await loadUploadStatus(deps, request, uploadOwner) : undefined;
+  return htmlReply(request.pageContext, ShowNominationPage, {
+    ...view,
+    uploadStatus,
+    concerns: records.concerns,
+    fullGroup: records.fullGroup,
+    decision: stored.state === "closed" ? records.decision : undefined,
+  });
+}
+
+/** The status names the seat that the nomination awaits, which its decision may have changed since it was stored. */
+async function loadRecords(deps: DossierDeps, { viewer, pageContext }: DossierRequest, stored: Nomination) {
+  const { id, state, decisionId } = stored;
+  const isInStage = state === "in-stage";
+  const isDecided = stored.ending === "decided";
+  const hasDecision = (isInStage || isDecided) && decisionId !== undefined;
+  const decision = hasDecision ? await deps.decisions.find(decisionId) : undefined;
+  const nomination = withAwaitedSeat(stored, isInStage ? decision : undefined, deps.clock.now());
+
   const pendingStatus = loadStatusOf(deps, viewer, nomination, pageContext.language);
-  const desk = findDeskSeat(viewer) !== undefined;
-  const certificateQuery = { decisionId, only: [stored.id], isMock: pageContext.mock };
-  const isOfficer = findOwnerSeat(viewer, nomination) !== undefined;
   const [status, trace, certificate, mails, independentWriter, concerns, fullGroup] = await Promise.all([
     pendingStatus,
     loadTrace(deps, viewer, stored, pendingStatus),
-    stored.ending === "decided" ? loadCertificates(deps, certificateQuery) : undefined,
-    desk ? loadPastMails(deps, nomination) : [],
-    isOfficer ? findIndependentWriter(deps, nomination, viewer.person) : undefined,
+    isDecided ? loadCertificates(deps, { decisionId, only: [id], isMock: pageContext.mock }) : undefined,
+    findDeskSeat(viewer) ? loadPastMails(deps, nomination) : [],
+    findOwnerSeat(viewer, nomination) ? findIndependentWriter(deps, nomination, viewer.person) : undefined,
     loadDossierConcerns(deps, stored),
     state === "returned" ? findFullGroup(deps, stored) : undefined,
   ]);
-  const writer = !isOfficer && findWriterSeat(viewer, nomination) !== undefined;
-  const mayTakeOver = isEditable(stored) && !status.ownerEnded && !writer && findNextWriterSeat(viewer, stored);
-  const ownAwardees = (decision?.awardees ?? []).filter(
-    ({ nominee }) => isOfficer && nominee.organisationId === stored.nominee.organisationId,
-  );
-  const view: NominationView = {
+
+  return { decision, status, trace, certificate, mails, independentWriter, concerns, fullGroup };
+}
+
+/** Adds what depends on the viewer's roles, and on the action that led to the page. */
+async function loadView(
+  deps: DossierDeps,
+  { viewer, query }: DossierRequest,
+  stored: Nomination,
+  { decision, status, trace, certificate, mails, independentWriter }: DossierRecords,
+): Promise<NominationView> {
+  const { nomination } = status;
+  const isOfficer = findOwnerSeat(viewer, nomination) !== undefined;
+  const isWriter = !isOfficer && findWriterSeat(viewer, nomination) !== undefined;
+  const is = {
+    owner: isOfficer || isWriter,
+    writer: isWriter,
+    confirmer: independentWriter !== undefined,
+    desk: findDeskSeat(viewer) !== undefined,
+    reviewer: findViewerSeat(viewer, ["reviewer"], nomination.allianceId) !== undefined,
+  };
+
+  return {
     ...status,
     now: deps.clock.now(),
     trace,
     award: certificate && {
       certificate,
       code: deps.drawCode(certificate.verifyUrl),
-      hasOthers: ownAwardees.length > 1,
+      hasOthers: isOfficer && countUnitAwardees(decision, stored) > 1,
     },
     mails,
-    is: {
-      owner: isOfficer || writer,
-      writer,
-      confirmer: independentWriter !== undefined,
-      desk,
-      reviewer: findViewerSeat(viewer, ["reviewer"], nomination.allianceId) !== undefined,
-    },
-    takeOver: mayTakeOver
-      ? { lacksAppraiser: stored.current === 0 && (await lacksAppraiser(deps, stored.allianceId, viewer.person)) }
-      : undefined,
+    is,
+    takeOver: isWriter ? undefined : await loadTakeOver(deps, viewer, stored, status),
     notice: parseNotice(query.get("said")),
-    remindedBefore: desk ? await loadRemindersFromQuery(deps, query) : undefined,
+    remindedBefore: is.desk ? await loadRemindersFromQuery(deps, query) : undefined,
   };
-  const isUnsent = state === "draft" || willBeSubmitted(view.press?.status);
-  if (isUnsent && view.is.owner && !view.ownerEnded)
-    return showDraft(deps, request, routes.nomination(stored.id), view);
-  const uploadOwner = { ownerId: stored.id, files: view.files, isOpen: isEditable(stored) };
-  const uploadStatus = view.is.owner ? await loadUploadStatus(deps, request, uploadOwner) : undefined;
-  return htmlReply(pageContext, ShowNominationPage, {
-    ...view,
-    uploadStatus,
-    concerns,
-    fullGroup,
-    decision: state === "closed" ? decision : undefined,
-  });
+}
+
+function countUnitAwardees(decision: Decision | undefined, { nominee: { organisationId } }: Nomination): number {
+  return (decision?.awardees ?? []).filter(({ nominee }) => nominee.organisationId === organisationId).length;
+}
+
+/** Undefined unless the viewer may take the dossier over from its writer. */
+async function loadTakeOver(
+  deps: DossierDeps,
+  viewer: Viewer,
+  nomination: Nomination,
+  { ownerEnded }: NominationStatus,
+): Promise<NominationView["takeOver"]> {
+  if (!isEditable(nomination) || ownerEnded || !findNextWriterSeat(viewer, nomination)) return undefined;
+
+  const awaitsAppraisal = nomination.current === 0;
+  return { lacksAppraiser: awaitsAppraisal && (await lacksAppraiser(deps, nomination.allianceId, viewer.person)) };
 }
 
 const noticeCodes: readonly NominationNotice[] = [
@@ -131,6 +166,7 @@ const noticeCodes: readonly NominationNotice[] = [
   "headAsked",
   "confirmed",
 ];
+
 const parseNotice = (text: string | null): NominationNotice | undefined => noticeCodes.find((code) => code === text);
 
 export const handler = page({

@@ -2,7 +2,6 @@ import { currentAwardeeLines } from "#functions/decisions/document/awardee-lines
 import { spellingMessages } from "#functions/decisions/document/spelling.messages.ts";
 import { ConcernNotice } from "#functions/nominations/concerns/concerns.page.tsx";
 import { ResolveDuplicateLink } from "#functions/nominations/concerns/duplicate-link.page.tsx";
-import { filesOfVersion } from "#functions/nominations/documents/file-order.rules.ts";
 import type { UploadStatus } from "#functions/nominations/documents/files.rules.ts";
 import { PendingUploads } from "#functions/nominations/documents/pending/pending-uploads.page.tsx";
 import { nominationMessages, withReference } from "#functions/nominations/dossier/nomination.messages.ts";
@@ -14,7 +13,6 @@ import { freezeMessages } from "#functions/nominations/eligibility/freeze.messag
 import { activeFreeze } from "#functions/nominations/eligibility/freeze.rules.ts";
 import { pastAwardTitle } from "#functions/nominations/eligibility/past-awards.rules.ts";
 import { type FullGroup, NoFlagNotice } from "#functions/nominations/eligibility/warnings.page.tsx";
-import { FileList, FileRow } from "#functions/platform/components/documents/file-list.tsx";
 import { VerifyCard } from "#functions/platform/components/documents/verify-card.tsx";
 import { Fold } from "#functions/platform/components/fold.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
@@ -22,9 +20,7 @@ import { Notice } from "#functions/platform/components/notice.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { AlreadyRemindedNotice } from "#functions/work/stalls/reminded.page.tsx";
 import { shortAwardName } from "#schemas/catalogue/awards.ts";
-import { slots } from "#schemas/catalogue/documents/slots.ts";
 import type { Decision } from "#schemas/decision.ts";
-import type { DossierVersion } from "#schemas/files/dossier.ts";
 import { isPaperDossier } from "#schemas/nominations/assisted-writing.ts";
 import type { Concern } from "#schemas/nominations/concern.ts";
 import type { Language } from "#schemas/primitives.ts";
@@ -34,7 +30,7 @@ import { awardStanding } from "#schemas/rules/award-standing.rules.ts";
 import { onHoldSince } from "#schemas/rules/blocks.rules.ts";
 import { printedNominee } from "#schemas/rules/decisions/issued-award.rules.ts";
 import { isFormerUnitName } from "#schemas/rules/registry/nominee-name.rules.ts";
-import { formatDateTime, toLocalDate, formatLongDate } from "#schemas/values/dates.ts";
+import { toLocalDate, formatLongDate } from "#schemas/values/dates.ts";
 import { AwardActions } from "./award-actions.page.tsx";
 import { registerMessages } from "./award-register/register.messages.ts";
 import { AwardCeremony } from "./award.page.tsx";
@@ -42,6 +38,7 @@ import { DocumentsCard, NominationFacts } from "./nomination-facts.page.tsx";
 import { QuestionsSection, OpenQuestionNotice } from "./questions/questions-section.page.tsx";
 import { ActionNotice, StatusSummary } from "./status.page.tsx";
 import type { NominationView } from "./status.rules.ts";
+import { SubmittedVersions } from "./submitted-versions.page.tsx";
 import { TakeOverCard } from "./take-over.page.tsx";
 import { HistoryCard } from "./timeline/history.page.tsx";
 import { isAlarming } from "./trace/trace.rules.ts";
@@ -58,31 +55,20 @@ type Props = NominationView & {
 
 /** Renders a nomination's page: its status, next action and track, then its content and history. */
 export function ShowNominationPage(view: Props) {
-  const { language } = usePageContext();
-  const { nomination, season, is, award } = view;
-  const messages = nominationMessages[language];
-  const isReturned = nomination.state === "returned";
-  const mayCorrect = is.owner && !view.ownerEnded && isReturned;
-  if (view.decision && (is.desk || !is.owner || is.writer))
-    return <StaffAwardPage {...view} decision={view.decision} />;
+  const { is, decision } = view;
+  const isStaff = is.desk || !is.owner || is.writer;
+  return decision && isStaff ? <StaffAwardPage {...view} decision={decision} /> : <DossierPage {...view} />;
+}
+
+function DossierPage(view: Props) {
+  const { nomination, is, award } = view;
   return (
     <Layout title={printedNominee(nomination).name} width="board">
       <ActionNotice {...view} />
       <PendingUploads status={view.uploadStatus} action={routes.nominationFiles(nomination.id)} />
       {view.remindedBefore && <AlreadyRemindedNotice mails={view.remindedBefore} />}
       {award && view.amended.length > 0 && <StatusSummary {...view} />}
-      {award ? (
-        <AwardCeremony {...view} award={award} />
-      ) : (
-        <PageHead
-          title={formatHeading(view, language)}
-          caption={withReference(
-            `${shortAwardName(awardStanding(nomination).award)[language]} · ${season.name}`,
-            nomination,
-            language,
-          )}
-        />
-      )}
+      {award ? <AwardCeremony {...view} award={award} /> : <DossierHead {...view} />}
       <FrozenNotice {...view} />
       {nomination.state !== "closed" && !view.otherDeciders && (
         <ResolveDuplicateLink id={nomination.id} noted={[...view.concerns, ...(nomination.noted ?? [])]} />
@@ -92,62 +78,83 @@ export function ShowNominationPage(view: Props) {
       <OpenQuestionNotice {...view} />
       <div class="card">
         {!award && (
-          <div class={`status ${isReturned ? "is-returned" : isAlarming(view.trace?.stall) ? "is-stalled" : ""}`}>
+          <div class={`status ${getStatusClass(view)}`}>
             <StatusSummary {...view} />
           </div>
         )}
         <DossierTrack {...view} />
       </div>
       <div class="dossier">
-        <div>
-          {(mayCorrect || (view.comparers && !view.ownerEnded)) && <FactConfirmationSection {...view} />}
-          <TakeOverCard {...view} />
-          <ConcernNotice concerns={view.concerns} />
-          <SummaryCard
-            award={nomination.award}
-            merit={nomination.merit}
-            scores={nomination.scoreSheet}
-            appraisedScore={nomination.appraisedScore}
-          />
-          <DocumentsCard {...view} />
-          <div class="card">
-            <NominationFacts {...view} />
-            <QuestionsSection {...view} />
-            <SubmittedVersions {...view} />
-          </div>
-        </div>
+        <DossierContent {...view} />
         <div>
           {award && <VerifyCard url={award.certificate.verifyUrl} code={award.code} />}
           <HistoryCard {...view} />
         </div>
       </div>
-      {is.owner &&
-        nomination.state !== "closed" &&
-        (!is.writer || nomination.state === "draft" || isPaperDossier(nomination)) && (
-          <p class="action">
-            <a href={routes.nominationWithdraw(nomination.id)}>
-              {nomination.state === "draft" ? messages.discard : messages.withdraw}
-            </a>
-          </p>
-        )}
+      <WithdrawLink {...view} />
     </Layout>
+  );
+}
+
+function DossierHead(view: NominationView) {
+  const { language } = usePageContext();
+  const { nomination, season } = view;
+  const caption = `${shortAwardName(awardStanding(nomination).award)[language]} · ${season.name}`;
+  return <PageHead title={formatHeading(view, language)} caption={withReference(caption, nomination, language)} />;
+}
+
+function getStatusClass({ nomination, trace }: NominationView): string {
+  if (nomination.state === "returned") return "is-returned";
+  return isAlarming(trace?.stall) ? "is-stalled" : "";
+}
+
+function DossierContent(view: Props) {
+  const { nomination, is, comparers, ownerEnded } = view;
+  const mayCorrect = is.owner && nomination.state === "returned";
+  const showsConfirmation = !ownerEnded && (mayCorrect || comparers !== undefined);
+
+  return (
+    <div>
+      {showsConfirmation && <FactConfirmationSection {...view} />}
+      <TakeOverCard {...view} />
+      <ConcernNotice concerns={view.concerns} />
+      <MeritSummary {...view} />
+      <DocumentsCard {...view} />
+      <div class="card">
+        <NominationFacts {...view} />
+        <QuestionsSection {...view} />
+        <SubmittedVersions {...view} />
+      </div>
+    </div>
+  );
+}
+
+function MeritSummary({ nomination: { award, merit, scoreSheet, appraisedScore } }: NominationView) {
+  return <SummaryCard award={award} merit={merit} scores={scoreSheet} appraisedScore={appraisedScore} />;
+}
+
+/** Somebody who writes for a unit may discard the draft, but may withdraw only a dossier that came on paper. */
+function WithdrawLink({ nomination, is }: NominationView) {
+  const messages = nominationMessages[usePageContext().language];
+  const isDraft = nomination.state === "draft";
+  if (!is.owner || nomination.state === "closed") return null;
+  if (is.writer && !isDraft && !isPaperDossier(nomination)) return null;
+
+  return (
+    <p class="action">
+      <a href={routes.nominationWithdraw(nomination.id)}>{isDraft ? messages.discard : messages.withdraw}</a>
+    </p>
   );
 }
 
 /** Staff open a decided dossier to learn what stands, so the award comes first and the dossier is folded. */
 function StaffAwardPage(view: Props & { readonly decision: Decision }) {
   const { language } = usePageContext();
-  const { nomination, decision, season, owner, is, award, amended } = view;
+  const { nomination, decision, season, is, award, amended } = view;
   const messages = registerMessages[language];
-  const { state, name, award: code } = awardStanding(nomination);
-  const { line } = currentAwardeeLines(decision, [owner]).find((one) => one.nominationId === nomination.id) ?? {};
-  const summary = {
-    caption:
-      state === "revoked" ? messages.states.revoked : amended.length > 0 ? messages.amended : messages.states.held,
-    lead: [pastAwardTitle({ award: code, year: decision.year }, language), line?.kind, line?.place]
-      .filter(Boolean)
-      .join(" · "),
-  };
+  const { state, name } = awardStanding(nomination);
+  const summary = summariseAward(view, decision, language);
+
   return (
     <Layout title={name} width="board">
       <ActionNotice {...view} />
@@ -160,12 +167,7 @@ function StaffAwardPage(view: Props & { readonly decision: Decision }) {
           <div class="card">
             <Fold title={messages.dossier} result={season.name}>
               <DossierTrack {...view} />
-              <SummaryCard
-                award={nomination.award}
-                merit={nomination.merit}
-                scores={nomination.scoreSheet}
-                appraisedScore={nomination.appraisedScore}
-              />
+              <MeritSummary {...view} />
               <DocumentsCard {...view} />
             </Fold>
             <NominationFacts {...view} />
@@ -184,6 +186,19 @@ function StaffAwardPage(view: Props & { readonly decision: Decision }) {
   );
 }
 
+function summariseAward({ nomination, owner, amended }: NominationView, decision: Decision, language: Language) {
+  const messages = registerMessages[language];
+  const { state, award } = awardStanding(nomination);
+  const { line } = currentAwardeeLines(decision, [owner]).find((one) => one.nominationId === nomination.id) ?? {};
+  const standingCaption = amended.length > 0 ? messages.amended : messages.states.held;
+  const title = pastAwardTitle({ award, year: decision.year }, language);
+
+  return {
+    caption: state === "revoked" ? messages.states.revoked : standingCaption,
+    lead: [title, line?.kind, line?.place].filter(Boolean).join(" · "),
+  };
+}
+
 /** Renders the notice that a nomination is on hold. Only the desk sees the grounds. */
 function FrozenNotice(view: NominationView) {
   const { language } = usePageContext();
@@ -191,6 +206,7 @@ function FrozenNotice(view: NominationView) {
   const frozen = activeFreeze(nomination);
   const at = onHoldSince(nomination);
   if (at === undefined) return null;
+
   const messages = freezeMessages[language];
   const since = formatLongDate(toLocalDate(at), language);
   const [fact, ...advice] = is.owner ? messages.notice.owner(since) : messages.notice.others(since);
@@ -207,40 +223,6 @@ function FrozenNotice(view: NominationView) {
       </Notice>
       {view.showsGrounds && frozen && <FreezeFacts frozen={frozen} by={view.frozenBy} />}
     </>
-  );
-}
-
-/** Renders each submitted version with its files; nothing while there is only one. */
-function SubmittedVersions(view: NominationView) {
-  const { language } = usePageContext();
-  const { versions } = view;
-  const messages = nominationMessages[language];
-  return versions.length < 2 ? null : (
-    <Fold title={`${messages.versions}: ${versions.length}`}>
-      {versions.map((version) => (
-        <details>
-          <summary>{messages.versionTitle(version.number, formatDateTime(version.submittedAt, language))}</summary>
-          <VersionFiles {...view} version={version} />
-        </details>
-      ))}
-    </Fold>
-  );
-}
-
-function VersionFiles({ nomination, files, version }: NominationView & { readonly version: DossierVersion }) {
-  const { language } = usePageContext();
-  return (
-    <FileList>
-      {filesOfVersion(version, files).map((file) => (
-        <FileRow
-          name={file.name}
-          slot={slots[file.slot][language]}
-          href={routes.nominationFile(nomination.id, file.id)}
-          bytes={file.size}
-          version={version.number}
-        />
-      ))}
-    </FileList>
   );
 }
 

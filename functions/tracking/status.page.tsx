@@ -12,6 +12,7 @@ import { Fold } from "#functions/platform/components/fold.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { MissedVoteNotice } from "#functions/votes/session/early/early-vote.page.tsx";
+import type { AmendmentSummary } from "#schemas/decision.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { awardStanding } from "#schemas/rules/award-standing.rules.ts";
 import { verifyPathForCitation, formatDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
@@ -21,9 +22,20 @@ import { toLocalDate, formatLongDate, formatShortDate } from "#schemas/values/da
 import { DispatchActions, Proposed } from "./dispatch.page.tsx";
 import { missedSeasonMessages } from "./missed-season.messages.ts";
 import { ReturnedStatus } from "./returned.page.tsx";
-import { hasQuestionToAnswer, type NominationView } from "./status.rules.ts";
+import { hasQuestionToAnswer, type NominationNotice, type NominationView } from "./status.rules.ts";
 import { traceMessages } from "./trace/trace.messages.ts";
 import { TraceSection } from "./trace/trace.page.tsx";
+import type { Trace } from "./trace/trace.rules.ts";
+
+/** The notices which say that an action had no effect. */
+const warningNotices: ReadonlySet<NominationNotice> = new Set([
+  "sealed",
+  "changed",
+  "nobody",
+  "undeclared",
+  "unheld",
+  "enough",
+]);
 
 /** Renders a nomination's status: its state, holder, due date and next stage. */
 export function StatusSummary(view: NominationView) {
@@ -34,6 +46,7 @@ export function StatusSummary(view: NominationView) {
         <p>{formatObstacle(view.ownerEnded, language)}</p>
       </Notice>
     );
+
   switch (view.nomination.state) {
     case "draft":
       return <Draft {...view} />;
@@ -54,9 +67,8 @@ export function ActionNotice({ notice }: NominationView) {
     ...nominationMessages[language].said,
     ...freezeMessages[language].said,
   }[notice];
-  const isWarning = ["sealed", "changed", "nobody", "undeclared", "unheld", "enough"].includes(notice);
   return (
-    <Notice kind={isWarning ? "warning" : "done"} title={title}>
+    <Notice kind={warningNotices.has(notice) ? "warning" : "done"} title={title}>
       <p>{next}</p>
     </Notice>
   );
@@ -88,54 +100,93 @@ const Draft = (view: NominationView) =>
   );
 
 function InStage(view: NominationView) {
-  const { language, viewer } = usePageContext();
-  const { nomination, season, holder, holders, is, trace } = view;
+  const { language } = usePageContext();
+  const { nomination, holder, is, trace } = view;
   const messages = nominationMessages[language];
-  // To its unit, the stage at which a dossier waits is still to come.
-  const coming = nomination.route
-    .slice(nomination.current, nomination.current + 2)
-    .map(({ name }) => getStageTitles(name, nomination).title[language]);
-  const mustDispatch = awaitsDispatch(nomination) && holders.some(({ id }) => id === viewer?.person.id);
-  const lacksReviewer = trace?.stall?.kind === "recused" && trace.work?.kind === "review";
-  const isStuck = lacksReviewer || isFrozen(nomination) || trace?.stall?.kind === "places";
-  const hasRemedy = is.desk && trace?.stall !== undefined;
-  const hasNothingToDo = is.owner && !mustDispatch && !hasQuestionToAnswer(view) && !isStuck && !hasRemedy;
+  const isOwnerIdle = hasOwnerNothingToDo(view);
+  const foldsTrace = isOwnerIdle && !is.desk && !trace?.stall;
+
   return (
     <>
-      {hasNothingToDo && <h2>{messages.ownerRests}</h2>}
+      {isOwnerIdle && <h2>{messages.ownerRests}</h2>}
       {nomination.visit === 0 && holder && <p>{messages.movingTo(holder.organisationName)}</p>}
-      {hasNothingToDo && (
-        <p class="muted">
-          {messages.next(coming)} {messages.ownerRestsNext}
-        </p>
-      )}
-      {hasNothingToDo && !is.desk && !view.trace?.stall ? (
+      {isOwnerIdle && <ComingStages {...view} />}
+      {foldsTrace ? (
         <Fold title={traceMessages[language].folds.holder}>
           <TraceSection {...view} />
         </Fold>
       ) : (
         <TraceSection {...view} />
       )}
-      {lacksReviewer && !is.desk && <p>{messages.allRecused[isProvincial(nomination) ? "province" : "national"]}</p>}
-      {trace?.mailAt !== undefined && (
-        <p>
-          {traceMessages[language].mailAt(formatLongDate(toLocalDate(trace.mailAt), language))}{" "}
-          {trace.actions.some(({ name }) => name === "remind") && traceMessages[language].remindNow}
-        </p>
-      )}
-      {trace?.missedVote && <MissedVoteNotice {...trace.missedVote} />}
-      {lacksCluster(nomination) && (
-        <Notice kind="info" title={messages.noCluster(season.year)}>
-          <p>{messages.noClusterNext}</p>
-          {is.desk && (
-            <p class="action">
-              <a href={`${routes.registry()}?year=${season.year}#clusters`}>{messages.seeClusters}</a>
-            </p>
-          )}
-        </Notice>
-      )}
+      {trace && <TraceNotes {...view} trace={trace} />}
+      {lacksCluster(nomination) && <NoClusterNotice {...view} />}
       {awaitsDispatch(nomination) && <DispatchActions {...view} />}
     </>
+  );
+}
+
+/** Checks whether the viewer answers for the unit, and may safely leave the dossier to its holder. */
+function hasOwnerNothingToDo(view: NominationView): boolean {
+  const { viewer } = usePageContext();
+  const { nomination, holders, is, trace } = view;
+  if (!is.owner) return false;
+
+  const mustDispatch = awaitsDispatch(nomination) && holders.some(({ id }) => id === viewer?.person.id);
+  const isStuck = lacksReviewer(trace) || isFrozen(nomination) || trace?.stall?.kind === "places";
+  const hasRemedy = is.desk && trace?.stall !== undefined;
+  return !mustDispatch && !hasQuestionToAnswer(view) && !isStuck && !hasRemedy;
+}
+
+function lacksReviewer(trace: Trace | undefined): boolean {
+  return trace?.stall?.kind === "recused" && trace.work?.kind === "review";
+}
+
+/** Names the next two stages. The first is the one at which the dossier waits, because it has yet to pass it. */
+function ComingStages({ nomination }: NominationView) {
+  const { language } = usePageContext();
+  const messages = nominationMessages[language];
+  const titles = nomination.route
+    .slice(nomination.current, nomination.current + 2)
+    .map(({ name }) => getStageTitles(name, nomination).title[language]);
+
+  return (
+    <p class="muted">
+      {messages.next(titles)} {messages.ownerRestsNext}
+    </p>
+  );
+}
+
+/** Says that nobody may review the dossier, that its holder has yet to be told, or that it missed a vote. */
+function TraceNotes({ nomination, is, trace }: NominationView & { readonly trace: Trace }) {
+  const { language } = usePageContext();
+  const messages = traceMessages[language];
+  const { allRecused } = nominationMessages[language];
+  const mayRemind = trace.actions.some(({ name }) => name === "remind");
+
+  return (
+    <>
+      {lacksReviewer(trace) && !is.desk && <p>{allRecused[isProvincial(nomination) ? "province" : "national"]}</p>}
+      {trace.mailAt !== undefined && (
+        <p>
+          {messages.mailAt(formatLongDate(toLocalDate(trace.mailAt), language))} {mayRemind && messages.remindNow}
+        </p>
+      )}
+      {trace.missedVote && <MissedVoteNotice {...trace.missedVote} />}
+    </>
+  );
+}
+
+function NoClusterNotice({ season, is }: NominationView) {
+  const messages = nominationMessages[usePageContext().language];
+  return (
+    <Notice kind="info" title={messages.noCluster(season.year)}>
+      <p>{messages.noClusterNext}</p>
+      {is.desk && (
+        <p class="action">
+          <a href={`${routes.registry()}?year=${season.year}#clusters`}>{messages.seeClusters}</a>
+        </p>
+      )}
+    </Notice>
   );
 }
 
@@ -146,11 +197,10 @@ function Closed({ nomination, season, amended, now }: NominationView) {
   const number = nomination.decisionNumber;
   const { state } = awardStanding(nomination);
   const revoked = state === "revoked";
+  const unrevokedKind = state === "held" ? "done" : "info";
+
   return (
-    <Notice
-      kind={revoked ? "warning" : state === "held" ? "done" : "info"}
-      title={formatCurrentEnding(nomination, language)}
-    >
+    <Notice kind={revoked ? "warning" : unrevokedKind} title={formatCurrentEnding(nomination, language)}>
       {nomination.endingReason !== undefined && (
         <p class="as-typed">
           {messages.reason}: {nomination.endingReason}
@@ -170,17 +220,19 @@ function Closed({ nomination, season, amended, now }: NominationView) {
         </p>
       )}
       {amended.map((amendment) => (
-        <p>
-          {amendmentMessages[language].amendedBy[amendment.act]}{" "}
-          <a href={verifyPathForCitation(formatDecisionNumber(amendment.number), amendment.date)}>
-            {amendmentMessages[language].related(
-              formatDecisionNumber(amendment.number),
-              formatShortDate(amendment.date),
-            )}
-          </a>
-          .
-        </p>
+        <AmendmentLink amendment={amendment} />
       ))}
     </Notice>
+  );
+}
+
+function AmendmentLink({ amendment: { act, number, date } }: { readonly amendment: AmendmentSummary }) {
+  const messages = amendmentMessages[usePageContext().language];
+  const citation = formatDecisionNumber(number);
+  return (
+    <p>
+      {messages.amendedBy[act]}{" "}
+      <a href={verifyPathForCitation(citation, date)}>{messages.related(citation, formatShortDate(date))}</a>.
+    </p>
   );
 }

@@ -24,7 +24,6 @@ import type { Trace } from "./trace/trace.rules.ts";
 export type NominationStatus = {
   readonly nomination: Nomination;
   readonly season: Season;
-  /** It is a draft, and its season no longer accepts dossiers. */
   /** The season no longer takes this draft: it has closed, or dropped the award. */
   readonly hasMissedSeason: boolean;
   readonly press: SubmitAttemptNotice | undefined;
@@ -137,24 +136,24 @@ type TrackStep = {
 };
 
 /** Builds the progress track of a nomination along its route, which for a draft is the planned route. */
-export function buildProgressTrack(
-  { state, ending, current, dossierVersion }: Nomination,
-  route: readonly StageName[],
-): readonly TrackStep[] {
-  const submitted = dossierVersion > 0;
-  const prepareState = (): TrackStep["state"] => {
-    if (state === "draft" || state === "returned") return "current";
-    return submitted ? "done" : "stopped";
-  };
-  const stageState = (index: number): TrackStep["state"] => {
-    if (ending === "decided" || ending === "proposed") return "done";
-    if (!submitted) return "todo";
-    if (index < current) return "done";
-    if (index > current) return "todo";
-    return state === "closed" ? "stopped" : state === "returned" ? "todo" : "current";
-  };
+export function buildProgressTrack(nomination: Nomination, route: readonly StageName[]): readonly TrackStep[] {
   return [
-    { stage: "prepare", state: prepareState() },
-    ...route.map((stage, index) => ({ stage, state: stageState(index) })),
+    { stage: "prepare", state: getPreparationState(nomination) },
+    ...route.map((stage, index) => ({ stage, state: getStageState(nomination, index) })),
   ];
+}
+
+function getPreparationState({ state, dossierVersion }: Nomination): TrackStep["state"] {
+  if (state === "draft" || state === "returned") return "current";
+  return dossierVersion > 0 ? "done" : "stopped";
+}
+
+function getStageState({ state, ending, current, dossierVersion }: Nomination, index: number): TrackStep["state"] {
+  const wasSubmitted = dossierVersion > 0;
+  if (ending === "decided" || ending === "proposed") return "done";
+  if (!wasSubmitted || index > current) return "todo";
+  if (index < current) return "done";
+
+  if (state === "closed") return "stopped";
+  return state === "returned" ? "todo" : "current";
 }

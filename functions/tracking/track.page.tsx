@@ -5,6 +5,7 @@ import { StageTrack, type TrackStage } from "#functions/platform/components/stag
 import { StateTag } from "#functions/platform/components/state-tag.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { uiMessages } from "#functions/platform/messages/ui.messages.ts";
+import type { NominationEvent } from "#schemas/nominations/event.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { isBlocked } from "#schemas/rules/blocks.rules.ts";
 import { getStageTitles } from "#schemas/rules/provincial.rules.ts";
@@ -15,6 +16,12 @@ import { traceMessages } from "./trace/trace.messages.ts";
 import { isAlarming } from "./trace/trace.rules.ts";
 
 type Step = NominationView["trackSteps"][number];
+
+/** The events that date those steps for which no stage result is recorded. */
+const closingEventKinds: Partial<Record<Step["stage"], NominationEvent["kind"]>> = {
+  prepare: "submitted",
+  decision: "decided",
+};
 
 const shortDay = (at: Instant) => formatShortDate(toLocalDate(at));
 
@@ -40,25 +47,24 @@ function describeStep(view: NominationView, { stage, state }: Step): Omit<TrackS
   if (nomination.state === "returned" && nomination.route[nomination.current]?.name === stage)
     return { state: "returned", notes: [shortDay(nomination.since)] };
   if (state !== "done") return { state };
+
   const result = listStageResults(events).findLast((passed) => passed.stage === stage);
   if (result) {
     const text = summaryCardMessages[language].result(result);
     return { state, notes: [text, shortDay(result.at)] };
   }
-  const kind = stage === "prepare" ? "submitted" : stage === "decision" ? "decided" : undefined;
-  const event = events.find((one) => one.kind === kind);
+
+  const event = events.find(({ kind }) => kind === closingEventKinds[stage]);
   return { state, notes: event ? [shortDay(event.at)] : [] };
 }
 
 function describeCurrentStep(view: NominationView): Omit<TrackStage, "title"> {
-  const { language, viewer } = usePageContext();
-  const { nomination, holder, holders, trace, is, now } = view;
-  const mayAct = viewer !== undefined && trace?.work !== undefined && trace.work.mayAct?.(viewer) !== false;
-  const isYours =
-    nomination.state === "in-stage" ? mayAct && holders.some(({ id }) => id === viewer.person.id) : is.owner;
-  const state = isYours ? "yours" : isAlarming(trace?.stall) ? "stalled" : isBlocked(nomination) ? "held" : "current";
+  const { language } = usePageContext();
+  const { holder, trace, now } = view;
+  const state = getCurrentStepState(view);
   const who = holder ? [trace?.people[0]?.name ?? holder.person ?? holder.organisationName] : [];
   if (!trace?.deadline) return { state, notes: who };
+
   const { due, isOverdue } = trace.deadline;
   const days = workingDaysBetween(now, due);
   const messages = traceMessages[language];
@@ -72,4 +78,18 @@ function describeCurrentStep(view: NominationView): Omit<TrackStage, "title"> {
       />
     ),
   };
+}
+
+function getCurrentStepState(view: NominationView): TrackStage["state"] {
+  if (isViewersTurn(view)) return "yours";
+  if (isAlarming(view.trace?.stall)) return "stalled";
+  return isBlocked(view.nomination) ? "held" : "current";
+}
+
+function isViewersTurn({ nomination, holders, trace, is }: NominationView): boolean {
+  const { viewer } = usePageContext();
+  if (nomination.state !== "in-stage") return is.owner;
+  if (!viewer || !trace?.work) return false;
+
+  return trace.work.mayAct?.(viewer) !== false && holders.some(({ id }) => id === viewer.person.id);
 }

@@ -47,65 +47,72 @@ function describeConfirmation({ nomination, season, files, now }: NominationView
 
 /** Renders the status of each fact, with a button to request or give confirmation. */
 export function FactConfirmation(view: NominationView) {
-  const { nomination, facts, is } = view;
   const { language } = usePageContext();
+  const { nomination, facts, files, is } = view;
   const messages = nominationMessages[language].writing;
-  const confirmUrl = routes.nominationConfirm(nomination.id);
   const { isLate, needsDeclaration, isPaper } = describeConfirmation(view);
-  const isOpen = listOpenFacts(facts, view.files, isLate).length > 0;
-  const hasUnconfirmed = isOpen && !needsDeclaration;
+  const isOpen = listOpenFacts(facts, files, isLate).length > 0;
+  const awaitsConfirmation = isOpen && !needsDeclaration;
+  const mayDispute = !awaitsConfirmation && is.confirmer && facts.some(isDeclared);
+
   return (
     <>
-      {(isPaper || is.owner) && (
-        <p>{isPaper ? messages.paper.rule : is.writer ? messages.forWriter : messages.forOfficer}</p>
-      )}
-      <TaskList
-        items={facts.map((fact) => ({
-          title: writingMessages[language].facts[fact.name],
-          hint: isDeclared(fact) ? writingMessages[language].declaredFact : fact.wrong,
-          state: states[fact.state],
-          stateLabel: messages.states[isDeclared(fact) ? "declared" : fact.state],
-        }))}
-      />
-      {hasUnconfirmed && is.confirmer && (
-        <ButtonLink href={confirmUrl} kind="secondary">
-          {messages.confirm}
-        </ButtonLink>
-      )}
-      {!hasUnconfirmed && is.confirmer && facts.some(isDeclared) && (
-        <a class="action" href={confirmUrl}>
+      {isPaper && <p>{messages.paper.rule}</p>}
+      {!isPaper && is.owner && <p>{is.writer ? messages.forWriter : messages.forOfficer}</p>}
+      <TaskList items={facts.map((fact) => toTaskItem(fact, language))} />
+      {awaitsConfirmation && <ConfirmationActions {...view} />}
+      {mayDispute && (
+        <a class="action" href={routes.nominationConfirm(nomination.id)}>
           {messages.dispute}
         </a>
-      )}
-      {hasUnconfirmed && is.owner && !is.writer && !is.confirmer && <p>{messages.affiliated}</p>}
-      {hasUnconfirmed && is.writer && (
-        <form method="post" action={confirmUrl}>
-          <CsrfField />
-          <Button kind="secondary">{messages.ask}</Button>
-        </form>
       )}
       {isOpen && acceptsPaperCopy(nomination) && <PaperDeclaration {...view} isLate={isLate} />}
     </>
   );
 }
 
-function PaperDeclaration(props: NominationView & { readonly isLate: boolean }) {
-  const { nomination, season, facts, files, comparers, is, isLate } = props;
+function toTaskItem(fact: ConfirmableFact, language: Language): TaskListItem {
+  return {
+    title: writingMessages[language].facts[fact.name],
+    hint: isDeclared(fact) ? writingMessages[language].declaredFact : fact.wrong,
+    state: states[fact.state],
+    stateLabel: nominationMessages[language].writing.states[isDeclared(fact) ? "declared" : fact.state],
+  };
+}
+
+/** The writer asks, and an officer who is independent of the writer confirms. */
+function ConfirmationActions({ nomination, is }: NominationView) {
+  const messages = nominationMessages[usePageContext().language].writing;
+  const confirmUrl = routes.nominationConfirm(nomination.id);
+  const isAffiliatedOfficer = is.owner && !is.writer && !is.confirmer;
+
+  return (
+    <>
+      {is.confirmer && (
+        <ButtonLink href={confirmUrl} kind="secondary">
+          {messages.confirm}
+        </ButtonLink>
+      )}
+      {isAffiliatedOfficer && <p>{messages.affiliated}</p>}
+      {is.writer && (
+        <form method="post" action={confirmUrl}>
+          <CsrfField />
+          <Button kind="secondary">{messages.ask}</Button>
+        </form>
+      )}
+    </>
+  );
+}
+
+type DeclarationProps = NominationView & { readonly isLate: boolean };
+
+function PaperDeclaration(props: DeclarationProps) {
   const { language, viewer } = usePageContext();
-  const messages = nominationMessages[language].writing.paper;
+  const { nomination, facts, files, comparers, is, isLate } = props;
   const mayDeclare = comparers?.some(({ person }) => person.id === viewer?.person.id) ?? is.writer;
-  if (!mayDeclare) {
-    // The national system's desk and administrators are asked only if the province has nobody.
-    const names = comparers
-      ?.filter(({ role }) => role.role === comparers[0]?.role.role)
-      .map(({ person }) => person.name);
-    return names ? (
-      <p>
-        {messages.mustCompare}{" "}
-        <strong>{names.length > 0 ? messages.comparers(names.join(", ")) : messages.noComparer}</strong>
-      </p>
-    ) : null;
-  }
+  if (!mayDeclare) return <ComparerNames {...props} />;
+
+  const messages = nominationMessages[language].writing.paper;
   const obstacle = findPaperObstacle(facts, files);
   return (
     <>
@@ -118,15 +125,31 @@ function PaperDeclaration(props: NominationView & { readonly isLate: boolean }) 
         <form method="post" action={routes.nominationConfirm(nomination.id)}>
           <CsrfField />
           <input type="hidden" name="onPaper" value={props.paperDigest} />
-          <Button kind="secondary">
-            {comparers
-              ? messages.compare
-              : isLate
-                ? messages.declareLate(formatShortDate(season.closes))
-                : messages.declare}
-          </Button>
+          <Button kind="secondary">{formatDeclarationLabel(props, language)}</Button>
         </form>
       )}
     </>
   );
+}
+
+/** Says who must compare the dossier with its signed papers. */
+function ComparerNames({ comparers }: NominationView) {
+  const messages = nominationMessages[usePageContext().language].writing.paper;
+  if (!comparers) return null;
+
+  // The national system's desk and administrators are asked only if the province has nobody.
+  const firstRole = comparers[0]?.role.role;
+  const names = comparers.filter(({ role }) => role.role === firstRole).map(({ person }) => person.name);
+  return (
+    <p>
+      {messages.mustCompare}{" "}
+      <strong>{names.length > 0 ? messages.comparers(names.join(", ")) : messages.noComparer}</strong>
+    </p>
+  );
+}
+
+function formatDeclarationLabel({ comparers, isLate, season }: DeclarationProps, language: Language): string {
+  const messages = nominationMessages[language].writing.paper;
+  if (comparers) return messages.compare;
+  return isLate ? messages.declareLate(formatShortDate(season.closes)) : messages.declare;
 }

@@ -11,7 +11,9 @@ import type { Page } from "#functions/ports/paging.ts";
 import type { AwardRegister, RegisterQuery } from "#functions/ports/registry/award-register.ts";
 import type { SignedInRequest } from "#functions/serving/page.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
+import type { LocalDate } from "#schemas/primitives.ts";
 import { nationalProvince, type RegisterRow } from "#schemas/registry/register-row.ts";
+import type { Organisation } from "#schemas/registry/registry.ts";
 import { formatDecisionNumber, yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { buildDecidedRow } from "#schemas/rules/decisions/issued-award.rules.ts";
 import { formatShortDate, isInForce, toLocalDate } from "#schemas/values/dates.ts";
@@ -28,29 +30,70 @@ type Listing = Omit<RegisterView, "lines" | "next"> & { readonly rows: Page<Regi
 /** Loads a part of the view that the URL names. Throws `NotFound` for a view that the viewer may not see. */
 export async function loadRegister(deps: RegisterDeps, request: RegisterRequest, slice: Slice): Promise<RegisterView> {
   const { query, viewer } = request;
-  const load = query.has("decision") ? loadDecisionView : query.has("unit") ? loadUnitView : loadYearView;
+  const load = selectViewLoader(query);
   if (load !== loadYearView && !findViewerSeat(viewer, ["desk", "administrator", "reviewer"]))
     throw new NotFound("The viewer may see the register only by year");
+
   const [{ rows, ...view }, alliances] = await Promise.all([load(deps, request, slice), deps.registry.listAlliances()]);
   const units = await deps.registry.findOrganisations([...new Set(rows.items.map((row) => row.organisationId))]);
   return { ...view, lines: toRegisterLines(rows.items, units, listOpenProvinces(viewer, alliances)), next: rows.next };
 }
 
+function selectViewLoader(query: URLSearchParams): typeof loadYearView {
+  if (query.has("decision")) return loadDecisionView;
+  return query.has("unit") ? loadUnitView : loadYearView;
+}
+
 async function loadYearView(
   { awardRegister, clock, registry }: RegisterDeps,
-  { pageContext: { language, ownAlliance }, query, viewer }: RegisterRequest,
+  request: RegisterRequest,
   slice: Slice,
 ): Promise<Listing> {
-  const messages = registerMessages[language];
+  const { pageContext, query, viewer } = request;
+  const messages = registerMessages[pageContext.language];
   const today = toLocalDate(clock.now());
   const asked = query.get("year");
   if (asked !== null && !/^[1-9]\d{3}$/u.test(asked))
     throw new InvalidInput('Query parameter "year" must have four digits');
+
   const alliances = await registry.listAlliances();
-  const [reviewedIds, seesCountry] = [listReviewedIds(viewer), findReportSeat(viewer) !== undefined];
+  const { choices, chosen } = chooseProvince(request, alliances, today);
+  const province = chosen.value;
+
+  const named = province === nationalAllianceId ? [nationalProvince] : listProvinces([province], alliances);
+  const isDesk = listOpenProvinces(viewer, alliances) === undefined;
+  const hasEntries = province !== "" && (isDesk || listReviewedIds(viewer).includes(province));
+  const provinces = province === "" ? undefined : named;
+  const scope = { provinces, hasEntries, ...slice };
+  const { year, rows } =
+    asked === null
+      ? await findLatestYear(awardRegister, { ...scope, year: yearOf(today) })
+      : { year: Number(asked), rows: await awardRegister.listByYear({ ...scope, year: Number(asked) }) };
+
+  const noteWithoutEntries = isDesk ? messages.needsProvince : messages.withoutEntries;
+  return {
+    title: messages.ofYear(year),
+    caption: chosen.label,
+    note: hasEntries ? undefined : noteWithoutEntries,
+    view: { year, province },
+    choices,
+    rows,
+  };
+}
+
+/** Lists the provinces that the viewer may choose, and picks the one that the URL names, or else the viewer's own. */
+function chooseProvince(
+  { pageContext: { language, ownAlliance }, query, viewer }: RegisterRequest,
+  alliances: readonly Organisation[],
+  today: LocalDate,
+) {
+  const messages = registerMessages[language];
+  const reviewedIds = listReviewedIds(viewer);
+  const seesCountry = findReportSeat(viewer) !== undefined;
   const offered = alliances
     .filter((one) => (seesCountry && isInForce(one, today)) || reviewedIds.includes(one.id))
     .toSorted(compareAlliances);
+
   const own = offered.find((one) => !seesCountry || one.province === ownAlliance?.province);
   const province = query.get("province") ?? own?.id ?? "";
   const choices = [
@@ -58,25 +101,10 @@ async function loadYearView(
     ...offered.map(({ id, province: label }) => ({ value: id, label })),
     ...(seesCountry ? [{ value: nationalAllianceId, label: messages.national }] : []),
   ];
+
   const chosen = choices.find(({ value }) => value === province);
   if (!chosen) throw new NotFound("The province was not found among those that the viewer may see");
-  const named = province === nationalAllianceId ? [nationalProvince] : listProvinces([province], alliances);
-  const isDesk = listOpenProvinces(viewer, alliances) === undefined;
-  const hasEntries = province !== "" && (isDesk || reviewedIds.includes(province));
-  const provinces = province === "" ? undefined : named;
-  const scope = { provinces, hasEntries, ...slice };
-  const { year, rows } =
-    asked === null
-      ? await findLatestYear(awardRegister, { ...scope, year: yearOf(today) })
-      : { year: Number(asked), rows: await awardRegister.listByYear({ ...scope, year: Number(asked) }) };
-  return {
-    title: messages.ofYear(year),
-    caption: chosen.label,
-    note: hasEntries ? undefined : isDesk ? messages.needsProvince : messages.withoutEntries,
-    view: { year, province },
-    choices,
-    rows,
-  };
+  return { choices, chosen };
 }
 
 /** The search for a year takes at most this many of a page's 20 requests. */
@@ -113,6 +141,7 @@ async function loadUnitView(deps: RegisterDeps, request: RegisterRequest, slice:
 async function loadDecisionView(deps: RegisterDeps, request: RegisterRequest, slice: Slice): Promise<Listing> {
   const decision = await loadDecision(deps, request.query.get("decision") ?? "");
   if (!grantsAwards(decision)) throw new NotFound(`Decision ${decision.id} is not issued, or grants no awards`);
+
   const only = await loadOwnAwardeeIds(deps, request.viewer, decision.id);
   const rows = decision.awardees
     .filter(({ nominationId }) => only?.includes(nominationId) ?? true)

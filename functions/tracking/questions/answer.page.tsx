@@ -24,7 +24,7 @@ import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import type { AcceptedFile } from "#schemas/files/dossier.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { isWaiting } from "#schemas/nominations/submit-attempt.ts";
-import type { Instant } from "#schemas/primitives.ts";
+import type { Instant, Language } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import { formatDateTime } from "#schemas/values/dates.ts";
@@ -53,15 +53,8 @@ export type AnswerPageProps = {
 };
 
 /** Renders a unit's open questions, each with an answer field, followed by the answered ones. */
-export function AnswerQuestionsPage({
-  nomination,
-  questions,
-  done,
-  refused,
-  tooLate = false,
-  closingTimes,
-  attachments,
-}: AnswerPageProps) {
+export function AnswerQuestionsPage(props: AnswerPageProps) {
+  const { nomination, questions, done, refused, tooLate = false, attachments } = props;
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = questionMessages[language];
@@ -69,6 +62,8 @@ export function AnswerQuestionsPage({
   const mustResubmit = nomination.state === "returned" && !isWaiting(nomination.press);
   const answered = questions.filter(({ answer }) => answer);
   const refresh = attachments.find(({ status }) => status.refresh)?.status.refresh;
+  const questionsLead = openQuestions.length > 0 ? messages.answerLead : messages.nothingOpen;
+
   return (
     <Layout title={messages.answerTitle} {...(attachments.length > 0 && { script: "upload" })} refresh={refresh}>
       {refused && <FormProblems form={refused.form} />}
@@ -84,9 +79,7 @@ export function AnswerQuestionsPage({
       <PageHead
         title={messages.answerTitle}
         caption={labelNominee(nomination.nominee)}
-        lead={
-          mustResubmit ? messages.stillReturned : openQuestions.length > 0 ? messages.answerLead : messages.nothingOpen
-        }
+        lead={mustResubmit ? messages.stillReturned : questionsLead}
       />
       {mustResubmit && (
         <p>
@@ -95,41 +88,57 @@ export function AnswerQuestionsPage({
           </a>
         </p>
       )}
-      {openQuestions.map((question, index) => {
-        const { number, text, from, at } = question;
-        const [request] = toCouncilRequests([question]);
-        const closesAt = request && closingTimes.get(request.sessionId);
-        const attached = attachments.find((one) => one.question === number);
-        return (
-          <section class="card">
-            <h2 class="as-typed">{text}</h2>
-            <p class="hint">
-              {request
-                ? `${requestMessages[language].askedOn(formatRequestDay(at))}. ${closesAt ? requestMessages[language].due(formatDateTime(closesAt, language)) : ""}`
-                : messages.askedBy(from, formatDateTime(at, language))}
-            </p>
-            {attached && <AttachedFiles {...attached} />}
-            {/* The page reloads while a file is checked, which would interrupt the typing. */}
-            {refresh === undefined && (
-              <ConfirmStep
-                action={pagePathname(pageContext)}
-                submitLabel={messages.answerAct}
-                kind={index === 0 ? "primary" : "secondary"}
-                values={{ to: String(number) }}
-              >
-                <FormFields
-                  form={
-                    refused?.to === number ? refused.form : unitAnswerForm(language, number, attached?.files).blank()
-                  }
-                />
-              </ConfirmStep>
-            )}
-          </section>
-        );
-      })}
+      {openQuestions.map((question, index) => (
+        <OpenQuestion {...props} question={question} isFirst={index === 0} isReloading={refresh !== undefined} />
+      ))}
       {answered.length > 0 && <QuestionList questions={answered} />}
     </Layout>
   );
+}
+
+type OpenQuestionProps = AnswerPageProps & {
+  readonly question: Question;
+  readonly isFirst: boolean;
+  /** The page reloads while a file is checked, which would interrupt the typing. */
+  readonly isReloading: boolean;
+};
+
+function OpenQuestion({ question, isFirst, isReloading, attachments, closingTimes, refused }: OpenQuestionProps) {
+  const pageContext = usePageContext();
+  const { language } = pageContext;
+  const { number, text } = question;
+  const attached = attachments.find((one) => one.question === number);
+
+  return (
+    <section class="card">
+      <h2 class="as-typed">{text}</h2>
+      <p class="hint">{describeAsking(question, closingTimes, language)}</p>
+      {attached && <AttachedFiles {...attached} />}
+      {!isReloading && (
+        <ConfirmStep
+          action={pagePathname(pageContext)}
+          submitLabel={questionMessages[language].answerAct}
+          kind={isFirst ? "primary" : "secondary"}
+          values={{ to: String(number) }}
+        >
+          <FormFields
+            form={refused?.to === number ? refused.form : unitAnswerForm(language, number, attached?.files).blank()}
+          />
+        </ConfirmStep>
+      )}
+    </section>
+  );
+}
+
+/** A council's request shows neither its author nor its time of day, because they could tell who asked. */
+function describeAsking(question: Question, closingTimes: AnswerPageProps["closingTimes"], language: Language): string {
+  const [request] = toCouncilRequests([question]);
+  if (!request) return questionMessages[language].askedBy(question.from, formatDateTime(question.at, language));
+
+  const messages = requestMessages[language];
+  const closesAt = closingTimes.get(request.sessionId);
+  const due = closesAt ? messages.due(formatDateTime(closesAt, language)) : "";
+  return `${messages.askedOn(formatRequestDay(question.at))}. ${due}`;
 }
 
 function AttachedFiles({ question, files, refused, status, capacity, form }: Attachments) {
@@ -138,6 +147,7 @@ function AttachedFiles({ question, files, refused, status, capacity, form }: Att
   const messages = filesMessages[language];
   const { attach, attachAct, attached } = requestMessages[language];
   if (status.refresh) return null;
+
   return (
     <>
       {refused.map((file) => (

@@ -44,16 +44,16 @@ export function OpenQuestions({ nomination, questions }: NominationView) {
 }
 
 /** Renders a nomination's questions, office consultations and objections, with links for reviewers to ask. */
-export function QuestionsSection({ nomination, questions, is, ...view }: NominationView) {
+export function QuestionsSection({ nomination, questions, consulted, objections, is }: NominationView) {
   const { language } = usePageContext();
-  const { consulted, objections } = view;
-  const messages = questionMessages[language];
   const canAsk = !is.owner && (is.reviewer || is.desk) && nomination.state === "in-stage";
-  const askUrl = routes.nominationQuestions(nomination.id);
-  const { folds } = traceMessages[language];
   const asked = [...questions, ...consulted];
   const count = asked.length + objections.length;
   if (count === 0 && !canAsk && !nomination.published) return null;
+
+  const messages = questionMessages[language];
+  const { folds } = traceMessages[language];
+  const askUrl = routes.nominationQuestions(nomination.id);
   const openCount = asked.filter(awaitsAnswer).length;
   return (
     <Fold title={folds.opinions} result={folds.open(count, openCount)}>

@@ -10,7 +10,7 @@ import { isUnitName, type NameSearch, parseAllianceProvince } from "./search-tex
 
 type MatchDeps = Pick<Deps, "clock" | "registry">;
 
-type Matches = {
+export type Matches = {
   /** The units of that name with their successors, then the units whose officer has that name. */
   readonly units: readonly Organisation[];
   /** The people of that name in other roles, each with the organisation of the seat. */
@@ -30,32 +30,45 @@ export async function findMatches(
   const managed = findDeskSeat(viewer) ? undefined : await loadManagedProvinces(deps, viewer);
   const provinces = place === undefined ? managed : [place].filter((one) => managed?.includes(one) ?? true);
   if (provinces?.length === 0) return { units: [], holders: [], hasMore: false };
+
   const alliance = await findNamedAlliance(deps, text);
   if (alliance && (provinces?.includes(alliance.province) ?? true)) {
     const seat = { role: "reviewer", organisationId: alliance.id } as const;
     const reviewers = await registry.listSeatHolders(seat, toLocalDate(clock.now()));
     return { units: [alliance], holders: reviewers.map((one) => ({ ...one, organisation: alliance })), hasMore: false };
   }
+
+  return findUnitsAndPeople(deps, text, provinces);
+}
+
+/** Without `provinces`, it searches the whole country. */
+async function findUnitsAndPeople(
+  { registry, clock }: MatchDeps,
+  text: string,
+  provinces: readonly string[] | undefined,
+): Promise<Matches> {
   const [named, found] = await Promise.all([
     registry.lookUpUnits(text, provinces),
     isUnitName(text) ? { holders: [], hasMore: false } : registry.searchHolders(text, toLocalDate(clock.now())),
   ]);
   const people = found.holders.filter(({ person }) => matchesSearch(person.name, text));
-  const isInScope = ({ kind, province }: Organisation) =>
-    !provinces || (kind !== "national-alliance" && provinces.includes(province));
   const organisations = await registry.findOrganisations([
     ...new Set([
       ...people.map(({ role }) => role.organisationId),
       ...named.units.flatMap(({ mergedInto }) => mergedInto ?? []),
     ]),
   ]);
-  const pick = (id: string | undefined) => organisations.filter((one) => one.id === id && isInScope(one));
+
+  const isInScope = ({ kind, province }: Organisation) =>
+    !provinces || (kind !== "national-alliance" && provinces.includes(province));
+  const findInScope = (id: string | undefined) => organisations.filter((one) => one.id === id && isInScope(one));
   const holders = people.flatMap((holder) =>
-    pick(holder.role.organisationId).map((organisation) => ({ ...holder, organisation })),
+    findInScope(holder.role.organisationId).map((organisation) => ({ ...holder, organisation })),
   );
-  const withSuccessors = named.units.filter(isInScope).flatMap((unit) => [unit, ...pick(unit.mergedInto)]);
+  const withSuccessors = named.units.filter(isInScope).flatMap((unit) => [unit, ...findInScope(unit.mergedInto)]);
   const ofOfficers = holders.flatMap(({ role, organisation }) => (role.role === "officer" ? [organisation] : []));
   const units = [...new Map([...withSuccessors, ...ofOfficers].map((unit) => [unit.id, unit])).values()];
+
   return {
     units: units.slice(0, maxUnits),
     holders: holders.filter(({ role }) => role.role !== "officer"),

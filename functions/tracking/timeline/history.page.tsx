@@ -3,6 +3,7 @@ import { findReturnStageSeq } from "#functions/nominations/dossier/view/resubmis
 import { Fold } from "#functions/platform/components/fold.tsx";
 import { Timeline, type TimelineItem } from "#functions/platform/components/timeline.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
+import type { Language } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import type { NominationView } from "../status.rules.ts";
 import { traceMessages } from "../trace/trace.messages.ts";
@@ -11,27 +12,18 @@ import { buildMailEntries, type NominationTimelineEntry } from "./timeline.rules
 const shownDraftEntries = 4;
 
 /** Renders what people did with a nomination and, for the desk, the emails about it. */
-export function HistoryCard({ nomination, events, history, mails }: NominationView) {
+export function HistoryCard(view: NominationView) {
   const { language } = usePageContext();
-  const { folds } = traceMessages[language];
-  const bouncedCount = mails.filter(({ state }) => state === "bounced").length;
-  // The entries before the first submission are many and small: each file, each edit.
-  const submitted = history.findLastIndex(({ kind }) => kind === "submitted");
-  const shown = submitted === -1 ? shownDraftEntries : submitted + 1;
+  const { history, mails } = view;
   if (history.length === 0) return null;
-  const returns = history.filter(({ kind }) => kind === "returned").toReversed();
-  const items = history.map((entry) => {
-    const seq = entry.kind === "returned" ? findReturnStageSeq(events, returns.indexOf(entry) + 2) : undefined;
-    // The notice belongs to the revision, which follows the stage that returned the dossier.
-    if (seq === undefined || seq >= nomination.visit) return toTimelineItem(entry);
-    const href = routes.nominationReturnNoticePdf(nomination.id, seq + 1);
-    const link = (
-      <a class="action" href={href}>
-        {nominationMessages[language].returnNotice}
-      </a>
-    );
-    return { ...entry, detail: [`${entry.lines.join("\n")}\n`, link] };
-  });
+
+  const { folds } = traceMessages[language];
+  const items = listHistoryItems(view, language);
+  const bouncedCount = mails.filter(({ state }) => state === "bounced").length;
+  // The entries before the first submission are folded, because they are many and small: each file, each edit.
+  const firstSubmission = history.findLastIndex(({ kind }) => kind === "submitted");
+  const shown = firstSubmission === -1 ? shownDraftEntries : firstSubmission + 1;
+
   return (
     <div class="card">
       <h2>{nominationMessages[language].history}</h2>
@@ -48,6 +40,24 @@ export function HistoryCard({ nomination, events, history, mails }: NominationVi
       )}
     </div>
   );
+}
+
+/** Gives each return a link to its notice. */
+function listHistoryItems({ nomination, events, history }: NominationView, language: Language): TimelineItem[] {
+  const returns = history.filter(({ kind }) => kind === "returned").toReversed();
+  return history.map((entry) => {
+    const seq = entry.kind === "returned" ? findReturnStageSeq(events, returns.indexOf(entry) + 2) : undefined;
+    if (seq === undefined || seq >= nomination.visit) return toTimelineItem(entry);
+
+    // The notice belongs to the revision, which follows the stage that returned the dossier.
+    const href = routes.nominationReturnNoticePdf(nomination.id, seq + 1);
+    const link = (
+      <a class="action" href={href}>
+        {nominationMessages[language].returnNotice}
+      </a>
+    );
+    return { ...entry, detail: [`${entry.lines.join("\n")}\n`, link] };
+  });
 }
 
 const toTimelineItem = ({ lines, ...entry }: NominationTimelineEntry): TimelineItem => ({

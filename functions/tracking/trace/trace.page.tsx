@@ -11,6 +11,7 @@ import { usePageContext } from "#functions/platform/components/use-page-context.
 import { uiMessages } from "#functions/platform/messages/ui.messages.ts";
 import { labelHelpActions } from "#functions/work/stalls/help.rules.ts";
 import { formatStallReason, stallMessages } from "#functions/work/stalls/stalls.messages.ts";
+import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Instant, Language } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { findRevisingOfficeSeat, getStageTitles } from "#schemas/rules/provincial.rules.ts";
@@ -19,89 +20,117 @@ import { workingDaysBetween } from "#schemas/values/working-days.ts";
 import type { Deadline } from "#schemas/work/obligation.ts";
 import type { NominationView } from "../status.rules.ts";
 import { traceMessages } from "./trace.messages.ts";
-import { describeWait, type HolderContact, isAlarming } from "./trace.rules.ts";
+import { describeWait, type HolderContact, isAlarming, type Trace } from "./trace.rules.ts";
+
+type TracedView = NominationView & { readonly trace: Trace };
 
 const shortDay = (at: Instant) => formatShortDate(toLocalDate(at));
 
 /** Renders why a nomination waits, with whom, since and until when, and what the desk can do. */
 export function TraceSection(view: NominationView) {
-  const { language, viewer } = usePageContext();
-  const { nomination, holder, trace, is, now } = view;
+  const { language } = usePageContext();
+  const { nomination, trace, otherDeciders } = view;
   if (!trace) return null;
-  const messages = traceMessages[language];
+
+  const traced = { ...view, trace };
   const ownCase = ownCaseMessages[language];
-  const { people, since, remindedAt, deadline, stall, session, actions } = trace;
-  const stage = nomination.route[nomination.current];
-  const isWithAuthors = nomination.state === "returned" && !findRevisingOfficeSeat(nomination);
-  const writer = isWithAuthors && view.names.people.find(({ id }) => id === nomination.writing?.personId);
-  const mayPassOn = !session && trace.work?.kind !== "clusterConference";
-  const meetingId = nomination.clusterVotes?.meetingId;
-  const offersAwardRefusal =
-    findAwardRefusalSeat(viewer, nomination) !== undefined &&
-    isRefusable(nomination) &&
-    !trace.isOwnCase &&
-    !actions.some(({ href }) => href === routes.deskNominationRefuse(nomination.id));
-  const rows: readonly SummaryRow[] = [
-    {
-      label: messages.stage,
-      value:
-        nomination.state === "returned"
-          ? messages.revision
-          : stage && getStageTitles(stage.name, nomination).title[language],
-    },
-    {
-      label: messages.holder,
-      value: (
-        <>
-          {holder?.organisationName}
-          {people.length === 0 && !writer ? <div>{messages.nobody}</div> : people.map(renderContact)}
-        </>
-      ),
-    },
-    ...(writer ? [{ label: writingMessages[language].label, value: writer.name }] : []),
-    { label: messages.since, value: formatLongDate(toLocalDate(since), language) },
-    ...(deadline ? deadlineRows(deadline, now, language) : []),
-    ...(remindedAt === undefined ? [] : [{ label: messages.reminded, value: shortDay(remindedAt) }]),
-    ...(deadline && mayPassOn ? takeOverRows(deadline, now, language) : []),
-  ];
   return (
     <section class="trace" aria-labelledby="trace">
       <h2 id="trace">
-        {stall ? (
+        {trace.stall ? (
           <StateTag
-            shape={isAlarming(stall) ? "alert" : "info"}
-            text={formatStallReason(stall, nomination, language)}
+            shape={isAlarming(trace.stall) ? "alert" : "info"}
+            text={formatStallReason(trace.stall, nomination, language)}
           />
         ) : (
           describeWait(nomination, trace, language)
         )}
       </h2>
-      <SummaryList rows={rows} />
-      {view.otherDeciders && <p>{`${ownCase.lead} ${ownCase.others(view.otherDeciders)}`}</p>}
-      {(is.desk || offersAwardRefusal || actions.length > 0) && (
-        <div class="acts">
-          <ActionList actions={labelHelpActions(actions, language)} isPrimary />
-          {session && <a href={routes.session(session.id)}>{messages.seeSession}</a>}
-          {is.desk && meetingId !== undefined && (
-            <a href={routes.meeting(meetingId)}>{stallMessages[language].actions.meeting}</a>
-          )}
-          {is.desk && !trace.isOwnCase && (
-            <a href={routes.deskNominationFreeze(nomination.id)}>
-              {freezeMessages[language].links[activeFreeze(nomination) ? "lift" : "freeze"]}
-            </a>
-          )}
-          {is.desk && view.season.allianceId !== undefined && (
-            <a href={routes.registrySeason(view.season.id)}>{messages.changeSeasonDates}</a>
-          )}
-          {offersAwardRefusal && (
-            <a href={routes.deskNominationRefuse(nomination.id)}>
-              {freezeMessages[language].links[nomination.refusal ? "proposal" : "refuse"]}
-            </a>
-          )}
-        </div>
-      )}
+      <SummaryList rows={[...listHolderRows(traced, language), ...listDateRows(traced, language)]} />
+      {otherDeciders && <p>{`${ownCase.lead} ${ownCase.others(otherDeciders)}`}</p>}
+      <TraceActions {...traced} />
     </section>
   );
+}
+
+function TraceActions(view: TracedView) {
+  const { language, viewer } = usePageContext();
+  const { nomination, is } = view;
+  const { actions, session, isOwnCase } = view.trace;
+  const refuseUrl = routes.deskNominationRefuse(nomination.id);
+  const mayRefuse = findAwardRefusalSeat(viewer, nomination) !== undefined && isRefusable(nomination) && !isOwnCase;
+  const needsRefusalLink = mayRefuse && !actions.some(({ href }) => href === refuseUrl);
+  if (!is.desk && !needsRefusalLink && actions.length === 0) return null;
+
+  return (
+    <div class="acts">
+      <ActionList actions={labelHelpActions(actions, language)} isPrimary />
+      {session && <a href={routes.session(session.id)}>{traceMessages[language].seeSession}</a>}
+      {is.desk && <DeskLinks {...view} />}
+      {needsRefusalLink && (
+        <a href={refuseUrl}>{freezeMessages[language].links[nomination.refusal ? "proposal" : "refuse"]}</a>
+      )}
+    </div>
+  );
+}
+
+function DeskLinks({ nomination, season, trace }: TracedView) {
+  const { language } = usePageContext();
+  const meetingId = nomination.clusterVotes?.meetingId;
+  return (
+    <>
+      {meetingId !== undefined && <a href={routes.meeting(meetingId)}>{stallMessages[language].actions.meeting}</a>}
+      {!trace.isOwnCase && (
+        <a href={routes.deskNominationFreeze(nomination.id)}>
+          {freezeMessages[language].links[activeFreeze(nomination) ? "lift" : "freeze"]}
+        </a>
+      )}
+      {season.allianceId !== undefined && (
+        <a href={routes.registrySeason(season.id)}>{traceMessages[language].changeSeasonDates}</a>
+      )}
+    </>
+  );
+}
+
+/** Says at which stage the nomination waits, and with whom. */
+function listHolderRows({ nomination, holder, names, trace }: TracedView, language: Language): SummaryRow[] {
+  const messages = traceMessages[language];
+  const isWithAuthors = nomination.state === "returned" && !findRevisingOfficeSeat(nomination);
+  const writer = isWithAuthors ? names.people.find(({ id }) => id === nomination.writing?.personId) : undefined;
+  const isUnheld = trace.people.length === 0 && !writer;
+  const contacts = (
+    <>
+      {holder?.organisationName}
+      {isUnheld ? <div>{messages.nobody}</div> : trace.people.map(renderContact)}
+    </>
+  );
+
+  return [
+    { label: messages.stage, value: formatStage(nomination, language) },
+    { label: messages.holder, value: contacts },
+    ...(writer ? [{ label: writingMessages[language].label, value: writer.name }] : []),
+  ];
+}
+
+function formatStage(nomination: Nomination, language: Language): string | undefined {
+  if (nomination.state === "returned") return traceMessages[language].revision;
+
+  const stage = nomination.route[nomination.current];
+  return stage && getStageTitles(stage.name, nomination).title[language];
+}
+
+/** Says since when and until when the nomination waits, and what follows a missed deadline. */
+function listDateRows({ trace, now }: TracedView, language: Language): SummaryRow[] {
+  const messages = traceMessages[language];
+  const { since, deadline, remindedAt, session, work } = trace;
+  const mayPassOn = !session && work?.kind !== "clusterConference";
+
+  return [
+    { label: messages.since, value: formatLongDate(toLocalDate(since), language) },
+    ...(deadline ? listDeadlineRows(deadline, now, language) : []),
+    ...(remindedAt === undefined ? [] : [{ label: messages.reminded, value: shortDay(remindedAt) }]),
+    ...(deadline && mayPassOn ? listTakeOverRows(deadline, now, language) : []),
+  ];
 }
 
 const renderContact = ({ name, email, phone }: HolderContact) => (
@@ -134,7 +163,7 @@ export function DueDate({ deadline: { due, isOverdue }, now }: DueProps) {
   );
 }
 
-function deadlineRows(deadline: Deadline, now: Instant, language: Language): SummaryRow[] {
+function listDeadlineRows(deadline: Deadline, now: Instant, language: Language): SummaryRow[] {
   const messages = traceMessages[language];
   const { due, originalDue = due, extensions = [] } = deadline;
   const moves = extensions.map(({ to, at, reason }) =>
@@ -148,17 +177,17 @@ function deadlineRows(deadline: Deadline, now: Instant, language: Language): Sum
 }
 
 /** Says who has taken over from a silent holder, or who will once the deadline is missed. */
-function takeOverRows({ passedOn, passesOn, isOverdue }: Deadline, now: Instant, language: Language): SummaryRow[] {
+function listTakeOverRows({ passedOn, passesOn, isOverdue }: Deadline, now: Instant, language: Language): SummaryRow[] {
   const messages = traceMessages[language];
   if (passedOn) {
     const value = messages.passedSince(messages.fallbacks[passedOn.to], shortDay(passedOn.at));
     return [{ label: messages.passedOn, value }];
   }
+
   if (!isOverdue || !passesOn || passesOn.at < now) return [];
+
   // A province's own server has no desk, so the sweep asks an administrator.
-  const { at } = passesOn;
   const to = passesOn.to === "desk" && usePageContext().ownAlliance ? "administrator" : passesOn.to;
-  return to === "desk" || to === "administrator"
-    ? [{ label: messages.ifSilent, value: messages.passesOn(messages.fallbacks[to], shortDay(at)) }]
-    : [];
+  if (to !== "desk" && to !== "administrator") return [];
+  return [{ label: messages.ifSilent, value: messages.passesOn(messages.fallbacks[to], shortDay(passesOn.at)) }];
 }

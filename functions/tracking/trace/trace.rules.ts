@@ -3,7 +3,7 @@ import { isFrozen } from "#functions/nominations/eligibility/freeze.rules.ts";
 import type { Work } from "#functions/who-may-act/asked/task.rules.ts";
 import type { HelpAction } from "#functions/work/stalls/remedies.rules.ts";
 import { stallMessages } from "#functions/work/stalls/stalls.messages.ts";
-import { getStageRule } from "#schemas/catalogue/stages.ts";
+import { getStageRule, type StageName } from "#schemas/catalogue/stages.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Stall } from "#schemas/nominations/stage.ts";
 import type { Instant, Language } from "#schemas/primitives.ts";
@@ -46,22 +46,42 @@ export const isAlarming = (stall: Stall | undefined): boolean => stall !== undef
 /** Says what a nomination that has not stalled is waiting for. */
 export function describeWait(nomination: Nomination, { work, session }: Trace, language: Language): string {
   const { waitsFor } = traceMessages[language];
-  const { state, route, current, published } = nomination;
-  const stage = route[current];
+  const stage = nomination.route[nomination.current];
+
   if (isFrozen(nomination)) return waitsFor.hold;
   if (isBlocked(nomination)) return formatBlock(nomination, language);
   if (work?.kind === "revision" && work.blockedBy === "system") return waitsFor.resubmission;
-  if (state === "returned" || !stage) return waitsFor.revision;
+  if (nomination.state === "returned" || !stage) return waitsFor.revision;
   if (stage.name === "dispatch") return waitsFor.dispatch;
+
+  return describeVoteWait(work, session, language) ?? describeStageWait(nomination, stage.name, work, language);
+}
+
+/** Undefined unless the nomination waits for a vote, or for the body that is to hold one. */
+function describeVoteWait(work: Work | undefined, session: Trace["session"], language: Language): string | undefined {
+  const { waitsFor } = traceMessages[language];
   if (work?.kind === "bloc") return stallMessages[language].delays.noBloc;
   if (work?.kind === "clusterConference") return stallMessages[language].kinds.conference();
   if (work?.kind === "blocMeeting") return waitsFor.meeting;
-  if (session)
-    return session.state === "open" ? waitsFor.ballots(formatDateTime(session.closesAt, language)) : waitsFor.result;
-  if (published && work?.blockedBy === "publication")
-    return waitsFor.publication(formatDateTime(published.until, language));
-  if (work?.blockedBy === "hold") return waitsFor.otherName;
-  if (work?.kind === "fileCopy" || work?.kind === "confirmCopy") return waitsFor[work.kind];
-  if (work?.kind === "sign" && work.blockedBy) return waitsFor.issue;
-  return waitsFor[work?.kind === "decision" ? "draft" : getStageRule(stage.name).kind];
+  if (!session) return undefined;
+
+  return session.state === "open" ? waitsFor.ballots(formatDateTime(session.closesAt, language)) : waitsFor.result;
+}
+
+function describeStageWait(
+  { published }: Nomination,
+  stage: StageName,
+  work: Work | undefined,
+  language: Language,
+): string {
+  const { waitsFor } = traceMessages[language];
+  const waitsForStage = waitsFor[getStageRule(stage).kind];
+  if (!work) return waitsForStage;
+
+  const { kind, blockedBy } = work;
+  if (published && blockedBy === "publication") return waitsFor.publication(formatDateTime(published.until, language));
+  if (blockedBy === "hold") return waitsFor.otherName;
+  if (kind === "fileCopy" || kind === "confirmCopy") return waitsFor[kind];
+  if (kind === "sign" && blockedBy) return waitsFor.issue;
+  return kind === "decision" ? waitsFor.draft : waitsForStage;
 }
