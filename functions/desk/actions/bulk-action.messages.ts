@@ -7,12 +7,10 @@ export const bulkActionMessages = defineMessages({
     lead: "Xem mỗi nơi sẽ nhận gì, rồi chọn một việc. Chưa có gì được gửi.",
     caption: "Các hồ sơ đã chọn, theo nơi đang giữ",
     columns: { holder: "Nơi đang giữ", nominees: "Hồ sơ", gets: "Nếu nhắc" },
-    gets: (count: number, people: string) =>
-      count === 0
-        ? "Không nhắc được lúc này"
-        : people === ""
-          ? "Không có ai để nhắc"
-          : `${people} nhận thư nhắc về ${count} hồ sơ, kèm đường dẫn`,
+    gets: (count: number, people: string): string => {
+      if (count === 0) return "Không nhắc được lúc này";
+      return people === "" ? "Không có ai để nhắc" : `${people} nhận thư nhắc về ${count} hồ sơ, kèm đường dẫn`;
+    },
     act: "Việc cần làm",
     acts: {
       remind: (count: number) => `Nhắc ${count} hồ sơ`,
@@ -36,12 +34,10 @@ export const bulkActionMessages = defineMessages({
     lead: "Review what each person will receive, then choose one action. Nothing has been sent yet.",
     caption: "Selected nominations, by holder",
     columns: { holder: "Now with", nominees: "Nominations", gets: "If reminded" },
-    gets: (count, people) =>
-      count === 0
-        ? "Cannot be reminded now"
-        : people === ""
-          ? "There is nobody to remind"
-          : `${people}: an email reminder about ${count}, with a link`,
+    gets: (count, people) => {
+      if (count === 0) return "Cannot be reminded now";
+      return people === "" ? "There is nobody to remind" : `${people}: an email reminder about ${count}, with a link`;
+    },
     act: "What to do",
     acts: {
       remind: (count) => `Remind of ${count}`,

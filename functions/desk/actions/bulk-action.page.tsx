@@ -9,6 +9,7 @@ import { FormFields } from "#functions/platform/forms/form.page.tsx";
 import type { StateOf } from "#functions/platform/forms/form.rules.ts";
 import { keepListFilter } from "#functions/platform/pure/list-filter.ts";
 import { getAward } from "#schemas/catalogue/awards.ts";
+import type { Language } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import { bulkActionMessages } from "./bulk-action.messages.ts";
@@ -38,23 +39,9 @@ export function BulkActionPage(props: Props) {
   const { chosen, formInput, form, isActMissing = false } = props;
   const messages = bulkActionMessages[language];
   const errors = isActMissing ? [{ field: "act", message: messages.errors.act }] : form.errors;
-  const options = bulkActions.flatMap((act) => {
-    const count = chosen.filter((item) => canApplyBulkAction(act, item)).length;
-    return count === 0
-      ? []
-      : [
-          {
-            value: act,
-            label: messages.acts[act](count),
-            hint: messages.hints[act],
-            ...(act === "reassign" &&
-              props.choices && {
-                more: props.choices.length === 0 ? <p>{messages.noSeat}</p> : <FormFields form={form} />,
-              }),
-          },
-        ];
-  });
+  const options = listActionOptions(props, language);
   const back = { href: keepListFilter(routes.desk(), pageContext), label: messages.back };
+
   return (
     <Layout title={messages.title(chosen.length)} width="board">
       <ErrorSummary errors={errors} />
@@ -84,6 +71,22 @@ export function BulkActionPage(props: Props) {
       )}
     </Layout>
   );
+}
+
+/** Offers each action that applies to at least one of the selected nominations. */
+function listActionOptions({ chosen, choices, form }: Props, language: Language) {
+  const messages = bulkActionMessages[language];
+  const reassignFields = choices && (choices.length === 0 ? <p>{messages.noSeat}</p> : <FormFields form={form} />);
+
+  return bulkActions
+    .map((act) => ({ act, count: chosen.filter((item) => canApplyBulkAction(act, item)).length }))
+    .filter(({ count }) => count > 0)
+    .map(({ act, count }) => ({
+      value: act,
+      label: messages.acts[act](count),
+      hint: messages.hints[act],
+      ...(act === "reassign" && reassignFields && { more: reassignFields }),
+    }));
 }
 
 /** Renders the selected nominations grouped by holder, with the reminder each holder would receive. */

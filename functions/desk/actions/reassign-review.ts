@@ -10,7 +10,7 @@ import { sendDailyDigestToHolders, type DailyDigestDeps } from "#functions/work/
 import type { StageName } from "#schemas/catalogue/stages.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { StageRecord } from "#schemas/nominations/stage.ts";
-import type { PersonRole } from "#schemas/registry/registry.ts";
+import type { Organisation, PersonRole, SeatHolder } from "#schemas/registry/registry.ts";
 import { isProvincial } from "#schemas/rules/provincial.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { compareUnitNames } from "#schemas/values/name-order.ts";
@@ -37,6 +37,7 @@ export async function reassignReview(
   const recused = await loadRecusedHolders(deps, nomination, stage.stage, to.seat);
   // The dossiers of a people list share one notice.
   const mails = await excludeStoredMails(deps, await buildMovedReviewNotices(deps, stage, next));
+
   await saveEdit(deps, {
     before: nomination,
     after: next.after,
@@ -44,6 +45,7 @@ export async function reassignReview(
     stage: { ...next.stage, recused },
     mails,
   });
+
   await deps.mailer.sendQueued(...mails);
   await sendDailyDigestToHolders(deps, to.seat);
 }
@@ -67,6 +69,7 @@ export async function loadReassignmentChoices(
     registry.findPeople(seats.map(({ personId }) => personId)),
     registry.findOrganisations(seats.map(({ organisationId }) => organisationId)),
   ]);
+
   const reviewers = seats.flatMap((role) =>
     people.filter(({ id }) => id === role.personId).map((person) => ({ person, role })),
   );
@@ -76,6 +79,13 @@ export async function loadReassignmentChoices(
   const holders = reviewers.filter(
     ({ person, role }) => mayRead(role) && !excludedIds.includes(role.organisationId) && !isRecused(person),
   );
+
+  return groupBySeat(holders, organisations)
+    .filter(({ value }) => holder === undefined || value !== seatKey(holder))
+    .toSorted((a, b) => compareUnitNames(a.organisation, b.organisation));
+}
+
+function groupBySeat(holders: readonly SeatHolder[], organisations: readonly Organisation[]): SeatChoice[] {
   const names = new Map(organisations.map(({ id, name }) => [id, name]));
   const choices = new Map<string, SeatChoice>();
   for (const { person, role } of holders) {
@@ -89,7 +99,6 @@ export async function loadReassignmentChoices(
       people: [...(existing?.people ?? []), person.name],
     });
   }
-  return [...choices.values()]
-    .filter(({ value }) => holder === undefined || value !== seatKey(holder))
-    .toSorted((a, b) => compareUnitNames(a.organisation, b.organisation));
+
+  return [...choices.values()];
 }

@@ -25,8 +25,10 @@ export const deskMessages = defineMessages({
       total: (count: number) => `Đang giữ ${count} hồ sơ`,
       returned: "Chờ bổ sung",
       system: "Hệ thống",
-      national: (role: RoleName): string =>
-        role === "chairman" ? "Chủ tịch" : role === "administrator" ? "Người quản trị danh bạ" : "Ban Tổ chức cán bộ",
+      national: (role: RoleName): string => {
+        if (role === "chairman") return "Chủ tịch";
+        return role === "administrator" ? "Người quản trị danh bạ" : "Ban Tổ chức cán bộ";
+      },
       bulk: "Xử lý cùng lúc các hồ sơ ở trang này",
       back: "Xem tất cả các nơi",
     },
@@ -137,8 +139,10 @@ export const deskMessages = defineMessages({
       total: (count) => `Holds ${count}`,
       returned: "Returned",
       system: "The system",
-      national: (role) =>
-        role === "chairman" ? "Chairman" : role === "administrator" ? "Administrators" : "Appraisal desk",
+      national: (role) => {
+        if (role === "chairman") return "Chairman";
+        return role === "administrator" ? "Administrators" : "Appraisal desk";
+      },
       bulk: "Act on this page’s nominations at once",
       back: "See all holders",
     },

@@ -66,37 +66,15 @@ type Props = HolderListProps & {
 
 /** Renders the desk's board: every nomination, or the piles and one row per holder, or else one holder's nominations. */
 export function DeskPage(props: Props) {
-  const pageContext = usePageContext();
-  const { language } = pageContext;
-  const { notice, queue, filter } = props;
-  const messages = deskMessages[language];
+  const messages = deskMessages[usePageContext().language];
+  const { notice, queue, remindedBefore } = props;
   const worst = queue ? undefined : props.rows[0];
-  const hasSheet = !queue && props.rows.length > 0;
-  // Only national seasons have a forecast.
-  const hasForecast = !queue && !pageContext.ownAlliance;
-  const toRemind = queue ? 0 : countHoldersToRemind(props.counts, props.now);
+
   return (
     <Layout title={messages.title} width="board">
       {notice !== undefined && <ActionNotice {...props} notice={notice} />}
-      {props.remindedBefore && <AlreadyRemindedNotice mails={props.remindedBefore} />}
-      <PageHead
-        title={messages.title}
-        caption={queue && <a href={deskUrl(filter)}>{messages.holders.back}</a>}
-        actions={[
-          toRemind > 1 && {
-            href: keepListFilter(routes.deskRemind(), pageContext),
-            text: remindLateMessages[language].button(toRemind),
-          },
-          queue &&
-            queue.items.length > 1 && {
-              href: keepListFilter(bulkUrl(queue.items), pageContext),
-              text: messages.holders.bulk,
-            },
-          hasForecast && { href: `${routes.deskSeason()}?forecast=yes`, text: messages.season },
-          hasSheet && { href: deskUrl(filter, {}, routes.deskSheet()), text: messages.download },
-          hasSheet && { href: deskUrl(filter, { as: "csv" }, routes.deskSheet()), text: messages.csv },
-        ]}
-      />
+      {remindedBefore && <AlreadyRemindedNotice mails={remindedBefore} />}
+      {queue ? <OpenedHolderHead {...props} queue={queue} /> : <BoardHead {...props} />}
       {/* Shown only where a notice pushes the rows off a phone's first screen. */}
       {worst && worst.late > 0 && (
         <p class="action worst-holder narrow-only">
@@ -106,6 +84,43 @@ export function DeskPage(props: Props) {
       <OperationNotices {...props.warnings} />
       {queue ? <OpenedHolder {...props} queue={queue} /> : <AllHolders {...props} />}
     </Layout>
+  );
+}
+
+function BoardHead({ rows, counts, filter, now }: Props) {
+  const pageContext = usePageContext();
+  const { language } = pageContext;
+  const messages = deskMessages[language];
+  const toRemind = countHoldersToRemind(counts, now);
+  const hasSheet = rows.length > 0;
+  // Only national seasons have a forecast.
+  const hasForecast = !pageContext.ownAlliance;
+
+  return (
+    <PageHead
+      title={messages.title}
+      actions={[
+        toRemind > 1 && {
+          href: keepListFilter(routes.deskRemind(), pageContext),
+          text: remindLateMessages[language].button(toRemind),
+        },
+        hasForecast && { href: `${routes.deskSeason()}?forecast=yes`, text: messages.season },
+        hasSheet && { href: deskUrl(filter, {}, routes.deskSheet()), text: messages.download },
+        hasSheet && { href: deskUrl(filter, { as: "csv" }, routes.deskSheet()), text: messages.csv },
+      ]}
+    />
+  );
+}
+
+function OpenedHolderHead({ queue: { items }, filter }: Props & { readonly queue: OpenedQueue }) {
+  const pageContext = usePageContext();
+  const messages = deskMessages[pageContext.language];
+  return (
+    <PageHead
+      title={messages.title}
+      caption={<a href={deskUrl(filter)}>{messages.holders.back}</a>}
+      actions={[items.length > 1 && { href: keepListFilter(bulkUrl(items), pageContext), text: messages.holders.bulk }]}
+    />
   );
 }
 

@@ -38,6 +38,8 @@ const failedMailDays = 30;
 /** Limit on the recorded stalls from which one page takes its causes. */
 const maxStalled = 20;
 
+const emptyPage: Page<never> = { items: [] };
+
 const dependencies = [
   providers.clock,
   providers.decisions,
@@ -95,52 +97,51 @@ export async function showDesk(deps: DeskDeps, request: SignedInRequest): Promis
   });
 }
 
-/** Loads the lists that depend on no other. Only the unfiltered board has decisions, objections and other late work. */
-async function loadLists(deps: DeskDeps, { pageContext, query }: SignedInRequest) {
+/** Loads the lists that depend on no other. */
+async function loadLists(deps: DeskDeps, request: SignedInRequest) {
+  const { query } = request;
   const now = deps.clock.now();
-  const cursorOf = (parameter: string) => query.get(parameter) ?? undefined;
-  const isOpened = query.has("holder");
-  const showsOverview = !isOpened && !isFiltered(parseDeskFilter(query));
-  const none: Page<never> = { items: [] };
-
-  const [[counts, stalls, seasons, sessions, seats, approvals], [mails, failed, delayed], overview] = await Promise.all(
-    [
-      Promise.all([
-        deps.nominations.countOpen(),
-        isOpened ? none : deps.stalls.listBySeverity(maxStalled, cursorOf("stalled")),
-        deps.registry.listSeasons(),
-        listSessionsInScope(deps, getBoardScope(pageContext)),
-        deps.registry.listNonOfficerSeats(toLocalDate(now)),
-        deps.stalls.listAwaitedApprovals(),
-      ]),
-      Promise.all([
-        deps.mailRecords.listLatestUndelivered(now),
-        deps.mailRecords.listFailed(cursorOf("failed")),
-        deps.mailRecords.listDelayed(now, cursorOf("delayed")),
-      ]),
-      Promise.all([
-        showsOverview ? deps.decisions.listUnfinishedPage(decisionsPerPage, cursorOf("decisions")) : none,
-        showsOverview ? deps.taskSources.listOpenObjections(cursorOf("objections")) : none,
-        showsOverview ? deps.stalls.listEscalations() : [],
-      ]),
-    ],
-  );
-  const [decisions, objections, escalations] = overview;
-  return {
-    counts,
-    stalls,
-    seasons,
-    sessions,
-    seats,
-    approvals,
-    mails,
-    failed,
-    delayed,
-    decisions,
-    objections,
-    escalations,
-  };
+  const [board, mail, overview] = await Promise.all([
+    loadBoardLists(deps, request, now),
+    loadMailLists(deps, query, now),
+    loadOverviewLists(deps, query),
+  ]);
+  return { ...board, ...mail, ...overview };
 }
+
+async function loadBoardLists(deps: DeskDeps, { pageContext, query }: SignedInRequest, now: Instant) {
+  const [counts, stalls, seasons, sessions, seats, approvals] = await Promise.all([
+    deps.nominations.countOpen(),
+    query.has("holder") ? emptyPage : deps.stalls.listBySeverity(maxStalled, getCursor(query, "stalled")),
+    deps.registry.listSeasons(),
+    listSessionsInScope(deps, getBoardScope(pageContext)),
+    deps.registry.listNonOfficerSeats(toLocalDate(now)),
+    deps.stalls.listAwaitedApprovals(),
+  ]);
+  return { counts, stalls, seasons, sessions, seats, approvals };
+}
+
+async function loadMailLists({ mailRecords }: DeskDeps, query: URLSearchParams, now: Instant) {
+  const [mails, failed, delayed] = await Promise.all([
+    mailRecords.listLatestUndelivered(now),
+    mailRecords.listFailed(getCursor(query, "failed")),
+    mailRecords.listDelayed(now, getCursor(query, "delayed")),
+  ]);
+  return { mails, failed, delayed };
+}
+
+/** Only the unfiltered board has decisions, objections and other late work. */
+async function loadOverviewLists(deps: DeskDeps, query: URLSearchParams) {
+  const showsOverview = !query.has("holder") && !isFiltered(parseDeskFilter(query));
+  const [decisions, objections, escalations] = await Promise.all([
+    showsOverview ? deps.decisions.listUnfinishedPage(decisionsPerPage, getCursor(query, "decisions")) : emptyPage,
+    showsOverview ? deps.taskSources.listOpenObjections(getCursor(query, "objections")) : emptyPage,
+    showsOverview ? deps.stalls.listEscalations() : [],
+  ]);
+  return { decisions, objections, escalations };
+}
+
+const getCursor = (query: URLSearchParams, parameter: string): string | undefined => query.get(parameter) ?? undefined;
 
 async function loadBoardFacts(
   deps: DeskDeps,
@@ -185,7 +186,7 @@ async function loadBoard(
 ): Promise<ShownBoard> {
   const opened = query.get("holder");
   if (opened !== null)
-    return { ...(await loadOneHolder(deps, facts, opened, query.get("after") ?? undefined)), isNamed: false };
+    return { ...(await loadOneHolder(deps, facts, opened, getCursor(query, "after"))), isNamed: false };
 
   const escalatedIds = escalations.filter(({ type }) => type === "dossier").map(({ id }) => id);
   const board = await loadAllHolders(deps, facts, stalls.items, escalatedIds);

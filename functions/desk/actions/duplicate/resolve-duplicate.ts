@@ -16,7 +16,9 @@ import { type AuthorisedRequest, page } from "#functions/serving/page.ts";
 import { serveForm } from "#functions/serving/serve-form.ts";
 import { withdrawDossier } from "#functions/withdrawals/withdraw-dossier.ts";
 import { withdrawMessages } from "#functions/withdrawals/withdraw.messages.ts";
+import type { NominationEvent } from "#schemas/nominations/event.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
+import type { PersonRole } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { awardRefusalDependencies, refuseDossier } from "../refuse/refuse-dossier.ts";
 import { refuseMessages } from "../refuse/refuse.messages.ts";
@@ -24,63 +26,95 @@ import { duplicateMessages } from "./duplicate.messages.ts";
 import { duplicateForm, ResolveDuplicatePage, StandingFindingPage } from "./resolve-duplicate.page.tsx";
 
 type ResolveDeps = DepsFrom<typeof awardRefusalDependencies>;
+type ResolveRequest = AuthorisedRequest<{ id: string }>;
 
 /** Lets the desk close a duplicate, or record that its rival is about another person or award. Idempotent. */
-export function resolveDuplicate(deps: ResolveDeps, request: AuthorisedRequest<{ id: string }>): Promise<Reply> {
+export function resolveDuplicate(deps: ResolveDeps, request: ResolveRequest): Promise<Reply> {
   return retryOnConflict(() => serveDuplicateForm(deps, request));
 }
 
-async function serveDuplicateForm(deps: ResolveDeps, request: AuthorisedRequest<{ id: string }>): Promise<Reply> {
+async function serveDuplicateForm(deps: ResolveDeps, request: ResolveRequest): Promise<Reply> {
   const { viewer, params, seat, pageContext } = request;
   const { language } = pageContext;
   const nomination = await loadReadableNomination(deps, viewer, params.id);
   const refusal = await refuseOwnCase(deps, request, nomination);
   if (refusal) return refusal;
-  const { id, distinctFrom = [] } = nomination;
+
+  const { id } = nomination;
   const { duplicate, namesake } = await findOpenRivals(deps, nomination);
   const rival = duplicate ?? namesake;
   const refuser = findAwardRefusalSeat(viewer, nomination) ?? seat;
   const needsSecondPerson = !mayEndAlone(nomination, refuser.role);
+
   return serveForm(request, {
     form: duplicateForm(language, nomination.nominee, rival),
     render: (form) => ResolveDuplicatePage({ nomination, rival, needsSecondPerson, form }),
     save: async ({ act, reason }, form) => {
-      const shown = request.form.get("rival") ?? "";
+      const shownRivalId = request.form.get("rival") ?? "";
       const grounds = act === "close" ? `Hồ sơ trùng. ${reason}` : reason;
       const history = await deps.nominations.listEvents(id);
-      const standing = history.findLast(
-        ({ kind, facts }) => kind === "withdrawn" || (kind === "told-apart" && facts["rival"] === shown),
-      );
+
+      const standing = findStandingFinding(history, shownRivalId);
       if (standing) {
         const authorId = standing.actor.kind === "person" ? standing.actor.personId : undefined;
-        if (authorId === seat.personId && standing.facts["reason"] === grounds) return routes.nomination(id);
+        const isRepeat = authorId === seat.personId && standing.facts["reason"] === grounds;
+        if (isRepeat) return routes.nomination(id);
+
         const author = authorId === undefined ? undefined : await deps.registry.findPerson(authorId);
         return htmlReply(pageContext, StandingFindingPage, { id, standing, author: author?.name, form }, 409);
       }
-      if (rival?.id !== shown) return { errors: { act: duplicateMessages[language].changed }, status: 409 };
-      if (act === "close" && needsSecondPerson) {
-        const obstacle = await refuseDossier(deps, nomination, { person: viewer.person, seat: refuser }, grounds);
-        if (!obstacle || obstacle === "proposed") return routes.deskNominationRefuse(id);
-        return { errors: { act: refuseMessages[language].obstacles[obstacle] }, status: 409 };
-      }
-      if (act === "close") {
-        const { outcome } = await withdrawDossier(deps, id, refuser, grounds);
-        if (outcome === "withdrawn" || outcome === "already") return routes.nomination(id);
-        return { errors: { act: withdrawMessages[language].obstacles[outcome].title }, status: 409 };
-      }
-      const at = deps.clock.now();
-      const after = { ...nomination, distinctFrom: [...distinctFrom, shown], updatedAt: at };
-      const event = { kind: "told-apart", at, actor: actorFromSeat(seat), facts: { rival: shown, reason } } as const;
-      const [current = after] = await withCurrentNotes(deps, [after]);
-      const checked = addEventConcerns(current, [...history, event]);
-      await saveEdit(deps, {
-        before: nomination,
-        ...(await followDuplicate(deps, nomination, checked)),
-        events: [event],
-      });
+      if (rival?.id !== shownRivalId) return reportConflict(duplicateMessages[language].changed);
+
+      if (act === "close") return closeDuplicate(deps, request, nomination, { refuser, grounds });
+      await tellApart(deps, nomination, history, { seat, rivalId: shownRivalId, reason });
       return routes.nomination(id);
     },
   });
+}
+
+/** Finds the event that has already settled the question: a withdrawal, or a finding about the same rival. */
+function findStandingFinding(history: readonly NominationEvent[], rivalId: string): NominationEvent | undefined {
+  return history.findLast(
+    ({ kind, facts }) => kind === "withdrawn" || (kind === "told-apart" && facts["rival"] === rivalId),
+  );
+}
+
+/** Withdraws the duplicate, or proposes its refusal if that needs a second person. */
+async function closeDuplicate(
+  deps: ResolveDeps,
+  { viewer, pageContext: { language } }: ResolveRequest,
+  nomination: Nomination,
+  { refuser, grounds }: { readonly refuser: PersonRole; readonly grounds: string },
+) {
+  if (mayEndAlone(nomination, refuser.role)) {
+    const { outcome } = await withdrawDossier(deps, nomination.id, refuser, grounds);
+    if (outcome === "withdrawn" || outcome === "already") return routes.nomination(nomination.id);
+    return reportConflict(withdrawMessages[language].obstacles[outcome].title);
+  }
+
+  const obstacle = await refuseDossier(deps, nomination, { person: viewer.person, seat: refuser }, grounds);
+  if (!obstacle || obstacle === "proposed") return routes.deskNominationRefuse(nomination.id);
+  return reportConflict(refuseMessages[language].obstacles[obstacle]);
+}
+
+function reportConflict(message: string) {
+  return { errors: { act: message }, status: 409 } as const;
+}
+
+/** Records that the rival is about another person or award, and checks the nomination's concerns again. */
+async function tellApart(
+  deps: ResolveDeps,
+  nomination: Nomination,
+  history: readonly NominationEvent[],
+  { seat, rivalId, reason }: { readonly seat: PersonRole; readonly rivalId: string; readonly reason: string },
+): Promise<void> {
+  const at = deps.clock.now();
+  const after = { ...nomination, distinctFrom: [...(nomination.distinctFrom ?? []), rivalId], updatedAt: at };
+  const event = { kind: "told-apart", at, actor: actorFromSeat(seat), facts: { rival: rivalId, reason } } as const;
+
+  const [current = after] = await withCurrentNotes(deps, [after]);
+  const checked = addEventConcerns(current, [...history, event]);
+  await saveEdit(deps, { before: nomination, ...(await followDuplicate(deps, nomination, checked)), events: [event] });
 }
 
 async function findOpenRivals(deps: ResolveDeps, nomination: Nomination): Promise<Partial<Rivals>> {

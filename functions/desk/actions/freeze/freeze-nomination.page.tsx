@@ -29,26 +29,31 @@ type Props = {
  * state.
  */
 export function FreezeNominationPage(props: Props) {
+  const { state } = props.nomination;
+  if (state === "closed" || state === "draft") return <NotUnderWayPage {...props} state={state} />;
+  return <FreezeFormPage {...props} />;
+}
+
+function NotUnderWayPage({ nomination, stale, state }: Props & { readonly state: "closed" | "draft" }) {
+  const messages = freezeFormMessages[usePageContext().language];
+  const { title, next } = messages.stale[state];
+  return (
+    <Layout title={title}>
+      <PageHead title={title} caption={labelNominee(nomination.nominee)} lead={next} />
+      {stale && <UnsavedInput form={stale} />}
+      <ButtonLink href={routes.nomination(nomination.id)}>{messages.back}</ButtonLink>
+    </Layout>
+  );
+}
+
+function FreezeFormPage({ nomination, markedBy, form, stale }: Props) {
   const pageContext = usePageContext();
-  const { nomination, form, stale } = props;
-  const { language } = pageContext;
-  const messages = freezeFormMessages[language];
-  const nominationPath = routes.nomination(nomination.id);
-  const over = labelNominee(nomination.nominee);
-  if (nomination.state === "closed" || nomination.state === "draft") {
-    const { title, next } = messages.stale[nomination.state];
-    return (
-      <Layout title={title}>
-        <PageHead title={title} caption={over} lead={next} />
-        {stale && <UnsavedInput form={stale} />}
-        <ButtonLink href={nominationPath}>{messages.back}</ButtonLink>
-      </Layout>
-    );
-  }
+  const messages = freezeFormMessages[pageContext.language];
   const frozen = activeFreeze(nomination);
   const act = frozen ? "lift" : "freeze";
   const { title, lead } = messages.pages[act];
   const staleNotice = messages.stale[frozen ? "frozen" : "free"];
+
   return (
     <Layout title={title}>
       <FormProblems form={form} />
@@ -58,13 +63,13 @@ export function FreezeNominationPage(props: Props) {
         </Notice>
       )}
       {stale && <UnsavedInput form={stale} />}
-      <PageHead title={title} caption={over} lead={lead} />
-      {frozen && <FreezeFacts frozen={frozen} by={props.markedBy} />}
+      <PageHead title={title} caption={labelNominee(nomination.nominee)} lead={lead} />
+      {frozen && <FreezeFacts frozen={frozen} by={markedBy} />}
       <ConfirmStep
         action={pagePathname(pageContext)}
         submitLabel={messages.pages[act].act}
         values={{ act, shown: String(nomination.eventCount) }}
-        back={{ href: nominationPath, label: messages.back }}
+        back={{ href: routes.nomination(nomination.id), label: messages.back }}
       >
         <FormFields form={form} />
         <p>{messages.secret}</p>

@@ -45,35 +45,44 @@ const dependencies = [
   providers.taskSources,
 ];
 
+type FreezeDeps = DepsFrom<typeof dependencies>;
+type FreezeRequest = AuthorisedRequest<{ id: string }>;
+
 /**
  * Shows the freeze form on GET; freezes the nomination or lifts its freeze on POST. A duplicate submission has no
  * further effect.
  */
-export async function freezeNomination(
-  deps: DepsFrom<typeof dependencies>,
-  { pageContext, viewer, seat, method, params, form }: AuthorisedRequest<{ id: string }>,
-): Promise<Reply> {
+export async function freezeNomination(deps: FreezeDeps, request: FreezeRequest): Promise<Reply> {
+  const { pageContext, viewer, method, params } = request;
   const nomination = await loadReadableNomination(deps, viewer, params.id);
   const refusal = nomination.frozen && (await refuseOwnCase(deps, { pageContext, viewer }, nomination));
   if (refusal) return refusal;
-  const isInProgress = nomination.state === "in-stage" || nomination.state === "returned";
-  const formFor = (act: FreezeActionName) => freezeForm(pageContext.language, act, toLocalDate(deps.clock.now()));
-  const propsOf = (current: Nomination) => ({
-    nomination: current,
-    form: formFor(activeFreeze(current) ? "lift" : "freeze").blank(),
-  });
-  if (method === "GET") return showFreezePage(deps, pageContext, propsOf(nomination), isInProgress ? 200 : 409);
 
+  if (method !== "GET") return submitFreezeForm(deps, request, nomination);
+  const form = buildBlankForm(deps, pageContext, nomination);
+  return showFreezePage(deps, pageContext, { nomination, form }, isInProgress(nomination) ? 200 : 409);
+}
+
+async function submitFreezeForm(
+  deps: FreezeDeps,
+  { pageContext, seat, form }: FreezeRequest,
+  nomination: Nomination,
+): Promise<Reply> {
   const act = parseAction(form);
   const eventsShown = parseShownEventCount(form);
-  const parsed = formFor(act).parse(form);
+  const parsed = freezeForm(pageContext.language, act, toLocalDate(deps.clock.now())).parse(form);
+  const showChanged = (current: Nomination) => {
+    const blank = buildBlankForm(deps, pageContext, current);
+    return showFreezePage(deps, pageContext, { nomination: current, form: blank, stale: parsed }, 409);
+  };
+
   if (!parsed.values) {
     // If the freeze state has changed, report that instead of the validation errors.
-    const stale = (act === "lift") !== (nomination.frozen !== undefined);
-    return stale || !isInProgress
-      ? showFreezePage(deps, pageContext, { ...propsOf(nomination), stale: parsed }, 409)
-      : showFreezePage(deps, pageContext, { nomination, form: parsed }, 422);
+    const isStale = (act === "lift") !== (nomination.frozen !== undefined);
+    if (isStale || !isInProgress(nomination)) return showChanged(nomination);
+    return showFreezePage(deps, pageContext, { nomination, form: parsed }, 422);
   }
+
   const action = toFreezeAction(parsed.values);
   const result = await saveFreezeAction(deps, {
     nominationId: nomination.id,
@@ -82,13 +91,20 @@ export async function freezeNomination(
     action,
     buildMails: (updated, stage) => buildFreezeMails(deps, act, updated, stage, String(eventsShown)),
   });
-  if (result.outcome === "stale" || result.outcome === "not-under-way") {
-    return showFreezePage(deps, pageContext, { ...propsOf(result.nomination), stale: parsed }, 409);
-  }
+  if (result.outcome === "stale" || result.outcome === "not-under-way") return showChanged(result.nomination);
   if (keepsFreeze(action)) return seeOther(routes.deskNominationRefuse(nomination.id));
-  if (act === "lift") await alignSignatureDeadline(deps, nomination.decisionId);
-  if (act === "lift" && result.stage?.kind === "review") await sendDailyDigestToHolders(deps, result.stage.holder);
+
+  if (act === "lift") {
+    await alignSignatureDeadline(deps, nomination.decisionId);
+    if (result.stage?.kind === "review") await sendDailyDigestToHolders(deps, result.stage.holder);
+  }
   return seeOther(noticeUrl(nomination, act));
+}
+
+const isInProgress = ({ state }: Nomination): boolean => state === "in-stage" || state === "returned";
+
+function buildBlankForm({ clock }: FreezeDeps, { language }: PageContext, nomination: Nomination) {
+  return freezeForm(language, activeFreeze(nomination) ? "lift" : "freeze", toLocalDate(clock.now())).blank();
 }
 
 const noticeUrl = ({ id }: Nomination, act: FreezeActionName): string =>
@@ -139,17 +155,20 @@ async function buildFreezeMails(
   const currentStage = stage ?? plannedStage(nomination);
   // A violation, an unanswered objection or a proposed refusal keeps the nomination on hold.
   if (!currentStage || (act === "lift" && isFrozen(nomination))) return [];
+
   const toOwner = act === "freeze" ? frozenOwnerMail : unfrozenOwnerMail;
   const toHolder = act === "freeze" ? frozenHolderMail : unfrozenHolderMail;
   const { holder, decisionId } = nomination;
   const decision = act === "freeze" && decisionId !== undefined ? await deps.decisions.find(decisionId) : undefined;
   const inDraft = decision !== undefined && isUnsigned(decision) && isListedIn(decision, nomination.id);
+
   const forOfficers = await buildMailsForOfficers(deps, nomination, (facts) => toOwner(facts, currentStage, occasion));
   const forSeat =
     holder && holder.role !== "officer"
       ? await buildMailsForHolders(deps, holder, nomination, (facts) => toHolder(facts, currentStage, occasion))
       : [];
   const forHolders = forSeat.filter(({ to }) => !stage?.recused?.includes(to.personId));
+
   return [
     // An officer who also holds the stage must not be told that there is nothing to do.
     ...forOfficers.filter(({ id }) => !forHolders.some((mail) => mail.id === id)),

@@ -48,18 +48,20 @@ async function attemptFreezeAction(
   if (!nomination) throw new NotFound(`Nomination ${nominationId} was not found`);
   const currentStage = await nominations.findStage(nominationId, nomination.visit);
   const events = await nominations.listEvents(nominationId);
+  const leaveUnchanged = (outcome: FreezeResult["outcome"]) => ({ outcome, nomination, stage: currentStage });
+
   const change = detectFreezeChange(events, shown, action, seat.personId);
-  if (change === "the same") return { outcome: "repeated", nomination, stage: currentStage };
-  if (nomination.state === "closed" || nomination.state === "draft") {
-    return { outcome: "not-under-way", nomination, stage: currentStage };
-  }
+  if (change === "the same") return leaveUnchanged("repeated");
+  if (nomination.state === "closed" || nomination.state === "draft") return leaveUnchanged("not-under-way");
+
   const decision = await findActiveDecision(deps, nomination);
   // Once its decision is numbered or confirmed, it is too late to freeze a nomination.
-  if (action.act === "freeze" && (decision?.number ?? decision?.signedCopy) !== undefined) {
-    return { outcome: "not-under-way", nomination, stage: currentStage };
-  }
+  const isDecisionFinal = (decision?.number ?? decision?.signedCopy) !== undefined;
+  if (action.act === "freeze" && isDecisionFinal) return leaveUnchanged("not-under-way");
+
   const matchesState = (action.act === "freeze") === (nomination.frozen === undefined);
-  if (change !== "nothing" || !matchesState) return { outcome: "stale", nomination, stage: currentStage };
+  if (change !== "nothing" || !matchesState) return leaveUnchanged("stale");
+
   const next = applyFreezeAction(nomination, currentStage, action, { seat, at: clock.now() });
   const mails = await buildMails(next.after, next.stage ?? currentStage);
   const saved = await saveEdit(deps, {
@@ -71,6 +73,7 @@ async function attemptFreezeAction(
     mails,
   });
   await mailer.sendQueued(...mails);
+
   const stage = next.stage ? { ...next.stage, version: next.stage.version + 1 } : currentStage;
   return { outcome: "done", nomination: saved, stage };
 }

@@ -36,28 +36,43 @@ type Props = {
   readonly form: StateOf<typeof awardRefusalForm>;
 };
 
-export function RefuseNominationPage({ nomination, isAlone, pending, obstacle, form }: Props) {
+export function RefuseNominationPage(props: Props) {
+  return props.obstacle ? <ObstaclePage {...props} obstacle={props.obstacle} /> : <RefusalFormPage {...props} />;
+}
+
+function RefusalFormPage({ nomination, isAlone, form }: Props) {
   const { language } = usePageContext();
   const messages = refuseMessages[language];
-  const { id, nominee, decisionId } = nomination;
-  const office = isProvincial(nomination) ? "province" : "national";
-  const { lead, send } = isAlone ? messages.alone : { lead: messages.propose[office], send: messages.propose.send };
-  const caption = `${labelNominee(nominee)} · ${shortAwardName(proposedAward(nomination))[language]}`;
-  const back = { href: routes.nomination(id), label: dossierMessages[language].back };
-  if (!obstacle)
-    return (
-      <Layout title={messages.title}>
-        <FormProblems form={form} />
-        <PageHead title={messages.title} caption={caption} lead={lead} />
-        <ConfirmStep action={routes.deskNominationRefuse(id)} submitLabel={send} back={back}>
-          <FormFields form={form} />
-        </ConfirmStep>
-      </Layout>
-    );
-  const { proposal, approvers = [], mayWithdraw } = obstacle === "proposed" && pending ? pending : {};
+  const proposing = { lead: messages.propose[getOffice(nomination)], send: messages.propose.send };
+  const { lead, send } = isAlone ? messages.alone : proposing;
+  const back = { href: routes.nomination(nomination.id), label: dossierMessages[language].back };
+
   return (
     <Layout title={messages.title}>
-      <PageHead title={messages.title} caption={caption} lead={messages.obstacles[obstacle]} />
+      <FormProblems form={form} />
+      <PageHead title={messages.title} caption={formatCaption(nomination, language)} lead={lead} />
+      <ConfirmStep action={routes.deskNominationRefuse(nomination.id)} submitLabel={send} back={back}>
+        <FormFields form={form} />
+      </ConfirmStep>
+    </Layout>
+  );
+}
+
+/** Says why the dossier cannot be refused now, and shows the refusal that is already proposed. */
+function ObstaclePage({ nomination, pending, obstacle, form }: Props & { readonly obstacle: AwardRefusalObstacle }) {
+  const { language } = usePageContext();
+  const messages = refuseMessages[language];
+  const { id, decisionId } = nomination;
+  const office = getOffice(nomination);
+  const { proposal, approvers = [], mayWithdraw } = obstacle === "proposed" && pending ? pending : {};
+
+  return (
+    <Layout title={messages.title}>
+      <PageHead
+        title={messages.title}
+        caption={formatCaption(nomination, language)}
+        lead={messages.obstacles[obstacle]}
+      />
       {proposal && (
         <>
           <p class="as-typed">
@@ -70,8 +85,16 @@ export function RefuseNominationPage({ nomination, isAlone, pending, obstacle, f
       <div class="acts">
         {obstacle === "approved" && decisionId && <a href={routes.decision(decisionId)}>{messages.openDecision}</a>}
         {proposal && mayWithdraw && <a href={routes.registryProposal(proposal.id)}>{messages.withdraw}</a>}
-        <a href={back.href}>{back.label}</a>
+        <a href={routes.nomination(id)}>{dossierMessages[language].back}</a>
       </div>
     </Layout>
   );
+}
+
+function getOffice(nomination: Nomination): "national" | "province" {
+  return isProvincial(nomination) ? "province" : "national";
+}
+
+function formatCaption(nomination: Nomination, language: Language): string {
+  return `${labelNominee(nomination.nominee)} · ${shortAwardName(proposedAward(nomination))[language]}`;
 }

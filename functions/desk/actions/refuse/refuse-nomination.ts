@@ -4,52 +4,64 @@ import { findAwardRefusalSeat } from "#functions/nominations/stages/desk-actions
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { Forbidden } from "#functions/platform/pure/errors.ts";
+import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import { findAwardRefusalApprovers } from "#functions/registry/second-approval/ask-for-award-refusal.ts";
 import { findWithdrawalSeat } from "#functions/registry/second-approval/find-withdrawal-seat.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { serveForm } from "#functions/serving/serve-form.ts";
+import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { findAwardRefusalObstacle, awardRefusalDependencies, refuseDossier } from "./refuse-dossier.ts";
 import { awardRefusalForm, RefuseNominationPage } from "./refuse-nomination.page.tsx";
 
+type RefuseDeps = DepsFrom<typeof awardRefusalDependencies>;
+
 /** Refuses a dossier outside its reviews, or proposes that. Idempotent. */
-export function refuseNomination(
-  deps: DepsFrom<typeof awardRefusalDependencies>,
-  request: SignedInRequest<{ id: string }>,
-): Promise<Reply> {
+export function refuseNomination(deps: RefuseDeps, request: SignedInRequest<{ id: string }>): Promise<Reply> {
+  return retryOnConflict(() => serveRefusalForm(deps, request));
+}
+
+async function serveRefusalForm(deps: RefuseDeps, request: SignedInRequest<{ id: string }>): Promise<Reply> {
   const { viewer, params, pageContext } = request;
-  return retryOnConflict(async () => {
-    const nomination = await loadReadableNomination(deps, viewer, params.id);
-    const { id, refusal, ending, endingReason } = nomination;
-    const seat = findAwardRefusalSeat(viewer, nomination);
-    if (!seat) throw new Forbidden(`Only the desk may refuse the national nomination ${id}`);
-    const by = { person: viewer.person, seat };
-    const isAlone = mayEndAlone(nomination, seat.role);
-    const next = isAlone || ending ? routes.nomination(id) : routes.deskNominationRefuse(id);
-    const proposal = refusal && (await deps.seatChanges.find(refusal.proposalId));
-    const pending = proposal && {
-      proposal,
-      approvers: (await findAwardRefusalApprovers(deps, proposal, nomination)).map(({ person }) => person.name),
-      mayWithdraw: (await findWithdrawalSeat(deps, viewer, proposal)) !== undefined,
-    };
-    const props = { nomination, isAlone, pending };
-    return serveForm(request, {
-      form: awardRefusalForm(pageContext.language),
-      show: async (form, status) => {
-        const obstacle = await findAwardRefusalObstacle(deps, nomination, by);
-        return htmlReply(pageContext, RefuseNominationPage, { ...props, obstacle, form }, status);
-      },
-      save: async ({ reason }, form) => {
-        const isOwnProposal = proposal?.by.personId === seat.personId && proposal.reason === reason;
-        if (isOwnProposal || (ending === "rejected" && endingReason === reason)) return next;
-        const obstacle = await refuseDossier(deps, nomination, by, reason);
-        if (!obstacle) return next;
-        return htmlReply(pageContext, RefuseNominationPage, { ...props, obstacle, form }, 409);
-      },
-    });
+  const nomination = await loadReadableNomination(deps, viewer, params.id);
+  const { id, ending, endingReason } = nomination;
+  const seat = findAwardRefusalSeat(viewer, nomination);
+  if (!seat) throw new Forbidden(`Only the desk may refuse the national nomination ${id}`);
+
+  const by = { person: viewer.person, seat };
+  const isAlone = mayEndAlone(nomination, seat.role);
+  const nextUrl = isAlone || ending ? routes.nomination(id) : routes.deskNominationRefuse(id);
+  const pending = await loadPendingRefusal(deps, viewer, nomination);
+  const props = { nomination, isAlone, pending };
+
+  return serveForm(request, {
+    form: awardRefusalForm(pageContext.language),
+    show: async (form, status) => {
+      const obstacle = await findAwardRefusalObstacle(deps, nomination, by);
+      return htmlReply(pageContext, RefuseNominationPage, { ...props, obstacle, form }, status);
+    },
+    save: async ({ reason }, form) => {
+      const repeatsProposal = pending?.proposal.by.personId === seat.personId && pending.proposal.reason === reason;
+      const repeatsRefusal = ending === "rejected" && endingReason === reason;
+      if (repeatsProposal || repeatsRefusal) return nextUrl;
+
+      const obstacle = await refuseDossier(deps, nomination, by, reason);
+      if (!obstacle) return nextUrl;
+      return htmlReply(pageContext, RefuseNominationPage, { ...props, obstacle, form }, 409);
+    },
   });
+}
+
+/** Loads the proposed refusal that awaits a second person, if there is one. */
+async function loadPendingRefusal(deps: RefuseDeps, viewer: Viewer, nomination: Nomination) {
+  const proposal = nomination.refusal && (await deps.seatChanges.find(nomination.refusal.proposalId));
+  if (!proposal) return undefined;
+
+  const approvers = await findAwardRefusalApprovers(deps, proposal, nomination);
+  const withdrawalSeat = await findWithdrawalSeat(deps, viewer, proposal);
+  return { proposal, approvers: approvers.map(({ person }) => person.name), mayWithdraw: withdrawalSeat !== undefined };
 }
 
 export const handler = page({

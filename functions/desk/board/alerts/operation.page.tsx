@@ -28,22 +28,13 @@ const failuresPerPage = 20;
 /** Renders the warnings about a restored copy, silent votes and emails that failed or wait. */
 export function OperationNotices(props: OperationWarnings) {
   const { language, ownAlliance } = usePageContext();
-  const { isHeld, silentVotes, undelivered, failed, delayed } = props;
+  const { isHeld, silentVotes, delayed } = props;
   const messages = operationMessages[language];
-  const describe = ({ name, personId, failure }: FailedMail): string => {
-    const email = props.recipients?.find(({ id }) => id === personId)?.email;
-    return `${name}${email === undefined ? "" : ` (${email})`}${failure ? `: ${messages.failures[failure]}` : ""}`;
-  };
-  const failures = new Set(undelivered.filter(({ failure }) => failure !== undefined).map(describe));
-  const failurePage = slicePage([...failures], failuresPerPage, props.failuresCursor);
-  const bounced = failed.items
-    .filter(({ state }) => state === "bounced")
-    .map(describe)
-    .filter((line) => !failures.has(line));
   // Only its own organisers manage a bloc's session.
   const votes = silentVotes
     .filter(({ allianceId }) => allianceId === undefined || ownAlliance !== undefined)
     .map((vote) => ({ ...vote, mayManage: vote.allianceId === undefined }));
+
   return (
     <>
       {isHeld && (
@@ -52,6 +43,35 @@ export function OperationNotices(props: OperationWarnings) {
         </Notice>
       )}
       <SilentVoteNotices votes={votes} />
+      <FailedMailNotices {...props} />
+      {(delayed.items.length > 0 || delayed.next !== undefined) && (
+        <Notice kind="warning" title={messages.delayed}>
+          <p>{messages.delayedNext}</p>
+          <Recipients names={delayed.items.map(({ name }) => name)} />
+          <PageLinks next={delayed.next} parameter="delayed" label={messages.delayed} />
+        </Notice>
+      )}
+    </>
+  );
+}
+
+/** Names whom an email could not be sent to, and then whose email bounced. No line appears in both notices. */
+function FailedMailNotices({ undelivered, failed, recipients, failuresCursor }: OperationWarnings) {
+  const messages = operationMessages[usePageContext().language];
+  const describe = ({ name, personId, failure }: FailedMail): string => {
+    const email = recipients?.find(({ id }) => id === personId)?.email;
+    return `${name}${email === undefined ? "" : ` (${email})`}${failure ? `: ${messages.failures[failure]}` : ""}`;
+  };
+
+  const failures = new Set(undelivered.filter(({ failure }) => failure !== undefined).map(describe));
+  const failurePage = slicePage([...failures], failuresPerPage, failuresCursor);
+  const bounced = failed.items
+    .filter(({ state }) => state === "bounced")
+    .map(describe)
+    .filter((line) => !failures.has(line));
+
+  return (
+    <>
       {failures.size > 0 && (
         <Notice kind="warning" title={messages.failed}>
           <BulletList items={failurePage.items} />
@@ -63,13 +83,6 @@ export function OperationNotices(props: OperationWarnings) {
           <p>{messages.bouncedNext}</p>
           <Recipients names={bounced} />
           <PageLinks next={failed.next} parameter="failed" label={messages.bounced} />
-        </Notice>
-      )}
-      {(delayed.items.length > 0 || delayed.next !== undefined) && (
-        <Notice kind="warning" title={messages.delayed}>
-          <p>{messages.delayedNext}</p>
-          <Recipients names={delayed.items.map(({ name }) => name)} />
-          <PageLinks next={delayed.next} parameter="delayed" label={messages.delayed} />
         </Notice>
       )}
     </>

@@ -19,10 +19,14 @@ export function planHolderReminder(
       hasReminderLeft(count, now) &&
       !spentVotes.some(({ seasonId, awaited }) => seasonId === count.seasonId && awaited === count.awaited),
   );
-  // A seat's email names all that is late. Each unit gets one only if it has not had its own today.
+
+  // A seat's one email names all that is late. Units get an email each, so those reminded today are left out.
   const named = overdue[0]?.seat ? overdue : open.filter((count) => !isCountRemindedToday(count, now));
-  const refusal = isRemindedToday ? "before" : open.length === 0 ? "enough" : named.length === 0 ? "before" : undefined;
-  return { count: sumCounts(named), refusal };
+  const count = sumCounts(named);
+
+  if (isRemindedToday) return { count, refusal: "before" };
+  if (open.length === 0) return { count, refusal: "enough" };
+  return { count, refusal: named.length === 0 ? "before" : undefined };
 }
 
 const isCountRemindedToday = ({ remindedOn = [] }: HeldCount, now: Instant): boolean =>

@@ -92,22 +92,11 @@ type ItemProps = HolderListProps & { readonly row: HolderRow; readonly isPrimary
 
 function HolderItem({ row, dossiers, filter, sessions, now, isPrimary }: ItemProps) {
   const { language } = usePageContext();
-  const { holders: messages, pipeline, waiting } = deskMessages[language];
+  const messages = deskMessages[language].holders;
   const { key, name, shown, late, earliestDue, people } = row;
   const session = sessions.find(({ id }) => id === key);
   const href = session ? routes.session(key) : deskUrl(filter, { holder: key });
-  const held = sumCounts(shown.filter(isCountBlocked));
-  const remindedOn = shown
-    .flatMap((count) => count.remindedOn ?? [])
-    .toSorted()
-    .at(-1);
-  const due = earliestDue && uiMessages[language].due(formatShortDate(earliestDue));
-  const facts = [
-    shown.length > 0 && late === 0 && messages.total(sumCounts(shown)),
-    held > 0 && pipeline.held(held),
-    session ? waiting.closes(formatDateTime(session.closesAt, language)) : late === 0 && due,
-    remindedOn && stallMessages[language].reminded(formatShortDate(remindedOn)),
-  ].filter(Boolean);
+
   return (
     <li>
       <div>
@@ -120,11 +109,34 @@ function HolderItem({ row, dossiers, filter, sessions, now, isPrimary }: ItemPro
         {people.map((person) => (
           <Contact {...person} />
         ))}
-        {facts.length > 0 && <p class="facts">{facts.join(" · ")}</p>}
+        <HolderFacts row={row} session={session} />
       </div>
       <HolderCauses row={row} dossiers={dossiers} isPrimary={isPrimary} />
     </li>
   );
+}
+
+type FactsProps = { readonly row: HolderRow; readonly session: SessionSummary | undefined };
+
+/** A late holder's tag already gives its count and its delay, so this line does not repeat them. */
+function HolderFacts({ row: { shown, late, earliestDue }, session }: FactsProps) {
+  const { language } = usePageContext();
+  const { holders: messages, pipeline, waiting } = deskMessages[language];
+  const isOnTime = late === 0;
+  const held = sumCounts(shown.filter(isCountBlocked));
+  const due = earliestDue && uiMessages[language].due(formatShortDate(earliestDue));
+  const remindedOn = shown
+    .flatMap((count) => count.remindedOn ?? [])
+    .toSorted()
+    .at(-1);
+
+  const facts = [
+    shown.length > 0 && isOnTime && messages.total(sumCounts(shown)),
+    held > 0 && pipeline.held(held),
+    session ? waiting.closes(formatDateTime(session.closesAt, language)) : isOnTime && due,
+    remindedOn && stallMessages[language].reminded(formatShortDate(remindedOn)),
+  ].filter(Boolean);
+  return facts.length > 0 ? <p class="facts">{facts.join(" · ")}</p> : null;
 }
 
 type CausesProps = Pick<ItemProps, "dossiers" | "isPrimary" | "row">;

@@ -76,6 +76,7 @@ export async function loadAllHolders(
     first && !counted.some((one) => one.key === key) ? [toUncountedHolder(key, first, context.language)] : [],
   );
   const holders = [...counted, ...uncounted];
+
   const people = holders.flatMap(({ seat: role, people }) => (role ? people.map((person) => ({ person, role })) : []));
   const named = filter.name.trim() === "" ? undefined : seatKeysByHolderName(filter, people);
   const isShown = (count: HeldCount) => matchesCount(count, filter, allianceIds);
@@ -124,18 +125,21 @@ export async function loadOneHolder(
   const { filter, scope, surroundings, context } = facts;
   const allianceIds = await findAllianceIds(deps, facts);
   const isShown = (count: HeldCount) => count.holder === key && matchesCount(count, filter, allianceIds);
+
   const { items, next } = await loadQueuePage(deps, facts.counts.filter(isShown), {
     cursor,
     scope,
     isOneProvince: allianceIds?.length === 1,
   });
   const listed = selectShown(items, facts, isShown);
+
   // An answered dossier stays in its stage's counter until the workflow opens the next stage.
   const own = facts.counts.filter(({ holder }) => holder === key);
   const [holders, dossiers] = await Promise.all([
     loadHolders(deps, own, surroundings, context.language),
     loadRowsWithStalls(deps, listed, surroundings),
   ]);
+
   const stalledByHolder = new Map([[key, selectStalled(dossiers)]]);
   return {
     rows: buildHolderRows(holders, { isShown, stalledByHolder }, context),
