@@ -35,10 +35,11 @@ import { countReadyRows, type DocumentRow, type DraftRow, findNextRow, planDraft
 import { type DraftDocumentsProps, DraftSlot } from "./draft-slot.page.tsx";
 import { draftMessages } from "./draft.messages.ts";
 import { SubmitPanel } from "./submit-panel.page.tsx";
-import { type MeritProps, MeritRow, ReplyRow, TextRow } from "./text-rows.page.tsx";
+import { type MeritProps, MeritRow, type ReplyProps, ReplyRow, TextRow } from "./text-rows.page.tsx";
 
 type Props = DraftDocumentsProps &
-  MeritProps & {
+  MeritProps &
+  ReplyProps & {
     readonly first: FirstDossier | undefined;
     readonly namesake: NominationSummary | undefined;
     readonly fullGroup: FullGroup | undefined;

@@ -9,6 +9,7 @@ import {
 import { findNamesakeDossier } from "#functions/nominations/eligibility/duplicates.rules.ts";
 import { findFullGroup } from "#functions/nominations/eligibility/flag-places.ts";
 import { findHeldAward } from "#functions/nominations/eligibility/is-award-held.ts";
+import { digestSeen } from "#functions/nominations/submit/timely-attempt.rules.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { SignedInRequest } from "#functions/serving/page.ts";
@@ -22,7 +23,7 @@ export async function showDraft(
   returnPath: string,
   view: NominationView,
 ): Promise<Reply> {
-  const { nomination, season, owner, files, checklist } = view;
+  const { nomination, season, owner, files, events, checklist } = view;
   const uploads = await prepareUploads(
     deps,
     { pageContext, query },
@@ -49,5 +50,6 @@ export async function showDraft(
     removed: query.get("said") === "removed",
     meritForm: editMeritForm(pageContext.language, nomination),
     seen: deps.hasher(serializeStoredPart("merit", nomination, season.year)),
+    dossierDigest: digestSeen(deps.hasher, nomination, { files, events, pending: uploads.uploadStatus.pending }),
   });
 }

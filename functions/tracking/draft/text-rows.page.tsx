@@ -72,14 +72,19 @@ export function TextRow({
   );
 }
 
+export type ReplyProps = {
+  /** What `digestSeen` gives. The version would also change with a reminder or a scan. */
+  readonly dossierDigest: string;
+};
+
 /** Shown once a returned dossier is ready. Its form resubmits the dossier. */
-export function ReplyRow({ nomination }: NominationView) {
+export function ReplyRow({ nomination, dossierDigest }: NominationView & ReplyProps) {
   const { language } = usePageContext();
   const form = replyForm(language).blank({ reply: nomination.press?.reply });
   return (
     <ChecklistRow id="own-reply" title={submitMessages[language].reply.label} state="optional" summary="">
       <Form id={submitFormId} form={form} action={routes.nominationSubmit(nomination.id)}>
-        <input type="hidden" name="seen" value={String(nomination.version)} />
+        <input type="hidden" name="seen" value={dossierDigest} />
         <FormFields form={form} />
       </Form>
     </ChecklistRow>

@@ -27,8 +27,21 @@ async function returnedFlag(current: number, returnReasons: Nomination["returnRe
     name,
     secondsToAnswer: 1,
   }));
-  const after = { ...before, state: "returned" as const, dossierVersion: 1, route, current, returnReasons };
-  await officer.nominations.save({ before, after, events: [], dossier: buildDossierVersion(sent, officer.hasher) });
+  const after = { ...before, state: "returned" as const, dossierVersion: 1, visit: 2, route, current, returnReasons };
+  const stage = {
+    nominationId: id,
+    visit: 2,
+    kind: "revision" as const,
+    stage: route[current]!.name,
+    holder: { role: "officer" as const, organisationId: before.ownerId },
+    openedAt: before.since,
+    due: "2022-10-20T16:59:59.999Z",
+    escalations: 0,
+    taskToken: "token-2",
+    version: 0,
+  };
+  const dossier = buildDossierVersion(sent, officer.hasher);
+  await officer.nominations.save({ before, after, events: [], dossier, stage });
   return officer;
 }
 
@@ -95,6 +108,29 @@ describe("the checklist of a returned dossier", () => {
 
     await ask("details", { form: { part: "merit", merit: "Liên kết 45 hộ" } });
     expect(listRows(await ask("files")).slice(0, 2)).toEqual(["text done", "own-reply optional"]);
+  });
+
+  async function openCorrected() {
+    const officer = await returnedFlag(0, [{ reason: "Ghi rõ số hộ" }]);
+    await officer.ask("details", { form: { part: "merit", merit: "Liên kết 45 hộ" } });
+    const { html } = await officer.ask("files");
+    const seen = parse(html).querySelector("#own-reply [name=seen]")!.getAttribute("value")!;
+    return { ...officer, resubmit: () => officer.ask("submit", { form: { seen, reply: "" } }) };
+  }
+
+  it("resubmits after a write that changed nothing on the page, such as a reminder", async () => {
+    const { nominations, read, resubmit } = await openCorrected();
+    const before = await read();
+    await nominations.save({ before, after: before, events: [] });
+    await resubmit();
+    expect(await read()).toMatchObject({ state: "in-stage", dossierVersion: 2 });
+  });
+
+  it("does not resubmit a text that a colleague has changed since", async () => {
+    const { ask, read, resubmit } = await openCorrected();
+    await ask("details", { form: { part: "merit", merit: "Liên kết 54 hộ" } });
+    expect((await resubmit()).status).toBe(409);
+    expect((await read()).state).toBe("returned");
   });
 
   it("shows a vote's reason above the list, ticks and counts nothing, and goes on from that vote", async () => {
