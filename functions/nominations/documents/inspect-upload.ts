@@ -1,7 +1,8 @@
-import { sanitiseFileName, fileNameForType } from "#functions/platform/pure/files/file-name.ts";
+import { sanitiseFileName, fileNameForType, isNamedAsType } from "#functions/platform/pure/files/file-name.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { UploadedFile } from "#functions/ports/files.ts";
-import { type AcceptedFile, maxDossierFileBytes } from "#schemas/files/dossier.ts";
+import { type AcceptedFile, FileType, maxDossierFileBytes } from "#schemas/files/dossier.ts";
+import { mediaTypes } from "#schemas/files/inspection.ts";
 import type { Id } from "#schemas/primitives.ts";
 
 /** Why an upload was refused without being read. Its name and true size are then unknown. */
@@ -32,9 +33,9 @@ export async function inspectAndStoreUpload(
     const name = sanitiseFileName("");
     return { name, size: maxDossierFileBytes, state: "refused", reason: uploaded, details: [] };
   }
-  const { bytes, declaredType } = uploaded;
+  const { bytes } = uploaded;
   const nameAndSize = { name: sanitiseFileName(uploaded.name), size: bytes.length };
-  const inspection = await inspector({ bytes, declaredType });
+  const inspection = await inspector({ bytes, declaredType: findDeclaredType(uploaded) });
   if (inspection.outcome === "refused") {
     const { reason, details = [] } = inspection;
     return { ...nameAndSize, state: "refused", reason, details };
@@ -53,4 +54,10 @@ export async function inspectAndStoreUpload(
     ...(thumbnail && { thumbnail }),
     ...stored,
   };
+}
+
+/** S3 keeps no media type of a form's file, so only its name says what the sender took it for. */
+function findDeclaredType({ name, declaredType }: UploadedFile): string {
+  const type = FileType.options.find((one) => isNamedAsType(name, one));
+  return type === undefined ? declaredType : mediaTypes[type];
 }

@@ -45,8 +45,11 @@ const extensionsByType: Readonly<Record<FileType | "zip", readonly string[]>> = 
  */
 export function fileNameForType(name: string, type: FileType | "zip"): string {
   const clean = sanitiseFileName(name);
-  const hasMatchingExtension = extensionsByType[type].some((extension) => clean.toLowerCase().endsWith(extension));
-  return hasMatchingExtension ? clean : sanitiseFileName(`${clean}${extensionsByType[type][0] ?? ""}`);
+  return isNamedAsType(clean, type) ? clean : sanitiseFileName(`${clean}${extensionsByType[type][0] ?? ""}`);
+}
+
+export function isNamedAsType(name: string, type: FileType | "zip"): boolean {
+  return extensionsByType[type].some((extension) => name.toLowerCase().endsWith(extension));
 }
 
 /** Removes characters that are unsafe in a file system, header or page, or replaces them with spaces. */
