@@ -1,4 +1,5 @@
 import type { IncomingMessage } from "node:http";
+import { parse } from "node-html-parser";
 import { describeError } from "#infra/local/errors.ts";
 import { readLimitedBody } from "#infra/local/host/gateway/limited-body.ts";
 import { problemReply } from "#infra/local/host/gateway/problem.ts";
@@ -197,12 +198,12 @@ async function fetchSessionCookies({ url }: Host, email: string): Promise<readon
 /** The morning after the seeded season's first deadline, which a provincial reviewer misses. */
 const firstOverdueMorning = "2022-10-11T08:30";
 
-/** Returns the oldest dossier of the board's first holder, or else the board itself. */
+/** Returns the first dossier that the board names, which is its most stalled one, or else the board itself. */
 async function findStalledDossier({ url }: Host): Promise<string> {
   await advanceClockTo(url, firstOverdueMorning);
   closeBrowsers();
   const browser = await signedInBrowser(url, demoUsers.administrator);
-  const holder = (await browser.open("/desk")).links.find(({ href }) => href.includes("/desk?holder="));
-  const { html } = await browser.open(holder?.href ?? "/desk");
-  return /<tbody>.*?(\/nominations\/n-\w+)"/s.exec(html)?.[1] ?? "/desk";
+  const { html } = await browser.open("/desk");
+  const link = parse(html).querySelector(".named.stalled th a, .holders .cause a[href^='/nominations/']");
+  return link?.getAttribute("href") ?? "/desk";
 }
