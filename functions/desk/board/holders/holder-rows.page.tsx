@@ -38,6 +38,7 @@ export function HolderRows(props: HolderListProps & { readonly hasOtherStalls: b
   const folded = stalled.slice(maxUnfoldedRows);
   const countLate = (rows: readonly HolderRow[]) => sum(rows.map((row) => row.late));
   const nothingStalled = props.hasOtherStalls ? messages.noneLate : messages.allClear;
+  const isShortAndClear = stalled.length === 0 && props.rows.length <= maxUnfoldedRows;
 
   return (
     <section aria-labelledby="stalled">
@@ -48,7 +49,7 @@ export function HolderRows(props: HolderListProps & { readonly hasOtherStalls: b
           <HolderList {...props} rows={folded} />
         </Fold>
       )}
-      <OtherHolders {...props} isOpen={isFiltered(props.filter) || stalled.length === 0} />
+      <OtherHolders {...props} isOpen={isFiltered(props.filter) || isShortAndClear} />
     </section>
   );
 }

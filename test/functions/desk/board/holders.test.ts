@@ -136,6 +136,16 @@ it("gives every province its true count, worst first, and folds all after the ei
   expect(board.text).toContain("Đúng hạn: 12 nơi, 12 hồ sơ");
 });
 
+it("folds its many holders also when none is late, unless a filter has chosen them", async () => {
+  restoreAfterTest();
+  deps.setNow("2022-10-12T03:00:00.000Z");
+  const board = await openBoard();
+  expect(board.querySelector("#stalled")?.text).toBe("Không có nơi nào quá hạn hay vướng mắc");
+  expect(board.querySelectorAll(".holders > li").length).toBeGreaterThan(34);
+  expect(board.querySelector("details[open] .holders")).toBeNull();
+  expect((await openBoard("stage=province-review")).querySelector("details[open] .holders")).not.toBeNull();
+});
+
 it("gives the desk's and the administrator's home pages the board's total", async () => {
   for (const who of ["desk", "admin"]) expect(await deps.rows(who)).toContain("Đôn đốc nơi đang giữ: 188 hồ sơ");
 });
