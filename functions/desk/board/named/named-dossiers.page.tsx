@@ -1,5 +1,6 @@
 import { RouteDots } from "#functions/nominations/dossier/view/route-dots.page.tsx";
 import { formatBlock } from "#functions/nominations/eligibility/freeze.messages.ts";
+import { isOnList } from "#functions/nominations/stages/waiting.rules.ts";
 import { StateTag } from "#functions/platform/components/state-tag.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { uiMessages } from "#functions/platform/messages/ui.messages.ts";
@@ -120,7 +121,9 @@ function DossierRow(props: DossierProps) {
 /** Only a stalled dossier's holders come with their phones. */
 function HolderCell({ dossier: { nomination, row, progress }, filter, sessions }: DossierProps) {
   const messages = namedMessages[usePageContext().language];
-  if (sessions.some(({ id }) => id === row.key))
+  const session = sessions.find(({ id }) => id === row.key);
+  if (session && !isOnList(session, nomination)) return <p>{messages.nextVote}</p>;
+  if (session)
     return (
       <p>
         <a href={routes.session(row.key)}>{messages.voters}</a>
@@ -163,6 +166,7 @@ function Deadline({ dossier: { nomination, count, row }, sessions, now }: Dossie
   if (isBlocked(nomination)) return <StateTag shape="pause" text={formatBlock(nomination, language)} />;
 
   const session = sessions.find(({ id }) => id === row.key);
+  if (session && !isOnList(session, nomination)) return <span class="facts">{namedMessages[language].notListed}</span>;
   if (session)
     return (
       <span class="facts">{deskMessages[language].waiting.closes(formatDateTime(session.closesAt, language))}</span>

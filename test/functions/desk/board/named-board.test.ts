@@ -148,6 +148,18 @@ describe("the board", () => {
     ]);
   });
 
+  it("does not place a dossier with the voters if it arrived after their list was fixed", async () => {
+    await deps.waitAt(1, "council-vote", { since: longAgo });
+    await deps.startVote(1, "council");
+    deps.setNow("2022-10-10T04:00:00.000Z");
+    await deps.waitAt(2, "council-vote", { since: deps.clock.now() });
+    const rows = (await openBoard()).querySelectorAll(".named tbody tr").map(({ text }) => text);
+    expect(rows.toSorted()).toEqual([
+      expect.stringMatching(/^HTX Số 1.*Các thành viên bỏ phiếu.*đang bỏ phiếu, đóng/su),
+      expect.stringMatching(/^HTX Số 2.*Chờ phiên sau.*không có trong phiên hiện tại$/su),
+    ]);
+  });
+
   it("shows a coming lack of quorum once, whatever clusters the nominees are from", async () => {
     const nominees = [
       await deps.waitAt(1, "council-vote", { clusterId: "tay-nguyen" }),
@@ -190,7 +202,7 @@ describe("the API", () => {
 
   it("refuses `stalled` on another list", async () => {
     const params = { stalled: "yes", list: "all", season: "nam-2022" };
-    expect(await callApi(listNominations(deps), params)).toMatchObject({ parameter: "stalled" });
+    expect(await callApi(listNominations(deps), params)).toMatchObject({ facts: { parameter: "stalled" } });
   });
 
   it("shows a revocation in `standing`", async () => {
