@@ -86,7 +86,23 @@ const knownFacts = {
   },
 };
 
+const topLevelArrow =
+  "VariableDeclaration > VariableDeclarator:not([id.typeAnnotation]) > ArrowFunctionExpression[body.type='BlockStatement']";
+
+/** Keeps one style of function. An arrow stays if it is one expression, or takes its type from an annotation. */
+const declareFunctions = {
+  create(context) {
+    const report = (node) => {
+      context.report({ node, message: "Declare this with `function`." });
+    };
+    return {
+      [`Program > ${topLevelArrow}`]: report,
+      [`Program > ExportNamedDeclaration > ${topLevelArrow}`]: report,
+    };
+  },
+};
+
 export default {
   meta: { name: "project" },
-  rules: { "known-facts": knownFacts, "no-packed-lines": noPackedLines, "no-literal-paths": noLiteralPaths },
+  rules: { "declare-functions": declareFunctions, "known-facts": knownFacts, "no-packed-lines": noPackedLines, "no-literal-paths": noLiteralPaths },
 };
