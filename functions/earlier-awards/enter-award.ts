@@ -17,6 +17,7 @@ import { Id } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { selectNomineeAwards } from "#schemas/rules/award-history.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
+import { parseIdKind } from "#schemas/values/id-kind.ts";
 import { addToDossier, listAwardInNomineeDrafts } from "./add-to-dossier.ts";
 import { enterCorrection } from "./correction/enter-correction.ts";
 import { resolveAwardName } from "./earlier-award.rules.ts";
@@ -53,7 +54,8 @@ export function enterAward(
     const at = deps.clock.now();
     const { data: nominationId } = Id.safeParse(form.get("nomination") ?? query.get("nomination"));
     const id = method === "GET" ? deps.random.id("e") : Id.safeParse(form.get("id")).data;
-    if (!id?.startsWith("e-")) throw new InvalidInput('Form field "id" is not the id of an earlier award');
+    if (id === undefined || parseIdKind(id) !== "earlier-award")
+      throw new InvalidInput('Form field "id" is not the id of an earlier award');
 
     const model = entries.find((entry) => entry.id === query.get("from"));
     const loadDefaults = async () =>

@@ -19,6 +19,7 @@ import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { SubmitAttempt } from "#schemas/nominations/submit-attempt.ts";
 import type { Id } from "#schemas/primitives.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
+import { parseIdKind } from "#schemas/values/id-kind.ts";
 import type { SweepSteps } from "./sweep-steps.ts";
 
 /** Carries out the submit attempts whose scans have ended, and finishes the lists that were begun. */
@@ -29,7 +30,7 @@ export async function submitWaiting(
   const deps = { ...sweepDeps, uploadInbox: undefined };
   const waiting = await deps.nominations.listWaitingSubmitAttempts();
   const { lists = [], dossiers = [] } = Object.groupBy(waiting, ({ id }) =>
-    id.startsWith("l-") ? "lists" : "dossiers",
+    parseIdKind(id) === "people-list" ? "lists" : "dossiers",
   );
   await attemptEach("Submit waiting dossier", dossiers, ({ id }) => followDossier(deps, id));
   for (const { id } of lists)

@@ -9,6 +9,7 @@ import type { Random } from "#functions/ports/system.ts";
 import { maxDossierFileBytes } from "#schemas/files/dossier.ts";
 import { parseUploadKey, buildUploadKey, type UploadTarget } from "#schemas/files/upload-key.ts";
 import { Id, Slug } from "#schemas/primitives.ts";
+import { parseIdKind } from "#schemas/values/id-kind.ts";
 import { callAws } from "../aws-errors.ts";
 import { createS3Client } from "./s3-client.ts";
 import { signGetObject } from "./s3-download-links.ts";
@@ -80,7 +81,7 @@ export function s3DossierFiles(Bucket: string, random: Random, proxyOrigin?: str
       const personId = Slug.safeParse(person);
       const isExtraPage = rest.join("/") === "add";
       if (folder !== "incoming" || (rest.length > 0 && !isExtraPage) || !Id.safeParse(file).success) return;
-      if (!sessionId.data?.startsWith("s-") || !personId.success) return;
+      if (!sessionId.success || parseIdKind(sessionId.data) !== "session" || !personId.success) return;
       return { sessionId: sessionId.data, personId: personId.data, isExtraPage };
     },
 

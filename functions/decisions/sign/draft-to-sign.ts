@@ -20,7 +20,7 @@ export type SigningContext = {
 };
 
 /** A decision that waits for the signer who has opened its link. */
-export type PendingSignature = SignableDecision &
+export type SignatureRequest = SignableDecision &
   SigningContext & {
     readonly token: string;
     readonly signer: Signer;
@@ -36,7 +36,7 @@ export type DraftToSign = Awaited<ReturnType<typeof prepareDraftToSign>>;
  */
 export async function prepareDraftToSign(
   deps: DraftDeps,
-  pending: PendingSignature,
+  pending: SignatureRequest,
   { isRefreshed }: { readonly isRefreshed: boolean },
 ) {
   const { decision, signer, at, conflicting } = pending;
@@ -57,7 +57,7 @@ export async function prepareDraftToSign(
 }
 
 /** The challenge covers the draft's digest, so a passkey signs only that text. Undefined if the signer has no passkey. */
-async function loadPasskeyRequest(deps: DraftDeps, { decision, link, token }: PendingSignature, draftDigest: string) {
+async function loadPasskeyRequest(deps: DraftDeps, { decision, link, token }: SignatureRequest, draftDigest: string) {
   const passkeys = await deps.passkeys.listByPerson(link.personId);
   if (passkeys.length === 0) return undefined;
 

@@ -21,7 +21,7 @@ import {
   serializeDraftFingerprint,
   type DraftPart,
 } from "./draft-fingerprint.rules.ts";
-import { type DraftToSign, type PendingSignature, prepareDraftToSign, type SigningContext } from "./draft-to-sign.ts";
+import { type DraftToSign, type SignatureRequest, prepareDraftToSign, type SigningContext } from "./draft-to-sign.ts";
 import { loadAbsentNominees } from "./load-absent-nominees.ts";
 import { sendDraftBack } from "./send-draft-back.ts";
 import { SignDecisionPage } from "./sign-decision.page.tsx";
@@ -91,7 +91,7 @@ async function loadSigningContext({ registry, operation }: SignDeps, { seasonId 
 }
 
 /** Approves the draft, if it is still the one that the signer read. A signer who has a passkey must use it. */
-async function sign(deps: SignDeps, request: LinkRequest, pending: PendingSignature): Promise<Reply> {
+async function sign(deps: SignDeps, request: LinkRequest, pending: SignatureRequest): Promise<Reply> {
   const draft = await prepareDraftToSign(deps, pending, { isRefreshed: true });
   const { digest, changed } = compareWithShown(draft, request.form);
   if (changed) return showDraft(deps, request, draft, { status: 409, changed });
@@ -107,7 +107,7 @@ async function sign(deps: SignDeps, request: LinkRequest, pending: PendingSignat
 }
 
 /** Cancels the draft and tells the desk why. Without a valid reason, shows the form again. */
-async function sendBack(deps: SignDeps, request: LinkRequest, pending: PendingSignature): Promise<Reply> {
+async function sendBack(deps: SignDeps, request: LinkRequest, pending: SignatureRequest): Promise<Reply> {
   const { decision, link, seasonName, signer } = pending;
   const form = defineSignForm(deps, request, decision).parse(request.form);
   const reason = form.values?.reason;
@@ -122,7 +122,7 @@ async function sendBack(deps: SignDeps, request: LinkRequest, pending: PendingSi
 }
 
 /** The signer posted the form without choosing an answer. The page also says if the draft has changed meanwhile. */
-async function askForAnswer(deps: SignDeps, request: LinkRequest, pending: PendingSignature): Promise<Reply> {
+async function askForAnswer(deps: SignDeps, request: LinkRequest, pending: SignatureRequest): Promise<Reply> {
   const form = defineSignForm(deps, request, pending.decision).parse(request.form);
   const draft = await prepareDraftToSign(deps, pending, { isRefreshed: false });
   const { changed } = compareWithShown(draft, request.form);
@@ -152,7 +152,7 @@ function compareWithShown(draft: DraftToSign, posted: URLSearchParams): DraftCom
 
 /** Builds the evidence of a signature: the person, the emailed link and the digest of the draft that was read. */
 function buildApproval(
-  { signer, link, at }: PendingSignature,
+  { signer, link, at }: SignatureRequest,
   evidence: Pick<DecisionApproval, "by" | "draft">,
 ): DecisionApproval {
   const { personId, role, organisationId, email, hash, issuedAt } = link;

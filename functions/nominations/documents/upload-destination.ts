@@ -7,6 +7,7 @@ import type { FileCheckResult } from "#schemas/files/received-file.ts";
 import type { UploadTarget } from "#schemas/files/upload-key.ts";
 import type { Id } from "#schemas/primitives.ts";
 import { awaitsAnswer, type ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
+import { parseIdKind } from "#schemas/values/id-kind.ts";
 import { isEditable } from "../dossier/editing.rules.ts";
 import { saveEdit } from "../lifecycle/save-nomination.ts";
 import { takesFiles } from "../people-list/people-list.rules.ts";
@@ -17,7 +18,6 @@ import { addToDecision, addToReplacement } from "./decision-copy.ts";
 import { addToEarlierAward } from "./earlier-award-scan.ts";
 import { addCheckedFile } from "./files.rules.ts";
 import { exceededFileLimit, insertIntoSlot } from "./pages.rules.ts";
-import { parseOwnerKind } from "./upload-owner.rules.ts";
 
 type DestinationDeps = Pick<
   Deps,
@@ -40,7 +40,7 @@ export async function loadUploadDestination(
 ): Promise<UploadDestination | undefined> {
   if (question !== undefined) return loadAnswerDestination(deps, id, question);
 
-  switch (parseOwnerKind(id)) {
+  switch (parseIdKind(id) ?? "nomination") {
     case "decision":
       return loadDecisionDestination(deps, id, slot);
     case "earlier-award":

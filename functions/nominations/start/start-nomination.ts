@@ -17,6 +17,7 @@ import { type Organisation, type PersonRole, type Season } from "#schemas/regist
 import { routes } from "#schemas/routes/routes.ts";
 import { isListedOrganisation } from "#schemas/rules/registry/join-status.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
+import { parseIdKind } from "#schemas/values/id-kind.ts";
 import { lacksAppraiser } from "../achievement-report/assisted-writing/load-office.ts";
 import { findSharedCompetenceObstacle } from "../eligibility/competence.rules.ts";
 import { findFullGroup } from "../eligibility/flag-places.ts";
@@ -174,7 +175,7 @@ async function submitStartForm(
 
 function parseNominationId(form: URLSearchParams): Id {
   const id = Id.safeParse(form.get("id"));
-  if (!id.success || !id.data.startsWith("n-"))
+  if (!id.success || parseIdKind(id.data) !== "nomination")
     throw new InvalidInput("The form field id is not a valid nomination id");
   return id.data;
 }

@@ -7,6 +7,7 @@ import { drawSessionMinutes } from "#functions/votes/minutes/draw-session-minute
 import { slots } from "#schemas/catalogue/documents/slots.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { ProvinceSubmission, SubmissionEntry, SubmissionFile } from "#schemas/submissions/province-submission.ts";
+import { parseIdKind } from "#schemas/values/id-kind.ts";
 import { buildScoreWorkbook, withLaterPoints } from "./score-workbook.rules.ts";
 
 export type ContentDeps = Pick<
@@ -51,7 +52,7 @@ const stored = ({ files }: ContentDeps, path: string, file: SubmissionFile): Bun
 
 /** Loads the signed minutes of a meeting or a ballot. A ballot that has none gets them drawn, unsigned. */
 async function loadMinutes(deps: ContentDeps, id: string): Promise<BundleFile[]> {
-  const isMeeting = isMeetingId(id);
+  const isMeeting = parseIdKind(id) === "meeting";
   const session = isMeeting ? undefined : await deps.sessions.find(id);
   if (!isMeeting && session?.state !== "announced") return [];
 
@@ -64,9 +65,6 @@ async function loadMinutes(deps: ContentDeps, id: string): Promise<BundleFile[]>
   const read = () => drawSessionMinutes(deps, session, () => Promise.resolve(facts));
   return [{ name: `${path}-chua-ky.pdf`, read }];
 }
-
-/** A vote is either a meeting or a session, and the first letter of its id says which. */
-const isMeetingId = (id: string): boolean => id.startsWith("m-");
 
 async function loadDossier(deps: ContentDeps, entry: SubmissionEntry, index: number, sheet: Nomination["scoreSheet"]) {
   const { nominationId, dossierVersion, name } = entry;

@@ -6,13 +6,10 @@ import type { Season } from "#schemas/registry/registry.ts";
 import { sessionEndTime } from "#schemas/rules/votes/rounds.rules.ts";
 import type { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
+import { parseIdKind } from "#schemas/values/id-kind.ts";
 import type { BlocRanking } from "./submission-document.rules.ts";
 
 type RankingDeps = Pick<Deps, "nominations" | "registry" | "sessions">;
-
-// A vote is a session's ballot or a meeting, and its id's prefix tells which.
-const isSessionId = (voteId: string): boolean => voteId.startsWith("s-");
-const isMeetingId = (voteId: string): boolean => voteId.startsWith("m-");
 
 /** Loads, by nomination id, the ballot or meeting in which a bloc ranked each of the nominations. */
 export async function loadBlocRankings(
@@ -40,7 +37,7 @@ type Ballots = NonNullable<ProvinceSubmission["ballots"]>;
 
 export const listBallots = (rankings: readonly BlocRanking[]): Ballots =>
   [...new Map(rankings.map(({ voteId, bloc }) => [voteId, bloc]))]
-    .filter(([id]) => isSessionId(id))
+    .filter(([id]) => parseIdKind(id) === "session")
     .map(([sessionId, bloc]) => ({ sessionId, bloc }));
 
 /** Loads the ballots of a submission whose signed minutes are not uploaded. A meeting always has them. */
@@ -53,7 +50,7 @@ export async function loadUnsignedBallots(
 }
 
 async function loadVote({ registry, sessions }: RankingDeps, { year }: Pick<Season, "year">, id: Id) {
-  if (isMeetingId(id)) {
+  if (parseIdKind(id) === "meeting") {
     const meeting = await sessions.findMeeting(id);
     const bloc = meeting && (await registry.findCluster(meeting.clusterId, year));
     if (!meeting || !bloc) throw new NotFound(`Meeting ${id} or its bloc was not found`);

@@ -15,6 +15,7 @@ import { Id, type Language } from "#schemas/primitives.ts";
 import type { Season } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
+import { parseIdKind } from "#schemas/values/id-kind.ts";
 import { roundQuorum } from "../../results/thresholds.rules.ts";
 import { newMeetingPath } from "../bloc-paths.rules.ts";
 import { meetingMessages } from "../meeting.messages.ts";
@@ -137,7 +138,8 @@ async function previewOrOpen(
 
 function parseSessionId(form: URLSearchParams): Id {
   const id = Id.safeParse(form.get("id"));
-  if (!id.success || !id.data.startsWith("s-")) throw new InvalidInput("The form field id is not a valid session id");
+  if (!id.success || parseIdKind(id.data) !== "session")
+    throw new InvalidInput("The form field id is not a valid session id");
   return id.data;
 }
 
