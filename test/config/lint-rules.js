@@ -104,5 +104,10 @@ const declareFunctions = {
 
 export default {
   meta: { name: "project" },
-  rules: { "declare-functions": declareFunctions, "known-facts": knownFacts, "no-packed-lines": noPackedLines, "no-literal-paths": noLiteralPaths },
+  rules: {
+    "declare-functions": declareFunctions,
+    "known-facts": knownFacts,
+    "no-packed-lines": noPackedLines,
+    "no-literal-paths": noLiteralPaths,
+  },
 };

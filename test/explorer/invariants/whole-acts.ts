@@ -32,9 +32,11 @@ type Press = () => Promise<Page>;
 export async function pressAndCutOff(play: Play, route: string, press: Press) {
   const { world, chooser, settle } = play;
   const writeCount = chooser.chance(`${route} writes twice`, 0.25) ? 2 : 1;
+  world.cutOffs.takeChangedKeys();
   const undisturbed = await world.cutOffs.cutAfter(writeCount, press);
   if (undisturbed) return { page: undisturbed, wasCut: false };
 
+  const written = world.cutOffs.takeChangedKeys();
   world.tell(`a request to ${route} dies after write ${writeCount}, and the sweep runs`);
   await world.host.settled();
   await world.host.clock.advance(sweepGraceMs);
@@ -42,8 +44,8 @@ export async function pressAndCutOff(play: Play, route: string, press: Press) {
   await settle();
 
   const { page, changes } = await probe(world, press);
-  if (showsHalfDoneAct(route, changes)) {
-    const detail = `${route} died after write ${writeCount}. A second press (“${summarise(page)}”) changed`;
+  if (showsHalfDoneAct(route, changes) && !stoppedBetweenEntries(written, changes)) {
+    const detail = `${route} died after writing ${written.slice(0, 8).join(", ")}. A second press (“${summarise(page)}”) changed`;
     world.fail("an act is whole", route, `${detail} ${changes.slice(0, 8).join(", ")}`);
   }
   return { page, wasCut: true };
@@ -55,6 +57,13 @@ function showsHalfDoneAct(route: string, changes: readonly string[]): boolean {
   if (route === "/ballot/{link}" && changes.some((key) => key.includes(" SESSION#RESULTS#"))) return false;
   // The sweep sends the daily digest only in working hours.
   return changes.some((key) => !key.startsWith("MAIL#daily-"));
+}
+
+/** One press may confirm several lines of a paper. It is then a bulk form, and the second press takes only other lines. */
+function stoppedBetweenEntries(written: readonly string[], changes: readonly string[]): boolean {
+  const isEntry = (key: string) => key.includes(" AWARD-ENTRY#");
+  const [first, second] = [written.filter(isEntry), changes.filter(isEntry)];
+  return first.length > 0 && second.length > 0 && !first.some((key) => second.includes(key));
 }
 
 /** Lists the rows and workflows that a press changes. */

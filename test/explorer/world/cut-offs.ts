@@ -24,10 +24,13 @@ function listRecordWrites(input: Write): Write[] {
   return writes.some(isPreparation) ? [] : writes.filter(isRecordWrite);
 }
 
-/** A unit's names are indexed, and a scale is marked as used, before the act that needs it. */
+/** A unit's names are indexed, a reference is drawn, and an upload is barred before the write that decides the act. */
+const preparationKey = /^(SEARCH-NAMES|REFERENCES|UPLOAD)#/;
+
 function isPreparation(write: Write): boolean {
   const key = keyOf(write);
-  return key.startsWith("SEARCH-NAMES#") || (key.startsWith("SCALES#") && write.UpdateExpression !== undefined);
+  const marksScaleAsUsed = key.startsWith("SCALES#") && write.UpdateExpression !== undefined;
+  return preparationKey.test(key) || marksScaleAsUsed;
 }
 
 /** Leaves out what differs when the same values are saved again. */
@@ -73,7 +76,7 @@ export function createCutOffs() {
     watch,
     /** Whether the current request has been cut off. */
     hasCut: () => writesLeft <= 0,
-    isAboutDeadRequest: (logLine: string) => deadRequestIds.values().some((id) => logLine.includes(id)),
+    isAboutDeadRequest: (logLine: string) => [...deadRequestIds].some((id) => logLine.includes(id)),
     /** Ends the request after so many writes of records. Returns its answer if it made fewer. */
     async cutAfter<Answer>(writeCount: number, request: () => Promise<Answer>): Promise<Answer | undefined> {
       writesLeft = writeCount;

@@ -164,7 +164,11 @@ describe("a person's name", () => {
 });
 
 it("a list of commendations may give the position and the unit in one column", async () => {
-  const rows = ["STT|Họ và tên|Chức vụ, đơn vị công tác", "1|Bà Lê Thị Mận|Kế toán HTX Sen", "2|Lê An|Thủ kho HTX Súng"];
+  const rows = [
+    "STT|Họ và tên|Chức vụ, đơn vị công tác",
+    "1|Bà Lê Thị Mận|Kế toán HTX Sen",
+    "2|Lê An|Thủ kho HTX Súng",
+  ];
   expect(await askAboutCommended(xlsx(rows))).toEqual(["C3"]);
 });
 
