@@ -1,111 +1,49 @@
-import { existsSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import * as mupdf from "mupdf";
 import type { Browser, Page } from "playwright-core";
 import { demoUsers } from "#infra/scenarios/demo/demo-users.ts";
-import { waitForEmailedLink } from "#infra/scenarios/demo/mailbox.ts";
-import { createScenarioContext } from "#infra/scenarios/demo/scenario.ts";
+import { advanceClockTo, createScenarioContext } from "#infra/scenarios/demo/scenario.ts";
 import { seedSeasonInProgress } from "#infra/scenarios/demo/seed.ts";
-import { waitForReviewPath } from "#infra/scenarios/demo/steps/reviews.ts";
-import { castByLink } from "#infra/scenarios/demo/steps/vote.ts";
-import { nationalUsers } from "#infra/scenarios/season/clusters.ts";
+import { actors } from "#infra/scenarios/tour/progress.ts";
 import { createTour } from "#infra/scenarios/tour/tour.ts";
-import { createSubmittedNomination } from "#test/journeys/create-nomination.ts";
-import { type SeasonHost, startSeasonHost } from "#test/journeys/season-host.ts";
-import { createTempFolder } from "#test/local/host/test-host.ts";
+import { startSeasonHost } from "#test/journeys/season-host.ts";
 import { launchBrowser } from "./browser.ts";
 import { openBrowserPage } from "./open-browser-page.ts";
-import { playMidCourse } from "./play-mid-course.ts";
 
 const folder = join(import.meta.dirname, "../../.readme");
 
-const phone = { viewport: { width: 360, height: 720 }, deviceScaleFactor: 2 };
-const desktop = { viewport: { width: 1280, height: 860 }, deviceScaleFactor: 1 };
+const phone = { viewport: { width: 360, height: 740 }, deviceScaleFactor: 2, locale: "en-US" };
+const desktop = { viewport: { width: 1280, height: 900 }, deviceScaleFactor: 1, locale: "en-US" };
 
-/** A dossier that nothing holds up, as its officer and its reviewer see it, and an issued decision. */
-async function takeDossierPictures(host: SeasonHost) {
-  const { url } = host;
-  await seedSeasonInProgress(createScenarioContext(url));
-  const { id, name, officer } = await createSubmittedNomination(host, {
-    person: "Rơ Châm Hoa Mẫu",
-    season: "bang-khen-2022",
-    merit: "Đưa hồ tiêu hữu cơ của 80 hộ thành viên ra thị trường châu Âu",
-  });
-  const review = await waitForReviewPath(url, demoUsers.reviewerIn["Gia Lai"], name);
-  await using browser = await launchBrowser();
-  await savePhoneScreenshot(browser, url, { name: "nomination", path: `/nominations/${id}`, as: officer });
-  await savePhoneScreenshot(browser, url, { name: "review", path: review });
-  await savePdfScreenshot(browser, url, "decision", "/verify/1/2022/decision.pdf");
-}
-
-type PhoneScreenshot = {
-  readonly name: string;
-  readonly path: string;
-  readonly as?: string;
-  readonly scrollTo?: string;
-};
-
-async function savePhoneScreenshot(browser: Browser, home: string, { name, path, as, scrollTo }: PhoneScreenshot) {
-  await using visit = await openBrowserPage(browser, home, { ...phone, as });
-  await visit.page.goto(path, { waitUntil: "networkidle" });
-  if (scrollTo !== undefined)
-    await visit.page.evaluate(`document.querySelector("${scrollTo}").scrollIntoView(); scrollBy(0, -16)`);
-  await saveScreenshot(visit.page, name);
-}
-
-/** The tour at the cluster's vote, and the dossier's execution and the cooperative's page at its end, in English. */
-async function takeTourPictures(home: string) {
-  await using browser = await launchBrowser();
-  await using visit = await openBrowserPage(browser, home, { ...desktop, locale: "en-US" });
-  const { page } = visit;
+/** Takes the tour's flag from its draft to its cluster's ballot. */
+async function takeDraftAndBallot(browser: Browser, home: string) {
+  await using tour = await openBrowserPage(browser, home, desktop);
+  const { page } = tour;
   await page.goto("/_local/tour");
-  for (let step = 1; step <= 6; step += 1) {
+  await page.getByRole("button", { name: "Open my dossier" }).click();
+  await page.waitForURL(/\/nominations\//u);
+  await savePage(browser, home, { name: "draft", path: new URL(page.url()).pathname, as: actors.submit, ...desktop });
+
+  await page.goto("/_local/tour");
+  for (const step of [1, 2]) {
     await page.getByText(`Step ${step} of 6`).waitFor();
-    if (step === 3) await saveScreenshot(page, "tour");
     await page.getByRole("button", { name: "Do this step for me" }).click();
   }
-  await page.getByRole("link", { name: "See this dossier’s state machine execution" }).click();
-  await page.setViewportSize({ width: 1024, height: 836 });
-  await page.locator(".graph").waitFor();
-  await saveScreenshot(page, "execution");
-  await page.setViewportSize(desktop.viewport);
-  await page.goBack();
-  await page.getByRole("button", { name: "See it as the cooperative" }).click();
-  await page.locator(".certificate").waitFor();
-  await page.waitForLoadState("networkidle");
-  await page.evaluate(`document.querySelector(".tour-bar").remove()`);
-  await saveScreenshot(page, "award");
+  await page.getByRole("button", { name: "Open my ballot" }).click();
+  await page.waitForURL(/\/ballot\//u);
+  await savePage(browser, home, { name: "ballot", path: new URL(page.url()).pathname, ...phone });
 }
 
-/** The season of 793 in mid-course, its board and a ballot. Playing takes ten minutes, so a folder that holds it is reused. */
-async function takeSeasonPictures(dataDir: string) {
-  if (!existsSync(join(dataDir, "season.txt"))) await playMidCourse(dataDir);
-  await using host = await startSeasonHost({ env: { DEMO: "0" } }, dataDir);
-  const findBallot = (member = "") => waitForEmailedLink(host.url, member, "ballot", "");
-  // Otherwise the board would open with a warning of low turnout.
-  for (const member of nationalUsers.council.slice(0, -1))
-    await castByLink(host.url, await findBallot(member), () => "agree");
-  await host.advanceTime(3_600_000);
-  await using browser = await launchBrowser();
-  await savePhoneScreenshot(browser, host.url, {
-    name: "ballot",
-    scrollTo: "form.ballot h2",
-    path: await findBallot(nationalUsers.council.at(-1)),
-  });
-  await using visit = await openBrowserPage(browser, host.url, { ...desktop, as: nationalUsers.desk });
-  await visit.page.context().addCookies([{ name: "language", value: "en", url: host.url }]);
-  await visit.page.goto("/desk/season");
-  const lateSeason = await visit.page.locator(".seasons li:has(.is-alert) a").first().getAttribute("href");
-  if (lateSeason === null) throw new Error("No season has an overdue dossier");
-  for (const [name, path, height] of [
-    ["season", "/desk/season", 1320],
-    ["steps", lateSeason, 1100],
-    ["desk", "/desk", 860],
-  ] as const) {
-    await visit.page.setViewportSize({ ...desktop.viewport, height });
-    await visit.page.goto(path, { waitUntil: "networkidle" });
-    await saveScreenshot(visit.page, name);
-  }
+type Picture = typeof desktop & { readonly name: string; readonly path: string; readonly as?: string };
+
+/** Uses a new context, so that the page has no hint of the tour. */
+async function savePage(browser: Browser, home: string, { name, path, ...options }: Picture) {
+  await using visit = await openBrowserPage(browser, home, options);
+  await visit.page.context().addCookies([{ name: "language", value: "en", url: home }]);
+  await visit.page.goto(path, { waitUntil: "networkidle" });
+  await visit.page.evaluate(`document.querySelector(".tour-bar")?.remove()`);
+  await saveScreenshot(visit.page, name);
 }
 
 /** Captures the first page of an A4 document. */
@@ -132,16 +70,21 @@ const saveScreenshot = async (page: Page, name: string) => {
   writeFileSync(join(folder, `${name}.webp`), Buffer.from(data, "base64"));
 };
 
-const [seasonFolder] = process.argv.slice(2);
-if (seasonFolder?.startsWith("-")) {
-  process.stdout.write(
-    "Usage: npm run pictures -- [FOLDER]\n\nRetakes the README's pictures, reusing the season played in FOLDER.\n",
-  );
-  process.exit(seasonFolder === "--help" ? 0 : 2);
+// A folder may follow, which no picture needs any more.
+const [argument] = process.argv.slice(2);
+if (argument?.startsWith("-")) {
+  process.stdout.write("Usage: npm run pictures\n\nRetakes the README's pictures from the demonstration.\n");
+  process.exit(argument === "--help" ? 0 : 2);
 }
-await using temporary = await createTempFolder();
-await takeSeasonPictures(seasonFolder ?? temporary.path);
-await using season = await startSeasonHost();
-await takeDossierPictures(season);
-season.extend(createTour(season));
-await takeTourPictures(season.url);
+
+await using host = await startSeasonHost();
+await seedSeasonInProgress(createScenarioContext(host.url));
+host.extend(createTour(host));
+await using browser = await launchBrowser();
+await takeDraftAndBallot(browser, host.url);
+await savePdfScreenshot(browser, host.url, "decision", "/verify/1/2022/decision.pdf");
+
+// The seeded season's first deadline has passed by then.
+await advanceClockTo(host.url, "2022-10-11T08:30");
+await host.settled();
+await savePage(browser, host.url, { name: "board", path: "/desk", as: demoUsers.administrator, ...desktop });
