@@ -1,3 +1,4 @@
+import { hasCouncilVote } from "#functions/nominations/stages/routes.rules.ts";
 import { type Page, summarise } from "../forms/page.ts";
 import type { Play } from "../moves/play.ts";
 import type { World } from "../world/world.ts";
@@ -44,7 +45,8 @@ export async function pressAndCutOff(play: Play, route: string, press: Press) {
   await settle();
 
   const { page, changes } = await probe(world, press);
-  if (showsHalfDoneAct(route, changes) && !stoppedBetweenEntries(written, changes)) {
+  const mayStopThere = stoppedBetweenEntries(written, changes) || madeLapsingClaims(world, route, written);
+  if (showsHalfDoneAct(route, changes) && !mayStopThere) {
     const detail = `${route} died after writing ${written.slice(0, 8).join(", ")}. A second press (“${summarise(page)}”) changed`;
     world.fail("an act is whole", route, `${detail} ${changes.slice(0, 8).join(", ")}`);
   }
@@ -64,6 +66,13 @@ function stoppedBetweenEntries(written: readonly string[], changes: readonly str
   const isEntry = (key: string) => key.includes(" AWARD-ENTRY#");
   const [first, second] = [written.filter(isEntry), changes.filter(isEntry)];
   return first.length > 0 && second.length > 0 && !first.some((key) => second.includes(key));
+}
+
+/** Claims for an unsaved decision lapse, and their dossiers return to the desk's list, unless the council chose them. */
+function madeLapsingClaims({ records }: World, route: string, written: readonly string[]): boolean {
+  if (route !== "/decisions" || written.some((key) => key.startsWith("DECISION#"))) return false;
+  const claimed = written.flatMap((key) => records.find("nomination", /^NOMINATION#(\S+) /u.exec(key)?.[1]) ?? []);
+  return claimed.length > 0 && claimed.every((nomination) => !hasCouncilVote(nomination.route));
 }
 
 /** Lists the rows and workflows that a press changes. */
