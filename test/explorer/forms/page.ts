@@ -1,5 +1,5 @@
 import { type HTMLElement, parse } from "node-html-parser";
-import { routeOf, withoutTokens } from "../world/routes.ts";
+import { isBucketUrl, routeOf, withoutTokens } from "../world/routes.ts";
 
 /** One field. The radio buttons or checkboxes of one name are one control. */
 export type Control = {
@@ -80,7 +80,7 @@ export const readLinks = (page: Page, scope = page.main): Link[] =>
   scope.querySelectorAll("a[href]").flatMap((element) => {
     const url = new URL(element.getAttribute("href")!, page.url);
     const path = url.pathname + url.search;
-    if (url.origin !== page.url.origin || path === page.path) return [];
+    if (url.origin !== page.url.origin || isBucketUrl(url) || path === page.path) return [];
     return { path, route: routeOf(path), text: textOf(element), emphasis: emphasisOf(element) };
   });
 
@@ -88,7 +88,7 @@ export const readLinks = (page: Page, scope = page.main): Link[] =>
 export const readForms = (page: Page, scope = page.main): Form[] =>
   scope.querySelectorAll('form[method="post"]').map((element, position) => {
     const url = new URL(element.getAttribute("action") ?? page.path, page.url);
-    const isUpload = url.origin !== page.url.origin;
+    const isUpload = isBucketUrl(url);
     const controls = readControls(element);
     const buttons = listButtons(page, element).flatMap(readButton);
     const slot = controls.find(({ name }) => name === "key")?.values[0]?.split("/") ?? [];

@@ -2,7 +2,7 @@ import { createCookieJar } from "#infra/local/host/gateway/cookie-jar.ts";
 import type { Host } from "#infra/local/host/host.ts";
 import type { Person } from "#schemas/registry/registry.ts";
 import { type Page, parsePage } from "../forms/page.ts";
-import { isLeftOut } from "./routes.ts";
+import { isBucketUrl, isLeftOut } from "./routes.ts";
 
 export type Browser = {
   /** Undefined for a visitor who is not signed in. */
@@ -45,7 +45,7 @@ export function createBrowsers(host: Host, finishScans: () => Promise<void>) {
         if (location === null || !follows) return { url, response, wasRedirected: count > 0 };
         await response.body?.cancel();
         // The bucket's event starts the check of the file, which the next page would wait for.
-        if (!isGateway) await finishScans();
+        if (isBucketUrl(url)) await finishScans();
         url = new URL(location, url);
       }
       throw new Error(`${start.pathname} redirects more than ${maxRedirects} times`);

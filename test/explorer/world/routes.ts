@@ -1,4 +1,5 @@
 import { type FunctionSpec, manifest } from "#functions/manifest.ts";
+import { localConfig } from "#infra/local/host/local-config.ts";
 import { expandRoutes } from "#infra/routes.ts";
 import { createMatcher, parsePathSegments } from "#infra/routing/router.ts";
 
@@ -13,6 +14,12 @@ export function routeOf(path: string, method = "GET"): string {
 
 /** The product would call the URL that this page takes. */
 export const isLeftOut = (route: string): boolean => route.startsWith("/registry/hooks");
+
+/** The host serves its buckets at the site's own origin, so only the path tells them from a page. */
+export function isBucketUrl({ pathname }: URL): boolean {
+  const [, firstSegment] = pathname.split("/");
+  return Object.values(localConfig.buckets).some((bucket) => bucket === firstSegment);
+}
 
 export const needsLink = (route: string): boolean => route.includes("{link}");
 
