@@ -21,7 +21,10 @@ function isRecordWrite(write: Write): boolean {
 
 function listRecordWrites(input: Write): Write[] {
   const writes = input.TransactItems?.flatMap(({ ConditionCheck: _check, ...one }) => Object.values(one)) ?? [input];
-  return writes.some(isPreparation) ? [] : writes.filter(isRecordWrite);
+  if (writes.some(isPreparation)) return [];
+
+  const recordWrites = writes.filter(isRecordWrite);
+  return onlyRefreshesConcerns(recordWrites) ? [] : recordWrites;
 }
 
 /** A unit's names are indexed, a reference is drawn, and an upload is barred before the write that decides the act. */
@@ -31,6 +34,13 @@ function isPreparation(write: Write): boolean {
   const key = keyOf(write);
   const marksScaleAsUsed = key.startsWith("SCALES#") && write.UpdateExpression !== undefined;
   return preparationKey.test(key) || marksScaleAsUsed;
+}
+
+/** A dossier's concerns are brought up to date, with no event, before an act checks them. */
+function onlyRefreshesConcerns(writes: readonly Write[]): boolean {
+  const keys = writes.map(keyOf);
+  const isConcerns = (key: string) => key.includes(" CONCERNS#");
+  return keys.some(isConcerns) && keys.every((key) => isConcerns(key) || key.endsWith(" NOMINATION"));
 }
 
 /** Leaves out what differs when the same values are saved again. */
