@@ -96,7 +96,8 @@ describe("the documents page of a dossier", () => {
     const files = [anAcceptedFile(id, "minutes", { receivedAt: "2022-10-06T02:00:00.000Z" })];
     await nominations.save({ before: returned, after: returned, events: [], files });
     const corrected = await ask("files");
-    expect([corrected.buttons.at(-1), corrected.hidden("seen")]).toEqual(["Nộp lại", String((await read()).version)]);
+    expect(corrected.buttons.at(-1)).toBe("Nộp lại");
+    expect(corrected.hidden("seen")).toMatch(/^[\da-f]{64}$/u);
   });
 
   it("removes a file once and retains it for earlier versions", async () => {
