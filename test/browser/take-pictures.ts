@@ -70,10 +70,11 @@ const saveScreenshot = async (page: Page, name: string) => {
   writeFileSync(join(folder, `${name}.webp`), Buffer.from(data, "base64"));
 };
 
-// A folder may follow, which no picture needs any more.
 const [argument] = process.argv.slice(2);
 if (argument?.startsWith("-")) {
-  process.stdout.write("Usage: npm run pictures\n\nRetakes the README's pictures from the demonstration.\n");
+  process.stdout.write(
+    "Usage: npm run pictures -- [FOLDER]\n\nRetakes the README's pictures from the demonstration. FOLDER is ignored.\n",
+  );
   process.exit(argument === "--help" ? 0 : 2);
 }
 
