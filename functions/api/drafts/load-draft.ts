@@ -3,7 +3,9 @@ import { describeFileRefusal } from "#functions/nominations/documents/refusals.m
 import { buildChecklist } from "#functions/nominations/dossier/checklist.rules.ts";
 import { isEditable } from "#functions/nominations/dossier/editing.rules.ts";
 import { loadNominationForAuthor } from "#functions/nominations/dossier/find-nomination.ts";
+import { loadLatestNominations } from "#functions/nominations/dossier/season-nominations.ts";
 import { formatObstacle } from "#functions/nominations/eligibility/start.messages.ts";
+import { loadSeasonAndOwner } from "#functions/nominations/eligibility/submit-obstacles.ts";
 import { loadSubmitObstacles } from "#functions/nominations/eligibility/submit-obstacles.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
@@ -40,7 +42,7 @@ export async function loadDraftResponse(deps: DraftDeps, viewer: Viewer, id: Id)
 
   const [unsettled, { gaps, obstacles }] = await Promise.all([
     loadUnsettledFiles(deps, nomination, files),
-    loadSubmitObstacles(deps, nomination),
+    loadLikelyObstacles(deps, nomination),
   ]);
   return {
     ...facts,
@@ -48,6 +50,12 @@ export async function loadDraftResponse(deps: DraftDeps, viewer: Viewer, id: Id)
     missing: toMissing(gaps),
     obstacles: obstacles.map((obstacle) => ({ kind: obstacle.kind, text: formatObstacle(obstacle, "en") })),
   };
+}
+
+/** Like the draft's page, it looks for a duplicate only among the unit's latest dossiers. Submitting checks them all. */
+async function loadLikelyObstacles(deps: DraftDeps, nomination: Nomination): ReturnType<typeof loadSubmitObstacles> {
+  const { season, owner } = await loadSeasonAndOwner(deps.registry, nomination);
+  return loadSubmitObstacles(deps, nomination, await loadLatestNominations(deps, season, owner.id));
 }
 
 export async function loadUnsettledFiles(
