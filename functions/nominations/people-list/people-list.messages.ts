@@ -197,8 +197,10 @@ export function formatPersonProblem(problem: PersonProblem, language: Language):
   if (problem.kind === "merit-too-long") return meritMessages[language].tooLong(maxMeritChars, problem.length);
   if (problem.kind === "collective" || problem.kind === "not-a-name" || problem.kind === "unnumbered")
     return spreadsheetMessages[language].problems[problem.kind];
+
   if (problem.kind === "position-missing") return startMessages[language].positionMissing;
   if (problem.kind === "achievements-missing") return messages.achievementsMissing;
+
   if (problem.kind === "nominated-already") return messages.nominated;
   if (problem.kind === "listed-above") return messages.listedAbove(problem.row);
   if (problem.kind === "same-position") return messages.samePosition;
@@ -211,5 +213,6 @@ export function formatPersonProblem(problem: PersonProblem, language: Language):
     const choices = [first, ...problem.marks, another].map((choice) => `“${choice}”`);
     return messages.whichPerson(heads.whichPerson, choices.join(", "));
   }
+
   return formatObstacle(problem, language);
 }

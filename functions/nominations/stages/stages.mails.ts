@@ -49,21 +49,18 @@ export function nominationEndedMail(facts: NominationMailContext, ending: Nomina
   // The answer has an email of its own.
   const proposal = formatProposalOutcome({ ...nomination, grantorAnswer: undefined }, "vi");
   const subject = proposal ?? endingTexts[ending].subject;
+
+  const reasonBlock: MailBlock = { kind: "facts", rows: [{ label: "Lý do", value: abridgeText(reason, 300) }] };
   const mail = buildNominationMail(facts, ending, "end", `${subject}: ${printedNominee(nomination).name}`, [
     paragraph(body(facts)),
     nominationFactsBlock(facts),
-    ...(reason === ""
-      ? []
-      : [
-          {
-            kind: "facts",
-            rows: [{ label: "Lý do", value: abridgeText(reason, 300) }],
-          } satisfies MailBlock,
-        ]),
+    ...(reason === "" ? [] : [reasonBlock]),
     nominationPageButton(facts, button),
   ]);
+
   // A withdrawal is confirmed immediately; other endings may wait for the daily digest.
   if (ending === "withdrawn") return mail;
+
   const title = `${awardName(nomination)}, theo Quyết định số ${nomination.decisionNumber ?? ""}`;
   return {
     ...mail,

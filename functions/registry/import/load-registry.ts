@@ -15,8 +15,8 @@ import { routes } from "#schemas/routes/routes.ts";
 import { LoadedRegistryCounts } from "#schemas/runtime/steps.ts";
 import { addSeconds, toLocalDate, isInForce } from "#schemas/values/dates.ts";
 import { findOrBuildPerson } from "../people/find-or-build-person.ts";
+import { firstAdministratorMail } from "../seats/first-administrator.mails.ts";
 import { cleanRegistryFile } from "./clean-registry-file.ts";
-import { firstAdministratorMail } from "./first-administrator.mails.ts";
 import { placeAwards } from "./place-awards.rules.ts";
 
 /** A registry data file, plus the email address of the first administrator if there has never been one. */

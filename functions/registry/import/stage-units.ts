@@ -134,7 +134,7 @@ export async function stageUnits(
   return { id };
 }
 
-/** Loads, by address, the units' officers and whoever else has, or once had, an address that the rows list. */
+/** Loads the units' officers, and the present and former owners of each address in the rows. */
 async function loadListedPeople(
   { registrySheets }: StageUnitsDeps,
   rows: readonly SheetRow[],
