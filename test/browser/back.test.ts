@@ -22,12 +22,15 @@ it("shows on Back that a ballot was cast, without its choices or a resubmit prom
   // The first attempt lacks an answer.
   await page.locator("button[value=review]").click();
   await page.locator(".error-summary, [role=alert]").first().waitFor();
+  await page.waitForLoadState();
   for (const choice of await page.locator("input[value=agree]").all()) await choice.check();
   // The choices are a draft on this device: opening the link again restores them.
   await page.goto(ballot);
   expect(await page.locator("input[value=agree]:not(:checked)").count()).toBe(0);
   await page.locator("button[value=review]").click();
+  await page.waitForLoadState();
   await page.locator("button[value=cast]").click();
+  await page.waitForLoadState();
   const notice = page.locator(".notice.done");
   expect(await notice.textContent()).toContain("Đã nhận phiếu");
   expect(await page.locator("main").textContent()).toContain(demoUsers.voters["Đắk Lắk"]);
@@ -46,6 +49,7 @@ it("returns to a clean form on Back after a validation error", async () => {
   await page.goto(form);
   await page.locator("main form button").last().click();
   await page.locator("main [aria-invalid=true]").first().waitFor();
+  await page.waitForLoadState();
   await page.locator(`main a[href^='/nominations/']`).first().click();
   await page.waitForURL(({ pathname }) => pathname.startsWith("/nominations/"));
   await page.goBack();

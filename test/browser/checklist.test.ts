@@ -26,6 +26,7 @@ async function startDraft(page: Page, teamName: string) {
   await page.locator("input[value=team]").check();
   await page.locator("#teamName").fill(teamName);
   await page.getByRole("button", { name: "Tạo hồ sơ" }).click();
+  await page.waitForLoadState();
   await page.locator("#minutes-file[multiple]").waitFor({ state: "attached" });
 }
 

@@ -1,5 +1,7 @@
 // @module-tag full
 
+import { once } from "node:events";
+import { createServer } from "node:http";
 import { expect, it } from "vitest";
 import { launchBrowser } from "./browser.ts";
 import { findLargeTextProblems, findPageProblems, preloadPageChecks } from "./find-page-problems.ts";
@@ -29,6 +31,22 @@ it.each([
   expect(await problemsOf('<button class="low">Send</button>')).toMatch(/is 4[12] px high/u);
   expect(await problemsOf('<p class="pale">Text</p>')).toContain("360 px, dark: color-contrast");
   expect(await problemsOf('<button class="wide"></button>')).toContain("1280 px, light: button-name");
+});
+
+it("waits for the rest of a page that is still arriving", async () => {
+  const server = createServer((_request, response) => {
+    response.writeHead(200, { "content-type": "text/html", connection: "close" });
+    response.write('<!doctype html><html lang="en"><title>Page</title><link rel="icon" href="data:,"><main>');
+    setTimeout(() => response.end("<h1>Page</h1></main>"), 2_000);
+  });
+  await using _closing = server.listen(0, "127.0.0.1");
+  await once(server, "listening");
+  await using browser = await launchBrowser();
+  const page = await browser.newPage();
+
+  await page.goto(`http://127.0.0.1:${server.address().port}`, { waitUntil: "commit" });
+
+  expect(await findPageProblems(page)).toEqual([]);
 });
 
 const looseLink = '<p><a href="/">Home</a></p>';

@@ -27,9 +27,7 @@ export async function preloadPageChecks(page: Page): Promise<void> {
  * its own.
  */
 export async function findPageProblems(page: Page, checkedMarkup = new Set<string>()): Promise<readonly string[]> {
-  const isLoaded = await page.evaluate<boolean>("'axeProblems' in globalThis");
-  // The content security policy does not apply to scripts evaluated through the debugger.
-  if (!isLoaded) await page.evaluate(axe + checksScript);
+  await loadChecks(page, "axeProblems", axe + checksScript);
   const call = async (expression: string) => Strings.parse(await page.evaluate(expression));
   const problems = await call("headProblems()");
   const checkLayout = async (width: number, checks = "[...layoutProblems(), ...styleProblems()]") => {
@@ -60,7 +58,7 @@ export async function findPageProblems(page: Page, checkedMarkup = new Set<strin
 
 /** Returns only the problems of the layout, on a phone and in a wide window. */
 export async function findLayoutProblems(page: Page): Promise<readonly string[]> {
-  await page.evaluate(checksScript);
+  await loadChecks(page, "layoutProblems", checksScript);
   const problems: string[] = [];
   for (const width of [1280, 360]) {
     await page.setViewportSize({ width, height: 800 });
@@ -72,8 +70,7 @@ export async function findLayoutProblems(page: Page): Promise<readonly string[]>
 
 /** Returns the problems of a page on a phone whose text is set to 200%. */
 export async function findLargeTextProblems(page: Page): Promise<readonly string[]> {
-  const isLoaded = await page.evaluate<boolean>("'largeTextProblems' in globalThis");
-  if (!isLoaded) await page.evaluate(checksScript);
+  await loadChecks(page, "largeTextProblems", checksScript);
   await page.setViewportSize(phoneViewport);
   return Strings.parse(await page.evaluate("largeTextProblems()"));
 }
@@ -86,4 +83,13 @@ export async function findFramedProblems(page: Page): Promise<readonly string[]>
   for (const frame of page.frames()) await frame.evaluate(axe + checksScript);
   // With a ping, axe would skip a frame that takes over half a second to answer.
   return Strings.parse(await page.evaluate("axeProblems({ iframes: true, pingWaitTime: 0 })"));
+}
+
+async function loadChecks(page: Page, globalName: string, script: string): Promise<void> {
+  // A click returns when the next page begins to arrive, so its heading, styles and script may still be missing.
+  await page.waitForLoadState();
+
+  const isLoaded = await page.evaluate<boolean>(`'${globalName}' in globalThis`);
+  // The content security policy does not apply to scripts evaluated through the debugger.
+  if (!isLoaded) await page.evaluate(script);
 }

@@ -27,9 +27,10 @@ it("takes an officer with the papers at hand from the home page to the submissio
   const { page } = visit;
   const { consoleErrors } = watchPage(page);
   let clicks = 0;
-  const click = (target: Locator) => {
+  const click = async (target: Locator) => {
     clicks += 1;
-    return target.click();
+    await target.click();
+    await page.waitForLoadState();
   };
   await page.goto("/");
   await click(page.getByRole("link", { name: "Tạo đề nghị mới" }));
@@ -78,6 +79,7 @@ const startDraft = async (page: Page, teamName: string) => {
   await page.locator("#teamName").fill(teamName);
   await page.getByRole("button", { name: "Tạo hồ sơ" }).click();
   await page.locator("#merit").waitFor();
+  await page.waitForLoadState();
 };
 
 const uploadAndDownload = async (page: Page, slot: string, buffer: Buffer): Promise<Buffer> => {

@@ -53,6 +53,7 @@ describe("when a script fails", () => {
     await page.locator("#teamName").fill(teamName);
     await page.getByRole("button", { name: "Tạo hồ sơ" }).click();
     await page.locator("#merit").waitFor();
+    await page.waitForLoadState();
   }
 
   it.each([

@@ -53,6 +53,7 @@ const proposeSeatChange = async (): Promise<string> => {
 };
 
 const addPasskey = async (page: Page, name: string) => {
+  await page.waitForLoadState();
   await page.fill("input[name=name]", name);
   await page.click("button[value=add]");
 };

@@ -540,6 +540,7 @@ const openOpinion = (page: Page) => page.locator("main li a").last().click();
 
 const sendOpinion = async (page: Page) => {
   await openOpinion(page);
+  await page.waitForLoadState();
   const [file] = readSampleDossier("htx-van-tai-dien-hong", "FLAG_VCA");
   await page.locator("#scan-file").setInputFiles({
     name: "y-kien-da-ky.pdf",
@@ -550,6 +551,7 @@ const sendOpinion = async (page: Page) => {
   const send = page.locator("#scan-file + button:has(+ .unsent)");
   if ((await send.count()) > 0) await send.click();
   await page.locator("form.ballot").waitFor();
+  await page.waitForLoadState();
 };
 
 const recordOpinion = (page: Page) => page.locator("button[value=record]").click();
@@ -588,6 +590,7 @@ const nominateTwo = async (page: Page, people = twoPeople) => {
   await sendList(page, people);
   await page.locator("form.confirm button").click();
   await page.locator("tbody a").first().waitFor();
+  await page.waitForLoadState();
 };
 
 const openListAttachments = async (page: Page) => {
@@ -607,6 +610,7 @@ const sendList = async (page: Page, text: string) => {
   await page.locator("input[type=file]").setInputFiles(file);
   await page.locator("form[method=post] button").last().click();
   await page.locator("dl.summary, form.confirm, .notice.problem").first().waitFor();
+  await page.waitForLoadState();
 };
 
 const compareWrongFile = async (page: Page) => {
@@ -665,6 +669,7 @@ const openPreview = async (page: Page) => {
 
 const castAll = async (page: Page) => {
   await agreeToAll(page);
+  await page.waitForLoadState();
   await page.locator("button[value=cast], form.confirm button").first().click();
   await page.waitForURL(/receipt=/);
 };

@@ -119,7 +119,7 @@ it.each(Object.entries(clicks))(
 
     await openTools(page);
     await page.getByRole("link", { name: /Watch the state machine|Xem máy trạng thái/ }).click();
-    await page.locator(".graph").waitFor();
+    await page.waitForLoadState();
     expect(await page.locator(".waits li").count()).toBe(5);
     expect(await findPageProblems(page)).toEqual([]);
 
@@ -159,6 +159,7 @@ it("is finished by six presses without script, after two returns and after leavi
   await page.check("[name=fix-minutes]");
   await page.fill("[name=why-minutes]", "Thiếu chữ ký.");
   await page.locator(".send button").click();
+  await page.waitForLoadState();
   expect(await page.locator(".inbox h3").textContent()).toBe("Your dossier was returned");
   await press(page, "Do this step for me");
   await press(page, "Read and answer");
@@ -182,6 +183,7 @@ it("is finished by six presses without script, after two returns and after leavi
   await page.check("[name=action][value=return]");
   await page.fill("[name=reason]", "Sai tên đơn vị.");
   await page.locator("form.card button").click();
+  await page.waitForLoadState();
   expect(await page.locator("h1").textContent()).toBe("The draft was sent back");
   await press(page, "Do this step for me");
   await press(page, "See it as the cooperative");

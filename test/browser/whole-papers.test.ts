@@ -116,6 +116,7 @@ it("lets the administrator correct 614 to 641, and the only reviewer confirm, in
     } else {
       await check();
       await page.getByRole("link", { name: "Đính chính nội dung" }).click();
+      await page.waitForLoadState();
       await page.getByLabel("Số văn bản").fill("641/QĐ-UBND");
       await page.getByLabel("Lý do đính chính").fill("Gõ đảo hai chữ số");
       await press("Tiếp tục");
