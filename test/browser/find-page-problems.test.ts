@@ -34,12 +34,12 @@ it.each([
 });
 
 it("waits for the rest of a page that is still arriving", async () => {
-  const server = createServer((_request, response) => {
+  await using server = createServer((_request, response) => {
     response.writeHead(200, { "content-type": "text/html", connection: "close" });
     response.write('<!doctype html><html lang="en"><title>Page</title><link rel="icon" href="data:,"><main>');
     setTimeout(() => response.end("<h1>Page</h1></main>"), 2_000);
   });
-  await using _closing = server.listen(0, "127.0.0.1");
+  server.listen(0, "127.0.0.1");
   await once(server, "listening");
   await using browser = await launchBrowser();
   const page = await browser.newPage();
