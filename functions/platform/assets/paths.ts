@@ -2,7 +2,7 @@
 
 /** The URL paths of the stylesheet, scripts, icon and fonts. */
 export const assetPaths = {
-  stylesheet: "/assets/stylesheet.25bfce848633.css",
+  stylesheet: "/assets/stylesheet.17fe4b93a285.css",
   upload: "/assets/upload.9458002bf37f.js",
   compare: "/assets/compare.87722795690f.js",
   back: "/assets/back.e9ad3fce9875.js",

@@ -40,9 +40,13 @@ export function PasskeysPage(props: Props) {
         <h2 id="own">{messages.own}</h2>
         {passkeys.length === 0 && <p>{messages.none}</p>}
         {passkeys.length > 1 && <p>{messages.byAnother}</p>}
-        {passkeys.map((passkey) => (
-          <PasskeyItem {...props} passkey={passkey} />
-        ))}
+        {passkeys.length > 0 && (
+          <ul class="tasks">
+            {passkeys.map((passkey) => (
+              <PasskeyItem {...props} passkey={passkey} />
+            ))}
+          </ul>
+        )}
       </section>
       <AddForm {...props} />
       {passkeys.length > 0 && <LostForm {...props} />}
@@ -65,12 +69,13 @@ function PasskeyItem({ passkeys, challenge, passkey }: PasskeyItemProps) {
   const messages = ownPasskeysMessages[language];
   const others = passkeys.filter(({ id }) => id !== passkey.id);
   return (
-    <form method="post" action={routes.passkeys()} {...passkeyFormAttributes(language)}>
-      <p>
-        <strong>{passkey.name}</strong>, {messages.since(formatShortDate(toLocalDate(passkey.addedAt)))}
-      </p>
+    <li>
+      <div>
+        <strong>{passkey.name}</strong>
+        <p class="hint">{messages.since(formatShortDate(toLocalDate(passkey.addedAt)))}</p>
+      </div>
       {others.length > 0 && (
-        <>
+        <form method="post" action={routes.passkeys()} {...passkeyFormAttributes(language)}>
           <CsrfField />
           <input type="hidden" name="id" value={passkey.id} />
           <PasskeyProofInput challenge={challenge} passkeys={others} />
@@ -79,9 +84,9 @@ function PasskeyItem({ passkeys, challenge, passkey }: PasskeyItemProps) {
             {messages.remove}
             <span class="hidden"> – {passkey.name}</span>
           </Button>
-        </>
+        </form>
       )}
-    </form>
+    </li>
   );
 }
 

@@ -89,6 +89,19 @@ describe("managing one's own passkeys", () => {
     expect(deps.mails.map(({ to }) => to.personId)).toEqual(["admin", "chu-tich", "council-1"]);
   });
 
+  it("lists each passkey in a row of its own, with the button that removes it", async () => {
+    await addPasskey("Máy tính", await addPasskey("Điện thoại"));
+    const page = await managePasskeys(deps, aSignedInRequest(chairman, { cookies: { session: "cookie" } }));
+
+    const rows = parse(String(page.body)).querySelectorAll("main .tasks > li");
+
+    const namesAndButtons = rows.map((row) => [row.querySelector("strong")?.text, row.querySelector("button")?.text]);
+    expect(Object.fromEntries(namesAndButtons)).toEqual({
+      "Điện thoại": "Gỡ khóa này – Điện thoại",
+      "Máy tính": "Gỡ khóa này – Máy tính",
+    });
+  });
+
   it("requires the first passkey to add a second, so mailbox access is not enough", async () => {
     const first = await addPasskey("Điện thoại");
     await addPasskey("Của kẻ trộm");
