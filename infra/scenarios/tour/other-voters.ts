@@ -1,11 +1,10 @@
 import type { IncomingMessage } from "node:http";
 import { parse } from "node-html-parser";
 import { markup } from "#infra/local/emulators/plain-page.ts";
-import { readLanguage } from "#infra/local/host/gateway/request-language.ts";
 import type { Host } from "#infra/local/host/host-types.ts";
 import { findLinkPath } from "../demo/mailbox.ts";
 import { castFilledBallot } from "../demo/steps/vote.ts";
-import { pathOf } from "./product-pages.ts";
+import { pathOf, readPageLanguage } from "./product-pages.ts";
 import { tourPath } from "./tour-run.ts";
 import { tourMessages } from "./tour.messages.ts";
 
@@ -35,7 +34,7 @@ export function createOtherVoters(host: Host) {
         const post = postByLink.get(path);
         if (post) postByRound.set(round, post);
         postByLink.delete(path);
-        const { lead, copy, agree } = tourMessages[readLanguage(request)].others;
+        const { lead, copy, agree } = tourMessages[readPageLanguage(html)].others;
         const fields = Object.entries({ action: "others", round, member: member ?? "", back: path }).map(
           ([name, value]) => markup`<input type="hidden" name="${name}" value="${value}">`,
         );

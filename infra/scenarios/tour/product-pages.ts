@@ -1,7 +1,7 @@
 import type { IncomingMessage } from "node:http";
 import { gunzipSync, gzipSync } from "node:zlib";
 import type { Reply } from "#infra/local/host/gateway/reply.ts";
-import { readLanguage } from "#infra/local/host/gateway/request-language.ts";
+import type { Language } from "#schemas/primitives.ts";
 import type { StepName } from "./progress.ts";
 import { hasSamplePaper, sampleSlot } from "./tour-dossier.ts";
 import { renderDraftHint, renderTourBar, tourStyleLink } from "./tour-page.ts";
@@ -56,7 +56,7 @@ export function addTourToPage(
   const html = run && step === "submit" ? addDraftHint(request, page, run) : page;
   const radio =
     request.method === "GET" && run?.mode === "on" ? findSampleAnswer(pathOf(request), html, run) : undefined;
-  const locale = { language: readLanguage(request), path: request.url ?? "/" };
+  const locale = { language: readPageLanguage(html), path: request.url ?? "/" };
   const bar = renderTourBar(locale, run?.mode === "off" ? undefined : run, step);
   const isOwnTurn = radio !== undefined && html.includes(radio);
   const isSubmitting = step === "submit" && pathOf(request) === `/nominations/${run?.nominationId}/submit`;
@@ -67,6 +67,14 @@ export function addTourToPage(
   return { ...reply, body: isGzipped ? gzipSync(body) : body };
 }
 
+/**
+ * The bar's language switch replaces the page's own, so it must offer the language that the page is not in. Unlike the
+ * local tools, the product ignores the browser's language.
+ */
+export function readPageLanguage(html: string): Language {
+  return html.includes('<html lang="en"') ? "en" : "vi";
+}
+
 /** The tour opens the draft at the row of the missing paper, and an upload returns to that row. */
 function addDraftHint(request: IncomingMessage, html: string, run: TourRun): string {
   const draftPath = `/nominations/${run.nominationId}`;
@@ -74,7 +82,7 @@ function addDraftHint(request: IncomingMessage, html: string, run: TourRun): str
   if (!isDraft || html.includes("data-pending")) return html;
   const next = hasSamplePaper(html) ? "submit" : "upload";
   const place = new RegExp(`<section[^>]* id="${sampleSlot}"[^>]*>`, "u");
-  return html.replace(place, (tag) => tag + renderDraftHint(readLanguage(request), run, next).html);
+  return html.replace(place, (tag) => tag + renderDraftHint(readPageLanguage(html), run, next).html);
 }
 
 function findSampleAnswer(path: string, html: string, run: TourRun): string | undefined {

@@ -31,6 +31,7 @@ html:has(.preparation), .preparation { display: block; min-block-size: 0; backgr
 .tour-bar [href="#tools"], .tour-bar + header .bar > form { display: none; }
 .tour-hint { margin-block: 0 var(--gap); padding: 0.8rem 1rem; border-radius: 0.5rem; }
 .card > .tour-hint { margin-block-start: var(--step); }
+.need > p.tour-hint:first-child { margin-block-end: 0.75rem; }
 .tour-hint p { margin-block-end: var(--step); }
 .tour-hint a { color: var(--gold-light); font-weight: 600; }
 .ballot input:target, .need:target { scroll-margin-block-start: 55vh; }
