@@ -8,6 +8,7 @@ type WakeDeps = Pick<Deps, "clock" | "executions">;
 
 /**
  * Tells a session's workflow what its record now says, and returns whether the workflow was still waiting for that.
+ * An extension, an early close or a cancellation first changes the ballot box and the session in one transaction.
  * With `hasUntoldSuccessor`, an open round repeats its invitations even if it was not extended.
  */
 export async function wakeSession(deps: WakeDeps, session: Session, hasUntoldSuccessor = false): Promise<boolean> {
