@@ -8,6 +8,8 @@ import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import { assertUnchanged } from "#functions/registry/assert-unchanged.ts";
 import { type AuthorisedRequest, page } from "#functions/serving/page.ts";
 import { serveForm } from "#functions/serving/serve-form.ts";
+import type { Language } from "#schemas/primitives.ts";
+import type { Season } from "#schemas/registry/registry.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { announceSeason } from "./announce-season.ts";
@@ -32,62 +34,87 @@ const dependencies = [
   providers.submissions,
 ];
 
+type ProvinceSeasonDeps = DepsFrom<typeof dependencies>;
+
+/** A provincial alliance, its own seasons, and the viewer's seat as its reviewer. */
+type Province = Awaited<ReturnType<typeof loadProvince>>;
+
 /** Lists a province's own seasons for its reviewer, who can open another. With `?season=`, shows that one. */
-export function openProvinceSeason(deps: DepsFrom<typeof dependencies>, request: AuthorisedRequest): Promise<Reply> {
-  const { registry, clock } = deps;
-  const { pageContext, query, viewer } = request;
-  const { language } = pageContext;
-  if (request.method !== "POST" && query.has("season")) return showProvinceSeason(deps, request);
+export function openProvinceSeason(deps: ProvinceSeasonDeps, request: AuthorisedRequest): Promise<Reply> {
+  if (request.method !== "POST" && request.query.has("season")) return showProvinceSeason(deps, request);
+  return retryOnConflict(() => serveSeasonForm(deps, request));
+}
 
-  return retryOnConflict(async () => {
-    const allianceId = query.get("alliance") ?? request.seat.organisationId;
-    const seat = findViewerSeat(viewer, ["reviewer"], allianceId);
-    const [alliance, seasons] = seat
-      ? await Promise.all([registry.findOrganisation(allianceId), registry.listSeasons(allianceId)])
-      : [];
-    if (!seat || !seasons || alliance?.kind !== "provincial-alliance")
-      throw new NotFound("The province was not found, or the viewer does not review there");
+async function serveSeasonForm(deps: ProvinceSeasonDeps, request: AuthorisedRequest): Promise<Reply> {
+  const { language } = request.pageContext;
+  const province = await loadProvince(deps, request);
+  const { allianceId, alliance, seasons, isServedAlone } = province;
+  const today = toLocalDate(deps.clock.now());
+  const hasCurrent = seasons.some(({ closes }) => closes >= today);
 
-    const today = toLocalDate(clock.now());
-    const hasCurrent = seasons.some(({ closes }) => closes >= today);
-    const isServedAlone = pageContext.ownAlliance?.province === alliance.province;
-    return serveForm(request, {
-      form: provinceSeasonForm(language, allianceId, today, isServedAlone),
-      defaults: suggestSeason(alliance, seasons[0], today, isServedAlone),
-      render: (form) => ProvinceSeasonsPage({ alliance, seasons, hasCurrent, said: query.get("said"), form }),
-      save: async (values) => {
-        const farDay = questionFarDay(language, values, request.form);
-        if (farDay !== undefined) return { errors: { closes: farDay } };
+  return serveForm(request, {
+    form: provinceSeasonForm(language, allianceId, today, isServedAlone),
+    defaults: suggestSeason(alliance, seasons[0], today, isServedAlone),
+    render: (form) => ProvinceSeasonsPage({ alliance, seasons, hasCurrent, said: request.query.get("said"), form }),
+    save: async (values) => {
+      const farDay = questionFarDay(language, values, request.form);
+      if (farDay !== undefined) return { errors: { closes: farDay } };
 
-        const named = seasons.map(({ id, name }) => ({ id, name: `${allianceId} ${name}` }));
-        const id = await findSeasonId(deps, `${allianceId} ${values.name}`, named);
-        const season = toProvinceSeason(values, { id, allianceId });
-        const finish = async () => {
-          if (isServedAlone) await announceSeason(deps, season, alliance);
-          return `${provinceSeasonsPath(allianceId)}&said=saved`;
-        };
+      const id = await findProvinceSeasonId(deps, province, values.name);
+      const season = toProvinceSeason(values, { id, allianceId });
+      const errors = await addSeason(deps, province, season, language);
+      if (errors) return { errors };
 
-        const namesake = await registry.findSeason(id);
-        // An identical season means that the form was sent twice.
-        if (canonicalJson(namesake ?? {}) === canonicalJson(season)) return finish();
-        if (namesake) return { errors: { name: seasonMessages[language].errors.taken } };
-        const tooMany = checkPlaces(language, season, await registry.listClusters(season.year, allianceId));
-        if (tooMany !== undefined) return { errors: { flags: tooMany } };
-
-        await registry.saveEdit(
-          { seasons: [season] },
-          {
-            kind: "added",
-            actor: actorFromSeat(seat),
-            facts: seasonLogFacts(season),
-            followUp: isServedAlone ? "opened-season" : undefined,
-            precondition: assertUnchanged(undefined, () => registry.findSeason(id)),
-          },
-        );
-        return finish();
-      },
-    });
+      if (isServedAlone) await announceSeason(deps, season, alliance);
+      return `${provinceSeasonsPath(allianceId)}&said=saved`;
+    },
   });
+}
+
+async function loadProvince({ registry }: ProvinceSeasonDeps, request: AuthorisedRequest) {
+  const allianceId = request.query.get("alliance") ?? request.seat.organisationId;
+  const seat = findViewerSeat(request.viewer, ["reviewer"], allianceId);
+  const [alliance, seasons] = seat
+    ? await Promise.all([registry.findOrganisation(allianceId), registry.listSeasons(allianceId)])
+    : [];
+  if (!seat || !seasons || alliance?.kind !== "provincial-alliance")
+    throw new NotFound("The province was not found, or the viewer does not review there");
+
+  const isServedAlone = request.pageContext.ownAlliance?.province === alliance.province;
+  return { allianceId, alliance, seasons, seat, isServedAlone };
+}
+
+/** The id derives from the alliance as well as the name, so that two provinces can use the same name. */
+function findProvinceSeasonId(deps: ProvinceSeasonDeps, { allianceId, seasons }: Province, name: string) {
+  const qualified = seasons.map((season) => ({ id: season.id, name: `${allianceId} ${season.name}` }));
+  return findSeasonId(deps, `${allianceId} ${name}`, qualified);
+}
+
+/** Returns the errors of a season that is refused. An identical stored season means that the form was sent twice. */
+async function addSeason(
+  { registry }: ProvinceSeasonDeps,
+  { allianceId, seat, isServedAlone }: Province,
+  season: Season,
+  language: Language,
+) {
+  const existing = await registry.findSeason(season.id);
+  if (existing && canonicalJson(existing) === canonicalJson(season)) return undefined;
+  if (existing) return { name: seasonMessages[language].errors.taken };
+
+  const tooManyFlags = checkPlaces(language, season, await registry.listClusters(season.year, allianceId));
+  if (tooManyFlags !== undefined) return { flags: tooManyFlags };
+
+  await registry.saveEdit(
+    { seasons: [season] },
+    {
+      kind: "added",
+      actor: actorFromSeat(seat),
+      facts: seasonLogFacts(season),
+      followUp: isServedAlone ? "opened-season" : undefined,
+      precondition: assertUnchanged(undefined, () => registry.findSeason(season.id)),
+    },
+  );
+  return undefined;
 }
 
 export const handler = page({

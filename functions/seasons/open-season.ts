@@ -8,6 +8,7 @@ import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import { assertUnchanged } from "#functions/registry/assert-unchanged.ts";
 import { page, type AuthorisedRequest } from "#functions/serving/page.ts";
 import { serveForm } from "#functions/serving/serve-form.ts";
+import type { Campaign, PersonRole, Season } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { seasonPath } from "#schemas/routes/season-path.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
@@ -21,74 +22,78 @@ import { firstSeasonForm, listCampaignsToSave, nextSeasonForm, seasonForm, toSea
 
 const dependencies = [providers.clock, providers.registry];
 
+type OpenSeasonDeps = DepsFrom<typeof dependencies>;
+
 /**
  * Handles the form that opens a season, prefilled from the season named in the `like` query parameter or else the
  * latest one.
  */
-export function openSeason(deps: DepsFrom<typeof dependencies>, request: AuthorisedRequest): Promise<Reply> {
+export function openSeason(deps: OpenSeasonDeps, request: AuthorisedRequest): Promise<Reply> {
+  return retryOnConflict(() => serveSeasonForm(deps, request));
+}
+
+async function serveSeasonForm(deps: OpenSeasonDeps, request: AuthorisedRequest): Promise<Reply> {
+  const { registry, clock } = deps;
   const { pageContext, seat, method, query, form } = request;
-  return retryOnConflict(async () => {
-    const { registry, clock } = deps;
-    const [seasons, campaignYears] = await Promise.all([registry.listSeasons(), registry.listCampaignYears()]);
-    const templateId = query.get("like");
-    if (method === "GET" && templateId === null) {
-      // Prefer the annual season, since it recurs each year.
-      const last = seasons.find(({ kind }) => kind === "annual") ?? seasons[0];
-      // Pin the template in the URL, so that going back after opening a season shows the same form, not the following
-      // year's.
-      return seeOther(`${routes.newSeason()}?like=${last?.id ?? ""}`);
-    }
+  const { language } = pageContext;
+  const { errors } = seasonMessages[language];
 
-    const campaigns = await registry.findCampaignsForSeasons([...seasons, ...campaignYears]);
-    const template = method === "GET" ? seasons.find(({ id }) => id === templateId) : undefined;
-    const { errors } = seasonMessages[pageContext.language];
-    const defaults = template ? nextSeasonForm(template, campaigns) : firstSeasonForm(toLocalDate(clock.now()));
-    return serveForm(request, {
-      form: seasonForm(pageContext.language, campaigns, campaignYears),
-      defaults: withRegisteredCampaign(defaults, campaignYears),
-      render: (state) =>
-        SeasonPage({
-          isFirst: seasons.length === 0,
-          template,
-          warning: findPledgeWarning(state.input, campaignYears),
-          form: state,
-        }),
-      save: async (values) => {
-        const farDay = questionFarDay(pageContext.language, values, form);
-        if (farDay !== undefined) return { errors: { closes: farDay } };
-        const campaign = getChosenCampaign(values, campaigns);
-        if (isWarningUnseen(findPledgeWarning(form, campaignYears), form))
-          return { errors: { pledge: errors.warning } };
+  const [seasons, campaignYears] = await Promise.all([registry.listSeasons(), registry.listCampaignYears()]);
+  const templateId = query.get("like");
+  if (method === "GET" && templateId === null) return redirectToTemplate(seasons);
 
-        const season = toSeason(
-          values,
-          campaign,
-          form.getAll("awards"),
-          await findSeasonId(deps, values.name, seasons),
-        );
-        const redirect = `${seasonPath(season)}&said=season`;
-        const existing = await registry.findSeason(season.id);
-        if (existing) {
-          // An identical season means that the form was resubmitted.
-          return canonicalJson(existing) === canonicalJson(season) ? redirect : { errors: { name: errors.taken } };
-        }
+  const campaigns = await registry.findCampaignsForSeasons([...seasons, ...campaignYears]);
+  const template = method === "GET" ? seasons.find(({ id }) => id === templateId) : undefined;
+  const defaults = template ? nextSeasonForm(template, campaigns) : firstSeasonForm(toLocalDate(clock.now()));
 
-        await registry.saveEdit(
-          {
-            seasons: [season],
-            campaigns: listCampaignsToSave(season, campaign, campaigns),
-          },
-          {
-            kind: "added",
-            precondition: assertUnchanged(undefined, () => registry.findSeason(season.id)),
-            actor: actorFromSeat(seat),
-            facts: { name: season.name, season: season.id },
-          },
-        );
-        return redirect;
-      },
-    });
+  return serveForm(request, {
+    form: seasonForm(language, campaigns, campaignYears),
+    defaults: withRegisteredCampaign(defaults, campaignYears),
+    render: (state) => {
+      const warning = findPledgeWarning(state.input, campaignYears);
+      return SeasonPage({ isFirst: seasons.length === 0, template, warning, form: state });
+    },
+    save: async (values) => {
+      const farDay = questionFarDay(language, values, form);
+      if (farDay !== undefined) return { errors: { closes: farDay } };
+      const campaign = getChosenCampaign(values, campaigns);
+      if (isWarningUnseen(findPledgeWarning(form, campaignYears), form)) return { errors: { pledge: errors.warning } };
+
+      const id = await findSeasonId(deps, values.name, seasons);
+      const season = toSeason(values, campaign, form.getAll("awards"), id);
+      const outcome = await addSeason(deps, season, listCampaignsToSave(season, campaign, campaigns), seat);
+      return outcome === "name-taken" ? { errors: { name: errors.taken } } : `${seasonPath(season)}&said=season`;
+    },
   });
+}
+
+/** Pins the template in the URL, so that going back after opening a season shows the same form, not the next year's. */
+function redirectToTemplate(seasons: readonly Season[]): Reply {
+  // Prefer the annual season, since it recurs each year.
+  const template = seasons.find(({ kind }) => kind === "annual") ?? seasons[0];
+  return seeOther(`${routes.newSeason()}?like=${template?.id ?? ""}`);
+}
+
+/** Idempotent: an identical stored season means that the form was sent twice. */
+async function addSeason(
+  { registry }: OpenSeasonDeps,
+  season: Season,
+  campaigns: Campaign[],
+  seat: PersonRole,
+): Promise<"added" | "name-taken"> {
+  const existing = await registry.findSeason(season.id);
+  if (existing) return canonicalJson(existing) === canonicalJson(season) ? "added" : "name-taken";
+
+  await registry.saveEdit(
+    { seasons: [season], campaigns },
+    {
+      kind: "added",
+      precondition: assertUnchanged(undefined, () => registry.findSeason(season.id)),
+      actor: actorFromSeat(seat),
+      facts: { name: season.name, season: season.id },
+    },
+  );
+  return "added";
 }
 
 export const handler = page({

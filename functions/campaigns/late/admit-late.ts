@@ -27,18 +27,28 @@ const dependencies = [providers.clock, providers.mailer, providers.publicUrl, pr
 
 type AdmitLateDeps = DepsFrom<typeof dependencies>;
 
+/** A unit that may register for a campaign year after its deadline, and the alliance that is responsible for it. */
+type Admission = {
+  readonly year: CampaignYear;
+  readonly unit: Organisation;
+  readonly allianceId: Pledge["allianceId"];
+  readonly reason: string;
+};
+
+const maxSearchChars = 80;
+
 /**
  * Handles the page on which the desk lets a unit register after the deadline. A reason is required; if the unit was
  * already admitted, the first reason is kept.
  */
 export async function admitLate(deps: AdmitLateDeps, request: SignedInRequest<{ campaign: string }>): Promise<Reply> {
   const { pageContext, viewer, params, query, form } = request;
-  const { registry, clock } = deps;
   const fields = request.method === "POST" ? form : query;
   const search = readSearchTerm(fields);
   const where = fields.has("anywhere") ? "anywhere" : "end";
+
   const [years, searchResult] = await Promise.all([
-    registry.listCampaignYears(),
+    deps.registry.listCampaignYears(),
     searchUnits(deps, search, where, pageContext.ownAlliance),
   ]);
   const { found } = searchResult;
@@ -46,11 +56,7 @@ export async function admitLate(deps: AdmitLateDeps, request: SignedInRequest<{ 
   if (!year) throw new NotFound("Campaign year was not found");
 
   const judge = await loadJudge(deps, viewer);
-  const isOwnUnit = ({ id, name }: Organisation) =>
-    isOwnDeskCase(
-      { nominee: { kind: "collective", name, organisationId: id }, ownerId: id, allianceId: undefined },
-      judge,
-    );
+  const isOwnUnit = (unit: Organisation) => isOwnDeskCase(toCollectiveCase(unit), judge);
   const others = found.filter((unit) => !isOwnUnit(unit));
 
   return serveForm(request, {
@@ -65,38 +71,50 @@ export async function admitLate(deps: AdmitLateDeps, request: SignedInRequest<{ 
       const responsibleAlliance = unit && (await findResponsibleAlliance(deps, unit));
       if (!unit || !responsibleAlliance) return { errors: { unit: errors.noAlliance } };
       if (isOwnUnit(unit)) return { errors: { unit: errors.ownUnit }, status: 403 };
-      const [existing] = await registry.findPledges(year, [unit.id]);
-      if (existing?.signed) return { errors: { unit: errors.signed } };
 
-      const late = existing?.late ?? {
-        reason: values.reason,
-        by: viewer.person.name,
-        at: clock.now(),
-      };
-      const pledge: Pledge = {
-        campaignId: year.campaignId,
-        year: year.year,
-        organisationId: unit.id,
-        name: unit.name,
-        late,
-        version: 0,
-        allianceId: responsibleAlliance.allianceId,
-        titles: [],
-        targets: [],
-      };
-      const mails = await buildAdmissionMails(deps, year, unit, {
-        reason: late.reason,
-        office: pageContext.ownAlliance?.name,
-      });
-
-      if (!existing) await registry.savePledge(pledge, undefined, mails);
-      await deps.mailer.send(...mails);
-      return `${routes.campaigns()}?year=${year.id}&alliance=${responsibleAlliance.allianceId}`;
+      const { allianceId } = responsibleAlliance;
+      const outcome = await admitUnit(deps, request, { year, unit, allianceId, reason: values.reason });
+      if (outcome === "already-signed") return { errors: { unit: errors.signed } };
+      return `${routes.campaigns()}?year=${year.id}&alliance=${allianceId}`;
     },
   });
 }
 
-const readSearchTerm = (fields: URLSearchParams): string => Line.parse(fields.get("q") ?? "").slice(0, 80);
+/** The rules on conflicts of interest judge a nomination, so the unit is described as its own nominee. */
+function toCollectiveCase({ id, name }: Organisation) {
+  return { nominee: { kind: "collective", name, organisationId: id }, ownerId: id, allianceId: undefined } as const;
+}
+
+/** Stores an unsigned pledge that carries the admission, and emails those who can sign it. Idempotent. */
+async function admitUnit(
+  deps: AdmitLateDeps,
+  { viewer, pageContext }: Pick<SignedInRequest, "pageContext" | "viewer">,
+  { year, unit, allianceId, reason }: Admission,
+): Promise<"admitted" | "already-signed"> {
+  const [existing] = await deps.registry.findPledges(year, [unit.id]);
+  if (existing?.signed) return "already-signed";
+
+  const late = existing?.late ?? { reason, by: viewer.person.name, at: deps.clock.now() };
+  const pledge: Pledge = {
+    campaignId: year.campaignId,
+    year: year.year,
+    organisationId: unit.id,
+    name: unit.name,
+    late,
+    version: 0,
+    allianceId,
+    titles: [],
+    targets: [],
+  };
+  const office = pageContext.ownAlliance?.name;
+  const mails = await buildAdmissionMails(deps, year, unit, { reason: late.reason, office });
+
+  if (!existing) await deps.registry.savePledge(pledge, undefined, mails);
+  await deps.mailer.send(...mails);
+  return "admitted";
+}
+
+const readSearchTerm = (fields: URLSearchParams): string => Line.parse(fields.get("q") ?? "").slice(0, maxSearchChars);
 
 /** Searches for units that can sign a pledge, by part of the unit's name or by an officer's name. */
 async function searchUnits(
@@ -106,6 +124,7 @@ async function searchUnits(
   own: OwnAlliance | undefined,
 ): Promise<{ readonly found: readonly Organisation[]; readonly more: boolean }> {
   if (search === "") return { found: [], more: false };
+
   const today = toLocalDate(clock.now());
   const [officers, alliances, named] = await Promise.all([
     registry.searchHolders(search, today, { where, role: "officer" }),
@@ -113,9 +132,11 @@ async function searchUnits(
     // A unit without an officer can pledge only on paper.
     own && registry.searchUnits(own.province, today, search),
   ]);
+
   const { names = [], total = 0 } = named ?? {};
   const ids = [...new Set([...officers.holders.map(({ role }) => role.organisationId), ...names.map(({ id }) => id)])];
   const units = await registry.findOrganisations(ids);
+
   const matchingAlliances = alliances.filter(
     (alliance) => isInForce(alliance, today) && !ids.includes(alliance.id) && matchesSearch(alliance.name, search),
   );

@@ -1,5 +1,5 @@
 import * as providers from "#functions/adapters/providers.ts";
-import { withErrors } from "#functions/platform/forms/form.rules.ts";
+import { type StateOf, type ValuesOf, withErrors } from "#functions/platform/forms/form.rules.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { IllegalMove, StaleWrite } from "#functions/platform/pure/errors.ts";
@@ -8,7 +8,8 @@ import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import { page, type AuthorisedRequest } from "#functions/serving/page.ts";
 import { serveForm } from "#functions/serving/serve-form.ts";
-import { toCampaignYearId } from "#schemas/registry/pledge.ts";
+import { type CampaignYear, toCampaignYearId } from "#schemas/registry/pledge.ts";
+import type { Campaign, PersonRole } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { toLocalDate, formatShortDate } from "#schemas/values/dates.ts";
 import { getChosenCampaign } from "../choose-campaign.rules.ts";
@@ -26,74 +27,106 @@ const dependencies = [
   providers.registrySheets,
 ];
 
+type LaunchDeps = DepsFrom<typeof dependencies>;
+
+/** The stored campaigns and their years, and the form that offers them. */
+type LaunchContext = Awaited<ReturnType<typeof loadLaunchContext>>;
+
 /**
  * Opens a campaign's registration for a year and emails a link to each alliance in that year's clusters, or with one
  * province to its officers. A later deadline for an already open year extends it and reminds the alliances that have
  * not signed. Its text can be corrected until a unit signs. Idempotent: resubmitting the form only sends emails that
  * have not gone out.
  */
-export function launchCampaign(deps: DepsFrom<typeof dependencies>, request: AuthorisedRequest): Promise<Reply> {
+export function launchCampaign(deps: LaunchDeps, request: AuthorisedRequest): Promise<Reply> {
   return retryOnConflict(() => serveLaunchForm(deps, request));
 }
 
-async function serveLaunchForm(deps: DepsFrom<typeof dependencies>, request: AuthorisedRequest): Promise<Reply> {
-  const { pageContext, seat, method, query, form } = request;
-  const { registry, clock, hasher } = deps;
-  const { ownAlliance } = pageContext;
-  const [seasons, years] = await Promise.all([registry.listSeasons(), registry.listCampaignYears()]);
-  const campaigns = await registry.findCampaignsForSeasons([...years, ...seasons]);
-  const today = toLocalDate(clock.now());
-  const definition = launchForm(pageContext.language, campaigns, today);
-  const openYear = method === "GET" ? years.find(({ id }) => id === query.get("year")) : undefined;
+async function serveLaunchForm(deps: LaunchDeps, request: AuthorisedRequest): Promise<Reply> {
+  const context = await loadLaunchContext(deps, request);
+  const { seasons, years, campaigns, today, definition } = context;
+  const askedYear = request.query.get("year");
+  const openYear = request.method === "GET" ? years.find(({ id }) => id === askedYear) : undefined;
   // Units sign in Vietnamese, whatever the desk's interface language.
   const pledge = years[0]?.pledge ?? launchMessages.vi.text;
+
   return serveForm(request, {
     form: definition,
     stored: openYear && toLaunchForm(openYear),
-    defaults: openYear ? undefined : defaultLaunchForm({ campaigns, seasons }, pledge, today, query.get("year")),
+    defaults: openYear ? undefined : defaultLaunchForm({ campaigns, seasons }, pledge, today, askedYear),
     render: (state) => LaunchCampaignPage({ form: state }),
-    save: async (values, posted) => {
-      const campaign = getChosenCampaign(values, campaigns);
-      const { errors } = launchMessages[pageContext.language];
-      const year = {
-        campaignId: campaign.id,
-        name: campaign.name,
-        year: values.year,
-        until: values.until,
-        pledge: values.pledge,
-      };
-      const clusters = await registry.listClusters(year.year);
-      if (clusters.length === 0 && !ownAlliance) {
-        const refused = withErrors(posted, { year: errors["no-clusters"] });
-        return htmlReply(pageContext, LaunchCampaignPage, { form: refused, yearWithoutClusters: year.year }, 422);
-      }
-
-      const id = toCampaignYearId({ campaignId: campaign.id, year: year.year }, hasher);
-      const existing = years.find((candidate) => candidate.id === id);
-      const compared = existing && definition.parse(form, toLaunchForm(existing));
-      if (compared?.status === 409) return htmlReply(pageContext, LaunchCampaignPage, { form: compared }, 409);
-      if (existing && existing.until > year.until) return { errors: { until: errors.earlier } };
-      const isCorrected = existing !== undefined && existing.pledge !== year.pledge;
-      if (isCorrected && (await registry.listPledgeSums(existing)).some(({ pledged }) => pledged > 0))
-        return { errors: { pledge: errors.signed } };
-      const now = clock.now();
-      const launched = { openedAt: now, ...existing, ...year, id, ...(isCorrected && { correctedAt: now }) };
-      if (isCorrected || existing?.until !== year.until) {
-        const campaignExists = campaigns.some((candidate) => candidate.id === campaign.id);
-        const name = `${launchMessages.vi.title}: ${year.name}, ${year.year}, đến hết ${formatShortDate(year.until)}`;
-        const auditEntry = { actor: actorFromSeat(seat), facts: { name } };
-        try {
-          await registry.launchCampaignYear(launched, campaignExists ? undefined : campaign, auditEntry);
-        } catch (error) {
-          // A concurrent request opened or extended the same year. Validate the form again against the new state.
-          if (error instanceof IllegalMove) throw new StaleWrite(`Campaign year ${id} changed`, { cause: error });
-          throw error;
-        }
-      }
-      const mailCount = await inviteToPledge(deps, launched, { isExtended: existing !== undefined, ownAlliance });
-      return `${routes.campaigns()}?year=${id}&asked=${mailCount}`;
-    },
+    save: (values, posted) => launch(deps, request, context, values, posted),
   });
+}
+
+async function loadLaunchContext({ registry, clock }: LaunchDeps, { pageContext }: AuthorisedRequest) {
+  const [seasons, years] = await Promise.all([registry.listSeasons(), registry.listCampaignYears()]);
+  const campaigns = await registry.findCampaignsForSeasons([...years, ...seasons]);
+  const today = toLocalDate(clock.now());
+  return { seasons, years, campaigns, today, definition: launchForm(pageContext.language, campaigns, today) };
+}
+
+async function launch(
+  deps: LaunchDeps,
+  { pageContext, seat, form }: AuthorisedRequest,
+  { years, campaigns, definition }: LaunchContext,
+  values: ValuesOf<typeof launchForm>,
+  posted: StateOf<typeof launchForm>,
+) {
+  const { language, ownAlliance } = pageContext;
+  const { errors } = launchMessages[language];
+  const campaign = getChosenCampaign(values, campaigns);
+  const { year, until, pledge } = values;
+
+  const clusters = await deps.registry.listClusters(year);
+  if (clusters.length === 0 && !ownAlliance) {
+    const refused = withErrors(posted, { year: errors["no-clusters"] });
+    return htmlReply(pageContext, LaunchCampaignPage, { form: refused, yearWithoutClusters: year }, 422);
+  }
+
+  const id = toCampaignYearId({ campaignId: campaign.id, year }, deps.hasher);
+  const existing = years.find((candidate) => candidate.id === id);
+  // Only the posted values tell which year is edited, so a concurrent edit shows only now.
+  const compared = existing && definition.parse(form, toLaunchForm(existing));
+  if (compared?.status === 409) return htmlReply(pageContext, LaunchCampaignPage, { form: compared }, 409);
+
+  if (existing && existing.until > until) return { errors: { until: errors.earlier } };
+  const isCorrected = existing !== undefined && existing.pledge !== pledge;
+  if (isCorrected && (await hasSignedPledge(deps, existing))) return { errors: { pledge: errors.signed } };
+
+  const now = deps.clock.now();
+  const entered = { campaignId: campaign.id, name: campaign.name, year, until, pledge };
+  const launched = { openedAt: now, ...existing, ...entered, id, ...(isCorrected && { correctedAt: now }) };
+  const isNewCampaign = !campaigns.some((candidate) => candidate.id === campaign.id);
+  const hasChanged = isCorrected || existing?.until !== until;
+  if (hasChanged) await saveCampaignYear(deps, launched, isNewCampaign ? campaign : undefined, seat);
+
+  const mailCount = await inviteToPledge(deps, launched, { isExtended: existing !== undefined, ownAlliance });
+  return `${routes.campaigns()}?year=${id}&asked=${mailCount}`;
+}
+
+async function hasSignedPledge({ registry }: LaunchDeps, year: CampaignYear): Promise<boolean> {
+  const sums = await registry.listPledgeSums(year);
+  return sums.some(({ pledged }) => pledged > 0);
+}
+
+async function saveCampaignYear(
+  { registry }: LaunchDeps,
+  launched: CampaignYear,
+  newCampaign: Campaign | undefined,
+  seat: PersonRole,
+): Promise<void> {
+  const { id, name, year, until } = launched;
+  const summary = `${launchMessages.vi.title}: ${name}, ${year}, đến hết ${formatShortDate(until)}`;
+  const auditEntry = { actor: actorFromSeat(seat), facts: { name: summary } };
+
+  try {
+    await registry.launchCampaignYear(launched, newCampaign, auditEntry);
+  } catch (error) {
+    // A concurrent request opened or extended the same year. Validate the form again against the new state.
+    if (error instanceof IllegalMove) throw new StaleWrite(`Campaign year ${id} changed`, { cause: error });
+    throw error;
+  }
 }
 
 export const handler = page({

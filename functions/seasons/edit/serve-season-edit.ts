@@ -1,6 +1,6 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { resolveCampaign } from "#functions/campaigns/choose-campaign.rules.ts";
-import type { FormState } from "#functions/platform/forms/form.rules.ts";
+import type { FormState, ValuesOf } from "#functions/platform/forms/form.rules.ts";
 import type { DepsFrom } from "#functions/platform/inject.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { actorFromSeat, findDeskSeat, findViewerSeat } from "#functions/platform/pure/permissions.ts";
@@ -9,6 +9,7 @@ import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import { assertUnchanged } from "#functions/registry/assert-unchanged.ts";
 import type { AuthorisedRequest } from "#functions/serving/page.ts";
 import { serveForm } from "#functions/serving/serve-form.ts";
+import type { Language } from "#schemas/primitives.ts";
 import type { Campaign, PersonRole, Season } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { seasonPath } from "#schemas/routes/season-path.ts";
@@ -39,6 +40,18 @@ export const editDependencies = [
 type EditDeps = DepsFrom<typeof editDependencies>;
 type EditRequest = AuthorisedRequest<{ season: string }>;
 
+/** A stored season, and the seat in which the viewer may change it. */
+type SeasonAccess = {
+  readonly season: Season;
+  readonly seat: PersonRole;
+  readonly isNational: boolean;
+  /** The desk may change only the dates of a province's season. */
+  readonly isDatesOnly: boolean;
+};
+
+/** A season with its form, and the campaigns that the form offers. */
+type EditableSeason = Awaited<ReturnType<typeof loadEditableSeason>>;
+
 /** A form that is sent again within this time completes the emails about a new last day. */
 const resendSeconds = 600;
 
@@ -50,73 +63,101 @@ export const serveSeasonEdit = (deps: EditDeps, request: EditRequest): Promise<R
   retryOnConflict(() => serveEditForms(deps, request));
 
 async function serveEditForms(deps: EditDeps, request: EditRequest): Promise<Reply> {
-  const { registry, clock } = deps;
-  const { pageContext, params, viewer, form } = request;
-  const { language } = pageContext;
+  const isRemoval = request.method === "POST" && request.form.get("action") === "remove";
+  const access = await findSeasonAccess(deps, request);
+  // A removed season still accepts its removal, because the form may be sent twice.
+  const isRefused = isRemoval ? access?.isDatesOnly : access?.season.removed;
+  if (!access || isRefused) throw new NotFound("The season was not found among those that the viewer runs");
 
-  const before = await registry.findSeason(params.season);
-  const isNational = before?.allianceId === undefined;
-  const reviewerSeat = isNational ? undefined : findViewerSeat(viewer, ["reviewer"], before.allianceId);
+  const editable = await loadEditableSeason(deps, request, access);
+  return isRemoval ? serveRemoval(deps, request, editable) : serveCorrection(deps, request, editable);
+}
+
+async function findSeasonAccess(
+  { registry }: EditDeps,
+  { params, viewer }: EditRequest,
+): Promise<SeasonAccess | undefined> {
+  const season = await registry.findSeason(params.season);
+  if (!season) return undefined;
+
+  const isNational = season.allianceId === undefined;
+  const reviewerSeat = isNational ? undefined : findViewerSeat(viewer, ["reviewer"], season.allianceId);
   const seat = reviewerSeat ?? findDeskSeat(viewer);
-  const isDatesOnly = !isNational && !reviewerSeat;
-  const isRemoval = request.method === "POST" && form.get("action") === "remove";
-  if (!before || !seat || (isRemoval ? isDatesOnly : before.removed))
-    throw new NotFound("The season was not found among those that the viewer runs");
+  return seat && { season, seat, isNational, isDatesOnly: !isNational && !reviewerSeat };
+}
+
+async function loadEditableSeason({ registry, clock }: EditDeps, { pageContext }: EditRequest, access: SeasonAccess) {
+  const { season, seat, isNational, isDatesOnly } = access;
+  const { language, ownAlliance } = pageContext;
 
   const [seasons, years] = isNational
     ? await Promise.all([registry.listSeasons(), registry.listCampaignYears()])
     : [[], []];
-  const campaigns = await registry.findCampaignsForSeasons([before, ...seasons, ...years]);
-  const { ownAlliance } = pageContext;
+  const campaigns = await registry.findCampaignsForSeasons([season, ...seasons, ...years]);
+
   const alliance = ownAlliance && !isNational ? await registry.findOrganisation(seat.organisationId) : undefined;
   const isServedAlone = alliance !== undefined && alliance.province === ownAlliance?.province;
 
-  const definition = editSeasonForm(language, before, campaigns, toLocalDate(clock.now()), {
-    isDatesOnly,
-    isServedAlone,
+  const today = toLocalDate(clock.now());
+  const definition = editSeasonForm(language, season, campaigns, today, { isDatesOnly, isServedAlone });
+  return { ...access, years, campaigns, definition, stored: toEditInput(season) };
+}
+
+function serveRemoval(deps: EditDeps, request: EditRequest, editable: EditableSeason): Promise<Reply> {
+  const { language } = request.pageContext;
+  const { season: before, seat, definition, stored } = editable;
+  return serveForm(request, {
+    form: removalForm(language),
+    render: (removal) => renderForms(editable, definition.edit(stored), removal),
+    save: async () => {
+      const after = { ...before, removed: true } as const;
+      const errors = await saveSeasonEdit(deps, { before, after, language }, { seat });
+      return errors ? { errors: { consent: errors.awards }, status: 409 } : savedPath(before, after, seat);
+    },
   });
-  const stored = toEditInput(before);
-  const render = (state: FormState, removal: FormState = removalForm(language).blank()) => {
-    const warning = isNational ? findPledgeWarning(state.input, years, before) : undefined;
-    return EditSeasonPage({ season: before, form: state, removal, warning, isDatesOnly });
+}
+
+function serveCorrection(deps: EditDeps, request: EditRequest, editable: EditableSeason): Promise<Reply> {
+  const { language } = request.pageContext;
+  const { season, isNational, years, definition, stored } = editable;
+  const completedRequest = { ...request, form: withStoredFields(request.form, stored) };
+  return serveForm(completedRequest, {
+    form: definition,
+    stored,
+    render: (state) => renderForms(editable, state, removalForm(language).blank()),
+    save: async (values, { input }) => {
+      const farDay = questionFarDay(language, { year: season.year, closes: values.closes }, input);
+      if (farDay !== undefined && values.closes !== season.closes) return { errors: { closes: farDay } };
+      if (isNational && isWarningUnseen(findPledgeWarning(input, years, season), input))
+        return { errors: { pledge: seasonMessages[language].errors.warning } };
+
+      return saveCorrection(deps, editable, values, language);
+    },
+  });
+}
+
+function renderForms({ season, isNational, isDatesOnly, years }: EditableSeason, form: FormState, removal: FormState) {
+  const warning = isNational ? findPledgeWarning(form.input, years, season) : undefined;
+  return EditSeasonPage({ season, form, removal, warning, isDatesOnly });
+}
+
+async function saveCorrection(
+  deps: EditDeps,
+  { season: before, seat, campaigns }: EditableSeason,
+  values: ValuesOf<typeof editSeasonForm>,
+  language: Language,
+) {
+  const campaign = resolveCampaign(values, campaigns);
+  const after = toEditedSeason(before, values, campaign, deps.clock.now());
+  const context = {
+    seat,
+    reason: values.reason,
+    campaigns: campaign && listCampaignsToSave(after, campaign, campaigns),
+    known: campaigns,
   };
 
-  if (isRemoval)
-    return serveForm(request, {
-      form: removalForm(language),
-      render: (removal) => render(definition.edit(stored), removal),
-      save: async () => {
-        const after = { ...before, removed: true } as const;
-        const errors = await saveSeasonEdit(deps, { before, after, language }, { seat });
-        return errors ? { errors: { consent: errors.awards }, status: 409 } : savedPath(before, after, seat);
-      },
-    });
-
-  return serveForm(
-    { ...request, form: withStoredFields(form, stored) },
-    {
-      form: definition,
-      stored,
-      render,
-      save: async (values, { input }) => {
-        const farDay = questionFarDay(language, { year: before.year, closes: values.closes }, input);
-        if (farDay !== undefined && values.closes !== before.closes) return { errors: { closes: farDay } };
-        if (isNational && isWarningUnseen(findPledgeWarning(input, years, before), input))
-          return { errors: { pledge: seasonMessages[language].errors.warning } };
-
-        const campaign = resolveCampaign(values, campaigns);
-        const after = toEditedSeason(before, values, campaign, clock.now());
-        const context = {
-          seat,
-          reason: values.reason,
-          campaigns: campaign && listCampaignsToSave(after, campaign, campaigns),
-          known: campaigns,
-        };
-        const errors = await saveSeasonEdit(deps, { before, after, language }, context);
-        return errors ? { errors } : savedPath(before, after, seat);
-      },
-    },
-  );
+  const errors = await saveSeasonEdit(deps, { before, after, language }, context);
+  return errors ? { errors } : savedPath(before, after, seat);
 }
 
 type EditContext = {
@@ -150,17 +191,26 @@ async function saveSeasonEdit(
         precondition: assertUnchanged(from, () => deps.registry.findSeason(from.id)),
       },
     );
+
   if (canonicalJson(after) !== canonicalJson(before)) {
     const errors = await checkSeasonEdit(deps, edit);
     if (errors) return errors;
     await save(before, after);
   }
-  // Only now can no draft be submitted any more. One that was submitted meanwhile keeps its season.
-  const overtaken = await checkDroppedAwards(deps, edit);
-  if (overtaken) await save(after, before);
-  else if (!after.removed && (after.rescheduledAt ?? "") > addSeconds(deps.clock.now(), -resendSeconds))
-    await announceLastDay(deps, after, seat.personId);
-  return overtaken;
+
+  // A draft for a dropped award may have been submitted between the check and the write. The edit is then undone.
+  const lateErrors = await checkDroppedAwards(deps, edit);
+  if (lateErrors) {
+    await save(after, before);
+    return lateErrors;
+  }
+
+  if (!after.removed && wasJustRescheduled(deps, after)) await announceLastDay(deps, after, seat.personId);
+  return undefined;
+}
+
+function wasJustRescheduled({ clock }: EditDeps, { rescheduledAt = "" }: Season): boolean {
+  return rescheduledAt > addSeconds(clock.now(), -resendSeconds);
 }
 
 const pledgeNotices = { optional: "pledgeOptional", required: "pledgeRequired" } as const;
@@ -169,8 +219,10 @@ function savedPath(before: Season, after: Season, { role }: PersonRole): string 
   const { allianceId, removed } = after;
   if (allianceId !== undefined && role === "reviewer")
     return `${provinceSeasonsPath(allianceId)}&said=${removed ? "removed" : "saved"}`;
-  const said = pledgeSetting(after) === pledgeSetting(before) ? "days" : pledgeNotices[pledgeSetting(after)];
   // The desk cannot open the page of a province's season.
   if (allianceId !== undefined) return `${routes.registry()}?said=days`;
-  return removed ? `${routes.deskSeason()}?said=seasonRemoved` : `${seasonPath(after)}&said=${said}`;
+  if (removed) return `${routes.deskSeason()}?said=seasonRemoved`;
+
+  const said = pledgeSetting(after) === pledgeSetting(before) ? "days" : pledgeNotices[pledgeSetting(after)];
+  return `${seasonPath(after)}&said=${said}`;
 }
