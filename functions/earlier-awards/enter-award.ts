@@ -2,7 +2,7 @@ import * as providers from "#functions/adapters/providers.ts";
 import { listDeclaredAwards } from "#functions/nominations/eligibility/declared-awards.rules.ts";
 import { pastAwardTitle } from "#functions/nominations/eligibility/past-awards.rules.ts";
 import { loadPastAwards } from "#functions/nominations/eligibility/past-awards.ts";
-import type { FieldInput } from "#functions/platform/forms/form.rules.ts";
+import type { FieldInput, ValuesOf } from "#functions/platform/forms/form.rules.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { InvalidInput } from "#functions/platform/pure/errors.ts";
@@ -14,6 +14,7 @@ import { serveForm } from "#functions/serving/serve-form.ts";
 import { toPastAward } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import { Id } from "#schemas/primitives.ts";
+import type { Organisation } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { selectNomineeAwards } from "#schemas/rules/award-history.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
@@ -36,76 +37,98 @@ const dependencies = [
   providers.submissions,
 ];
 
+type EnterAwardDeps = DepsFrom<typeof dependencies>;
+type EnterAwardRequest = SignedInRequest<{ unit: string }>;
+
 /**
  * Lists a unit's entered awards and saves a new one as a draft. The form's `id` makes it idempotent. With `submission`,
  * it corrects a line of that paper instead.
  */
-export function enterAward(
-  deps: DepsFrom<typeof dependencies>,
-  request: SignedInRequest<{ unit: string }>,
-): Promise<Reply> {
+export function enterAward(deps: EnterAwardDeps, request: EnterAwardRequest): Promise<Reply> {
+  if (request.query.has("submission")) return enterCorrection(deps, request);
+  return retryOnConflict(() => serveEntryForm(deps, request));
+}
+
+async function serveEntryForm(deps: EnterAwardDeps, request: EnterAwardRequest): Promise<Reply> {
   const { pageContext, viewer, method, params, query, form } = request;
-  if (query.has("submission")) return enterCorrection(deps, request);
-  return retryOnConflict(async () => {
-    const { unit } = await loadUnitAccess(deps, viewer, params.unit);
-    const entries = await listUnitEntries(deps, unit.id);
-    const { language } = pageContext;
+  const { unit } = await loadUnitAccess(deps, viewer, params.unit);
+  const entries = await listUnitEntries(deps, unit.id);
 
-    const at = deps.clock.now();
-    const { data: nominationId } = Id.safeParse(form.get("nomination") ?? query.get("nomination"));
-    const id = method === "GET" ? deps.random.id("e") : Id.safeParse(form.get("id")).data;
-    if (id === undefined || parseIdKind(id) !== "earlier-award")
-      throw new InvalidInput('Form field "id" is not the id of an earlier award');
+  const at = deps.clock.now();
+  const { data: nominationId } = Id.safeParse(form.get("nomination") ?? query.get("nomination"));
+  const id = method === "GET" ? deps.random.id("e") : parseEntryId(form);
 
-    const model = entries.find((entry) => entry.id === query.get("from"));
-    const loadDefaults = async () =>
-      model ? toEntryInput(model) : loadDeclaredAward(deps, unit.id, nominationId, entries);
-    return serveForm(request, {
-      form: entryForm(language, unit.name, toLocalDate(at)),
-      defaults: method === "GET" ? await loadDefaults() : undefined,
-      render: (state) => UnitEntriesPage({ unit, entries, nominationId, form: state, id }),
-      save: async (values) => {
-        const entry: EarlierAward = {
-          id,
-          organisationId: unit.id,
-          nomineeKind: values.who,
-          nominee: values.name ?? unit.name,
-          ...(values.namesake !== undefined && { namesake: values.namesake }),
-          award: values.otherAward === undefined ? values.award : resolveAwardName(values.otherAward),
-          year: Number(values.year),
-          number: values.number,
-          date: values.date,
-          issuer: values.issuer,
-          files: [],
-          state: "draft",
-          entered: { by: viewer.person, at },
-          version: 0,
-        };
+  const model = entries.find((entry) => entry.id === query.get("from"));
+  const loadDefaults = async () =>
+    model ? toEntryInput(model) : loadDeclaredAward(deps, unit.id, nominationId, entries);
 
-        const existing = entries.find((other) => other.id === id);
-        if (existing && hasSameFacts(existing, entry)) return listInDossiers(deps, viewer, existing, nominationId);
-
-        // The user went back to a form that was already used, and entered another award.
-        const fresh = existing ? { ...entry, id: deps.random.id("e") } : entry;
-        const duplicate = await findRecordedDuplicate(deps, fresh, entries);
-        if (duplicate) {
-          const award = earlierAwardMessages[language].errors.duplicate(
-            pastAwardTitle(duplicate, language),
-            duplicate.year,
-          );
-          return { errors: { award } };
-        }
-
-        await deps.earlierAwards.save(fresh);
-        return listInDossiers(deps, viewer, fresh, nominationId);
-      },
-    });
+  return serveForm(request, {
+    form: entryForm(pageContext.language, unit.name, toLocalDate(at)),
+    defaults: method === "GET" ? await loadDefaults() : undefined,
+    render: (state) => UnitEntriesPage({ unit, entries, nominationId, form: state, id }),
+    save: (values) => {
+      const entry = buildDraftEntry(values, unit, { id, entered: { by: viewer.person, at } });
+      return saveEntry(deps, request, entry, entries, nominationId);
+    },
   });
+}
+
+function parseEntryId(form: URLSearchParams): Id {
+  const { data: id } = Id.safeParse(form.get("id"));
+  if (id === undefined || parseIdKind(id) !== "earlier-award")
+    throw new InvalidInput('Form field "id" is not the id of an earlier award');
+  return id;
+}
+
+function buildDraftEntry(
+  values: ValuesOf<typeof entryForm>,
+  unit: Organisation,
+  { id, entered }: Pick<EarlierAward, "entered" | "id">,
+): EarlierAward {
+  return {
+    id,
+    organisationId: unit.id,
+    nomineeKind: values.who,
+    nominee: values.name ?? unit.name,
+    ...(values.namesake !== undefined && { namesake: values.namesake }),
+    award: values.otherAward === undefined ? values.award : resolveAwardName(values.otherAward),
+    year: Number(values.year),
+    number: values.number,
+    date: values.date,
+    issuer: values.issuer,
+    files: [],
+    state: "draft",
+    entered,
+    version: 0,
+  };
+}
+
+/** Returns the next page, or the form's error if the award is already on record. A repeat saves nothing new. */
+async function saveEntry(
+  deps: EnterAwardDeps,
+  { pageContext: { language }, viewer }: EnterAwardRequest,
+  entry: EarlierAward,
+  unitEntries: readonly EarlierAward[],
+  nominationId: Id | undefined,
+) {
+  const existing = unitEntries.find(({ id }) => id === entry.id);
+  if (existing && hasSameFacts(existing, entry)) return listInDossiers(deps, viewer, existing, nominationId);
+
+  // The user went back to a form that was already used, and entered another award.
+  const fresh = existing ? { ...entry, id: deps.random.id("e") } : entry;
+  const duplicate = await findRecordedDuplicate(deps, fresh, unitEntries);
+  if (duplicate) {
+    const { errors } = earlierAwardMessages[language];
+    return { errors: { award: errors.duplicate(pastAwardTitle(duplicate, language), duplicate.year) } };
+  }
+
+  await deps.earlierAwards.save(fresh);
+  return listInDossiers(deps, viewer, fresh, nominationId);
 }
 
 /** Lists the award in the dossier that the user came from, or else in the nominee's drafts. Returns the next page. */
 async function listInDossiers(
-  deps: DepsFrom<typeof dependencies>,
+  deps: EnterAwardDeps,
   viewer: Viewer,
   saved: EarlierAward,
   nominationId: Id | undefined,
@@ -120,7 +143,7 @@ async function listInDossiers(
 
 /** Returns the form's input for the first award of a dossier that is not entered yet. */
 async function loadDeclaredAward(
-  deps: DepsFrom<typeof dependencies>,
+  deps: EnterAwardDeps,
   unitId: string,
   id: Id | undefined,
   entries: readonly EarlierAward[],

@@ -1,6 +1,6 @@
 import { findResponsibleAlliance } from "#functions/campaigns/home-alliance.ts";
 import { loadLineages } from "#functions/nominations/eligibility/load-lineages.ts";
-import { loadFormerWordings, loadUnitAwards } from "#functions/nominations/eligibility/past-awards.ts";
+import { loadFormerWordings, loadUnitAwards, type UnitAwards } from "#functions/nominations/eligibility/past-awards.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
@@ -67,14 +67,19 @@ export async function loadEntry(
   const { data: id } = Id.safeParse(rawId);
   const entry = id === undefined ? undefined : await deps.earlierAwards.find(id);
   if (!entry) throw new NotFound("The URL names no earlier award");
+
   const own = await findAccess(deps, viewer, await deps.registry.findOrganisation(entry.organisationId));
   if (own) return { ...own, entry };
-  const ids = viewer.seats.map(({ organisationId }) => organisationId);
-  const known = await loadLineages(deps, ids);
-  const successorId = ids.find((candidate) =>
-    organisationLineage(candidate, known).some((unit) => unit.id === entry.organisationId),
-  );
+
+  const successorId = await findOwnSuccessorId(deps, viewer, entry.organisationId);
   return { ...(await loadUnitAccess(deps, viewer, successorId)), entry };
+}
+
+/** Finds the viewer's unit into which the given one has merged. */
+async function findOwnSuccessorId(deps: EntryDeps, viewer: Viewer, unitId: string): Promise<string | undefined> {
+  const ownIds = viewer.seats.map(({ organisationId }) => organisationId);
+  const known = await loadLineages(deps, ownIds);
+  return ownIds.find((ownId) => organisationLineage(ownId, known).some(({ id }) => id === unitId));
 }
 
 /** Lists the entries of a unit and of its predecessors, newest first. */
@@ -98,45 +103,81 @@ export const markIfInRegistryFile = async (
 ): Promise<Pick<EarlierAward, "isInRegistryFile">> =>
   (await compareWithHistory(deps, entry, [])).fileRow ? { isInRegistryFile: true } : {};
 
-/** A registry file may have listed a grant before its paper was recorded. That row is public, and cannot change. */
 async function compareWithHistory(deps: EntryDeps, entry: EarlierAward, others: readonly EarlierAward[]) {
-  const nominee = {
-    kind: entry.nomineeKind,
-    name: entry.nominee,
-    namesake: entry.namesake,
-    organisationId: entry.organisationId,
-  };
-  const { awards, names } = await loadUnitAwards(deps, nominee);
-  const find = (record: PastAward, among: readonly PastAward[]) =>
-    findSameAward(record, selectOwnAwards({ ...nominee, name: record.nominee }, among, names));
+  const history = await loadUnitAwards(deps, toNominee(entry));
+  const fileRow = findFileRow(entry, history);
 
+  // One row of a file stands for one grant, and the history omits the entry that the row already stands for.
+  const omitted = fileRow ? await listEntriesInRegistryFile(deps, entry.organisationId) : [];
+  const entered = [...others.filter(isOpenEntry), ...omitted].map(toPastAward);
+  const records = [...history.awards, ...entered].filter((past) => past !== fileRow && !isVersionOf(entry, past));
+
+  return { fileRow, duplicate: await findDuplicate(deps, entry, history, records) };
+}
+
+/** A registry file may have listed a grant before its paper was recorded. That row is public, and cannot change. */
+function findFileRow(entry: EarlierAward, { awards, names }: UnitAwards): PastAward | undefined {
+  if (!isAsOnPaper(entry)) return undefined;
+
+  const fileRows = awards.filter(
+    (past) => !past.entry && !past.decidedHere && past.revokedBy === undefined && past.year === entry.year,
+  );
+  return findMatch(entry, names, toPastAward(entry), fileRows);
+}
+
+/** Whether the entry comes from a recorded paper, and changes neither the name nor the award of its line. */
+function isAsOnPaper({ source, corrects, nominee }: EarlierAward): boolean {
+  if (!corrects) return source !== undefined;
+  return corrects.before.name === nominee && corrects.before.award === corrects.award;
+}
+
+async function listEntriesInRegistryFile(deps: EntryDeps, unitId: string): Promise<EarlierAward[]> {
+  const entries = await listUnitEntries(deps, unitId);
+  return entries.filter(({ state, isInRegistryFile }) => state === "confirmed" && isInRegistryFile);
+}
+
+/** Whether a record is the entry itself, or the entry that it corrects. */
+function isVersionOf({ id, corrects }: EarlierAward, past: PastAward): boolean {
+  return past.entry !== undefined && [id, corrects?.before.entryId].includes(past.entry.id);
+}
+
+async function findDuplicate(
+  deps: EntryDeps,
+  entry: EarlierAward,
+  { awards, names }: UnitAwards,
+  records: readonly PastAward[],
+): Promise<PastAward | undefined> {
   const own = toPastAward(entry);
-  const { source, corrects, year } = entry;
-  const isAsRecorded = corrects
-    ? corrects.before.name === entry.nominee && corrects.before.award === corrects.award
-    : source !== undefined;
-  const isFileRow = (past: PastAward) =>
-    !past.entry && !past.decidedHere && past.revokedBy === undefined && past.year === year;
-  const fileRow = isAsRecorded ? find(own, awards.filter(isFileRow)) : undefined;
 
-  // One row stands for one grant, and the history omits the entry that it already stands for.
-  const omitted = (fileRow ? await listUnitEntries(deps, entry.organisationId) : []).filter(
-    ({ state, isInRegistryFile }) => state === "confirmed" && isInRegistryFile,
-  );
-  const records = [...awards, ...[...others.filter(isOpenEntry), ...omitted].map(toPastAward)].filter(
-    (past) => past !== fileRow && (!past.entry || ![entry.id, corrects?.before.entryId].includes(past.entry.id)),
-  );
+  // A row of a registry file would keep the wording that a correction replaces, so it is compared with that too.
+  const [formerWording] = listFormerWordings([entry]);
+  if (formerWording) {
+    const notEntered = records.filter((past) => !past.entry);
+    return findMatch(entry, names, own, records) ?? findMatch(entry, names, formerWording, notEntered);
+  }
 
-  // The file's row would keep the wording that a correction replaces.
-  const [before] = listFormerWordings([entry]);
-  const rows = records.filter((past) => !past.entry);
-  if (before) return { fileRow, duplicate: find(own, records) ?? find(before, rows) };
-  // A recorded paper may rightly list the name that another of its lines has lost.
-  if (source) return { fileRow, duplicate: find(own, records) };
+  // Former names do not count for a recorded paper: it may rightly list a name that was corrected on another line.
+  if (entry.source) return findMatch(entry, names, own, records);
 
   // As in `listFormerWordings`, the mark of a revocation makes the old name match only its own paper.
   const renamed = awards.flatMap(({ correctedTo, ...past }) =>
     correctedTo === undefined ? [] : { ...past, revokedBy: correctedTo },
   );
-  return { fileRow, duplicate: find(own, [...records, ...renamed, ...(await loadFormerWordings(deps, awards))]) };
+  const formerWordings = await loadFormerWordings(deps, awards);
+  return findMatch(entry, names, own, [...records, ...renamed, ...formerWordings]);
+}
+
+/** Finds the candidate that records the same award as one wording of an entry, for the same nominee. */
+function findMatch(
+  entry: EarlierAward,
+  unitNames: UnitAwards["names"],
+  wording: PastAward,
+  candidates: readonly PastAward[],
+): PastAward | undefined {
+  const nominee = { ...toNominee(entry), name: wording.nominee };
+  return findSameAward(wording, selectOwnAwards(nominee, candidates, unitNames));
+}
+
+function toNominee({ nomineeKind, nominee, namesake, organisationId }: EarlierAward) {
+  return { kind: nomineeKind, name: nominee, namesake, organisationId };
 }

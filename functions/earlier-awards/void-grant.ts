@@ -17,13 +17,8 @@ export async function markVoidedGrant(deps: VoidDeps, entry: EarlierAward): Prom
   const voided = entry.withdrawn ?? entry.answered;
   if (!entry.source || !isVoided(entry) || !voided) return;
 
-  const { submissionId, answerId } = entry.source;
-  const [submission, answer] = await Promise.all([
-    deps.submissions.find(submissionId),
-    deps.submissions.findAnswer(submissionId, answerId),
-  ]);
-  const grants = submission && answer ? listGrantedEntries(submission, answer) : [];
-  const nominationId = grants.find(({ id }) => id === entry.id)?.nominationId;
+  const { submissionId } = entry.source;
+  const nominationId = await findGrantedNominationId(deps, entry.id, entry.source);
   if (nominationId === undefined) return;
 
   await retryOnConflict(async () => {
@@ -37,6 +32,20 @@ export async function markVoidedGrant(deps: VoidDeps, entry: EarlierAward): Prom
     await saveEdit(deps, { before, after: { ...before, voidedGrantId: entry.id }, events: [], mails });
     await deps.mailer.sendQueued(...mails);
   });
+}
+
+async function findGrantedNominationId(
+  { submissions }: VoidDeps,
+  entryId: string,
+  { submissionId, answerId }: NonNullable<EarlierAward["source"]>,
+): Promise<string | undefined> {
+  const [submission, answer] = await Promise.all([
+    submissions.find(submissionId),
+    submissions.findAnswer(submissionId, answerId),
+  ]);
+  if (!submission || !answer) return undefined;
+
+  return listGrantedEntries(submission, answer).find(({ id }) => id === entryId)?.nominationId;
 }
 
 export async function finishVoidedGrant(deps: VoidDeps, entryId: string): Promise<void> {

@@ -54,27 +54,31 @@ export async function prepareCorrection(
     revision: (mapAnsweredLines(answers).get(line)?.answer.revision ?? 0) + 1,
   };
 
-  const withdrawal = old && !isVoided(old) && ({ state: "withdrawn", withdrawn: answered } as const);
   const nominationId = submission.entries[line]?.nominationId;
   const nomination = nominationId === undefined ? undefined : await deps.nominations.find(nominationId);
+  const nextInLine = old && (await findNextInLine(deps, old));
+
+  const isStillListed = nomination?.provinceSubmission?.id === submissionId;
+  const explanation = { formerName: before.name, reason: entry.entered.reason ?? "" };
+  const dossier = isStillListed
+    ? await buildDossierChange(deps, nomination, answer, { name, award }, explanation)
+    : undefined;
+
   return {
     source: { submissionId, answerId: answer.id, isFirst: true },
-    nextInLine: old && (await findNextInLine(deps, old)),
-    effects: {
-      replaced: old && { ...old, ...withdrawal, replacedBy: id },
-      answer,
-      dossier:
-        nomination?.provinceSubmission?.id === submissionId
-          ? await buildDossierChange(
-              deps,
-              nomination,
-              answer,
-              { name, award },
-              { formerName: before.name, reason: entry.entered.reason ?? "" },
-            )
-          : undefined,
-    },
+    nextInLine,
+    effects: { replaced: old && markReplaced(old, id, answered), answer, dossier },
   };
+}
+
+/** An entry that was refused or withdrawn keeps that state. Any other is withdrawn by the confirmation. */
+function markReplaced(
+  old: EarlierAward,
+  replacedBy: string,
+  confirmed: NonNullable<EarlierAward["answered"]>,
+): EarlierAward {
+  if (isVoided(old)) return { ...old, replacedBy };
+  return { ...old, state: "withdrawn", withdrawn: confirmed, replacedBy };
 }
 
 async function buildDossierChange(

@@ -6,8 +6,9 @@ import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { NewEvent } from "#schemas/nominations/event.ts";
-import type { ObjectionFinding } from "#schemas/nominations/objection.ts";
-import type { Id } from "#schemas/primitives.ts";
+import type { Nomination } from "#schemas/nominations/nomination.ts";
+import type { Objection, ObjectionFinding } from "#schemas/nominations/objection.ts";
+import type { Id, Instant } from "#schemas/primitives.ts";
 import type { Person, PersonRole } from "#schemas/registry/registry.ts";
 import { objectionAnswerMail } from "./answer.mails.ts";
 import { hasSameAnswer, selectObjectionsToAnswer } from "./answer.rules.ts";
@@ -40,29 +41,19 @@ export async function saveObjectionAnswer(
     if (answered.length === 0) return hasSameAnswer(await nominations.listEvents(id), shownNumber, { finding, answer });
 
     const at = clock.now();
-    const remaining = objections.filter((entry) => !entry.answeredAt && !answered.includes(entry));
-    const events = answered.map(({ number, text }): NewEvent => ({
-      kind: "objection-answered",
-      at,
-      actor: actorFromSeat(seat),
-      facts: {
-        to: String(number),
-        finding,
-        answer,
-        from,
-        ...(finding !== "vague" && { objection: text }),
-      },
-    }));
-
-    const noted = addEventConcerns(before, [...(await nominations.listEvents(id)), ...events]);
-    const { objected: _objected, ...withoutObjection } = noted;
+    const actor = actorFromSeat(seat);
+    const events = answered.map((entry) => buildAnswerEvent(entry, { finding, answer, from }, { at, actor }));
+    const withConcerns = addEventConcerns(before, [...(await nominations.listEvents(id)), ...events]);
     const mails = answered.map((entry) => objectionAnswerMail(before, entry, { finding, answer, from, publicUrl }));
+
+    const hasUnanswered = objections.some((entry) => !entry.answeredAt && !answered.includes(entry));
+    const change = hasUnanswered
+      ? { after: { ...withConcerns, updatedAt: at } }
+      : await buildHoldRelease(deps, before, withConcerns, at);
 
     await saveEdit(deps, {
       before,
-      ...(remaining.length === 0 && before.state !== "closed"
-        ? resumeAfterHold(before, withoutObjection, await nominations.findStage(id, before.visit), at)
-        : { after: { ...(remaining.length === 0 ? withoutObjection : noted), updatedAt: at } }),
+      ...change,
       objections: answered.map((entry) => ({ ...entry, answeredAt: at })),
       events,
       mails,
@@ -70,4 +61,27 @@ export async function saveObjectionAnswer(
     await mailer.sendQueued(...mails);
     return true;
   });
+}
+
+/** The event quotes the objection, unless that was found too vague. */
+function buildAnswerEvent(
+  { number, text }: Objection,
+  { finding, answer, from }: Omit<ObjectionAnswer, "all"> & { readonly from: string },
+  { at, actor }: Pick<NewEvent, "actor" | "at">,
+): NewEvent {
+  const facts = { to: String(number), finding, answer, from, ...(finding !== "vague" && { objection: text }) };
+  return { kind: "objection-answered", at, actor, facts };
+}
+
+/** Builds the change that follows the last answer: the nomination loses its mark, and resumes unless it is closed. */
+async function buildHoldRelease(
+  { nominations }: Pick<Deps, "nominations">,
+  before: Nomination,
+  { objected: _objected, ...after }: Nomination,
+  at: Instant,
+) {
+  if (before.state === "closed") return { after: { ...after, updatedAt: at } };
+
+  const stage = await nominations.findStage(before.id, before.visit);
+  return resumeAfterHold(before, after, stage, at);
 }

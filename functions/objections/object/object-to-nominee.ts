@@ -4,7 +4,7 @@ import { verifyEmailMessages } from "#functions/auth/verify-email.messages.ts";
 import { VerifyEmailPage } from "#functions/auth/verify-email.page.tsx";
 import { sendVerificationCode, redeemVerificationCode } from "#functions/auth/verify-email.ts";
 import { isPublished } from "#functions/nominations/dossier/objections.rules.ts";
-import { carryInput, withErrors } from "#functions/platform/forms/form.rules.ts";
+import { carryInput, type ValuesOf, withErrors } from "#functions/platform/forms/form.rules.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
@@ -31,6 +31,8 @@ const dependencies = [
 ];
 
 type ObjectToNomineeDeps = DepsFrom<typeof dependencies>;
+type FormPageProps = Omit<Parameters<typeof ObjectionFormPage>[0], "form">;
+type VerificationProps = Parameters<typeof VerifyEmailPage>[0];
 
 /**
  * Handles the public form for objecting to a published nominee. The objector verifies their email address with an
@@ -44,8 +46,8 @@ export async function objectToNominee(
   const outcome = query.get("said");
   if (method === "GET" && (outcome === "sent" || outcome === "stood" || outcome === "over"))
     return htmlReply(pageContext, ObjectionOutcomePage, { outcome });
-  const { language } = pageContext;
-  const definition = objectionForm(language);
+
+  const definition = objectionForm(pageContext.language);
   const unchecked = { ...definition.blank(), input: form };
   const { data: id } = Id.safeParse(params.nomination);
   const nomination = id && (await deps.nominations.find(id));
@@ -57,48 +59,60 @@ export async function objectToNominee(
   const unit = await deps.registry.findOrganisation(nomination.nominee.organisationId);
   const pageProps = { nomination, unit: unit?.name ?? "" };
   const verificationProps = { paths: { form: formPath, code: formPath }, formInput };
+
   const linkCode = method === "GET" ? query.get("code") : null;
-  if (linkCode !== null) {
-    const code = sanitiseLinkCode(linkCode);
-    return htmlReply(pageContext, VerifyEmailPage, { ...verificationProps, code });
-  }
+  if (linkCode !== null)
+    return htmlReply(pageContext, VerifyEmailPage, { ...verificationProps, code: sanitiseLinkCode(linkCode) });
+
   const isGoingBack = form.has("change");
   if (form.has("code") && !isGoingBack) return redeemCode(deps, request, pageProps, verificationProps);
+
   const reply = await serveForm(request, {
     form: definition,
     isGoingBack,
     render: (state) => ObjectionFormPage({ ...pageProps, form: state }),
-    save: async (values) => {
-      const { email, name } = values;
-      const objecting = { nominationId: nomination.id, name, text: formatObjectionText(values) };
-      const url = `${deps.publicUrl}${formPath}`;
-      const codeRequest = await sendVerificationCode(
-        deps,
-        "object",
-        request,
-        { email, returnTo: formPath, objecting },
-        (mailId, expires) => objectionCodeMail(mailId, email, { url, expires }),
-      );
-      if (codeRequest.outcome !== "sent") {
-        const errors = { email: verifyEmailMessages[language].errors[codeRequest.outcome] };
-        return { errors, status: codeRequest.status };
-      }
-      const props = { ...verificationProps, formInput: { ...formInput, email } };
-      return {
-        ...(await htmlReply(pageContext, VerifyEmailPage, props)),
-        cookies: codeRequest.cookies,
-      };
-    },
+    save: (values) => sendCode(deps, request, nomination.id, values, verificationProps),
   });
   return method === "GET" ? withBrowserCookie(request, deps.random, reply) : reply;
+}
+
+/** Stores the objection with a code, emails the code, and shows the page that asks for it. */
+async function sendCode(
+  deps: ObjectToNomineeDeps,
+  request: PageRequest,
+  nominationId: Id,
+  values: ValuesOf<typeof objectionForm>,
+  verificationProps: VerificationProps,
+) {
+  const { pageContext } = request;
+  const { email, name } = values;
+  const formPath = pagePathname(pageContext);
+  const url = `${deps.publicUrl}${formPath}`;
+  const objecting = { nominationId, name, text: formatObjectionText(values) };
+
+  const codeRequest = await sendVerificationCode(
+    deps,
+    "object",
+    request,
+    { email, returnTo: formPath, objecting },
+    (mailId, expires) => objectionCodeMail(mailId, email, { url, expires }),
+  );
+  if (codeRequest.outcome !== "sent") {
+    const errors = { email: verifyEmailMessages[pageContext.language].errors[codeRequest.outcome] };
+    return { errors, status: codeRequest.status };
+  }
+
+  const formInput = { ...verificationProps.formInput, email };
+  const reply = await htmlReply(pageContext, VerifyEmailPage, { ...verificationProps, formInput });
+  return { ...reply, cookies: codeRequest.cookies };
 }
 
 /** Raises the objection that was stored with the posted code. */
 async function redeemCode(
   deps: ObjectToNomineeDeps,
   request: PageRequest,
-  pageProps: Omit<Parameters<typeof ObjectionFormPage>[0], "form">,
-  verificationProps: Parameters<typeof VerifyEmailPage>[0],
+  pageProps: FormPageProps,
+  verificationProps: VerificationProps,
 ): Promise<Reply> {
   const { pageContext, form } = request;
   const { language } = pageContext;
