@@ -63,39 +63,39 @@ const dongThresholds = { total: 10_000_000, rate: 10_000 };
 export function parseNumber(formInput: string, field: NumberField): ParsedNumber {
   const input = normaliseNumberInput(formInput);
   if (input === "") return { kind: "empty" };
+
   const [, sign = "", numeral = "", suffix = ""] = /^([-−–+]?) ?(\d(?:[\d.,]| (?=\d))*)(.*)$/u.exec(input) ?? [];
   const unit = parseUnit(normaliseUnit(suffix), field);
-  const negative = sign !== "" && sign !== "+";
-  if (!unit || (negative && field.kind === "count")) return { kind: "invalid" };
+  const isNegative = sign !== "" && sign !== "+";
+  if (!unit || (isNegative && field.kind === "count")) return { kind: "invalid" };
 
-  const readings = interpretNumeral(numeral)
-    .map((digits) => Number(`${digits}e${unit.exponent}`) + unit.remainder)
-    .filter((value) => !unit.whole || Number.isInteger(value))
-    .map((value) => shiftDecimal(negative ? -value : value, field.kind === "money" ? -field.exponent : 0))
-    .filter((value) => Math.abs(value) < 1e15);
-  // `2,000` people are two thousand, although 2.000 is a whole number too.
-  const [value, other] = unit.whole && unit.exponent === 0 ? readings.slice(-1) : readings;
+  const [value, other] = listValues(numeral, isNegative, unit, field);
   if (value === undefined) return { kind: "invalid" };
+
   const missingUnit = suffix === "" ? unitToAdd(other ?? value, field) : undefined;
   if (other !== undefined) {
     const ending = missingUnit === undefined ? suffix : ` ${missingUnit}`;
-    const respell = (digits: string) => `${sign}${digits}${ending}`;
-    return {
-      kind: "ambiguous",
-      doubt: "comma",
-      spellings: [respell(numeral.replace(",", "")), respell(disambiguateDecimal(numeral))],
-      conventional: value,
-    };
+    const asThousands = `${sign}${numeral.replace(",", "")}${ending}`;
+    const asDecimals = `${sign}${disambiguateDecimal(numeral)}${ending}`;
+    return { kind: "ambiguous", doubt: "comma", spellings: [asThousands, asDecimals], conventional: value };
   }
   if (missingUnit !== undefined) {
-    return {
-      kind: "ambiguous",
-      doubt: "unit",
-      spellings: [`${input} ${missingUnit}`, `${input} đồng`],
-      conventional: value,
-    };
+    const spellings = [`${input} ${missingUnit}`, `${input} đồng`] as const;
+    return { kind: "ambiguous", doubt: "unit", spellings, conventional: value };
   }
   return { kind: "number", value };
+}
+
+/** Lists the values that a numeral can have in the field's own unit, the conventional one first. */
+function listValues(numeral: string, isNegative: boolean, unit: Unit, field: NumberField): number[] {
+  const values = interpretNumeral(numeral)
+    .map((digits) => Number(`${digits}e${unit.exponent}`) + unit.remainder)
+    .filter((value) => !unit.whole || Number.isInteger(value))
+    .map((value) => shiftDecimal(isNegative ? -value : value, field.kind === "money" ? -field.exponent : 0))
+    .filter((value) => Math.abs(value) < 1e15);
+
+  // `2,000` people are two thousand, although 2.000 is a whole number too.
+  return unit.whole && unit.exponent === 0 ? values.slice(-1) : values;
 }
 
 /** Rewrites `1,500` as `1,5` and `1,125` as `1,1250`, because only three decimals look like thousands. */
@@ -147,21 +147,27 @@ function parseUnit(suffix: string, field: NumberField): Unit | undefined {
     const isKnownUnit = suffix === "" || suffix === normaliseUnit(field.unit);
     return isKnownUnit ? { exponent: 0, remainder: 0, whole: false } : undefined;
   }
+
   const { exponent, rest } = splitScale(suffix);
   if (exponent !== undefined && spokenDigitPattern.test(rest)) return undefined;
-  if (field.kind === "count") {
-    return amountModifierPattern.test(rest) ? undefined : { exponent: exponent ?? 0, remainder: 0, whole: true };
+  if (field.kind === "money") return parseMoneyUnit(exponent, rest, field.exponent);
+  return amountModifierPattern.test(rest) ? undefined : { exponent: exponent ?? 0, remainder: 0, whole: true };
+}
+
+/** `exponent` is that of the scale word that follows the numeral, if there is one, and `rest` the text after it. */
+function parseMoneyUnit(exponent: number | undefined, rest: string, fieldExponent: number): Unit | undefined {
+  const isCurrency = currencyPattern.test(rest);
+  if (exponent === undefined) {
+    const isInDong = /^\p{L}/u.test(rest);
+    return isCurrency ? { exponent: isInDong ? 0 : fieldExponent, remainder: 0, whole: false } : undefined;
   }
-  if (currencyPattern.test(rest) || (exponent !== undefined && !amountModifierPattern.test(rest))) {
-    const inDong = exponent === undefined && /^\p{L}/u.test(rest);
-    return { exponent: inDong ? 0 : (exponent ?? field.exponent), remainder: 0, whole: false };
-  }
+  if (isCurrency || !amountModifierPattern.test(rest)) return { exponent, remainder: 0, whole: false };
+
   // `1 tỷ 2` is rejected: the second part must name its own scale.
-  if (exponent === undefined || !/^\d{1,3} ?\p{L}/u.test(rest)) return undefined;
+  if (!/^\d{1,3} ?\p{L}/u.test(rest)) return undefined;
   const smaller = parseNumber(rest, { kind: "money", exponent: 0 });
-  return smaller.kind === "number" && smaller.value < 10 ** exponent
-    ? { exponent, remainder: smaller.value, whole: false }
-    : undefined;
+  const isSmaller = smaller.kind === "number" && smaller.value < 10 ** exponent;
+  return isSmaller ? { exponent, remainder: smaller.value, whole: false } : undefined;
 }
 
 /** Matches nothing or the currency, optionally followed by `/tháng`, `một người` and the like. */

@@ -2,16 +2,15 @@ import type { Table, TableCell, TableNote, UnreadableFile } from "#schemas/docum
 import { convertLegacyFont, detectLegacyFont } from "#schemas/values/legacy-fonts.ts";
 import { cellText, columnName, isFilled } from "./cells.ts";
 import { findNameParts, findSecondAddresses, findSecondNames, findUnreadColumns, type TableLayout } from "./columns.ts";
-import { findRecords, mayHeadGroup, type RowShape } from "./data-rows.ts";
-import { findPlaceholders, findSplitRows } from "./doubtful-cells.ts";
+import { mayHeadGroup } from "./data-rows.ts";
 import { explainHeader } from "./explain-header.ts";
-import { findHeader, type Header, type HeaderSpec, isHiddenColumn, isSerialLabel } from "./find-header.ts";
+import { findHeader, type HeaderSpec, isHiddenColumn } from "./find-header.ts";
 import { enterGroup, type Group, readGroup } from "./groups.ts";
-import { type ResolvedRow, resolveMergedRows } from "./merged-rows.ts";
+import type { ResolvedRow } from "./merged-rows.ts";
 import { findUnnumbered } from "./numbering.ts";
 import { type ProblemCell, findProblemCells, findShiftedRows } from "./problem-cells.ts";
-import { findRepeatedHeaders } from "./repeated-headers.ts";
-import { dropStruckRows } from "./struck-rows.ts";
+import { type ColumnUse, listReadingNotes } from "./reading-notes.ts";
+import { type BodyRow, readBody, type TableBody } from "./table-body.ts";
 import { buildNote } from "./table-notes.ts";
 
 /** Describes a kind of table: people, cooperatives or a scoring scale. */
@@ -59,94 +58,29 @@ export type TableReading<Column extends string> = { readonly notes: readonly Tab
   | TableRefusal
 );
 
-type Indexes<Column> = ReadonlyMap<Column, readonly number[]>;
+type GroupedRow = BodyRow & { readonly groups: readonly Group[] };
 
 /** Finds a table's header and returns the records that a reader sees below it. */
 export function readRowsByHeader<Column extends string>(table: Table, spec: TableSpec<Column>): TableReading<Column> {
   const header = findHeader(table, spec);
-  if (!header || header.missing.length + header.ambiguous.length > 0)
+  if (!header || header.missing.length > 0 || header.ambiguous.length > 0)
     return { ...explainHeader(table, spec, header), notes: [] };
 
-  const headerEnd = header.rows.at(-1)?.number ?? 0;
-  const [keyIndex = 0] = header.indexes.get(spec.key) ?? [];
-  const columns = [...header.indexes.values()];
-  const serialIndex = header.labels.findIndex(isSerialLabel);
-  const resolved = resolveMergedRows(table, { headerEnd, columns, keyIndex, serialIndex });
-  const { body, notes: struckNotes } = dropStruckRows(table, resolved, header.indexes.get(spec.key) ?? []);
-
-  const isHidden = memoiseByIndex((index) => isHiddenColumn(table, index));
-  const layout = { spec, header, isHidden };
-  const repeated = findRepeatedHeaders(table, body, layout);
-  const shapes = body.map((row) => describeRow(row, layout, repeated.numbers.has(row.number)));
-  const isRecord = findRecords(shapes);
-  const records = body.filter((_, index) => isRecord[index]);
+  const layout = { spec, header, isHidden: memoiseByIndex((index) => isHiddenColumn(table, index)) };
+  const body = readBody(table, layout);
+  const { records } = body;
   if (records.length > spec.maxRows) return { outcome: "too-many", notes: [] };
 
+  // A name may be split over several columns, which only the records show.
   const name = findNameParts(records, layout);
   const indexes = new Map(header.indexes).set(spec.key, name.parts);
-  const converted: TableNote["examples"] = [];
-  const unread = findUnreadColumns(records, header, indexes);
-  const visibleUnread = unread.filter((index) => !isHidden(index));
+  const columns = { indexes, unread: findUnreadColumns(records, header, indexes) };
 
-  let groups: readonly Group[] = findFirstGroups(table, header.rows[0]?.number ?? 0);
-  let followsRecord = false;
-  const entries = body.flatMap((row, index) => {
-    const shape = shapes[index];
-    if (isRecord[index] !== true) {
-      const group = shape && mayHeadGroup(shape) ? readGroup(row.number, shape.texts) : undefined;
-      if (group) [groups, followsRecord] = [enterGroup(groups, group, followsRecord), false];
-      return [];
-    }
-    followsRecord = true;
-    const listUnread = () =>
-      visibleUnread
-        .filter((at) => isFilled(row.cells[at]))
-        .map((at) => ({ heading: header.labels[at] ?? "", text: convertLegacyFont(cellText(row.cells[at])) }));
-    const record = {
-      ...toDataRow(row, { spec, indexes, converted }),
-      serial: cellText(row.cells[serialIndex]),
-      groups,
-      listUnread,
-    };
-    return [{ record, row, name: record.text(spec.key), hasAllDetails: shape?.details === "all" }];
-  });
-
-  const byGroup = isHidden(serialIndex) ? [] : [...Map.groupBy(entries, ({ record }) => record.groups).values()];
-  const unnumbered = new Set(byGroup.flatMap((group) => findUnnumbered(group, serialIndex)));
-  const rows = entries.map(({ record }) => ({ ...record, isUnnumbered: unnumbered.has(record.number) }));
-
-  const describeColumn = (index: number) => ({
-    at: columnName(index),
-    text: header.labels[index] ?? "",
-  });
-  const hiddenRows = table.rows.filter(({ hidden, number }) => hidden && number > headerEnd);
-  const skipped = body.flatMap(({ number }, index) => {
-    const text = shapes[index]?.texts.join(" ") ?? "";
-    // Templates come with numbered empty rows.
-    const isBlank = shapes[index]?.hasValues === false && /^\d*$/u.test(text);
-    return isRecord[index] === true || isBlank ? [] : [{ at: String(number), text }];
-  });
-  const joined = [...indexes.values()].filter(({ length }) => length > 1).flat();
-  const notes = [
-    ...struckNotes,
-    ...buildNote("split-cells", table.delimited ? findSplitRows(records, header) : []),
-    ...buildNote("placeholders", findPlaceholders(records, indexes)),
-    ...buildNote(
-      "hidden-rows",
-      hiddenRows.map(({ number, cells }) => ({
-        at: String(number),
-        text: cellText(cells[keyIndex]),
-      })),
-    ),
-    ...buildNote("hidden-columns", unread.filter(isHidden).map(describeColumn)),
-    ...buildNote("other-columns", visibleUnread.map(describeColumn)),
-    ...buildNote("other-rows", skipped),
-    ...buildNote("joined-columns", joined.map(describeColumn)),
-    ...buildNote("legacy-font", converted),
-  ];
+  const { rows, converted } = readRecords(table, layout, body, columns);
+  const notes = [...listReadingNotes(table, layout, body, columns), ...buildNote("legacy-font", converted)];
 
   const cells = [
-    ...repeated.problems,
+    ...body.repeatedHeaderProblems,
     ...name.problems,
     ...findSecondNames(records, layout),
     ...findSecondAddresses(records, layout),
@@ -155,6 +89,56 @@ export function readRowsByHeader<Column extends string>(table: Table, spec: Tabl
   ];
   if (cells.length > 0) return { outcome: "cells", cells, notes };
   return rows.length === 0 ? { outcome: "empty", notes } : { outcome: "read", rows, notes };
+}
+
+/** Builds the rows that the caller receives, and lists the cells that were converted from a legacy font. */
+function readRecords<Column extends string>(
+  table: Table,
+  { spec, header, isHidden }: TableLayout<Column>,
+  { rows: bodyRows, serialIndex }: TableBody,
+  { indexes, unread }: ColumnUse<Column>,
+) {
+  const firstGroups = findFirstGroups(table, header.rows[0]?.number ?? 0);
+  const records = assignGroups(bodyRows, firstGroups).map(({ row, shape, groups }) => {
+    const { cells, converted } = readCells(row, spec, indexes);
+    return { row, groups, cells, converted, name: cells.text(spec.key), hasAllDetails: shape.details === "all" };
+  });
+
+  // Each group may number its own rows.
+  const byGroup = isHidden(serialIndex) ? [] : [...Map.groupBy(records, ({ groups }) => groups).values()];
+  const unnumbered = new Set(byGroup.flatMap((group) => findUnnumbered(group, serialIndex)));
+
+  const visibleUnread = unread.filter((index) => !isHidden(index));
+  const rows = records.map(({ row, groups, cells }): SheetDataRow<Column> => ({
+    ...cells,
+    serial: cellText(row.cells[serialIndex]),
+    groups,
+    listUnread: () => listFilledCells(row, visibleUnread, header.labels),
+    isUnnumbered: unnumbered.has(row.number),
+  }));
+  return { rows, converted: records.flatMap(({ converted }) => converted) };
+}
+
+/** Returns the records, each with the headings that it stands under. Records of one group share the same array. */
+function assignGroups(rows: readonly BodyRow[], firstGroups: readonly Group[]): GroupedRow[] {
+  const records: GroupedRow[] = [];
+  let groups = firstGroups;
+  let followsRecord = false;
+  for (const bodyRow of rows) {
+    const { row, shape, isRecord } = bodyRow;
+    if (isRecord) {
+      records.push({ ...bodyRow, groups });
+      followsRecord = true;
+      continue;
+    }
+
+    const heading = mayHeadGroup(shape) ? readGroup(row.number, shape.texts) : undefined;
+    if (heading) {
+      groups = enterGroup(groups, heading, followsRecord);
+      followsRecord = false;
+    }
+  }
+  return records;
 }
 
 /** A table's first group may be named above its header, where only numbering tells it from a title. */
@@ -169,67 +153,42 @@ function memoiseByIndex(compute: (index: number) => boolean) {
   return (index: number): boolean => (results[index] ??= compute(index));
 }
 
-function describeRow<Column extends string>(
-  { cells, isBanner }: ResolvedRow,
-  { spec, header, isHidden }: TableLayout<Column>,
-  isHeader: boolean,
-): RowShape {
-  const hasValue = (column: Column): boolean =>
-    header.indexes.get(column)?.some((index) => isFilled(cells[index])) ?? false;
-  const hasOtherDetails = (spec.otherDetails ?? []).filter(hasValue).length > 1;
-  const details = (hasOtherDetails ? spec.details : spec.details.filter(hasValue)).length;
-  const values = [...header.indexes.values()].flat().filter((index) => isFilled(cells[index]));
-  const repeats = (line: Header<Column>["rows"][number]): boolean =>
-    values.length > 1 && values.every((index) => cells[index] === line.cells[index]);
-
-  return {
-    texts: cells
-      .filter((_, index) => !isHidden(index))
-      .filter(isFilled)
-      .map((cell) => cellText(cell) || "="),
-    hasValues: values.length > 0,
-    details: gradeDetails(details, spec.details.length),
-    isBanner,
-    repeatsHeader: isHeader || header.rows.some(repeats),
-  };
-}
-
-function gradeDetails(filledCount: number, detailCount: number): RowShape["details"] {
-  if (filledCount === 0) return "none";
-  return filledCount === detailCount ? "all" : "some";
-}
-
-function toDataRow<Column extends string>(
-  { number, cells }: ResolvedRow,
-  context: {
-    readonly spec: TableSpec<Column>;
-    readonly indexes: Indexes<Column>;
-    /** Receives the cells that were converted from a legacy font. */
-    readonly converted: TableNote["examples"];
-  },
-): Omit<SheetDataRow<Column>, "groups" | "isUnnumbered" | "listUnread" | "serial"> {
-  const { spec, indexes, converted } = context;
+/** Makes a record's cells accessible by column name, and lists those that it converted from a legacy font. */
+function readCells<Column extends string>(
+  row: ResolvedRow,
+  spec: HeaderSpec<Column>,
+  indexes: ColumnUse<Column>["indexes"],
+) {
+  const { number } = row;
   const at = (column: Column): string => {
     const [index] = indexes.get(column) ?? [];
     return `${index === undefined ? "" : columnName(index)}${number}`;
   };
   const written = spec.columns.map((column) =>
     (indexes.get(column) ?? [])
-      .map((index) => cellText(cells[index]))
+      .map((index) => cellText(row.cells[index]))
       .filter((part) => part !== "")
       .join(spec.headings[column].separator ?? " "),
   );
+
   // One short name is too little to tell its font; the whole row usually shares it.
   const font = detectLegacyFont(written.join(" "));
-  const texts = spec.columns.map((column, index) => {
-    const text = convertLegacyFont(written[index] ?? "", font);
-    if (text !== written[index]) converted.push({ at: at(column), text });
-    return text;
-  });
-  return {
+  const texts = written.map((text) => convertLegacyFont(text, font));
+  const converted = spec.columns.flatMap((column, index) =>
+    texts[index] === written[index] ? [] : [{ at: at(column), text: texts[index] ?? "" }],
+  );
+
+  const cells: Pick<SheetDataRow<Column>, "at" | "cell" | "number" | "text"> = {
     number,
     at,
     text: (column) => texts[spec.columns.indexOf(column)] ?? "",
-    cell: (column) => cells[indexes.get(column)?.[0] ?? -1],
+    cell: (column) => row.cells[indexes.get(column)?.[0] ?? -1],
   };
+  return { cells, converted };
+}
+
+function listFilledCells({ cells }: ResolvedRow, indexes: readonly number[], labels: readonly string[]) {
+  return indexes
+    .filter((index) => isFilled(cells[index]))
+    .map((index) => ({ heading: labels[index] ?? "", text: convertLegacyFont(cellText(cells[index])) }));
 }
