@@ -4,6 +4,9 @@ import { InvalidFile, assertSafeTrailingData, assertNoHiddenPdf, assertNoHiddenZ
 
 const maxScans = 200;
 
+const startOfScan = 0xda;
+const endOfImage = 0xd9;
+
 /** Validates a JPEG marker by marker. Rejects a truncated image and one with too many scans or pixels. */
 // oxlint-disable-next-line typescript/require-await -- one shape for all inspectors
 export async function inspectJpeg(bytes: Buffer, budget: InspectionBudget): Promise<null> {
@@ -20,27 +23,40 @@ function findImageEnd(bytes: Buffer, budget: InspectionBudget): number {
   let scans = 0;
   for (;;) {
     budget.spend();
-    // Decoders skip fill bytes, and the zeros with which some scanners pad a segment.
-    while (bytes[offset] === 0 || (bytes[offset] === 0xff && bytes[offset + 1] === 0xff)) offset += 1;
+    offset = skipPadding(bytes, offset);
     const marker = bytes[offset + 1];
     if (bytes[offset] !== 0xff || marker === undefined) throw new InvalidFile("damaged", "jpeg");
-    if (marker === 0xd9) {
-      if (frames === 0 || scans === 0) throw new InvalidFile("damaged", "jpeg");
-      return offset + 2;
-    }
-    if (offset + 4 > bytes.length) throw new InvalidFile("damaged", "jpeg");
-    const next = offset + 2 + bytes.readUInt16BE(offset + 2);
-    if (next > bytes.length || next < offset + 4) throw new InvalidFile("damaged", "jpeg");
+    if (marker === endOfImage) break;
+
+    const segmentEnd = findSegmentEnd(bytes, offset);
     if (isFrameMarker(marker)) {
       frames += 1;
-      checkSize(bytes.subarray(offset + 4, next), budget);
+      checkSize(bytes.subarray(offset + 4, segmentEnd), budget);
     }
-    if (marker === 0xda) {
+    if (marker === startOfScan) {
       scans += 1;
       if (scans > maxScans) throw new InvalidFile("decompression-bomb", "scans");
     }
-    offset = marker === 0xda ? findScanEnd(bytes, next, budget) : next;
+    offset = marker === startOfScan ? findScanEnd(bytes, segmentEnd, budget) : segmentEnd;
   }
+
+  if (frames === 0 || scans === 0) throw new InvalidFile("damaged", "jpeg");
+  return offset + 2;
+}
+
+/** Decoders skip fill bytes, and the zeros with which some scanners pad a segment. */
+function skipPadding(bytes: Buffer, start: number): number {
+  let offset = start;
+  while (bytes[offset] === 0 || (bytes[offset] === 0xff && bytes[offset + 1] === 0xff)) offset += 1;
+  return offset;
+}
+
+/** A segment starts with two bytes of marker and two of length. The length includes itself, but not the marker. */
+function findSegmentEnd(bytes: Buffer, start: number): number {
+  if (start + 4 > bytes.length) throw new InvalidFile("damaged", "jpeg");
+  const end = start + 2 + bytes.readUInt16BE(start + 2);
+  if (end > bytes.length || end < start + 4) throw new InvalidFile("damaged", "jpeg");
+  return end;
 }
 
 /** SOF0 to SOF15, excluding the three codes in that range that are not frame markers. */

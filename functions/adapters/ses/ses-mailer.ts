@@ -5,6 +5,7 @@ import { tryWrite } from "#functions/platform/try-write.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { Mailer } from "#functions/ports/mail.ts";
 import { type Mail, MailRecord } from "#schemas/messaging/mail.ts";
+import type { Instant } from "#schemas/primitives.ts";
 import type { OwnAlliance } from "#schemas/runtime/env.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
 import { isErasedAddress } from "#schemas/values/erased.ts";
@@ -39,6 +40,15 @@ const callerLimitMs = 8_000;
 
 /** How long an email without a link is retried. One with a link is retried until the link expires. */
 const retryWindowSeconds = 14 * 86_400;
+
+/** The due emails by recipient, and since when this installation has been allowed to send. */
+type MailQueue = {
+  readonly byPerson: ReadonlyMap<MailRecord["personId"], readonly MailRecord[]>;
+  readonly liveSince: Instant;
+};
+
+/** Returns the current version of a queued email, or undefined to drop it. */
+type RefreshMail = Parameters<Mailer["retryPending"]>[0];
 
 /**
  * Creates the SES mailer. Every email of a call is stored before any is sent, and only the run that claims its row
@@ -95,20 +105,42 @@ export function sesMailer(
       await mapInBatches([record, ...held], (one) => recordOutcome(one, { state: "dropped" }));
       return true;
     }
+
     const prepared = await issueMailLink(table, deps, addressed, at);
     if (!prepared) {
       await recordOutcome(record, { state: "dropped" });
       return true;
     }
+
     if (!(await sendViaSes(prepared.mail, alliance))) return false;
+    await recordSent(record, held, prepared.revocations);
+    return true;
+  };
+
+  /** Records a sent email, with the held emails that it contains and the revocation of the links that it replaces. */
+  const recordSent = async (record: MailRecord, held: readonly MailRecord[], revocations: readonly TableWrite[]) => {
     const sentAt = clock.now();
     const joined = held.map(({ waiting: _waiting, ...fields }) => ({
       put: buildMailItem({ ...fields, state: "joined", sentAt }),
     }));
-    const extraWrites = [...prepared.revocations, ...joined];
+
+    const extraWrites = [...revocations, ...joined];
     await recordOutcome(record, { state: "sent", sentAt }, extraWrites.splice(0, maxTransactionItems - 1));
     // After an interruption here, the next digest repeats the remaining notices.
     while (extraWrites.length > 0) await table.write(extraWrites.splice(0, maxTransactionItems));
+  };
+
+  /** Delivers the current version of a claimed email, or gives it up if it is outdated or has expired. */
+  const redeliver = async (record: MailRecord, refresh: RefreshMail, queue: MailQueue): Promise<boolean> => {
+    // A record has no content if its function ended while sending a secret.
+    const { waiting: mail, at, personId } = record;
+    const isSuperseded = mail && queue.byPerson.get(personId)?.some((queued) => supersedes(queued, mail, at));
+    const current = mail && !isSuperseded ? await refresh(mail, at) : undefined;
+
+    const isExpired = findRetryEnd(record, queue.liveSince) <= clock.now();
+    if (current && !isExpired) return deliver(current, at);
+
+    await recordOutcome(record, { state: current ? "bounced" : "dropped" });
     return true;
   };
 
@@ -173,39 +205,38 @@ export function sesMailer(
 
     retryPending: async (refresh, { backsOff = false, isOutOfTime = () => false } = {}) => {
       const now = clock.now();
-      // Reminders that are not due yet wait in the same partition.
-      const rows = await table.queryAllLagging(z.unknown(), {
-        index: "byDue",
-        partition: indexPartitions.dueOf("MAILS"),
-        prefix: "",
-        throughPrefix: now,
-      });
+      const rows = await listDueRows(table, now);
       if (rows.length === 0) return 0;
 
       const { isHeld, liveSince = "" } = await operation.load();
       if (isHeld) return 0;
 
       const waiting = rows.flatMap(parseMailRecord);
-      const waitingByPerson = Map.groupBy(waiting, ({ personId }) => personId);
-      const sendIfNeeded = async (record: MailRecord): Promise<boolean> => {
-        // A record has no content if its function ended while sending a secret.
-        const { waiting: mail, at, personId } = record;
-        const isWanted = mail && !waitingByPerson.get(personId)?.some((queued) => supersedes(queued, mail, at));
-        const current = isWanted ? await refresh(mail, at) : undefined;
-        const triedSince = at > liveSince ? at : liveSince;
-        const isExpired = (mail?.link?.expires ?? addSeconds(triedSince, retryWindowSeconds)) <= clock.now();
-        if (current && !isExpired) return deliver(current, at);
-        await recordOutcome(record, { state: current ? "bounced" : "dropped" });
-        return true;
-      };
+      const queue = { byPerson: Map.groupBy(waiting, ({ personId }) => personId), liveSince };
 
       let count = 0;
       // One at a time, so that the sender's waits after a throttling error keep to SES's rate.
       for (const record of selectLeftMails(waiting, { now, liveSince, backsOff })) {
         if (clock.now() < pausedUntil || isOutOfTime()) break;
-        if (await attempt(record, () => sendIfNeeded(record))) count += 1;
+        if (await attempt(record, () => redeliver(record, refresh, queue))) count += 1;
       }
       return count;
     },
   };
+}
+
+/** The query ends at `now`, because reminders that are not due yet wait in the same partition. */
+function listDueRows(table: WorkTable, now: Instant) {
+  return table.queryAllLagging(z.unknown(), {
+    index: "byDue",
+    partition: indexPartitions.dueOf("MAILS"),
+    prefix: "",
+    throughPrefix: now,
+  });
+}
+
+/** The time for which a restored copy was held does not count towards the retry window. */
+function findRetryEnd({ waiting, at }: MailRecord, liveSince: Instant): Instant {
+  const triedSince = at > liveSince ? at : liveSince;
+  return waiting?.link?.expires ?? addSeconds(triedSince, retryWindowSeconds);
 }

@@ -14,35 +14,45 @@ type TrackedSeat = LoggedSeat & {
  * address. An address is approved by a second person, by a registry file, or by the administrator during initial setup.
  */
 export function findUnapprovedAddresses(events: readonly SeatEvent[], today: LocalDate): TrackedSeat[] {
+  return replaySeatLog(events).filter(
+    ({ email, approvedEmail, until = today }) => email !== approvedEmail && until >= today,
+  );
+}
+
+function replaySeatLog(events: readonly SeatEvent[]): TrackedSeat[] {
   const seats = new Map<string, TrackedSeat>();
   const proposals: SeatEvent[] = [];
   for (const event of events) {
-    const { kind, facts } = event;
-    if (kind === "proposed") proposals.push(event);
+    if (event.kind === "proposed") proposals.push(event);
+
     for (const seat of seatsInLog([event])) {
       const key = [seat.role, seat.organisationId, seat.personId, seat.from].join(" ");
       const tracked = seats.get(key);
-      const isAssignment = (kind === "passed" || kind === "appointed") && facts["to"] === seat.personId;
-      if (!tracked || (isAssignment && seat.until === undefined)) {
-        const proposal = proposals.find((candidate) => candidate.facts["proposal"] === facts["proposal"]);
-        seats.set(key, {
-          ...seat,
-          approvedEmail: (isAssignment ? proposal?.facts["email"] : undefined) ?? seat.email,
-          filledBy: isAssignment && !proposal ? actorPersonId(event) : undefined,
-        });
+      const startsTerm = isAssignment(event, seat) && seat.until === undefined;
+      if (!tracked || startsTerm) {
+        seats.set(key, trackNewSeat(seat, event, proposals));
         continue;
       }
-      const approved = seat.email !== tracked.email && mayChangeAddress(event, proposals, seats);
-      seats.set(key, {
-        ...seat,
-        approvedEmail: approved ? seat.email : tracked.approvedEmail,
-        filledBy: tracked.filledBy,
-      });
+
+      const isApprovedChange = seat.email !== tracked.email && mayChangeAddress(event, proposals, seats);
+      const approvedEmail = isApprovedChange ? seat.email : tracked.approvedEmail;
+      seats.set(key, { ...seat, approvedEmail, filledBy: tracked.filledBy });
     }
   }
-  return [...seats.values()].filter(
-    ({ email, approvedEmail, until = today }) => email !== approvedEmail && until >= today,
-  );
+  return [...seats.values()];
+}
+
+function isAssignment({ kind, facts }: SeatEvent, { personId }: LoggedSeat): boolean {
+  return (kind === "passed" || kind === "appointed") && facts["to"] === personId;
+}
+
+/** An assignment approves the address that was proposed. Without a proposal, one person filled the seat alone. */
+function trackNewSeat(seat: LoggedSeat, event: SeatEvent, proposals: readonly SeatEvent[]): TrackedSeat {
+  if (!isAssignment(event, seat)) return { ...seat, approvedEmail: seat.email, filledBy: undefined };
+
+  const proposal = proposals.find(({ facts }) => facts["proposal"] === event.facts["proposal"]);
+  if (!proposal) return { ...seat, approvedEmail: seat.email, filledBy: actorPersonId(event) };
+  return { ...seat, approvedEmail: proposal.facts["email"] ?? seat.email, filledBy: undefined };
 }
 
 function mayChangeAddress(

@@ -43,7 +43,9 @@ export const checkBallotBox = (
         ]
       : []),
     ...diffBoxCounts(session, result, contents),
-    ...diffVoters(session, result, contents, sha256),
+    ...diffVoters(session, result, contents),
+    ...diffNominees(session, result.round, contents),
+    ...diffDigests(session, result, contents, sha256),
     ...diffCountValidation(session, result.round, contents),
   ],
 });
@@ -73,53 +75,74 @@ function diffBoxCounts(session: Session, result: SessionResult, contents: BoxCon
 
 function diffVoters(
   session: Session,
-  { round, voters, list, successions = [] }: SessionResult,
-  { markers, inPlace, encrypted, misplaced, ballots }: BoxContents,
-  sha256: (text: string) => string,
+  { round, successions = [] }: SessionResult,
+  { markers, inPlace }: BoxContents,
 ): string[] {
-  const votersById = new Map(roundVoters(session, round).map((voter) => [voter.personId, voter]));
-  const unknownVoters = markers.filter((personId) => !votersById.has(personId)).length;
-  // A ballot has an answer on a withdrawn nominee only if it was cast before the withdrawal.
-  const withdrawn = withdrawnIds(session, round);
-  const eligibleNominees = markers.map((personId) => {
-    const recused = votersById.get(personId)?.recusedFrom ?? [];
-    return joinNominationIds(
-      remainingCandidates(session, round).filter((candidate) => !recused.includes(candidate.nominationId)),
-    );
-  });
-  const answered = ballots.map(({ answers }) =>
-    joinNominationIds(answers.filter(({ nominationId }) => !withdrawn.has(nominationId))),
-  );
+  const differences: string[] = [];
+
   const unrecorded = successions.filter(
     ({ personId, at }) => !session.passed?.some((handover) => handover.personId === personId && handover.at === at),
   ).length;
-  return [
-    ...(unrecorded > 0
-      ? [`${withCount(unrecorded, "seat")} had a different voter, but the session records no handover`]
-      : []),
-    ...(unknownVoters > 0
-      ? [`${withCount(unknownVoters, "voter marker does", "voter markers do")} not belong to an eligible voter`]
-      : []),
-    ...(inPlace < markers.length
-      ? [
-          `${withCount(markers.length - inPlace, "voter marker is", "voter markers are")} stored under another person's key`,
-        ]
-      : []),
-    // Compare only a complete box. Missing ballots are reported by the other checks.
-    ...(markers.length === encrypted && encrypted === ballots.length && !hasSameItems(eligibleNominees, answered)
-      ? ["the nominees on the ballots differ from those the marked voters may vote on"]
-      : []),
-    ...(voters !== undefined && voters !== votersDigest(markers, sha256)
-      ? ["the voter markers differ from the voters who were counted"]
-      : []),
-    ...(list !== undefined && list !== sessionListDigest(session, sha256)
-      ? ["the members or nominees differ from those who were counted"]
-      : []),
-    // Ballot ids are derived from receipts only in results that have a list digest.
-    ...(list !== undefined && misplaced > 0
-      ? [`${withCount(misplaced, "ballot is", "ballots are")} stored under an id that does not match the receipt`]
-      : []),
-  ];
+  if (unrecorded > 0)
+    differences.push(`${withCount(unrecorded, "seat")} had a different voter, but the session records no handover`);
+
+  const voterIds = new Set(roundVoters(session, round).map(({ personId }) => personId));
+  const unknown = markers.filter((personId) => !voterIds.has(personId)).length;
+  if (unknown > 0)
+    differences.push(`${withCount(unknown, "voter marker does", "voter markers do")} not belong to an eligible voter`);
+
+  const misplaced = markers.length - inPlace;
+  if (misplaced > 0)
+    differences.push(
+      `${withCount(misplaced, "voter marker is", "voter markers are")} stored under another person's key`,
+    );
+
+  return differences;
+}
+
+/** Compares the nominees on the ballots with those on whom the marked voters may vote. */
+function diffNominees(session: Session, round: number, { markers, encrypted, ballots }: BoxContents): string[] {
+  // Missing ballots are reported by the other checks.
+  const isComplete = markers.length === encrypted && encrypted === ballots.length;
+  if (!isComplete) return [];
+
+  const votersById = new Map(roundVoters(session, round).map((voter) => [voter.personId, voter]));
+  const candidates = remainingCandidates(session, round);
+  const eligible = markers.map((personId) => {
+    const recused = votersById.get(personId)?.recusedFrom ?? [];
+    return joinNominationIds(candidates.filter(({ nominationId }) => !recused.includes(nominationId)));
+  });
+
+  // A ballot has an answer on a withdrawn nominee only if it was cast before the withdrawal.
+  const withdrawn = withdrawnIds(session, round);
+  const answered = ballots.map(({ answers }) =>
+    joinNominationIds(answers.filter(({ nominationId }) => !withdrawn.has(nominationId))),
+  );
+
+  if (hasSameItems(eligible, answered)) return [];
+  return ["the nominees on the ballots differ from those the marked voters may vote on"];
+}
+
+/** Checks the hashes that the count recorded. A result of an earlier format may lack them. */
+function diffDigests(
+  session: Session,
+  { voters, list }: SessionResult,
+  { markers, misplaced }: BoxContents,
+  sha256: (text: string) => string,
+): string[] {
+  const differences: string[] = [];
+  if (voters !== undefined && voters !== votersDigest(markers, sha256))
+    differences.push("the voter markers differ from the voters who were counted");
+  if (list !== undefined && list !== sessionListDigest(session, sha256))
+    differences.push("the members or nominees differ from those who were counted");
+
+  // Ballot ids are derived from receipts only in results that have a list digest.
+  if (list !== undefined && misplaced > 0)
+    differences.push(
+      `${withCount(misplaced, "ballot is", "ballots are")} stored under an id that does not match the receipt`,
+    );
+
+  return differences;
 }
 
 /** Runs the validation that the count itself applies to a ballot box. */

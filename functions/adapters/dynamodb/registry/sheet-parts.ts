@@ -4,7 +4,7 @@ import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { tryWrite } from "#functions/platform/try-write.ts";
 import { RegistryImport, RegistryImportChange } from "#schemas/registry/registry-sheet.ts";
 import { forceClaims, isClaimWrite } from "../indexes/claims.ts";
-import { type ItemKey, keys } from "../keys.ts";
+import { keys } from "../keys.ts";
 import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
 import { isMiddleNameWrite } from "../nominations/name-index.ts";
 import { indexEditedUnits } from "../search/unit-lookups.ts";
@@ -41,27 +41,7 @@ export function buildSheetPartWrites(
   changes: readonly RegistryImportChange[],
   { at, ttl }: { readonly at: string; readonly ttl: number },
 ): TableWrite[] {
-  const parts: RegistryImportChange[][] = [];
-  let capacity = 0;
-  for (const change of changes) {
-    const { organisations, people, roles, mails, clusters = [] } = change;
-    // An organisation also writes its name row, a person the rows of middle names, a seat the person's and the
-    // organisation's seat lists, and a number or an address its claim.
-    const size =
-      organisations.length +
-      organisations.flatMap(buildUnitNameWrites).length +
-      people.flatMap(buildPersonWrites).length +
-      3 * roles.length +
-      mails.length +
-      clusters.length;
-    capacity -= size;
-    if (capacity < 0) {
-      parts.push([]);
-      capacity = maxWritesPerPart - size;
-    }
-    parts.at(-1)?.push(change);
-  }
-  return parts.map((part, number) => ({
+  return splitIntoParts(changes).map((part, number) => ({
     put: {
       ...keys.sheetPart(id, number),
       at,
@@ -70,6 +50,36 @@ export function buildSheetPartWrites(
       changes: deflateRawSync(JSON.stringify(part)).toString("base64"),
     },
   }));
+}
+
+function splitIntoParts(changes: readonly RegistryImportChange[]): RegistryImportChange[][] {
+  const parts: RegistryImportChange[][] = [];
+  let capacity = 0;
+  for (const change of changes) {
+    const size = countWrites(change);
+    if (size > capacity) {
+      parts.push([]);
+      capacity = maxWritesPerPart;
+    }
+    parts.at(-1)?.push(change);
+    capacity -= size;
+  }
+  return parts;
+}
+
+/**
+ * An organisation also writes its name row, a person the rows of middle names, a seat the person's and the
+ * organisation's seat lists, and a number or an address its claim.
+ */
+function countWrites({ organisations, people, roles, mails, clusters = [] }: RegistryImportChange): number {
+  return (
+    organisations.length +
+    organisations.flatMap(buildUnitNameWrites).length +
+    people.flatMap(buildPersonWrites).length +
+    3 * roles.length +
+    mails.length +
+    clusters.length
+  );
 }
 
 function readChanges({ changes }: SheetPart): RegistryImportChange[] {
@@ -102,11 +112,12 @@ export async function applyPendingSheetParts(
     // The workers share the iterator, so one builds its transaction while the others are written.
     await mapInBatches(Array.from({ length: workerCount }), async () => {
       for (const part of parts) {
-        if (part.state === "waiting" && !hasTimeLeft()) remaining += 1;
-        else {
-          if (part.state === "waiting") await applyPart(table, part, sheet?.committedAt);
-          written += 1;
+        if (part.state === "waiting" && !hasTimeLeft()) {
+          remaining += 1;
+          continue;
         }
+        if (part.state === "waiting") await applyPart(table, part, sheet?.committedAt);
+        written += 1;
       }
     });
     cursor = page.next;
@@ -115,43 +126,40 @@ export async function applyPendingSheetParts(
 }
 
 async function applyPart(table: WorkTable, part: SheetPart, committedAt = part.at): Promise<void> {
-  const { PK, SK, at, ttl } = part;
-  const key: ItemKey = { PK, SK };
-  const partChanges = readChanges(part);
-  const rows = {
-    people: partChanges.flatMap(({ people }) => people),
-    roles: partChanges.flatMap(({ roles }) => roles),
-    clusters: [],
-    campaigns: [],
-    seasons: [],
-  };
-  const clusters = partChanges.flatMap((change) => change.clusters ?? []);
-  const mails = partChanges.flatMap((change) => change.mails);
-  const added = partChanges.flatMap((change) => (change.isNew ? change.organisations : []));
-  const edited = partChanges.flatMap((change) => (change.isNew ? [] : change.organisations));
+  const { writes, editedUnits } = await preparePart(table, part, committedAt);
+  await indexEditedUnits(table, editedUnits);
 
-  // A spreadsheet adds people but renames none.
-  const kept = await keepFormerFacts(table, { organisations: edited, clusters }, committedAt);
-  const all = forceClaims([
-    ...buildRegistryWrites({ ...rows, organisations: added }),
-    ...buildEditedRowWrites(kept),
-    ...buildOutboxWrites(mails, at),
-  ]);
-
-  // An earlier release filled its parts without counting middle names and claims. Those go first.
+  // An earlier release filled its parts without counting middle names and claims. If they do not fit, they go first.
   const isLookup = (write: TableWrite) => isMiddleNameWrite(write) || isClaimWrite(write);
-  const early = all.length > maxWritesPerPart ? all.filter(isLookup) : [];
-  await indexEditedUnits(table, kept.organisations);
-  await mapInBatches(early, (write) => table.write([write]));
+  const overflow = writes.length > maxWritesPerPart ? writes.filter(isLookup) : [];
+  await mapInBatches(overflow, (write) => table.write([write]));
 
   // A concurrent caller may have applied this part.
-  await tryWrite(
-    table.write([
-      {
-        put: { ...key, at, ...(ttl !== undefined && { ttl }), state: "written" },
-        when: { state: "waiting" },
-      },
-      ...all.filter((write) => !early.includes(write)),
-    ]),
-  );
+  const remaining = writes.filter((write) => !overflow.includes(write));
+  await tryWrite(table.write([buildWrittenMark(part), ...remaining]));
+}
+
+/** Builds the writes of a part's changes, and returns them with the existing units that they edit. */
+async function preparePart(table: WorkTable, part: SheetPart, committedAt: string) {
+  const changes = readChanges(part);
+  const people = changes.flatMap((change) => change.people);
+  const roles = changes.flatMap((change) => change.roles);
+  const clusters = changes.flatMap((change) => change.clusters ?? []);
+  const mails = changes.flatMap((change) => change.mails);
+  const added = changes.flatMap((change) => (change.isNew ? change.organisations : []));
+  const edited = changes.flatMap((change) => (change.isNew ? [] : change.organisations));
+
+  // A spreadsheet adds people but renames none, so only units and clusters have former facts to keep.
+  const editedRows = await keepFormerFacts(table, { organisations: edited, clusters }, committedAt);
+  const writes = forceClaims([
+    ...buildRegistryWrites({ people, roles, clusters: [], campaigns: [], seasons: [], organisations: added }),
+    ...buildEditedRowWrites(editedRows),
+    ...buildOutboxWrites(mails, part.at),
+  ]);
+  return { writes, editedUnits: editedRows.organisations };
+}
+
+/** Replaces a waiting part with a row that has no changes left. */
+function buildWrittenMark({ PK, SK, at, ttl }: SheetPart): TableWrite {
+  return { put: { PK, SK, at, ...(ttl !== undefined && { ttl }), state: "written" }, when: { state: "waiting" } };
 }

@@ -18,6 +18,19 @@ import { applyPendingSheetParts } from "../registry/sheet-parts.ts";
 import type { TableWrite } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";
 
+/** A change of the registry, and the event that logs it. */
+type LoggedChange = {
+  readonly event: NewSeatEvent;
+  readonly writes: readonly TableWrite[];
+  /** Written with the event's number as its record. */
+  readonly followUp?: FollowUpKind | undefined;
+  /** A spreadsheet import that this event commits. Its rows are written afterwards. */
+  readonly sheet?: Pick<RegistryImport, "id" | "provinces">;
+};
+
+/** The spreadsheet imports that may still have rows to write. */
+type PendingImports = readonly NonNullable<LoggedChange["sheet"]>[];
+
 /** Loads all events of the seat log, oldest first. */
 export const loadSeatEvents = (table: WorkTable): Promise<SeatEvent[]> =>
   table.queryAll(SeatEvent, { partition: keys.seatLogHead().PK, prefix: "EVENT#" });
@@ -39,14 +52,7 @@ export const listImportIds = ({ sheet, sheets = [] }: SeatLogHead): string[] => 
  */
 export async function writeWithSeatLog(
   table: WorkTable,
-  change: () => Promise<{
-    readonly event: NewSeatEvent;
-    readonly writes: readonly TableWrite[];
-    /** Written with the event's number as its record. */
-    readonly followUp?: FollowUpKind | undefined;
-    /** A spreadsheet import that this event commits. Its rows are written afterwards. */
-    readonly sheet?: Pick<RegistryImport, "id" | "provinces">;
-  }>,
+  change: () => Promise<LoggedChange>,
   precondition?: Precondition,
   provinces?: readonly string[],
 ): Promise<void> {
@@ -55,65 +61,64 @@ export async function writeWithSeatLog(
   let logVersion: number | undefined;
   const hasLogMoved = async (): Promise<boolean> =>
     logVersion !== undefined && (await loadSeatLogHead(table)).version !== logVersion;
-  await retryOnConflict(
-    async () => {
-      logVersion = undefined;
-      const logHead = await loadSeatLogHead(table);
-      const unrelated = (logHead.sheets ?? []).filter((other) =>
-        provinces?.every((one) => !other.provinces.includes(one)),
-      );
-      for (const id of listImportIds(logHead))
-        if (!unrelated.some((other) => other.id === id)) await applyPendingSheetParts(table, id);
 
-      if (precondition) {
-        // Cached rows may be older than the log head, on which the write is conditional.
-        invalidateRequestCache();
-        await precondition();
-      }
+  const tryToWrite = async (): Promise<void> => {
+    logVersion = undefined;
+    const logHead = await loadSeatLogHead(table);
+    const pendingImports = await finishRelatedImports(table, logHead, provinces);
 
-      const { event, writes, followUp, sheet } = await change();
-      const first = logHead.version === 0 ? [await buildInitialEvent(table, event.at)] : [];
-      const events = chainEntries(
-        { eventCount: logHead.version, chainHead: logHead.chainHead },
-        [...first, event],
-        sha256Hex,
-      );
-      const last = events.at(-1);
-      const sheets = [...unrelated, ...(sheet ? [sheet] : [])];
+    if (precondition) {
+      // Cached rows may be older than the log head, on which the write is conditional.
+      invalidateRequestCache();
+      await precondition();
+    }
 
-      logVersion = logHead.version;
-      await table.write([
-        {
-          put: {
-            ...keys.seatLogHead(),
-            version: last?.number,
-            chainHead: last?.hash,
-            ...(sheets.length > 0 && { sheets }),
-          },
-          when: logHead.version === 0 ? "absent" : { version: logHead.version },
-        },
-        ...events.map((chainedEvent): TableWrite => ({
-          put: { ...keys.seatEvent(chainedEvent.number), ...chainedEvent },
-          when: "absent",
-        })),
-        ...(last
-          ? [
-              buildChainHeadWrite({
-                kind: "seats",
-                id: "seats",
-                count: last.number,
-                head: last.hash,
-              }),
-            ]
-          : []),
-        ...(followUp && last
-          ? [buildFollowUpWrite({ kind: followUp, recordId: String(last.number), at: last.at })]
-          : []),
-        ...writes,
-      ]);
-    },
-    { maxAttempts: 20, shouldRetry: hasLogMoved },
+    const logged = await change();
+    const initialEvents = logHead.version === 0 ? [await buildInitialEvent(table, logged.event.at)] : [];
+
+    logVersion = logHead.version;
+    await table.write([...buildLogWrites(logHead, initialEvents, logged, pendingImports), ...logged.writes]);
+  };
+  await retryOnConflict(tryToWrite, { maxAttempts: 20, shouldRetry: hasLogMoved });
+}
+
+/** Finishes the imports that concern any of `provinces`, or all imports if it is undefined. Returns the others. */
+async function finishRelatedImports(
+  table: WorkTable,
+  logHead: SeatLogHead,
+  provinces: readonly string[] | undefined,
+): Promise<PendingImports> {
+  const unrelated = (logHead.sheets ?? []).filter((sheet) =>
+    provinces?.every((province) => !sheet.provinces.includes(province)),
   );
+  const relatedIds = listImportIds(logHead).filter((id) => !unrelated.some((sheet) => sheet.id === id));
+
+  for (const id of relatedIds) await applyPendingSheetParts(table, id);
+  return unrelated;
+}
+
+/** Builds the writes that append a change's event to the log, on condition that the log still ends at `logHead`. */
+function buildLogWrites(
+  { version, chainHead }: SeatLogHead,
+  initialEvents: readonly NewSeatEvent[],
+  { event, followUp, sheet }: LoggedChange,
+  pendingImports: PendingImports,
+): TableWrite[] {
+  const events = chainEntries({ eventCount: version, chainHead }, [...initialEvents, event], sha256Hex);
+  const last = events.at(-1);
+  if (!last) throw new Error(`No event was chained to version ${version} of the seat log`);
+
+  const sheets = sheet ? [...pendingImports, sheet] : pendingImports;
+  const head = { version: last.number, chainHead: last.hash, ...(sheets.length > 0 && { sheets }) };
+  return [
+    { put: { ...keys.seatLogHead(), ...head }, when: version === 0 ? "absent" : { version } },
+    ...events.map((chained): TableWrite => ({
+      put: { ...keys.seatEvent(chained.number), ...chained },
+      when: "absent",
+    })),
+    buildChainHeadWrite({ kind: "seats", id: "seats", count: last.number, head: last.hash }),
+    ...(followUp ? [buildFollowUpWrite({ kind: followUp, recordId: String(last.number), at: last.at })] : []),
+  ];
 }
 
 /** Builds the log's first event, which records the deciding seats that existed before the log. */
@@ -177,13 +182,7 @@ export async function buildImportEvent(
   const changedEmails = await findSeatsWithNewEmail(table, people);
   const seats = serialiseSeats([...changedEmails, ...(await attachEmails(table, filled, people))]);
 
-  const stored = await table.getMany(Person, [...new Set(people.map(({ id }) => id))].map(keys.person));
-  const emails = new Map(people.map(({ id, email }) => [id, email]));
-  const readdressed = stored
-    .filter(({ id, email }) => emails.get(id) !== email)
-    .slice(0, maxReaddressed)
-    .map(({ id }) => id)
-    .join(" ");
+  const readdressed = (await listReaddressedIds(table, people)).slice(0, maxReaddressed).join(" ");
 
   return {
     kind: "loaded",
@@ -197,4 +196,11 @@ export async function buildImportEvent(
       ...(readdressed !== "" && { readdressed }),
     },
   };
+}
+
+/** Lists the stored people whose email address differs in `people`. */
+async function listReaddressedIds(table: WorkTable, people: readonly Person[]): Promise<string[]> {
+  const newEmails = new Map(people.map(({ id, email }) => [id, email]));
+  const stored = await table.getMany(Person, [...newEmails.keys()].map(keys.person));
+  return stored.filter(({ id, email }) => newEmails.get(id) !== email).map(({ id }) => id);
 }
