@@ -4,6 +4,8 @@ import { audiences } from "#functions/platform/pure/audiences.ts";
 import { seeOther, type Reply } from "#functions/platform/reply.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { shortAwardName } from "#schemas/catalogue/awards.ts";
+import type { DossierFile } from "#schemas/files/dossier.ts";
+import type { PeopleList } from "#schemas/nominations/people-list.ts";
 import { isWaiting } from "#schemas/nominations/submit-attempt.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { loadOwnPeopleList } from "../people-list/find-people-list.ts";
@@ -24,24 +26,38 @@ const dependencies = [
   providers.uploadInbox,
 ];
 
+type ListFilesDeps = DepsFrom<typeof dependencies>;
+type ListFilesRequest = SignedInRequest<{ list: string }>;
+
 /** Shows and edits the documents shared by a whole people list, until the list is submitted. */
-export async function collectListFiles(
-  deps: DepsFrom<typeof dependencies>,
-  request: SignedInRequest<{ list: string }>,
-): Promise<Reply> {
+export async function collectListFiles(deps: ListFilesDeps, request: ListFilesRequest): Promise<Reply> {
   const { list } = await loadOwnPeopleList(deps, request.viewer, request.params.list);
-  const listUrl = routes.peopleList(list.id);
-  if (!takesFiles(list)) return seeOther(listUrl);
+  if (!takesFiles(list)) return seeOther(routes.peopleList(list.id));
 
   await discardUpload(deps, list.id, request.form);
   const files = await deps.peopleLists.listFiles(list.id);
-  if (request.method === "POST") {
-    const edit = parseFileEdit(request.form, files);
-    const press = noteRemoval(list.press, request.form.get("remove"));
-    if (edit ?? press) await deps.peopleLists.save({ ...list, ...(press && { press }) }, edit?.changed);
-    return seeOther(`${routes.peopleListFiles(list.id)}${fileEditRedirectSuffix(request.form, files)}`);
-  }
+  return request.method === "POST" ? editFiles(deps, request, list, files) : showFiles(deps, request, list, files);
+}
 
+async function editFiles(
+  { peopleLists }: ListFilesDeps,
+  { form }: ListFilesRequest,
+  list: PeopleList,
+  files: readonly DossierFile[],
+): Promise<Reply> {
+  const edit = parseFileEdit(form, files);
+  const press = noteRemoval(list.press, form.get("remove"));
+  if (edit ?? press) await peopleLists.save({ ...list, ...(press && { press }) }, edit?.changed);
+
+  return seeOther(`${routes.peopleListFiles(list.id)}${fileEditRedirectSuffix(form, files)}`);
+}
+
+function showFiles(
+  deps: ListFilesDeps,
+  request: ListFilesRequest,
+  list: PeopleList,
+  files: readonly DossierFile[],
+): Promise<Reply> {
   const { language } = request.pageContext;
   const messages = filesMessages[language];
   return showUploadPage(deps, request, {
@@ -52,7 +68,7 @@ export async function collectListFiles(
       over: `${messages.forAll(list.people)} · ${shortAwardName(list.award)[language]}`,
       lead: isWaiting(list.press) ? submitMessages[language].press.editsStop : messages.leadForAll,
       uploadUrl: routes.peopleListFiles(list.id),
-      back: { href: listUrl, label: messages.backToList },
+      back: { href: routes.peopleList(list.id), label: messages.backToList },
     },
   });
 }

@@ -1,4 +1,6 @@
 import type { Deps } from "#functions/ports/deps.ts";
+import type { Nomination } from "#schemas/nominations/nomination.ts";
+import type { PastAward } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { awardScope, buildAwardClaim, holdsAward } from "#schemas/rules/award-claims.rules.ts";
 import { awardStanding } from "#schemas/rules/award-standing.rules.ts";
@@ -14,22 +16,31 @@ export async function findHeldAward(
 ): Promise<HeldAward | undefined> {
   const { state, award, nominee } = nomination;
   if (state !== "draft" || !season || !owner) return undefined;
+
   const claim = buildAwardClaim(nomination, season, owner);
+  const needsRecords = readsRecords && awardScope(award, season) !== "season";
   const [holder, records] = await Promise.all([
     nominations.findClaimHolder(claim),
-    !readsRecords || awardScope(award, season) === "season" ? [] : registry.listPastAwards(nominee.organisationId),
+    needsRecords ? registry.listPastAwards(nominee.organisationId) : [],
   ]);
-  if (holder && claim.isRival(holder) && holdsAward(holder, award) && awardStanding(holder).state === "held")
-    return {
-      citation: holder.decisionNumber,
-      href: holder.ownerId === nomination.ownerId ? routes.nomination(holder.id) : undefined,
-    };
+
+  const isHeldByDossier =
+    holder && claim.isRival(holder) && holdsAward(holder, award) && awardStanding(holder).state === "held";
+  if (isHeldByDossier) return { citation: holder.decisionNumber, href: findDossierHref(holder, nomination) };
+
   const own = selectOwnAwards(nominee, records, [owner.name, ...(owner.calledBefore ?? [])]);
   const record = findAwardInScope(award, season, own);
-  const href = record?.dossier
-    ? routes.nomination(record.dossier.id)
-    : record?.entry && routes.earlierAward(record.entry.id);
-  return record && { citation: record.citation, href };
+  return record && { citation: record.citation, href: findRecordHref(record) };
+}
+
+/** The draft's authors can open only a dossier of their own unit. */
+function findDossierHref(holder: Nomination, draft: Pick<Nomination, "ownerId">): string | undefined {
+  return holder.ownerId === draft.ownerId ? routes.nomination(holder.id) : undefined;
+}
+
+function findRecordHref({ dossier, entry }: PastAward): string | undefined {
+  if (dossier) return routes.nomination(dossier.id);
+  return entry && routes.earlierAward(entry.id);
 }
 
 export const isAwardHeld = async (...input: Parameters<typeof findHeldAward>): Promise<boolean> =>

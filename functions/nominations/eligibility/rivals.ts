@@ -25,51 +25,95 @@ export type Rivals = {
 
 type RivalDeps = Pick<Deps, "nominations" | "registry">;
 
+type Claims = Awaited<ReturnType<typeof loadClaims>>;
+
+/** Another dossier that holds a claim under the nominee's name. */
+type ClaimingDossier = {
+  readonly id: string;
+  readonly dossier: Nomination;
+  /** It is for the same nominee, and not just for a person of the same name. */
+  readonly isDuplicate: boolean;
+  /** The desk has found that the two dossiers are for different people. */
+  readonly isDistinct: boolean;
+};
+
 /** Finds who else claims a nomination's award. It reads only by key, so concurrent calls share their requests. */
 export async function findRivals(
   deps: RivalDeps,
   nomination: Nomination,
   stage: UnitAwards | "submitting",
 ): Promise<Rivals> {
-  const { id, nominee, distinctFrom = [] } = nomination;
-  const { season, own, alike, inherited } = await loadClaims(deps, nomination);
+  const isSubmitting = stage === "submitting";
+  const claims = await loadClaims(deps, nomination);
+  const dossiers = listClaimingDossiers(nomination, claims, isSubmitting);
+  const unresolved = dossiers.filter(({ isDistinct }) => !isDistinct);
 
-  const isUnmarked = nominee.kind === "individual" && nominee.namesake === undefined;
+  // `checkEligibility` compares a submission with the awards on record.
+  const recorded = selectRecordedAwards(nomination, isSubmitting ? { awards: [], names: [] } : stage, dossiers);
+
+  const duplicate =
+    unresolved.find(({ isDuplicate }) => isDuplicate) ??
+    findRecordedRival(nomination, claims.season, recorded.own, "award");
+  const namesake =
+    unresolved.find(({ isDuplicate }) => !isDuplicate) ??
+    findRecordedRival(nomination, claims.season, recorded.ofNamesakes, "namesake");
+  const freeClaim = duplicate ? undefined : findFreeClaim(nomination, claims);
+  return { duplicate, namesake, history: recorded.history, freeClaim };
+}
+
+function listClaimingDossiers(
+  { id, nominee, distinctFrom = [] }: Nomination,
+  { own, alike, inherited }: Claims,
+  isSubmitting: boolean,
+): ClaimingDossier[] {
+  const isUnmarked = isUnmarkedPerson(nominee);
   // An author can still mark a namesake. Once two dossiers are in, only their positions tell them apart.
   const isSamePerson = (other: Nomination) =>
-    !isUnmarked || stage === "submitting" || isSamePosition(other.nominee.position, nominee.position);
-  const rivals = [own, ...inherited, alike].flatMap((claim) => {
+    !isUnmarked || isSubmitting || isSamePosition(other.nominee.position, nominee.position);
+
+  return [own, ...inherited, alike].flatMap((claim) => {
     const dossier = claim?.rival;
     if (!dossier) return [];
+
     const isDuplicate = claim === alike ? isUnmarked && dossier.nominee.namesake === undefined : isSamePerson(dossier);
     const isDistinct = distinctFrom.includes(dossier.id) || dossier.distinctFrom?.includes(id) === true;
     return [{ id: dossier.id, dossier, isDuplicate, isDistinct }];
   });
-  const open = rivals.filter(({ isDistinct }) => !isDistinct);
-  const othersDecisions = rivals
-    .filter((one) => one.isDistinct)
-    .flatMap(({ dossier }) => findGrantNumber(dossier) ?? []);
+}
 
-  // `checkEligibility` compares a submission with the awards on record.
-  const { awards, names } = stage === "submitting" ? { awards: [], names: [] } : stage;
-  const isToldApart = ({ award, year, citation = "" }: PastAward, kind: RecordKind) =>
+/** Selects the unit's awards under each of the nominee's names, except those found to be another person's. */
+function selectRecordedAwards(
+  nomination: Nomination,
+  { awards, names }: UnitAwards,
+  dossiers: readonly ClaimingDossier[],
+) {
+  const { distinctFrom = [] } = nomination;
+  const othersDecisions = dossiers
+    .filter(({ isDistinct }) => isDistinct)
+    .flatMap(({ dossier }) => findGrantNumber(dossier) ?? []);
+  const isAnotherPersons = ({ award, year, citation = "" }: PastAward, kind: RecordKind) =>
     award === grantedAs(nomination.award) &&
     (distinctFrom.includes(`${kind}-${year}`) || othersDecisions.some((number) => citation.startsWith(number)));
-  const selectUnderEachName = (kind: RecordKind, select: typeof selectNomineeAwards) =>
-    [...new Set(listClaimants(nomination).flatMap((claimant) => select(claimant, awards, names)))].filter(
-      (past) => !isToldApart(past, kind),
-    );
-  const findRecorded = (kind: RecordKind, select: typeof selectNomineeAwards) =>
-    findRecordedRival(nomination, season, selectUnderEachName(kind, select), kind);
 
-  const duplicate = open.find(({ isDuplicate }) => isDuplicate) ?? findRecorded("award", selectOwnAwards);
-  const wanted = own.rival && isUnmarked ? alike : own;
-  return {
-    duplicate,
-    namesake: open.find(({ isDuplicate }) => !isDuplicate) ?? findRecorded("namesake", selectNamesakeAwards),
-    history: selectUnderEachName("award", selectNomineeAwards),
-    freeClaim: !duplicate && wanted?.isFree ? wanted.claim : undefined,
+  const selectUnderEachName = (kind: RecordKind, select: typeof selectNomineeAwards) => {
+    const selected = new Set(listClaimants(nomination).flatMap((claimant) => select(claimant, awards, names)));
+    return [...selected].filter((past) => !isAnotherPersons(past, kind));
   };
+  return {
+    own: selectUnderEachName("award", selectOwnAwards),
+    ofNamesakes: selectUnderEachName("namesake", selectNamesakeAwards),
+    history: selectUnderEachName("award", selectNomineeAwards),
+  };
+}
+
+/** If another dossier holds the name of a person without a mark, they take the claim under their position instead. */
+function findFreeClaim({ nominee }: Nomination, { own, alike }: Claims): AwardClaim | undefined {
+  const wanted = own.rival && isUnmarkedPerson(nominee) ? alike : own;
+  return wanted?.isFree ? wanted.claim : undefined;
+}
+
+function isUnmarkedPerson({ kind, namesake }: Nominee): boolean {
+  return kind === "individual" && namesake === undefined;
 }
 
 /**

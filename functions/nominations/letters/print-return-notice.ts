@@ -38,21 +38,15 @@ async function loadReturnNotice(
   nomination: Nomination,
   stageSeq: number,
 ) {
-  const { id, seasonId, ownerId, allianceId, clusterId } = nomination;
-  if (stageSeq < 2) return undefined;
+  const stages = await findReturnStages(nominations, nomination.id, stageSeq);
+  if (!stages) return undefined;
 
-  const [returned, revision] = await Promise.all([
-    nominations.findStage(id, stageSeq - 1),
-    nominations.findStage(id, stageSeq),
-  ]);
-  if (revision?.kind !== "revision" || returned?.answeredAt === undefined) return undefined;
-
-  const { answeredAt, holder } = returned;
+  const { returned, revision, answeredAt } = stages;
+  const { seasonId, ownerId, clusterId } = nomination;
   const [season, owner, alliance, reviewedVersion, reviewer] = await Promise.all([
     registry.findSeason(seasonId),
     registry.findOrganisation(ownerId),
-    // A cluster's vote is held by its leader, and a merger may since have moved the nomination to another alliance.
-    registry.findOrganisation(["reviewer", "cluster-voter"].includes(holder.role) ? holder.organisationId : allianceId),
+    registry.findOrganisation(getIssuingAllianceId(nomination, returned)),
     loadVersionAt(nominations, nomination, answeredAt),
     loadReviewerName(registry, returned),
   ]);
@@ -70,6 +64,24 @@ async function loadReturnNotice(
     reviewedVersion,
     reviewer,
   });
+}
+
+/** Finds the revision at `stageSeq`, and the stage before it, whose answer returned the dossier. */
+async function findReturnStages(nominations: NominationStore, id: Nomination["id"], stageSeq: number) {
+  if (stageSeq < 2) return undefined;
+
+  const [returned, revision] = await Promise.all([
+    nominations.findStage(id, stageSeq - 1),
+    nominations.findStage(id, stageSeq),
+  ]);
+  if (revision?.kind !== "revision" || returned?.answeredAt === undefined) return undefined;
+  return { returned, revision, answeredAt: returned.answeredAt };
+}
+
+/** A cluster's vote is held by its leader, and a merger may since have moved the nomination to another alliance. */
+function getIssuingAllianceId({ allianceId }: Nomination, { holder }: StageRecord): string {
+  const isHeldByAlliance = holder.role === "reviewer" || holder.role === "cluster-voter";
+  return isHeldByAlliance ? holder.organisationId : allianceId;
 }
 
 /** Loads the dossier version that was current at a given time. */

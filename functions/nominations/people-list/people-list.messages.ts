@@ -4,6 +4,7 @@ import { maxMeritChars } from "#schemas/nominations/merit.ts";
 import type { Language } from "#schemas/primitives.ts";
 import { agreeWith, withCount } from "#schemas/values/plural.ts";
 import { formatDetailError } from "../achievement-report/describe.messages.ts";
+import type { DetailError } from "../achievement-report/details.rules.ts";
 import { meritMessages } from "../achievement-report/merit.messages.ts";
 import { dossierMessages } from "../dossier/dossier.messages.ts";
 import { formatObstacle, startMessages } from "../eligibility/start.messages.ts";
@@ -187,17 +188,11 @@ export const bySheetMessages = defineMessages({
 /** Formats the message that explains how to correct a cell of the people spreadsheet. */
 export function formatPersonProblem(problem: PersonProblem, language: Language): string {
   const messages = bySheetMessages[language];
-  if (
-    problem.kind === "missing" ||
-    problem.kind === "not-a-typo" ||
-    problem.kind === "too-long" ||
-    problem.kind === "unprintable"
-  )
-    return formatDetailError(problem, language);
-  if (problem.kind === "merit-too-long") return meritMessages[language].tooLong(maxMeritChars, problem.length);
+  if (isDetailError(problem)) return formatDetailError(problem, language);
   if (problem.kind === "collective" || problem.kind === "not-a-name" || problem.kind === "unnumbered")
     return spreadsheetMessages[language].problems[problem.kind];
 
+  if (problem.kind === "merit-too-long") return meritMessages[language].tooLong(maxMeritChars, problem.length);
   if (problem.kind === "position-missing") return startMessages[language].positionMissing;
   if (problem.kind === "achievements-missing") return messages.achievementsMissing;
 
@@ -205,14 +200,18 @@ export function formatPersonProblem(problem: PersonProblem, language: Language):
   if (problem.kind === "listed-above") return messages.listedAbove(problem.row);
   if (problem.kind === "same-position") return messages.samePosition;
   if (problem.kind === "too-many-namesakes") return messages.tooManyNamesakes;
-  if (problem.kind === "which-person") {
-    const {
-      heads,
-      namesakeChoices: { first, another },
-    } = peopleSheetText;
-    const choices = [first, ...problem.marks, another].map((choice) => `“${choice}”`);
-    return messages.whichPerson(heads.whichPerson, choices.join(", "));
-  }
+  if (problem.kind === "which-person") return formatNamesakeQuestion(problem.marks, language);
 
   return formatObstacle(problem, language);
+}
+
+function isDetailError(problem: PersonProblem): problem is DetailError {
+  return ["missing", "not-a-typo", "too-long", "unprintable"].includes(problem.kind);
+}
+
+/** Quotes the template's own heading and answers, which are Vietnamese in both languages. */
+function formatNamesakeQuestion(marks: readonly string[], language: Language): string {
+  const { first, another } = peopleSheetText.namesakeChoices;
+  const choices = [first, ...marks, another].map((choice) => `“${choice}”`);
+  return bySheetMessages[language].whichPerson(peopleSheetText.heads.whichPerson, choices.join(", "));
 }

@@ -36,10 +36,8 @@ type UploadDeps = DepsFrom<typeof dependencies>;
  * Validates an uploaded spreadsheet of people, all or nothing, and stores it as a list for the officer to confirm. Also
  * serves the template.
  */
-export async function uploadPeopleList(
-  deps: UploadDeps,
-  { pageContext, viewer, method, path, query, form, readUpload }: SignedInRequest,
-): Promise<Reply> {
+export async function uploadPeopleList(deps: UploadDeps, request: SignedInRequest): Promise<Reply> {
+  const { pageContext, viewer, method, path, query, form } = request;
   const asksForTemplate = path.split("?")[0]?.endsWith(".xlsx");
   if (asksForTemplate) return xlsxReply(await deps.makeWorkbook(buildPeopleTemplate()), peopleSheetText.fileName);
 
@@ -47,28 +45,34 @@ export async function uploadPeopleList(
   const seats = viewer.seats.filter(({ role }) => role === "officer");
   const owners = await deps.registry.findOrganisations(seats.map(({ organisationId }) => organisationId));
   const target = await loadTarget(deps, fields, owners);
-  const { owner } = target;
-
   const obstacles = await loadPeopleListObstacles(deps, target);
-  const pageProps = { owners, obstacles, ...target };
-  if (method === "GET" || obstacles.length > 0)
-    return htmlReply(pageContext, UploadPeopleListPage, pageProps, method === "GET" ? 200 : 422);
 
+  const pageProps = { owners, obstacles, ...target };
+  if (method === "GET") return htmlReply(pageContext, UploadPeopleListPage, pageProps, 200);
+  if (obstacles.length > 0) return htmlReply(pageContext, UploadPeopleListPage, pageProps, 422);
+
+  const result = await receiveList(deps, request, target);
+  if (result.outcome === "stored") return seeOther(routes.peopleList(result.id));
+  return htmlReply(pageContext, UploadPeopleListPage, { ...pageProps, ...result.problems }, 422);
+}
+
+/** Reads and validates the uploaded spreadsheet, and stores it only if every row is valid. */
+async function receiveList(deps: UploadDeps, { readUpload }: SignedInRequest, target: PeopleListTarget) {
   const fixed = { nameColumn: "nomineeName", award: target.award, onlyPeople: true } as const;
   const table = refuseContradictions(await readUploadedTable(deps, readUpload, peopleTable), fixed);
   if (table.outcome !== "read")
-    return htmlReply(pageContext, UploadPeopleListPage, { ...pageProps, refusal: table, notes: table.notes }, 422);
+    return { outcome: "refused", problems: { refusal: table, notes: table.notes } } as const;
 
   const { personRows, notes: titleNotes } = parsePeopleSheet(table.rows);
   const notes = [...table.notes, ...titleNotes];
   const { wrong, people, namesakes } = await validatePeopleList(deps, personRows, target);
-  if (wrong.length > 0) return htmlReply(pageContext, UploadPeopleListPage, { ...pageProps, wrong, notes }, 422);
+  if (wrong.length > 0) return { outcome: "refused", problems: { wrong, notes } } as const;
 
   const id = deps.random.id("l");
   await deps.peopleLists.create(
     {
       id,
-      ownerId: owner.id,
+      ownerId: target.owner.id,
       seasonId: target.season.id,
       award: target.award,
       at: deps.clock.now(),
@@ -80,7 +84,7 @@ export async function uploadPeopleList(
     },
     people,
   );
-  return seeOther(routes.peopleList(id));
+  return { outcome: "stored", id } as const;
 }
 
 /** Unless the form names an organisation, one that may nominate for the award is preferred. */

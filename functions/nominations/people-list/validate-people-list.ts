@@ -1,6 +1,7 @@
 import { findPledgeObstacles } from "#functions/campaigns/find-pledge.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { Instant } from "#schemas/primitives.ts";
+import type { PastAward } from "#schemas/registry/registry.ts";
 import { selectNomineeAwards } from "#schemas/rules/award-history.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { normalisePersonName } from "#schemas/values/normalise-text.ts";
@@ -47,34 +48,32 @@ export async function validatePeopleList(
   ]);
 
   const { awards = [], names = [] } = units.get(owner.id) ?? {};
-  const rivals = seasonNominations.flatMap((other) => (other.award === award ? other.nominee : []));
+  const storedNames = listStoredNames(awards, [...seasonNominations.map(({ nominee }) => nominee), ...elsewhere]);
   const knownElsewhere = [...listAwardedNamesakes(awards), ...elsewhere];
+  const rows = identifyPeople(acceptStoredNames(personRows, storedNames), { award, seasonNominations, knownElsewhere });
 
-  // A stored name must stay as it is, or the person would lose her awards.
-  const storedNames = new Set(
-    [
-      ...awards.map(({ nominee, correctedTo = nominee }) => correctedTo),
-      ...[...seasonNominations.map(({ nominee }) => nominee), ...elsewhere].map(({ name }) => name),
-    ].map(normalisePersonName),
+  const histories = new Map(
+    rows.map(({ person: { row, nomineeName: name, namesake } }) => [
+      row,
+      selectNomineeAwards({ kind: "individual", name, namesake }, awards, names),
+    ]),
   );
-  const listed = personRows.map((row) =>
-    row.doubt === "not-a-name" && storedNames.has(normalisePersonName(row.person.nomineeName))
-      ? { ...row, doubt: undefined }
-      : row,
-  );
+  const nominated = seasonNominations
+    .filter((other) => other.award === award)
+    .map(({ nominee: { name, position = "" } }) => ({ nomineeName: name, position }));
+  const day = toLocalDate(deps.clock.now());
+  return validatePeopleRows(rows, { season, award, day, campaign, histories, nominated });
+}
 
-  const rows = identifyPeople(listed, { award, seasonNominations, knownElsewhere });
-  return validatePeopleRows(rows, {
-    season,
-    award,
-    day: toLocalDate(deps.clock.now()),
-    campaign,
-    histories: new Map(
-      rows.map(({ person: { row, nomineeName: name, namesake } }) => [
-        row,
-        selectNomineeAwards({ kind: "individual", name, namesake }, awards, names),
-      ]),
-    ),
-    nominated: rivals.map(({ name, position = "" }) => ({ nomineeName: name, position })),
+function listStoredNames(awards: readonly PastAward[], nominees: readonly { readonly name: string }[]): string[] {
+  return [...awards.map(({ nominee, correctedTo }) => correctedTo ?? nominee), ...nominees.map(({ name }) => name)];
+}
+
+/** Accepts an odd name that is already on record: under another spelling, the person would lose their awards. */
+function acceptStoredNames(rows: readonly PeopleSheetRow[], storedNames: readonly string[]): PeopleSheetRow[] {
+  const stored = new Set(storedNames.map(normalisePersonName));
+  return rows.map((row) => {
+    const isAccepted = row.doubt === "not-a-name" && stored.has(normalisePersonName(row.person.nomineeName));
+    return isAccepted ? { ...row, doubt: undefined } : row;
   });
 }

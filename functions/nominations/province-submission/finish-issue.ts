@@ -16,6 +16,13 @@ import type { IssueProblem } from "./submission-forms.rules.ts";
 
 export type FinishDeps = AnswerDeps & Pick<Deps, "executions">;
 
+/** A submission whose sending is recorded, and the reference by which its nominations cite it. */
+type SentSubmission = {
+  readonly kind: ProvinceSubmission["kind"];
+  readonly issue: NonNullable<ProvinceSubmission["issue"]>;
+  readonly reference: NonNullable<ReturnType<typeof buildSubmissionReference>>;
+};
+
 const listNominationIds = ({ entries }: ProvinceSubmission) =>
   entries.flatMap(({ nominationId }) => nominationId ?? []);
 
@@ -67,36 +74,9 @@ export async function finishIssue(
   const reference = buildSubmissionReference(submission, deps.hasher);
   if (!issue || !reference) return;
 
-  const { number, date, issuer, hash } = reference;
-  const facts = {
-    submission: reference.id,
-    submissionNumber: number,
-    ...(kind && { kind }),
-    date,
-    hash,
-    through: issue.through,
-  };
-  const updateNomination = (before: Nomination) => ({ ...before, provinceSubmission: reference });
-  const addToNomination = async (nominationId: string) => {
-    const before = await deps.nominations.find(nominationId);
-    if (!before || before.state === "closed" || before.provinceSubmission) return;
-
-    const actor = issue.by;
-    if (kind) {
-      await completeDispatch(deps, { nomination: before, actor, facts, updateNomination });
-      return;
-    }
-    const at = deps.clock.now();
-    await saveEdit(deps, {
-      before,
-      after: { ...updateNomination(before), updatedAt: at },
-      events: [{ kind: "submission-issued", at, actor, facts }],
-    });
-  };
-
   const wereAdded = await mapInBatches(listNominationIds(submission), async (nominationId) => {
     if (deps.clock.now() > deadline) return false;
-    await retryOnConflict(() => addToNomination(nominationId));
+    await retryOnConflict(() => addToNomination(deps, nominationId, { kind, issue, reference }));
     return true;
   });
   if (!wereAdded.every(Boolean)) return;
@@ -107,6 +87,7 @@ export async function finishIssue(
     return;
   }
 
+  const { number, date, issuer } = reference;
   const answer = await buildAnswer(deps, submission, {
     number,
     date,
@@ -117,4 +98,32 @@ export async function finishIssue(
   });
   await deps.submissions.save({ ...issued, answeredEntries: entries.length }, [], answer);
   await applyAnswer(deps, submission, answer, deadline);
+}
+
+/** Idempotent: a nomination that already cites a submission, or is closed, stays as it is. */
+async function addToNomination(
+  deps: FinishDeps,
+  nominationId: Id,
+  { kind, issue, reference }: SentSubmission,
+): Promise<void> {
+  const before = await deps.nominations.find(nominationId);
+  if (!before || before.state === "closed" || before.provinceSubmission) return;
+
+  const { id, number, date, hash } = reference;
+  const { by: actor, through } = issue;
+  const facts = { submission: id, submissionNumber: number, ...(kind && { kind }), date, hash, through };
+  const updateNomination = (nomination: Nomination) => ({ ...nomination, provinceSubmission: reference });
+
+  // Only a proposal or a decision has a `dispatch` stage that waits for it.
+  if (kind) {
+    await completeDispatch(deps, { nomination: before, actor, facts, updateNomination });
+    return;
+  }
+
+  const at = deps.clock.now();
+  await saveEdit(deps, {
+    before,
+    after: { ...updateNomination(before), updatedAt: at },
+    events: [{ kind: "submission-issued", at, actor, facts }],
+  });
 }

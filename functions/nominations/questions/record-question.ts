@@ -31,19 +31,6 @@ type QuestionOrAnswer =
 
 type ExtraFacts<Kind extends keyof EventFacts> = Omit<EventFacts[Kind], "question" | "answer" | "to" | "from">;
 
-function toEventContent(entry: QuestionOrAnswer, from: string): EventContent {
-  if ("question" in entry) {
-    const asked = { question: entry.question, from };
-    return entry.addressee === "office"
-      ? { kind: "office-asked", facts: { ...entry.facts, ...asked } }
-      : { kind: "question-asked", facts: { ...entry.facts, ...asked } };
-  }
-  const answered = { answer: entry.answer, to: String(entry.to), from };
-  return entry.addressee === "office"
-    ? { kind: "office-answered", facts: { ...entry.facts, ...answered } }
-    : { kind: "question-answered", facts: { ...entry.facts, ...answered } };
-}
-
 /** Builds the notification emails for a question or answer that is about to be recorded. */
 export type QuestionMailBuilder = (
   nomination: Nomination,
@@ -61,6 +48,11 @@ type RecordResult = {
   readonly mailCount: number;
 };
 
+/** The number under which a question or answer is recorded and the question that it answers, or why it is refused. */
+type Placement =
+  | { readonly refusal: "duplicate" | "over" }
+  | { readonly refusal?: undefined; readonly number: number; readonly answeredQuestion?: Question };
+
 /**
  * Appends a question or answer to a nomination's events and sends its emails. Idempotent. The nomination's stage and
  * due date do not change.
@@ -73,7 +65,6 @@ export async function recordQuestionOrAnswer(
   buildMails: QuestionMailBuilder,
 ): Promise<RecordResult> {
   const { clock, mailer, nominations } = deps;
-  const { addressee = "question" } = entry;
   const facts: ReadableEvent["facts"] = entry.facts ?? {};
   const { from, actor } = await resolveAuthor(deps, author);
 
@@ -81,24 +72,15 @@ export async function recordQuestionOrAnswer(
     const nomination = await nominations.find(id);
     if (!nomination) throw new NotFound(`Nomination ${id} was not found`);
     const events = await nominations.listEvents(id);
-    const questions = extractQuestions(events, addressee);
 
-    const isQuestion = "question" in entry;
-    const answeredQuestion = isQuestion ? undefined : questions.find(({ number }) => number === entry.to);
-    if (!isQuestion && !answeredQuestion)
-      throw new NotFound(`The question being answered was not found on nomination ${id}`);
-
-    const isDuplicate = isQuestion
-      ? isAlreadyOpen(questions, entry.question, facts)
-      : answeredQuestion?.answer !== undefined;
-    if (isDuplicate) return { outcome: "duplicate", mailCount: 0 };
-    const isOver = isQuestion ? nomination.state !== "in-stage" : nomination.state === "closed";
-    if (isOver) return { outcome: "over", mailCount: 0 };
+    const placement = placeEntry(nomination, extractQuestions(events, entry.addressee ?? "question"), entry);
+    if (placement.refusal) return { outcome: placement.refusal, mailCount: 0 };
+    const { number, answeredQuestion } = placement;
 
     const at = clock.now();
-    const number = isQuestion ? questions.length + 1 : entry.to;
     const event = { ...toEventContent(entry, from), at, actor };
     const eventsAfter = [...events, event];
+
     const sessionId = (answeredQuestion?.facts ?? facts).askedIn;
     const requestCount =
       sessionId === undefined ? undefined : countRequests(eventsAfter, { sessionId, nominationId: id });
@@ -122,6 +104,33 @@ export async function recordQuestionOrAnswer(
     await mailer.sendQueued(...immediateMails);
     return { outcome: "said", mailCount: immediateMails.length };
   });
+}
+
+function placeEntry({ id, state }: Nomination, questions: readonly Question[], entry: QuestionOrAnswer): Placement {
+  if ("question" in entry) {
+    if (isAlreadyOpen(questions, entry.question, entry.facts ?? {})) return { refusal: "duplicate" };
+    if (state !== "in-stage") return { refusal: "over" };
+    return { number: questions.length + 1 };
+  }
+
+  const answeredQuestion = questions.find(({ number }) => number === entry.to);
+  if (!answeredQuestion) throw new NotFound(`The question being answered was not found on nomination ${id}`);
+  if (answeredQuestion.answer !== undefined) return { refusal: "duplicate" };
+  if (state === "closed") return { refusal: "over" };
+  return { number: entry.to, answeredQuestion };
+}
+
+function toEventContent(entry: QuestionOrAnswer, from: string): EventContent {
+  if ("question" in entry) {
+    const asked = { question: entry.question, from };
+    return entry.addressee === "office"
+      ? { kind: "office-asked", facts: { ...entry.facts, ...asked } }
+      : { kind: "question-asked", facts: { ...entry.facts, ...asked } };
+  }
+  const answered = { answer: entry.answer, to: String(entry.to), from };
+  return entry.addressee === "office"
+    ? { kind: "office-answered", facts: { ...entry.facts, ...answered } }
+    : { kind: "question-answered", facts: { ...entry.facts, ...answered } };
 }
 
 /** The same text is a new question if it goes to another mailbox or is asked in another session. */

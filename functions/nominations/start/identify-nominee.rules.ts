@@ -29,6 +29,8 @@ export type NomineeIdentity = { readonly marks: readonly string[] } & (
   | { readonly outcome: "which-person" | "same-position" }
 );
 
+type KnownPerson = UnitPeople["knownElsewhere"][number];
+
 /** Decides which of a unit's people of one name is being nominated. */
 export function identifyPerson(
   person: Pick<Nominee, "name" | "position">,
@@ -38,28 +40,29 @@ export function identifyPerson(
   const nominated = seasonNominations.filter(
     ({ nominee }) => nominee.kind === "individual" && isSameName(nominee.name, person.name),
   );
-  const known: Pick<Nominee, "name" | "namesake" | "position">[] = [
+  const known: KnownPerson[] = [
     ...nominated.map(({ nominee }) => nominee),
     ...knownElsewhere.filter(({ name }) => isSameName(name, person.name)),
   ];
   const marks = [...new Set(known.flatMap(({ namesake }) => namesake ?? []))];
 
-  if (anotherPerson) {
-    // Documents tell namesakes apart by their positions.
-    const isTaken = known.some(({ position, namesake }) =>
-      [position, namesake].some((text) => isSamePosition(text, person.position)),
-    );
-    return isTaken ? { outcome: "same-position", marks } : { outcome: "identified", namesake: person.position, marks };
-  }
+  // A new namesake is marked with their position, by which documents tell namesakes apart.
+  if (anotherPerson && isPositionTaken(person.position, known)) return { outcome: "same-position", marks };
+  if (anotherPerson) return { outcome: "identified", namesake: person.position, marks };
 
-  const chosen = marks.find((mark) => mark === whichPerson);
-  if (chosen !== undefined || whichPerson === firstOfName) return { outcome: "identified", namesake: chosen, marks };
+  const chosenMark = marks.find((mark) => mark === whichPerson);
+  const hasChosen = chosenMark !== undefined || whichPerson === firstOfName;
+  if (hasChosen) return { outcome: "identified", namesake: chosenMark, marks };
 
   const rivals = nominated.filter((other) => other.award === award).map(({ nominee }) => nominee);
   const { namesake, isCertain } = inferNamesake(person, known, rivals);
-  return isCertain || marks.length === 0
-    ? { outcome: "identified", namesake, marks }
-    : { outcome: "which-person", marks };
+  if (!isCertain && marks.length > 0) return { outcome: "which-person", marks };
+  return { outcome: "identified", namesake, marks };
+}
+
+/** A mark is the position that its person had when they were first told apart, so it counts as well. */
+function isPositionTaken(position: Nominee["position"], known: readonly KnownPerson[]): boolean {
+  return known.some((other) => isSamePosition(other.position, position) || isSamePosition(other.namesake, position));
 }
 
 /**

@@ -15,6 +15,8 @@ import { aboutNomination, aboutStage, askAuthors, hasOwnerEnded } from "../dossi
 import { offersAward } from "../eligibility/eligibility.rules.ts";
 import { findGraceEnd } from "./timely-attempt.rules.ts";
 
+type DraftDeadline = ReturnType<typeof draftDeadline>;
+
 /** How long a draft that missed its season stays listed, since the desk may extend the season. */
 export const missedDraftDays = 60;
 
@@ -81,30 +83,39 @@ export function draftWork(
   if (hasEnded) return [optionalWork("endedUnitDraft", nomination)];
   if (!offersAward(season, nomination.award)) return [optionalWork("unofferedDraft", nomination)];
 
-  const draft = { ...aboutNomination(nomination), deadline, digest: "never" } as const;
   const graceEnd = findLateSubmitEnd(nomination, season, now);
-  if (!deadline.isOverdue || graceEnd !== undefined)
-    return [
-      {
-        ...draft,
-        ...askAuthors(nomination),
-        kind: "draft",
-        ...(graceEnd !== undefined && { deadline: { due: graceEnd, reminders: [deadline.due] } }),
-      },
-    ];
+  if (graceEnd !== undefined)
+    return [{ ...submitWork(nomination, deadline), deadline: { due: graceEnd, reminders: [deadline.due] } }];
+  if (!deadline.isOverdue) return [submitWork(nomination, deadline)];
 
-  const missed = { ...draft, isOptional: true };
-  const { allianceId } = season;
-  const organiser: Seat = allianceId === undefined ? deskSeat : { role: "reviewer", organisationId: allianceId };
-  const extension = {
+  const missed = missedDraftWork(nomination, deadline);
+  return wasFinished ? [missed, extensionWork(nomination, season, deadline)] : [missed];
+}
+
+function submitWork(nomination: ListedNomination, deadline: DraftDeadline): Obligation<"draft"> {
+  return { ...aboutNomination(nomination), deadline, digest: "never", ...askAuthors(nomination), kind: "draft" };
+}
+
+function missedDraftWork(nomination: ListedNomination, deadline: DraftDeadline): Obligation<"missedDraft"> {
+  return { ...optionalWork("missedDraft", nomination), deadline: { ...deadline, reminders: [deadline.due] } };
+}
+
+/** Tells the season's organiser that a finished draft missed it, so that they may extend it. */
+function extensionWork(
+  nomination: ListedNomination,
+  { id, name, allianceId }: Season,
+  { due, passesOn }: DraftDeadline,
+): Obligation<"missedSeason"> {
+  const isNational = allianceId === undefined;
+  const organiser: Seat = isNational ? deskSeat : { role: "reviewer", organisationId: allianceId };
+  return {
+    ...aboutNomination(nomination),
     kind: "missedSeason",
+    digest: "never",
+    isOptional: true,
     responsible: [organiser],
-    deadline: { due: deadline.due, reminders: deadline.passesOn ? [deadline.passesOn.at] : [] },
-    href: (allianceId === undefined ? routes.registrySeason : routes.provinceSeason)(season.id),
-    group: { key: season.id, name: season.name },
-  } as const;
-  return [
-    { ...missed, ...askAuthors(nomination), kind: "missedDraft", deadline: { ...deadline, reminders: [deadline.due] } },
-    ...(wasFinished ? [{ ...missed, ...extension }] : []),
-  ];
+    deadline: { due, reminders: passesOn ? [passesOn.at] : [] },
+    href: isNational ? routes.registrySeason(id) : routes.provinceSeason(id),
+    group: { key: id, name },
+  };
 }

@@ -29,42 +29,45 @@ const dependencies = [
 ];
 
 type ConfirmationDeps = DepsFrom<typeof dependencies>;
+type ConfirmationRequest = SignedInRequest<{ id: string }>;
 
 /**
  * Handles confirmation of a dossier written on a cooperative's behalf. The writer's POST emails each officer a
  * confirmation link, and a signed-in officer gets the confirmation page itself. The province's office also posts here
  * to declare it a copy of signed papers, or to take it over.
  */
-export async function askToConfirm(deps: ConfirmationDeps, request: SignedInRequest<{ id: string }>): Promise<Reply> {
+export async function askToConfirm(deps: ConfirmationDeps, request: ConfirmationRequest): Promise<Reply> {
   const { viewer, params, method, form } = request;
-  if (method === "POST" && form.has("onPaper")) {
-    const declared = await loadReadableNomination(deps, viewer, params.id);
-    const said = await declarePaperCopy(deps, declared, { viewer, seen: form.get("onPaper") });
-    return seeOther(`${routes.nomination(declared.id)}?said=${said}`);
-  }
-  if (method === "POST" && form.has("takeOver"))
-    return takeOverDossier(deps, await loadReadableNomination(deps, viewer, params.id), {
-      viewer,
-      seenWriterId: form.get("takeOver"),
-    });
+  if (method === "POST" && form.has("onPaper")) return declareOnPaper(deps, request);
+  if (method === "POST" && form.has("takeOver")) return takeOver(deps, request);
 
   const { nomination, seat } = await loadNominationForAuthor(deps, viewer, params.id);
   if (!nomination.writing) throw new NotFound(`Nomination ${nomination.id} was not written on a cooperative's behalf`);
 
-  const nominationUrl = routes.nomination(nomination.id);
   if (findOwnerSeat(viewer, nomination)) {
-    const { person } = viewer;
-    return handleFactConfirmation(deps, request, nomination, {
-      person,
-      seat,
-      filesUrl: routes.nominationFiles(nomination.id),
-    });
+    const filesUrl = routes.nominationFiles(nomination.id);
+    return handleFactConfirmation(deps, request, nomination, { person: viewer.person, seat, filesUrl });
   }
 
-  if (method === "GET" || !isEditable(nomination)) return seeOther(nominationUrl);
-  const mails = await buildConfirmationMails(deps, nomination, viewer.person);
+  if (method === "GET" || !isEditable(nomination)) return seeOther(routes.nomination(nomination.id));
+  return askOfficers(deps, nomination, viewer.person);
+}
+
+async function declareOnPaper(deps: ConfirmationDeps, { viewer, params, form }: ConfirmationRequest): Promise<Reply> {
+  const nomination = await loadReadableNomination(deps, viewer, params.id);
+  const said = await declarePaperCopy(deps, nomination, { viewer, seen: form.get("onPaper") });
+  return seeOther(`${routes.nomination(nomination.id)}?said=${said}`);
+}
+
+async function takeOver(deps: ConfirmationDeps, { viewer, params, form }: ConfirmationRequest): Promise<Reply> {
+  const nomination = await loadReadableNomination(deps, viewer, params.id);
+  return takeOverDossier(deps, nomination, { viewer, seenWriterId: form.get("takeOver") });
+}
+
+async function askOfficers(deps: ConfirmationDeps, nomination: Nomination, writer: Person): Promise<Reply> {
+  const mails = await buildConfirmationMails(deps, nomination, writer);
   await deps.mailer.send(...mails);
-  return seeOther(`${nominationUrl}?said=${mails.length > 0 ? "asked" : "nobody"}`);
+  return seeOther(`${routes.nomination(nomination.id)}?said=${mails.length > 0 ? "asked" : "nobody"}`);
 }
 
 const linkLifetimeSeconds = 60 * 86_400;

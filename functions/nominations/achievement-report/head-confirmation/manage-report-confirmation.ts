@@ -45,17 +45,25 @@ export async function manageReportConfirmation(
   deps: ConfirmationDeps,
   request: SignedInRequest<{ id: string }>,
 ): Promise<Reply> {
-  const { viewer, params, method, form, query } = request;
+  const { viewer, params, method, query } = request;
   const { nomination, seat } = await loadNominationForAuthor(deps, viewer, params.id);
-  const nominationUrl = routes.nomination(nomination.id);
-  if (!isEditable(nomination)) return seeOther(`${nominationUrl}?said=sealed`);
+  if (!isEditable(nomination)) return redirectToDossier(nomination, "sealed");
 
   const toPrint = generatedSlots.find((slot) => slot === query.get("print"));
   if (toPrint) return printUnsignedDocument(deps, nomination, toPrint);
 
   const canConfirm = findOwnerSeat(viewer, nomination) !== undefined;
   if (method === "GET") return showDocuments(deps, request, nomination, { canConfirm });
+  return confirmOrAskHead(deps, request, nomination, { seat, canConfirm });
+}
 
+async function confirmOrAskHead(
+  deps: ConfirmationDeps,
+  request: SignedInRequest,
+  nomination: Nomination,
+  { seat, canConfirm }: Pick<FormState, "canConfirm"> & { readonly seat: PersonRole },
+): Promise<Reply> {
+  const { viewer, form } = request;
   const [facts, files] = await Promise.all([
     loadDocumentInput(deps, nomination),
     deps.nominations.listFiles(nomination.id),
@@ -70,11 +78,8 @@ export async function manageReportConfirmation(
   const { headName, headEmail } = posted.values;
   if (headName !== undefined && headEmail !== undefined) {
     const head = { name: headName, email: headEmail, askedBy: viewer.person.name };
-    await requestHeadConfirmation(deps, nomination, seat, {
-      head,
-      shownVersion: parseShownVersion(form),
-    });
-    return seeOther(`${nominationUrl}?said=headAsked`);
+    await requestHeadConfirmation(deps, nomination, seat, { head, shownVersion: parseShownVersion(form) });
+    return redirectToDossier(nomination, "headAsked");
   }
 
   const { name: by, email } = viewer.person;
@@ -84,9 +89,13 @@ export async function manageReportConfirmation(
     confirmed: { by, email, at: deps.clock.now() },
     through: "session",
   });
-  return result.outcome === "changed"
-    ? showDocuments(deps, request, result.nomination, { canConfirm, posted, changed: true })
-    : seeOther(`${nominationUrl}?said=${result.outcome === "kept" ? "confirmed" : "sealed"}`);
+  if (result.outcome === "changed")
+    return showDocuments(deps, request, result.nomination, { canConfirm, posted, changed: true });
+  return redirectToDossier(nomination, result.outcome === "kept" ? "confirmed" : "sealed");
+}
+
+function redirectToDossier({ id }: Nomination, notice: "confirmed" | "headAsked" | "sealed"): Reply {
+  return seeOther(`${routes.nomination(id)}?said=${notice}`);
 }
 
 /** Checks whether the unit still has to score itself on its cluster's scale. */

@@ -34,56 +34,6 @@ type StoreResult = {
   readonly mails: readonly Mail[];
 };
 
-/**
- * Generates the confirmed report and letter as PDFs and stores them in whichever of their slots are empty. Idempotent:
- * confirming twice creates no further files.
- */
-export async function storeConfirmedDocuments(
-  deps: StoreDocumentsDeps,
-  nomination: Nomination,
-  { seen, confirmed, through, actor, buildMails }: Confirmation,
-): Promise<StoreResult> {
-  const { hasher, nominations } = deps;
-  if (hashReportContent(nomination, hasher) !== seen) return { outcome: "changed", nomination, mails: [] };
-
-  const open = emptyGeneratedSlots(await nominations.listFiles(nomination.id));
-  const generated = await generateDocuments(deps, nomination, { confirmed, through, open });
-
-  // The text or the slots may have changed while the documents were being drawn.
-  const result = await changeDraft(deps, nomination.id, async (current) => {
-    const files = await nominations.listFiles(current.id);
-    const emptySlots = emptyGeneratedSlots(files);
-    const updates = generated
-      .filter(({ slot }) => emptySlots.some((item) => item === slot))
-      .map((file) => addCheckedFile(current, files, file));
-    if (hashReportContent(current, hasher) !== seen || updates.length === 0) return undefined;
-
-    return {
-      after: {
-        ...current,
-        updatedAt: confirmed.at,
-        ...(current.head && { head: { ...current.head, answered: true, returned: undefined } }),
-      },
-      files: updates.flatMap((item) => item.files),
-      events: [
-        ...updates.flatMap((item) => item.events),
-        {
-          kind: "report-confirmed" as const,
-          at: confirmed.at,
-          actor,
-          facts: { head: `${confirmed.by}, ${confirmed.email}` },
-        },
-      ],
-      mails: (await buildMails?.(current)) ?? [],
-    };
-  });
-
-  const { mails = [] } = result;
-  if (result.outcome === "not-editable") return { outcome: "not-editable", nomination: result.nomination, mails };
-  const isUnchanged = hashReportContent(result.nomination, hasher) === seen;
-  return { outcome: isUnchanged ? "kept" : "changed", nomination: result.nomination, mails };
-}
-
 /** A confirmation of the documents, with the hash of the text that was read (`seen`). */
 type Confirmation = {
   readonly seen: string;
@@ -93,14 +43,66 @@ type Confirmation = {
   readonly buildMails?: (nomination: Nomination) => Promise<readonly Mail[]>;
 };
 
+/**
+ * Generates the confirmed report and letter as PDFs and stores them in whichever of their slots are empty. Idempotent:
+ * confirming twice creates no further files.
+ */
+export async function storeConfirmedDocuments(
+  deps: StoreDocumentsDeps,
+  nomination: Nomination,
+  confirmation: Confirmation,
+): Promise<StoreResult> {
+  const { hasher, nominations } = deps;
+  const { seen } = confirmation;
+  if (hashReportContent(nomination, hasher) !== seen) return { outcome: "changed", nomination, mails: [] };
+
+  const emptySlots = emptyGeneratedSlots(await nominations.listFiles(nomination.id));
+  const generated = await generateDocuments(deps, nomination, confirmation, emptySlots);
+  const result = await changeDraft(deps, nomination.id, (current) =>
+    buildChange(deps, current, generated, confirmation),
+  );
+
+  const { mails = [] } = result;
+  if (result.outcome === "not-editable") return { outcome: "not-editable", nomination: result.nomination, mails };
+  const isUnchanged = hashReportContent(result.nomination, hasher) === seen;
+  return { outcome: isUnchanged ? "kept" : "changed", nomination: result.nomination, mails };
+}
+
+/** Checks the text and the slots again, because they may have changed while the documents were being drawn. */
+async function buildChange(
+  { hasher, nominations }: StoreDocumentsDeps,
+  nomination: Nomination,
+  generated: readonly AcceptedFile[],
+  { seen, confirmed, actor, buildMails }: Confirmation,
+) {
+  const files = await nominations.listFiles(nomination.id);
+  const emptySlots = emptyGeneratedSlots(files);
+  const additions = generated
+    .filter(({ slot }) => emptySlots.some((empty) => empty === slot))
+    .map((file) => addCheckedFile(nomination, files, file));
+  if (hashReportContent(nomination, hasher) !== seen || additions.length === 0) return undefined;
+
+  const { at } = confirmed;
+  const head = nomination.head && { ...nomination.head, answered: true as const, returned: undefined };
+  const event = {
+    kind: "report-confirmed",
+    at,
+    actor,
+    facts: { head: `${confirmed.by}, ${confirmed.email}` },
+  } as const;
+  return {
+    after: { ...nomination, updatedAt: at, ...(head && { head }) },
+    files: additions.flatMap((addition) => addition.files),
+    events: [...additions.flatMap((addition) => addition.events), event],
+    mails: (await buildMails?.(nomination)) ?? [],
+  };
+}
+
 async function generateDocuments(
   deps: StoreDocumentsDeps,
   nomination: Nomination,
-  {
-    confirmed,
-    through,
-    open,
-  }: Pick<Confirmation, "confirmed" | "through"> & { readonly open: readonly GeneratedSlot[] },
+  { confirmed, through }: Confirmation,
+  slots: readonly GeneratedSlot[],
 ): Promise<readonly AcceptedFile[]> {
   const facts = await loadDocumentInput(deps, nomination);
   const documents = buildSubmissionDocuments({ ...facts, confirmed: { ...confirmed, through } });
@@ -131,5 +133,5 @@ async function generateDocuments(
     };
   };
 
-  return Promise.all(open.map(generate));
+  return Promise.all(slots.map(generate));
 }

@@ -46,30 +46,70 @@ type DrawResult =
   | { readonly outcome: "number-taken" }
   | ({ readonly outcome: "unprintable" } & UnprintableText);
 
+/** A submission's text, or a decision's with its certificates. */
+type DrawnDocument = ReturnType<typeof buildCommendationDocuments> | ReturnType<typeof buildSubmissionDocument>;
+
 /**
  * Draws a submission, which replaces the season's unsent one for the same addressee or the same dossiers. The id
  * follows from the content and what it replaces, so a repeat draws nothing new.
  */
-export async function drawAndStore(deps: DrawDeps, input: DrawInput): Promise<DrawResult> {
-  const { submissions, hasher, registry } = deps;
-  const { alliance, season, listed, listText, kind, addressee, number, date, statute, sharedMerit } = input;
-  if (await submissions.isNumberTaken({ allianceId: alliance.id, kind, date, number }))
-    return { outcome: "number-taken" };
-  const signer = { ...input.signer, name: withoutAcademicTitles(input.signer.name) };
-  // The list may lag, and show a paper that was just sent as a draft.
-  const existing = await Promise.all(
-    input.existing.map(async (one) => (one.state === "drawn" ? ((await submissions.find(one.id)) ?? one) : one)),
+export async function drawAndStore(deps: DrawDeps, posted: DrawInput): Promise<DrawResult> {
+  const { alliance, kind, number, date } = posted;
+  const isNumberTaken = await deps.submissions.isNumberTaken({ allianceId: alliance.id, kind, date, number });
+  if (isNumberTaken) return { outcome: "number-taken" };
+
+  const signer = { ...posted.signer, name: withoutAcademicTitles(posted.signer.name) };
+  const input = { ...posted, signer, existing: await reloadDrafts(deps, posted.existing) };
+  const { facts, rankings } = await loadDocumentFacts(deps, input);
+
+  const document = kind === "decision" ? buildCommendationDocuments(facts) : buildSubmissionDocument(facts);
+  const [unprintable] = findUnprintableTexts(document);
+  if (unprintable) return { outcome: "unprintable", ...unprintable };
+
+  const replaced = selectSameSeasonAndKind(input).filter((one) => one.state === "drawn" && isReplacedBy(one, input));
+  const entries = markRepeatedNames(buildEntries(input, facts.organisations), selectOtherDecisions(input, replaced));
+  const contentHash = deps.hasher(canonicalJson({ document, entries }));
+  const identical = replaced.find((one) => one.contentHash === contentHash);
+  if (identical) return { outcome: "drawn", id: identical.id };
+
+  const id = await deriveDraftId(deps, contentHash, replaced[0]?.id ?? "");
+  const files = await drawAndStoreFiles(deps, { id, contentHash }, document, input);
+  const ballots = listBallots([...rankings.values()]);
+  const paper: ProvinceSubmission = {
+    id,
+    ...buildHeading(input),
+    entries,
+    ...(ballots.length > 0 && { ballots }),
+    contentHash,
+    ...files,
+    state: "drawn",
+    createdAt: deps.clock.now(),
+    version: 0,
+  };
+  await saveDrawn(deps, paper, replaced);
+  return { outcome: "drawn", id };
+}
+
+/** The list may lag, and show a paper that was just sent as a draft. */
+function reloadDrafts({ submissions }: DrawDeps, listed: readonly ProvinceSubmission[]): Promise<ProvinceSubmission[]> {
+  return Promise.all(
+    listed.map(async (one) => (one.state === "drawn" ? ((await submissions.find(one.id)) ?? one) : one)),
   );
-  const ofSeason = existing.filter((one) => one.seasonId === season.id && one.kind === kind);
+}
+
+async function loadDocumentFacts(deps: DrawDeps, input: DrawInput) {
+  const { alliance, season, listed, addressee, number, date, signer, statute, sharedMerit } = input;
+  const unitIds = [...new Set(listed.map(({ nominee }) => nominee.organisationId))];
+  const rankedIds = listed.flatMap(({ id, blocResult }) => (blocResult && id !== undefined ? [id] : []));
   const [organisations, legalChanges, rankings] = await Promise.all([
-    registry.findOrganisations([...new Set(listed.map(({ nominee }) => nominee.organisationId))]),
-    registry.listLegalChanges(),
-    loadBlocRankings(
-      deps,
-      season,
-      listed.flatMap(({ id, blocResult }) => (blocResult && id !== undefined ? [id] : [])),
-    ),
+    deps.registry.findOrganisations(unitIds),
+    deps.registry.listLegalChanges(),
+    loadBlocRankings(deps, season, rankedIds),
   ]);
+
+  const sentEarlier = selectSameSeasonAndKind(input).filter(
+    (one) => one.issue && one.allianceId === alliance.id && one.addressee === addressee,
+  );
   const facts = {
     alliance,
     season,
@@ -81,46 +121,58 @@ export async function drawAndStore(deps: DrawDeps, input: DrawInput): Promise<Dr
     statute,
     sharedMerit,
     nominations: listed.map((one) => ({ ...one, ranking: rankings.get(one.id ?? "") })),
-    earlier: ofSeason
-      .filter((one) => one.issue && one.allianceId === alliance.id && one.addressee === addressee)
-      .toReversed()
-      .map(citeSubmission),
+    earlier: sentEarlier.toReversed().map(citeSubmission),
     register: buildLegalRegister(legalChanges),
   };
-  const document = kind === "decision" ? buildCommendationDocuments(facts) : buildSubmissionDocument(facts);
-  const [unprintable] = findUnprintableTexts(document);
-  if (unprintable) return { outcome: "unprintable", ...unprintable };
+  return { facts, rankings };
+}
 
-  const replaced = ofSeason.filter((one) => one.state === "drawn" && isReplacedBy(one, input));
-  const otherDecisions = (kind === "decision" ? existing : []).filter(
+function selectSameSeasonAndKind({ existing, season, kind }: DrawInput): ProvinceSubmission[] {
+  return existing.filter((one) => one.seasonId === season.id && one.kind === kind);
+}
+
+/** Selects the year's other decisions, in which a new decision may repeat a name. */
+function selectOtherDecisions(
+  { existing, season, kind }: DrawInput,
+  replaced: readonly ProvinceSubmission[],
+): ProvinceSubmission[] {
+  if (kind !== "decision") return [];
+  return existing.filter(
     (one) => one.kind === kind && one.year === season.year && one.state !== "replaced" && !replaced.includes(one),
   );
-  const entries = markRepeatedNames(buildEntries(input, organisations), otherDecisions);
-  const contentHash = hasher(canonicalJson({ document, entries }));
-  const same = replaced.find((one) => one.contentHash === contentHash);
-  if (same) return { outcome: "drawn", id: same.id };
-  const id = await deriveDraftId(deps, contentHash, replaced[0]?.id ?? "");
+}
+
+/** Stores a paper's PDFs, and the text of a list that it was drawn from. The files' ids follow from the content. */
+async function drawAndStoreFiles(
+  deps: DrawDeps,
+  { id, contentHash }: Pick<ProvinceSubmission, "contentHash" | "id">,
+  document: DrawnDocument,
+  { number, listText }: DrawInput,
+) {
   const store = (name: string, bytes: Uint8Array, mediaType: string) =>
-    deps.files.save(id, `f-${hasher(`${contentHash} ${name}`).slice(0, 16)}`, bytes, mediaType);
+    deps.files.save(id, `f-${deps.hasher(`${contentHash} ${name}`).slice(0, 16)}`, bytes, mediaType);
   const storePdf = async (name: string, bytes: Uint8Array): Promise<SubmissionFile> => {
     const mediaType = "application/pdf";
     const stored = await store(name, bytes, mediaType);
     const sha256 = await deps.files.computeHash(stored);
     return { ...stored, name: `${name}-${number}.pdf`, type: "pdf", mediaType, sha256 };
   };
-  const files =
+
+  const pdfs =
     "decision" in document
       ? {
           drawn: await storePdf("quyet-dinh", await deps.drawDecision(document.decision)),
           certificateSheets: await storePdf("giay-khen", await deps.drawCertificates(document.certificates)),
         }
       : { drawn: await storePdf("to-trinh", await deps.drawSubmission(document)) };
-  const ballots = listBallots([...rankings.values()]);
-  const source = listText !== undefined && {
-    listSource: await store("list", new TextEncoder().encode(listText), "text/plain"),
-  };
-  const paper: ProvinceSubmission = {
-    id,
+  if (listText === undefined) return pdfs;
+
+  return { ...pdfs, listSource: await store("list", new TextEncoder().encode(listText), "text/plain") };
+}
+
+/** Builds the fields of a paper that its sender chose or typed. */
+function buildHeading({ alliance, season, kind, addressee, number, date, signer, statute, sharedMerit }: DrawInput) {
+  return {
     allianceId: alliance.id,
     seasonId: season.id,
     ...(kind && { kind, year: season.year }),
@@ -131,17 +183,7 @@ export async function drawAndStore(deps: DrawDeps, input: DrawInput): Promise<Dr
     signer,
     ...(statute !== undefined && { statute }),
     ...(sharedMerit !== undefined && { sharedMerit }),
-    entries,
-    ...(ballots.length > 0 && { ballots }),
-    contentHash,
-    ...files,
-    ...source,
-    state: "drawn",
-    createdAt: deps.clock.now(),
-    version: 0,
   };
-  await saveDrawn(deps, paper, replaced);
-  return { outcome: "drawn", id };
 }
 
 /** Saves a paper, unless a repeated form has, in the transaction that discards the papers it replaces. */
