@@ -7,7 +7,7 @@ import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { serveForm } from "#functions/serving/serve-form.ts";
 import { Id } from "#schemas/primitives.ts";
-import type { RegistryImport } from "#schemas/registry/registry-sheet.ts";
+import type { RegistryImport, StaffImport } from "#schemas/registry/registry-sheet.ts";
 import { hasNominationsInProgress, managerActor, loadManagedProvinces } from "../organisations/managed-provinces.ts";
 import { hasBlocVotedSince } from "./check-sheet-blocs.ts";
 import { commitSheetForm } from "./preview/commit-form.rules.ts";
@@ -34,32 +34,53 @@ const dependencies = [
   providers.taskSources,
 ];
 
+type CommitDeps = DepsFrom<typeof dependencies>;
+type CommitRequest = SignedInRequest<{ sheet: string }>;
+
+type Preview = {
+  readonly sheet: RegistryImport;
+  readonly lines: Awaited<ReturnType<CommitDeps["registrySheets"]["listLines"]>>;
+};
+
 /**
  * Previews a validated spreadsheet import and commits all of it at once. The rows are then written by this page, the
  * next registry change or the sweep, whichever comes first, so a partial import is never visible for long.
  */
-export async function commitSheet(
-  deps: DepsFrom<typeof dependencies>,
-  request: SignedInRequest<{ sheet: string }>,
-): Promise<Reply> {
-  const { pageContext, viewer, params, path } = request;
-  const { registrySheets } = deps;
+export async function commitSheet(deps: CommitDeps, request: CommitRequest): Promise<Reply> {
+  const sheet = await loadOwnImport(deps, request);
+  if ("staff" in sheet) return commitStaff(deps, request, sheet);
+
+  const lines = await deps.registrySheets.listLines(sheet, request.query.get("after") ?? undefined);
+  if (sheet.state === "counted") return continueWriting(deps, request, { sheet, lines });
+  return servePreview(deps, request, { sheet, lines });
+}
+
+/** Only its uploader may open an import, and a list of units only while she manages all its provinces. */
+async function loadOwnImport(
+  deps: CommitDeps,
+  { viewer, params }: CommitRequest,
+): Promise<RegistryImport | StaffImport> {
   const provinces = await loadManagedProvinces(deps, viewer);
   const { data: id = "" } = Id.safeParse(params.sheet);
-  const sheet = id === "" ? undefined : await registrySheets.find(id);
+  const sheet = id === "" ? undefined : await deps.registrySheets.find(id);
+
   const isOwn = sheet?.by === viewer.person.id;
-  if (isOwn && "staff" in sheet) return commitStaff(deps, request, sheet);
-  if (!isOwn || "staff" in sheet || !sheet.provinces.every((province) => provinces.includes(province)))
-    throw new NotFound("Spreadsheet import was not found or does not belong to the viewer");
+  const mayOpen = isOwn && ("staff" in sheet || sheet.provinces.every((province) => provinces.includes(province)));
+  if (!mayOpen) throw new NotFound("Spreadsheet import was not found or does not belong to the viewer");
+  return sheet;
+}
 
-  const lines = await registrySheets.listLines(sheet, request.query.get("after") ?? undefined);
-  if (sheet.state === "counted") {
-    const progress = await registrySheets.resumeImport(writeBudgetSeconds, sheet.id);
-    if (progress === 1) return htmlReply(pageContext, CommitSheetPage, { sheet, lines });
-    const reply = await htmlReply(pageContext, SheetProgressPage, { progress });
-    return { ...reply, headers: { ...reply.headers, refresh: "1" } };
-  }
+/** Writes more rows of a committed import. The progress page reloads itself until all are written. */
+async function continueWriting(deps: CommitDeps, { pageContext }: CommitRequest, preview: Preview): Promise<Reply> {
+  const progress = await deps.registrySheets.resumeImport(writeBudgetSeconds, preview.sheet.id);
+  if (progress === 1) return htmlReply(pageContext, CommitSheetPage, preview);
 
+  const reply = await htmlReply(pageContext, SheetProgressPage, { progress });
+  return { ...reply, headers: { ...reply.headers, refresh: "1" } };
+}
+
+function servePreview(deps: CommitDeps, request: CommitRequest, { sheet, lines }: Preview): Promise<Reply> {
+  const { pageContext, viewer, path } = request;
   return serveForm(request, {
     form: commitSheetForm(pageContext.language),
     render: (state) => CommitSheetPage({ sheet, lines, form: state }),
@@ -72,7 +93,7 @@ export async function commitSheet(
 }
 
 async function commitUnlessStale(
-  deps: DepsFrom<typeof dependencies>,
+  deps: CommitDeps,
   sheet: RegistryImport,
   viewer: SignedInRequest["viewer"],
   reason: string,

@@ -1,4 +1,5 @@
 import type { UnitWithOfficers } from "#schemas/registry/registry-sheet.ts";
+import type { Organisation } from "#schemas/registry/registry.ts";
 import {
   isReplacedFact,
   isSameFact,
@@ -7,7 +8,7 @@ import {
 } from "#schemas/rules/registry/replaced-facts.rules.ts";
 import { mayBeSameSpelling } from "#schemas/values/normalise-text.ts";
 import { type SheetRow, splitCellList } from "./read-sheet.rules.ts";
-import { nameKey, numberKey, type SheetContext } from "./sheet-lookups.rules.ts";
+import { nameKey, numberKey, type RegistrySnapshot, type SheetContext } from "./sheet-lookups.rules.ts";
 
 /** Asks the uploader whether a row means the stored unit of its name. */
 export type IdentityQuestion = {
@@ -33,20 +34,31 @@ export type RowIdentity = {
  */
 export function identifyUnit(row: SheetRow, province: string, context: SheetContext): RowIdentity {
   const numbered = row.number === "" ? undefined : context.byNumber.get(numberKey(province, row.number));
-  // A unit that has a row with its id is compared as that row describes it.
-  const isFree = ({ organisation }: UnitWithOfficers) => !context.idsInSheet.has(organisation.id);
-  if (numbered && isFree(numbered)) return { unit: numbered };
-  const [best, second] = (context.byName.get(nameKey(province, row.name)) ?? [])
-    .filter(isFree)
+  if (numbered && !isListedById(numbered, context)) return { unit: numbered };
+  return identifyByName(row, province, context);
+}
+
+function identifyByName(row: SheetRow, province: string, context: SheetContext): RowIdentity {
+  const namesakes = context.byName.get(nameKey(province, row.name)) ?? [];
+  const [best, second] = namesakes
+    .filter((unit) => !isListedById(unit, context))
     .flatMap((unit) => compareWithUnit(row, unit, context) ?? [])
     .toSorted(byFit);
   if (!best) return {};
+
   const { unit } = best;
-  if (!best.isContradicted)
-    return second && !unit.hasEnded && byFit(best, second) === 0 ? { isAmbiguous: true } : { unit };
-  const question = askAbout(row, unit, context);
-  return { question, ...(question.answer === "same" && { unit }) };
+  if (best.isContradicted) {
+    const question = askAbout(row, unit, context);
+    return { question, ...(question.answer === "same" && { unit }) };
+  }
+
+  const isTied = second !== undefined && byFit(best, second) === 0;
+  return isTied && !unit.hasEnded ? { isAmbiguous: true } : { unit };
 }
+
+/** A unit that has a row with its id is compared as that row describes it, and not as it is stored. */
+const isListedById = ({ organisation }: UnitWithOfficers, { idsInSheet }: SheetContext): boolean =>
+  idsInSheet.has(organisation.id);
 
 type Comparison = {
   readonly unit: UnitWithOfficers;
@@ -64,39 +76,48 @@ const byFit = (a: Comparison, b: Comparison): number =>
 /** Returns undefined if the name or the number shows that the row is another unit. */
 function compareWithUnit(row: SheetRow, unit: UnitWithOfficers, { known }: SheetContext): Comparison | undefined {
   const { organisation, officers, formerOfficers } = unit;
-  const compare = (fact: UnitFact, value: string) => {
-    if (value === "") return "unknown";
-    const stored = organisation[fact];
-    if (isSameFact(fact, value, stored) || isReplacedFact(organisation, fact, value, known.hasher)) return "agrees";
-    return stored === undefined ? "unknown" : "differs";
-  };
-  const number = compare("registrationNumber", row.number);
+  const number = compareFact(organisation, "registrationNumber", row.number, known);
   if (number === "differs") return undefined;
+
   const isRowName = (name: string) => mayBeSameSpelling(name, row.name);
   const hasName = isRowName(organisation.name);
   if (!hasName && !listFormerNames(organisation).some(isRowName)) return undefined;
 
-  const results = [
-    number,
-    compare("place", row.place),
-    compare("representative", row.representative),
-    compare("phone", row.phone),
-  ];
-  const owners = splitCellList(row.emails.toLowerCase()).map(
-    (email) => (known.people.get(email) ?? known.formerOwners.get(email))?.id,
+  const details = (["place", "representative", "phone"] as const).map((fact) =>
+    compareFact(organisation, fact, row[fact], known),
   );
+  const listedPeopleIds = listOwnerIds(row, known);
   const everOfficers = [...officers, ...formerOfficers];
-  if (everOfficers.some(({ id }) => owners.includes(id))) results.push("agrees");
-  const agreements = results.filter((result) => result === "agrees").length;
+  const listsOwnOfficer = everOfficers.some(({ id }) => listedPeopleIds.includes(id));
+  const agreeingFacts = [number, ...details].filter((result) => result === "agrees");
+  const agreements = agreeingFacts.length + (listsOwnOfficer ? 1 : 0);
+
   // A name alone must not let a stranger into a unit that has its own people.
-  const hasOnlyStrangers = agreements === 0 && owners.length > 0 && everOfficers.length > 0;
+  const hasOnlyStrangers = agreements === 0 && listedPeopleIds.length > 0 && everOfficers.length > 0;
   return {
     unit,
     agreements,
-    isContradicted: hasOnlyStrangers || results.includes("differs"),
+    isContradicted: hasOnlyStrangers || details.includes("differs"),
     isCurrent: hasName && !unit.hasEnded,
   };
 }
+
+/** A value that the unit once had agrees too, because the list may be old. */
+function compareFact(
+  organisation: Organisation,
+  fact: UnitFact,
+  listed: string,
+  { hasher }: RegistrySnapshot,
+): "agrees" | "differs" | "unknown" {
+  if (listed === "") return "unknown";
+  const stored = organisation[fact];
+  if (isSameFact(fact, listed, stored) || isReplacedFact(organisation, fact, listed, hasher)) return "agrees";
+  return stored === undefined ? "unknown" : "differs";
+}
+
+/** Returns the id of each address's present or former owner, and undefined for an unknown address. */
+const listOwnerIds = (row: SheetRow, { people, formerOwners }: RegistrySnapshot): (string | undefined)[] =>
+  splitCellList(row.emails.toLowerCase()).map((email) => (people.get(email) ?? formerOwners.get(email))?.id);
 
 function askAbout(
   row: SheetRow,
@@ -108,6 +129,7 @@ function askAbout(
   const emails = officers.map(({ email }) => email).join("; ");
   const stored = join([name, registrationNumber, place, representative, phone, emails]);
   const listed = join([row.name, row.number, row.place, row.representative, row.phone, row.emails]);
+
   const field = `identity-${known.hasher(JSON.stringify([id, stored, listed])).slice(0, 12)}`;
   const answer = (["same", "distinct"] as const).find((one) => one === known.answers.get(field));
   return { field, cell: row.at("name"), name: row.name, stored, listed, answer };

@@ -8,7 +8,11 @@ import { registryMessages } from "../registry.messages.ts";
 import { type SheetColumn, sheetColumns } from "./read-sheet.rules.ts";
 import { cooperativeSheetText } from "./workbook.messages.ts";
 
+type Sheet = Workbook["sheets"][number];
+
 const { kinds } = registryMessages.vi;
+const kindNames = editableOrganisationKinds.map((kind) => kinds[kind]);
+const columns = sheetColumns.map((column) => cooperativeSheetText.heads[column]);
 
 /** Builds the editable workbook of cooperatives, with a guide sheet and drop-down lists for kind and province. */
 export function buildCooperativesWorkbook(
@@ -16,80 +20,77 @@ export function buildCooperativesWorkbook(
   provinces: readonly string[],
   blocs: readonly Cluster[] = [],
 ): Workbook {
-  const blocOf = new Map(blocs.flatMap((bloc) => bloc.members.map((id) => [id, bloc])));
-  const columns = sheetColumns.map((column) => cooperativeSheetText.heads[column]);
-  const { heads, example } = cooperativeSheetText;
-  const kindNames = editableOrganisationKinds.map((kind) => kinds[kind]);
-  const choiceRowCount = Math.max(kindNames.length, provinces.length);
-  const dropDown = (column: SheetColumn, letter: string, count: number) => ({
-    column: sheetColumns.indexOf(column),
-    from: `'${cooperativeSheetText.choices}'!$${letter}$2:$${letter}$${count + 1}`,
-  });
   return {
-    sheets: [
-      {
-        name: cooperativeSheetText.list,
-        notes: [],
-        columns,
-        rows: units
-          .filter(({ organisation }) => isEditableOrganisation(organisation))
-          .toSorted(
-            ({ organisation: a }, { organisation: b }) =>
-              compareNames(a.province, b.province) || compareUnitNames(a.name, b.name),
-          )
-          .map((unit) => [
-            ...toRow(unit),
-            ...toBlocCells(unit.organisation.id, blocOf.get(unit.organisation.id)),
-            unit.organisation.representative ?? null,
-            unit.organisation.phone ?? null,
-          ]),
-        choices: [dropDown("kind", "A", kindNames.length), dropDown("province", "B", provinces.length)],
-      },
-      {
-        name: cooperativeSheetText.guide,
-        notes: cooperativeSheetText.notes,
-        columns,
-        rows: [
-          [
-            "",
-            kinds.cooperative,
-            example.name,
-            example.number,
-            provinces[0] ?? "",
-            example.place,
-            "",
-            example.officers,
-            example.emails,
-            example.bloc,
-            cooperativeSheetText.roles.leader,
-          ],
-        ],
-      },
-      {
-        name: cooperativeSheetText.choices,
-        notes: [],
-        columns: [heads.kind, heads.province],
-        rows: Array.from({ length: choiceRowCount }, (_, index) => [
-          kindNames[index] ?? null,
-          provinces[index] ?? null,
-        ]),
-      },
-    ],
+    sheets: [buildListSheet(units, provinces, blocs), buildGuideSheet(provinces), buildChoicesSheet(provinces)],
   };
 }
 
-function toRow({ organisation, officers }: UnitWithOfficers) {
-  const { id, kind, name, registrationNumber = null, province, place = null, until } = organisation;
+function buildListSheet(
+  units: readonly UnitWithOfficers[],
+  provinces: readonly string[],
+  blocs: readonly Cluster[],
+): Sheet {
+  const blocByMember = new Map(blocs.flatMap((bloc) => bloc.members.map((id) => [id, bloc])));
+  const rows = units
+    .filter(({ organisation }) => isEditableOrganisation(organisation))
+    .toSorted(compareByProvinceAndName)
+    .map((unit) => toRow(unit, blocByMember.get(unit.organisation.id)));
+
+  const choices = [buildDropDown("kind", "A", kindNames.length), buildDropDown("province", "B", provinces.length)];
+  return { name: cooperativeSheetText.list, notes: [], columns, rows, choices };
+}
+
+function buildGuideSheet(provinces: readonly string[]): Sheet {
+  const { guide, notes, example, roles } = cooperativeSheetText;
+  const exampleRow = [
+    "",
+    kinds.cooperative,
+    example.name,
+    example.number,
+    provinces[0] ?? "",
+    example.place,
+    "",
+    example.officers,
+    example.emails,
+    example.bloc,
+    roles.leader,
+  ];
+  return { name: guide, notes, columns, rows: [exampleRow] };
+}
+
+/** The drop-down lists take their values from this sheet: kinds from column A, and provinces from column B. */
+function buildChoicesSheet(provinces: readonly string[]): Sheet {
+  const { choices, heads } = cooperativeSheetText;
+  const length = Math.max(kindNames.length, provinces.length);
+  const rows = Array.from({ length }, (_, index) => [kindNames[index] ?? null, provinces[index] ?? null]);
+  return { name: choices, notes: [], columns: [heads.kind, heads.province], rows };
+}
+
+const buildDropDown = (column: SheetColumn, sourceLetter: string, count: number) => ({
+  column: sheetColumns.indexOf(column),
+  from: `'${cooperativeSheetText.choices}'!$${sourceLetter}$2:$${sourceLetter}$${count + 1}`,
+});
+
+const compareByProvinceAndName = (
+  { organisation: a }: UnitWithOfficers,
+  { organisation: b }: UnitWithOfficers,
+): number => compareNames(a.province, b.province) || compareUnitNames(a.name, b.name);
+
+function toRow({ organisation, officers }: UnitWithOfficers, bloc: Cluster | undefined) {
+  const { id, kind, name, registrationNumber, province, place, until, representative, phone } = organisation;
   return [
     id,
     kinds[kind],
     name,
-    registrationNumber,
+    registrationNumber ?? null,
     province,
-    place,
+    place ?? null,
     until === undefined ? null : formatShortDate(until),
     officers.map((officer) => officer.name).join("; "),
     officers.map(({ email }) => email).join("; "),
+    ...toBlocCells(id, bloc),
+    representative ?? null,
+    phone ?? null,
   ];
 }
 

@@ -19,7 +19,31 @@ import type { RegistrySnapshot } from "./sheet-lookups.rules.ts";
  * difference for the preview.
  */
 export function mergeRow(row: SheetRow, stored: Organisation, known: RegistrySnapshot) {
-  const values: Readonly<Record<UnitFact, string>> = {
+  const listed = readListedFacts(row, stored);
+  const differingFacts = unitFacts.filter((fact) => listed[fact] !== "" && listed[fact] !== stored[fact]);
+  const organisation = { ...stored };
+  const lines: ImportLine[] = [];
+
+  for (const fact of differingFacts) {
+    const value = listed[fact];
+    const line = startLine(row, stored, fact);
+    const isOutdated =
+      mayRestoreErasedPhone(fact, row, stored, known) || isReplacedFact(stored, fact, value, known.hasher);
+    if (isOutdated) {
+      lines.push({ ...line, kind: "replaced-value" });
+    } else if (fact === "name" && row.id === "" && isSpellingOf(row, stored)) {
+      lines.push({ ...line, kind: "spelling", after: value });
+    } else {
+      organisation[fact] = value;
+      lines.push({ ...line, kind: fact === "name" ? "renamed" : "corrected", after: formatFact(fact, value) });
+    }
+  }
+  return { organisation: { ...organisation, ...withNewName(stored, organisation.name) }, lines };
+}
+
+/** Returns the row's values in their stored form. An empty string means that the row says nothing. */
+function readListedFacts(row: SheetRow, stored: Organisation): Readonly<Record<UnitFact, string>> {
+  return {
     name: row.name,
     place: row.place,
     registrationNumber: preferStoredNumber(row.number, stored),
@@ -27,35 +51,23 @@ export function mergeRow(row: SheetRow, stored: Organisation, known: RegistrySna
     phone: row.phone && readUnitPhone(row.phone),
     until: row.until && (parseSheetDate(row.until) ?? ""),
   };
-  const organisation = { ...stored };
-  const lines: ImportLine[] = [];
-  for (const fact of unitFacts) {
-    const [before, after] = [stored[fact], values[fact]];
-    if (after === "" || after === before) continue;
-    const format = (value: string) => (fact === "until" ? formatShortDate(value) : value);
-    const line = {
-      cell: row.at(fact === "registrationNumber" ? "number" : fact),
-      subject: stored.name,
-      fact,
-      before: before && format(before),
-    };
-    // An erasure by an earlier release left no fingerprint of the phone number.
-    const mayBeErased = fact === "phone" && before === undefined && namesErasedPerson(row, known);
-    if (mayBeErased || isReplacedFact(stored, fact, after, known.hasher)) {
-      lines.push({ ...line, kind: "replaced-value" });
-    } else if (fact === "name" && row.id === "" && isSpellingOf(row, stored)) {
-      lines.push({ ...line, kind: "spelling", after });
-    } else {
-      organisation[fact] = after;
-      lines.push({
-        ...line,
-        kind: fact === "name" ? "renamed" : "corrected",
-        after: format(after),
-      });
-    }
-  }
-  return { organisation: { ...organisation, ...withNewName(stored, organisation.name) }, lines };
 }
+
+function startLine(row: SheetRow, stored: Organisation, fact: UnitFact) {
+  const before = stored[fact];
+  return {
+    cell: row.at(fact === "registrationNumber" ? "number" : fact),
+    subject: stored.name,
+    fact,
+    before: before && formatFact(fact, before),
+  };
+}
+
+const formatFact = (fact: UnitFact, value: string): string => (fact === "until" ? formatShortDate(value) : value);
+
+/** An erasure by an earlier release left no fingerprint of the phone number, so only the row's address reveals it. */
+const mayRestoreErasedPhone = (fact: UnitFact, row: SheetRow, stored: Organisation, known: RegistrySnapshot): boolean =>
+  fact === "phone" && stored.phone === undefined && namesErasedPerson(row, known);
 
 const isSpellingOf = ({ name }: SheetRow, unit: Organisation): boolean =>
   [unit.name, ...listFormerNames(unit)].some((other) => mayBeSameSpelling(name, other));

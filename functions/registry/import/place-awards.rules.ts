@@ -6,6 +6,12 @@ import { normaliseUnitName, stripTitles } from "#schemas/values/normalise-text.t
 
 type Placement = { readonly placed: PastAward[]; readonly skipped: PastAward[] };
 
+/** One unit's awards, including those that the file has placed so far. */
+type KnownAwards = {
+  readonly nameKeysByAward: Map<PastAward, string[]>;
+  readonly unitNames: readonly string[];
+};
+
 /**
  * Gives each of a file's awards of one unit the row that it adds or corrects, and skips those on record in another way.
  * A corrected row keeps the name in its key, because an import cannot delete.
@@ -13,39 +19,16 @@ type Placement = { readonly placed: PastAward[]; readonly skipped: PastAward[] }
 export function placeAwards(
   rows: readonly PastAward[],
   stored: readonly PastAward[],
-  names: readonly string[],
+  unitNames: readonly string[],
 ): Placement {
-  const known = new Map(stored.map((past) => [past, listNameKeys(past, names)]));
+  const nameKeysByAward = new Map(stored.map((past) => [past, listNameKeys(past, unitNames)]));
+  const known: KnownAwards = { nameKeysByAward, unitNames };
   const { placed, skipped }: Placement = { placed: [], skipped: [] };
 
-  const selectOwn = (row: PastAward) => {
-    const keys = listNameKeys(row, names);
-    const near = [...known].flatMap(([past, others]) => (others.some((key) => keys.includes(key)) ? [past] : []));
-    const nominee = { name: row.correctedTo ?? row.nominee, namesake: row.namesake };
-    return [
-      ...near.filter((past) => hasSameKeyName(past, row)),
-      ...NomineeKindSchema.options.flatMap((kind) => selectOwnAwards({ ...nominee, kind }, near, names)),
-    ];
-  };
-  const findCopy = (row: PastAward) =>
-    [...known.keys()].find((past) => hasSameKeyName(past, row) && past.citation === row.citation);
-
-  // Copies come first and new awards last, so that a new award cannot take the place of one listed further down.
-  const rankRow = (row: PastAward): number => {
-    if (findCopy(row)) return 0;
-    return findSameAward(row, selectOwn(row)) ? 1 : 2;
-  };
-  const ranked = rows.map((row) => ({ row, rank: rankRow(row) }));
-
-  for (const { row } of ranked.toSorted((a, b) => a.rank - b.rank)) {
-    const own = selectOwn(row);
-    const isCorrectable = (past: PastAward) =>
-      isInSameList(past, row) &&
-      !past.decidedHere &&
-      !placed.includes(past) &&
-      // A repeat's citation is part of its key.
-      (!past.isRepeat || past.citation === row.citation);
-    const before = findCopy(row) ?? findSameAward(row, own) ?? own.find(isCorrectable);
+  for (const row of sortByMatch(rows, known)) {
+    const own = listNomineesAwards(row, known);
+    const isCorrectable = (past: PastAward) => mayCorrect(row, past) && !placed.includes(past);
+    const before = findCopy(row, known) ?? findSameAward(row, own) ?? own.find(isCorrectable);
     if (before && !isCorrectable(before)) {
       skipped.push(row);
       continue;
@@ -53,11 +36,44 @@ export function placeAwards(
 
     const isRepeat = before ? before.isRepeat : own.some((past) => hasSameKeyName(past, row));
     const after: PastAward = { ...(before ? keepKey(row, before) : row), ...(isRepeat && { isRepeat }) };
-    if (before) known.delete(before);
-    known.set(after, listNameKeys(after, names));
+    if (before) nameKeysByAward.delete(before);
+    nameKeysByAward.set(after, listNameKeys(after, unitNames));
     placed.push(after);
   }
   return { placed, skipped };
+}
+
+/** Copies come first and new awards last, so that a new award cannot take the place of one listed further down. */
+function sortByMatch(rows: readonly PastAward[], known: KnownAwards): PastAward[] {
+  const byMatch = Map.groupBy(rows, (row) => classifyMatch(row, known));
+  return (["copy", "same-award", "new"] as const).flatMap((match) => byMatch.get(match) ?? []);
+}
+
+function classifyMatch(row: PastAward, known: KnownAwards): "copy" | "new" | "same-award" {
+  if (findCopy(row, known)) return "copy";
+  return findSameAward(row, listNomineesAwards(row, known)) ? "same-award" : "new";
+}
+
+const findCopy = (row: PastAward, { nameKeysByAward }: KnownAwards): PastAward | undefined =>
+  [...nameKeysByAward.keys()].find((past) => hasSameKeyName(past, row) && past.citation === row.citation);
+
+/** A row does not say what kind of nominee it names, so every kind is tried. */
+function listNomineesAwards(row: PastAward, { nameKeysByAward, unitNames }: KnownAwards): PastAward[] {
+  const rowKeys = listNameKeys(row, unitNames);
+  const similar = [...nameKeysByAward].flatMap(([past, keys]) =>
+    keys.some((key) => rowKeys.includes(key)) ? [past] : [],
+  );
+  const nominee = { name: row.correctedTo ?? row.nominee, namesake: row.namesake };
+  return [
+    ...similar.filter((past) => hasSameKeyName(past, row)),
+    ...NomineeKindSchema.options.flatMap((kind) => selectOwnAwards({ ...nominee, kind }, similar, unitNames)),
+  ];
+}
+
+function mayCorrect(row: PastAward, past: PastAward): boolean {
+  // A repeat's citation is part of its key.
+  const keepsKey = !past.isRepeat || past.citation === row.citation;
+  return isInSameList(past, row) && !past.decidedHere && keepsKey;
 }
 
 /** Coarse keys that spare a unit with thousands of awards the comparison of every two names. */

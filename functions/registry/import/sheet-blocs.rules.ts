@@ -37,6 +37,13 @@ type Draft = {
   readonly namedRoles: Set<Role>;
 };
 
+type DraftYear = {
+  readonly drafts: readonly Draft[];
+  /** The present and former names of the stored blocs. */
+  readonly storedNames: readonly string[];
+  readonly findOrAdd: (name: string) => Draft;
+};
+
 /** A row's unit, with the bloc that it is in once the row is applied. */
 type PlacedUnit = {
   readonly row: SheetRow;
@@ -59,39 +66,47 @@ export function planSheetBlocs(
   stored: BlocYear,
   sha256: (text: string) => string,
 ): { readonly blocs: Cluster[]; readonly wrong: InvalidSheetCell[]; readonly lines: ImportLine[] } {
-  const { allianceId, year } = stored;
   const wrong: InvalidSheetCell[] = [];
-  const lines: ImportLine[] = [];
   const report: Report = (row, column, problem) => {
     wrong.push({ cell: row.at(column), found: row[column], problem });
   };
 
+  const year = draftYear(stored, sha256);
+  const { placed, lines: moveLines } = placeUnits(changes, year, report);
+  const roleLines = applyRoles(placed, report);
+
+  const blocs = year.drafts.flatMap((draft, index) => finishDraft(draft, index, stored, report) ?? []);
+  return { blocs, wrong, lines: [...moveLines, ...roleLines] };
+}
+
+/** Returns drafts of the year's blocs. `findOrAdd` adds one for a name that no bloc has. */
+function draftYear(stored: BlocYear, sha256: (text: string) => string): DraftYear {
+  const { allianceId, year } = stored;
   const drafts = stored.blocs.map(toDraft);
   const byName = indexDraftsByName(drafts, stored);
-  const byMember = new Map(drafts.flatMap((draft) => draft.bloc.members.map((id) => [id, draft])));
 
-  const typed = [...new Set(changes.map(({ row }) => row.bloc))].filter((text) => !isBlank(text));
-  const problems = new Map(typed.map((text) => [text, findNameProblem(text)]));
-  const names = resolveBlocNames(
-    typed.filter((text) => !problems.get(text)),
-    [...byName.keys()],
-  );
-  const findOrAdd = (text: string): Draft => {
-    const found = byName.get(text);
+  const findOrAdd = (name: string): Draft => {
+    const found = byName.get(name);
     if (found) return found;
+
     // A bloc beyond the limit is refused, so it needs no id.
-    const id =
-      drafts.length < blocLimits.maxPerYear
-        ? newBlocId({ allianceId, blocs: drafts.map(({ bloc }) => bloc) }, text, sha256)
-        : "";
-    const name = toBlocName(text);
-    const draft = toDraft({ id, allianceId, year, name, members: [], leader: allianceId });
-    byName.set(text, draft);
+    const hasRoom = drafts.length < blocLimits.maxPerYear;
+    const id = hasRoom ? newBlocId({ allianceId, blocs: drafts.map(({ bloc }) => bloc) }, name, sha256) : "";
+    const draft = toDraft({ id, allianceId, year, name: toBlocName(name), members: [], leader: allianceId });
+    byName.set(name, draft);
     drafts.push(draft);
     return draft;
   };
+  return { drafts, storedNames: [...byName.keys()], findOrAdd };
+}
 
+/** Moves each row's unit into its listed bloc, unless somebody has already taken it out of that bloc. */
+function placeUnits(changes: readonly RowChange[], { drafts, storedNames, findOrAdd }: DraftYear, report: Report) {
+  const byMember = new Map(drafts.flatMap((draft) => draft.bloc.members.map((id) => [id, draft])));
+  const { names, problems } = readBlocNames(changes, storedNames);
   const placed: PlacedUnit[] = [];
+  const lines: ImportLine[] = [];
+
   for (const { row, organisation } of changes) {
     const { id, name: subject } = organisation;
     const name = names.get(row.bloc);
@@ -102,26 +117,27 @@ export function planSheetBlocs(
 
     const current = byMember.get(id);
     const target = name === undefined ? current : findOrAdd(name);
-    const line = {
-      cell: row.at("bloc"),
-      subject,
-      fact: "bloc",
-      before: current?.bloc.name,
-    } as const;
+    const line = { cell: row.at("bloc"), subject, fact: "bloc", before: current?.bloc.name } as const;
     if (target && hasLostPart(target.bloc, "member", id)) {
       lines.push({ ...line, kind: "replaced-value" });
       continue;
     }
+
     if (target && target !== current) {
       moveUnit(id, row, current, target);
       if (current) lines.push({ ...line, kind: "corrected", after: target.bloc.name });
     }
     placed.push({ row, id, subject, target });
   }
+  return { placed, lines };
+}
 
-  lines.push(...applyRoles(placed, report));
-  const blocs = drafts.flatMap((draft, index) => finishDraft(draft, index, stored, report) ?? []);
-  return { blocs, wrong, lines };
+/** Maps each text in the bloc column to the name that it means, or to its problem. An unclear text has neither. */
+function readBlocNames(changes: readonly RowChange[], storedNames: readonly string[]) {
+  const texts = [...new Set(changes.map(({ row }) => row.bloc))].filter((text) => !isBlank(text));
+  const problems = new Map(texts.map((text) => [text, findNameProblem(text)]));
+  const validTexts = texts.filter((text) => !problems.get(text));
+  return { names: resolveBlocNames(validTexts, storedNames), problems };
 }
 
 function indexDraftsByName(drafts: readonly Draft[], stored: BlocYear): Map<string, Draft> {
@@ -197,6 +213,7 @@ function applyRole(id: string, row: SheetRow, draft: Draft | undefined, report: 
   }
 }
 
+/** Validates a draft and returns the bloc to store, or undefined if the rows leave it unchanged. */
 function finishDraft(
   { members, changedBy, leftBy, namedRoles, ...draft }: Draft,
   index: number,
@@ -205,13 +222,20 @@ function finishDraft(
 ): Cluster | undefined {
   const bloc = { ...draft.bloc, members: [...members] };
   const before = blocs.find(({ id }) => id === bloc.id);
-  if (!changedBy || (before && hasSameMembers(before, bloc))) return undefined;
-  if (lockedIds.has(bloc.id)) report(changedBy, "bloc", "bloc-voted");
-  else if (before && bloc.members.length === 0) return { ...before, dissolved: true };
-  else if (leftBy && !namedRoles.has("leader")) report(leftBy, "bloc", "leader-left");
-  else {
-    const problem = index >= blocLimits.maxPerYear ? "bloc-many" : findSizeProblem(bloc.members.length, places);
-    if (problem) report(changedBy, "bloc", problem);
+  const isUnchanged = before !== undefined && hasSameMembers(before, bloc);
+  if (!changedBy || isUnchanged) return undefined;
+
+  if (lockedIds.has(bloc.id)) {
+    report(changedBy, "bloc", "bloc-voted");
+    return bloc;
   }
+  if (before && bloc.members.length === 0) return { ...before, dissolved: true };
+  if (leftBy && !namedRoles.has("leader")) {
+    report(leftBy, "bloc", "leader-left");
+    return bloc;
+  }
+
+  const problem = index >= blocLimits.maxPerYear ? "bloc-many" : findSizeProblem(bloc.members.length, places);
+  if (problem) report(changedBy, "bloc", problem);
   return bloc;
 }

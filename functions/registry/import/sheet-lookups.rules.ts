@@ -2,16 +2,18 @@ import type { UnitWithOfficers } from "#schemas/registry/registry-sheet.ts";
 import type { Organisation, Person } from "#schemas/registry/registry.ts";
 import { listFormerNames } from "#schemas/rules/registry/replaced-facts.rules.ts";
 import {
+  normaliseForSearch,
   normaliseProvince,
   normaliseRegistrationNumber,
+  normaliseUnitForMatch,
   normaliseUnitName,
   toSearchWords,
 } from "#schemas/values/normalise-text.ts";
+import type { UnitIdentity } from "../organisations/duplicate-unit.rules.ts";
 import { editableOrganisationKinds } from "../organisations/organisation.rules.ts";
 import { findDoubtfulRows } from "./doubtful-rows.rules.ts";
 import { hasOnlyName } from "./office-list.rules.ts";
 import type { SheetRow } from "./read-sheet.rules.ts";
-import { trackRowsAbove } from "./rows-above.rules.ts";
 
 /** The registry data that an uploaded spreadsheet is validated against. */
 export type RegistrySnapshot = {
@@ -122,6 +124,30 @@ function groupByEveryName(units: readonly UnitWithOfficers[]): Map<string, UnitW
     }
   }
   return groups;
+}
+
+export type NamedRow = UnitIdentity & { readonly isRegistered: boolean };
+
+/**
+ * Returns a function that adds a row under its name's key and lists the rows above that it must be compared with.
+ * Thousands may share a key, so it lists only one of each kind that `matchUnits` tells apart: any spelling, the row's
+ * own and one without accents, with and without a number.
+ */
+function trackRowsAbove(): (key: string, row: NamedRow) => NamedRow[] {
+  const groups = new Map<string, Map<string, Map<string, NamedRow>>>();
+  return (key, row) => {
+    const folded = normaliseUnitForMatch(row.name);
+    const spelling = folded === normaliseForSearch(folded) ? "unaccented" : folded;
+    const kinds = groups.get(key) ?? new Map<string, Map<string, NamedRow>>();
+    const above = [...kinds.values()].flatMap((rows) =>
+      ["any", "unaccented", spelling].flatMap((wanted) => rows.get(wanted) ?? []),
+    );
+
+    const kind = `${row.isRegistered} ${row.registrationNumber === undefined}`;
+    const rows = kinds.get(kind) ?? new Map([["any", row]]);
+    groups.set(key, kinds.set(kind, rows.set(spelling, row)));
+    return above;
+  };
 }
 
 const normaliseKind = (text: string): string =>

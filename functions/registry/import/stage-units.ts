@@ -2,7 +2,9 @@ import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { TableNote } from "#schemas/documents/table.ts";
+import type { LocalDate } from "#schemas/primitives.ts";
 import type { RegistryImportChange, UnitWithOfficers } from "#schemas/registry/registry-sheet.ts";
+import type { Cluster } from "#schemas/registry/registry.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { hasNominationsInProgress } from "../organisations/managed-provinces.ts";
 import { rolesAssignedMail } from "../people/people.mails.ts";
@@ -11,6 +13,7 @@ import { checkSheetBlocs, summariseBlocs } from "./check-sheet-blocs.ts";
 import { validateSheet, countSheetChanges, type RowChange } from "./check-sheet.rules.ts";
 import type { IdentityQuestion } from "./identify-unit.rules.ts";
 import { splitCellList, type SheetRow, type InvalidSheetCell } from "./read-sheet.rules.ts";
+import type { RegistrySnapshot } from "./sheet-lookups.rules.ts";
 import { maxOfficersNotified } from "./sheet.messages.ts";
 
 const maxPreviewNames = 20;
@@ -46,29 +49,58 @@ type StageResult =
     };
 
 /** Validates a spreadsheet against the registry and stages its changes for the uploader to review. */
-export async function stageUnits(
-  deps: StageUnitsDeps,
-  viewer: Viewer,
-  { rows, notes, year, provinces, homeProvince, answers }: UploadedUnits,
-): Promise<StageResult> {
-  const { clock, hasher, registrySheets } = deps;
-  const at = clock.now();
+export async function stageUnits(deps: StageUnitsDeps, viewer: Viewer, upload: UploadedUnits): Promise<StageResult> {
+  const { rows, notes, year } = upload;
+  const at = deps.clock.now();
   const today = toLocalDate(at);
 
   // Read the log version first, so that any later registry change is detected when the import is committed.
   const { version: seen } = await deps.seatChanges.getLogHead();
   const id = deps.random.id("l");
-  const units = await registrySheets.listUnits(provinces, today);
+  const snapshot = await loadSnapshot(deps, viewer, upload, { importId: id, today });
+
+  const { wrong, changes, lines, questions } = validateSheet(rows, snapshot);
+  const invalidCells = [...wrong, ...(await findBusyUnitCells(deps, changes))];
+  const hasOpenQuestion = questions.some(({ answer }) => answer === undefined);
+  if (invalidCells.length > 0 || hasOpenQuestion) return { wrong: invalidCells, questions };
+
+  // Checked last, because a row that was left out would make its bloc look too small.
+  const { blocs, wrong: blocCells, lines: blocLines } = await checkSheetBlocs(deps, changes, year);
+  if (blocCells.length > 0) return { wrong: blocCells, questions };
+
+  const summary = summariseChanges(changes);
+  const staged = {
+    id,
+    at,
+    seen,
+    by: viewer.person.id,
+    ...summary,
+    ...(notes.length > 0 && { notes }),
+    ...(blocs.length > 0 && { blocs: await summariseBlocs(deps, blocs, changes) }),
+  };
+  const mailContext = summary.tells ? { day: today, publicUrl: deps.publicUrl } : undefined;
+  const unitChanges = changes
+    .filter(({ effect }) => effect !== "unchanged")
+    .map((change) => toUnitChange(change, mailContext));
+
+  await deps.registrySheets.save(staged, [...unitChanges, ...blocs.map(toBlocChange)], [...lines, ...blocLines]);
+  return { id };
+}
+
+/** Loads what the rows are validated against. */
+async function loadSnapshot(
+  deps: StageUnitsDeps,
+  viewer: Viewer,
+  { rows, provinces, homeProvince, answers }: UploadedUnits,
+  { importId, today }: { readonly importId: string; readonly today: LocalDate },
+): Promise<RegistrySnapshot> {
+  const { hasher } = deps;
+  const units = await deps.registrySheets.listUnits(provinces, today);
   const { people, formerOwners } = await loadListedPeople(deps, rows, units);
   const officeHolders = await deps.registry.listNonOfficerHolders(today);
 
-  // Sequential ids, because adjacent rows are stored together and are written faster.
-  const idPrefix = hasher(id).slice(0, 10);
-  const idSequence = (kind: "o" | "p") => {
-    let last = 0;
-    return () => `${kind}-${idPrefix}${String((last += 1)).padStart(6, "0")}`;
-  };
-  const { wrong, changes, lines, questions } = validateSheet(rows, {
+  const idPrefix = hasher(importId).slice(0, 10);
+  return {
     officeHolderIds: new Set(officeHolders.map(({ person }) => person.id)),
     units,
     people,
@@ -80,58 +112,18 @@ export async function stageUnits(
     today,
     kinds: registryMessages.vi.kinds,
     by: viewer.person.id,
-    nextUnitId: idSequence("o"),
-    personId: idSequence("p"),
-  });
+    nextUnitId: createIdSequence(`o-${idPrefix}`),
+    personId: createIdSequence(`p-${idPrefix}`),
+  };
+}
 
-  const ended = changes.filter(({ effect }) => effect === "ended");
-  const invalidCells = [...wrong, ...(await findBusyUnitCells(deps, ended))];
-  const hasOpenQuestion = questions.some(({ answer }) => answer === undefined);
-  if (invalidCells.length > 0 || hasOpenQuestion) return { wrong: invalidCells, questions };
-
-  // Checked last, because a row that was left out would make its bloc look too small.
-  const { blocs, wrong: blocCells, lines: moves } = await checkSheetBlocs(deps, changes, year);
-  if (blocCells.length > 0) return { wrong: blocCells, questions };
-
-  const counts = countSheetChanges(changes);
-  const notifyOfficers = counts.officers <= maxOfficersNotified;
-  const added = changes.filter(({ effect }) => effect === "added");
-  const withoutOfficer = added.filter(({ officers }) => officers.length === 0);
-  const listNames = (units: typeof changes): string[] =>
-    units.slice(0, maxPreviewNames).map(({ organisation }) => organisation.name);
-
-  await registrySheets.save(
-    {
-      id,
-      at,
-      seen,
-      counts,
-      withoutOfficer: withoutOfficer.length,
-      addedNames: listNames(added),
-      withoutOfficerNames: listNames(withoutOfficer),
-      ...(notes.length > 0 && { notes }),
-      ...(blocs.length > 0 && { blocs: await summariseBlocs(deps, blocs, changes) }),
-      tells: notifyOfficers,
-      by: viewer.person.id,
-      provinces: [...new Set(changes.map(({ organisation }) => organisation.province))],
-      ending: listNames(ended),
-      endingIds: ended.map(({ organisation }) => organisation.id),
-    },
-    [
-      ...changes
-        .filter(({ effect }) => effect !== "unchanged")
-        .map((change) => toSheetChange(change, notifyOfficers ? { day: today, publicUrl: deps.publicUrl } : undefined)),
-      ...blocs.map((bloc) => ({
-        organisations: [],
-        people: [],
-        roles: [],
-        mails: [],
-        clusters: [bloc],
-      })),
-    ],
-    [...lines, ...moves],
-  );
-  return { id };
+/** The ids are sequential, because adjacent rows are stored together and are written faster. */
+function createIdSequence(prefix: string): () => string {
+  let count = 0;
+  return () => {
+    count += 1;
+    return `${prefix}${String(count).padStart(6, "0")}`;
+  };
 }
 
 /** Loads the units' officers, and the present and former owners of each address in the rows. */
@@ -152,12 +144,43 @@ async function loadListedPeople(
 }
 
 /** A unit cannot end while it has nominations in progress. */
-async function findBusyUnitCells(deps: StageUnitsDeps, ended: readonly RowChange[]): Promise<InvalidSheetCell[]> {
+async function findBusyUnitCells(deps: StageUnitsDeps, changes: readonly RowChange[]): Promise<InvalidSheetCell[]> {
+  const ended = changes.filter(({ effect }) => effect === "ended");
   const busy = await mapInBatches(ended, ({ organisation }) => hasNominationsInProgress(deps, organisation.id));
   return ended.flatMap(({ until }, index) => (busy[index] === true ? [{ ...until, problem: "busy" as const }] : []));
 }
 
-const toSheetChange = (
+function summariseChanges(changes: readonly RowChange[]) {
+  const counts = countSheetChanges(changes);
+  const added = changes.filter(({ effect }) => effect === "added");
+  const ended = changes.filter(({ effect }) => effect === "ended");
+  const withoutOfficer = added.filter(({ officers }) => officers.length === 0);
+
+  return {
+    counts,
+    withoutOfficer: withoutOfficer.length,
+    addedNames: listFirstNames(added),
+    withoutOfficerNames: listFirstNames(withoutOfficer),
+    tells: counts.officers <= maxOfficersNotified,
+    provinces: [...new Set(changes.map(({ organisation }) => organisation.province))],
+    ending: listFirstNames(ended),
+    endingIds: ended.map(({ organisation }) => organisation.id),
+  };
+}
+
+const listFirstNames = (changes: readonly RowChange[]): string[] =>
+  changes.slice(0, maxPreviewNames).map(({ organisation }) => organisation.name);
+
+const toBlocChange = (bloc: Cluster): RegistryImportChange => ({
+  organisations: [],
+  people: [],
+  roles: [],
+  mails: [],
+  clusters: [bloc],
+});
+
+/** Without `mailContext`, the new officers are not notified. */
+const toUnitChange = (
   { organisation, effect, people, officers }: RowChange,
   mailContext: { readonly day: string; readonly publicUrl: string } | undefined,
 ): RegistryImportChange => ({

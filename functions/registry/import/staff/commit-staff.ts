@@ -4,6 +4,8 @@ import { htmlReply, type Reply, seeOther } from "#functions/platform/reply.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { SignedInRequest } from "#functions/serving/page.ts";
 import { serveForm } from "#functions/serving/serve-form.ts";
+import type { Actor } from "#schemas/nominations/event.ts";
+import type { Instant } from "#schemas/primitives.ts";
 import type { StaffImport } from "#schemas/registry/registry-sheet.ts";
 import type { Cluster } from "#schemas/registry/registry.ts";
 import type { StaffList } from "#schemas/registry/staff-list.ts";
@@ -21,6 +23,14 @@ type CommitStaffDeps = AppointDeps & PlanStaffDeps;
 type Plan = Awaited<ReturnType<typeof planStaff>>;
 type Authorship = Pick<Appointment, "by" | "formVersion" | "reason">;
 
+/** Resolves to false if a concurrent change has made the step impossible. */
+type Step = () => Promise<boolean>;
+
+type RunResult =
+  | { readonly outcome: "done" }
+  | { readonly outcome: "stale" }
+  | { readonly outcome: "paused"; readonly remaining: number };
+
 /**
  * Previews a staff list, and saves it through the use cases of the forms. Each POST compares the list with the registry
  * again, so it continues an interrupted one and repeats nothing.
@@ -31,61 +41,83 @@ export async function commitStaff(deps: CommitStaffDeps, request: SignedInReques
   const seat = findViewerSeat(viewer, ["administrator"]);
   if (!seat) throw new NotFound("Only an administrator can see a staff list");
   if (method === "POST" && sheet.state === "counted") return seeOther(path);
+
   const lines = await deps.registrySheets.listLines(sheet, query.get("after") ?? undefined);
   return serveForm(request, {
     form: commitSheetForm(pageContext.language, sheet.staff.surnames),
     render: (form) => CommitStaffPage({ sheet, lines, form }),
     save: async ({ reason, surnames = [] }, form) => {
       const props = { sheet, lines, form };
-      const refuse = () => htmlReply(pageContext, CommitStaffPage, { ...props, isStale: true }, 409);
+      const showStale = () => htmlReply(pageContext, CommitStaffPage, { ...props, isStale: true }, 409);
+
       const plan = await planStaff(deps, keepSurnames(sheet, surnames), viewer.person, pageContext.language);
-      const wasShown = plan.stepHashes.every((hash) => sheet.staff.stepHashes.includes(hash));
-      if (plan.wrong.length > 0 || !wasShown) return refuse();
-      const by = { person: viewer.person, seat };
-      const steps = listSteps(deps, plan, { by, reason, formVersion: sheet.id });
-      for (const [index, run] of steps.entries()) {
-        if (index > 0 && deps.clock.now() > deadline)
-          return htmlReply(pageContext, CommitStaffPage, {
-            ...props,
-            remaining: steps.length - index,
-          });
-        if (!(await run())) return refuse();
-      }
+      if (!matchesPreview(plan, sheet)) return showStale();
+
+      const authorship = { by: { person: viewer.person, seat }, reason, formVersion: sheet.id };
+      const result = await runSteps(deps, listSteps(deps, plan, authorship), deadline);
+      if (result.outcome === "stale") return showStale();
+      if (result.outcome === "paused")
+        return htmlReply(pageContext, CommitStaffPage, { ...props, remaining: result.remaining });
+
       await deps.registrySheets.markStaffSaved(sheet.id);
       return path;
     },
   });
 }
 
+/** The plan may have fewer steps than the preview, because an earlier request has saved some. */
+const matchesPreview = (plan: Plan, { staff }: StaffImport): boolean =>
+  plan.wrong.length === 0 && plan.stepHashes.every((hash) => staff.stepHashes.includes(hash));
+
+/** Runs the first step, and further ones until the deadline. */
+async function runSteps({ clock }: CommitStaffDeps, steps: readonly Step[], deadline: Instant): Promise<RunResult> {
+  for (const [index, step] of steps.entries()) {
+    if (index > 0 && clock.now() > deadline) return { outcome: "paused", remaining: steps.length - index };
+    const isSaved = await step();
+    if (!isSaved) return { outcome: "stale" };
+  }
+  return { outcome: "done" };
+}
+
+/** Restores the first word of the names at these addresses, which was dropped as a title but is a surname. */
 function keepSurnames({ staff: { list, surnames = [] } }: StaffImport, emails: readonly string[]): StaffList {
   const kept = new Map(surnames.filter(({ email }) => emails.includes(email)).map(({ email, name }) => [email, name]));
   return { ...list, holders: list.holders.map((one) => ({ ...one, name: kept.get(one.email) ?? one.name })) };
 }
 
-/** A step returns false if a concurrent change has made it impossible. */
-function listSteps(deps: CommitStaffDeps, plan: Plan, authorship: Authorship): (() => Promise<boolean>)[] {
-  const actor = actorFromSeat(authorship.by.seat);
-  const savePlannedCluster = async (cluster: Cluster) => {
-    const yearClusters = await deps.registry.listClusters(cluster.year);
-    const hasRival = yearClusters
-      .filter(({ id }) => !plan.clusters.some((planned) => planned.id === id))
-      .some(({ members }) => members.some((id) => cluster.members.includes(id)));
-    return !hasRival && (await saveCluster(deps, { cluster, yearClusters, actor })) === "saved";
-  };
-  return [
-    // One step, so that no pause leaves an alliance in two clusters.
-    async () => {
-      for (const cluster of plan.clusters)
-        if (!(await retryOnConflict(() => savePlannedCluster(cluster)))) return false;
-      return true;
-    },
-    ...[...plan.phones].map(([personId, phone]) => async () => {
-      await deps.registry.savePhone(personId, phone);
-      return true;
-    }),
-    ...plan.appointments.map((appointment) => async () => {
-      const { outcome } = await appoint(deps, { ...appointment, ...authorship });
-      return outcome === "saved";
-    }),
-  ];
+function listSteps(deps: CommitStaffDeps, plan: Plan, authorship: Authorship): Step[] {
+  // All clusters are one step, so that no pause leaves an alliance in two of them.
+  const clusterStep = () => saveClusters(deps, plan.clusters, actorFromSeat(authorship.by.seat));
+  const phoneSteps = [...plan.phones].map(([personId, phone]) => async () => {
+    await deps.registry.savePhone(personId, phone);
+    return true;
+  });
+  const appointmentSteps = plan.appointments.map((appointment) => async () => {
+    const { outcome } = await appoint(deps, { ...appointment, ...authorship });
+    return outcome === "saved";
+  });
+  return [clusterStep, ...phoneSteps, ...appointmentSteps];
+}
+
+async function saveClusters(deps: CommitStaffDeps, planned: readonly Cluster[], actor: Actor): Promise<boolean> {
+  for (const cluster of planned) {
+    const isSaved = await retryOnConflict(() => savePlannedCluster(deps, cluster, planned, actor));
+    if (!isSaved) return false;
+  }
+  return true;
+}
+
+/** Returns false if the cluster has voted, or if a cluster outside the plan now has one of its members. */
+async function savePlannedCluster(
+  deps: CommitStaffDeps,
+  cluster: Cluster,
+  planned: readonly Cluster[],
+  actor: Actor,
+): Promise<boolean> {
+  const yearClusters = await deps.registry.listClusters(cluster.year);
+  const unplanned = yearClusters.filter(({ id }) => !planned.some((one) => one.id === id));
+  const sharesMember = unplanned.some(({ members }) => members.some((id) => cluster.members.includes(id)));
+  if (sharesMember) return false;
+
+  return (await saveCluster(deps, { cluster, yearClusters, actor })) === "saved";
 }

@@ -3,8 +3,9 @@ import type { Deps } from "#functions/ports/deps.ts";
 import { findSecondApprovers } from "#functions/who-may-act/second-approvers.ts";
 import { hasOpenedSession } from "#functions/work/has-opened-session.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
+import type { CellError } from "#schemas/documents/table.ts";
 import type { Language } from "#schemas/primitives.ts";
-import type { Organisation, Person } from "#schemas/registry/registry.ts";
+import type { Cluster, Organisation, Person } from "#schemas/registry/registry.ts";
 import type { Proposal } from "#schemas/registry/seat-change.ts";
 import type { StaffList } from "#schemas/registry/staff-list.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
@@ -14,8 +15,8 @@ import { appointMessages } from "../../seats/appoint/appoint.messages.ts";
 import { traitsOf } from "../../second-approval/proposal-kinds.rules.ts";
 import { filterOpenProposals } from "../../second-approval/proposal-state.ts";
 import { needsSecondApproval } from "../../second-approval/second-approval.ts";
-import { planStaffClusters } from "./staff-clusters.rules.ts";
-import { planStaffSeats } from "./staff-seats.rules.ts";
+import { type ClusterChange, planStaffClusters } from "./staff-clusters.rules.ts";
+import { type PlannedAppointment, planStaffSeats } from "./staff-seats.rules.ts";
 
 export type PlanStaffDeps = Pick<Deps, "clock" | "hasher" | "registry" | "registrySheets" | "seatChanges" | "sessions">;
 
@@ -31,46 +32,70 @@ export async function planStaff(deps: PlanStaffDeps, list: StaffList, sender: Pe
   const seats = planStaffSeats(list.holders, stored, language);
   const clusters = planStaffClusters(list, stored, language);
   const { appointments, phones } = seats;
-  const wrong = [...seats.wrong, ...clusters.wrong];
-  for (const { proposedRoles, organisationId, name, email, cells } of appointments)
-    for (const role of proposedRoles) {
-      const approvers = await findSecondApprovers(deps, {
-        seat: { role, organisationId },
-        by: { personId: sender.id, name: sender.name, email: sender.email },
-        // The address identifies the recipient, who may have no id yet.
-        to: { personId: "", name, email },
-      });
-      if (approvers.length === 0)
-        wrong.push({
-          cell: cells.role,
-          found: name,
-          right: appointMessages[language].errors.nobody,
-        });
-    }
-  for (const { cluster, cell, isRegrouped } of clusters.changes)
-    if (isRegrouped && (await hasOpenedSession(deps, cluster)))
-      wrong.push({ cell, found: cluster.name, right: clusterMessages[language].errors.voted });
 
-  const steps = [
-    ...appointments.flatMap(({ organisationId, email, roles, proposedRoles }) =>
-      roles.map((role) => [organisationId, email, role, proposedRoles.includes(role)]),
-    ),
-    ...clusters.changes.map(({ cluster: { name, members, leader, deputy } }) => [
-      name,
-      members.toSorted(),
-      leader,
-      deputy,
-    ]),
-  ];
+  const approverErrors = await findMissingApprovers(deps, appointments, sender, language);
+  const votedErrors = await findVotedClusters(deps, clusters.changes, language);
+
+  const changedClusters = clusters.changes.map(({ cluster }) => cluster);
   return {
     stored,
     appointments,
     phones,
-    clusters: clusters.changes.map(({ cluster }) => cluster),
-    stepHashes: steps.map((step) => deps.hasher(JSON.stringify(step)).slice(0, 12)),
+    clusters: changedClusters,
+    stepHashes: hashSteps(deps, appointments, changedClusters),
     lines: [...seats.lines, ...clusters.lines],
-    wrong,
+    wrong: [...seats.wrong, ...clusters.wrong, ...approverErrors, ...votedErrors],
   };
+}
+
+/** Returns an error for each proposed seat that nobody could approve. */
+async function findMissingApprovers(
+  deps: PlanStaffDeps,
+  appointments: readonly PlannedAppointment[],
+  sender: Person,
+  language: Language,
+): Promise<CellError[]> {
+  const by = { personId: sender.id, name: sender.name, email: sender.email };
+  const right = appointMessages[language].errors.nobody;
+  const errors: CellError[] = [];
+
+  for (const { proposedRoles, organisationId, name, email, cells } of appointments) {
+    // The address identifies the recipient, who may have no id yet.
+    const to = { personId: "", name, email };
+    for (const role of proposedRoles) {
+      const approvers = await findSecondApprovers(deps, { seat: { role, organisationId }, by, to });
+      if (approvers.length === 0) errors.push({ cell: cells.role, found: name, right });
+    }
+  }
+  return errors;
+}
+
+/** Returns an error for each regrouped cluster that has opened a session, which fixes its members for the year. */
+async function findVotedClusters(
+  deps: PlanStaffDeps,
+  changes: readonly ClusterChange[],
+  language: Language,
+): Promise<CellError[]> {
+  const right = clusterMessages[language].errors.voted;
+  const errors: CellError[] = [];
+
+  for (const { cluster, cell, isRegrouped } of changes) {
+    if (isRegrouped && (await hasOpenedSession(deps, cluster))) errors.push({ cell, found: cluster.name, right });
+  }
+  return errors;
+}
+
+/** Returns one hash for each seat and each cluster, by which two plans can be compared. */
+function hashSteps(
+  { hasher }: PlanStaffDeps,
+  appointments: readonly PlannedAppointment[],
+  clusters: readonly Cluster[],
+): string[] {
+  const seatSteps = appointments.flatMap(({ organisationId, email, roles, proposedRoles }) =>
+    roles.map((role) => [organisationId, email, role, proposedRoles.includes(role)]),
+  );
+  const clusterSteps = clusters.map(({ name, members, leader, deputy }) => [name, members.toSorted(), leader, deputy]);
+  return [...seatSteps, ...clusterSteps].map((step) => hasher(JSON.stringify(step)).slice(0, 12));
 }
 
 const givesSeat = (proposal: Proposal): boolean => traitsOf(proposal).givesSeat && !proposal.standsIn;

@@ -30,6 +30,12 @@ export type PlannedAppointment = StaffHolder & {
   readonly proposedRoles: readonly RoleName[];
 };
 
+type ListedSeats = {
+  readonly holder: StaffHolder;
+  readonly organisation: Organisation;
+  readonly roles: readonly RoleName[];
+};
+
 type SeatPlan = {
   readonly appointments: PlannedAppointment[];
   /** New phone numbers, by person id. */
@@ -41,41 +47,54 @@ type SeatPlan = {
 /** Returns the appointments that a staff list adds. It ends no term and replaces no holder. */
 export function planStaffSeats(holders: readonly StaffHolder[], stored: Stored, language: Language): SeatPlan {
   const plan: SeatPlan = { appointments: [], phones: new Map(), lines: [], wrong: [] };
-  const { appointments, lines, wrong } = plan;
-  // Grows with each row, which is checked as the form would check it once the rows above are saved.
-  const terms = stored.terms.filter((term) => isInForce(term, stored.today));
+  const termsInForce = stored.terms.filter((term) => isInForce(term, stored.today));
 
   for (const holder of holders) {
     const organisation = stored.alliances.find(({ id }) => id === holder.organisationId);
     if (!organisation || !isInForce(organisation, stored.today)) {
-      wrong.push({ cell: holder.cells.role, found: holder.name, right: staffMessages[language].errors.alliance });
+      plan.wrong.push({ cell: holder.cells.role, found: holder.name, right: staffMessages[language].errors.alliance });
       continue;
     }
 
-    const { owner, name, person } = identifyHolder(holder, stored);
-    const check = (roles: readonly RoleName[]) => checkAppointment(person, { name, organisation, roles }, terms);
-    const listedRoles = listRoles(holder, holders, stored);
-    const { newRoles } = check(listedRoles);
-    const byOutcome = Map.groupBy(newRoles, (role) => classifySeat(holder, owner, role, stored));
-    const proposedRoles = byOutcome.get("proposed") ?? [];
-    const roles = [...(byOutcome.get("appointed") ?? []), ...proposedRoles];
-    const appointment = { ...holder, name, owner, organisation, roles, proposedRoles };
+    const listed = { holder, organisation, roles: listRoles(holder, holders, stored) };
+    const { appointment, lines, refusal, newTerms, hasSeat } = planHolder(listed, termsInForce, stored);
+    plan.lines.push(...lines);
+    if (refusal) plan.wrong.push(describeRefusal(refusal, appointment, plan.appointments, language));
+    if (appointment.roles.length > 0) plan.appointments.push(appointment);
+    addPhone(plan, appointment, hasSeat);
 
-    if (listedRoles.length === 0 && holder.leadsCluster) lines.push({ ...startLine(appointment), kind: "no-seat" });
-    lines.push(...describeOutcomes(appointment, person, byOutcome, stored));
-
-    const { refusal } = check(roles);
-    if (refusal) wrong.push(describeRefusal(refusal, appointment, appointments, language));
-
-    terms.push(
-      ...roles.map((role) => ({ role, organisationId: organisation.id, personId: person.id, from: stored.today })),
-    );
-    if (roles.length > 0) appointments.push(appointment);
-
-    const holdsListedSeat = newRoles.length < listedRoles.length;
-    addPhone(plan, appointment, roles.length > 0 || holdsListedSeat);
+    // Each row is checked as the form would check it once the rows above are saved.
+    termsInForce.push(...newTerms);
   }
   return plan;
+}
+
+/** Decides which of a person's listed seats are given or proposed, and whether the form would refuse them. */
+function planHolder(
+  { holder, organisation, roles: listedRoles }: ListedSeats,
+  terms: readonly PersonRole[],
+  stored: Stored,
+) {
+  const { owner, name, person } = identifyHolder(holder, stored);
+  const { newRoles } = checkAppointment(person, { name, organisation, roles: listedRoles }, terms);
+  const byOutcome = Map.groupBy(newRoles, (role) => classifySeat(holder, owner, role, stored));
+  const proposedRoles = byOutcome.get("proposed") ?? [];
+  const roles = [...(byOutcome.get("appointed") ?? []), ...proposedRoles];
+  const appointment = { ...holder, name, owner, organisation, roles, proposedRoles };
+
+  const leadsWithoutSeat = listedRoles.length === 0 && holder.leadsCluster;
+  const lines: ImportLine[] = leadsWithoutSeat
+    ? [{ ...startLine(appointment), kind: "no-seat" }]
+    : describeOutcomes(appointment, person, byOutcome, stored);
+
+  const holdsListedSeat = newRoles.length < listedRoles.length;
+  return {
+    appointment,
+    lines,
+    refusal: checkAppointment(person, { name, organisation, roles }, terms).refusal,
+    newTerms: roles.map((role) => ({ role, organisationId: organisation.id, personId: person.id, from: stored.today })),
+    hasSeat: roles.length > 0 || holdsListedSeat,
+  };
 }
 
 /** Somebody who is not in the registry yet has their address as a provisional id. */

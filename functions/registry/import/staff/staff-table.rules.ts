@@ -1,5 +1,5 @@
 import { cellText } from "#functions/platform/pure/tables/cells.ts";
-import { findHeader } from "#functions/platform/pure/tables/find-header.ts";
+import { findHeader, type Header } from "#functions/platform/pure/tables/find-header.ts";
 import {
   emailHeadings,
   personHeadings,
@@ -56,19 +56,32 @@ export const staffTable: TableSpec<StaffColumn> = {
   },
 };
 
+const unitOnlyColumns = ["kind", "number", "representative", "bloc"] as const;
+
 /** Tells a list of people from a list of units, also if it lacks a column. Both may have "Tên đơn vị". */
 export function isStaffTable(table: Table): boolean {
-  const { indexes: staff, labels = [] } = findHeader(table, staffTable) ?? {};
-  const { indexes: units, guessed = [] } = findHeader(table, cooperativesTable) ?? {};
-  if (!staff) return false;
-  const [unitName] = guessed.includes("name") ? [] : (units?.get("name") ?? []);
-  const describesUnits = (["kind", "number", "representative", "bloc"] as const).some((column) => units?.has(column));
-  if (describesUnits) return false;
-  if (unitName === undefined) return staffTable.needed.filter((column) => !staff.has(column)).length <= 1;
-  const [role] = staff.get("role") ?? [];
-  if (role === undefined || !staff.has("name") || staff.get("alliance")?.[0] !== unitName) return false;
+  const staffHeader = findHeader(table, staffTable);
+  const unitHeader = findHeader(table, cooperativesTable);
+  if (!staffHeader) return false;
+  if (unitOnlyColumns.some((column) => unitHeader?.indexes.has(column))) return false;
+
+  const isUnitNameGuessed = unitHeader?.guessed.includes("name") === true;
+  const unitNameIndex = isUnitNameGuessed ? undefined : unitHeader?.indexes.get("name")?.[0];
+  if (unitNameIndex !== undefined) return listsStaffOfUnits(table, staffHeader, unitNameIndex);
+
+  const missingColumns = staffTable.needed.filter((column) => !staffHeader.indexes.has(column));
+  return missingColumns.length <= 1;
+}
+
+/** A table with a column of units lists staff if that column gives the alliance of a person with a role. */
+function listsStaffOfUnits(table: Table, { indexes, labels }: Header<StaffColumn>, unitNameIndex: number): boolean {
+  const roleIndex = indexes.get("role")?.[0];
+  const isAllianceColumn = indexes.get("alliance")?.[0] === unitNameIndex;
+  if (roleIndex === undefined || !indexes.has("name") || !isAllianceColumn) return false;
+
   // A list of cooperatives may give each director's "Chức vụ" too.
-  return !normaliseUnitName(labels[role] ?? "").includes("chuc") || !namesMostlyCooperatives(table, unitName);
+  const givesJobTitles = normaliseUnitName(labels[roleIndex] ?? "").includes("chuc");
+  return !givesJobTitles || !namesMostlyCooperatives(table, unitNameIndex);
 }
 
 function namesMostlyCooperatives({ rows }: Table, column: number): boolean {
