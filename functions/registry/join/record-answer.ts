@@ -54,56 +54,93 @@ type ConfirmOptions = {
   readonly officers: readonly Person[];
 };
 
-export async function confirmRequest(
+/** Admits the applicant's cooperative as a new unit, or makes the applicant an officer of its registered duplicate. */
+export function confirmRequest(
   deps: AnswerJoinRequestDeps,
   view: JoinRequestView,
   details: UnitDetails,
   { manager, duplicate, officers }: ConfirmOptions,
 ): Promise<void> {
-  const at = deps.clock.now();
-  const { applicant } = view;
-  const answer = { given: "confirmed", settled: false, ...(duplicate && { knownAs: duplicate.id }) } as const;
-  const corrected = { ...view, unit: duplicate ? view.unit : applyUnitCorrections(view.unit, details) };
-  const answeredRequest = withAnswer(corrected, answer, manager, at);
-  const admitted = { ...answeredRequest, unit: duplicate ?? answeredRequest.unit };
+  if (duplicate) return admitToKnownUnit(deps, view, { unit: duplicate, officers }, manager);
+  return admitNewUnit(deps, view, details, manager);
+}
 
-  // In a new unit, the applicant is already the officer.
-  const needsOfficerRole = duplicate !== undefined && !officers.some(({ id }) => id === applicant.id);
-  const seat = { role: "officer", organisationId: admitted.unit.id } as const;
-  const role: PersonRole = { ...seat, personId: applicant.id, from: toLocalDate(at), givenBy: [manager.person.id] };
+/** The applicant has been the new unit's officer since applying, so no seat changes. */
+async function admitNewUnit(
+  deps: AnswerJoinRequestDeps,
+  view: JoinRequestView,
+  details: UnitDetails,
+  manager: Manager,
+): Promise<void> {
+  const corrected = { ...view, unit: applyUnitCorrections(view.unit, details) };
+  const answered = withAnswer(corrected, { given: "confirmed", settled: false }, manager, deps.clock.now());
+  const mails = await buildOfficerMails(deps, answered);
 
-  const existingOfficers = needsOfficerRole ? officers : [];
-  const answerMails = duplicate
-    ? [joinAnsweredMail(admitted, deps.publicUrl)].filter((mail) => mail !== undefined)
-    : await buildOfficerMails(deps, admitted);
-  const mails = [
-    ...answerMails,
-    ...existingOfficers.map((officer) => officerJoinedMail(admitted, officer, manager.person.name)),
-  ];
-
-  const { name, id } = admitted.unit;
   await deps.registry.saveEdit(
-    { roles: needsOfficerRole ? [role] : [] },
+    { roles: [] },
     {
-      kind: duplicate ? "appointed" : "added",
+      kind: "added",
       actor: actorFromSeat(manager.seat),
-      answeredRequest: answeredRequest.unit,
-      facts: {
-        name,
-        organisation: id,
-        role: seat.role,
-        to: applicant.id,
-        toName: applicant.name,
-        email: applicant.email,
-      },
+      answeredRequest: answered.unit,
+      facts: admissionFacts(answered.unit, view.applicant),
       mails,
     },
   );
 
   await deps.mailer.sendQueued(...mails);
-  if (needsOfficerRole) await refreshRecusalsOfPeople(deps, [applicant.id]);
-  await tryCompleteUnitJoin(deps, answeredRequest.unit);
+  await tryCompleteUnitJoin(deps, answered.unit);
 }
+
+async function admitToKnownUnit(
+  deps: AnswerJoinRequestDeps,
+  view: JoinRequestView,
+  { unit, officers }: { readonly unit: Organisation; readonly officers: readonly Person[] },
+  manager: Manager,
+): Promise<void> {
+  const at = deps.clock.now();
+  const { applicant } = view;
+  const answered = withAnswer(view, { given: "confirmed", settled: false, knownAs: unit.id }, manager, at);
+
+  const isNewOfficer = !officers.some(({ id }) => id === applicant.id);
+  const term: PersonRole = {
+    role: "officer",
+    organisationId: unit.id,
+    personId: applicant.id,
+    from: toLocalDate(at),
+    givenBy: [manager.person.id],
+  };
+
+  const admitted = { ...answered, unit };
+  const officersToNotify = isNewOfficer ? officers : [];
+  const mails = [
+    joinAnsweredMail(admitted, deps.publicUrl),
+    ...officersToNotify.map((officer) => officerJoinedMail(admitted, officer, manager.person.name)),
+  ].filter((mail) => mail !== undefined);
+
+  await deps.registry.saveEdit(
+    { roles: isNewOfficer ? [term] : [] },
+    {
+      kind: "appointed",
+      actor: actorFromSeat(manager.seat),
+      answeredRequest: answered.unit,
+      facts: admissionFacts(unit, applicant),
+      mails,
+    },
+  );
+
+  await deps.mailer.sendQueued(...mails);
+  if (isNewOfficer) await refreshRecusalsOfPeople(deps, [applicant.id]);
+  await tryCompleteUnitJoin(deps, answered.unit);
+}
+
+const admissionFacts = (unit: Organisation, applicant: Person) => ({
+  name: unit.name,
+  organisation: unit.id,
+  role: "officer" as const,
+  to: applicant.id,
+  toName: applicant.name,
+  email: applicant.email,
+});
 
 /** The answer is already stored, and the sweep retries anything that fails here. */
 async function tryCompleteUnitJoin(deps: AnswerJoinRequestDeps, unit: Organisation): Promise<void> {

@@ -11,7 +11,7 @@ import { page, type PageRequest } from "#functions/serving/page.ts";
 import { loadAsked } from "#functions/who-may-act/asked/load-asked.ts";
 import { joinWork } from "#functions/work/registry/join-work.rules.ts";
 import { seatRules } from "#schemas/catalogue/seat-rules.ts";
-import type { Instant } from "#schemas/primitives.ts";
+import type { Instant, LocalDate } from "#schemas/primitives.ts";
 import type { JoinRequest } from "#schemas/registry/joining.ts";
 import type { Organisation, Person, PersonRole } from "#schemas/registry/registry.ts";
 import { isListedOrganisation } from "#schemas/rules/registry/join-status.rules.ts";
@@ -35,43 +35,64 @@ const dependencies = [
 ];
 
 type VerifyJoinCodeDeps = DepsFrom<typeof dependencies>;
+type CodeRefusal = Extract<Awaited<ReturnType<typeof redeemVerificationCode>>, string>;
+
+type Application = {
+  readonly unitId: string;
+  readonly applicant: Person;
+  readonly at: Instant;
+  /** The unit of the applicant's earlier request, which this one replaces. */
+  readonly existing: Organisation | undefined;
+  /** A registered unit that may be the same one. */
+  readonly duplicate: Organisation | undefined;
+};
 
 /**
  * Verifies the emailed code of a join request, submits the request to the province's managers and signs the applicant
  * in.
  */
 export async function verifyJoinCode(deps: VerifyJoinCodeDeps, request: PageRequest): Promise<Reply> {
-  const { pageContext, method, query, form } = request;
-  const formInput = carryInput(joinForm(pageContext.language, []).parse(form));
-  const pageProps = { paths: joinPaths, formInput };
-  if (method === "GET") {
-    return htmlReply(pageContext, VerifyEmailPage, {
-      ...pageProps,
-      code: sanitiseLinkCode(query.get("code")),
-    });
-  }
+  if (request.method === "GET") return showCodeForm(request);
 
   const verification = await redeemVerificationCode(deps, "join", request);
-  const failure = typeof verification === "string" ? verification : "code";
-  if (typeof verification === "string" || !verification.joining) {
-    const code = form.get("code") ?? "";
-    return htmlReply(
-      pageContext,
-      VerifyEmailPage,
-      { ...pageProps, code, refused: failure },
-      failure === "code" ? 422 : 429,
-    );
-  }
+  if (typeof verification === "string") return refuseCode(request, verification);
+  const { email, joining, expires, returnTo } = verification;
+  if (!joining) return refuseCode(request, "code");
 
-  const { email, joining } = verification;
   const person = await findOrBuildPerson(deps, { name: joining.name, email });
-  const outcome = await submitJoinRequest(deps, person, joining, verification.expires);
-  if (outcome === "accepted") return startWebSession(deps, request, person, verification.returnTo);
+  const outcome = await submitJoinRequest(deps, person, joining, expires);
+  if (outcome === "province-busy") return showProvinceBusy(deps, request, joining, email);
 
+  return startWebSession(deps, request, person, returnTo);
+}
+
+function showCodeForm(request: PageRequest): Promise<Reply> {
+  const code = sanitiseLinkCode(request.query.get("code"));
+  return htmlReply(request.pageContext, VerifyEmailPage, { ...toCodePageProps(request), code });
+}
+
+function refuseCode(request: PageRequest, refused: CodeRefusal): Promise<Reply> {
+  const props = { ...toCodePageProps(request), code: request.form.get("code") ?? "", refused };
+  return htmlReply(request.pageContext, VerifyEmailPage, props, refused === "code" ? 422 : 429);
+}
+
+const toCodePageProps = ({ pageContext, form }: PageRequest) => ({
+  paths: joinPaths,
+  formInput: carryInput(joinForm(pageContext.language, []).parse(form)),
+});
+
+/** Shows the join form again with the applicant's input, so that it can be sent later. */
+async function showProvinceBusy(
+  deps: VerifyJoinCodeDeps,
+  { pageContext }: PageRequest,
+  joinRequest: JoinRequest,
+  email: string,
+): Promise<Reply> {
+  const { language } = pageContext;
   const provinces = await listJoinableProvinces(deps, pageContext);
-  const restored = joinForm(pageContext.language, provinces).blank({ ...joining, email });
-  const province = joinMessages[pageContext.language].errors.busy;
-  return htmlReply(pageContext, JoinPage, { form: withErrors(restored, { province }) }, 429);
+  const restored = joinForm(language, provinces).blank({ ...joinRequest, email });
+  const form = withErrors(restored, { province: joinMessages[language].errors.busy });
+  return htmlReply(pageContext, JoinPage, { form }, 429);
 }
 
 /**
@@ -84,30 +105,55 @@ async function submitJoinRequest(
   joinRequest: JoinRequest,
   codeExpires: Instant,
 ): Promise<"accepted" | "province-busy"> {
-  const { registry, clock, hasher } = deps;
-  const at = clock.now();
+  const at = deps.clock.now();
   const today = toLocalDate(at);
-  const seats = (await registry.listSeatsByPerson(person.id, today)).filter(({ role }) => role === "officer");
-  const ownUnits = await registry.findOrganisations(seats.map(({ organisationId }) => organisationId));
+  const ownUnits = await loadUnitsOfOfficer(deps, person, today);
+  const duplicates = await listDuplicateUnits(deps, toUnitDetails(joinRequest), today);
 
-  const details = toUnitDetails(joinRequest);
-  const duplicates = await listDuplicateUnits(deps, details, today);
   const isAlreadyOfficer = duplicates.some(
     ({ unit, by }) => by !== "letters" && ownUnits.some(({ id }) => id === unit.id),
   );
   if (isAlreadyOfficer) return "accepted";
 
-  const duplicate = duplicates[0]?.unit;
   const existing = ownUnits.find((unit) => !isListedOrganisation(unit));
-  const unit: Organisation = {
-    // Two requests with the same code derive the same id, so only one is stored.
-    id: existing?.id ?? `o-${hasher(JSON.stringify([person.id, codeExpires])).slice(0, 16)}`,
-    ...details,
-    from: existing?.from ?? today,
+  // Two requests with the same code derive the same id, so only one is stored.
+  const unitId = existing?.id ?? `o-${deps.hasher(JSON.stringify([person.id, codeExpires])).slice(0, 16)}`;
+  const unit = buildApplyingUnit(joinRequest, {
+    unitId,
+    applicant: person,
+    at,
+    existing,
+    duplicate: duplicates[0]?.unit,
+  });
+  if (existing && repeatsOpenRequest(unit, existing)) return "accepted";
+
+  const limitKey = `requests of ${joinRequest.province}`;
+  const isWithinLimit = await deps.webSessions.tryConsumeRateLimit(limitKey, maxJoinRequestsPerHour);
+  if (!isWithinLimit) return "province-busy";
+
+  const officerTerm = { role: "officer", organisationId: unit.id, personId: person.id, from: today } as const;
+  await saveAndNotify(deps, unit, person, existing ? [] : [officerTerm]);
+  return "accepted";
+}
+
+async function loadUnitsOfOfficer({ registry }: VerifyJoinCodeDeps, { id }: Person, today: LocalDate) {
+  const seats = await registry.listSeatsByPerson(id, today);
+  const officerSeats = seats.filter(({ role }) => role === "officer");
+  return registry.findOrganisations(officerSeats.map(({ organisationId }) => organisationId));
+}
+
+function buildApplyingUnit(
+  joinRequest: JoinRequest,
+  { unitId, applicant, at, existing, duplicate }: Application,
+): Organisation {
+  return {
+    id: unitId,
+    ...toUnitDetails(joinRequest),
+    from: existing?.from ?? toLocalDate(at),
     predecessors: [],
     sample: false,
     joining: {
-      personId: person.id,
+      personId: applicant.id,
       position: joinRequest.position,
       unit: joinRequest.unit,
       at,
@@ -117,17 +163,10 @@ async function submitJoinRequest(
       version: (existing?.joining?.version ?? 0) + 1,
     },
   };
-
-  const isResubmitted =
-    existing && !existing.joining?.answer && requestFingerprint(existing) === requestFingerprint(unit);
-  if (isResubmitted) return "accepted";
-  if (!(await deps.webSessions.tryConsumeRateLimit(`requests of ${joinRequest.province}`, maxJoinRequestsPerHour)))
-    return "province-busy";
-
-  const officerTerm = { role: "officer", organisationId: unit.id, personId: person.id, from: today } as const;
-  await saveAndNotify(deps, unit, person, existing ? [] : [officerTerm]);
-  return "accepted";
 }
+
+const repeatsOpenRequest = (unit: Organisation, existing: Organisation): boolean =>
+  !existing.joining?.answer && requestFingerprint(existing) === requestFingerprint(unit);
 
 async function saveAndNotify(
   deps: VerifyJoinCodeDeps,

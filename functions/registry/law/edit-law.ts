@@ -10,6 +10,7 @@ import { page, type AuthorisedRequest } from "#functions/serving/page.ts";
 import { buildLegalRegister } from "#schemas/law/legal-register.rules.ts";
 import type { LegalRow } from "#schemas/law/legal-register.ts";
 import { Id, type Language } from "#schemas/primitives.ts";
+import type { PersonRole } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
 import { EditLawPage } from "./edit-law.page.tsx";
@@ -19,57 +20,109 @@ import { type LegalEditResult, legalRowKinds, planLegalEdit, summariseLegalRow }
 
 const dependencies = [providers.clock, providers.random, providers.registry];
 
+type LawDeps = DepsFrom<typeof dependencies>;
+type LawRequest = AuthorisedRequest<{ kind: string; row: string }>;
+
+/** The row that the URL names, in the register as it was read. */
+type RowEdit = {
+  readonly kind: LegalRow["kind"];
+  readonly id: string;
+  /** Undefined for a new row. */
+  readonly stored: LegalRow | undefined;
+  readonly register: ReturnType<typeof buildLegalRegister>;
+  /** The write fails if a concurrent change has taken this number. */
+  readonly nextChangeNumber: number;
+};
+
+type RegisterChange = {
+  readonly number: number;
+  readonly saved: readonly LegalRow[];
+  readonly removed: readonly LegalRow[];
+};
+
+const savedPath = `${routes.registryLaw()}?said=saved`;
+
 /**
  * Adds, edits or removes one row of the legal register. The form of a new row posts to the id that the row will have,
  * so submitting it twice adds one row.
  */
-export function editLaw(
-  { clock, random, registry }: DepsFrom<typeof dependencies>,
-  { pageContext, seat, method, params, form }: AuthorisedRequest<{ kind: string; row: string }>,
-): Promise<Reply> {
-  return retryOnConflict(async () => {
-    const kind = legalRowKinds.find((candidate) => candidate === params.kind);
-    if (kind === undefined) throw new NotFound("The URL names no kind of legal row");
-    const id = params.row === "new" ? random.id("r") : params.row;
-    const changes = await registry.listLegalChanges();
-    const register = buildLegalRegister(changes);
-    const stored = register.find((row) => row.id === id);
-    const done = seeOther(`${routes.registryLaw()}?said=saved`);
-    const save = async (saved: readonly LegalRow[], removed: readonly LegalRow[]) => {
-      const name = [
-        ...saved.map(summariseForLog),
-        ...removed.map((row) => `${lawMessages.vi.removed}: ${summariseForLog(row)}`),
-      ].join(". ");
-      await registry.saveLegalChange(
-        {
-          number: changes.length + 1,
-          at: clock.now(),
-          saved: [...saved],
-          removed: removed.map((row) => row.id),
-        },
-        { actor: actorFromSeat(seat), facts: { name } },
-      );
-      return done;
-    };
-    if (stored && stored.kind !== kind) throw new NotFound("The legal row is of another kind");
-    if (method === "POST" && form.get("action") === "remove") return stored ? save([], [stored]) : done;
-    if (!stored && !Id.safeParse(id).success) throw new NotFound("The URL names no legal row");
-
-    const { initial, parse } = legalRowForm(pageContext.language, kind, stored);
-    const props = { kind, id, isNew: !stored };
-    if (method === "GET") return htmlReply(pageContext, EditLawPage, { ...props, form: initial });
-    const { row, form: posted, status } = parse(form, id);
-    if (!row) return htmlReply(pageContext, EditLawPage, { ...props, form: posted }, status);
-    if (stored && canonicalJson(row) === canonicalJson(stored)) return done;
-    const plan = planLegalEdit(register, row, form.get("supersede") === "yes");
-    if (plan.outcome === "valid") return save(plan.saved, []);
-    const refused = withErrors(posted, explainRefusal(plan, pageContext.language));
-    return htmlReply(pageContext, EditLawPage, { ...props, form: refused }, 422);
-  });
+export function editLaw(deps: LawDeps, request: LawRequest): Promise<Reply> {
+  return retryOnConflict(() => serveLegalRow(deps, request));
 }
 
-const summariseForLog = (row: LegalRow): string =>
-  `${lawMessages.vi.kinds[row.kind].title}: ${summariseLegalRow(row, "vi")}${"unconfirmed" in row ? ` (${lawMessages.vi.unconfirmed})` : ""}`;
+async function serveLegalRow(deps: LawDeps, request: LawRequest): Promise<Reply> {
+  const { method, form } = request;
+  const edit = await loadRowEdit(deps, request);
+  if (method === "POST" && form.get("action") === "remove") return removeRow(deps, request, edit);
+
+  if (!edit.stored && !Id.safeParse(edit.id).success) throw new NotFound("The URL names no legal row");
+  if (method === "GET") return showRow(request, edit);
+  return saveRow(deps, request, edit);
+}
+
+async function loadRowEdit({ random, registry }: LawDeps, { params }: LawRequest): Promise<RowEdit> {
+  const kind = legalRowKinds.find((candidate) => candidate === params.kind);
+  if (kind === undefined) throw new NotFound("The URL names no kind of legal row");
+
+  const id = params.row === "new" ? random.id("r") : params.row;
+  const changes = await registry.listLegalChanges();
+  const register = buildLegalRegister(changes);
+  const stored = register.find((row) => row.id === id);
+  if (stored && stored.kind !== kind) throw new NotFound("The legal row is of another kind");
+
+  return { kind, id, stored, register, nextChangeNumber: changes.length + 1 };
+}
+
+function showRow({ pageContext }: LawRequest, { kind, id, stored }: RowEdit): Promise<Reply> {
+  const { initial } = legalRowForm(pageContext.language, kind, stored);
+  return htmlReply(pageContext, EditLawPage, { kind, id, isNew: !stored, form: initial });
+}
+
+async function removeRow(deps: LawDeps, { seat }: LawRequest, { stored, nextChangeNumber }: RowEdit): Promise<Reply> {
+  if (stored) await saveChange(deps, seat, { number: nextChangeNumber, saved: [], removed: [stored] });
+  return seeOther(savedPath);
+}
+
+async function saveRow(deps: LawDeps, { pageContext, seat, form }: LawRequest, edit: RowEdit): Promise<Reply> {
+  const { language } = pageContext;
+  const { kind, id, stored, register, nextChangeNumber } = edit;
+  const props = { kind, id, isNew: !stored };
+
+  const { row, form: posted, status } = legalRowForm(language, kind, stored).parse(form, id);
+  if (!row) return htmlReply(pageContext, EditLawPage, { ...props, form: posted }, status);
+  const isUnchanged = stored && canonicalJson(row) === canonicalJson(stored);
+  if (isUnchanged) return seeOther(savedPath);
+
+  const plan = planLegalEdit(register, row, form.get("supersede") === "yes");
+  if (plan.outcome !== "valid") {
+    const refused = withErrors(posted, explainRefusal(plan, language));
+    return htmlReply(pageContext, EditLawPage, { ...props, form: refused }, 422);
+  }
+
+  await saveChange(deps, seat, { number: nextChangeNumber, saved: plan.saved, removed: [] });
+  return seeOther(savedPath);
+}
+
+async function saveChange(
+  { clock, registry }: LawDeps,
+  seat: PersonRole,
+  { number, saved, removed }: RegisterChange,
+): Promise<void> {
+  const summaries = [
+    ...saved.map(summariseForLog),
+    ...removed.map((row) => `${lawMessages.vi.removed}: ${summariseForLog(row)}`),
+  ];
+  await registry.saveLegalChange(
+    { number, at: clock.now(), saved: [...saved], removed: removed.map(({ id }) => id) },
+    { actor: actorFromSeat(seat), facts: { name: summaries.join(". ") } },
+  );
+}
+
+function summariseForLog(row: LegalRow): string {
+  const { kinds, unconfirmed } = lawMessages.vi;
+  const summary = `${kinds[row.kind].title}: ${summariseLegalRow(row, "vi")}`;
+  return "unconfirmed" in row ? `${summary} (${unconfirmed})` : summary;
+}
 
 function explainRefusal(
   plan: Exclude<LegalEditResult, { outcome: "valid" }>,
@@ -77,11 +130,10 @@ function explainRefusal(
 ): Record<string, string> {
   const messages = lawMessages[language];
   const other = summariseLegalRow(plan.other, language);
-  return plan.outcome === "taken"
-    ? { number: messages.numberTaken(other) }
-    : {
-        from: messages.overlaps(other) + (plan.canSupersede ? messages.orSupersede(messages.supersede) : ""),
-      };
+  if (plan.outcome === "taken") return { number: messages.numberTaken(other) };
+
+  const advice = plan.canSupersede ? messages.orSupersede(messages.supersede) : "";
+  return { from: messages.overlaps(other) + advice };
 }
 
 export const handler = page({

@@ -1,4 +1,5 @@
 import * as providers from "#functions/adapters/providers.ts";
+import type { ValuesOf } from "#functions/platform/forms/form.rules.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { IllegalMove } from "#functions/platform/pure/errors.ts";
@@ -7,16 +8,18 @@ import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { page, type AuthorisedRequest } from "#functions/serving/page.ts";
 import { serveForm } from "#functions/serving/serve-form.ts";
+import type { LocalDate } from "#schemas/primitives.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { isPendingMerger, mergerLogFacts } from "#schemas/rules/registry/merger.rules.ts";
 import { formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
-import { proposeChange } from "../second-approval/propose-change.ts";
+import { proposedPath } from "../second-approval/proposed-path.rules.ts";
 import { findLastActivityDay, previewMergeEffects } from "./merge-effects.ts";
 import { mergeMessages } from "./merge.messages.ts";
 import { MergePage } from "./merge.page.tsx";
 import { isResultOf, listUnmergeable, mergeForm, toSuccessor } from "./merge.rules.ts";
 import { PreviewMergePage } from "./preview-merge.page.tsx";
+import { proposeMerger } from "./propose-merger.ts";
 
 const dependencies = [
   providers.clock,
@@ -30,20 +33,23 @@ const dependencies = [
 ];
 
 type MergeDeps = DepsFrom<typeof dependencies>;
+type MergeValues = ValuesOf<typeof mergeForm>;
+type Preview = Parameters<typeof PreviewMergePage>[0];
 
 /**
  * Merges several alliances into one from a given day, in three steps: form, preview and confirmation. If any of them
  * has a cluster voter, a second approval is needed.
  */
 export async function mergeAlliances(deps: MergeDeps, request: AuthorisedRequest): Promise<Reply> {
-  const { pageContext, viewer, seat: administrator, method, form } = request;
-  const { registry, clock } = deps;
-  const today = toLocalDate(clock.now());
-  const alliances = await registry.listAlliances();
+  const { pageContext, method, form } = request;
+  const today = toLocalDate(deps.clock.now());
+  const alliances = await deps.registry.listAlliances();
   const definition = mergeForm(pageContext.language, alliances, today);
+
   const step = method === "POST" ? form.getAll("step").join() : "";
-  if (step === "merge" && alliances.some((alliance) => isResultOf(alliance, definition.parse(form))))
-    return seeOther(routes.registryLog());
+  const isResubmitted = step === "merge" && alliances.some((alliance) => isResultOf(alliance, definition.parse(form)));
+  if (isResubmitted) return seeOther(routes.registryLog());
+
   const pageProps = {
     unmergeable: listUnmergeable(alliances, today),
     planned: alliances.filter((alliance) => isPendingMerger(alliance, today)),
@@ -53,53 +59,59 @@ export async function mergeAlliances(deps: MergeDeps, request: AuthorisedRequest
     isGoingBack: step === "edit",
     render: (state) => MergePage({ ...pageProps, form: state }),
     save: async (values, posted) => {
-      const { members, from, reason } = values;
-      const lastActivityDay = from < today ? await findLastActivityDay(deps, members, from) : undefined;
-      if (lastActivityDay !== undefined && from <= lastActivityDay) {
+      const activityDay = await findContradictingActivity(deps, values, today);
+      if (activityDay !== undefined) {
         const { contradicted } = mergeMessages[pageContext.language].errors;
-        return { errors: { from: contradicted(formatShortDate(lastActivityDay)) } };
+        return { errors: { from: contradicted(formatShortDate(activityDay)) } };
       }
-      const successor = toSuccessor(values, alliances);
-      const predecessors = successor.predecessors.flatMap(
-        (id) => alliances.find((alliance) => alliance.id === id) ?? [],
-      );
-      const [effects, { version }] = await Promise.all([
-        previewMergeEffects(deps, successor, predecessors),
-        deps.seatChanges.getLogHead(),
-      ]);
-      const previewProps = {
-        successor,
-        predecessors,
-        effects,
-        form: posted,
-        formVersion: String(version),
-      };
-      if (step !== "merge") return htmlReply(pageContext, PreviewMergePage, previewProps);
 
-      const merges = { heir: successor, before: predecessors.map(({ name }) => name) };
-      if (!effects.seats.some(({ role }) => role === "cluster-voter")) {
-        await saveMerger(deps, successor, {
-          actor: actorFromSeat(administrator),
-          facts: mergerLogFacts(merges, reason),
-        });
-        return routes.registryLog();
-      }
-      const { person } = viewer;
-      const proposed = await proposeChange(deps, {
-        by: { person, seat: administrator },
-        seat: administrator,
-        leaving: person,
-        next: person,
-        signsAs: undefined,
-        reason,
-        formVersion: form.get("shown") ?? "",
-        merges,
-      });
-      return proposed.outcome === "proposed"
-        ? `${routes.registry()}?proposed=${proposed.proposal.id}#proposals`
-        : htmlReply(pageContext, PreviewMergePage, { ...previewProps, noApprover: true }, 409);
+      const preview = { ...(await loadPreview(deps, values, alliances)), form: posted };
+      if (step !== "merge") return htmlReply(pageContext, PreviewMergePage, preview);
+      return confirmMerger(deps, request, preview, values.reason);
     },
   });
+}
+
+/** Returns the last day on which one of the alliances acted, if a backdated merger would have ended it by then. */
+async function findContradictingActivity(
+  deps: MergeDeps,
+  { members, from }: MergeValues,
+  today: LocalDate,
+): Promise<LocalDate | undefined> {
+  const lastDay = from < today ? await findLastActivityDay(deps, members, from) : undefined;
+  return lastDay !== undefined && from <= lastDay ? lastDay : undefined;
+}
+
+async function loadPreview(deps: MergeDeps, values: MergeValues, alliances: readonly Organisation[]) {
+  const successor = toSuccessor(values, alliances);
+  const predecessors = successor.predecessors.flatMap((id) => alliances.find((alliance) => alliance.id === id) ?? []);
+
+  const [effects, { version }] = await Promise.all([
+    previewMergeEffects(deps, successor, predecessors),
+    deps.seatChanges.getLogHead(),
+  ]);
+  return { successor, predecessors, effects, formVersion: String(version) };
+}
+
+async function confirmMerger(
+  deps: MergeDeps,
+  request: AuthorisedRequest,
+  preview: Preview,
+  reason: string,
+): Promise<Reply> {
+  const { pageContext, viewer, seat, form } = request;
+  const { successor, predecessors, effects } = preview;
+  const merges = { heir: successor, before: predecessors.map(({ name }) => name) };
+
+  const needsApproval = effects.seats.some(({ role }) => role === "cluster-voter");
+  if (!needsApproval) {
+    await saveMerger(deps, successor, { actor: actorFromSeat(seat), facts: mergerLogFacts(merges, reason) });
+    return seeOther(routes.registryLog());
+  }
+
+  const proposed = await proposeMerger(deps, request, { merges, reason, formVersion: form.get("shown") ?? "" });
+  if (proposed.outcome === "proposed") return seeOther(proposedPath(viewer, proposed.proposal));
+  return htmlReply(pageContext, PreviewMergePage, { ...preview, noApprover: true }, 409);
 }
 
 /** Stores a merger, treating a resubmitted form as success. */

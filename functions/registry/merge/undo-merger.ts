@@ -7,11 +7,14 @@ import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { page, type AuthorisedRequest } from "#functions/serving/page.ts";
 import { serveForm } from "#functions/serving/serve-form.ts";
+import type { LocalDate } from "#schemas/primitives.ts";
+import type { Organisation, PersonRole } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { isPendingMerger, mergerLogFacts } from "#schemas/rules/registry/merger.rules.ts";
+import { isPendingMerger, type Merger, mergerLogFacts } from "#schemas/rules/registry/merger.rules.ts";
 import { toLocalDate, isInForce } from "#schemas/values/dates.ts";
-import { proposeChange } from "../second-approval/propose-change.ts";
+import { proposedPath } from "../second-approval/proposed-path.rules.ts";
 import { undoMergerForm } from "./merge.rules.ts";
+import { proposeMerger } from "./propose-merger.ts";
 import { UndoMergerPage } from "./undo-merger.page.tsx";
 
 const dependencies = [
@@ -23,68 +26,65 @@ const dependencies = [
   providers.seatChanges,
 ];
 
+type UndoDeps = DepsFrom<typeof dependencies>;
+
 /**
  * Cancels a merger that has not taken effect yet. As for the merger itself, a second approval is needed if one of the
  * alliances has a cluster voter.
  */
-export async function undoMerger(
-  deps: DepsFrom<typeof dependencies>,
-  request: AuthorisedRequest<{ alliance: string }>,
-): Promise<Reply> {
-  const { pageContext, viewer, seat: administrator, method, params, form } = request;
-  const { registry, clock } = deps;
-  const today = toLocalDate(clock.now());
-  const successor = await registry.findOrganisation(params.alliance);
-  // The form was resubmitted and the merger is already cancelled.
-  if (method === "POST" && successor?.until !== undefined && successor.until < successor.from)
-    return seeOther(routes.registryLog());
+export async function undoMerger(deps: UndoDeps, request: AuthorisedRequest<{ alliance: string }>): Promise<Reply> {
+  const { pageContext, viewer, seat, method, params, form } = request;
+  const today = toLocalDate(deps.clock.now());
+  const successor = await deps.registry.findOrganisation(params.alliance);
+  if (method === "POST" && successor && isCancelled(successor)) return seeOther(routes.registryLog());
   if (!successor || !isPendingMerger(successor, today))
     throw new NotFound("No pending merger was found for the alliance");
 
-  const [predecessors, seats, { version }] = await Promise.all([
-    registry.findOrganisations(successor.predecessors),
-    mapInBatches(successor.predecessors, registry.listSeatsByOrganisation),
-    deps.seatChanges.getLogHead(),
-  ]);
-  const needsApproval = seats.flat().some((seat) => seat.role === "cluster-voter" && isInForce(seat, today));
-  const merges = {
-    heir: successor,
-    before: predecessors.map(({ name }) => name),
-    undone: true,
-  } as const;
-  const formVersion = form.get("shown") ?? String(version);
+  const { merges, needsApproval, logVersion } = await loadCancellation(deps, successor, today);
+  const formVersion = form.get("shown") ?? String(logVersion);
   const pageProps = { merges, needsApproval, formVersion };
+
   return serveForm(request, {
     form: undoMergerForm(pageContext.language),
     render: (state) => UndoMergerPage({ ...pageProps, form: state }),
     save: async ({ reason }, posted) => {
       if (!needsApproval) {
-        const audit = {
-          actor: actorFromSeat(administrator),
-          facts: mergerLogFacts(merges, reason),
-        };
-        await registry.cancelMerger(successor.id, audit).catch((error: unknown) => {
-          // A concurrent request cancelled it first.
-          if (!(error instanceof IllegalMove)) throw error;
-        });
+        await cancelMerger(deps, merges, reason, seat);
         return routes.registryLog();
       }
-      const { person } = viewer;
-      const proposed = await proposeChange(deps, {
-        by: { person, seat: administrator },
-        seat: administrator,
-        leaving: person,
-        next: person,
-        signsAs: undefined,
-        reason,
-        formVersion,
-        merges,
-      });
-      return proposed.outcome === "proposed"
-        ? `${routes.registry()}?proposed=${proposed.proposal.id}#proposals`
-        : htmlReply(pageContext, UndoMergerPage, { ...pageProps, form: posted, noApprover: true }, 409);
+
+      const proposed = await proposeMerger(deps, request, { merges, reason, formVersion });
+      if (proposed.outcome === "proposed") return proposedPath(viewer, proposed.proposal);
+      return htmlReply(pageContext, UndoMergerPage, { ...pageProps, form: posted, noApprover: true }, 409);
     },
   });
+}
+
+/** The successor of a cancelled merger stays in the registry, but ends before it begins. */
+const isCancelled = ({ from, until }: Organisation): boolean => until !== undefined && until < from;
+
+async function loadCancellation({ registry, seatChanges }: UndoDeps, successor: Organisation, today: LocalDate) {
+  const [predecessors, seats, { version }] = await Promise.all([
+    registry.findOrganisations(successor.predecessors),
+    mapInBatches(successor.predecessors, registry.listSeatsByOrganisation),
+    seatChanges.getLogHead(),
+  ]);
+
+  return {
+    merges: { heir: successor, before: predecessors.map(({ name }) => name), undone: true } as const,
+    needsApproval: seats.flat().some((seat) => seat.role === "cluster-voter" && isInForce(seat, today)),
+    logVersion: version,
+  };
+}
+
+async function cancelMerger({ registry }: UndoDeps, merges: Merger, reason: string, seat: PersonRole): Promise<void> {
+  const audit = { actor: actorFromSeat(seat), facts: mergerLogFacts(merges, reason) };
+  try {
+    await registry.cancelMerger(merges.heir.id, audit);
+  } catch (error) {
+    // A concurrent request cancelled it first.
+    if (!(error instanceof IllegalMove)) throw error;
+  }
 }
 
 export const handler = page({

@@ -6,6 +6,8 @@ import { isRegistrationNumber } from "./duplicate-unit.rules.ts";
 import { listDuplicateUnits } from "./duplicate-units.ts";
 import { isEditableOrganisation } from "./organisation.rules.ts";
 
+type SuccessorDeps = Pick<Deps, "registry">;
+
 type SuccessorSearch = {
   readonly organisation: Organisation;
   readonly successorQuery: string;
@@ -14,27 +16,39 @@ type SuccessorSearch = {
 };
 
 /** Finds the successor of an ending unit in its province, by id, name or registration number. */
-export async function findSuccessor(
-  { registry }: Pick<Deps, "registry">,
-  { organisation: { id, until, province }, successorQuery, today, previousSuccessor }: SuccessorSearch,
-): Promise<Organisation | undefined> {
-  if (successorQuery === "" || until === undefined) return undefined;
+export async function findSuccessor(deps: SuccessorDeps, search: SuccessorSearch): Promise<Organisation | undefined> {
+  const { organisation, successorQuery, previousSuccessor } = search;
+  if (successorQuery === "" || organisation.until === undefined) return undefined;
   // The recorded successor may itself have ended since, so it is not looked up again.
   if (successorQuery === previousSuccessor?.name) return previousSuccessor;
-  const isOtherId = successorQuery !== id && Slug.safeParse(successorQuery).success;
-  const byId = isOtherId ? await registry.findOrganisation(successorQuery) : undefined;
-  if (byId?.province === province && isInForce(byId, today) && isEditableOrganisation(byId)) return byId;
+
+  return (await findById(deps, search)) ?? findByNameOrNumber(deps, search);
+}
+
+async function findById(
+  { registry }: SuccessorDeps,
+  { organisation, successorQuery, today }: SuccessorSearch,
+): Promise<Organisation | undefined> {
+  const isOtherId = successorQuery !== organisation.id && Slug.safeParse(successorQuery).success;
+  if (!isOtherId) return undefined;
+
+  const unit = await registry.findOrganisation(successorQuery);
+  const isEligible = unit?.province === organisation.province && isInForce(unit, today) && isEditableOrganisation(unit);
+  return isEligible ? unit : undefined;
+}
+
+async function findByNameOrNumber(
+  deps: SuccessorDeps,
+  { organisation: { id, province }, successorQuery, today }: SuccessorSearch,
+): Promise<Organisation | undefined> {
   const registrationNumber = isRegistrationNumber(successorQuery) ? successorQuery : undefined;
-  const candidate = {
-    id,
-    province,
-    name: successorQuery,
-    ...(registrationNumber && { registrationNumber }),
-  };
-  const [best, second] = await listDuplicateUnits({ registry }, candidate, today);
+  const candidate = { id, province, name: successorQuery, ...(registrationNumber && { registrationNumber }) };
+  const [best, second] = await listDuplicateUnits(deps, candidate, today);
+  if (!best || best.by === "letters") return undefined;
+
   // Of two units with one name, only the id or the registration number picks one.
-  if (!best || best.by === "letters" || second?.by === best.by) return undefined;
-  return isEditableOrganisation(best.unit) ? best.unit : undefined;
+  const isAmbiguous = second?.by === best.by;
+  return !isAmbiguous && isEditableOrganisation(best.unit) ? best.unit : undefined;
 }
 
 /**
@@ -46,11 +60,10 @@ export function withSuccessorLinks(
   previousSuccessor: Organisation | undefined,
 ): Organisation[] {
   const otherPredecessors = (organisation: Organisation) => organisation.predecessors.filter((id) => id !== unit.id);
-  return [
-    { ...unit, ...(successor && { mergedInto: successor.id }) },
-    ...(previousSuccessor && previousSuccessor.id !== successor?.id
-      ? [{ ...previousSuccessor, predecessors: otherPredecessors(previousSuccessor) }]
-      : []),
-    ...(successor ? [{ ...successor, predecessors: [...otherPredecessors(successor), unit.id] }] : []),
-  ];
+  const records: Organisation[] = [{ ...unit, ...(successor && { mergedInto: successor.id }) }];
+
+  if (previousSuccessor && previousSuccessor.id !== successor?.id)
+    records.push({ ...previousSuccessor, predecessors: otherPredecessors(previousSuccessor) });
+  if (successor) records.push({ ...successor, predecessors: [...otherPredecessors(successor), unit.id] });
+  return records;
 }

@@ -28,46 +28,52 @@ export async function assignRoles(
   deps: Pick<Deps, "clock" | "mailer" | "publicUrl" | "registry">,
   assignment: RoleAssignment,
 ): Promise<void> {
-  const { organisationId, roles, next, actor, givenBy, reason, proposal, precondition } = assignment;
+  const { registry, clock, mailer, publicUrl } = deps;
+  const { organisationId, roles, next, actor, standsIn, proposal, precondition } = assignment;
   if (roles.length === 0) return;
 
-  const { registry, clock, mailer, publicUrl } = deps;
-  const { standsIn, signsAs } = assignment;
   const today = toLocalDate(clock.now());
-  const day = standsIn && standsIn.from > today ? standsIn.from : today;
+  const firstDay = standsIn && standsIn.from > today ? standsIn.from : today;
   const organisation = await registry.findOrganisation(organisationId);
   if (!organisation) throw new NotFound(`Organisation ${organisationId} was not found`);
 
-  const mails = [rolesAssignedMail({ roles, organisation, next, day, until: standsIn?.until, publicUrl })];
-  const facts = {
-    role: roles.join(" "),
-    organisation: organisationId,
-    to: next.id,
-    toName: next.name,
-    email: next.email,
-    ...(reason && { reason }),
-    ...(standsIn && { until: standsIn.until }),
-    ...(proposal && { proposal: proposal.id, proposedBy: proposal.by.name }),
-  };
-  const term = {
-    organisationId,
-    personId: next.id,
-    from: day,
-    givenBy: [...givenBy],
-    ...(signsAs !== undefined && { signsAs }),
-    ...(standsIn && { until: standsIn.until, isStandIn: true as const }),
-  };
-
+  const mails = [rolesAssignedMail({ roles, organisation, next, day: firstDay, until: standsIn?.until, publicUrl })];
   const held = standsIn ? [] : await registry.listCurrentAndFutureSeats(next.id, today);
+  const terms = [...endLimitedTerms(held, assignment, today), ...buildNewTerms(assignment, firstDay)];
+  const facts = assignmentFacts(assignment);
+
   await registry.saveEdit(
-    {
-      people: [next],
-      roles: [...endLimitedTerms(held, assignment, today), ...roles.map((role) => ({ role, ...term }))],
-    },
+    { people: [next], roles: terms },
     { kind: "appointed", actor, facts, mails, proposal, precondition, followUp: "changed-seat" },
   );
   await mailer.sendQueued(...mails);
 }
+
+function buildNewTerms(
+  { organisationId, roles, next, givenBy, signsAs, standsIn }: RoleAssignment,
+  firstDay: LocalDate,
+): PersonRole[] {
+  return roles.map((role) => ({
+    role,
+    organisationId,
+    personId: next.id,
+    from: firstDay,
+    givenBy: [...givenBy],
+    ...(signsAs !== undefined && { signsAs }),
+    ...(standsIn && { until: standsIn.until, isStandIn: true as const }),
+  }));
+}
+
+const assignmentFacts = ({ organisationId, roles, next, reason, standsIn, proposal }: RoleAssignment) => ({
+  role: roles.join(" "),
+  organisation: organisationId,
+  to: next.id,
+  toName: next.name,
+  email: next.email,
+  ...(reason && { reason }),
+  ...(standsIn && { until: standsIn.until }),
+  ...(proposal && { proposal: proposal.id, proposedBy: proposal.by.name }),
+});
 
 /**
  * A seat given for good replaces the person's limited terms in it, so that ending it later ends it altogether. A term

@@ -5,9 +5,11 @@ import type { Precondition } from "#functions/ports/registry/seat-log.ts";
 import type { Link } from "#schemas/auth/link.ts";
 import type { Passkey } from "#schemas/auth/passkey.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
+import type { Actor } from "#schemas/nominations/event.ts";
+import type { LocalDate } from "#schemas/primitives.ts";
 import type { Person, SeatHolder } from "#schemas/registry/registry.ts";
 import type { NewSeatEvent, Proposal } from "#schemas/registry/seat-change.ts";
-import { mergerLogFacts } from "#schemas/rules/registry/merger.rules.ts";
+import { type Merger, mergerLogFacts } from "#schemas/rules/registry/merger.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { followUpOnCorrection, saveCorrection } from "../people/correct-record.ts";
 import { passkeysRemovedMail } from "../people/passkeys/passkey.mails.ts";
@@ -46,11 +48,8 @@ export type ProposalAnswerDeps = Pick<
   | "taskSources"
 >;
 
-const proposedHolder = ({ to }: Proposal): Person => ({
-  id: to.personId,
-  name: to.name,
-  email: to.email,
-});
+/** What the registry's write needs in order to store and log the answer with the change. */
+type ApprovalAudit = { readonly actor: Actor; readonly proposal: Proposal; readonly precondition: Precondition };
 
 /** Applies an approved proposal to the registry and stores its answer in the same write. */
 export async function applyProposal(
@@ -66,58 +65,79 @@ export async function applyProposal(
   };
   const audit = { actor: actorFromSeat(link), proposal, precondition };
 
-  if (proposal.refuses)
-    return deps.seatChanges.save(
-      proposal,
-      buildAnswerEvent("refusal-approved", proposal, link, undefined),
-      [],
-      precondition,
-    );
+  if (proposal.refuses) return approveAwardRefusal(deps, proposal, link, precondition);
   if (proposal.removes === "passkeys") return removeLostPasskeys(deps, proposal, link, holding?.person, precondition);
-  if (proposal.corrects) {
-    return saveCorrection(deps, toCorrection(proposal, proposal.corrects), audit);
-  }
+  if (proposal.corrects) return saveCorrection(deps, toCorrection(proposal, proposal.corrects), audit);
+  if (proposal.merges) return applyMerger(deps, proposal.merges, audit);
+  if (proposal.regulates) return applyRegulation(deps, proposal.regulates, audit);
+  if (proposal.ends !== undefined) return applySeatEnd(deps, holding, proposal.ends, audit);
+  return applyNewHolder(deps, holding, link, audit);
+}
 
-  const approval = { proposal: proposal.id, proposedBy: proposal.by.name };
-  if (proposal.merges) {
-    const { heir: successor, undone } = proposal.merges;
-    const mergerAudit = { ...audit, facts: { ...mergerLogFacts(proposal.merges, proposal.reason), ...approval } };
-    return undone
-      ? deps.registry.cancelMerger(successor.id, mergerAudit)
-      : deps.registry.mergeAlliances(successor, mergerAudit);
-  }
+/** Only the answer is stored here. `followUpOnProposal` then settles the nomination. */
+function approveAwardRefusal(
+  { seatChanges }: ProposalAnswerDeps,
+  proposal: Proposal,
+  link: Link,
+  precondition: Precondition,
+): Promise<void> {
+  const event = buildAnswerEvent("refusal-approved", proposal, link, undefined);
+  return seatChanges.save(proposal, event, [], precondition);
+}
 
-  if (proposal.regulates) {
-    const regulation = { ...proposal.regulates, proposal: proposal.id };
-    const facts = { ...regulationLogFacts(regulation), ...approval };
-    const mails = await buildRegulationAgreedMails(deps, proposal);
-    return deps.registry.saveRegulation(regulation, { ...audit, facts, mails });
-  }
+function applyMerger({ registry }: ProposalAnswerDeps, merger: Merger, audit: ApprovalAudit): Promise<void> {
+  const { proposal } = audit;
+  const facts = { ...mergerLogFacts(merger, proposal.reason), ...approvalFacts(proposal) };
+  if (merger.undone) return registry.cancelMerger(merger.heir.id, { ...audit, facts });
+  return registry.mergeAlliances(merger.heir, { ...audit, facts });
+}
 
-  if (proposal.ends !== undefined) {
-    if (!holding) throw new IllegalMove(`Proposal ${proposal.id} ends a seat that the person does not hold`);
-    return endSeat(deps, { holding, until: proposal.ends, reason: proposal.reason, ...audit });
-  }
+async function applyRegulation(
+  deps: ProposalAnswerDeps,
+  proposed: NonNullable<Proposal["regulates"]>,
+  audit: ApprovalAudit,
+): Promise<void> {
+  const { proposal } = audit;
+  const regulation = { ...proposed, proposal: proposal.id };
+  const facts = { ...regulationLogFacts(regulation), ...approvalFacts(proposal) };
+  const mails = await buildRegulationAgreedMails(deps, proposal);
+  await deps.registry.saveRegulation(regulation, { ...audit, facts, mails });
+}
 
+async function applySeatEnd(
+  deps: ProposalAnswerDeps,
+  holding: SeatHolder | undefined,
+  until: LocalDate,
+  audit: ApprovalAudit,
+): Promise<void> {
+  const { id, reason } = audit.proposal;
+  if (!holding) throw new IllegalMove(`Proposal ${id} ends a seat that the person does not hold`);
+  await endSeat(deps, { holding, until, reason, ...audit });
+}
+
+/** Gives the seat to the proposed person: in place of `holding`, or beside the present holders if there is none. */
+async function applyNewHolder(
+  deps: ProposalAnswerDeps,
+  holding: SeatHolder | undefined,
+  link: Link,
+  audit: ApprovalAudit,
+): Promise<void> {
+  const { proposal } = audit;
+  const { signsAs, seat, reason, standsIn } = proposal;
   const next = proposedHolder(proposal);
   await revokeForeignPasskeys(deps, next, proposal.id);
 
   // An outgoing holder who only approves did not choose the successor; the proposer always did.
-  const givenBy = [proposal.by.personId, ...(link.personId === proposal.from ? [] : [link.personId])];
-  const { signsAs, seat, reason, standsIn } = proposal;
-  if (!holding)
-    return assignRoles(deps, {
-      ...seat,
-      roles: [seat.role],
-      next,
-      reason,
-      givenBy,
-      standsIn,
-      signsAs,
-      ...audit,
-    });
-  await handOverSeat(deps, { holding, next, signsAs, occasion: proposal.id, givenBy, ...audit });
+  const isApproverLeaving = link.personId === proposal.from;
+  const givenBy = isApproverLeaving ? [proposal.by.personId] : [proposal.by.personId, link.personId];
+
+  if (holding) await handOverSeat(deps, { holding, next, signsAs, occasion: proposal.id, givenBy, ...audit });
+  else await assignRoles(deps, { ...seat, roles: [seat.role], next, reason, givenBy, standsIn, signsAs, ...audit });
 }
+
+const approvalFacts = ({ id, by }: Proposal) => ({ proposal: id, proposedBy: by.name });
+
+const proposedHolder = ({ to }: Proposal): Person => ({ id: to.personId, name: to.name, email: to.email });
 
 const toCorrection = (proposal: Proposal, was: NonNullable<Proposal["corrects"]>): PersonCorrection => ({
   was,
@@ -183,19 +203,22 @@ export async function followUpOnProposal(
   const { answer, id, seat, to, corrects } = proposal;
   if (proposal.refuses) await settleAwardRefusal(deps, proposal.refuses.nominationId);
   if (answer?.given !== "agreed") return;
+
   if (proposal.regulates) return deps.mailer.send(...(await buildRegulationAgreedMails(deps, proposal)));
   // A merger's follow-up runs on its effective date, and an ended seat needs none.
   if (!traitsOf(proposal).isAboutSeat || proposal.ends !== undefined) return;
   if (!from) return notifyNewHolder(deps, seat.organisationId, [seat.role], proposedHolder(proposal));
   if (corrects) return followUpOnCorrection(deps, toCorrection(proposal, corrects));
-  if (proposal.removes === "passkeys") {
-    // An earlier release stored the answer alone.
-    const { lost, mails } = await loadLostPasskeys(deps, proposal, from);
-    await deps.passkeys.remove(lost);
-    return deps.mailer.send(...mails);
-  }
+  if (proposal.removes === "passkeys") return finishPasskeyRemoval(deps, proposal, from);
+
   const holders = await deps.registry.listSeatHolders(seat, toLocalDate(deps.clock.now()));
   const next = holders.find(({ person }) => person.id === to.personId)?.person;
-  if (!next) return;
-  await followUpOnHandOver(deps, { seat, from, next, by: answer.by.personId, occasion: id });
+  if (next) await followUpOnHandOver(deps, { seat, from, next, by: answer.by.personId, occasion: id });
+}
+
+/** An earlier release stored the answer without removing the passkeys in the same write. */
+async function finishPasskeyRemoval(deps: ProposalAnswerDeps, proposal: Proposal, owner: Person): Promise<void> {
+  const { lost, mails } = await loadLostPasskeys(deps, proposal, owner);
+  await deps.passkeys.remove(lost);
+  await deps.mailer.send(...mails);
 }

@@ -4,9 +4,10 @@ import { audiences } from "#functions/platform/pure/audiences.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { page, type AuthorisedRequest } from "#functions/serving/page.ts";
 import { serveForm } from "#functions/serving/serve-form.ts";
-import { routes } from "#schemas/routes/routes.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
+import type { VoteRegulation } from "#schemas/votes/vote-regulation.ts";
 import { proposeChange } from "../second-approval/propose-change.ts";
+import { proposedPath } from "../second-approval/proposed-path.rules.ts";
 import { findOtherProposers, regulationSeat } from "./find-other-proposers.ts";
 import { findConflictError, regulationForm, toRegulation } from "./regulation-form.rules.ts";
 import { RegulationPage } from "./regulation.page.tsx";
@@ -24,12 +25,14 @@ const dependencies = [
   providers.sessions,
 ];
 
+type RegulationDeps = DepsFrom<typeof dependencies>;
+
 /**
  * Handles entry of a new voting regulation in three steps: the form, a simulation on past sessions and the proposal. It
  * applies only after a second approval.
  */
-export async function enterRegulation(deps: DepsFrom<typeof dependencies>, request: AuthorisedRequest): Promise<Reply> {
-  const { pageContext, viewer, seat, form } = request;
+export async function enterRegulation(deps: RegulationDeps, request: AuthorisedRequest): Promise<Reply> {
+  const { pageContext, viewer, form } = request;
   const today = toLocalDate(deps.clock.now());
   const [existingRegulations, clusters, otherProposers] = await Promise.all([
     deps.registry.listRegulations(),
@@ -50,30 +53,38 @@ export async function enterRegulation(deps: DepsFrom<typeof dependencies>, reque
       if (conflict) return { errors: conflict };
 
       const showSimulation = async (status: number) => {
-        const [simulation, { version }] = await Promise.all([
-          simulateRegulation(deps, regulation, form.get("after") ?? ""),
-          deps.seatChanges.getLogHead(),
-        ]);
-        const formVersion = String(version);
-        const props = { regulation, simulation, form: posted, formVersion, otherProposers };
+        const props = { ...(await loadSimulation(deps, regulation, form)), form: posted, otherProposers };
         return htmlReply(pageContext, SimulateRegulationPage, props, status);
       };
       if (step !== "propose") return showSimulation(200);
 
-      const { person } = viewer;
-      const proposed = await proposeChange(deps, {
-        by: { person, seat },
-        next: person,
-        signsAs: undefined,
-        formVersion: form.get("shown") ?? "",
-        seat: regulationSeat,
-        reason: regulation.note,
-        regulates: regulation,
-      });
-      return proposed.outcome === "proposed"
-        ? `${routes.registry()}?proposed=${proposed.proposal.id}#proposals`
-        : showSimulation(409);
+      const proposed = await proposeRegulation(deps, request, regulation);
+      return proposed.outcome === "proposed" ? proposedPath(viewer, proposed.proposal) : showSimulation(409);
     },
+  });
+}
+
+async function loadSimulation(deps: RegulationDeps, regulation: VoteRegulation, form: URLSearchParams) {
+  const [simulation, { version }] = await Promise.all([
+    simulateRegulation(deps, regulation, form.get("after") ?? ""),
+    deps.seatChanges.getLogHead(),
+  ]);
+  return { regulation, simulation, formVersion: String(version) };
+}
+
+function proposeRegulation(
+  deps: RegulationDeps,
+  { viewer: { person }, seat, form }: AuthorisedRequest,
+  regulation: VoteRegulation,
+) {
+  return proposeChange(deps, {
+    by: { person, seat },
+    next: person,
+    signsAs: undefined,
+    formVersion: form.get("shown") ?? "",
+    seat: regulationSeat,
+    reason: regulation.note,
+    regulates: regulation,
   });
 }
 

@@ -57,40 +57,45 @@ const outcomeKey = ({ outcome, why }: CandidateResult) => (why === "tie-at-last-
  */
 function recountSession(session: Session, regulation: VoteRegulation): Session {
   const day = toLocalDate(session.opensAt);
-  const rules = Object.fromEntries(
+  const { chairDecision, chairWait, ...rest } = session;
+  const rules = rulesUnder(session, regulation, day);
+  let recounted: Session = { ...rest, ...placesUnder(session, regulation), rules, results: [] };
+
+  for (const stored of session.results) {
+    const hasSameCandidates =
+      candidateKey(roundCandidates(recounted, stored.round)) === candidateKey(stored.candidates);
+    if (!hasSameCandidates) break;
+    recounted = { ...recounted, results: [...recounted.results, recountRound(recounted, stored, day)] };
+  }
+
+  // The chair's decision carries over only if the recount produces the same tie.
+  if (tieKey(recounted) !== tieKey(session)) return recounted;
+  return { ...recounted, ...(chairDecision && { chairDecision }), ...(chairWait && { chairWait }) };
+}
+
+function recountRound(session: Session, stored: SessionResult, day: LocalDate): SessionResult {
+  const { candidates, ...numbers } = tallyRound({
+    session: withCountedElectorate(session, stored),
+    round: stored.round,
+    day,
+    ballots: reconstructBallots(stored),
+    gone: idsExcludedFor(stored, "withdrawn"),
+    frozen: idsExcludedFor(stored, "frozen"),
+    damaged: stored.damage !== undefined,
+  });
+  const counted = candidates.map((candidate) => ({ reasons: [], entries: [], ...candidate }));
+  return { ...stored, ...numbers, candidates: counted };
+}
+
+/** Returns the rule of each of the session's awards, as the regulation would change it. */
+function rulesUnder(session: Session, regulation: VoteRegulation, day: LocalDate) {
+  return Object.fromEntries(
     session.candidates.map(({ award }) => {
       const stored = sessionRule(session, award, day);
       const rule = overridesContestedRule(regulation, award) ? withoutContestedRule(stored) : stored;
       return [award, regulation.awards.includes(award) ? applyRegulation(rule, regulation) : rule];
     }),
   );
-  const { chairDecision, chairWait, ...rest } = session;
-  let recounted: Session = { ...rest, ...placesUnder(session, regulation), rules, results: [] };
-  for (const stored of session.results) {
-    const { round, damage } = stored;
-    if (candidateKey(roundCandidates(recounted, round)) !== candidateKey(stored.candidates)) break;
-    const { candidates, ...numbers } = tallyRound({
-      session: withCountedElectorate(recounted, stored),
-      round,
-      day,
-      ballots: reconstructBallots(stored),
-      gone: idsExcludedFor(stored, "withdrawn"),
-      frozen: idsExcludedFor(stored, "frozen"),
-      damaged: damage !== undefined,
-    });
-    const counted = candidates.map((candidate) => ({ reasons: [], entries: [], ...candidate }));
-    recounted = {
-      ...recounted,
-      results: [...recounted.results, { ...stored, ...numbers, candidates: counted }],
-    };
-  }
-  // The chair's decision carries over only if the recount produces the same tie.
-  const sameTie = tieKey(recounted) === tieKey(session);
-  return {
-    ...recounted,
-    ...(sameTie && chairDecision && { chairDecision }),
-    ...(sameTie && chairWait && { chairWait }),
-  };
 }
 
 /** Returns the session's own places, divided as the regulation specifies. */

@@ -48,6 +48,12 @@ export type ScaleParseResult =
   | { readonly outcome: "wrong"; readonly wrong: readonly InvalidCell[] }
   | { readonly outcome: "sum"; readonly sum: number };
 
+type CriterionRow = Readonly<Record<ScaleColumn, string>> & {
+  /** Derived from the name, and empty if the name yields none. */
+  readonly id: string;
+  readonly at: SheetDataRow<ScaleColumn>["at"];
+};
+
 const maxCellLength = 300;
 
 /**
@@ -55,7 +61,19 @@ const maxCellLength = 300;
  * could not be measured.
  */
 export function parseScaleSheet(rows: readonly SheetDataRow<ScaleColumn>[]): ScaleParseResult {
-  const dataRows = rows.map(({ text, at }) => ({
+  const criterionRows = readCriterionRows(rows);
+  const wrong = criterionRows.flatMap((row, index) => validateRow(row, criterionRows.slice(0, index)));
+  if (wrong.length > 0) return { outcome: "wrong", wrong };
+
+  const criteria = criterionRows.map(toCriterion);
+  const sum = criteria.reduce((total, { most }) => total + most, 0);
+  if (sum !== scoreRules.totalPoints) return { outcome: "sum", sum };
+
+  return { outcome: "read", criteria };
+}
+
+function readCriterionRows(rows: readonly SheetDataRow<ScaleColumn>[]): CriterionRow[] {
+  const cleanRows = rows.map(({ text, at }) => ({
     name: Line.parse(text("name")),
     unit: Line.parse(text("unit")),
     target: Line.parse(text("target")),
@@ -63,42 +81,37 @@ export function parseScaleSheet(rows: readonly SheetDataRow<ScaleColumn>[]): Sca
     most: Line.parse(text("most")),
     at,
   }));
-  const ids = deriveIds(dataRows.map(({ name }) => name));
-
-  const wrong = dataRows.flatMap((row, index): InvalidCell[] => {
-    const cellError = (column: ScaleColumn, problem: InvalidCell["problem"]) => ({
-      cell: row.at(column),
-      found: row[column],
-      problem,
-    });
-    const id = ids[index] ?? "";
-    return [
-      ...(id === "" ? [cellError("name", "name")] : []),
-      ...(id !== "" && ids.indexOf(id) < index ? [cellError("name", "twice")] : []),
-      ...(isPrintable(row.name) ? [] : [cellError("name", "unprintable")]),
-      ...(row.unit === "" ? [cellError("unit", "unit")] : []),
-      ...(row.source === "" ? [cellError("source", "source")] : []),
-      ...(isValidMaxPoints(row.most) ? [] : [cellError("most", "most")]),
-      ...scaleColumns.flatMap((column) => (row[column].length > maxCellLength ? [cellError(column, "long")] : [])),
-    ];
-  });
-  if (wrong.length > 0) return { outcome: "wrong", wrong };
-
-  const sum = dataRows.reduce((total, { most }) => total + parsePoints(most), 0);
-  if (sum !== scoreRules.totalPoints) return { outcome: "sum", sum };
-
-  return {
-    outcome: "read",
-    criteria: dataRows.map(({ name, unit, target, source, most }, index) => ({
-      id: ids[index] ?? "",
-      name,
-      unit,
-      source,
-      most: parsePoints(most),
-      ...(target !== "" && { target }),
-    })),
-  };
+  const ids = deriveIds(cleanRows.map(({ name }) => name));
+  return cleanRows.map((row, index) => ({ ...row, id: ids[index] ?? "" }));
 }
+
+function validateRow(row: CriterionRow, rowsAbove: readonly CriterionRow[]): InvalidCell[] {
+  const invalidCells: InvalidCell[] = [];
+  const report = (column: ScaleColumn, problem: InvalidCell["problem"]) => {
+    invalidCells.push({ cell: row.at(column), found: row[column], problem });
+  };
+
+  if (row.id === "") report("name", "name");
+  else if (rowsAbove.some(({ id }) => id === row.id)) report("name", "twice");
+  if (!isPrintable(row.name)) report("name", "unprintable");
+  if (row.unit === "") report("unit", "unit");
+  if (row.source === "") report("source", "source");
+  if (!isValidMaxPoints(row.most)) report("most", "most");
+
+  for (const column of scaleColumns) {
+    if (row[column].length > maxCellLength) report(column, "long");
+  }
+  return invalidCells;
+}
+
+const toCriterion = ({ id, name, unit, target, source, most }: CriterionRow): Criterion => ({
+  id,
+  name,
+  unit,
+  source,
+  most: parsePoints(most),
+  ...(target !== "" && { target }),
+});
 
 function deriveIds(names: readonly string[]): string[] {
   const named: { readonly id: string; readonly name: string }[] = [];

@@ -6,6 +6,7 @@ import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import { type Reply } from "#functions/platform/reply.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { serveForm } from "#functions/serving/serve-form.ts";
+import type { Language } from "#schemas/primitives.ts";
 import type { RoleName } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { isGuardedSeat } from "#schemas/rules/registry/seat-log.rules.ts";
@@ -15,7 +16,7 @@ import { proposedPath } from "../../second-approval/proposed-path.rules.ts";
 import { appointMessages } from "./appoint.messages.ts";
 import { AppointPage } from "./appoint.page.tsx";
 import { assignableRoles, appointForm, describeAppointmentRefusal } from "./appoint.rules.ts";
-import { appoint, mustPropose } from "./appoint.ts";
+import { appoint, type Appointment, type AppointResult, mustPropose } from "./appoint.ts";
 
 const dependencies = [
   providers.clock,
@@ -34,35 +35,29 @@ const dependencies = [
 ];
 
 type AppointDeps = DepsFrom<typeof dependencies>;
+type AppointRequest = SignedInRequest<{ organisation: string }>;
+
+/** The roles that the viewer may assign at an organisation, and the seat that allows it. */
+type Authority = Pick<Appointment, "by" | "organisation" | "roles"> & {
+  readonly isAdministrator: boolean;
+  /** The viewer acts as chairman or council chair. */
+  readonly isHead: boolean;
+};
 
 /**
  * Assigns roles to a person without replacing a current holder. A decision-making or voting role needs a second
  * approval, except during the initial setup of the system.
  */
-export async function appointPerson(
-  deps: AppointDeps,
-  request: SignedInRequest<{ organisation: string }>,
-): Promise<Reply> {
-  const { pageContext, viewer, params, query, form } = request;
-  const administrator = findViewerSeat(viewer, ["administrator"]);
-  // The chairman or council chair may appoint an administrator, because the only one may be gone for good.
-  const head = administrator ? undefined : findViewerSeat(viewer, ["chairman", "council-chair"], params.organisation);
-  const organisation =
-    (head && (await deps.registry.findOrganisation(head.organisationId))) ??
-    (await loadManagedOrganisation(deps, viewer, params.organisation));
-  const roles: readonly RoleName[] = head
-    ? ["administrator"]
-    : assignableRoles(organisation, administrator !== undefined);
-  const actingSeat = administrator ?? head ?? findViewerSeat(viewer, ["desk", "reviewer"]);
-  if (!actingSeat || roles.length === 0) throw new Forbidden("The viewer may not assign any role at this organisation");
+export async function appointPerson(deps: AppointDeps, request: AppointRequest): Promise<Reply> {
+  const { pageContext, viewer, query, form } = request;
+  const { organisation, roles, by, isAdministrator, isHead } = await loadAuthority(deps, request);
 
-  const fromList = administrator !== undefined && (query.has("role") || form.get("to") === "registry");
   const guardedRole = roles.find((role) => isGuardedSeat({ role }));
-  const needsApproval =
-    guardedRole !== undefined && (await mustPropose(deps, guardedRole, { person: viewer.person, seat: actingSeat }));
-  const { language } = pageContext;
-  const pageProps = { organisation, fromList, needsApproval, isHead: head !== undefined };
+  const needsApproval = guardedRole !== undefined && (await mustPropose(deps, guardedRole, by));
+  const fromList = isAdministrator && (query.has("role") || form.get("to") === "registry");
+  const backPath = fromList ? routes.registry() : routes.registryOrganisation(organisation.id);
 
+  const { language } = pageContext;
   return serveForm(request, {
     form: appointForm(language, roles),
     defaults: {
@@ -70,33 +65,46 @@ export async function appointPerson(
       name: query.get("name") ?? "",
       email: query.get("email") ?? "",
     },
-    render: (state) => AppointPage({ ...pageProps, form: state }),
+    render: (state) => AppointPage({ organisation, fromList, needsApproval, isHead, form: state }),
     save: async ({ role, name, email, reason = "" }) => {
-      const { errors } = appointMessages[language];
-      const result = await appoint(deps, {
-        by: { person: viewer.person, seat: actingSeat },
-        organisation,
-        roles: role,
-        name,
-        email,
-        reason,
-        formVersion: toLocalDate(deps.clock.now()),
-      });
+      const formVersion = toLocalDate(deps.clock.now());
+      const result = await appoint(deps, { by, organisation, roles: role, name, email, reason, formVersion });
+      if (result.outcome !== "saved") return { errors: explainFailure(result, language) };
+      if (result.proposalId !== undefined) return proposedPath(viewer, { id: result.proposalId });
 
-      if (result.outcome === "refused") {
-        const { field, message } = describeAppointmentRefusal(result.refusal, language);
-        return { errors: { [field]: message } };
-      }
-      if (result.outcome === "no-reason") return { errors: { reason: errors.reason } };
-      if (result.outcome === "no-approver") return { errors: { email: errors.nobody } };
-
-      const { proposalId } = result;
-      if (proposalId !== undefined) return proposedPath(viewer, { id: proposalId });
-      if (head) return { errors: { email: errors.isAdministrator } };
-      const back = fromList ? routes.registry() : routes.registryOrganisation(organisation.id);
-      return `${back}?said=${result.isUnchanged ? "held" : "appointed"}`;
+      // A head can only propose, so without a proposal the person already has the seat.
+      if (isHead) return { errors: { email: appointMessages[language].errors.isAdministrator } };
+      return `${backPath}?said=${result.isUnchanged ? "held" : "appointed"}`;
     },
   });
+}
+
+async function loadAuthority(deps: AppointDeps, { viewer, params }: AppointRequest): Promise<Authority> {
+  const administrator = findViewerSeat(viewer, ["administrator"]);
+  const isAdministrator = administrator !== undefined;
+  // The chairman or council chair may appoint an administrator, because the only one may be gone for good.
+  const head = isAdministrator ? undefined : findViewerSeat(viewer, ["chairman", "council-chair"], params.organisation);
+
+  const headsOrganisation = head && (await deps.registry.findOrganisation(head.organisationId));
+  const organisation = headsOrganisation ?? (await loadManagedOrganisation(deps, viewer, params.organisation));
+
+  const roles: readonly RoleName[] = head ? ["administrator"] : assignableRoles(organisation, isAdministrator);
+  const seat = administrator ?? head ?? findViewerSeat(viewer, ["desk", "reviewer"]);
+  if (!seat || roles.length === 0) throw new Forbidden("The viewer may not assign any role at this organisation");
+
+  return { organisation, roles, by: { person: viewer.person, seat }, isAdministrator, isHead: head !== undefined };
+}
+
+function explainFailure(
+  result: Exclude<AppointResult, { outcome: "saved" }>,
+  language: Language,
+): Partial<Record<"email" | "reason" | "role", string>> {
+  const { errors } = appointMessages[language];
+  if (result.outcome === "no-reason") return { reason: errors.reason };
+  if (result.outcome === "no-approver") return { email: errors.nobody };
+
+  const { field, message } = describeAppointmentRefusal(result.refusal, language);
+  return { [field]: message };
 }
 
 export const handler = page({

@@ -3,7 +3,9 @@ import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import type { LocalDate } from "#schemas/primitives.ts";
 import type { Organisation, Person, PersonRole, RoleName } from "#schemas/registry/registry.ts";
+import type { Proposal } from "#schemas/registry/seat-change.ts";
 import { isGuardedSeat } from "#schemas/rules/registry/seat-log.rules.ts";
 import { isInForce, toLocalDate } from "#schemas/values/dates.ts";
 import { findOrBuildPerson } from "../../people/find-or-build-person.ts";
@@ -25,7 +27,7 @@ export type Appointment = Pick<Person, "email" | "name" | "phone"> & {
   readonly formVersion: string;
 };
 
-type AppointResult =
+export type AppointResult =
   | { readonly outcome: "saved"; readonly proposalId: string | undefined; readonly isUnchanged: boolean }
   | { readonly outcome: "refused"; readonly refusal: AppointmentRefusal }
   | { readonly outcome: "no-reason" }
@@ -40,62 +42,73 @@ export const mustPropose = async (deps: AppointDeps, role: RoleName, by: Appoint
   by.seat.role === "administrator" ? needsSecondApproval(deps, { role }, by.person) : isGuardedSeat({ role });
 
 async function tryToAppoint(deps: AppointDeps, appointment: Appointment): Promise<AppointResult> {
-  const { by, organisation, roles, name, email, phone, reason, formVersion } = appointment;
-  const organisationId = organisation.id;
+  const { by, organisation, roles, name, email, phone, reason } = appointment;
   const today = toLocalDate(deps.clock.now());
-  const next = {
-    ...(phone !== undefined && { phone }),
-    ...(await findOrBuildPerson(deps, { name, email })),
-  };
-  const loadTerms = async () => {
-    const lists = await Promise.all([
-      deps.registry.listSeatsByPerson(next.id, today),
-      deps.registry.listSeatsByOrganisation(organisationId),
-    ]);
-    return lists.flat().filter((term) => isInForce(term, today));
-  };
-  const terms = await loadTerms();
+  const next = { ...(phone !== undefined && { phone }), ...(await findOrBuildPerson(deps, { name, email })) };
+
+  const terms = await loadTermsInForce(deps, next, organisation, today);
   const { newRoles, refusal } = checkAppointment(next, appointment, terms);
   if (refusal) return { outcome: "refused", refusal };
 
   const needsApproval = await mapInBatches(newRoles, (role) => mustPropose(deps, role, by));
   const proposedRoles = newRoles.filter((_role, index) => needsApproval[index]);
   if (proposedRoles.length > 0 && reason === "") return { outcome: "no-reason" };
-  let proposalId: string | undefined;
-  for (const role of proposedRoles) {
-    const seat = { role, organisationId };
-    const result = await proposeChange(deps, {
-      by,
-      next,
-      reason,
-      signsAs: undefined,
-      seat,
-      formVersion,
-    });
-    if (result.outcome === "nobody") return { outcome: "no-approver" };
-    proposalId = result.proposal.id;
-  }
+
+  const proposed = await proposeRoles(deps, appointment, next, proposedRoles);
+  if (proposed === "no-approver") return { outcome: "no-approver" };
+
   await assignRoles(deps, {
-    organisationId,
+    organisationId: organisation.id,
     roles: newRoles.filter((role) => !proposedRoles.includes(role)),
     next,
     actor: actorFromSeat(by.seat),
     givenBy: [by.person.id],
     reason,
     precondition: async () => {
-      const latest = checkAppointment(next, appointment, await loadTerms());
+      const latest = checkAppointment(next, appointment, await loadTermsInForce(deps, next, organisation, today));
       if (latest.refusal || latest.newRoles.length < newRoles.length)
-        throw new StaleWrite(`A seat at ${organisationId} was filled during the appointment`);
+        throw new StaleWrite(`A seat at ${organisation.id} was filled during the appointment`);
     },
   });
-  await notifyNewHolder(deps, organisationId, roles, next);
-  const isRepeat = terms.some(
-    (term) =>
-      term.personId === next.id &&
-      term.organisationId === organisationId &&
-      roles.includes(term.role) &&
-      term.from === today &&
-      term.givenBy?.[0] === by.person.id,
-  );
-  return { outcome: "saved", proposalId, isUnchanged: newRoles.length === 0 && !isRepeat };
+  await notifyNewHolder(deps, organisation.id, roles, next);
+
+  const isResubmitted = terms.some((term) => term.from === today && isResultOf(term, appointment, next));
+  return { outcome: "saved", proposalId: proposed.at(-1)?.id, isUnchanged: newRoles.length === 0 && !isResubmitted };
 }
+
+/** Loads the person's terms anywhere, and everybody's terms at the organisation. */
+async function loadTermsInForce(
+  { registry }: AppointDeps,
+  person: Person,
+  organisation: Organisation,
+  today: LocalDate,
+): Promise<PersonRole[]> {
+  const lists = await Promise.all([
+    registry.listSeatsByPerson(person.id, today),
+    registry.listSeatsByOrganisation(organisation.id),
+  ]);
+  return lists.flat().filter((term) => isInForce(term, today));
+}
+
+/** Makes one proposal for each role, and stops at the first that nobody can approve. */
+async function proposeRoles(
+  deps: AppointDeps,
+  { by, organisation, reason, formVersion }: Appointment,
+  next: Person,
+  roles: readonly RoleName[],
+): Promise<Proposal[] | "no-approver"> {
+  const proposals: Proposal[] = [];
+  for (const role of roles) {
+    const seat = { role, organisationId: organisation.id };
+    const result = await proposeChange(deps, { by, next, reason, signsAs: undefined, seat, formVersion });
+    if (result.outcome === "nobody") return "no-approver";
+    proposals.push(result.proposal);
+  }
+  return proposals;
+}
+
+const isResultOf = (term: PersonRole, { by, organisation, roles }: Appointment, person: Person): boolean =>
+  term.personId === person.id &&
+  term.organisationId === organisation.id &&
+  roles.includes(term.role) &&
+  term.givenBy?.[0] === by.person.id;

@@ -1,4 +1,5 @@
 import * as providers from "#functions/adapters/providers.ts";
+import type { ValuesOf } from "#functions/platform/forms/form.rules.ts";
 import { readEmail } from "#functions/platform/forms/typed-values.rules.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
@@ -9,14 +10,15 @@ import type { Deps } from "#functions/ports/deps.ts";
 import { page, type AuthorisedRequest } from "#functions/serving/page.ts";
 import { serveForm } from "#functions/serving/serve-form.ts";
 import { findSecondApprovers } from "#functions/who-may-act/second-approvers.ts";
-import { Seat, type Person, type SeatHolder } from "#schemas/registry/registry.ts";
+import { type Organisation, Seat, type Person, type SeatHolder } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { findOrBuildPerson } from "../../people/find-or-build-person.ts";
 import { proposeChange } from "../../second-approval/propose-change.ts";
+import { proposedPath } from "../../second-approval/proposed-path.rules.ts";
 import { loadApprovalNeed } from "../../second-approval/second-approval.ts";
 import { ineligibilityMessages } from "../ineligibility.messages.ts";
-import { findRoleIneligibility } from "../ineligibility.rules.ts";
+import { findRoleIneligibility, type RoleIneligibility } from "../ineligibility.rules.ts";
 import { followUpOnHandOver, handOverSeat } from "./hand-over-seat.ts";
 import { HandOverPage } from "./hand-over.page.tsx";
 import { handOverForm } from "./hand-over.rules.ts";
@@ -40,87 +42,115 @@ const dependencies = [
 ];
 
 type HandOverDeps = DepsFrom<typeof dependencies>;
+type HandOverRequest = AuthorisedRequest<{ role: string; organisation: string }>;
+
+type SeatToHandOver = Awaited<ReturnType<typeof loadApprovalNeed>> & {
+  readonly seat: Seat;
+  readonly organisation: Organisation;
+  readonly holders: readonly SeatHolder[];
+};
+
+/** The form's values, with the person whom they name as the successor. */
+type Succession = ValuesOf<typeof handOverForm> & { readonly next: Person };
 
 /**
  * Hands a role and its pending work over to a successor, effective today. For a decision-making or voting role, or
  * during the holder's vote, this only creates a proposal, which needs a second approval.
  */
-export async function handOverRole(
+export async function handOverRole(deps: HandOverDeps, request: HandOverRequest): Promise<Reply> {
+  const { pageContext, viewer, method, form } = request;
+  const target = await loadSeatToHandOver(deps, request);
+  const { seat, organisation, holders, needsApproval } = target;
+
+  const definition = handOverForm(pageContext.language, seat.role, holders, needsApproval);
+  const pageProps = {
+    seat,
+    organisation: organisation.name,
+    holders: holders.map(({ person }) => person),
+    ...(needsApproval && (await loadApprovalProps(deps, seat, viewer.person))),
+  };
+  if (holders.length === 0) return htmlReply(pageContext, HandOverPage, { ...pageProps, form: definition.blank() });
+
+  if (method !== "GET" && !needsApproval) {
+    const completed = await findCompletedHandOver(deps, form, holders);
+    if (completed) return finishHandOver(deps, { seat, ...completed, by: viewer.person.id });
+  }
+
+  return serveForm(request, {
+    form: definition,
+    defaults: { from: holders.length === 1 ? holders[0]?.person.id : undefined },
+    render: (state) => HandOverPage({ ...pageProps, form: state }),
+    save: async (values, posted) => {
+      const next = await findOrBuildPerson(deps, values);
+      const ineligibility = await loadIneligibility(deps, target, next, values.name);
+      if (ineligibility) {
+        const explain = ineligibilityMessages[pageContext.language][ineligibility.reason];
+        return { errors: { email: explain(ineligibility.name) } };
+      }
+
+      if (!needsApproval) return handOverAtOnce(deps, request, seat, { ...values, next });
+
+      const proposed = await proposeHandOver(deps, request, target, { ...values, next });
+      if (proposed.outcome === "proposed") return proposedPath(viewer, proposed.proposal);
+      return htmlReply(pageContext, HandOverPage, { ...pageProps, form: posted, approvers: [] }, 409);
+    },
+  });
+}
+
+async function loadSeatToHandOver(
   deps: HandOverDeps,
-  request: AuthorisedRequest<{ role: string; organisation: string }>,
-): Promise<Reply> {
-  const { pageContext, viewer, seat: administrator, method, params, form } = request;
-  const seatParams = { role: params.role, organisationId: params.organisation };
-  const { data: seat } = Seat.safeParse(seatParams);
+  { viewer, params, form }: HandOverRequest,
+): Promise<SeatToHandOver> {
+  const { data: seat } = Seat.safeParse({ role: params.role, organisationId: params.organisation });
   if (!seat) throw new NotFound("The path does not name a valid seat");
 
-  const [organisation, holders, { needsApproval, duringVote }] = await Promise.all([
+  const [organisation, holders, approvalNeed] = await Promise.all([
     deps.registry.findOrganisation(seat.organisationId),
     deps.registry.listSeatHolders(seat, toLocalDate(deps.clock.now())),
     loadApprovalNeed(deps, seat, viewer.person, form.get("from")),
   ]);
   if (!organisation) throw new NotFound(`Organisation ${seat.organisationId} was not found`);
 
-  const people = holders.map(({ person }) => person);
-  const by = { person: viewer.person, seat: administrator };
-  const definition = handOverForm(pageContext.language, seat.role, holders, needsApproval);
-  const pageProps = {
+  return { seat, organisation, holders, ...approvalNeed };
+}
+
+async function loadIneligibility(
+  { clock, registry }: HandOverDeps,
+  { seat, organisation }: SeatToHandOver,
+  successor: Person,
+  typedName: string,
+): Promise<RoleIneligibility | undefined> {
+  const heldSeats = await registry.listSeatsByPerson(successor.id, toLocalDate(clock.now()));
+  return findRoleIneligibility(successor, typedName, heldSeats, { organisation, roles: [seat.role] });
+}
+
+async function handOverAtOnce(
+  deps: HandOverDeps,
+  { viewer, seat: administrator }: HandOverRequest,
+  seat: Seat,
+  { from: holding, next, signsAs }: Succession,
+): Promise<Reply> {
+  const by = viewer.person.id;
+  const occasion = idempotencyKeyFor(deps, seat, holding.person, next);
+  await handOverSeat(deps, { holding, next, signsAs, actor: actorFromSeat(administrator), givenBy: [by], occasion });
+  return finishHandOver(deps, { seat, from: holding.person, next, by });
+}
+
+function proposeHandOver(
+  deps: HandOverDeps,
+  { viewer, seat: administrator, form }: HandOverRequest,
+  { seat, duringVote }: SeatToHandOver,
+  { from: holding, next, signsAs, reason = "" }: Succession,
+) {
+  return proposeChange(deps, {
+    by: { person: viewer.person, seat: administrator },
     seat,
-    organisation: organisation.name,
-    holders: people,
-    ...(needsApproval && (await loadApprovalProps(deps, seat, viewer.person))),
-  };
-  if (people.length === 0) return htmlReply(pageContext, HandOverPage, { ...pageProps, form: definition.blank() });
-
-  const existingSuccessor = method === "GET" || needsApproval ? undefined : findCompletedHandOver(form, holders);
-  const formerHolder = existingSuccessor && (await deps.registry.findPerson(form.get("from") ?? ""));
-  if (formerHolder)
-    return finishHandOver(deps, {
-      seat,
-      from: formerHolder,
-      next: existingSuccessor,
-      by: viewer.person.id,
-    });
-
-  return serveForm(request, {
-    form: definition,
-    defaults: { from: people.length === 1 ? people[0]?.id : undefined },
-    render: (state) => HandOverPage({ ...pageProps, form: state }),
-    save: async (values, posted) => {
-      const { from: holding, signsAs, reason = "" } = values;
-      const next = await findOrBuildPerson(deps, values);
-      const target = { organisation, roles: [seat.role] };
-      const successorSeats = await deps.registry.listSeatsByPerson(next.id, toLocalDate(deps.clock.now()));
-      const ineligibility = findRoleIneligibility(next, values.name, successorSeats, target);
-      if (ineligibility) {
-        const explain = ineligibilityMessages[pageContext.language][ineligibility.reason];
-        return { errors: { email: explain(ineligibility.name) } };
-      }
-
-      if (needsApproval) {
-        const formVersion = form.get("shown") ?? "";
-        const proposalInput = {
-          by,
-          seat,
-          leaving: holding.person,
-          next,
-          signsAs,
-          reason,
-          formVersion,
-          duringVote,
-        };
-        const proposed = await proposeChange(deps, proposalInput);
-        return proposed.outcome === "proposed"
-          ? `${routes.registry()}?proposed=${proposed.proposal.id}#proposals`
-          : htmlReply(pageContext, HandOverPage, { ...pageProps, form: posted, approvers: [] }, 409);
-      }
-
-      const givenBy = [viewer.person.id];
-      const occasion = idempotencyKeyFor(deps, seat, holding.person, next);
-      const audit = { actor: actorFromSeat(administrator), givenBy, occasion };
-      await handOverSeat(deps, { holding, next, signsAs, ...audit });
-      return finishHandOver(deps, { seat, from: holding.person, next, by: viewer.person.id });
-    },
+    leaving: holding.person,
+    next,
+    signsAs,
+    reason,
+    formVersion: form.get("shown") ?? "",
+    duringVote,
   });
 }
 
@@ -160,15 +190,21 @@ function idempotencyKeyFor(
   return hasher(JSON.stringify(parts)).slice(0, 16);
 }
 
-/**
- * Detects a resubmitted form: returns the successor if they already hold the role, not as a stand-in, and the outgoing
- * holder no longer does.
- */
-function findCompletedHandOver(form: URLSearchParams, holders: readonly SeatHolder[]): Person | undefined {
-  const typed = readEmail(form.get("email") ?? "");
-  return typed.kind !== "value" || holders.some(({ person }) => person.id === form.get("from"))
-    ? undefined
-    : holders.find(({ person, role }) => !role.isStandIn && person.email.toLowerCase() === typed.value)?.person;
+/** Detects a resubmitted form: the outgoing holder has left, and the successor holds the role, not as a stand-in. */
+async function findCompletedHandOver(
+  { registry }: HandOverDeps,
+  form: URLSearchParams,
+  holders: readonly SeatHolder[],
+): Promise<{ readonly from: Person; readonly next: Person } | undefined> {
+  const email = readEmail(form.get("email") ?? "");
+  const hasLeft = !holders.some(({ person }) => person.id === form.get("from"));
+  if (email.kind !== "value" || !hasLeft) return undefined;
+
+  const successor = holders.find(({ person, role }) => !role.isStandIn && person.email.toLowerCase() === email.value);
+  if (!successor) return undefined;
+
+  const from = await registry.findPerson(form.get("from") ?? "");
+  return from && { from, next: successor.person };
 }
 
 export const handler = page({

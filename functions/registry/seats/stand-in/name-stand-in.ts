@@ -8,7 +8,7 @@ import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { serveForm } from "#functions/serving/serve-form.ts";
 import type { Language, LocalDate } from "#schemas/primitives.ts";
-import type { Person } from "#schemas/registry/registry.ts";
+import type { Person, PersonRole } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { mayBeSamePerson } from "#schemas/rules/registry/same-person.rules.ts";
 import { isDecidingRole } from "#schemas/rules/registry/seat-log.rules.ts";
@@ -71,8 +71,8 @@ export async function nameStandIn(deps: StandInDeps, request: SignedInRequest): 
     render: (form) => StandInPage({ ...props, form }),
     save: async ({ seat, ...values }) => {
       const outcome = await retryOnConflict(() => appointStandIn(deps, viewer.person, seat, values));
-      if (outcome === "done" || outcome === "proposed")
-        return `${routes.standIn()}?said=${outcome === "done" ? "named" : outcome}`;
+      if (outcome === "done") return `${routes.standIn()}?said=named`;
+      if (outcome === "proposed") return `${routes.standIn()}?said=proposed`;
 
       const message = standInMessages[language].errors[outcome];
       return { errors: outcome === "term" ? { until: message } : { email: message } };
@@ -99,47 +99,84 @@ async function describeSeat({ registry }: StandInDeps, seat: CoveredSeat, langua
   return { ...seat, label, standIns, isVacant };
 }
 
-type StandInInput = Omit<Person, "id"> & { readonly from: LocalDate; readonly until: LocalDate };
+type Absence = { readonly from: LocalDate; readonly until: LocalDate };
+type StandInInput = Omit<Person, "id"> & Absence;
 type StandInRefusal = "held" | "nobody" | "self" | "term" | RoleIneligibility["reason"];
+type StandInTerm = { readonly next: Person; readonly reason: string; readonly standsIn: Absence };
 
 async function appointStandIn(
   deps: StandInDeps,
   by: Person,
-  { role, organisationId, actingSeat, until: termEnd }: CoveredSeat,
+  seat: CoveredSeat,
   { name, email, from, until }: StandInInput,
 ): Promise<"done" | "proposed" | StandInRefusal> {
-  const { registry, clock } = deps;
-  if (termEnd !== undefined && until > termEnd) return "term";
+  const { role, organisationId } = seat;
+  const outlastsOwnTerm = seat.until !== undefined && until > seat.until;
+  if (outlastsOwnTerm) return "term";
+
   const next = await findOrBuildPerson(deps, { name, email });
   if (mayBeSamePerson(by, next)) return "self";
-  const loadHeld = () => registry.listCurrentAndFutureSeats(next.id, toLocalDate(clock.now()));
-  const [organisation, held] = await Promise.all([registry.findOrganisation(organisationId), loadHeld()]);
-  if (!organisation) throw new NotFound(`Organisation ${organisationId} was not found`);
-  const unfit = findRoleIneligibility(next, name, held, { organisation, roles: [role] });
-  if (unfit) return unfit.reason;
-  const overlap = held.find(
-    (term) =>
-      seatKey(term) === seatKey({ role, organisationId }) && term.from <= until && (term.until ?? until) >= from,
-  );
-  if (overlap) return overlap.from === from && overlap.until === until ? "done" : "held";
 
-  const change = { next, reason: standInMessages.vi.reason, standsIn: { from, until } };
-  if (isDecidingRole(role)) {
-    const { outcome } = await proposeChange(deps, {
-      ...change,
-      by: { person: by, seat: actingSeat },
-      seat: { role, organisationId },
-      signsAs: role === "chairman" ? "deputy" : undefined,
-      formVersion: toLocalDate(clock.now()),
-    });
-    return outcome;
-  }
-  const actor = actorFromSeat(actingSeat);
-  const precondition = assertUnchanged(held, loadHeld);
-  await assignRoles(deps, { ...change, organisationId, roles: [role], actor, givenBy: [by.id], precondition });
-  await notifyNewHolder(deps, organisationId, [role], next);
+  const [organisation, held] = await Promise.all([
+    deps.registry.findOrganisation(organisationId),
+    loadHeldTerms(deps, next),
+  ]);
+  if (!organisation) throw new NotFound(`Organisation ${organisationId} was not found`);
+  const ineligibility = findRoleIneligibility(next, name, held, { organisation, roles: [role] });
+  if (ineligibility) return ineligibility.reason;
+
+  const standsIn = { from, until };
+  const overlap = held.find((term) => seatKey(term) === seatKey(seat) && overlaps(term, standsIn));
+  const isResubmitted = overlap?.from === from && overlap.until === until;
+  if (isResubmitted) return "done";
+  if (overlap) return "held";
+
+  const term = { next, reason: standInMessages.vi.reason, standsIn };
+  if (isDecidingRole(role)) return proposeStandIn(deps, by, seat, term);
+  await assignStandIn(deps, by, seat, term, held);
   return "done";
 }
+
+async function proposeStandIn(
+  deps: StandInDeps,
+  by: Person,
+  { role, organisationId, actingSeat }: CoveredSeat,
+  term: StandInTerm,
+): Promise<"nobody" | "proposed"> {
+  const { outcome } = await proposeChange(deps, {
+    ...term,
+    by: { person: by, seat: actingSeat },
+    seat: { role, organisationId },
+    signsAs: role === "chairman" ? "deputy" : undefined,
+    formVersion: toLocalDate(deps.clock.now()),
+  });
+  return outcome;
+}
+
+/** Saves the term, unless the stand-in's other terms have changed since they were checked. */
+async function assignStandIn(
+  deps: StandInDeps,
+  by: Person,
+  { role, organisationId, actingSeat }: CoveredSeat,
+  term: StandInTerm,
+  checkedTerms: PersonRole[],
+): Promise<void> {
+  await assignRoles(deps, {
+    ...term,
+    organisationId,
+    roles: [role],
+    actor: actorFromSeat(actingSeat),
+    givenBy: [by.id],
+    precondition: assertUnchanged(checkedTerms, () => loadHeldTerms(deps, term.next)),
+  });
+  await notifyNewHolder(deps, organisationId, [role], term.next);
+}
+
+const loadHeldTerms = ({ clock, registry }: StandInDeps, { id }: Person): Promise<PersonRole[]> =>
+  registry.listCurrentAndFutureSeats(id, toLocalDate(clock.now()));
+
+const overlaps = (term: PersonRole, { from, until }: Absence): boolean =>
+  term.from <= until && (term.until ?? until) >= from;
 
 export const handler = page({
   name: "name-stand-in",
