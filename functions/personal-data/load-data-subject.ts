@@ -6,8 +6,11 @@ import { loadProposalState } from "#functions/registry/second-approval/proposal-
 import { loadJudge } from "#functions/who-may-act/own-case.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import type { WorkDeps } from "#functions/work/records/work-deps.ts";
+import type { Nomination } from "#schemas/nominations/nomination.ts";
+import type { Instant } from "#schemas/primitives.ts";
 import type { DataSubjectKey } from "#schemas/registry/data-subject-key.ts";
-import type { Organisation } from "#schemas/registry/registry.ts";
+import type { Organisation, PastAward, Person } from "#schemas/registry/registry.ts";
+import type { Proposal } from "#schemas/registry/seat-change.ts";
 import { isOwnDeskCase } from "#schemas/rules/registry/own-case.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { matchesSearch } from "#schemas/values/normalise-text.ts";
@@ -15,6 +18,8 @@ import { findStoredObstacle, type Obstacle, type DataSubject } from "./data-subj
 import type { Match } from "./request-forms.rules.ts";
 
 type DataSubjectDeps = Pick<Deps, "apiKeys" | "earlierAwards" | "passkeys" | "personalData" | "seatChanges"> & WorkDeps;
+
+type NamedPerson = { readonly name: string; readonly namesake?: string | undefined };
 
 const noRecords = {
   terms: [],
@@ -44,27 +49,42 @@ export async function findMatches(
     earlierAwards.listByOrganisation(unit.id),
   ]);
   const holders = await registry.findPeople(terms.map(({ personId }) => personId));
-  const nominees = [
-    ...owned.map(({ nominee }) => nominee).filter(({ kind }) => kind === "individual"),
-    ...[...awards, ...entries.filter(({ nomineeKind }) => nomineeKind === "individual")].map(
-      ({ nominee, namesake }) => ({ name: nominee, namesake }),
-    ),
-    ...awards.flatMap(({ correctedTo, namesake }) =>
-      correctedTo === undefined ? [] : { name: correctedTo, namesake },
-    ),
-    ...[unit.representative, ...owned.map(({ head }) => head?.name)].flatMap((one) =>
-      one ? { name: one, namesake: "" } : [],
-    ),
-  ].map(({ name: nominee, namesake = "" }) => ({
-    key: { organisation: unit.id, nominee, namesake },
-    name: namesake === "" ? nominee : `${nominee} (${namesake})`,
-  }));
-  return [
+
+  const matches = [
     ...holders.map((holder) => ({ key: { person: holder.id }, name: holder.name })),
-    ...new Map(nominees.map((nominee) => [nominee.name, nominee])).values(),
-  ]
-    .filter((match) => matchesSearch(match.name, name))
-    .map((match) => ({ ...match, unit: unit.name }));
+    ...toNameMatches(unit, [...listNominees(owned, awards, entries), ...listLeaders(unit, owned)]),
+  ];
+  return matches.filter((match) => matchesSearch(match.name, name)).map((match) => ({ ...match, unit: unit.name }));
+}
+
+/** An award whose nominee was corrected is listed under both names. */
+function listNominees(
+  nominations: readonly Nomination[],
+  awards: readonly PastAward[],
+  entries: DataSubject["awardEntries"],
+): NamedPerson[] {
+  const nominated = nominations.map(({ nominee }) => nominee).filter(({ kind }) => kind === "individual");
+  const personalEntries = entries.filter(({ nomineeKind }) => nomineeKind === "individual");
+  const awarded = [...awards, ...personalEntries].map(({ nominee, namesake }) => ({ name: nominee, namesake }));
+  const corrected = awards.flatMap(({ correctedTo, namesake }) =>
+    correctedTo === undefined ? [] : { name: correctedTo, namesake },
+  );
+  return [...nominated, ...awarded, ...corrected];
+}
+
+/** Lists the unit's representative and the heads that its nominations name. */
+function listLeaders({ representative }: Organisation, nominations: readonly Nomination[]): NamedPerson[] {
+  const names = [representative, ...nominations.map(({ head }) => head?.name)];
+  return names.flatMap((name) => (name ? { name } : []));
+}
+
+/** Returns one match for each name, because a person without an account is known only by it. */
+function toNameMatches(unit: Organisation, people: readonly NamedPerson[]) {
+  const matches = people.map(({ name, namesake = "" }) => ({
+    key: { organisation: unit.id, nominee: name, namesake },
+    name: namesake === "" ? name : `${name} (${namesake})`,
+  }));
+  return [...new Map(matches.map((match) => [match.name, match])).values()];
 }
 
 /** With `viewer`, it omits the objections in their own cases, so that a nominee cannot look up who objected. */
@@ -83,6 +103,11 @@ export async function loadDataSubject(
   const objections = await loadSentObjections(deps, email, viewer);
   if (!person) return { ...noRecords, key, name: objections[0]?.name ?? "", email, objections };
 
+  return { ...(await loadAccount(deps, person)), email, objections };
+}
+
+async function loadAccount(deps: DataSubjectDeps, person: Person): Promise<DataSubject> {
+  const { registry } = deps;
   const [terms, passkeys, apiKeys, events] = await Promise.all([
     registry.listTermsByPerson(person.id),
     deps.passkeys.listByPerson(person.id),
@@ -98,7 +123,6 @@ export async function loadDataSubject(
     ...noRecords,
     key: { person: person.id },
     name: person.name,
-    email,
     person,
     terms,
     organisations,
@@ -107,7 +131,6 @@ export async function loadDataSubject(
     passkeys,
     apiKeys,
     corrections: events.filter(({ kind, facts }) => kind === "corrected" && facts["person"] === person.id),
-    objections,
   };
 }
 
@@ -160,6 +183,7 @@ export async function findObstacle(deps: DataSubjectDeps, subject: DataSubject):
   const now = deps.clock.now();
   const stored = findStoredObstacle(subject, toLocalDate(now));
   if (stored) return stored;
+
   const { name, email = "", person = { id: "objector", name, email } } = subject;
   // A home page may miss the latest link, but an erasure would void it.
   const taskSources = { ...deps.taskSources, listLinksSentTo: deps.taskSources.listAllLinksSentTo };
@@ -167,9 +191,13 @@ export async function findObstacle(deps: DataSubjectDeps, subject: DataSubject):
     loadTasks({ ...deps, taskSources }, { person, seats: [] }),
     deps.seatChanges.listPending(),
   ]);
-  const areOpen = proposals
-    .filter(({ to, by }) => [to.personId, by.personId].includes(person.id))
-    .map(async (one) => (one.refuses ? (await loadProposalState(deps, one)) === "waiting" : one.expires > now));
-  const isInProposal = (await Promise.all(areOpen)).includes(true);
-  return rows.length > 0 || isInProposal ? "work" : undefined;
+
+  const ownProposals = proposals.filter(({ to, by }) => [to.personId, by.personId].includes(person.id));
+  const areOpen = await Promise.all(ownProposals.map((proposal) => isOpenProposal(deps, proposal, now)));
+  return rows.length > 0 || areOpen.includes(true) ? "work" : undefined;
+}
+
+async function isOpenProposal(deps: DataSubjectDeps, proposal: Proposal, now: Instant): Promise<boolean> {
+  if (proposal.refuses) return (await loadProposalState(deps, proposal)) === "waiting";
+  return proposal.expires > now;
 }

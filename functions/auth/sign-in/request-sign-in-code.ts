@@ -31,6 +31,13 @@ const dependencies = [
 
 type SignInDeps = DepsFrom<typeof dependencies>;
 
+type SignInAttempt = {
+  readonly email: string;
+  readonly returnTo: string;
+  /** The input of a form that was posted without a session, to be sent again after the sign-in. */
+  readonly kept: ReturnType<typeof readCarriedInput>;
+};
+
 /** Longer than sending an email takes, so that the response time does not reveal who is registered. */
 const minResponseMs = 1_000;
 
@@ -39,42 +46,47 @@ const minResponseMs = 1_000;
  * response identical for both, even when the mail service is down.
  */
 export async function requestSignInCode(deps: SignInDeps, request: PageRequest): Promise<Reply> {
-  const { pageContext, method, query, form, cookies, network } = request;
+  const { pageContext, method, query, form, cookies } = request;
   const returnTo = sameSitePath((method === "GET" ? query : form).get("to"));
   if (method === "GET" && pageContext.viewer) return seeOther(returnTo);
   const kept = readCarriedInput(request);
   if (kept && pageContext.viewer) return htmlReply(pageContext, ResendPage, { kept });
 
-  const messages = signInMessages[pageContext.language].errors;
+  const { language } = pageContext;
   const reply = await serveForm(request, {
-    form: signInForm(pageContext.language, messages.address),
+    form: signInForm(language, signInMessages[language].errors.address),
     render: (state) => RequestCodePage({ returnTo, kept, form: state }),
-    save: async ({ email }) => {
-      // Before the limits, so that attempts during a hold do not lock anyone out after it.
-      if (await deps.mailer.isHeld()) return { errors: { email: messages.held }, status: 503 };
-
-      const browser = readBrowserId(cookies) ?? deps.random.token();
-      const limit = await checkCodeLimits(deps, { browser, email, network });
-      if (limit === "tooOften") return { errors: { email: messages.tooOften }, status: 429 };
-
-      const isCrowded = limit === "crowded";
-      const [sent] = await Promise.all([
-        sendSignInMail(deps, { browser, email, network, returnTo, isCrowded }),
-        deps.pause(minResponseMs),
-      ]);
-      // While crowded, an unknown address gets no email, so a failure must not show either.
-      if (!sent && !isCrowded) return { errors: { email: messages.notSent }, status: 503 };
-
-      const codePage = await htmlReply(
-        { ...pageContext, path: routes.signInCode() },
-        EnterCodePage,
-        { email, returnTo, kept, isKnownBrowser: true, isCrowded },
-        isCrowded ? 429 : 200,
-      );
-      return { ...codePage, cookies: [buildBrowserCookie(browser)] };
-    },
+    save: ({ email }) => sendCode(deps, request, { email, returnTo, kept }),
   });
   return method === "GET" ? withBrowserCookie({ cookies }, deps.random, reply) : reply;
+}
+
+/** Sends the code within the rate limits, and shows the page that asks for it. */
+async function sendCode(deps: SignInDeps, { pageContext, cookies, network }: PageRequest, attempt: SignInAttempt) {
+  const { email, returnTo } = attempt;
+  const messages = signInMessages[pageContext.language].errors;
+  // Before the limits, so that attempts during a hold do not lock anyone out after it.
+  if (await deps.mailer.isHeld()) return { errors: { email: messages.held }, status: 503 };
+
+  const browser = readBrowserId(cookies) ?? deps.random.token();
+  const limit = await checkCodeLimits(deps, { browser, email, network });
+  if (limit === "tooOften") return { errors: { email: messages.tooOften }, status: 429 };
+
+  const isCrowded = limit === "crowded";
+  const [isSent] = await Promise.all([
+    sendSignInMail(deps, { browser, email, network, returnTo, isCrowded }),
+    deps.pause(minResponseMs),
+  ]);
+  // While crowded, an unknown address gets no email, so a failure must not show either.
+  if (!isSent && !isCrowded) return { errors: { email: messages.notSent }, status: 503 };
+
+  const codePage = await htmlReply(
+    { ...pageContext, path: routes.signInCode() },
+    EnterCodePage,
+    { ...attempt, isKnownBrowser: true, isCrowded },
+    isCrowded ? 429 : 200,
+  );
+  return { ...codePage, cookies: [buildBrowserCookie(browser)] };
 }
 
 type SignInRequest = {
