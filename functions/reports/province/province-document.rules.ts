@@ -11,7 +11,7 @@ import { totalGranted } from "../results/results.rules.ts";
 import { formatCount, formatRecipients, heading, paragraph, placeholder, title } from "../word-parts.rules.ts";
 import {
   type AwardResult,
-  describeChangedAwards,
+  describeOtherOutcomes,
   type ProvinceRecords,
   summariseAwards,
 } from "./province-report.rules.ts";
@@ -74,7 +74,7 @@ function describeAwards(records: ProvinceRecords): string[] {
 
 function describeResult(result: AwardResult): string {
   const { award, proposed, granted, refused, unanswered } = result;
-  const { gained, lost } = describeChangedAwards(result);
+  const { gained, lost, left } = describeOtherOutcomes(result);
   if (getAward(award).grantor === "provincial-alliance") return `đã tặng cho ${formatRecipients(granted)}`;
   return [
     totalGranted(proposed) > 0 && `đã trình ${formatRecipients(proposed)}`,
@@ -82,6 +82,7 @@ function describeResult(result: AwardResult): string {
       `${formatRecipients(granted)} được tặng${gained === false ? "" : ` (trong đó ${gained})`}`,
     lost,
     refused > 0 && `${formatCount(refused)} trường hợp không được tặng`,
+    left,
     unanswered > 0 && `${formatCount(unanswered)} trường hợp đang chờ trả lời`,
   ]
     .filter(Boolean)

@@ -28,6 +28,8 @@ export type AwardResult = {
   /** How many of `proposed` were granted another award. */
   readonly grantedOther: number;
   readonly refused: number;
+  /** How many of `proposed` got no award entry, because their dossiers had left the submission. */
+  readonly left: number;
   readonly unanswered: number;
 };
 
@@ -57,17 +59,20 @@ export function summariseAwards({ sent, grants }: ProvinceRecords): AwardResult[
       granted: countRecipients(granted),
       proposedForOther: changes.filter(({ to }) => to === award).length,
       grantedOther: changes.filter(({ from }) => from === award).length,
-      refused: proposed.filter(({ outcome }) => outcome && !outcome.granted).length,
+      refused: proposed.filter(({ outcome }) => outcome && !outcome.granted && !outcome.hasLeft).length,
+      left: proposed.filter(({ outcome }) => outcome?.hasLeft).length,
       unanswered: proposed.filter(({ outcome }) => !outcome).length,
     };
   });
 }
 
 /** Explains why an award's counts do not add up to its proposals. A part is false if it does not apply. */
-export const describeChangedAwards = ({
+export const describeOtherOutcomes = ({
   proposedForOther,
   grantedOther,
-}: AwardResult): Record<"gained" | "lost", string | false> => ({
+  left,
+}: AwardResult): Record<"gained" | "lost" | "left", string | false> => ({
   gained: proposedForOther > 0 && `${formatCount(proposedForOther)} trường hợp được trình hình thức khác`,
   lost: grantedOther > 0 && `${formatCount(grantedOther)} trường hợp được tặng hình thức khác`,
+  left: left > 0 && `${formatCount(left)} trường hợp hồ sơ đã rút hoặc dừng xét`,
 });

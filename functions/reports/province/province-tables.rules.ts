@@ -5,7 +5,7 @@ import { formatShortDate } from "#schemas/values/dates.ts";
 import { compareNominees } from "#schemas/values/name-order.ts";
 import type { OutsideGrant } from "../grants/outside-grant.rules.ts";
 import { totalGranted } from "../results/results.rules.ts";
-import { describeChangedAwards, type ProvinceRecords, summariseAwards } from "./province-report.rules.ts";
+import { describeOtherOutcomes, type ProvinceRecords, summariseAwards } from "./province-report.rules.ts";
 
 /** Builds the report's appendix, without the tables that would be empty. */
 export function buildProvinceTables(records: ProvinceRecords): WordTable[] {
@@ -37,7 +37,7 @@ export function buildProvinceTables(records: ProvinceRecords): WordTable[] {
 
 function buildProposalTable(records: ProvinceRecords): WordTable {
   const results = summariseAwards(records).filter(({ award }) => getAward(award).grantor !== "provincial-alliance");
-  const notes = results.map((result) => Object.values(describeChangedAwards(result)).filter(Boolean).join("; "));
+  const notes = results.map((result) => Object.values(describeOtherOutcomes(result)).filter(Boolean).join("; "));
   const hasNotes = notes.some(Boolean);
   return {
     caption: "Kết quả trình cấp trên khen thưởng",

@@ -17,7 +17,8 @@ export const answerMessages = defineMessages({
     whole: "Bộ hồ sơ (ZIP)",
     incomplete: "Bộ hồ sơ còn phần chưa đóng gói.",
     answer: (number: string, date: string) => `Văn bản số ${number} ngày ${date}`,
-    summary: (granted: number, refused: number) => `${granted} được khen thưởng, ${refused} không được khen thưởng`,
+    summary: (granted: number, refused: number, left: number) =>
+      `${granted} được khen thưởng, ${refused} không được khen thưởng${left > 0 ? `, ${left} không ghi khen thưởng` : ""}`,
     notGranted: "không được khen thưởng",
     noEntry: "không ghi khen thưởng",
     noEntryTitle: "Có tên không được ghi khen thưởng",
@@ -91,7 +92,8 @@ export const answerMessages = defineMessages({
     whole: "Bundle (ZIP)",
     incomplete: "Part of the bundle is not packed yet.",
     answer: (number, date) => `Document ${number} of ${date}`,
-    summary: (granted, refused) => `${granted} granted, ${refused} not granted`,
+    summary: (granted, refused, left) =>
+      `${granted} granted, ${refused} not granted${left > 0 ? `, ${left} with no award entered` : ""}`,
     notGranted: "not granted",
     noEntry: "no award entered",
     noEntryTitle: "Some names get no award entry",

@@ -77,8 +77,10 @@ export function RecordedAnswers({ submission, answers, units, voided }: Props) {
           const paper = citeAnswer(answer, current);
           const lines = outcomes.flatMap(({ entry }) => current.get(entry) ?? []);
           const grantedCount = lines.filter(({ granted }) => granted).length;
+          const leftCount = lines.filter(({ hasLeft }) => hasLeft).length;
+          const refusedCount = lines.length - grantedCount - leftCount;
           return (
-            <Fold title={cite(paper)} result={messages.summary(grantedCount, lines.length - grantedCount)}>
+            <Fold title={cite(paper)} result={messages.summary(grantedCount, refusedCount, leftCount)}>
               <p>{messages.recordedBy(issuer, recorded.by.name)}</p>
               {isProposal && (
                 <FileList>

@@ -73,4 +73,7 @@ it("enters no award for a dossier that was withdrawn while its paper was recorde
   expect(parsePage(await deps.request("lan", id)).text).toMatch(
     /Có tên không được ghi khen thưởng\s*HTX Pô Kô\s*Hồ sơ của những tên này đã được rút/u,
   );
+  expect(parsePage(await deps.request("lan", id)).html).toContain(
+    "0 được khen thưởng, 0 không được khen thưởng, 1 không ghi khen thưởng",
+  );
 });

@@ -3,6 +3,7 @@ import { writeDocument } from "#functions/adapters/office/write-document.ts";
 import { InvalidInput, NotFound } from "#functions/platform/pure/errors.ts";
 import { withRequestCache } from "#functions/platform/request-cache.ts";
 import { downloadProvinceReport } from "#functions/reports/province/download-province-report.ts";
+import type { SubmissionAnswer } from "#schemas/submissions/submission-answer.ts";
 import { aBloc, blocFixture, type BlocFixture, blocSeason, range, unitName } from "#test/support/bloc-fixture.ts";
 import { inProcessReadMeter } from "#test/support/read-meter.ts";
 import { storeAnsweredSubmission } from "#test/support/stored-answer.ts";
@@ -100,6 +101,27 @@ it("reports the year's blocs, pledges, proposals and grants", async () => {
   expect(cells).toContain("tỉnh Kon Tum|2|1|0|0|01 trường hợp được tặng hình thức khác|Cộng|4|2|1|1");
   expect(cells).toMatch(/Vũ Văn Ân\|HTX mẫu 01.*An Thị Yến/u);
   expect(cells).not.toMatch(/Ghi Nhầm|Hợp tác xã Việt Nam|LMHTXVN/iu);
+});
+
+it("does not count a dossier that had left its submission as refused", async () => {
+  const withLeftLines = (answer: SubmissionAnswer): SubmissionAnswer => ({
+    ...answer,
+    outcomes: answer.outcomes.map((line) => (line.granted ? line : { ...line, hasLeft: true })),
+  });
+  const listSentForYear: typeof deps.submissions.listSentForYear = async (...query) =>
+    (await deps.submissions.listSentForYear(...query)).map((sent) => ({
+      ...sent,
+      answers: sent.answers.map(withLeftLines),
+    }));
+  const reply = await downloadProvinceReport(
+    { ...deps, submissions: { ...deps.submissions, listSentForYear }, makeDocument: writeDocument },
+    deps.request("lan", "/province/report.docx?year=2022"),
+  );
+
+  const text = listParagraphs(reply).join("|");
+  expect(text).not.toContain("trường hợp không được tặng");
+  expect(text).toContain("01 trường hợp hồ sơ đã rút hoặc dừng xét; 01 trường hợp đang chờ trả lời.");
+  expect(text).toContain("|2|1|0|1|01 trường hợp được trình hình thức khác; 01 trường hợp hồ sơ đã rút hoặc dừng xét|");
 });
 
 it("shows another province none of it", async () => {
