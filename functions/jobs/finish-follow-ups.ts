@@ -1,7 +1,7 @@
 import { finishPledgeExtension, finishPledgeOpening } from "#functions/campaigns/launch/invite-to-pledge.ts";
 import { finishCancellation } from "#functions/decisions/cancel/finish-cancellation.ts";
 import { finishVoidedGrant } from "#functions/earlier-awards/void-grant.ts";
-import { finishClosedNomination } from "#functions/nominations/lifecycle/answer-stage.ts";
+import { finishClosedNomination } from "#functions/nomination-steps/announce-ending.ts";
 import { finishPaper } from "#functions/nominations/province-submission/finish-issue.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { finishAddressChange } from "#functions/registry/people/correct-record.ts";
@@ -13,6 +13,7 @@ import { finishRequestAnswers } from "#functions/votes/ballot/requests/notify-co
 import { finishMeeting } from "#functions/votes/bloc-meeting/apply-meeting.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
 import type { FollowUp, FollowUpKind } from "#schemas/work/follow-up.ts";
+import { finishVoterReminder } from "./reminders/voter-mails.ts";
 import { createSweepSteps, type SweepSteps } from "./sweep-steps.ts";
 
 /** By then the request that wrote a follow-up has ended, so the sweep does not race it. */
@@ -27,6 +28,7 @@ const finishers = {
   "cancelled-decision": finishCancellation,
   "answered-meeting": finishMeeting,
   "recorded-paper": finishPaper,
+  "reminded-voters": finishVoterReminder,
   "answered-request": finishRequestAnswers,
   "voided-grant": finishVoidedGrant,
   "opened-pledges": finishPledgeOpening,

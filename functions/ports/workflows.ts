@@ -29,9 +29,9 @@ export type WorkflowClient = {
   readonly resume: (taskToken: string, result: unknown) => Promise<ResumeResult>;
   /** Returns a predicate for whether a record's latest execution failed, timed out or was aborted. */
   readonly loadFailureCheck: (machine: "nomination") => Promise<(record: ExecutionRef) => boolean>;
-  /** Returns the status of a record's latest execution. */
+  /** Returns the status of a record's latest execution. `ended`: it failed, timed out or was aborted. */
   readonly getStatus: (
     machine: "nomination" | "session" | "decision",
     record: ExecutionRef,
-  ) => Promise<"running" | "ended" | "absent">;
+  ) => Promise<"running" | "succeeded" | "ended" | "absent">;
 };

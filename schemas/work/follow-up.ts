@@ -11,6 +11,8 @@ export const FollowUpKind = z.enum([
   "answered-meeting",
   // The id of a submission whose signed copy or answer was recorded.
   "recorded-paper",
+  // The id of a session whose reminder had more emails than its transaction.
+  "reminded-voters",
   // The id of a nomination whose unit answered a request of the council.
   "answered-request",
   // The id of a recorded grant that was refused or withdrawn.

@@ -9,6 +9,7 @@ import { buildClusterYearWrite, findClusterYear } from "./ballots/cluster-years.
 import { createMeetingMethods, meetingKey } from "./ballots/dynamo-bloc-meetings.ts";
 import { indexPartitions } from "./index-partitions.ts";
 import { keys } from "./keys.ts";
+import { buildFollowUpWrite } from "./messaging/dynamo-follow-ups.ts";
 import { buildOutboxWrites } from "./messaging/mail-outbox.ts";
 import {
   assembleSession,
@@ -60,6 +61,9 @@ export function dynamoSessions(table: WorkTable): SessionStore {
       await table.write([
         ...buildSessionWrites(session),
         ...(outbox ? buildOutboxWrites(outbox.mails, outbox.at) : []),
+        ...(outbox?.followUp
+          ? [buildFollowUpWrite({ kind: outbox.followUp, recordId: session.id, at: outbox.at })]
+          : []),
       ]);
       return { ...session, version: session.version + 1 };
     },

@@ -90,7 +90,8 @@ export function sfnWorkflowClient(arns: MachineArns): WorkflowClient {
       const executionArn = `${arns[machine]().replace(":stateMachine:", ":execution:")}:${name}`;
       try {
         const { status } = await client.send(new DescribeExecutionCommand({ executionArn }));
-        return status === "RUNNING" ? "running" : "ended";
+        if (status === "RUNNING") return "running";
+        return status === "SUCCEEDED" ? "succeeded" : "ended";
       } catch (error) {
         if (hasErrorName(error, "ExecutionDoesNotExist")) return "absent";
         throw mapAwsError(error);

@@ -3,10 +3,12 @@ import { loadSeatedNoticeRecipients } from "#functions/votes/session/seated-memb
 import {
   buildBallotReminderMail,
   buildSuccessorReminderMails,
+  repeatedInvitationMailId,
 } from "#functions/votes/turnout/ballot-reminder.mails.ts";
 import { automaticReminderOccasion, countRoundReminders } from "#functions/votes/turnout/count-reminders.ts";
 import { maxReminders } from "#schemas/catalogue/reminder-policy.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
+import type { Id } from "#schemas/primitives.ts";
 import type { Session, Voter } from "#schemas/votes/session.ts";
 import type { WorkRecords } from "#schemas/work/work-records.ts";
 import type { ReminderDeps, ReminderRound } from "./reminder-round.ts";
@@ -21,6 +23,24 @@ export async function remindVoters(
   if (session?.state !== "open") return [];
   const occasion = automaticReminderOccasion(session.round, number);
   if ((await countRoundReminders(deps, session, occasion)) >= maxReminders) return [];
+  return buildAllReminders(deps, session, occasion);
+}
+
+/** Sends the emails of the organiser's latest reminder that its request did not store. */
+export async function finishVoterReminder(deps: ReminderDeps, id: Id): Promise<void> {
+  const session = await deps.sessions.find(id);
+  if (session?.state !== "open" || session.closesAt <= deps.clock.now()) return;
+  const { reminders = [], round } = session;
+  const number = reminders.findLastIndex((one) => one.round === round && !one.invitationsOnly) + 1;
+  if (number === 0) return;
+
+  const mails = await buildAllReminders(deps, session, String(number));
+  const invitationIds = mails.map(({ to }) => repeatedInvitationMailId(session, number, to.personId));
+  const invitedIds = new Set((await deps.mailRecords.findMany(invitationIds)).map(({ personId }) => personId));
+  await deps.mailer.send(...mails.filter(({ to }) => !invitedIds.has(to.personId)));
+}
+
+async function buildAllReminders(deps: ReminderDeps, session: Session, occasion: string): Promise<Mail[]> {
   const { members, successors } = await loadSeatedNoticeRecipients(deps, session);
   const mails = await buildReminders(deps, session, members, occasion);
   return [

@@ -74,14 +74,8 @@ export function resumeWorkflow(deps: Pick<Deps, "executions">, stage: StageRecor
   });
 }
 
-/** Resumes the workflow of a nomination that was withdrawn or refused, which then voids its links and tells everybody. */
-export async function finishClosedNomination(deps: Pick<Deps, "executions" | "nominations">, id: Id): Promise<void> {
-  const nomination = await deps.nominations.find(id);
-  const stage = nomination && (await deps.nominations.findStage(id, nomination.visit));
-  if (stage) await deliverAnswer(deps, stage);
-}
-
-async function deliverAnswer(
+/** Like `resumeWorkflow`, but throws on failure. */
+export async function deliverAnswer(
   { executions }: Pick<Deps, "executions">,
   { taskToken, answer }: StageRecord,
 ): Promise<ResumeResult> {

@@ -54,6 +54,7 @@ export async function reconcileNomination(
     case "absent":
       await deps.executions.startNomination(nomination);
       return "started";
+    case "succeeded":
     case "ended": {
       const next = { ...nomination, runs: (nomination.runs ?? 1) + 1 };
       // Save the run count first: if the start fails, the next sweep finds the execution absent and starts it.

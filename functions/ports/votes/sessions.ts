@@ -5,6 +5,7 @@ import type { Id, Instant } from "#schemas/primitives.ts";
 import type { BlocMeeting } from "#schemas/votes/bloc-meeting.ts";
 import type { Session, SessionSummary } from "#schemas/votes/session.ts";
 import type { SignedMinutes } from "#schemas/votes/signed-minutes.ts";
+import type { FollowUpKind } from "#schemas/work/follow-up.ts";
 import type { Lagging, Page } from "../paging.ts";
 
 /** The seasons of a year in which a cluster or bloc has opened a vote or sent a meeting's result. */
@@ -35,7 +36,7 @@ export type SessionStore = {
   /** Saves a session with an optimistic lock on its version, and queues emails with it. Throws `StaleWrite` on a conflict. */
   readonly save: (
     session: Session,
-    outbox?: { readonly mails: readonly Mail[]; readonly at: Instant },
+    outbox?: { readonly mails: readonly Mail[]; readonly at: Instant; readonly followUp?: FollowUpKind | undefined },
   ) => Promise<Session>;
   /**
    * Creates a session if the snapshot is still current. Throws `StaleWrite` if the voting body has opened another

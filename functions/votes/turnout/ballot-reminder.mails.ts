@@ -34,6 +34,10 @@ export const ballotReminderMailId = (
   personId: string,
 ): string => toMailId(`ballot-reminder-${id}-${occasion}-${personId}`);
 
+/** Returns the id of the invitation that a reminder repeats for a person who did not receive it. */
+export const repeatedInvitationMailId = ({ id }: Pick<Session, "id">, number: number, personId: string): string =>
+  toMailId(`ballot-again-${id}-${number}-${personId}`);
+
 /** Builds the reminder email for a member or their deputy. It is the same whether or not they have voted. */
 export const buildBallotReminderMail = (
   session: Session,

@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, expect, it } from "vitest";
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
 import { withdrawDossier } from "#functions/withdrawals/withdraw-dossier.ts";
 import { anId } from "#test/support/a-session.ts";
@@ -52,4 +52,39 @@ it("keeps a follow-up that a later act has renewed", async () => {
   const recordId = await withdrawAndDie(1);
   await deps.followUps.clear({ kind: "closed-nomination", recordId, at: "2022-10-09T03:00:00.000Z" });
   expect(await listUnfinished()).toEqual([recordId]);
+});
+
+describe("a withdrawal whose workflow no longer waits for it", () => {
+  async function withdrawAndSweep(status: "absent" | "ended" | "succeeded") {
+    const id = await withdrawAndDie(1);
+    const executions: typeof deps.executions = {
+      ...deps.executions,
+      resume: () => Promise.resolve("already-gone"),
+      getStatus: () => Promise.resolve(status),
+    };
+    const earlierCount = deps.mails.length;
+    await sweepLater({ ...deps, executions });
+    return deps.mails.slice(earlierCount).filter(({ about }) => about.includes(id));
+  }
+
+  it.each(["ended", "absent"] as const)("is announced by the sweep if the workflow is %s", async (status) => {
+    const token = await deps.issueLink({
+      purpose: "review",
+      subjectId: anId("n", 1),
+      occasion: 1,
+      personId: "lan",
+      role: "reviewer",
+      organisationId: "lm-kon-tum",
+      email: "lan@kontum.example",
+      expires: "2023-01-01T00:00:00.000Z",
+    });
+    const mails = await withdrawAndSweep(status);
+    expect(mails.map(({ to }) => to.personId)).toContain("hoa");
+    expect(await deps.links.find(token)).toMatchObject({ void: "withdrawn" });
+    expect(await listUnfinished()).toEqual([]);
+  });
+
+  it("is not announced again if the workflow has succeeded", async () => {
+    expect(await withdrawAndSweep("succeeded")).toEqual([]);
+  });
 });

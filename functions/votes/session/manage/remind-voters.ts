@@ -1,6 +1,5 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { inject, type DepsFrom } from "#functions/platform/inject.ts";
-import { toMailId } from "#functions/platform/mails/envelope.mails.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
@@ -16,7 +15,11 @@ import type { Session } from "#schemas/votes/session.ts";
 import { buildBallotInvitationMail } from "../../ballot/ballot-invitation.mails.ts";
 import { buildDeputyInvitation, ballotUrlTemplate, buildBallotLink } from "../../ballot/ballot-link.ts";
 import { loadMandates } from "../../seats/seats.ts";
-import { buildBallotReminderMail, buildSuccessorReminderMails } from "../../turnout/ballot-reminder.mails.ts";
+import {
+  buildBallotReminderMail,
+  buildSuccessorReminderMails,
+  repeatedInvitationMailId,
+} from "../../turnout/ballot-reminder.mails.ts";
 import { countRoundReminders } from "../../turnout/count-reminders.ts";
 import { loadUnreachedVoters } from "../../turnout/load-unreached.ts";
 import { loadManagedSession } from "../find-session.ts";
@@ -123,9 +126,13 @@ async function sendNewReminder(deps: DepsFrom<typeof dependencies>, session: Ses
   const reminders = [...(session.reminders ?? []), reminder];
   const mails = await buildMails(deps, session, reminders.length, invitationsOnly);
   const queued = mails.slice(0, maxMailsInTransaction);
-  if (!(await tryWrite(deps.sessions.save({ ...session, reminders }, { mails: queued, at })))) return "changed";
+  const areAllQueued = queued.length === mails.length;
+  // Invitations alone need no follow-up: they count as no reminder, and the page still offers the missing ones.
+  const followUp = areAllQueued || invitationsOnly ? undefined : "reminded-voters";
+  if (!(await tryWrite(deps.sessions.save({ ...session, reminders }, { mails: queued, at, followUp }))))
+    return "changed";
 
-  await (queued.length === mails.length ? deps.mailer.sendQueued(...mails) : deps.mailer.send(...mails));
+  await (areAllQueued ? deps.mailer.sendQueued(...mails) : deps.mailer.send(...mails));
   return invitationsOnly ? "invited" : "reminded";
 }
 
@@ -154,7 +161,7 @@ async function buildRepeatedInvitations(
   const { id, round } = storedSession;
   const mandates = await loadMandates(deps, storedSession, round);
   const records = await deps.mailRecords.listBySubject(id);
-  const earlier = records.filter((item) => !item.id.startsWith(resendMailIdPrefix(id, number)));
+  const earlier = records.filter((item) => item.id !== repeatedInvitationMailId(storedSession, number, item.personId));
   const unreached = await loadUnreachedVoters(deps, storedSession, earlier, mandates);
   const session = withCurrentHolders(storedSession);
   return unreached.flatMap(({ personId }) => {
@@ -167,11 +174,9 @@ async function buildRepeatedInvitations(
           ...buildBallotInvitationMail(session, voter, ballotUrlTemplate(deps.publicUrl)),
           link: buildBallotLink(session, voter),
         };
-    return { ...mail, id: toMailId(`${resendMailIdPrefix(id, number)}${personId}`), keepsLinks: true };
+    return { ...mail, id: repeatedInvitationMailId(session, number, personId), keepsLinks: true };
   });
 }
-
-const resendMailIdPrefix = (id: string, number: number) => `ballot-again-${id}-${number}-`;
 
 async function buildReminderMails(
   deps: DepsFrom<typeof dependencies>,
