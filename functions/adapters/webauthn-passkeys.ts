@@ -44,15 +44,26 @@ export function webauthnPasskeys(
 ): PasskeyStore {
   const { origin, hostname } = new URL(publicUrl);
   const site = { expectedOrigin: origin, expectedRPID: hostname, requireUserVerification: false };
-  const listByPerson = async (personId: string) => {
+
+  const listAuthentic = async (personId: string, isWanted: (passkey: Passkey) => boolean) => {
     const { PK: partition } = keys.person(personId);
     const rows = await table.queryAll(PasskeyRow, { partition, prefix: "PASSKEY#" });
-    const active = rows.filter((row) => row.personId === personId && row.removedAt === undefined);
-    if (active.length === 0) return [];
+    const wanted = rows.filter((row) => row.personId === personId && isWanted(row));
+    if (wanted.length === 0) return [];
     const verifySignature = await check();
-    const authentic = active.filter((row) => row.stamp !== undefined && verifySignature(signedFields(row), row.stamp));
+    return wanted.filter((row) => row.stamp !== undefined && verifySignature(signedFields(row), row.stamp));
+  };
+
+  const listUnmarked = async (personId: string, isWanted: (passkey: Passkey) => boolean) => {
+    const authentic = await listAuthentic(personId, isWanted);
     const removedBy = await Promise.all(authentic.map(({ id }) => removals.listPersonIds(removalScope(id))));
     return authentic.filter((_, index) => removedBy[index]?.includes(personId) !== true);
+  };
+
+  const listByPerson = (personId: string) => listUnmarked(personId, ({ removedAt }) => removedAt === undefined);
+
+  const addMarks = async (passkeys: readonly Passkey[]) => {
+    for (const { personId, id } of passkeys) await removals.add(removalScope(id), personId, clock.now());
   };
 
   return {
@@ -105,8 +116,11 @@ export function webauthnPasskeys(
     remove: async (passkeys, mails = []) => {
       if (passkeys.length === 0) return;
       const removedAt = clock.now();
-      for (const { personId, id } of passkeys) await removals.add(removalScope(id), personId, removedAt);
       await table.write([...buildPasskeyRemovalWrites(passkeys, removedAt), ...buildOutboxWrites(mails, removedAt)]);
+      await addMarks(passkeys);
+    },
+    markRemovals: async (personId) => {
+      await addMarks(await listUnmarked(personId, ({ removedAt }) => removedAt !== undefined));
     },
   };
 }

@@ -96,19 +96,18 @@ async function showDataSubject(deps: RequestDeps, request: AuthorisedRequest, su
 
 async function erase(deps: RequestDeps, request: AuthorisedRequest, subject: DataSubject) {
   const { key, email, person } = subject;
-  const done = seeOther(`${routes.registryPersonalData()}?erased=1`);
   // `subject` hides the objections to the viewer's own case, and an open one of those must stop the erasure too.
   const obstacle = (await findObstacle(deps, subject)) ?? (await findObstacle(deps, await loadDataSubject(deps, key)));
   // After an objector's erasure, nothing is stored under the address.
-  if (obstacle === "erased" || (obstacle === "nothing" && "email" in key)) return done;
+  if (obstacle === "erased" || (obstacle === "nothing" && "email" in key)) return finishErasure(deps, subject);
   const form = erasureForm(request.language).parse(request.form);
   if (obstacle !== undefined || email === undefined || !form.values)
     return htmlReply(request.pageContext, DataSubjectPage, { subject, obstacle, form }, obstacle ? 409 : 422);
-  await deps.passkeys.remove(subject.passkeys);
   await deps.personalData.erase({
     email,
     person,
     unitIds: subject.organisations.map(({ id }) => id),
+    passkeys: subject.passkeys,
     actor: actorFromSeat(request.seat),
     precondition: async () => {
       const latest = await findObstacle(deps, await loadDataSubject(deps, key));
@@ -116,7 +115,12 @@ async function erase(deps: RequestDeps, request: AuthorisedRequest, subject: Dat
         throw new IllegalMove("The person got a seat or work during the erasure");
     },
   });
-  return done;
+  return finishErasure(deps, subject);
+}
+
+async function finishErasure({ passkeys }: RequestDeps, { person }: DataSubject): Promise<Reply> {
+  if (person) await passkeys.markRemovals(person.id);
+  return seeOther(`${routes.registryPersonalData()}?erased=1`);
 }
 
 export const handler = page({

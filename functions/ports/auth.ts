@@ -37,8 +37,13 @@ export type PasskeyStore = {
     challenge: string,
     mails?: readonly Mail[],
   ) => Promise<boolean>;
-  /** Marks the passkeys as removed for good, and then queues the emails with their rows. */
+  /** Disables the passkeys and queues the emails in one transaction, and then writes their permanent marks. */
   readonly remove: (passkeys: readonly Passkey[], mails?: readonly Mail[]) => Promise<void>;
+  /**
+   * Writes the permanent mark of each disabled passkey of a person that lacks one. Without its mark, a passkey would
+   * work again if its old row were restored. The sweep may not write marks, so the owner's requests make up for them.
+   */
+  readonly markRemovals: (personId: string) => Promise<void>;
 };
 
 /**

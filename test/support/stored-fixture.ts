@@ -240,7 +240,7 @@ export const realStores = (clock: Clock) => {
 };
 
 /** An in-memory version of the write-once markers that are stored outside the tables. */
-const marksInMemory = (): LockedMarks => {
+export const marksInMemory = (): LockedMarks => {
   const marks = new Set<string>();
   return {
     add: ({ folder }, personId) => {

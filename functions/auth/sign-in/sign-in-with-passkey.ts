@@ -1,6 +1,7 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { htmlReply, type Reply, seeOther } from "#functions/platform/reply.ts";
+import { reportFailure } from "#functions/platform/report-failure.ts";
 import { buildBrowserCookie, readBrowserId } from "#functions/serving/http/browser-cookie.ts";
 import { page, type PageRequest } from "#functions/serving/page.ts";
 import { sameSitePath } from "#schemas/routes/same-site-path.ts";
@@ -20,7 +21,10 @@ export async function signInWithPasskey(deps: DepsFrom<typeof dependencies>, req
     method === "POST" ? await deps.webSessions.consumePendingSignIn(challengeKey(browser, postedChallenge)) : undefined;
   const passkey = grant && (await deps.passkeys.verify(undefined, form.get("proof") ?? "", postedChallenge));
   const person = passkey && (await deps.registry.findPerson(passkey.personId));
-  if (grant && person) return startWebSession(deps, request, person, grant.returnTo);
+  if (grant && person) {
+    await tryMarkRemovals(deps, person.id);
+    return startWebSession(deps, request, person, grant.returnTo);
+  }
 
   const returnTo = sameSitePath((method === "GET" ? query : form).get("to"));
   // The form was sent again after its first request had signed the person in.
@@ -34,6 +38,13 @@ export async function signInWithPasskey(deps: DepsFrom<typeof dependencies>, req
   const refused = method === "POST";
   const reply = await htmlReply(pageContext, PasskeySignInPage, { returnTo, challenge, refused }, refused ? 422 : 200);
   return { ...reply, cookies: [buildBrowserCookie(browser)] };
+}
+
+/** A failure must not lock the person out, and the next sign-in tries again. */
+async function tryMarkRemovals({ passkeys }: DepsFrom<typeof dependencies>, personId: string): Promise<void> {
+  await passkeys.markRemovals(personId).catch((error: unknown) => {
+    reportFailure(error, { metric: "FollowUpFailures", operation: "Mark removed passkeys", recordId: personId });
+  });
 }
 
 /** The prefix keeps these keys distinct from those of emailed codes. */

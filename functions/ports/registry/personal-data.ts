@@ -1,3 +1,4 @@
+import type { Passkey } from "#schemas/auth/passkey.ts";
 import type { Actor } from "#schemas/nominations/event.ts";
 import type { Objection } from "#schemas/nominations/objection.ts";
 import type { Person } from "#schemas/registry/registry.ts";
@@ -10,6 +11,7 @@ export type Erasure = {
   readonly person: Person | undefined;
   /** Where the person has held a seat. These may have their phone number. */
   readonly unitIds: readonly string[];
+  readonly passkeys?: readonly Passkey[];
   readonly actor: Actor;
   readonly precondition: Precondition;
 };
@@ -17,8 +19,8 @@ export type Erasure = {
 export type PersonalDataStore = {
   readonly listObjections: (email: string) => Lagging<Objection[]>;
   /**
-   * Erases an address and its copies, and logs that once. The record by which the person is found changes last, so an
-   * interrupted erasure can be repeated.
+   * Erases an address and its copies, disables the passkeys and logs that, in one transaction. Copies that do not fit
+   * into it are blanked first, so after an interruption the person is still found, and not shown as erased.
    */
   readonly erase: (erasure: Erasure) => Promise<void>;
 };

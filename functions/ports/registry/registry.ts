@@ -24,7 +24,7 @@ import type { FollowUpKind } from "#schemas/work/follow-up.ts";
 import type { SubmitCount } from "../nominations/nominations.ts";
 import type { Lagging, Page } from "../paging.ts";
 import type { PledgeStore } from "./pledges.ts";
-import type { Precondition, SeatChangeContext } from "./seat-log.ts";
+import type { PhoneChange, Precondition, SeatChangeContext } from "./seat-log.ts";
 
 /** The registry rows to write in one change, grouped by kind. */
 export type RegistryRows = Partial<Omit<RegistryFile, "pastAwards">>;
@@ -43,6 +43,8 @@ type RegistryEditContext = SeatEventContent<"added" | "appointed" | "corrected" 
   readonly answeredRequest?: Organisation;
   /** Of a unit that this edit ends. The write throws `StaleWrite` if it has submitted since. */
   readonly seenSubmitCount?: SubmitCount | undefined;
+  /** Of one of the edited people. Everybody else keeps the stored number. */
+  readonly phoneChange?: PhoneChange | undefined;
 };
 
 /**

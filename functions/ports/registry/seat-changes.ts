@@ -18,7 +18,7 @@ import type {
 } from "#schemas/registry/seat-change.ts";
 import type { NominationChange } from "../nominations/nominations.ts";
 import type { Page } from "../paging.ts";
-import type { Precondition } from "./seat-log.ts";
+import type { PhoneChange, Precondition } from "./seat-log.ts";
 
 /**
  * Supports importing and exporting lists of cooperatives as spreadsheets. An import is applied completely or not at
@@ -72,8 +72,11 @@ export type SeatChangeStore = {
     event: NewSeatEvent,
     mails?: readonly Mail[],
     precondition?: Precondition,
-    /** Those that the proposal's approval removes. */
-    lostPasskeys?: readonly Passkey[],
+    related?: {
+      /** Those that the proposal's approval removes. */
+      readonly lostPasskeys?: readonly Passkey[];
+      readonly phoneChange?: PhoneChange | undefined;
+    },
   ) => Promise<void>;
   readonly findEvent: (number: number) => Promise<SeatEvent | undefined>;
   /** Lists the events of the hash-chained seat log, oldest first: all of them, or only the last `latest`. */

@@ -6,6 +6,9 @@ import type { FollowUpKind } from "#schemas/work/follow-up.ts";
 /** A check that throws to abort a registry write. No other logged change can happen between the check and the write. */
 export type Precondition = () => Promise<void>;
 
+/** A phone number that changes in the same transaction as a logged change. It is not logged itself. */
+export type PhoneChange = { readonly personId: string; readonly phone: string };
+
 /** The context of a logged seat change: the actor, the facts to log, and the proposal that the change answers. */
 export type SeatChangeContext<Facts> = {
   readonly actor: Actor;

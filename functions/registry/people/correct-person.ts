@@ -94,9 +94,7 @@ export function correctPerson(deps: CorrectPersonDeps, request: SignedInRequest<
         if (emailOwner && emailOwner.id !== person.id) return { errors: { email: errors.taken } };
 
         // Clients of earlier releases send no phone field.
-        const savePhone = async () => {
-          if (form.has("phone") && phone !== stored.phone) await registry.savePhone(id, phone);
-        };
+        const phoneChange = form.has("phone") && phone !== stored.phone ? { personId: id, phone } : undefined;
         const isUnchanged = corrected.name === person.name && corrected.email === person.email;
         const isAddressKept = corrected.email === person.email;
         if (guarded && !(guarded.isAddressOnly ? isAddressKept : isUnchanged)) {
@@ -110,9 +108,9 @@ export function correctPerson(deps: CorrectPersonDeps, request: SignedInRequest<
             formVersion: pageProps.values.shown,
             corrects: { name: person.name, email: person.email },
             duringVote: guarded.duringVote,
+            phoneChange,
           });
           if (proposed.outcome !== "proposed") return { errors: { email: errors.nobody } };
-          await savePhone();
           return proposedPath(viewer, proposed.proposal);
         }
         const isOwn = person.id === viewer.person.id;
@@ -134,9 +132,9 @@ export function correctPerson(deps: CorrectPersonDeps, request: SignedInRequest<
           await saveCorrection(deps, correction, {
             actor: actorFromSeat(actingSeat),
             precondition,
+            phoneChange,
           });
-        }
-        await savePhone();
+        } else if (phoneChange) await registry.savePhone(id, phone);
         await followUpOnCorrection(deps, correction);
         return findDeskSeat(viewer)
           ? `${routes.registry()}?said=corrected`

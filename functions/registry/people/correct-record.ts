@@ -1,6 +1,6 @@
 import { refreshRecusalsOfPeople } from "#functions/nominations/stages/refresh-recusals.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import type { SeatChangeContext } from "#functions/ports/registry/seat-log.ts";
+import type { PhoneChange, SeatChangeContext } from "#functions/ports/registry/seat-log.ts";
 import {
   refreshVoterChangesAtSeats,
   type VoterChangeDeps,
@@ -17,7 +17,7 @@ import { type ReissueDeps, resendMovedLinks } from "./resend-moved-links.ts";
 export function saveCorrection(
   { clock, registry }: Pick<Deps, "clock" | "registry">,
   correction: PersonCorrection,
-  audit: Omit<SeatChangeContext<never>, "facts" | "mails">,
+  audit: Omit<SeatChangeContext<never>, "facts" | "mails"> & { readonly phoneChange?: PhoneChange | undefined },
 ): Promise<void> {
   const { was, now, reason } = correction;
   const facts = {

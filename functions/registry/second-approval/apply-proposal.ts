@@ -158,8 +158,8 @@ async function removeLostPasskeys(
   const { lost, mails } = await loadLostPasskeys(deps, proposal, owner);
   const event = buildAnswerEvent("passkeys-removed", proposal, link, owner);
 
-  await deps.seatChanges.save(proposal, event, mails, precondition, lost);
-  await deps.passkeys.remove(lost);
+  await deps.seatChanges.save(proposal, event, mails, precondition, { lostPasskeys: lost });
+  if (owner) await deps.passkeys.markRemovals(owner.id);
   await deps.mailer.sendQueued(...mails);
 }
 
@@ -216,8 +216,10 @@ export async function followUpOnProposal(
   if (next) await followUpOnHandOver(deps, { seat, from, next, by: answer.by.personId, occasion: id });
 }
 
-/** An earlier release stored the answer without removing the passkeys in the same write. */
 async function finishPasskeyRemoval(deps: ProposalAnswerDeps, proposal: Proposal, owner: Person): Promise<void> {
+  await deps.passkeys.markRemovals(owner.id);
+
+  // An earlier release stored the answer without removing the passkeys in the same write.
   const { lost, mails } = await loadLostPasskeys(deps, proposal, owner);
   await deps.passkeys.remove(lost);
   await deps.mailer.send(...mails);

@@ -2,6 +2,7 @@ import { StaleWrite } from "#functions/platform/pure/errors.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { NominationChange } from "#functions/ports/nominations/nominations.ts";
+import type { PhoneChange } from "#functions/ports/registry/seat-log.ts";
 import { findSecondApprovers } from "#functions/who-may-act/second-approvers.ts";
 import type { SigningCapacity } from "#schemas/catalogue/documents/signing-capacities.ts";
 import { seatRules } from "#schemas/catalogue/seat-rules.ts";
@@ -43,6 +44,8 @@ type ProposalInput = {
   readonly ends?: Proposal["ends"];
   readonly standsIn?: Proposal["standsIn"];
   readonly duringVote?: Proposal["duringVote"];
+  /** Needs no approval, and so takes effect with the proposal itself. */
+  readonly phoneChange?: PhoneChange | undefined;
   /** Builds the email to each approver, if they depend on more than the registry. */
   readonly buildRequests?: (proposal: Proposal) => Promise<Mail[]>;
   /** Builds the change of the nomination that a refusal puts on hold, for the same transaction. */
@@ -61,7 +64,7 @@ export async function proposeChange(
   input: ProposalInput,
 ): Promise<ProposeResult> {
   const proposal = buildProposal(deps, input);
-  const { by, leaving, reason, buildRequests, buildHold } = input;
+  const { by, leaving, reason, phoneChange, buildRequests, buildHold } = input;
 
   const mails = buildRequests
     ? await buildRequests(proposal)
@@ -80,7 +83,7 @@ export async function proposeChange(
   };
   try {
     if (buildHold) await deps.seatChanges.saveWithHold(proposal, event, mails, buildHold(proposal));
-    else await deps.seatChanges.save(proposal, event, mails);
+    else await deps.seatChanges.save(proposal, event, mails, undefined, { phoneChange });
   } catch (error) {
     const earlier = error instanceof StaleWrite && (await deps.seatChanges.find(proposal.id));
     if (!earlier) throw error;
@@ -90,6 +93,7 @@ export async function proposeChange(
     const state = await loadProposalState(deps, earlier);
     if (state === "changed" || state === "refused" || state === "withdrawn")
       return proposeChange(deps, { ...input, formVersion: `${input.formVersion}+` });
+    if (phoneChange) await deps.registry.savePhone(phoneChange.personId, phoneChange.phone);
   }
 
   await deps.mailer.send(...mails);

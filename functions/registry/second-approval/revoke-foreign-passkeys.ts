@@ -11,6 +11,7 @@ export async function revokeForeignPasskeys(
   recipient: Person,
   proposalId: string,
 ): Promise<void> {
+  await passkeys.markRemovals(recipient.id);
   const registered = await passkeys.listByPerson(recipient.id);
   if (registered.length === 0) return;
   const change = (await seatChanges.listEvents()).findLast(

@@ -24,10 +24,14 @@ export const listCopies = (table: WorkTable, email: string): Promise<CopyRow[]> 
 export const isObjectionRow = ({ SK }: CopyRow): boolean => SK.startsWith("OBJECTION#");
 
 /**
- * Blanks the links, web sessions and email records of an address, and for a person with an account also those of former
- * addresses, and their answered proposals.
+ * Builds the writes that blank the links, web sessions and email records of an address, and for a person with an account
+ * also those of former addresses, and their answered proposals.
  */
-export async function blankCopies(table: WorkTable, email: string, person: Person | undefined): Promise<void> {
+export async function buildCopyWrites(
+  table: WorkTable,
+  email: string,
+  person: Person | undefined,
+): Promise<TableWrite[]> {
   const events = person ? await loadSeatEvents(table) : [];
   const formerAddresses = events.flatMap(({ kind, facts }) =>
     kind === "corrected" && facts["person"] === person?.id ? (facts["fromEmail"] ?? []) : [],
@@ -48,23 +52,23 @@ export async function blankCopies(table: WorkTable, email: string, person: Perso
     ...former.flat().filter(({ personId }) => personId === person?.id),
   ].filter((row) => !isObjectionRow(row));
 
-  const writes = [
+  return [
     ...new Map(rows.map((row) => [row.PK, buildBlankWrite(row)])).values(),
     ...proposals.flatMap((proposal) => (person ? buildBlankProposalWrites(proposal, person.id) : [])),
   ];
-  await mapInBatches(writes, (write) => table.write([write]));
 }
 
 /** A link's or session's signature covers its address, so the blanked row opens nothing. */
 function buildBlankWrite(row: CopyRow): TableWrite {
-  if (row.SK === "MAIL") {
-    const { waiting: _waiting, name, state, ...record } = MailRecord.parse(row);
-    const ended = state === "pending" ? "dropped" : state;
-    return { put: buildMailItem({ ...record, name: eraseIfAddress(name), state: ended }) };
-  }
+  if (row.SK === "MAIL") return buildBlankMailWrite(MailRecord.parse(row));
   const { queuePK, queueSK, holderPK, holderSK, ...fields } = row;
   const email = toErasedAddress(row.personId ?? "unknown");
   return { put: { ...fields, email, ...(row.SK === "LINK" && { void: "address-changed" }) } };
+}
+
+export function buildBlankMailWrite({ waiting: _waiting, name, state, ...record }: MailRecord): TableWrite {
+  const ended = state === "pending" ? "dropped" : state;
+  return { put: buildMailItem({ ...record, name: eraseIfAddress(name), state: ended }) };
 }
 
 function buildBlankProposalWrites({ id, to, by, corrects }: Proposal, personId: string): TableWrite[] {

@@ -1,67 +1,42 @@
-import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
+import { splitIntoBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Erasure, PersonalDataStore } from "#functions/ports/registry/personal-data.ts";
 import type { Clock } from "#functions/ports/system.ts";
 import { MailRecord } from "#schemas/messaging/mail.ts";
 import { Objection, objectionAnswerMailId } from "#schemas/nominations/objection.ts";
+import type { Instant } from "#schemas/primitives.ts";
 import { Organisation, Person } from "#schemas/registry/registry.ts";
 import { withoutContactData, withoutPhonesOf } from "#schemas/rules/registry/erase-person.rules.ts";
 import { withReplacedFacts } from "#schemas/rules/registry/replaced-facts.rules.ts";
 import { erasedName, toErasedAddress } from "#schemas/values/erased.ts";
 import { keys, sha256Hex } from "../keys.ts";
-import { buildMailItem } from "../messaging/mail-outbox.ts";
 import { buildObjectionWrite } from "../publications.ts";
 import { buildEditedRowWrites } from "../registry/edited-rows.ts";
 import { buildOrganisationWrite } from "../registry/organisation-writes.ts";
 import { writeWithSeatLog } from "../seats/dynamo-seat-log.ts";
-import type { TableWrite } from "../table-writes.ts";
+import { buildPasskeyRemovalWrites } from "../seats/passkey-writes.ts";
+import { getWriteKey, type TableWrite } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";
-import { blankCopies, isObjectionRow, listCopies } from "./address-copies.ts";
+import { buildBlankMailWrite, buildCopyWrites, isObjectionRow, listCopies } from "./address-copies.ts";
 
 /** Ends the transaction of an erasure that another request has finished. */
 class AlreadyErased extends Error {}
 
+/** A transaction holds 100 items, and the seat log needs a few. */
+const maxWritesInTransaction = 90;
+
 export function dynamoPersonalData(table: WorkTable, clock: Clock): PersonalDataStore {
-  const listObjections = async (email: string) =>
-    (await listCopies(table, email)).filter(isObjectionRow).map((row) => Objection.parse(row));
-
-  const buildObjectionWrites = async (objection: Objection): Promise<TableWrite[]> => {
-    const answer = await table.get(MailRecord, keys.mail(objectionAnswerMailId(objection)));
-    return [
-      buildObjectionWrite({ ...objection, name: erasedName, email: toErasedAddress("objector") }),
-      ...(answer ? [{ put: buildMailItem({ ...answer, name: erasedName }) }] : []),
-    ];
-  };
-
-  const buildLastWrites = async ({ email, person, unitIds }: Erasure, last?: Objection) => {
-    const [stored, units, objection] = await Promise.all([
-      person && table.get(Person, keys.person(person.id)),
-      table.getMany(Organisation, unitIds.map(keys.organisation)),
-      last && table.get(Objection, keys.objection(last.nominationId, last.number)),
-    ]);
-    const isUnerased = (row: { readonly email: string }) => row.email.toLowerCase() === email.toLowerCase();
-    return [
-      ...(objection && isUnerased(objection) ? await buildObjectionWrites(objection) : []),
-      ...(stored && isUnerased(stored)
-        ? [
-            ...buildEditedRowWrites({ people: [withoutContactData(stored)] }),
-            ...units.flatMap((unit) => buildUnitWrites(unit, stored)),
-          ]
-        : []),
-    ];
-  };
-
   return {
-    listObjections,
+    listObjections: (email) => listObjections(table, email),
     erase: async (erasure) => {
-      const { email, person, actor, precondition } = erasure;
-      await blankCopies(table, email, person);
-      const [last, ...others] = await listObjections(email);
-      await mapInBatches(others, async (one) => table.write(await buildObjectionWrites(one)));
+      const { person, actor, precondition } = erasure;
       const change = async () => {
-        const writes = await buildLastWrites(erasure, last);
-        if (writes.length === 0) throw new AlreadyErased();
+        const at = clock.now();
+        const writes = await buildErasureWrites(table, erasure, at);
+        const surplus = writes.splice(0, Math.max(0, writes.length - maxWritesInTransaction));
+        for (const batch of splitIntoBatches(surplus, maxWritesInTransaction)) await table.write(batch);
+
         const facts = { ...(person && { person: person.id }) };
-        return { event: { kind: "erased", at: clock.now(), actor, facts } as const, writes };
+        return { event: { kind: "erased", at, actor, facts } as const, writes };
       };
       try {
         await writeWithSeatLog(table, change, precondition);
@@ -71,6 +46,60 @@ export function dynamoPersonalData(table: WorkTable, clock: Clock): PersonalData
     },
   };
 }
+
+async function listObjections(table: WorkTable, email: string): Promise<Objection[]> {
+  return (await listCopies(table, email)).filter(isObjectionRow).map((row) => Objection.parse(row));
+}
+
+/** The records by which the person is found come last, so that they are in the deciding transaction. */
+async function buildErasureWrites(table: WorkTable, erasure: Erasure, at: Instant): Promise<TableWrite[]> {
+  const { email, person } = erasure;
+  const [copyWrites, objectionWrites, accountWrites] = await Promise.all([
+    buildCopyWrites(table, email, person),
+    buildObjectionWrites(table, email),
+    buildAccountWrites(table, erasure, at),
+  ]);
+  if (objectionWrites.length === 0 && accountWrites.length === 0) throw new AlreadyErased();
+
+  // An objection's unsent answer is also a copy, and a transaction may write an item only once.
+  const writes = [...copyWrites, ...objectionWrites, ...accountWrites];
+  return [...new Map(writes.map((write) => [serialiseKey(write), write])).values()];
+}
+
+function serialiseKey(write: TableWrite): string {
+  const { PK, SK } = getWriteKey(write);
+  return JSON.stringify([PK, SK]);
+}
+
+async function buildObjectionWrites(table: WorkTable, email: string): Promise<TableWrite[]> {
+  const objections = (await listObjections(table, email)).filter((objection) => hasAddress(objection, email));
+  const answers = await table.getMany(MailRecord, objections.map(objectionAnswerMailId).map(keys.mail));
+  return [
+    ...answers.map((answer) => buildBlankMailWrite({ ...answer, name: erasedName })),
+    ...objections.map((one) => buildObjectionWrite({ ...one, name: erasedName, email: toErasedAddress("objector") })),
+  ];
+}
+
+async function buildAccountWrites(
+  table: WorkTable,
+  { email, person, unitIds, passkeys = [] }: Erasure,
+  at: Instant,
+): Promise<TableWrite[]> {
+  const [stored, units] = await Promise.all([
+    person && table.get(Person, keys.person(person.id)),
+    table.getMany(Organisation, unitIds.map(keys.organisation)),
+  ]);
+  if (!stored || !hasAddress(stored, email)) return [];
+
+  return [
+    ...buildPasskeyRemovalWrites(passkeys, at),
+    ...units.flatMap((unit) => buildUnitWrites(unit, stored)),
+    ...buildEditedRowWrites({ people: [withoutContactData(stored)] }),
+  ];
+}
+
+const hasAddress = (row: { readonly email: string }, email: string): boolean =>
+  row.email.toLowerCase() === email.toLowerCase();
 
 function buildUnitWrites(unit: Organisation, person: Person): TableWrite[] {
   const erased = withoutPhonesOf(unit, person);

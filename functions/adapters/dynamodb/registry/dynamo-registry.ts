@@ -29,6 +29,7 @@ import { createSeasonMethods } from "./dynamo-seasons.ts";
 import { registryBatchSize, buildEditedRowWrites, keepFormerFacts, findEditedProvinces } from "./edited-rows.ts";
 import { buildMergerEffectWrites } from "./organisation-writes.ts";
 import { findPeopleByEmail } from "./people-by-email.ts";
+import { buildPhoneWrite, withPhoneChange } from "./phone-changes.ts";
 import { buildRoleQuery, SeatListRow } from "./registry-writes.ts";
 import { createUnitNameMethods, listProvinceUnits } from "./unit-names.ts";
 
@@ -148,10 +149,10 @@ export function dynamoRegistry(table: WorkTable, clock: Clock): Registry {
         ...buildEditedRowWrites(rows),
         ...buildOutboxWrites(mails, clock.now()),
       ]),
-    savePhone: (id, phone) => table.write([{ at: keys.person(id), set: { phone }, when: "present" }]),
+    savePhone: (personId, phone) => table.write([buildPhoneWrite({ personId, phone })]),
     saveEdit: async (
       rows,
-      { mails = [], answeredRequest, proposal, precondition, seenSubmitCount, followUp, ...context },
+      { mails = [], answeredRequest, proposal, precondition, seenSubmitCount, followUp, phoneChange, ...context },
     ) => {
       await writeWithSeatLog(
         table,
@@ -176,7 +177,7 @@ export function dynamoRegistry(table: WorkTable, clock: Clock): Registry {
             followUp,
             writes: [
               ...buildJoinRequestWrites(answeredRequest),
-              ...buildEditedRowWrites(editedRows),
+              ...buildEditedRowWrites({ ...editedRows, people: withPhoneChange(editedRows.people ?? [], phoneChange) }),
               ...(seenSubmitCount ? [buildSubmitCountCheck(seenSubmitCount)] : []),
               ...buildProposalWrites(proposal),
               ...buildOutboxWrites(mails, at),

@@ -6,6 +6,7 @@ import { keys } from "../keys.ts";
 import { buildFollowUpWrite } from "../messaging/dynamo-follow-ups.ts";
 import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
 import { prepareNominationSave } from "../nominations/nomination-writes.ts";
+import { buildPhoneWrite } from "../registry/phone-changes.ts";
 import type { TableWrite } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";
 import { loadSeatEvents, loadSeatLogHead, writeWithSeatLog } from "./dynamo-seat-log.ts";
@@ -22,10 +23,11 @@ export const dynamoSeatChanges = (table: WorkTable): SeatChangeStore => ({
     await writeWithSeatLog(table, () => Promise.resolve({ event, writes }));
   },
   listPending: () => table.queryTracked(Proposal, pendingProposals),
-  save: (proposal, event, mails = [], precondition, lostPasskeys = []) => {
+  save: (proposal, event, mails = [], precondition, { lostPasskeys = [], phoneChange } = {}) => {
     const writes = [
       ...buildProposalWrites(proposal),
       ...buildPasskeyRemovalWrites(lostPasskeys, event.at),
+      ...(phoneChange ? [buildPhoneWrite(phoneChange)] : []),
       ...buildOutboxWrites(mails, event.at),
     ];
     return writeWithSeatLog(table, () => Promise.resolve({ event, writes }), precondition);

@@ -55,6 +55,8 @@ export async function managePasskeys(deps: PasskeyDeps, request: SignedInRequest
     return htmlReply(pageContext, PasskeysPage, { ...pageProps, notice });
   }
 
+  await deps.passkeys.markRemovals(viewer.person.id);
+
   const action = form.getAll("act").join();
   const [addForm, lostForm] = [add.parse(form), lost.parse(form)];
   const posted = { ...(action === "add" && { addForm }), ...(action === "ask" && { lostForm }) };

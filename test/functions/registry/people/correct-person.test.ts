@@ -7,6 +7,7 @@ import { showSeatLog } from "#functions/registry/seats/log/show-seat-log.ts";
 import { answerProposal } from "#functions/registry/second-approval/answer-proposal.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import { aReviewRequest, aSeatRequest, aSignedInRequest } from "#test/support/a-request.ts";
+import { cutOff } from "#test/support/cut-off.ts";
 import { deskFixture } from "#test/support/desk-fixture.ts";
 import { sampleRegistry, signedInAs } from "#test/support/sample-registry.ts";
 
@@ -16,7 +17,7 @@ beforeEach(async () => {
 });
 afterEach(() => deps.close());
 
-const correct = async (person: string, fields: Readonly<Record<string, string>>, by = "admin") => {
+const correct = async (person: string, fields: Readonly<Record<string, string>>, by = "admin", using = deps) => {
   const { name = "", email = "" } = (await deps.registry.findPerson(person)) ?? {};
   const formInput = {
     name,
@@ -27,7 +28,7 @@ const correct = async (person: string, fields: Readonly<Record<string, string>>,
     ...fields,
   };
   return correctPerson(
-    deps,
+    using,
     aSignedInRequest(signedInAs(by), {
       method: "POST",
       path: `/registry/people/${person}`,
@@ -121,5 +122,24 @@ describe("the record of a decision-maker or voter", () => {
       email: "an@kon-tum.example",
     });
     expect(deps.mails.at(-1)?.subject).toContain("sửa thông tin của An kon-tum");
+  });
+});
+
+describe("a phone number that is corrected together with a name", () => {
+  const fields = { name: "Tên Mới", phone: "0912345678" };
+
+  it.each([
+    ["the correction", "lan", "registry.saveEdit"],
+    ["the proposal", "chu-tich", "seatChanges.save"],
+  ] as const)("is saved with %s", async (_case, id, lastCall) => {
+    await deps.registry.savePhone(id, "0905111222");
+    await cutOff(deps, lastCall, (dying) => correct(id, fields, "admin", dying));
+    expect(await deps.registry.findPerson(id)).toMatchObject({ phone: fields.phone });
+  });
+
+  it("is saved if the proposal was already made", async () => {
+    await correct("chu-tich", fields);
+    await correct("chu-tich", { ...fields, phone: "0905111222" });
+    expect(await deps.registry.findPerson("chu-tich")).toMatchObject({ phone: "0905111222" });
   });
 });

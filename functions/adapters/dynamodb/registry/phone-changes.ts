@@ -1,0 +1,13 @@
+import type { PhoneChange } from "#functions/ports/registry/seat-log.ts";
+import type { Person } from "#schemas/registry/registry.ts";
+import { keys } from "../keys.ts";
+import type { TableWrite } from "../table-writes.ts";
+
+export function buildPhoneWrite({ personId, phone }: PhoneChange): TableWrite {
+  return { at: keys.person(personId), set: { phone }, when: "present" };
+}
+
+/** For a transaction that writes the person's whole row, and so cannot also update it. */
+export function withPhoneChange(people: readonly Person[], change: PhoneChange | undefined): Person[] {
+  return people.map((person) => (person.id === change?.personId ? { ...person, phone: change.phone } : person));
+}
