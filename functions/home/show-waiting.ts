@@ -53,21 +53,31 @@ export async function showPendingReviews(
   const next = findPathAfter(reviews, query.get("past"));
   if (next !== undefined) return seeOther(`${pagePathname(pageContext)}/${next}`);
 
-  const counts = more
-    ? await deps.nominations.countOpen(seats)
-    : reviews.flatMap(({ nomination }) => toOpenCount(nomination) ?? []);
-  const rows = more || reviews.length > 1 ? buildQueueRows(selectReviewCounts(counts, seats)) : [];
-  const alliances = await deps.registry.findOrganisations(rows.map(({ allianceId }) => allianceId));
-
+  const queue = await loadQueueSummary(deps, seats, { reviews, more });
   return htmlReply(pageContext, PendingReviewsPage, {
     reviews,
     named: await loadNamedReview(deps, viewer, { reviews, more }, query.get("dossier")),
     more,
     view,
-    queue: { rows, alliances, now: view.now },
+    queue: { ...queue, now: view.now },
     query,
     acceptsAnswer: reviews.some(({ nomination }) => buildReviewPath(nomination) === reviewPath),
   });
+}
+
+/** Loads the queue's figures by alliance. A single review needs none, and a cut list takes them from the counters. */
+async function loadQueueSummary(
+  { nominations, registry }: Pick<Deps, "nominations" | "registry">,
+  seats: Viewer["seats"],
+  { reviews, more }: PendingWork,
+) {
+  const counts = more
+    ? await nominations.countOpen(seats)
+    : reviews.flatMap(({ nomination }) => toOpenCount(nomination) ?? []);
+  const rows = more || reviews.length > 1 ? buildQueueRows(selectReviewCounts(counts, seats)) : [];
+
+  const alliances = await registry.findOrganisations(rows.map(({ allianceId }) => allianceId));
+  return { rows, alliances };
 }
 
 /** Returns the path of the review that follows the one which the reviewer has skipped. */

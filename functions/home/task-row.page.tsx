@@ -9,7 +9,7 @@ import { describeIntake } from "#functions/votes/session/early/early-vote.messag
 import { workLabels } from "#functions/who-may-act/asked/kinds.messages.ts";
 import type { TaskRow } from "#functions/who-may-act/asked/task.rules.ts";
 import { rowGroup, rowSubjects, rowTitle } from "#functions/work/row-text.rules.ts";
-import type { Instant } from "#schemas/primitives.ts";
+import type { Instant, Language } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { formatDateTime, formatLongDate, formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
 import { workingDaysBetween } from "#schemas/values/working-days.ts";
@@ -29,18 +29,7 @@ type Props = {
 export function TaskListItem(props: Props) {
   const { language } = usePageContext();
   const { task, now } = props;
-  const messages = taskMessages[language];
-  const notes = [
-    rowGroup(task),
-    rowSubjects(task, language),
-    task.kind === "ballot" ? messages.voted : "",
-    task.kind === "secondPerson" ? messages.secondPerson : "",
-    task.intakeEnds === undefined
-      ? ""
-      : `${messages.duringIntake} ${describeIntake(task.intakeEnds, task.seasonCloses, language)}`,
-    task.isPassedOn ? messages.passedOn : "",
-    task.tasks.some(({ isUnheld }) => isUnheld) ? messages.unheld : "",
-  ].filter((note) => note !== "");
+  const notes = listNotes(task, language);
   return (
     <li>
       <div>
@@ -49,7 +38,7 @@ export function TaskListItem(props: Props) {
         {task.kind === "bloc" && <AwardRefusalLinks task={task} />}
         {task.kind === "noPlace" && task.nomination && (
           <p class="action">
-            <a href={routes.provinceSeason(task.nomination.seasonId)}>{messages.allowMorePlaces}</a>
+            <a href={routes.provinceSeason(task.nomination.seasonId)}>{taskMessages[language].allowMorePlaces}</a>
           </p>
         )}
         {task.contacts?.map(({ name, phone, email }) => (
@@ -68,9 +57,24 @@ export function TaskListItem(props: Props) {
   );
 }
 
-/** A unit may belong in no bloc, for example if its own has voted. */
+/** Lists the sentences under a task's title. */
+function listNotes(task: TaskRow, language: Language): string[] {
+  const messages = taskMessages[language];
+  const notes = [rowGroup(task), rowSubjects(task, language)];
+
+  if (task.kind === "ballot") notes.push(messages.voted);
+  if (task.kind === "secondPerson") notes.push(messages.secondPerson);
+  if (task.intakeEnds !== undefined)
+    notes.push(`${messages.duringIntake} ${describeIntake(task.intakeEnds, task.seasonCloses, language)}`);
+  if (task.isPassedOn) notes.push(messages.passedOn);
+  if (task.tasks.some(({ isUnheld }) => isUnheld)) notes.push(messages.unheld);
+
+  return notes.filter((note) => note !== "");
+}
+
 const maxAwardRefusalLinks = 3;
 
+/** Offers to refuse a nomination, because its unit may fit in no bloc, for example if its own has already voted. */
 function AwardRefusalLinks({ task }: Pick<Props, "task">) {
   const { language } = usePageContext();
   const others = task.tasks.filter(({ isOwnCase }) => !isOwnCase);
@@ -85,64 +89,93 @@ function AwardRefusalLinks({ task }: Pick<Props, "task">) {
   );
 }
 
-/** A deadline further away needs no countdown. */
-const countdownDays = 10;
+/** These tasks are due at a time of day, and all others at the end of a day. */
+const kindsDueAtTime: readonly TaskRow["kind"][] = ["ballot", "chair", "seat", "refusal", "turnout", "callMembers"];
 
-function Deadline(props: Pick<Props, "now" | "task">) {
+function Deadline({ task, now }: Pick<Props, "now" | "task">) {
   const { language } = usePageContext();
-  const { task, now } = props;
-  const { kind, deadline, stalledSince, isOptional } = task;
-  const due = deadline?.due;
-  const messages = taskMessages[language];
-  const isOverdue = due !== undefined && due < now;
-  const days = due === undefined ? 0 : workingDaysBetween(now, due);
-  const daysLeft = uiMessages[language].daysLeft(days);
-  const late = days < 0 ? daysLeft : pendingReviewMessages[language].states.late;
-
-  const alert =
-    stalledSince === undefined
-      ? isOverdue && !isOptional && late.charAt(0).toUpperCase() + late.slice(1)
-      : messages.stalledSince(formatShortDate(toLocalDate(stalledSince)));
-  const isToday = due !== undefined && toLocalDate(due) === toLocalDate(now);
-  const isNear = !isOverdue && (isToday || (days > 0 && days <= countdownDays));
+  const isUrgent = task.isUrgent === true && task.kind !== "blockedDecision";
+  const delay = describeDelay(task, now, language);
+  const due = task.deadline?.due;
   return (
     <>
-      {task.isUrgent === true && kind !== "blockedDecision" && (
-        <p>
-          <StateTag shape="alert" text={messages.urgent} />
-        </p>
-      )}
-      {alert !== false && (
-        <p>
-          <StateTag shape="alert" text={alert} />
-        </p>
-      )}
-      {due !== undefined && (
-        <p>
-          {isOverdue ? messages.missed : messages.due}{" "}
-          {["ballot", "chair", "seat", "refusal", "turnout", "callMembers"].includes(kind)
-            ? formatDateTime(due, language)
-            : formatLongDate(toLocalDate(due), language)}
-        </p>
-      )}
-      {isNear && <p class="facts">{daysLeft}</p>}
+      {isUrgent && <AlertTag text={taskMessages[language].urgent} />}
+      {delay !== undefined && <AlertTag text={delay} />}
+      {due !== undefined && <DueDate kind={task.kind} due={due} now={now} />}
     </>
   );
 }
 
-/** A reviewer's link must not yield a link of another purpose, so behind it the button sends an email. */
-function TaskButton({ task, kind, linkPath, email }: Props) {
+/** Says since when a task is stalled or how late it is. Undefined if it is neither. */
+function describeDelay(task: TaskRow, now: Instant, language: Language): string | undefined {
+  const { stalledSince, deadline, isOptional } = task;
+  if (stalledSince !== undefined)
+    return taskMessages[language].stalledSince(formatShortDate(toLocalDate(stalledSince)));
+
+  const due = deadline?.due;
+  const isOverdue = due !== undefined && due < now;
+  if (!isOverdue || isOptional) return undefined;
+
+  const daysLeft = workingDaysBetween(now, due);
+  const text = daysLeft < 0 ? uiMessages[language].daysLeft(daysLeft) : pendingReviewMessages[language].states.late;
+  return text.charAt(0).toUpperCase() + text.slice(1);
+}
+
+function AlertTag({ text }: { readonly text: string }) {
+  return (
+    <p>
+      <StateTag shape="alert" text={text} />
+    </p>
+  );
+}
+
+type DueDateProps = { readonly kind: TaskRow["kind"]; readonly due: Instant; readonly now: Instant };
+
+function DueDate({ kind, due, now }: DueDateProps) {
   const { language } = usePageContext();
   const messages = taskMessages[language];
-  const [, , label] = workLabels[language][task.kind];
-  const opens = task.kind === "review" && task.tasks.length > 1 ? pendingReviewMessages[language].begin : label;
+  const date = kindsDueAtTime.includes(kind)
+    ? formatDateTime(due, language)
+    : formatLongDate(toLocalDate(due), language);
+
+  const isOverdue = due < now;
+  return (
+    <>
+      <p>
+        {isOverdue ? messages.missed : messages.due} {date}
+      </p>
+      {!isOverdue && <Countdown due={due} now={now} />}
+    </>
+  );
+}
+
+/** A deadline further away needs no countdown. */
+const countdownDays = 10;
+
+function Countdown({ due, now }: Pick<DueDateProps, "due" | "now">) {
+  const { language } = usePageContext();
+  const daysLeft = workingDaysBetween(now, due);
+  const isToday = toLocalDate(due) === toLocalDate(now);
+  const isNear = isToday || (daysLeft > 0 && daysLeft <= countdownDays);
+  return isNear ? <p class="facts">{uiMessages[language].daysLeft(daysLeft)}</p> : null;
+}
+
+function TaskButton({ task, kind, linkPath, email }: Props) {
+  const { language } = usePageContext();
   if (task.isNoticeOnly) return null;
+
+  const messages = taskMessages[language];
+  const [, , buttonLabel] = workLabels[language][task.kind];
+  const isReviewQueue = task.kind === "review" && task.tasks.length > 1;
+  const label = isReviewQueue ? pendingReviewMessages[language].begin : buttonLabel;
   if (task.href !== undefined)
     return (
       <ButtonLink href={task.href} kind={kind}>
-        {opens}
+        {label}
       </ButtonLink>
     );
+
+  // A reviewer's link must not yield a link of another purpose, so on its page the button sends an email.
   const isEmailed = linkPath !== "" || task.needsEmail === true;
   const action = isEmailed ? `${linkPath}${routes.resend()}` : (task.openPath ?? routes.openTask());
   return (
@@ -150,7 +183,7 @@ function TaskButton({ task, kind, linkPath, email }: Props) {
       <CsrfField />
       <input type="hidden" name="task" value={task.kind} />
       <input type="hidden" name="subject" value={task.subject.id} />
-      <Button kind={kind}>{isEmailed ? messages.emailLink : opens}</Button>
+      <Button kind={kind}>{isEmailed ? messages.emailLink : label}</Button>
       {isEmailed && <p class="hint">{messages.mailTo(email)}</p>}
     </form>
   );

@@ -39,40 +39,18 @@ export async function loadDossiers<Item extends ListedNomination>(
   nominations: readonly Item[],
   known: KnownRecords = {},
 ): Promise<DossierRecord<Item>[]> {
-  const seasons = new Map<string, Promise<Season | undefined>>();
-  const decisions = new Map<string, Promise<Decision | undefined>>();
-  const votes = new Map<string, Promise<BodyConditions | undefined>>();
-  const findSeason = (id: string) =>
-    loadOnce(seasons, id, async () => findById(known.seasons, id) ?? deps.registry.findSeason(id));
-  const findDecision = (id: string) =>
-    loadOnce(decisions, id, async () => findById(known.decisions, id) ?? deps.decisions.find(id));
-
+  const shared = createSharedReads(deps, known);
   const drafts = nominations.filter(({ state }) => state === "draft");
   const checkedUnitIds = [...new Set(drafts.map(({ ownerId }) => ownerId))].slice(0, maxCheckedUnits);
 
-  const pending = (await withListSubmitAttempts(deps, nominations)).map(async (nomination) => {
-    const { state, seasonId, decisionId, ownerId } = nomination;
-    if (state === "closed" || waitsForAnswer(nomination)) return { nomination };
+  const withAttempts = await withListSubmitAttempts(deps, nominations);
+  const pending = withAttempts.map(async (nomination) => {
+    if (nomination.state === "closed" || waitsForAnswer(nomination)) return { nomination };
 
-    const [scope] = votingScopes(nomination);
-    const pendingSeason = findSeason(seasonId);
-    const [season, owner, body, decision] = await Promise.all([
-      pendingSeason,
-      state === "draft" ? deps.registry.findOrganisation(ownerId) : undefined,
-      scope &&
-        loadOnce(votes, JSON.stringify(scope), () =>
-          loadVoteConditions(deps, { nomination, scope, pendingSeason }, known),
-        ),
-      decisionId === undefined ? undefined : findDecision(decisionId),
-    ]);
-
+    const { season, owner, vote, decision } = await loadRelatedRecords(deps, shared, nomination);
     const isBlocked = decision && isDecisionBlocked(decision, known.counts ?? []);
-    const vote = body && toVoteConditions(body, nomination);
-    const isHeld = await isAwardHeld(
-      deps,
-      { nomination, season, owner },
-      { readsRecords: checkedUnitIds.includes(ownerId) },
-    );
+    const readsRecords = checkedUnitIds.includes(nomination.ownerId);
+    const isHeld = await isAwardHeld(deps, { nomination, season, owner }, { readsRecords });
     return { nomination, season, owner, vote, decision, isDecisionBlocked: isBlocked, isAwardHeld: isHeld };
   });
 
@@ -80,11 +58,45 @@ export async function loadDossiers<Item extends ListedNomination>(
     known.stages ?? deps.nominations.findCurrentStages(nominations.filter(waitsForAnswer)),
     Promise.all(pending),
   ]);
+
   const stagesByKey = new Map(stages.map((one) => [`${one.nominationId} ${one.visit}`, one]));
   return dossiers.map((dossier) => {
     const { id, visit } = dossier.nomination;
     return { ...dossier, stage: stagesByKey.get(`${id} ${visit}`) };
   });
+}
+
+/** Many nominations have the same season, decision and voting body, so each of those is read once. */
+function createSharedReads(deps: DossierDeps, known: KnownRecords) {
+  const seasons = new Map<string, Promise<Season | undefined>>();
+  const decisions = new Map<string, Promise<Decision | undefined>>();
+  const bodies = new Map<string, Promise<BodyConditions | undefined>>();
+  return {
+    findSeason: (id: string) =>
+      loadOnce(seasons, id, async () => findById(known.seasons, id) ?? deps.registry.findSeason(id)),
+    findDecision: (id: string) =>
+      loadOnce(decisions, id, async () => findById(known.decisions, id) ?? deps.decisions.find(id)),
+    findBody: (vote: VoteInput) =>
+      loadOnce(bodies, JSON.stringify(vote.scope), () => loadVoteConditions(deps, vote, known)),
+  };
+}
+
+async function loadRelatedRecords(
+  { registry }: DossierDeps,
+  shared: ReturnType<typeof createSharedReads>,
+  nomination: ListedNomination,
+) {
+  const { state, seasonId, decisionId, ownerId } = nomination;
+  const [scope] = votingScopes(nomination);
+
+  const pendingSeason = shared.findSeason(seasonId);
+  const [season, owner, body, decision] = await Promise.all([
+    pendingSeason,
+    state === "draft" ? registry.findOrganisation(ownerId) : undefined,
+    scope && shared.findBody({ nomination, scope, pendingSeason }),
+    decisionId === undefined ? undefined : shared.findDecision(decisionId),
+  ]);
+  return { season, owner, vote: body && toVoteConditions(body, nomination), decision };
 }
 
 /** A review or a revision stays indexed under its holder for a moment after it is answered. */

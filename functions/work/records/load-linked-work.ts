@@ -13,7 +13,7 @@ import type { Instant } from "#schemas/primitives.ts";
 import type { Proposal } from "#schemas/registry/seat-change.ts";
 import { areIndependent } from "#schemas/rules/registry/independence.rules.ts";
 import { isDecidingRole } from "#schemas/rules/registry/seat-log.rules.ts";
-import type { Session } from "#schemas/votes/session.ts";
+import type { Session, SessionSummary } from "#schemas/votes/session.ts";
 import type { WorkRecords } from "#schemas/work/work-records.ts";
 import { listWork } from "../kinds.rules.ts";
 import { type KnownRecords, loadDossiers } from "./load-dossiers.ts";
@@ -172,19 +172,22 @@ async function loadOwnOpenVotes(
   const isInCluster = findViewerSeat(viewer, ["cluster-voter"]) !== undefined;
   if (!isInCouncil && !isInCluster) return [];
 
-  const summaries = await sessions.listUnfinished("national");
-  const ofOwnBody = await Promise.all(
-    summaries
-      .filter(({ id, state, closesAt }) => state === "open" && closesAt > clock.now() && !exceptIds.includes(id))
-      .map(async ({ id, clusterId, seasonId }) => {
-        if (clusterId === undefined || !isInCluster) return clusterId === undefined && isInCouncil ? [id] : [];
-        const season = await registry.findSeason(seasonId);
-        const cluster = season && (await registry.findCluster(clusterId, season.year));
-        const isOwn = (member: string) => findViewerSeat(viewer, ["cluster-voter"], member);
-        return cluster?.members.some(isOwn) ? [id] : [];
-      }),
-  );
+  const isOwnVote = async ({ clusterId, seasonId }: SessionSummary): Promise<boolean> => {
+    if (clusterId === undefined) return isInCouncil;
+    if (!isInCluster) return false;
 
-  const found = await Promise.all(ofOwnBody.flat().slice(0, maxRows.sessions).map(sessions.find));
+    const season = await registry.findSeason(seasonId);
+    const cluster = season && (await registry.findCluster(clusterId, season.year));
+    return cluster?.members.some((memberId) => findViewerSeat(viewer, ["cluster-voter"], memberId)) ?? false;
+  };
+
+  const unfinished = await sessions.listUnfinished("national");
+  const open = unfinished.filter(
+    ({ id, state, closesAt }) => state === "open" && closesAt > clock.now() && !exceptIds.includes(id),
+  );
+  const areOwn = await Promise.all(open.map(isOwnVote));
+  const ownIds = open.filter((_, index) => areOwn[index]).map(({ id }) => id);
+
+  const found = await Promise.all(ownIds.slice(0, maxRows.sessions).map(sessions.find));
   return found.filter((session) => session !== undefined).filter((session) => hasOwnBallot(viewer, session));
 }

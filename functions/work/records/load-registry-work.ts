@@ -4,8 +4,9 @@ import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import { type ListedWork, markCut, type Work } from "#functions/who-may-act/asked/task.rules.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
+import type { LocalDate } from "#schemas/primitives.ts";
 import { nationalProvince } from "#schemas/registry/register-row.ts";
-import type { Organisation, RoleName } from "#schemas/registry/registry.ts";
+import type { Organisation, RoleName, Season } from "#schemas/registry/registry.ts";
 import { getRegisterProvince } from "#schemas/rules/award-standing.rules.ts";
 import { toLocalDate, addSeconds } from "#schemas/values/dates.ts";
 import { listWork } from "../kinds.rules.ts";
@@ -73,29 +74,46 @@ export async function loadUnitWork(
   ]);
 
   const units = organisations.filter((unit) => ids.includes(unit.id) && unitObstacles(unit, today).length === 0);
-  const provinces = new Set(units.map(getRegisterProvince));
-  provinces.delete(nationalProvince);
-  const listOwnSeasons = async (province: string) => {
-    const alliance = await registry.findAllianceByProvince(province, today);
-    return [province, alliance ? await registry.listSeasons(alliance.id) : []] as const;
-  };
-  const provincial = new Map(await Promise.all([...provinces].map(listOwnSeasons)));
+  const provincialSeasons = await loadProvincialSeasons({ registry }, units, today);
 
-  return units.flatMap((unit) => [
-    ...listWork("join", { unit, allianceId: undefined }, now),
-    ...current.flatMap((year, index) => {
+  const listPledgeWork = (unit: Organisation) =>
+    current.flatMap((year, index) => {
       const pledge = pledges[index]?.find(({ organisationId }) => organisationId === unit.id);
       const seat = { role: "officer", organisationId: unit.id } as const;
       return listWork("pledge", { year, seat, pledge }, now);
-    }),
-    ...[...(provincial.get(getRegisterProvince(unit)) ?? []), ...open].flatMap((season) => {
+    });
+
+  const listSeasonWork = (unit: Organisation) =>
+    [...(provincialSeasons.get(getRegisterProvince(unit)) ?? []), ...open].flatMap((season) => {
       const campaign = campaigns.find(({ id }) => id === season.campaignId);
       const hasNominated = owned.items.some((one) => one.ownerId === unit.id && one.seasonId === season.id);
       return listWork("season", { season, campaign, unit, hasNominated }, now);
-    }),
+    });
+
+  return units.flatMap((unit) => [
+    ...listWork("join", { unit, allianceId: undefined }, now),
+    ...listPledgeWork(unit),
+    ...listSeasonWork(unit),
   ]);
 }
 
+/** Loads the seasons that the alliances of the units' provinces run themselves, by province. */
+async function loadProvincialSeasons(
+  { registry }: Pick<WorkDeps, "registry">,
+  units: readonly Organisation[],
+  today: LocalDate,
+): Promise<Map<string, readonly Season[]>> {
+  const provinces = new Set(units.map(getRegisterProvince));
+  provinces.delete(nationalProvince);
+
+  const perProvince = [...provinces].map(async (province) => {
+    const alliance = await registry.findAllianceByProvince(province, today);
+    return [province, alliance ? await registry.listSeasons(alliance.id) : []] as const;
+  });
+  return new Map(await Promise.all(perProvince));
+}
+
+/** Loads an administrator's work on the registry, such as vacant seats and a missing season. */
 export async function loadRegistryWork(
   { registry, clock, taskSources }: WorkDeps,
   { clusters, known: { seasons = [], seats } }: PersonLists,

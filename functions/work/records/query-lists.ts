@@ -199,19 +199,14 @@ async function queryHiddenGroups(
   counts: readonly OpenCount[],
   queues: readonly CutList<ListedNomination>[],
 ): Promise<CutList<CutList<ListedNomination>>> {
-  const isWanted = ({ awaited, mark, role: holder }: OpenCount) =>
-    seats.some(({ role }) =>
-      role === "desk"
-        ? !isCountBlocked({ mark }) &&
-          (awaited === "council-vote" || awaited === "decision" || (awaited === "cluster-vote" && holder === "desk"))
-        : role === "administrator" && mark === "undecided",
-    );
   const listed = queues.flatMap(({ items }) => items.flatMap((one) => toOpenCount(one) ?? []));
   const listedKeys = new Set(listed.map(groupKey));
   const hidden = counts
-    .filter((count) => isWanted(count) && !isProvincial(count) && !listedKeys.has(groupKey(count)))
+    .filter((count) => seats.some((seat) => isGroupWorkOf(seat, count)))
+    .filter((count) => !isProvincial(count) && !listedKeys.has(groupKey(count)))
     .toSorted((a, b) => `${a.awaited} ${a.due}`.localeCompare(`${b.awaited} ${b.due}`));
   const groups = [...new Map(hidden.map((count) => [groupKey(count), count])).values()];
+
   const items = await Promise.all(
     groups.slice(0, maxRows.hiddenGroups).map(async ({ seasonId, awaited, clusterId }) => {
       const paging = { clusterId, limit: maxRows.perHiddenGroup };
@@ -219,6 +214,14 @@ async function queryHiddenGroups(
     }),
   );
   return { items, hasMore: groups.length > items.length };
+}
+
+function isGroupWorkOf({ role }: Seat, { awaited, mark, role: holderRole }: OpenCount): boolean {
+  if (role === "administrator") return mark === "undecided";
+  if (role !== "desk" || isCountBlocked({ mark })) return false;
+
+  const isPassedOnVote = awaited === "cluster-vote" && holderRole === "desk";
+  return awaited === "council-vote" || awaited === "decision" || isPassedOnVote;
 }
 
 /**

@@ -53,20 +53,29 @@ export type HelpFacts = RemedyReader & {
   readonly now: Instant;
 };
 
+/** Nobody is offered these in their own case. */
 const decidingActions: ReadonlySet<HelpAction["name"]> = new Set(["reassign", "refuse", "endUnplaced"]);
 
 /** Lists what a viewer at the desk can do for a waiting nomination, the most helpful action first. */
 export function listHelpActions(facts: HelpFacts): readonly HelpAction[] {
-  const { wait, stall, judge, now } = facts;
-  const { nomination, seat, work } = wait;
+  const isOwnCase = isOwnDeskCase(facts.wait.nomination, facts.judge);
+  const offered = offerRemedies(listPossibleRemedies(facts), facts);
+  const allowed = isOwnCase ? offered.filter(({ name }) => !decidingActions.has(name)) : offered;
+  return allowed.toSorted((a, b) => Number(isNote(a)) - Number(isNote(b)));
+}
+
+function listPossibleRemedies(facts: HelpFacts): readonly Remedy[] {
+  const { wait, stall, now } = facts;
+  const { seat, work } = wait;
   const isOpen = work !== undefined && work.blockedBy !== "hold";
   const steps = isOpen ? withoutOwnReminder(facts, listNextSteps(facts, work)) : [];
   const handOvers = isOpen ? listHandOvers(facts, work) : [];
-  const remedies = stall ? listRemedies({ stall, seat, wait, steps, handOvers, now }) : [...steps, ...handOvers];
-  const isOwnCase = isOwnDeskCase(nomination, judge);
-  const actions = offerRemedies(remedies, facts).filter(({ name }) => !(isOwnCase && decidingActions.has(name)));
-  const isNote = ({ name }: HelpAction) => name === "phone" || name === "remindedToday";
-  return actions.toSorted((a, b) => Number(isNote(a)) - Number(isNote(b)));
+  return stall ? listRemedies({ stall, seat, wait, steps, handOvers, now }) : [...steps, ...handOvers];
+}
+
+/** A note is text that takes the place of the reminder's button. */
+function isNote({ name }: HelpAction): boolean {
+  return name === "phone" || name === "remindedToday";
 }
 
 /** Only the desk may take over a review that a province has of its own dossier. */
@@ -75,15 +84,16 @@ export const needsDeskToReassign = (nomination: ListedNomination): boolean =>
 
 function listHandOvers({ wait: { nomination, seat, holders }, hasDesk, now }: HelpFacts, work: Work): Remedy[] {
   const canReassign = work.kind === "review" && (hasDesk || !needsDeskToReassign(nomination));
-  return [
-    ...(canReassign ? [{ name: "reassign", href: routes.deskNominationReassign(nomination.id) } as const] : []),
-    ...(holders.length > 0 && !work.blockedBy && isLate(work, now) ? offerStandIn(seat) : []),
-  ];
+  const reassignment: Remedy = { name: "reassign", href: routes.deskNominationReassign(nomination.id) };
+  const isHolderLate = holders.length > 0 && !work.blockedBy && isLate(work, now);
+  return [...(canReassign ? [reassignment] : []), ...(isHolderLate ? offerStandIn(seat) : [])];
 }
 
 /** Someone who holds the work is led to it, instead of being offered a reminder or their own phone. */
 function withoutOwnReminder({ wait, judge }: HelpFacts, steps: readonly HelpAction[]) {
-  if (!wait.eligible.some(({ id }) => id === judge.person.id)) return steps;
+  const holdsWork = wait.eligible.some(({ id }) => id === judge.person.id);
+  if (!holdsWork) return steps;
+
   return steps.map((step): HelpAction =>
     ["remind", "remindedToday", "phone"].includes(step.name) ? { name: "own", href: routes.home() } : step,
   );
@@ -91,26 +101,35 @@ function withoutOwnReminder({ wait, judge }: HelpFacts, steps: readonly HelpActi
 
 /** Lists the step that the desk can take itself, or the reminder to the person who must. */
 function listNextSteps(facts: HelpFacts, work: Work): HelpAction[] {
-  const { wait, stall, queueHead, returnTo, now } = facts;
+  const { wait, stall, now } = facts;
   const { nomination } = wait;
   if (isSigningWork(work)) return [{ name: "decision", href: routes.decision(work.subject.id) }];
   if (work.kind === "sign" && wait.decision) return listSignatureSteps(facts, wait.decision);
   if (work.blockedBy === "places") return [{ name: "refuse", href: routes.deskNominationRefuse(nomination.id) }];
   if (work.blockedBy || work.kind === "cluster") return [];
 
-  const { href } = listRequests(work, now).find((task) => findResponsibleSeat(task)?.role === "desk") ?? {};
-  if (href !== undefined) {
-    if (work.kind === "blocMeeting") return [{ name: "meeting", href }];
-    const vote = stall?.kind === "undecided" ? "vote" : "openVote";
-    return [{ name: work.kind === "decision" ? "draft" : vote, href }];
-  }
-  if (work.intakeEnds !== undefined && stall?.kind === "undecided") return [{ name: "afterIntake" }];
+  const isUndecided = stall?.kind === "undecided";
+  const deskTask = listRequests(work, now).find((task) => findResponsibleSeat(task)?.role === "desk");
+  if (deskTask?.href !== undefined) return [{ name: nameDeskStep(work, isUndecided), href: deskTask.href }];
+  if (work.intakeEnds !== undefined && isUndecided) return [{ name: "afterIntake" }];
 
+  return offerStageReminder(facts);
+}
+
+function nameDeskStep({ kind }: Work, isUndecided: boolean): HelpAction["name"] {
+  if (kind === "blocMeeting") return "meeting";
+  if (kind === "decision") return "draft";
+  return isUndecided ? "vote" : "openVote";
+}
+
+function offerStageReminder({ wait, stall, queueHead, returnTo, now }: HelpFacts): HelpAction[] {
+  const { nomination } = wait;
   const refusal = findReminderRefusal(wait, queueHead, now);
+  // Those who were consulted get a reminder of their own, even if the holder has had one today.
+  const remindsConsulted = refusal === "before" && stall?.kind === "asked";
+
   const fields = { form: nominationFormId(nomination), to: returnTo };
-  // Those who were consulted get a reminder of their own.
-  const isOffered = refusal === "before" && stall?.kind === "asked";
-  return offerReminder(isOffered ? undefined : refusal, routes.deskNominationRemind(nomination.id), fields);
+  return offerReminder(remindsConsulted ? undefined : refusal, routes.deskNominationRemind(nomination.id), fields);
 }
 
 function listSignatureSteps({ wait, stall, now }: HelpFacts, decision: Decision): HelpAction[] {
@@ -155,9 +174,9 @@ export function findReminderRefusal(
   if (!isRemindable(work)) return "changed";
   if (eligible.length === 0 && work.responsible.length === 1) return "unheld";
   if (isRemindedToday) return "before";
-  return [nomination, ...(queueHead ? [queueHead] : [])].every((one) => mayRemindAgain(one, now))
-    ? undefined
-    : "enough";
+
+  const hasReminderLeft = mayRemindAgain(nomination, now) && (!queueHead || mayRemindAgain(queueHead, now));
+  return hasReminderLeft ? undefined : "enough";
 }
 
 /** The day's reminder may be repeated even if it was the last, in case it bounced. */

@@ -26,83 +26,102 @@ type ScannedNomination = {
 
 export type FoundStall = { readonly stall: Stall; readonly wait: DossierWait };
 
-/**
- * Reads what all batches share, and returns a function that records and returns the stalls of one batch of nominations.
- * A nomination's history is loaded only if it changed after its stage opened, and not on every sweep.
- */
+type RecorderDeps = StallDeps & Pick<Deps, "waitingCounts">;
+
+/** What all batches of one scan share. */
+type SharedRecords = Awaited<ReturnType<typeof loadSharedRecords>>;
+
+/** Returns a function that records and returns the stalls of one batch of nominations. */
 export async function createStallRecorder(
-  deps: StallDeps & Pick<Deps, "waitingCounts">,
+  deps: RecorderDeps,
   sessions: readonly SessionSummary[],
 ): Promise<(scanned: readonly ScannedNomination[]) => Promise<FoundStall[]>> {
-  const { clock, mailRecords, nominations, registry, stalls } = deps;
+  const shared = await loadSharedRecords(deps, sessions);
+  return (scanned) => recordStalls(deps, shared, scanned);
+}
+
+async function loadSharedRecords(deps: RecorderDeps, sessions: readonly SessionSummary[]) {
+  const { clock, mailRecords, registry, stalls, waitingCounts } = deps;
   const [undelivered, seats, stored, lastScanAt] = await Promise.all([
     mailRecords.listUndelivered(clock.now()),
     registry.listNonOfficerSeats(toLocalDate(clock.now())),
     stalls.listAll(),
-    deps.waitingCounts.getLastSweepTime(),
+    waitingCounts.getLastSweepTime(),
   ]);
-  const previous = new Map(stored.map((stall) => [stall.nominationId, stall]));
-  const belowQuorum = await loadSessionsBelowQuorum(
-    deps,
-    sessions.filter(({ id, state }) => state === "open" && undelivered.has(id)),
-  );
 
-  /** Returns what is known without the history: a session's lack of quorum, or else the recorded stall if it holds. */
-  const findKnownStall = (nomination: Nomination): Stall | undefined => {
-    const short = belowQuorum.get(nomination.id);
-    if (short) return buildStall(nomination, "short", nomination.since, short);
+  const recorded = new Map(stored.map((stall) => [stall.nominationId, stall]));
+  const withUndeliveredMail = sessions.filter(({ id, state }) => state === "open" && undelivered.has(id));
+  const belowQuorum = await loadSessionsBelowQuorum(deps, withUndeliveredMail);
+  return { sessions, undelivered, seats, recorded, belowQuorum, lastScanAt };
+}
 
-    const before = previous.get(nomination.id);
-    const isKept = before && !["adrift", "short"].includes(before.kind) && isStallCurrent(before, nomination);
-    return isKept ? before : undefined;
-  };
+/** Writes only the stalls that have begun, changed or ended. */
+async function recordStalls(
+  deps: RecorderDeps,
+  shared: SharedRecords,
+  scanned: readonly ScannedNomination[],
+): Promise<FoundStall[]> {
+  const sound = scanned.filter((one) => !one.adrift);
+  const adrift = scanned.filter((one) => one.adrift);
+  const found = [
+    ...(await loadStallsOfSound(deps, shared, sound)),
+    ...(await mapInBatches(adrift, (one) => loadAdriftStall(deps, one))),
+  ];
 
-  const findStall = async (wait: DossierWait<Nomination>): Promise<Stall | undefined> => {
-    const { nomination, stage, work } = wait;
-    if (!stage || !work) return undefined;
+  const changed = found
+    .map(({ wait, stall }) => ({ nominationId: wait.nomination.id, stall }))
+    .filter(({ nominationId, stall }) => canonicalJson(shared.recorded.get(nominationId)) !== canonicalJson(stall));
+  await deps.stalls.saveMany(changed);
 
-    const stall = findKnownStall(nomination);
-    const isHistoryIrrelevant =
-      isPaused(work) || nomination.updatedAt <= stage.openedAt || !mayHistoryShowStall(nomination, work);
-    if (isHistoryIrrelevant) return loadStallToRecord(deps, { ...wait, events: [], stall });
+  return found.flatMap(({ wait, stall }) => (stall ? [{ wait, stall }] : []));
+}
 
-    const needsReload = needsHistoryReload(nomination, clock.now(), lastScanAt);
-    const events = needsReload ? await nominations.listEvents(nomination.id) : undefined;
-    return loadStallToRecord(deps, { ...wait, events, stall });
-  };
+/** Loads the wait of each nomination whose workflow runs, with its stall if it has one. */
+async function loadStallsOfSound(deps: RecorderDeps, shared: SharedRecords, sound: readonly ScannedNomination[]) {
+  const { sessions, seats, undelivered } = shared;
+  const nominations = sound.map(({ nomination }) => nomination);
+  const stages = sound.flatMap(({ stage }) => stage ?? []);
+  const waits = await loadWaits(deps, nominations, { stages, sessions, seats, undelivered, withSigners: true });
 
-  /** Reloads the nomination, because the recovery attempt may have written to it. */
-  const buildAdrift = async ({ nomination, stage }: ScannedNomination) => {
-    const latest = (await nominations.find(nomination.id)) ?? nomination;
-    const nobody = { seat: undefined, holders: [], eligible: [], unreached: [], isRemindedToday: false };
-    const wait = { ...nobody, nomination: latest, work: undefined };
-    return { wait, stall: buildStall(latest, "adrift", stage?.answeredAt ?? latest.since) };
-  };
+  return mapInBatches(waits, async (wait) => ({ wait, stall: await findStall(deps, shared, wait) }));
+}
 
-  return async (scanned) => {
-    const sound = scanned.filter(({ adrift }) => !adrift);
-    const stages = sound.flatMap(({ stage }) => stage ?? []);
-    const waits = await loadWaits(
-      deps,
-      sound.map(({ nomination }) => nomination),
-      { stages, sessions, seats, undelivered, withSigners: true },
-    );
+/** A nomination's history is loaded only if it changed after its stage opened, and not on every sweep. */
+async function findStall(
+  deps: RecorderDeps,
+  shared: SharedRecords,
+  wait: DossierWait<Nomination>,
+): Promise<Stall | undefined> {
+  const { nomination, stage, work } = wait;
+  if (!stage || !work) return undefined;
 
-    const found = [
-      ...(await mapInBatches(waits, async (wait) => ({ wait, stall: await findStall(wait) }))),
-      ...(await mapInBatches(
-        scanned.filter(({ adrift }) => adrift),
-        buildAdrift,
-      )),
-    ];
+  const stall = findKnownStall(shared, nomination);
+  const isHistoryIrrelevant =
+    isPaused(work) || nomination.updatedAt <= stage.openedAt || !mayHistoryShowStall(nomination, work);
+  if (isHistoryIrrelevant) return loadStallToRecord(deps, { ...wait, events: [], stall });
 
-    await stalls.saveMany(
-      found
-        .map(({ wait, stall }) => ({ nominationId: wait.nomination.id, stall }))
-        .filter(({ nominationId, stall }) => canonicalJson(previous.get(nominationId)) !== canonicalJson(stall)),
-    );
-    return found.flatMap(({ wait, stall }) => (stall ? [{ wait, stall }] : []));
-  };
+  const needsReload = needsHistoryReload(nomination, deps.clock.now(), shared.lastScanAt);
+  const events = needsReload ? await deps.nominations.listEvents(nomination.id) : undefined;
+  return loadStallToRecord(deps, { ...wait, events, stall });
+}
+
+/** Returns what is known without the history: a session's lack of quorum, or else the recorded stall if it holds. */
+function findKnownStall({ belowQuorum, recorded }: SharedRecords, nomination: Nomination): Stall | undefined {
+  const shortfall = belowQuorum.get(nomination.id);
+  if (shortfall) return buildStall(nomination, "short", nomination.since, shortfall);
+
+  const stall = recorded.get(nomination.id);
+  // Every scan detects these two kinds afresh.
+  if (!stall || stall.kind === "adrift" || stall.kind === "short") return undefined;
+  return isStallCurrent(stall, nomination) ? stall : undefined;
+}
+
+/** Reloads the nomination, because the recovery attempt may have written to it. */
+async function loadAdriftStall({ nominations }: RecorderDeps, { nomination, stage }: ScannedNomination) {
+  const latest = (await nominations.find(nomination.id)) ?? nomination;
+  const nobody = { seat: undefined, holders: [], eligible: [], unreached: [], isRemindedToday: false };
+  const wait = { ...nobody, nomination: latest, work: undefined };
+  return { wait, stall: buildStall(latest, "adrift", stage?.answeredAt ?? latest.since) };
 }
 
 /** Loads the open sessions that cannot reach their quorum, keyed by the ids of their nominations. */

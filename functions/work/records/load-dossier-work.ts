@@ -1,0 +1,154 @@
+import { missedDraftDays } from "#functions/nominations/submit/submit-work.rules.ts";
+import type { Viewer } from "#functions/platform/pure/page-context.ts";
+import { findDeskSeat, findViewerSeat, findWriterSeat } from "#functions/platform/pure/permissions.ts";
+import { findResponsibleSeat, type ListedWork, markCut, type Work } from "#functions/who-may-act/asked/task.rules.ts";
+import type { ListedNomination } from "#schemas/nominations/nomination.ts";
+import type { MissedDrafts, OpenCount, Stall } from "#schemas/nominations/stage.ts";
+import type { Instant } from "#schemas/primitives.ts";
+import type { Organisation } from "#schemas/registry/registry.ts";
+import { isCountBlocked, isCountOverdue } from "#schemas/rules/open-counts.rules.ts";
+import { addSeconds, endOfDay, isInForce, toLocalDate } from "#schemas/values/dates.ts";
+import { seatKey } from "#schemas/work/obligation.ts";
+import type { DossierRecord } from "#schemas/work/work-records.ts";
+import { findStageWork, listWork } from "../kinds.rules.ts";
+import { loadHeldCounts } from "../stalls/load-held-counts.ts";
+import { findProvinceSilence, silentProvinceWork } from "../stalls/silent-province.rules.ts";
+import { overdueWork, stallWork } from "../stalls/stall-work.rules.ts";
+import { findCurrentStall } from "../stalls/stall.rules.ts";
+import { loadDossiers } from "./load-dossiers.ts";
+import { maxRows, type PersonLists } from "./query-lists.ts";
+import type { WorkDeps } from "./work-deps.ts";
+
+const secondsPerDay = 86_400;
+
+/** Loads the work on the dossiers in a person's queues and drafts. */
+export async function loadQueuedWork(deps: WorkDeps, { dossiers, known }: PersonLists): Promise<ListedWork[]> {
+  const perList = dossiers.map(async ({ items, hasMore }) => {
+    const records = await loadDossiers(deps, items, known);
+    const work = records.flatMap((dossier) => listWithStall(dossier, deps.clock.now()));
+    return markCut(work, hasMore);
+  });
+  return (await Promise.all(perList)).flat();
+}
+
+/** A recorded stall may be out of date, so the nomination and today's seats decide whether it still applies. */
+export async function loadStalledWork(deps: WorkDeps, { stalls, known }: PersonLists): Promise<ListedWork[]> {
+  const now = deps.clock.now();
+  const nominations = await deps.nominations.findMany(stalls.items.map(({ nominationId }) => nominationId));
+  const vacant = nominations.filter((nomination) => findCurrentStall(stalls.items, nomination)?.kind === "vacant");
+  const [dossiers, heldSeatKeys] = await Promise.all([
+    loadDossiers(deps, nominations, known),
+    loadHeldSeatKeys(deps, vacant, now),
+  ]);
+
+  const work = dossiers.flatMap((dossier) => {
+    const recorded = findCurrentStall(stalls.items, dossier.nomination);
+    const stall = isVacancyFilled(recorded, dossier, heldSeatKeys, now) ? undefined : recorded;
+    return listWithStall({ ...dossier, stall }, now);
+  });
+  return markCut(work, stalls.hasMore);
+}
+
+/** Loads the keys of the seats that are held today in the organisations that hold these nominations. */
+async function loadHeldSeatKeys(
+  { registry }: WorkDeps,
+  nominations: readonly ListedNomination[],
+  now: Instant,
+): Promise<Set<string>> {
+  const organisationIds = nominations.flatMap(({ holder }) => (holder ? [holder.organisationId] : []));
+  const terms = (await Promise.all(organisationIds.map((id) => registry.listSeatsByOrganisation(id)))).flat();
+  return new Set(terms.filter((term) => isInForce(term, toLocalDate(now))).map(seatKey));
+}
+
+function isVacancyFilled(
+  stall: Stall | undefined,
+  dossier: DossierRecord,
+  heldSeatKeys: ReadonlySet<string>,
+  now: Instant,
+): boolean {
+  if (stall?.kind !== "vacant") return false;
+
+  const stageWork = findStageWork(dossier, now);
+  const seat = stageWork && findResponsibleSeat(stageWork);
+  return seat !== undefined && heldSeatKeys.has(seatKey(seat));
+}
+
+/** Lists a dossier's work and, if its stage is stalled, the desk's work of resolving that. */
+function listWithStall(dossier: DossierRecord, now: Instant): Work[] {
+  const work = listWork("dossier", dossier, now);
+  const stageWork = work.find(({ isStage }) => isStage);
+  return [...work, ...stallWork(dossier, stageWork, now)];
+}
+
+/** Loads the desk's work on the dossiers that are late with others, from the counters. */
+export async function loadOverdueWork(
+  deps: WorkDeps,
+  viewer: Viewer,
+  { counts, known }: PersonLists,
+): Promise<ListedWork[]> {
+  if (!findDeskSeat(viewer)) return [];
+
+  const blocksDecision = (count: OpenCount) => count.decisionId !== undefined && isCountBlocked(count);
+  const selected = counts.filter((count) => isCountOverdue(count, deps.clock.now()) || blocksDecision(count));
+  return overdueWork(await loadHeldCounts(deps, selected, known), viewer);
+}
+
+/**
+ * Loads the work of an alliance's other seats when its reviewer does not answer. They have no list of the reviewer's
+ * dossiers, so this reads those that are due first.
+ */
+export async function loadSilentReviewerWork(
+  deps: WorkDeps,
+  viewer: Viewer,
+  pendingOrganisations: Promise<readonly Organisation[]>,
+): Promise<ListedWork[]> {
+  const now = deps.clock.now();
+  const alliances = (await pendingOrganisations).filter(
+    ({ id, kind }) => kind === "provincial-alliance" && !findViewerSeat(viewer, ["reviewer"], id),
+  );
+  const queues = alliances.flatMap(({ id: organisationId }) =>
+    [false, true].map((votes) =>
+      deps.taskSources.listQueue({ role: "reviewer", organisationId }, votes, maxRows.stalls),
+    ),
+  );
+  const unanswered = (await Promise.all(queues)).flat().filter((one) => findProvinceSilence(one, now));
+
+  const dossiers = await loadDossiers(deps, unanswered);
+  const work = dossiers.flatMap((dossier) => silentProvinceWork(dossier, now));
+  return markCut(work, unanswered.length >= maxRows.stalls);
+}
+
+/** Loads the work on the finished drafts that missed one season. */
+export async function loadMissedWork(
+  { clock, nominations, registry }: WorkDeps,
+  { seasonId, due, nominationIds }: MissedDrafts,
+): Promise<ListedWork[]> {
+  const listedUntil = addSeconds(due, missedDraftDays * secondsPerDay);
+  if (listedUntil < clock.now()) return [];
+
+  const season = await registry.findSeason(seasonId);
+  if (!season) return [];
+  const wasExtended = endOfDay(season.closes) !== due;
+  if (wasExtended) return [];
+
+  const drafts = await nominations.findMany(nominationIds.slice(0, maxRows.missed));
+  const work = drafts.flatMap((nomination) =>
+    listWork("dossier", { nomination, season, wasFinished: true }, clock.now()),
+  );
+  return markCut(work, nominationIds.length > maxRows.missed);
+}
+
+/**
+ * Loads the revisions of the appraised dossiers that the viewer wrote. No queue lists a national dossier under its
+ * writer, and a revision becomes work only once its stage is loaded.
+ */
+export async function loadWriterRevisions(
+  deps: WorkDeps,
+  viewer: Viewer,
+  appraised: readonly ListedNomination[],
+  now: Instant,
+): Promise<Work[]> {
+  const returned = appraised.filter((one) => one.state === "returned" && findWriterSeat(viewer, one));
+  const dossiers = await loadDossiers(deps, returned);
+  return dossiers.flatMap((dossier) => listWork("dossier", dossier, now));
+}
