@@ -1,6 +1,6 @@
 import * as z from "zod";
 import type { Deps } from "#functions/ports/deps.ts";
-import { listVisibleSessions } from "#functions/votes/session/find-session.ts";
+import { listVisibleSessions } from "#functions/votes/session/view/visible-sessions.ts";
 import { sessionDisplayState } from "#schemas/rules/votes/rounds.rules.ts";
 import { defineOperation } from "./operation.ts";
 import { SessionsResponse } from "./show-session.ts";

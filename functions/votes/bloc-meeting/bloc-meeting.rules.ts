@@ -62,74 +62,82 @@ function listFreeRanks({ season, places }: MeetingChoices): number[] {
 }
 
 export function blocMeetingForm(language: Language, choices: MeetingChoices) {
-  const { season, members, nominees, today, conference } = choices;
+  const { season, nominees, today, conference, early } = choices;
   const messages = blocMeetingMessages[language];
-  const quorum = requiredQuorum(defaultClusterRule, members);
-  const ranks = nominees.flatMap((nominee): [string, Fields[string]][] => {
-    const options = listFreeRanks(choices).map((rank) => ({
-      value: String(rank),
-      label: describeEntry({ ...nominee, ...toPlace(season, rank) }, language),
-    }));
-    const choice = field.choice({
-      label: nominee.name,
-      hint: messages.rankHint,
-      as: "select",
-      options: [...options, { value: notProposed, label: messages.notProposed }],
-    });
-    const votes = field.number({ label: messages.votesFor(nominee.name), min: 0, max: members });
-    return conference
-      ? [
-          [fieldName(nominee), choice],
-          [votesFieldName(nominee), votes],
-        ]
-      : [[fieldName(nominee), choice]];
-  });
-  const attendance: Fields = conference
-    ? {
-        attendees: field.checkboxes({
-          label: messages.attendees,
-          hint: messages.attendeesHint,
-          options: conference.alliances.map(({ id, name }) => ({ value: id, label: name })),
-        }),
-      }
-    : {
-        present: field.number({
-          label: messages.present,
-          hint: messages.presentHint(quorum, members),
-          min: quorum,
-          max: members,
-        }),
-      };
   const fields: Fields = {
     date: field.date({ label: messages.date, min: season.opens, max: today }),
-    ...attendance,
-    ...Object.fromEntries(ranks),
+    ...attendanceFields(language, choices),
+    ...Object.fromEntries(nominees.flatMap((nominee) => Object.entries(nomineeFields(language, choices, nominee)))),
     departure: field.when(
       conference !== undefined,
       field.optional(
         field.prose({ label: messages.departure, hint: messages.departureHint, minChars: 5, maxChars: 1000, rows: 3 }),
       ),
     ),
-    ...(choices.early && { consent: field.consent({ label: earlyVoteMessages[language].consent }) }),
+    ...(early && { consent: field.consent({ label: earlyVoteMessages[language].consent }) }),
   };
+
   return defineForm<Fields>(language, fields, (values) => {
-    const rankErrors = nominees.map((nominee) => {
-      const rank = values[fieldName(nominee)];
-      const first = nominees.find((other) => values[fieldName(other)] === rank) ?? nominee;
-      const isTwice = typeof rank === "string" && rank !== notProposed && first !== nominee;
-      return [fieldName(nominee), isTwice && messages.rankTwice(rank, first.name)] as const;
-    });
+    const rankErrors = checkRanksDiffer(language, nominees, values);
     const isComplete = Object.keys(fields).every((name) => name === "consent" || name in values);
-    if (!isComplete) return Object.fromEntries(rankErrors);
-    const result = toMeetingResult(values, choices);
-    const repeatErrors = listRepeatedRanks(result, choices.proposals).map(
-      (entry) => [fieldName(entry), messages.repeated(entry.name, conference !== undefined)] as const,
-    );
-    return {
-      ...Object.fromEntries([...rankErrors, ...repeatErrors]),
-      ...(conference && checkConference(result, conference, language)),
-    };
+    return isComplete ? { ...rankErrors, ...checkResult(language, choices, values) } : rankErrors;
   });
+}
+
+/** A cluster's conference names who attended, and a bloc only counts them. */
+function attendanceFields(language: Language, { members, conference }: MeetingChoices): Fields {
+  const messages = blocMeetingMessages[language];
+  if (conference) {
+    const options = conference.alliances.map(({ id, name }) => ({ value: id, label: name }));
+    return { attendees: field.checkboxes({ label: messages.attendees, hint: messages.attendeesHint, options }) };
+  }
+
+  const quorum = requiredQuorum(defaultClusterRule, members);
+  const hint = messages.presentHint(quorum, members);
+  return { present: field.number({ label: messages.present, hint, min: quorum, max: members }) };
+}
+
+/** A nominee's rank and, at a conference, the votes in favour. */
+function nomineeFields(language: Language, choices: MeetingChoices, nominee: Entry): Fields {
+  const { season, members, conference } = choices;
+  const messages = blocMeetingMessages[language];
+  const ranks = listFreeRanks(choices).map((rank) => ({
+    value: String(rank),
+    label: describeEntry({ ...nominee, ...toPlace(season, rank) }, language),
+  }));
+  const rankField = field.choice({
+    label: nominee.name,
+    hint: messages.rankHint,
+    as: "select",
+    options: [...ranks, { value: notProposed, label: messages.notProposed }],
+  });
+  if (!conference) return { [fieldName(nominee)]: rankField };
+
+  const votesField = field.number({ label: messages.votesFor(nominee.name), min: 0, max: members });
+  return { [fieldName(nominee)]: rankField, [votesFieldName(nominee)]: votesField };
+}
+
+/** Returns an error for each nominee who has the rank of an earlier one, by field name. */
+function checkRanksDiffer(language: Language, nominees: readonly Entry[], values: Partial<Values<Fields>>) {
+  const errors = nominees.map((nominee) => {
+    const rank = values[fieldName(nominee)];
+    const first = nominees.find((other) => values[fieldName(other)] === rank) ?? nominee;
+    const isTaken = typeof rank === "string" && rank !== notProposed && first !== nominee;
+    return [fieldName(nominee), isTaken && blocMeetingMessages[language].rankTwice(rank, first.name)] as const;
+  });
+  return Object.fromEntries(errors);
+}
+
+/** Checks a complete result against earlier proposals and a conference's rules. Returns the errors by field name. */
+function checkResult(language: Language, choices: MeetingChoices, values: Values<Fields>) {
+  const { conference, proposals } = choices;
+  const messages = blocMeetingMessages[language];
+  const result = toMeetingResult(values, choices);
+
+  const repeatErrors = listRepeatedRanks(result, proposals).map(
+    (entry) => [fieldName(entry), messages.repeated(entry.name, conference !== undefined)] as const,
+  );
+  return { ...Object.fromEntries(repeatErrors), ...(conference && checkConference(result, conference, language)) };
 }
 
 export function toMeetingResult(

@@ -52,33 +52,59 @@ export function findDeparture(
   freePlaces: number,
 ): CountedPlaces | undefined {
   if (!conference) return undefined;
-  const { rule, placesByKind } = conference;
+
+  const { placesByKind } = conference;
   const passed = entries.filter(
     (entry) => !entry.withdrawn && (entry.agree ?? 0) >= countEntry(conference, entry).needed,
   );
   const byKind = Map.groupBy(passed, ({ placeKind = "cooperative" }) => (placesByKind ? placeKind : "cooperative"));
+
   const pools = [...byKind].map(([kind, rivals]) => {
     const places = placesByKind?.[kind] ?? freePlaces;
-    const contenders = rivals.map((entry) => {
-      const standing = standings.find(({ nominationId }) => nominationId === entry.nominationId);
-      return toContender(standing ?? entry, rule, countEntry(conference, entry));
-    });
-    const placements = allocatePlaces(contenders, { places, flags: places });
-    const placed = rivals.map((entry) => ({ entry, ...placements.get(entry.nominationId) }));
-    const ranked = rivals.flatMap((entry) =>
-      entry.rank === undefined ? [] : { rank: entry.rank, ...countEntry(conference, entry) },
-    );
-    const differs =
-      ranked.length < Math.min(places, rivals.length) ||
-      placed.some(({ entry, place }) => place === (entry.rank === undefined ? "taken" : "beyond")) ||
-      ranked.some((one) => ranked.some((other) => one.rank < other.rank && one.support < other.support));
-    const counted = placed
-      .filter(({ place }) => place !== "beyond")
-      .toSorted((a, b) => (a.rank ?? 0) - (b.rank ?? 0) || a.entry.nominationId.localeCompare(b.entry.nominationId))
-      .map(({ entry, place }) => ({ nominationId: entry.nominationId, isTied: place === "tied" }));
-    return { differs, counted };
+    const placed = placeRivals(conference, rivals, standings, places);
+    return { differs: differsFromCount(conference, placed, places), winners: listWinners(placed) };
   });
-  return pools.some(({ differs }) => differs) ? pools.flatMap(({ counted }) => counted) : undefined;
+  return pools.some(({ differs }) => differs) ? pools.flatMap(({ winners }) => winners) : undefined;
+}
+
+type Conference = NonNullable<BlocMeeting["conference"]>;
+
+/** An entry of the record, with the place and the rank that a count gives it. */
+type PlacedEntry = ReturnType<typeof placeRivals>[number];
+
+function placeRivals(
+  conference: Conference,
+  rivals: readonly BlocMeeting["entries"][number][],
+  standings: readonly Standing[],
+  places: number,
+) {
+  const contenders = rivals.map((entry) => {
+    const standing = standings.find(({ nominationId }) => nominationId === entry.nominationId);
+    return toContender(standing ?? entry, conference.rule, countEntry(conference, entry));
+  });
+  const placements = allocatePlaces(contenders, { places, flags: places });
+  return rivals.map((entry) => ({ entry, ...placements.get(entry.nominationId) }));
+}
+
+function differsFromCount(conference: Conference, placed: readonly PlacedEntry[], places: number): boolean {
+  const ranked = placed.flatMap(({ entry }) =>
+    entry.rank === undefined ? [] : { rank: entry.rank, ...countEntry(conference, entry) },
+  );
+
+  const leavesPlaceEmpty = ranked.length < Math.min(places, placed.length);
+  const omitsWinner = placed.some(({ entry, place }) => entry.rank === undefined && place === "taken");
+  const ranksLoser = placed.some(({ entry, place }) => entry.rank !== undefined && place === "beyond");
+  const isOutOfOrder = ranked.some((one) =>
+    ranked.some((other) => one.rank < other.rank && one.support < other.support),
+  );
+  return leavesPlaceEmpty || omitsWinner || ranksLoser || isOutOfOrder;
+}
+
+function listWinners(placed: readonly PlacedEntry[]) {
+  return placed
+    .filter(({ place }) => place !== "beyond")
+    .toSorted((a, b) => (a.rank ?? 0) - (b.rank ?? 0) || a.entry.nominationId.localeCompare(b.entry.nominationId))
+    .map(({ entry, place }) => ({ nominationId: entry.nominationId, isTied: place === "tied" }));
 }
 
 export function findConferenceProblems({

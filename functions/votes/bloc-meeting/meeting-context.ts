@@ -5,7 +5,8 @@ import { NotFound } from "#functions/platform/pure/errors.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { findSecondPersons } from "#functions/who-may-act/second-persons.ts";
 import type { ListedNomination, Nomination } from "#schemas/nominations/nomination.ts";
-import type { Cluster, Season } from "#schemas/registry/registry.ts";
+import type { Instant, LocalDate } from "#schemas/primitives.ts";
+import type { Cluster, Organisation, Season } from "#schemas/registry/registry.ts";
 import { listConcerns } from "#schemas/rules/concerns.rules.ts";
 import { competitorIn, overseerSeat } from "#schemas/rules/registry/cluster.rules.ts";
 import { nameNominee } from "#schemas/rules/registry/nominee-name.rules.ts";
@@ -20,6 +21,7 @@ import { remainingBlocPlaces } from "../session/places.rules.ts";
 import { type WaitingListWithHistory, loadWaitingListWithHistory } from "../session/session-nominations.ts";
 import type { MeetingObstacle } from "./bloc-meeting.messages.ts";
 import type { MeetingChoices } from "./bloc-meeting.rules.ts";
+import type { ConferenceChoices } from "./conference-form.rules.ts";
 
 export type BlocInSeason = { readonly season: Season; readonly bloc: Cluster };
 
@@ -36,17 +38,19 @@ export async function loadBlocInSeason(
   return { season, bloc };
 }
 
+/** What a meeting's result is entered against, with the history that its confirmation checks. */
+type MeetingContext = MeetingChoices &
+  Pick<WaitingListWithHistory, "clusterYear" | "meetings" | "openings"> & {
+    /** A cancelled ballot on one of the nominees must be repeated, so a meeting cannot decide. */
+    readonly needsBallot: boolean;
+    readonly listed: readonly ListedNomination[];
+    readonly ineligible: readonly IneligibleNomination[];
+  };
+
 export async function loadMeetingChoices(
   deps: Pick<Deps, "clock" | "nominations" | "registry" | "sessions">,
   { season, bloc }: BlocInSeason,
-): Promise<
-  MeetingChoices &
-    Pick<WaitingListWithHistory, "clusterYear" | "meetings" | "openings"> & {
-      readonly needsBallot: boolean;
-      readonly listed: readonly ListedNomination[];
-      readonly ineligible: readonly IneligibleNomination[];
-    }
-> {
+): Promise<MeetingContext> {
   const now = deps.clock.now();
   const today = toLocalDate(now);
   const [waiting, units] = await Promise.all([
@@ -54,68 +58,97 @@ export async function loadMeetingChoices(
     deps.registry.findOrganisations(bloc.members),
   ]);
 
-  // As on a ballot, a unit that has merged or was dissolved is no longer a member. One that submitted before its last
-  // day counts until it has a result, or no member might be left.
-  const members = units.filter(
-    (unit) => isInForce(unit, today) || waiting.nominations.some((one) => competitorIn(bloc, one) === unit.id),
-  );
-  const isCluster = bloc.allianceId === undefined;
-
-  // The ballot's other reasons depend on the day and on who votes, which only the record states.
-  const ineligible = listIneligible(waiting, (one) =>
-    findNomineeExclusion({ concerns: listConcerns(one, { now }), published: one.published, day: today }),
-  );
-  const listed = waiting.nominations.filter((one) => !ineligible.some(({ nomination }) => nomination === one));
-  const nomineeUnits = await deps.registry.findOrganisations(listed.map(({ nominee }) => nominee.organisationId));
+  const members = units.filter((unit) => isStillMember(unit, bloc, waiting, today));
+  const { listed, ineligible } = splitByEligibility(waiting, now);
+  const nominees = await loadNominees(deps, bloc, listed);
 
   const places = remainingBlocPlaces(season, waiting.ofYear);
-  const vote = { season, cluster: bloc, listedIds: listed.map(({ id }) => id), waiting };
+  const hasContest = places.flags + places.merits > 0 && listed.length > 0;
+  const listedIds = listed.map(({ id }) => id);
+  const early = hasContest ? await loadEarlyVote(deps, { season, cluster: bloc, listedIds, waiting }) : undefined;
+
+  const conference = isCluster(bloc)
+    ? {
+        season,
+        clusterId: bloc.id,
+        alliances: members.toSorted(compareByName),
+        regulations: await deps.registry.listRegulations(),
+        ofYear: waiting.ofYear,
+        freePlaces: places.flags,
+        standings: listed.map(toStanding),
+      }
+    : undefined;
+  const earlierProposals = await loadEarlierProposals(deps, waiting);
 
   return {
     season,
-    early: places.flags + places.merits > 0 && listed.length > 0 ? await loadEarlyVote(deps, vote) : undefined,
+    early,
     members: members.length,
-    conference: isCluster
-      ? {
-          season,
-          clusterId: bloc.id,
-          alliances: members.toSorted((a, b) => compareUnitNames(a.name, b.name)),
-          regulations: await deps.registry.listRegulations(),
-          ofYear: waiting.ofYear,
-          freePlaces: places.flags,
-          standings: listed.map(({ id, appraisedScore, report }) => ({
-            nominationId: id,
-            appraisedScore,
-            workers: parseWorkerCounts(report?.figures ?? {}),
-          })),
-        }
-      : undefined,
+    conference,
     listed,
     ineligible,
-    needsBallot: listed.some(({ id }) => mustRepeatBallot(waiting.earlier, id)),
-    proposals: { waiting: listed, earlier: await loadEarlierProposals(deps, waiting) },
-    nominees: listed
-      .map(({ id, visit, nominee, award, allianceId }) => ({
-        nominationId: id,
-        visit,
-        name: nameNominee(
-          nominee,
-          nomineeUnits.find((unit) => unit.id === nominee.organisationId),
-        ).name,
-        award,
-        ...(isCluster &&
-          ({
-            allianceId,
-            placeKind: bloc.members.includes(nominee.organisationId) ? "alliance" : "cooperative",
-          } as const)),
-      }))
-      .toSorted((a, b) => compareUnitNames(a.name, b.name)),
-    places: isCluster ? { ...places, merits: 0 } : places,
+    needsBallot: listedIds.some((id) => mustRepeatBallot(waiting.earlier, id)),
+    proposals: { waiting: listed, earlier: earlierProposals },
+    nominees,
+    places: isCluster(bloc) ? { ...places, merits: 0 } : places,
     today,
     meetings: waiting.meetings,
     openings: waiting.openings,
     clusterYear: waiting.clusterYear,
   };
+}
+
+/** A bloc belongs to a province's alliance, and a national cluster to none. */
+function isCluster({ allianceId }: Cluster): boolean {
+  return allianceId === undefined;
+}
+
+/**
+ * As on a ballot, a unit that has merged or was dissolved is no longer a member. One that submitted before its last day
+ * counts until it has a result, or no member might be left.
+ */
+function isStillMember(unit: Organisation, bloc: Cluster, waiting: WaitingListWithHistory, today: LocalDate): boolean {
+  return isInForce(unit, today) || waiting.nominations.some((one) => competitorIn(bloc, one) === unit.id);
+}
+
+/** A ballot has further reasons to exclude a nominee. They depend on the meeting's day and voters, not yet entered. */
+function splitByEligibility(
+  waiting: WaitingListWithHistory,
+  now: Instant,
+): Pick<MeetingContext, "ineligible" | "listed"> {
+  const day = toLocalDate(now);
+  const ineligible = listIneligible(waiting, (one) =>
+    findNomineeExclusion({ concerns: listConcerns(one, { now }), published: one.published, day }),
+  );
+  const listed = waiting.nominations.filter((one) => !ineligible.some(({ nomination }) => nomination === one));
+  return { listed, ineligible };
+}
+
+/** Loads the entries of the meeting's list, under the nominees' present names and sorted by them. */
+async function loadNominees(
+  { registry }: Pick<Deps, "registry">,
+  bloc: Cluster,
+  listed: readonly ListedNomination[],
+): Promise<MeetingChoices["nominees"]> {
+  const units = await registry.findOrganisations(listed.map(({ nominee }) => nominee.organisationId));
+
+  const entries = listed.map(({ id, visit, nominee, award, allianceId }): MeetingChoices["nominees"][number] => {
+    const unit = units.find((one) => one.id === nominee.organisationId);
+    const entry = { nominationId: id, visit, name: nameNominee(nominee, unit).name, award };
+    if (!isCluster(bloc)) return entry;
+
+    const placeKind = bloc.members.includes(nominee.organisationId) ? "alliance" : "cooperative";
+    return { ...entry, allianceId, placeKind };
+  });
+  return entries.toSorted(compareByName);
+}
+
+function toStanding({ id, appraisedScore, report }: ListedNomination): ConferenceChoices["standings"][number] {
+  return { nominationId: id, appraisedScore, workers: parseWorkerCounts(report?.figures ?? {}) };
+}
+
+function compareByName(a: { readonly name: string }, b: { readonly name: string }): number {
+  return compareUnitNames(a.name, b.name);
 }
 
 export async function loadNomineeConcerns(
@@ -125,7 +158,7 @@ export async function loadNomineeConcerns(
   const concerns = await loadConcerns(deps, nominations);
   return nominations
     .map(({ id, nominee }) => ({ name: nominee.name, concerns: concerns.get(id) ?? [] }))
-    .toSorted((a, b) => compareUnitNames(a.name, b.name));
+    .toSorted(compareByName);
 }
 
 /**

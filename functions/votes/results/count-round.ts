@@ -12,58 +12,50 @@ import { loadExcludedNominees } from "../session/session-nominations.ts";
 import { detectBoxTampering, sessionListDigest, votersDigest, findBallotBoxProblem } from "./check-ballots.rules.ts";
 import { tallyRound } from "./tally.rules.ts";
 
+type CountDeps = Pick<
+  Deps,
+  | "ballotBoxes"
+  | "ballotKeys"
+  | "ballotEncryptor"
+  | "clock"
+  | "hasher"
+  | "nominations"
+  | "random"
+  | "registry"
+  | "seating"
+>;
+
+type OpenedBox = Awaited<ReturnType<typeof closeAndDecrypt>>;
+
 /**
  * Closes a round's ballot box, decrypts the ballots and counts them. If any ballot has an invalid signature or is
  * missing, the result records the damage and decides nothing. Published votes and reasons are shuffled separately for
  * each nominee.
  */
 export async function countRound(
-  deps: Pick<
-    Deps,
-    | "ballotBoxes"
-    | "ballotKeys"
-    | "ballotEncryptor"
-    | "clock"
-    | "hasher"
-    | "nominations"
-    | "random"
-    | "registry"
-    | "seating"
-  >,
+  deps: CountDeps,
   storedSession: Session,
   round: number,
   opinions: readonly WrittenOpinionOutcome[] = [],
 ): Promise<SessionResult> {
-  const { ballotBoxes, ballotKeys, ballotEncryptor, random, clock, hasher } = deps;
-  const key = storedSession.keys.find((roundKey) => roundKey.round === round);
-  if (!key) throw new IllegalMove(`Round ${round} of session ${storedSession.id} has no ballot key`);
-
-  const box = await ballotBoxes.close(storedSession.id, round, clock.now());
-  // Read after closing the box, when mandates and seat successions can no longer change.
-  const { mandates, successions } = await deps.seating.listAll(storedSession.id, round);
-  const session = withCountedElectorate(storedSession, { mandates, successions });
-  const encrypted = await ballotBoxes.listBallots(session.id, round);
-  const tookPart = await ballotBoxes.listMarkers(session.id, round);
-  const markers = tookPart.map(({ personId }) => personId);
-  const { ballots, refused, isSigned } = await ballotKeys.decryptBallots(encrypted, key, session.id);
-  const damage = isSigned ? detectBoxTampering({ box, markers, ballots }, refused) : undefined;
-  const problem = damage ? undefined : findBallotBoxProblem(session, round, { box, markers, ballots });
-  if (problem !== undefined) throw new IllegalMove(problem);
+  const { clock, hasher } = deps;
+  const { session, mandates, successions, tookPart, ballots, damage } = await closeAndDecrypt(
+    deps,
+    storedSession,
+    round,
+  );
 
   const excluded = await loadExcludedNominees(deps, session, round);
   const day = toLocalDate(session.opensAt);
-  const { candidates, ...numbers } = tallyRound({
-    session,
-    round,
-    day,
-    ballots,
-    ...excluded,
-    damaged: damage !== undefined,
-  });
+  const damaged = damage !== undefined;
+  const { candidates, ...numbers } = tallyRound({ session, round, day, ballots, ...excluded, damaged });
+
   const offBallot = withdrawnIds(session, round);
   const withdrawn = candidates.map(({ nominationId }) => nominationId).filter((id) => offBallot.has(id));
-  const silent = session.electorate.filter(({ personId }) => !markers.includes(personId));
+  const voterIds = tookPart.map(({ personId }) => personId);
+  const silent = session.electorate.filter(({ personId }) => !voterIds.includes(personId));
   const departedIds = await listDepartedIds(deps, silent, session);
+
   const result: Omit<SessionResult, "digest"> = {
     round,
     ...numbers,
@@ -74,31 +66,62 @@ export async function countRound(
     ...(damage && { damage }),
     ...(withdrawn.length > 0 && { withdrawn }),
     ...(opinions.length > 0 && { opinions: [...opinions] }),
-    voters: votersDigest(markers, hasher),
+    voters: votersDigest(voterIds, hasher),
     list: sessionListDigest(session, hasher),
     countedAt: clock.now(),
-    candidates: candidates.map((counted): CandidateResult => {
-      const votes = ballots.flatMap(({ receipt, answers }) =>
-        answers
-          .filter(({ nominationId }) => nominationId === counted.nominationId)
-          .map((answer) => ({ answer, receipt })),
-      );
-      return {
-        ...counted,
-        reasons: random.shuffle(votes.flatMap(({ answer }) => (answer.choice === "return" ? [answer.reason] : []))),
-        entries: random.shuffle(
-          votes.map(({ answer, receipt }) => ({
-            code: ballotEncryptor.deriveEntryCode(receipt, counted.nominationId),
-            choice: answer.choice,
-          })),
-        ),
-      };
-    }),
+    candidates: candidates.map((counted) => ({ ...counted, ...shuffleVotes(deps, ballots, counted.nominationId) })),
   };
   return { ...result, digest: hasher(canonicalJson(result)) };
 }
 
-/** The minutes are drawn again at each download, so they cannot read this from the registry. */
+/** Returns the decrypted ballots and any damage to the box, with the session's electorate as it finally stands. */
+async function closeAndDecrypt(
+  { ballotBoxes, ballotKeys, clock, seating }: CountDeps,
+  storedSession: Session,
+  round: number,
+) {
+  const key = storedSession.keys.find((roundKey) => roundKey.round === round);
+  if (!key) throw new IllegalMove(`Round ${round} of session ${storedSession.id} has no ballot key`);
+
+  const box = await ballotBoxes.close(storedSession.id, round, clock.now());
+  // Read after closing the box, when mandates and seat successions can no longer change.
+  const { mandates, successions } = await seating.listAll(storedSession.id, round);
+  const session = withCountedElectorate(storedSession, { mandates, successions });
+
+  const encrypted = await ballotBoxes.listBallots(session.id, round);
+  const tookPart = await ballotBoxes.listMarkers(session.id, round);
+  const { ballots, refused, isSigned } = await ballotKeys.decryptBallots(encrypted, key, session.id);
+
+  const contents = { box, markers: tookPart.map(({ personId }) => personId), ballots };
+  const damage = isSigned ? detectBoxTampering(contents, refused) : undefined;
+  const problem = damage ? undefined : findBallotBoxProblem(session, round, contents);
+  if (problem !== undefined) throw new IllegalMove(problem);
+
+  return { session, mandates, successions, tookPart, ballots, damage };
+}
+
+/** Lists one nominee's votes and reasons, each in a random order, so that no position identifies a ballot. */
+function shuffleVotes(
+  { ballotEncryptor, random }: CountDeps,
+  ballots: OpenedBox["ballots"],
+  nominationId: string,
+): Pick<CandidateResult, "entries" | "reasons"> {
+  const votes = ballots.flatMap(({ receipt, answers }) =>
+    answers.filter((answer) => answer.nominationId === nominationId).map((answer) => ({ answer, receipt })),
+  );
+
+  const reasons = votes.flatMap(({ answer }) => (answer.choice === "return" ? [answer.reason] : []));
+  const entries = votes.map(({ answer, receipt }) => ({
+    code: ballotEncryptor.deriveEntryCode(receipt, nominationId),
+    choice: answer.choice,
+  }));
+  return { reasons: random.shuffle(reasons), entries: random.shuffle(entries) };
+}
+
+/**
+ * Lists the voters whose seat had ended when the vote closed. The result stores them, because the minutes are drawn
+ * again at each download and the registry changes.
+ */
 async function listDepartedIds(
   { clock, registry }: Pick<Deps, "clock" | "registry">,
   voters: readonly Voter[],

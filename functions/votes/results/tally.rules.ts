@@ -54,71 +54,76 @@ type TallyResult = {
  */
 export function tallyRound(input: TallyInput): TallyResult {
   const { session, round, day, ballots, gone, frozen = emptySet, damaged = false } = input;
-  const { electorate } = session;
   const exclusions = { gone, frozen, damaged };
-  const candidates = roundCandidates(session, round);
-  const answers = ballots.flatMap((ballot) => ballot.answers);
   const mayVote = roundVoters(session, round).length;
   const quorum = roundQuorum(session, round, day);
   const quorate = ballots.length >= quorum && mayVote > 0;
 
-  const counts = candidates.map((candidate) => {
-    const rule = sessionRule(session, candidate.award, day);
-    const count = countVotes(candidate, electorate, answers, rule, round);
-    const cast = count.agree + count.disagree + count.returned + count.abstain;
+  const counts = countCandidates(input, quorate);
+  const pools = roundPlacePools(session, round);
+  const placements = placeContenders(session, pools, listContenders(counts, gone, frozen), frozen);
+  const filledPools = pools.filter((pool) => isPoolFilled(pool, placements, frozen));
+
+  const candidates = counts.map(({ candidate, rule, count, enoughBallots }) => {
+    const placement = placements.get(candidate.nominationId);
+    const hasFreePlace = !filledPools.some(({ nominationIds }) => nominationIds.includes(candidate.nominationId));
+    const { passed, shouldReturn: _shouldReturn, ...numbers } = count;
+    const verdict =
+      preliminaryVerdict(candidate, count, exclusions, enoughBallots) ??
+      (passed
+        ? verdictOnPassed(placement, round < rule.rounds)
+        : verdictOnFailed(count, rule, session.body, hasFreePlace));
+
     return {
-      candidate,
-      rule,
-      count,
-      cast,
-      enoughBallots: quorate && cast >= rule.minBallots,
+      nominationId: candidate.nominationId,
+      name: candidate.name,
+      award: candidate.award,
+      ...numbers,
+      ...(placement && { rank: placement.rank }),
+      ...(verdict.outcome === "chosen" && placement?.place === "runner-up" && { runnerUp: true as const }),
+      ...(verdict.why === "women-first" && candidate.workers && { workers: candidate.workers }),
+      ...verdict,
     };
   });
 
-  const contenders = counts
+  return { members: session.electorate.length, mayVote, present: ballots.length, quorum, quorate, candidates };
+}
+
+type CountedCandidate = ReturnType<typeof countCandidates>[number];
+
+/** Counts the votes on each of the round's candidates, under the rule of its award. */
+function countCandidates({ session, round, day, ballots }: TallyInput, quorate: boolean) {
+  const answers = ballots.flatMap((ballot) => ballot.answers);
+  return roundCandidates(session, round).map((candidate) => {
+    const rule = sessionRule(session, candidate.award, day);
+    const count = countVotes(candidate, session.electorate, answers, rule, round);
+    const cast = count.agree + count.disagree + count.returned + count.abstain;
+    return { candidate, rule, count, cast, enoughBallots: quorate && cast >= rule.minBallots };
+  });
+}
+
+/** Lists the candidates who passed the vote and compete for limited places. */
+function listContenders(counts: readonly CountedCandidate[], gone: ReadonlySet<string>, frozen: ReadonlySet<string>) {
+  return counts
     .filter(({ enoughBallots }) => enoughBallots)
     .filter(({ candidate, count }) => hasLimitedPlaces(candidate) && count.passed && !gone.has(candidate.nominationId))
     .filter(({ candidate, rule }) => rule.ranking !== undefined || !frozen.has(candidate.nominationId))
     .map(({ candidate, rule, count, cast }) => toContender(candidate, rule, { agree: count.agree, cast }));
-  const pools = roundPlacePools(session, round);
-  const placements = new Map(
-    pools.flatMap(({ nominationIds, places }) => [
-      ...allocatePlaces(
-        contenders.filter(({ nominationId }) => nominationIds.includes(nominationId)),
-        { places, flags: session.meritPlaces === undefined ? places : (session.flagPlaces ?? 0) },
-        frozen,
-      ),
-    ]),
-  );
-  const filledPools = pools.filter((pool) => isPoolFilled(pool, placements, frozen));
+}
 
-  return {
-    members: electorate.length,
-    mayVote,
-    present: ballots.length,
-    quorum,
-    quorate,
-    candidates: counts.map(({ candidate, rule, count, enoughBallots }) => {
-      const placement = placements.get(candidate.nominationId);
-      const hasFreePlace = !filledPools.some(({ nominationIds }) => nominationIds.includes(candidate.nominationId));
-      const { passed, shouldReturn: _shouldReturn, ...numbers } = count;
-      const verdict =
-        preliminaryVerdict(candidate, count, exclusions, enoughBallots) ??
-        (passed
-          ? verdictOnPassed(placement, round < rule.rounds)
-          : verdictOnFailed(count, rule, session.body, hasFreePlace));
-      return {
-        nominationId: candidate.nominationId,
-        name: candidate.name,
-        award: candidate.award,
-        ...numbers,
-        ...(placement && { rank: placement.rank }),
-        ...(verdict.outcome === "chosen" && placement?.place === "runner-up" && { runnerUp: true }),
-        ...(verdict.why === "women-first" && candidate.workers && { workers: candidate.workers }),
-        ...verdict,
-      };
-    }),
-  };
+/** Allocates the places of each pool, and returns the placements by nomination id. */
+function placeContenders(
+  { flagPlaces = 0, meritPlaces }: TallyInput["session"],
+  pools: ReturnType<typeof roundPlacePools>,
+  contenders: ReturnType<typeof listContenders>,
+  frozen: ReadonlySet<string>,
+) {
+  const placements = pools.flatMap(({ nominationIds, places }) => {
+    const rivals = contenders.filter(({ nominationId }) => nominationIds.includes(nominationId));
+    const flags = meritPlaces === undefined ? places : flagPlaces;
+    return [...allocatePlaces(rivals, { places, flags }, frozen)];
+  });
+  return new Map(placements);
 }
 
 const emptySet: ReadonlySet<string> = new Set();

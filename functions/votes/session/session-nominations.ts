@@ -133,58 +133,71 @@ const bodyKey = ({ id: seasonId }: Season, body: SessionBody) => ({
   clusterId: body.kind === "cluster" ? body.cluster.id : undefined,
 });
 
+/** The body's sessions are passed as a promise, so that the queues are read at the same time. */
 async function buildWaitingList(
-  { nominations }: Pick<Deps, "nominations">,
-  { id: seasonId }: Season,
+  deps: Pick<Deps, "nominations">,
+  season: Season,
   body: SessionBody,
   bodySessions: ReturnType<Deps["sessions"]["listByBody"]>,
 ): Promise<WaitingList> {
-  const titlesPromise = bodySessions.then(
-    ({ sessions, meetings }) =>
-      new Map(
-        [
-          ...sessions.filter(isSessionUnfinished),
-          ...meetings.map(({ entries, date }) => ({
-            candidates: entries,
-            title: blocVoteMessages.vi.meetingTitle(formatShortDate(date)),
-          })),
-        ].flatMap(({ candidates, title }) => candidates.map(({ nominationId }) => [nominationId, title] as const)),
-      ),
-  );
-  const limit = maxNomineesPerSession[body.kind];
+  const pendingTitles = bodySessions.then(mapTitlesByNomination);
   // Some nominations have no cluster id yet, so query those too.
   const clusterIds = body.kind === "cluster" ? [body.cluster.id, undefined] : [undefined];
-  const queues = clusterIds.map(async (clusterId) => {
-    const found: ListedNomination[] = [];
-    let cursor: string | undefined;
-    let wanted: number = limit;
-    do {
-      const page = await nominations.listByStage(seasonId, voteStageForBody(body), {
-        clusterId,
-        cursor,
-        limit: wanted - found.length + spareRows,
-      });
-      found.push(
-        ...page.items.filter(
-          (nomination) =>
-            nomination.dossierHash !== undefined && (body.kind === "council" || competesIn(body.cluster, nomination)),
-        ),
-      );
-      cursor = page.next;
-      if (cursor === undefined) break;
-      wanted = limit + (await titlesPromise).size;
-    } while (found.length < wanted);
-    return found;
-  });
-  const [titleByNomination, ...all] = await Promise.all([titlesPromise, ...queues]);
-  const found = all.flat().toSorted((a, b) => (a.since < b.since ? -1 : 1));
+  const [titleByNomination, ...queues] = await Promise.all([
+    pendingTitles,
+    ...clusterIds.map((clusterId) => loadQueue(deps, { season, body, clusterId }, pendingTitles)),
+  ]);
+
+  const found = queues.flat().toSorted((a, b) => (a.since < b.since ? -1 : 1));
   return {
-    nominations: found.filter(({ id }) => !titleByNomination.has(id)).slice(0, limit),
+    nominations: found.filter(({ id }) => !titleByNomination.has(id)).slice(0, maxNomineesPerSession[body.kind]),
     elsewhere: found.flatMap((nomination) => {
       const title = titleByNomination.get(nomination.id);
       return title === undefined ? [] : [{ nomination, title }];
     }),
   };
+}
+
+/** Maps each nomination that an unfinished session or a meeting already lists to the title of that vote. */
+function mapTitlesByNomination({
+  sessions,
+  meetings,
+}: Awaited<ReturnType<Deps["sessions"]["listByBody"]>>): ReadonlyMap<string, string> {
+  const meetingVotes = meetings.map(({ entries, date }) => ({
+    candidates: entries,
+    title: blocVoteMessages.vi.meetingTitle(formatShortDate(date)),
+  }));
+  const votes = [...sessions.filter(isSessionUnfinished), ...meetingVotes];
+  return new Map(
+    votes.flatMap(({ candidates, title }) => candidates.map(({ nominationId }) => [nominationId, title] as const)),
+  );
+}
+
+type Queue = { readonly season: Season; readonly body: SessionBody; readonly clusterId: string | undefined };
+
+/** Reads enough of a queue to fill a session, even after the nominations on other lists are left out. */
+async function loadQueue(
+  { nominations }: Pick<Deps, "nominations">,
+  { season, body, clusterId }: Queue,
+  pendingTitles: Promise<ReadonlyMap<string, string>>,
+): Promise<ListedNomination[]> {
+  const maxNominees = maxNomineesPerSession[body.kind];
+  const awaitsBody = (nomination: ListedNomination) =>
+    nomination.dossierHash !== undefined && (body.kind === "council" || competesIn(body.cluster, nomination));
+
+  const found: ListedNomination[] = [];
+  let cursor: string | undefined;
+  let wanted: number = maxNominees;
+  do {
+    const limit = wanted - found.length + spareRows;
+    const page = await nominations.listByStage(season.id, voteStageForBody(body), { clusterId, cursor, limit });
+    found.push(...page.items.filter(awaitsBody));
+
+    cursor = page.next;
+    if (cursor === undefined) break;
+    wanted = maxNominees + (await pendingTitles).size;
+  } while (found.length < wanted);
+  return found;
 }
 
 /** Ids of the nominees that cannot get a result now: `gone` have left this body's vote, and `frozen` must wait. */

@@ -50,18 +50,13 @@ export async function checkSessionEligibility(
   { day, selectedIds }: EligibilityOptions,
 ): Promise<SessionEligibility> {
   const { allianceId } = season;
-  const bloc =
-    body.kind === "cluster" && allianceId !== undefined ? await loadBlocVoters(deps, body.cluster, day) : undefined;
-  const [offices, entered] = await Promise.all([
-    allianceId === undefined ? deps.registry.listNonOfficerSeats(day) : [],
-    allianceId === undefined ? deps.registry.listRegulations() : [],
-  ]);
+  const { seats, unrepresented, offices, allRegulations } = await loadBodyRecords(deps, season, body, day);
 
   // Until nominations are selected, the members' other seats are not read.
-  const onlyOffices = bloc || selectedIds.length > 0 ? undefined : offices;
+  const onlyOffices = selectedIds.length > 0 ? undefined : offices;
   const [candidates, members] = await Promise.all([
     buildCandidates(deps, body, nominations, selectedIds),
-    loadMembersWithUnits(deps, bloc?.seats ?? selectMembers(body, offices), day, onlyOffices),
+    loadMembersWithUnits(deps, seats, day, onlyOffices),
   ]);
   const electorate = members.map(({ units, ...member }) => ({
     ...member,
@@ -73,7 +68,7 @@ export async function checkSessionEligibility(
     body: body.kind,
     clusterId: body.kind === "cluster" ? body.cluster.id : undefined,
   };
-  const regulations = entered.filter((item) => regulationAppliesTo(item, votingBody) && item.from <= day);
+  const regulations = allRegulations.filter((item) => regulationAppliesTo(item, votingBody) && item.from <= day);
   const ineligible = listIneligible({ nominations, elsewhere }, (nomination) =>
     findIneligibilityReason({
       candidate: { nominationId: nomination.id },
@@ -91,58 +86,92 @@ export async function checkSessionEligibility(
     eligible,
     ineligible,
     electorate,
-    unrepresented: bloc?.unrepresented ?? [],
+    unrepresented,
     regulations,
     rules: resolveSessionRules(votingBody, eligible, day, regulations),
   };
 }
 
-/** Converts nominations to session candidates, pinned to their current dossier version. */
+type BodyRecords = Pick<SessionEligibility, "unrepresented"> & {
+  /** The seat in which each member votes. */
+  readonly seats: readonly PersonRole[];
+  /** Every seat except the officers'. Undefined for a bloc, whose voters are officers. */
+  readonly offices: readonly PersonRole[] | undefined;
+  readonly allRegulations: readonly VoteRegulation[];
+};
+
+/** Loads who sits in a body on a day. Only a national season has offices and entered regulations. */
+async function loadBodyRecords(
+  deps: Pick<Deps, "registry">,
+  { allianceId }: Season,
+  body: SessionBody,
+  day: LocalDate,
+): Promise<BodyRecords> {
+  const isNational = allianceId === undefined;
+  if (body.kind === "cluster" && !isNational) {
+    const { seats, unrepresented } = await loadBlocVoters(deps, body.cluster, day);
+    return { seats, unrepresented, offices: undefined, allRegulations: [] };
+  }
+
+  const [offices, allRegulations] = await Promise.all([
+    isNational ? deps.registry.listNonOfficerSeats(day) : [],
+    isNational ? deps.registry.listRegulations() : [],
+  ]);
+  return { seats: selectMembers(body, offices), unrepresented: [], offices, allRegulations };
+}
+
+/** Converts nominations to session candidates. One without a submitted dossier is left out. */
 async function buildCandidates(
   deps: Pick<Deps, "clock" | "nominations" | "registry">,
   body: SessionBody,
   nominations: readonly ListedNomination[],
-  ticked: readonly string[],
+  selectedIds: readonly string[],
 ): Promise<Candidate[]> {
-  const selected = nominations.filter(({ id }) => ticked.includes(id));
-  const ids = selected.map(({ nominee }) => nominee.organisationId);
+  const selected = nominations.filter(({ id }) => selectedIds.includes(id));
+  const unitIds = selected.map(({ nominee }) => nominee.organisationId);
   const [organisations, concerns, recusedPeople] = await Promise.all([
-    deps.registry.findOrganisations([...new Set(ids)]),
+    deps.registry.findOrganisations([...new Set(unitIds)]),
     loadConcerns(deps, selected),
     loadRecusedPeople(deps, body.kind === "council" ? nominations : []),
   ]);
+
   const units = new Map(organisations.map((unit) => [unit.id, unit]));
-  const named = nominations.map((one) => ({
-    ...one,
-    nominee: nameNominee(one.nominee, units.get(one.nominee.organisationId)),
-  }));
-  return named.flatMap(({ id, nominee, award, province, visit, ...nomination }) =>
-    nomination.dossierHash === undefined || nomination.dossierVersion === 0
-      ? []
-      : [
-          {
-            nominationId: id,
-            ...(nomination.reference !== undefined && { reference: nomination.reference }),
-            kind: nominee.kind,
-            name: nominee.name,
-            ...(nominee.position !== undefined && { position: nominee.position }),
-            ...(nominee.namesake !== undefined && { namesake: nominee.namesake }),
-            award,
-            organisationId: nominee.organisationId,
-            organisationName: units.get(nominee.organisationId)?.name ?? nominee.organisationId,
-            province,
-            visit,
-            dossierVersion: nomination.dossierVersion,
-            dossierHash: nomination.dossierHash,
-            concerns: [...(concerns.get(id) ?? [])],
-            ...(nomination.merit !== undefined && { merit: nomination.merit }),
-            ...(nomination.clusterVotes && { clusterVotes: nomination.clusterVotes }),
-            ...(recusedPeople.has(id) && { recusedPeople: recusedPeople.get(id) }),
-            ...scoreFields(nomination),
-            ...workforceField(nomination, award),
-          },
-        ],
-  );
+  return nominations.flatMap((nomination): Candidate[] => {
+    const { id, dossierVersion, dossierHash, merit, clusterVotes } = nomination;
+    if (dossierHash === undefined || dossierVersion === 0) return [];
+
+    const candidate = {
+      ...identityFields(nomination, units.get(nomination.nominee.organisationId)),
+      dossierVersion,
+      dossierHash,
+      concerns: [...(concerns.get(id) ?? [])],
+      ...(merit !== undefined && { merit }),
+      ...(clusterVotes && { clusterVotes }),
+      ...(recusedPeople.has(id) && { recusedPeople: recusedPeople.get(id) }),
+      ...scoreFields(nomination),
+      ...workforceField(nomination, nomination.award),
+    };
+    return [candidate];
+  });
+}
+
+/** Says who is nominated for what, under the unit's present name if the unit was loaded. */
+function identityFields(nomination: ListedNomination, unit: Organisation | undefined) {
+  const { id, reference, award, province, visit } = nomination;
+  const { kind, name, position, namesake, organisationId } = nameNominee(nomination.nominee, unit);
+  return {
+    nominationId: id,
+    ...(reference !== undefined && { reference }),
+    kind,
+    name,
+    ...(position !== undefined && { position }),
+    ...(namesake !== undefined && { namesake }),
+    award,
+    organisationId,
+    organisationName: unit?.name ?? organisationId,
+    province,
+    visit,
+  };
 }
 
 function scoreFields({ appraisedScore, scoreSheet }: Pick<ListedNomination, "appraisedScore" | "scoreSheet">) {
@@ -179,30 +208,25 @@ async function loadMembersWithUnits(
         registry.findPerson(personId),
         registry.findOrganisations([...new Set(ids)]),
       ]);
-      return (
-        person && {
-          personId,
-          name: person.name,
-          email: person.email,
-          role,
-          organisationId,
-          units,
-        }
-      );
+      return person && { personId, name: person.name, email: person.email, role, organisationId, units };
     }),
   );
   return members.filter((member) => member !== undefined);
 }
 
+/** Somebody who holds several of a body's seats votes once, in the first of them. */
 function selectMembers(body: SessionBody, offices: readonly PersonRole[]): PersonRole[] {
-  const members =
-    body.kind === "council"
-      ? (["council-chair", "council-member"] as const).flatMap((memberRole) =>
-          offices.filter(({ role }) => role === memberRole),
-        )
-      : body.cluster.members.flatMap((member) =>
-          offices.filter(({ role, organisationId }) => role === "cluster-voter" && organisationId === member),
-        );
-  const seen = new Set<string>();
-  return members.filter(({ personId }) => !seen.has(personId) && seen.add(personId));
+  const seats = listVotingSeats(body, offices);
+  return seats.filter((seat, index) => seats.findIndex(({ personId }) => personId === seat.personId) === index);
+}
+
+function listVotingSeats(body: SessionBody, offices: readonly PersonRole[]): PersonRole[] {
+  if (body.kind === "council") {
+    const councilRoles = ["council-chair", "council-member"] as const;
+    return councilRoles.flatMap((councilRole) => offices.filter(({ role }) => role === councilRole));
+  }
+
+  return body.cluster.members.flatMap((memberId) =>
+    offices.filter(({ role, organisationId }) => role === "cluster-voter" && organisationId === memberId),
+  );
 }

@@ -13,7 +13,10 @@ type PlacesInput = {
 
 type Nominee = Pick<Candidate, "award" | "name" | "organisationId" | "placeKind">;
 
-type PlacedList<Item extends Nominee = Nominee> = Pick<Session, "flagPlaces" | "meritPlaces" | "placesByKind"> & {
+export type PlacedList<Item extends Nominee = Nominee> = Pick<
+  Session,
+  "flagPlaces" | "meritPlaces" | "placesByKind"
+> & {
   readonly candidates: Item[];
 };
 

@@ -27,11 +27,12 @@ import {
   loadWaitingListWithHistory,
 } from "../session-nominations.ts";
 import { voteMessages } from "../votes.messages.ts";
+import type { OpenSessionInput } from "./build-session.ts";
 import { checkSessionEligibility } from "./check-session-eligibility.ts";
 import { openSessionForm, toSessionForm } from "./open-form.rules.ts";
 import { OpenSessionPage } from "./open-session.page.tsx";
 import { openingMessages } from "./opening.messages.ts";
-import { type OpenSessionInput, type PrepareSessionResult, prepareSession } from "./prepare-session.ts";
+import { type PrepareSessionResult, prepareSession } from "./prepare-session.ts";
 import { PreviewSessionPage } from "./preview-session.page.tsx";
 import { loadRequestedBody } from "./requested-body.ts";
 import {

@@ -12,7 +12,8 @@ import type { Session } from "#schemas/votes/session.ts";
 import { loadVoterChanges } from "../../seats/changed-voters/load-voter-changes.ts";
 import { voteStageForBody } from "../session-body.rules.ts";
 import { loadWaitingListWithHistory, type WaitingListWithHistory } from "../session-nominations.ts";
-import { type OpenSessionInput, listUnselected, prepareSession } from "./prepare-session.ts";
+import type { OpenSessionInput } from "./build-session.ts";
+import { listUnselected, prepareSession } from "./prepare-session.ts";
 import type { SessionForm, SessionFormError } from "./session-form.rules.ts";
 
 /**

@@ -9,11 +9,11 @@ import { routes } from "#schemas/routes/routes.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import type { SessionSummary } from "#schemas/votes/session.ts";
 import { selectCurrentLinks } from "../current-links.rules.ts";
-import { listVisibleSessions } from "../find-session.ts";
 import { mayManageSession, listOpenableBodies } from "../session-body.rules.ts";
 import { peekAtQueue } from "../session-nominations.ts";
 import { voteMessages } from "../votes.messages.ts";
 import { SessionsPage, type SeasonSessions } from "./sessions.page.tsx";
+import { listVisibleSessions, type VisibleSeason } from "./visible-sessions.ts";
 
 const dependencies = [
   providers.ballotBoxes,
@@ -64,8 +64,6 @@ export async function listSessions(
     earlierUrl: next && `${routes.sessions()}?after=${next}${year === undefined ? "" : `&year=${year}`}`,
   });
 }
-
-type VisibleSeason = Awaited<ReturnType<typeof listVisibleSessions>>["items"][number];
 
 /** Adds the bodies whose session the viewer may open, with what waits for each. */
 async function attachOpenableBodies(

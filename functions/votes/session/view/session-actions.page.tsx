@@ -69,20 +69,22 @@ export function listSessionActions(props: ActionProps): ActionLinks {
   const { id } = session;
   const { show, absence } = sessionMessages[language];
   const { close, remind, extend, cancel } = sessionActionMessages[language];
+
   const isAnnounced = session.state === "announced";
+  const mayCloseEarly = management?.canCloseEarly === true;
+  const mayRemind = management?.canCloseEarly === false && props.displayState !== "called";
+  const mayCorrectMeeting = mayManage && canCorrectMeeting(session);
+  const mayCancel = management !== undefined && session.round === 1 && !findCancelRefusal(props);
+
   return [
     isAnnounced && { href: routes.sessionMinutesPdf(id), text: show.minutes, isPrimary: true },
     isAnnounced && mayManage && { href: routes.sessionMinutes(id), text: signedMinutesMessages[language].title },
-    management?.canCloseEarly === true && { href: routes.sessionClose(id), text: close.link },
-    management?.canCloseEarly === false &&
-      props.displayState !== "called" && { href: routes.sessionRemind(id), text: remind.link },
+    mayCloseEarly && { href: routes.sessionClose(id), text: close.link },
+    mayRemind && { href: routes.sessionRemind(id), text: remind.link },
     management && { href: routes.sessionExtend(id), text: extend.link },
     readsOpinions && { href: routes.sessionOpinions(id), text: absence.opinions },
-    mayManage &&
-      canCorrectMeeting(session) && { href: routes.sessionMeeting(id), text: meetingMessages[language].correct.title },
-    management &&
-      session.round === 1 &&
-      !findCancelRefusal(props) && { href: routes.sessionCancel(id), text: cancel.link },
+    mayCorrectMeeting && { href: routes.sessionMeeting(id), text: meetingMessages[language].correct.title },
+    mayCancel && { href: routes.sessionCancel(id), text: cancel.link },
     isAnnounced && { href: `${routes.receipts()}?session=${id}`, text: receiptMessages[language].link },
   ];
 }

@@ -8,10 +8,10 @@ import { checkReceipt } from "#functions/votes/ballot/receipts/check-receipt.ts"
 import { printMinutes } from "#functions/votes/minutes/print-minutes.ts";
 import { handOverSeatInSessions } from "#functions/votes/seats/hand-over-seats.ts";
 import { resolveVoteRule } from "#functions/votes/session/applicable-rule.rules.ts";
-import { listVisibleSessions } from "#functions/votes/session/find-session.ts";
 import { cancelSessionRoute } from "#functions/votes/session/manage/cancel-session.ts";
 import { openSessionRoute } from "#functions/votes/session/open/open-session.ts";
 import { showSession } from "#functions/votes/session/view/show-session.ts";
+import { listVisibleSessions } from "#functions/votes/session/view/visible-sessions.ts";
 import { askChair } from "#functions/votes/tie/ask-chair.ts";
 import { decideTie } from "#functions/votes/tie/decide-tie.ts";
 import type { VoteRegulation } from "#schemas/votes/vote-regulation.ts";
