@@ -44,17 +44,26 @@ export async function reconcileSessions(
 }
 
 async function reconcileSession(deps: SessionDeps, id: Id, seatLog: readonly SeatEvent[]): Promise<boolean> {
-  const { sessions, executions, clock } = deps;
+  const session = await refreshSession(deps, id, seatLog);
+  return session ? recoverSessionWorkflow(deps, session) : false;
+}
+
+/** Applies the changes of seats and the withdrawals to a session. Undefined if it has finished since it was listed. */
+async function refreshSession(deps: SessionDeps, id: Id, seatLog: readonly SeatEvent[]): Promise<Session | undefined> {
   // A session of an earlier release has no list of changed voters.
-  const listed = await sessions.find(id);
+  const listed = await deps.sessions.find(id);
   if (listed && !listed.voterChanges) await refreshVoterChanges(deps, [listed]);
 
-  const stored = await sessions.find(id);
-  // The session may have finished since it was listed.
-  if (!stored || stored.done) return false;
+  const stored = await deps.sessions.find(id);
+  if (!stored || stored.done) return undefined;
 
   const seated = stored.state === "open" ? await recordMissedHandovers(deps, stored, seatLog) : stored;
-  const session = await followTieBreakerSeat(deps, await recordWithdrawals(deps, seated));
+  return followTieBreakerSeat(deps, await recordWithdrawals(deps, seated));
+}
+
+/** Returns whether the workflow had to be woken, started or restarted. */
+async function recoverSessionWorkflow(deps: SessionDeps, session: Session): Promise<boolean> {
+  const { sessions, executions, clock } = deps;
   if (session.state === "cancelled" && session.taskToken === undefined) return false;
 
   const seconds = secondsBetween(clock.now(), session.closesAt);
@@ -108,26 +117,40 @@ async function reconcileDecisionWorkflow(
   { decisions, executions }: Pick<Deps, "decisions" | "executions">,
   decision: Decision,
 ): Promise<boolean> {
-  const { state, taskToken, runs = 1 } = decision;
   const seconds = workingDaysToTimeoutSeconds(getStageRule("decision").workingDays);
-  const executionStatus = await executions.getStatus("decision", decision);
-  if (executionStatus === "absent") {
-    await executions.startDecision(decision, seconds);
-    return true;
-  }
-  if (executionStatus === "running") {
-    // Even a decision that is being issued: its workflow may have lost the commit of the approval.
-    const isApproved = state === "approved" || state === "numbered" || state === "issued";
-    if (!isApproved || taskToken === undefined) return false;
-    return (await executions.resume(taskToken, { outcome: "approved" })) === "resumed";
-  }
+  const status = await executions.getStatus("decision", decision);
+  if (status === "running") return deliverApproval({ executions }, decision);
+  if (status !== "absent") return restartDecisionWorkflow({ decisions, executions }, decision, seconds);
+
+  await executions.startDecision(decision, seconds);
+  return true;
+}
+
+/** Returns whether the workflow was still waiting for the saved approval. */
+async function deliverApproval(
+  { executions }: Pick<Deps, "executions">,
+  { state, taskToken }: Decision,
+): Promise<boolean> {
+  // Even a decision that is being issued: its workflow may have lost the commit of the approval.
+  const isApproved = state === "approved" || state === "numbered" || state === "issued";
+  if (!isApproved || taskToken === undefined) return false;
+
+  return (await executions.resume(taskToken, { outcome: "approved" })) === "resumed";
+}
+
+/** Returns false if the decision has changed since it was listed. */
+async function restartDecisionWorkflow(
+  { decisions, executions }: Pick<Deps, "decisions" | "executions">,
+  decision: Decision,
+  timeoutSeconds: number,
+): Promise<boolean> {
   try {
     // Save the run count first: if the start fails, the next sweep finds the execution absent and starts it.
-    const next = await decisions.save({ ...decision, runs: runs + 1 });
-    await executions.startDecision(next, seconds);
+    const next = await decisions.save({ ...decision, runs: (decision.runs ?? 1) + 1 });
+    await executions.startDecision(next, timeoutSeconds);
+    return true;
   } catch (error) {
-    if (error instanceof StaleWrite) return false; // The decision has changed since the list was read.
+    if (error instanceof StaleWrite) return false;
     throw error;
   }
-  return true;
 }

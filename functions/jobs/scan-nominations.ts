@@ -44,76 +44,111 @@ type ScanInput = {
   readonly scan: Scan;
 };
 
-/** The next sweep continues after the last batch that this one finished. */
+/** What all batches of one scan share. */
+type ScanContext = Awaited<ReturnType<typeof loadScanContext>>;
+
+/** A nomination's workflow, with the records that its work depends on unless they could not be loaded. */
+type ScannedDossier = {
+  readonly state: NominationWorkflowState;
+  readonly dossier: DossierRecord<Nomination> | undefined;
+};
+
+/** Scans the open nominations in batches. The next sweep continues after the last batch that this one finished. */
 export async function scanNominations(
   deps: SweepDeps,
-  { unfinished, applyMergers, scan: { outcomes, stalls, abandonedClaims, findings } }: ScanInput,
+  input: ScanInput,
   { attempt, isOutOfTime }: SweepSteps,
 ): Promise<void> {
-  const reassignToCluster = createClusterReassigner(deps, unfinished);
-  const markObstacle = createVoteObstacleMarker(deps);
-  // Without this list, a failed workflow is still found once it leaves something undone.
-  const hasWorkflowFailed = await attempt("List failed workflows", () =>
-    deps.executions.loadFailureCheck("nomination"),
-  );
-  await attempt("Reconcile undelivered emails", () => deps.mailRecords.resolveBounces());
-  const recordStalls = await attempt("Load stalls", () => createStallRecorder(deps, unfinished));
-  const counts = await attempt("Load blocked decisions", () => deps.nominations.countOpen());
+  const context = await loadScanContext(deps, input, attempt);
   const recount = await attempt("Load counters", () => deps.waitingCounts.beginRecount(deps.clock.now()));
-
-  const reconcile = async (
-    state: NominationWorkflowState,
-    dossier: DossierRecord<Nomination> | undefined,
-  ): Promise<ReconcileOutcome> => {
-    if (dossier && hasAbandonedClaim(dossier, deps.clock.now())) abandonedClaims.push(dossier.nomination);
-    const outcome = await reconcileNomination(deps, state);
-    if (outcome !== "sound") return outcome;
-    const party = await reassignToCluster(state);
-    if (party) findings.news.set(seatKey(party), { party, times: [deps.clock.now()] });
-    else if (dossier) await followUpDossier(deps, findings, dossier);
-    if (dossier) await notifyLateArrival(deps, dossier);
-    return outcome;
-  };
 
   await deps.nominations.sweep(async (batch, position) => {
     recount?.add(batch, position);
-    const merged = (await applyMergers?.(batch)) ?? batch;
-    const current = await refreshNominations(deps, merged, unfinished, attempt);
-
-    const loaded = await loadWorkflowStates(deps, current, hasWorkflowFailed ?? (() => false));
-    const unmarked = await attempt("Load waiting work", () =>
-      loadDossiers(
-        deps,
-        loaded.map(({ nomination }) => nomination),
-        { stages: loaded.flatMap(({ stage }) => stage ?? []), sessions: unfinished, counts },
-      ),
-    );
-    const dossiers = await mapInBatches(unmarked ?? [], async (dossier) => {
-      const { nomination } = dossier;
-      const marked = await attempt("Mark vote obstacle", () => markObstacle(dossier), nomination.id);
-      return { ...dossier, nomination: marked ?? nomination };
-    });
-    const states = loaded.map((state, index) => ({
-      ...state,
-      nomination: dossiers[index]?.nomination ?? state.nomination,
-    }));
-
-    const results = await mapInBatches([...states.entries()], ([index, state]) =>
-      attempt("Reconcile nomination", () => reconcile(state, dossiers[index]), state.nomination.id),
-    );
-    outcomes.push(...results);
-
-    const scanned = states.map(({ nomination, stage }, index) => ({
-      nomination,
-      stage,
-      adrift: results[index] === undefined || (results[index] === "restarted" && hasFailedRepeatedly(nomination)),
-    }));
-    if (recordStalls) stalls.push(...((await attempt("Record stalls", () => recordStalls(scanned))) ?? []));
+    await scanBatch(deps, context, batch);
     return !position.isLast && isOutOfTime();
   });
 
   const corrected = await attempt("Correct counters", async () => recount?.finish(deps.clock.now()));
   for (const allianceId of corrected ?? []) log("warn", "Corrected the counters of open nominations", { allianceId });
+}
+
+/** A part that fails to load is undefined, and the scan goes on without it. */
+async function loadScanContext(deps: SweepDeps, input: ScanInput, attempt: SweepSteps["attempt"]) {
+  const reassignToCluster = createClusterReassigner(deps, input.unfinished);
+  const markObstacle = createVoteObstacleMarker(deps);
+
+  // Without this list, a failed workflow is still found once it leaves something undone.
+  const hasWorkflowFailed = await attempt("List failed workflows", () =>
+    deps.executions.loadFailureCheck("nomination"),
+  );
+  await attempt("Reconcile undelivered emails", () => deps.mailRecords.resolveBounces());
+  const recordStalls = await attempt("Load stalls", () => createStallRecorder(deps, input.unfinished));
+  const counts = await attempt("Load blocked decisions", () => deps.nominations.countOpen());
+
+  return { ...input, attempt, reassignToCluster, markObstacle, hasWorkflowFailed, recordStalls, counts };
+}
+
+async function scanBatch(deps: SweepDeps, context: ScanContext, batch: readonly Nomination[]): Promise<void> {
+  const { scan, unfinished, attempt, applyMergers, hasWorkflowFailed, recordStalls } = context;
+  const merged = (await applyMergers?.(batch)) ?? batch;
+  const current = await refreshNominations(deps, merged, unfinished, attempt);
+
+  const states = await loadWorkflowStates(deps, current, hasWorkflowFailed ?? (() => false));
+  const scanned = await markVoteObstacles(deps, context, states);
+
+  const outcomes = await mapInBatches(scanned, (one) =>
+    attempt("Reconcile nomination", () => reconcileAndFollowUp(deps, context, one), one.state.nomination.id),
+  );
+  scan.outcomes.push(...outcomes);
+
+  if (!recordStalls) return;
+  const reconciled = scanned.map(({ state: { nomination, stage } }, index) => ({
+    nomination,
+    stage,
+    adrift: isAdrift(nomination, outcomes[index]),
+  }));
+  const stalls = await attempt("Record stalls", () => recordStalls(reconciled));
+  scan.stalls.push(...(stalls ?? []));
+}
+
+/** Loads each nomination's dossier, and marks on the nomination what prevents its vote. */
+async function markVoteObstacles(
+  deps: SweepDeps,
+  { unfinished, counts, attempt, markObstacle }: ScanContext,
+  states: readonly NominationWorkflowState[],
+): Promise<ScannedDossier[]> {
+  const nominations = states.map(({ nomination }) => nomination);
+  const known = { stages: states.flatMap(({ stage }) => stage ?? []), sessions: unfinished, counts };
+  const unmarked = await attempt("Load waiting work", () => loadDossiers(deps, nominations, known));
+
+  const dossiers = await mapInBatches(unmarked ?? [], async (dossier) => {
+    const { nomination } = dossier;
+    const marked = await attempt("Mark vote obstacle", () => markObstacle(dossier), nomination.id);
+    return { ...dossier, nomination: marked ?? nomination };
+  });
+  return states.map((state, index) => {
+    const dossier = dossiers[index];
+    return { state: { ...state, nomination: dossier?.nomination ?? state.nomination }, dossier };
+  });
+}
+
+/** Recovers a nomination's workflow or, if that is sound, follows up its work. */
+async function reconcileAndFollowUp(
+  deps: SweepDeps,
+  { scan: { abandonedClaims, findings }, reassignToCluster }: ScanContext,
+  { state, dossier }: ScannedDossier,
+): Promise<ReconcileOutcome> {
+  if (dossier && hasAbandonedClaim(dossier, deps.clock.now())) abandonedClaims.push(dossier.nomination);
+
+  const outcome = await reconcileNomination(deps, state);
+  if (outcome !== "sound") return outcome;
+
+  const newHolder = await reassignToCluster(state);
+  if (newHolder) findings.news.set(seatKey(newHolder), { party: newHolder, times: [deps.clock.now()] });
+  else if (dossier) await followUpDossier(deps, findings, dossier);
+
+  if (dossier) await notifyLateArrival(deps, dossier);
+  return outcome;
 }
 
 /** Brings each nomination's concerns, deadline and recusals up to date. One whose refresh fails stays as it was. */
@@ -147,8 +182,13 @@ async function refreshNominations(
   );
 }
 
-/** Further restarts are unlikely to fix a workflow that keeps failing. */
-const hasFailedRepeatedly = ({ runs = 1 }: Nomination): boolean => runs > 2;
+/** Further restarts are unlikely to fix a workflow that has needed more runs than this. */
+const maxHealthyRuns = 2;
+
+/** Whether a workflow could not be recovered. `outcome` is undefined if the attempt failed. */
+function isAdrift({ runs = 1 }: Nomination, outcome: ReconcileOutcome | undefined): boolean {
+  return outcome === undefined || (outcome === "restarted" && runs > maxHealthyRuns);
+}
 
 async function loadWorkflowStates(
   { nominations }: Pick<Deps, "nominations">,

@@ -28,37 +28,17 @@ import { createSweep, stepBudgetSeconds, type SweepSteps } from "./sweep-steps.t
  */
 export async function sweepDeadlines(deps: SweepDeps): Promise<SweepDeadlinesOutput> {
   const { runStep, failureCount } = createSweep(deps.clock);
-  // An accepted spreadsheet whose upload request ended before all rows were written.
-  await runStep("Write registry sheets", () =>
-    deps.registrySheets.resumeImport(stepBudgetSeconds["Write registry sheets"]),
-  );
-  // Before the emails, because a merger ends the seats that their links are issued for.
-  const applyMergers = await runStep("Apply mergers", (steps) => applyAllianceMergers(deps, steps));
-  await runStep("Submit waiting dossiers", (steps) => submitWaiting(deps, steps));
-  await runStep("Finish follow-ups", (steps) => finishFollowUps(deps, steps));
-  // Unlike SendMail it does not back off, so that an operator who has fixed a fault can empty the outbox.
-  const mails = await runStep("Send waiting emails", ({ isOutOfTime }) =>
-    deps.mailer.retryPending((mail, queuedAt) => refreshQueuedMail(deps, mail, queuedAt), { isOutOfTime }),
-  );
+  const { applyMergers, mails } = await finishDeferredWork(deps, runStep);
 
   const unfinished = await deps.sessions.listUnfinished();
   const findings: Findings = { news: new Map(), escalations: new Map() };
-  const reminders: (number | undefined)[] = [];
-  await runStep("Follow up lapsed proposals", async ({ attemptEach }) =>
-    attemptEach("Follow up lapse", await listLapsedProposals(deps), (proposal) => followUpLapse(deps, proposal)),
-  );
-  await runStep("Record awaited approvals", () => recordAwaitedApprovals(deps));
-  for (const [name, followUpAll] of workSources)
-    reminders.push(await runStep(name, (steps) => followUpAll(deps, { ...steps, findings })));
-  // After the reminders, which carry a link too.
-  await runStep("Ask holders", (steps) => askHolders(deps, steps));
+  const reminderCount = await followUpWork(deps, findings, runStep);
 
   const scan: Scan = { outcomes: [], stalls: [], abandonedClaims: [], findings };
   await runStep("Reconcile nominations", (steps) => scanNominations(deps, { unfinished, applyMergers, scan }, steps));
 
   // Each person gets one email for everything, so this comes after all nominations have moved.
-  const holders = await runStep("Notify holders", (steps) => notifyHolders(deps, scan, steps));
-  const readers = await runStep("Notify readers", ({ isOutOfTime }) => sendDailyDigestsForHeldMails(deps, isOutOfTime));
+  const digestCount = await sendDigests(deps, scan, runStep);
 
   const sessions = await runStep("Reconcile sessions", (steps) => reconcileSessions(deps, steps));
   const decisions = await runStep("Reconcile decisions", async (steps) => {
@@ -66,13 +46,12 @@ export async function sweepDeadlines(deps: SweepDeps): Promise<SweepDeadlinesOut
     return reconcileDecisions(deps, steps);
   });
 
-  const count = (outcome: ReconcileOutcome) => scan.outcomes.filter((entry) => entry === outcome).length;
   const totals = {
     looked: scan.outcomes.length,
-    reminded: [...reminders, ...(holders ?? []), readers].reduce<number>((sum, sent) => sum + (sent ?? 0), 0),
-    resumed: count("resumed"),
-    started: count("started"),
-    restarted: count("restarted"),
+    reminded: reminderCount + digestCount,
+    resumed: countOutcomes(scan, "resumed"),
+    started: countOutcomes(scan, "started"),
+    restarted: countOutcomes(scan, "restarted"),
     sessions: sessions ?? 0,
     decisions: decisions ?? 0,
     mails: mails ?? 0,
@@ -80,6 +59,52 @@ export async function sweepDeadlines(deps: SweepDeps): Promise<SweepDeadlinesOut
   const failures = failureCount();
   log(failures > 0 ? "warn" : "info", "Sweep totals", { ...totals, failures });
   return { ...totals, failed: failures };
+}
+
+type RunStep = ReturnType<typeof createSweep>["runStep"];
+
+/** Does what earlier requests left to the sweep. Returns the mergers for the scan, and the number of emails sent. */
+async function finishDeferredWork(deps: SweepDeps, runStep: RunStep) {
+  // An accepted spreadsheet whose upload request ended before all rows were written.
+  await runStep("Write registry sheets", () =>
+    deps.registrySheets.resumeImport(stepBudgetSeconds["Write registry sheets"]),
+  );
+
+  // Before the emails, because a merger ends the seats that their links are issued for.
+  const applyMergers = await runStep("Apply mergers", (steps) => applyAllianceMergers(deps, steps));
+  await runStep("Submit waiting dossiers", (steps) => submitWaiting(deps, steps));
+  await runStep("Finish follow-ups", (steps) => finishFollowUps(deps, steps));
+
+  // Unlike SendMail it does not back off, so that an operator who has fixed a fault can empty the outbox.
+  const mails = await runStep("Send waiting emails", ({ isOutOfTime }) =>
+    deps.mailer.retryPending((mail, queuedAt) => refreshQueuedMail(deps, mail, queuedAt), { isOutOfTime }),
+  );
+  return { applyMergers, mails };
+}
+
+/** Follows up the work that the scan of nominations does not reach. Returns the number of reminders. */
+async function followUpWork(deps: SweepDeps, findings: Findings, runStep: RunStep): Promise<number> {
+  await runStep("Follow up lapsed proposals", async ({ attemptEach }) =>
+    attemptEach("Follow up lapse", await listLapsedProposals(deps), (proposal) => followUpLapse(deps, proposal)),
+  );
+  await runStep("Record awaited approvals", () => recordAwaitedApprovals(deps));
+
+  let sentCount = 0;
+  for (const [name, followUpAll] of workSources)
+    sentCount += (await runStep(name, (steps) => followUpAll(deps, { ...steps, findings }))) ?? 0;
+
+  // After the reminders, which carry a link too.
+  await runStep("Ask holders", (steps) => askHolders(deps, steps));
+  return sentCount;
+}
+
+/** Returns the number of emails. */
+async function sendDigests(deps: SweepDeps, scan: Scan, runStep: RunStep): Promise<number> {
+  const perSeat = await runStep("Notify holders", (steps) => notifyHolders(deps, scan, steps));
+  const toReaders = await runStep("Notify readers", ({ isOutOfTime }) =>
+    sendDailyDigestsForHeldMails(deps, isOutOfTime),
+  );
+  return [...(perSeat ?? []), toReaders].reduce<number>((sum, count) => sum + (count ?? 0), 0);
 }
 
 /** Returns the number of emails sent to each seat. */
@@ -94,6 +119,10 @@ async function notifyHolders(deps: SweepDeps, { findings, stalls }: Scan, { atte
   ]);
   const parties = [...news].map(([id, entry]) => ({ id, ...entry }));
   return attemptEach("Notify seat", parties, ({ party, times }) => sendDailyDigestToHolders(deps, party, times));
+}
+
+function countOutcomes({ outcomes }: Scan, outcome: ReconcileOutcome): number {
+  return outcomes.filter((one) => one === outcome).length;
 }
 
 export const handler = step({

@@ -2,7 +2,7 @@ import { buildNoReviewerAlerts } from "#functions/nominations/dossier/recipients
 import { saveEdit } from "#functions/nominations/lifecycle/save-nomination.ts";
 import { applyReassignment } from "#functions/nominations/stages/reassignment.rules.ts";
 import { IllegalMove } from "#functions/platform/pure/errors.ts";
-import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
+import { mapInBatches, splitIntoBatches } from "#functions/platform/pure/map-in-batches.ts";
 import {
   type SuccessorMap,
   planSeatMoves,
@@ -12,6 +12,7 @@ import {
 } from "#functions/registry/merge/mergers.rules.ts";
 import { type ReissueDeps, resendLinksOfSeat } from "#functions/registry/people/resend-moved-links.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
+import type { LocalDate } from "#schemas/primitives.ts";
 import type { Organisation, PersonRole } from "#schemas/registry/registry.ts";
 import { dayBefore, toLocalDate, isCurrentOrFuture } from "#schemas/values/dates.ts";
 import type { Session } from "#schemas/votes/session.ts";
@@ -32,43 +33,72 @@ export async function transferAlliances(
   openVotes: readonly Session[],
   isOutOfTime: () => boolean,
 ): Promise<boolean> {
-  const { registry, nominations, clock } = deps;
-  const today = toLocalDate(clock.now());
-  const loadSeats = async (id: string) =>
-    (await registry.listSeatsByOrganisation(id)).filter((seat) => isCurrentOrFuture(seat, today));
-  const seats = (await mapInBatches(predecessors, ({ id }) => loadSeats(id))).flat();
-  const hasOpenVote = seats.some((seat) => isVotingSeat(seat, openVotes));
-  const moving = seats.filter(({ role }) => role !== "cluster-voter" || !hasOpenVote);
-  for (const moved of planSeatMoves(moving, await loadSeats(successor.id), successor.id, today)) {
-    await moveSeat(deps, moved, successor, predecessors);
-  }
+  const today = toLocalDate(deps.clock.now());
+  const { areAllMoved } = await moveSeats(deps, successor, predecessors, openVotes, today);
+  await moveUnits(deps, successor, predecessors, today);
+  for (const predecessor of predecessors) await moveSeasons(deps, predecessor, successor);
 
-  const provinces = new Set(predecessors.map(({ province }) => province));
-  for (const province of provinces) {
+  const { isFinished } = await moveInactiveNominations(deps, successor, predecessors, isOutOfTime);
+  return areAllMoved && isFinished;
+}
+
+/** While one of the merged alliances votes in an open session, their cluster voters keep their seats. */
+async function moveSeats(
+  deps: MergerDeps,
+  successor: Organisation,
+  predecessors: readonly Organisation[],
+  openVotes: readonly Session[],
+  today: LocalDate,
+): Promise<{ readonly areAllMoved: boolean }> {
+  const loadSeats = async ({ id }: Organisation) =>
+    (await deps.registry.listSeatsByOrganisation(id)).filter((seat) => isCurrentOrFuture(seat, today));
+
+  const seats = (await mapInBatches(predecessors, loadSeats)).flat();
+  const hasOpenVote = seats.some((seat) => isVotingSeat(seat, openVotes));
+  const moving = hasOpenVote ? seats.filter(({ role }) => role !== "cluster-voter") : seats;
+
+  const moves = planSeatMoves(moving, await loadSeats(successor), successor.id, today);
+  for (const move of moves) await moveSeat(deps, move, successor, predecessors);
+  return { areAllMoved: !hasOpenVote };
+}
+
+/** Moves the units and applicants of each province that is left without an alliance to the successor's province. */
+async function moveUnits(
+  { registry }: MergerDeps,
+  successor: Organisation,
+  predecessors: readonly Organisation[],
+  today: LocalDate,
+): Promise<void> {
+  for (const province of new Set(predecessors.map((predecessor) => predecessor.province))) {
     if (await registry.findAllianceByProvince(province, today)) continue;
+
     const applicants = (await registry.listOpenJoinRequests()).filter((unit) => unit.province === province);
     const units = [...(await registry.listOrganisations(province, today)), ...applicants];
     await registry.saveMergerEffects(units.map((unit) => ({ ...unit, province: successor.province })));
   }
+}
 
-  for (const predecessor of predecessors) await moveSeasons(deps, predecessor, successor);
-
+/** Moves the alliances' own drafts and closed nominations. The sweep's main scan moves the open ones. */
+async function moveInactiveNominations(
+  deps: MergerDeps,
+  successor: Organisation,
+  predecessors: readonly Organisation[],
+  isOutOfTime: () => boolean,
+): Promise<{ readonly isFinished: boolean }> {
   const successors = new Map(predecessors.map(({ id }) => [id, successor]));
+  const move = (before: Nomination) =>
+    saveEdit(deps, { before, after: nominationAfterMergers(before, successors), events: [] });
+
   for (const { id } of predecessors) {
-    // Open nominations are transferred during the sweep's main scan.
-    const owned = (await nominations.listAllByOwner(id)).filter(({ state }) => state === "draft" || state === "closed");
-    for (let at = 0; at < owned.length; at += nominationsPerStep) {
-      if (at > 0 && isOutOfTime()) return false;
-      await mapInBatches(owned.slice(at, at + nominationsPerStep), (nomination) =>
-        saveEdit(deps, {
-          before: nomination,
-          after: nominationAfterMergers(nomination, successors),
-          events: [],
-        }),
-      );
+    const owned = await deps.nominations.listAllByOwner(id);
+    const inactive = owned.filter(({ state }) => state === "draft" || state === "closed");
+
+    for (const [index, batch] of splitIntoBatches(inactive, nominationsPerStep).entries()) {
+      if (index > 0 && isOutOfTime()) return { isFinished: false };
+      await mapInBatches(batch, move);
     }
   }
-  return !hasOpenVote;
+  return { isFinished: true };
 }
 
 /** Dossiers of a season may still be in progress two years later. Older seasons stay as history. */

@@ -23,10 +23,10 @@ import type { ReminderDeps, ReminderRound } from "./reminder-round.ts";
 
 const linkGraceSeconds = 60 * 86_400;
 
-/** A people list gets one email. */
+/** The drafts of a people list share an id, so that the list gets one email. */
 const mailSubjectId = ({ id, listId }: ListedNomination): string => listId ?? id;
 
-/** A new last day has reminders of its own. */
+/** A rescheduled season adds its last day to the id, so that its reminders are sent again. */
 const reminderOccasion = (number: number, season: DossierRecord["season"]): string =>
   season?.rescheduledAt === undefined ? String(number) : `${number}-${season.closes}`;
 
@@ -61,10 +61,16 @@ export async function remindOfDraft(
   const isDue = (await excludeStoredMails(deps, buildMails("incomplete"))).length > 0;
   if (!isDue) return [];
 
-  const { listId, ownerId, createdAt } = nomination;
-  if (listId === undefined) return buildMails(await loadDraftProgress(deps, nomination));
-  const own = await deps.nominations.listAllByOwner(ownerId, dayBefore(toLocalDate(createdAt)));
-  return buildMails({ drafts: own.filter((one) => one.listId === listId && one.state === "draft").length });
+  const isPartOfList = nomination.listId !== undefined;
+  return buildMails(
+    isPartOfList ? await loadListProgress(deps, nomination) : await loadDraftProgress(deps, nomination),
+  );
+}
+
+/** Counts the drafts that are left of the people list to which a draft belongs. */
+async function loadListProgress({ nominations }: ReminderDeps, { listId, ownerId, createdAt }: Nomination) {
+  const owned = await nominations.listAllByOwner(ownerId, dayBefore(toLocalDate(createdAt)));
+  return { drafts: owned.filter((one) => one.listId === listId && one.state === "draft").length };
 }
 
 /** Tells the reviewers that a paper draft has missed the office's last day, if its writer has left. */
@@ -137,7 +143,7 @@ export async function loadDraftProgress(deps: ReminderDeps, draft: Nomination): 
   return obstacles.every(({ kind }) => kind === "season-closed") ? "complete" : "incomplete";
 }
 
-/** The officer may have uploaded signed copies instead. */
+/** Whether a draft still needs its head's confirmation. Signed copies that the officer uploaded replace it. */
 async function awaitsHead({ nominations }: ReminderDeps, nomination: Nomination): Promise<boolean> {
   if (pendingHeadName(nomination) === undefined) return false;
   return emptyGeneratedSlots(await nominations.listFiles(nomination.id)).length > 0;

@@ -41,6 +41,8 @@ export type FollowedRecord<Type extends WorkRecordType> = {
   readonly record: WorkRecords[Type];
 };
 
+type RecordPointer = Omit<FollowedRecord<WorkRecordType>, "record"> & Pick<Escalation, "unassignableAt">;
+
 /**
  * Applies the reminder policy to the work of one record: notes it for the digest or sends its own emails, and passes it
  * on from a silent party. Idempotent. Returns the number of emails.
@@ -48,32 +50,49 @@ export type FollowedRecord<Type extends WorkRecordType> = {
 export async function followUp<Type extends WorkRecordType>(
   deps: ReminderDeps,
   findings: Findings,
-  { record, ...pointer }: FollowedRecord<Type>,
+  followed: FollowedRecord<Type>,
 ): Promise<number> {
-  const { type } = pointer;
+  const { record, ...pointer } = followed;
   const now = deps.clock.now();
   // A vote can be shorter than a day, so its reminders do not wait for the morning.
-  const maySend = isWorkingHour(now) || type === "session";
-  let sent = 0;
-  for (const work of listWork(type, record, now)) {
+  const maySend = isWorkingHour(now) || pointer.type === "session";
+
+  let sentCount = 0;
+  for (const work of listWork(pointer.type, record, now)) {
     if (maySend && work.isStage) await passOnIfSilent(deps, work);
     if (work.blockedBy) continue;
+
+    // If nobody may do the work, somebody must be appointed first, and there is nobody to remind.
     const appointment = await findAppointmentWork(deps, work);
     if (appointment) {
       const unassignableAt = findResponsibleSeat(work)?.organisationId;
       noteWork(findings, { ...pointer, unassignableAt }, appointment, now);
       continue;
     }
+
     const escalatedTo = await findLastAskedRole(deps, work);
     noteWork(findings, pointer, { ...work, escalatedTo }, now);
-    const buildMails = ownMails[type]?.[work.kind];
-    const number = countDueReminders({ reminders: work.deadline?.reminders ?? [] }, now);
-    const isPassedOn = findPassOnTime(work, now) !== undefined;
-    if (!buildMails || !maySend || (number === 0 && !isPassedOn)) continue;
-    const round = { work, number, isPassedOn, ...(await loadAsked(deps, work)) };
-    sent += await sendNewMails(deps, await buildMails(deps, record, round));
+    if (maySend) sentCount += await sendOwnMails(deps, followed, work, now);
   }
-  return sent;
+  return sentCount;
+}
+
+/** Sends the due emails of work that has emails of its own, and returns their number. */
+async function sendOwnMails<Type extends WorkRecordType>(
+  deps: ReminderDeps,
+  { type, record }: FollowedRecord<Type>,
+  work: Work,
+  now: Instant,
+): Promise<number> {
+  const buildMails = ownMails[type]?.[work.kind];
+  if (!buildMails) return 0;
+
+  const number = countDueReminders({ reminders: work.deadline?.reminders ?? [] }, now);
+  const isPassedOn = findPassOnTime(work, now) !== undefined;
+  if (number === 0 && !isPassedOn) return 0;
+
+  const round = { work, number, isPassedOn, ...(await loadAsked(deps, work)) };
+  return sendNewMails(deps, await buildMails(deps, record, round));
 }
 
 /** Undefined while only those responsible are asked. */
@@ -84,15 +103,17 @@ async function findLastAskedRole(deps: ReminderDeps, work: Work): Promise<RoleNa
   return work.takesOver.some(({ seat }) => seat.role === role) ? role : undefined;
 }
 
-function noteWork(
-  { news, escalations }: Findings,
-  { type, ...ids }: Omit<FollowedRecord<WorkRecordType>, "record"> & Pick<Escalation, "unassignableAt">,
-  work: ListedWork,
-  now: Instant,
-): void {
+function noteWork(findings: Findings, pointer: RecordPointer, work: ListedWork, now: Instant): void {
+  noteNews(findings, work, now);
+  noteEscalation(findings, pointer, work, now);
+}
+
+/** Notes, for each party that is asked to do the work, when it became news for their digest. */
+function noteNews({ news }: Findings, work: ListedWork, now: Instant): void {
   for (const request of listRequests(work, now)) {
     const at = findNewsTime(request, now);
     if (at === undefined) continue;
+
     for (const party of request.responsible) {
       const key = "role" in party ? seatKey(party) : JSON.stringify(party);
       const entry = news.get(key) ?? { party, times: [] };
@@ -100,14 +121,28 @@ function noteWork(
       news.set(key, entry);
     }
   }
-  const isListed = isLateWithoutStall(work, now) && !(work.nomination && isProvincial(work.nomination));
-  const role = work.escalatedTo ?? findResponsibleSeat(work)?.role;
-  // The desk's stages are in its own queues.
-  const to = role === "administrator" || (role === "desk" && !work.isStage && !work.isOptional) ? role : undefined;
-  const { data: known } = Escalation.shape.type.safeParse(type);
+}
+
+/** Notes a pointer to work that the board lists as late, or that the desk or the administrators must do. */
+function noteEscalation({ escalations }: Findings, pointer: RecordPointer, work: ListedWork, now: Instant): void {
+  const { type: recordType, ...ids } = pointer;
+  const { data: type } = Escalation.shape.type.safeParse(recordType);
   const key = `${work.kind} ${work.subject.id}`;
-  if (known && (isListed || to) && !escalations.has(key))
-    escalations.set(key, { type: known, ...ids, isListed, seenAt: now, ...(to && { to }) });
+  if (!type || escalations.has(key)) return;
+
+  const isProvincialWork = work.nomination !== undefined && isProvincial(work.nomination);
+  const isListed = isLateWithoutStall(work, now) && !isProvincialWork;
+  const to = findEscalationRole(work);
+  if (isListed || to) escalations.set(key, { type, ...ids, isListed, seenAt: now, ...(to && { to }) });
+}
+
+/** Returns the role that is asked to do the work, if its holders can find the work only through an escalation. */
+function findEscalationRole(work: ListedWork): RoleName | undefined {
+  const role = work.escalatedTo ?? findResponsibleSeat(work)?.role;
+  if (role === "administrator") return role;
+
+  // The desk's stages are in its own queues.
+  return role === "desk" && !work.isStage && !work.isOptional ? role : undefined;
 }
 
 /** A scan of all nominations can span several sweeps, so a record that this one missed stays a while. */

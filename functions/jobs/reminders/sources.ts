@@ -14,6 +14,7 @@ import { completeUnitJoin } from "#functions/registry/join/complete-unit-join.ts
 import { loadJoinRecord } from "#functions/registry/join/join-approval.ts";
 import { listNoticeRecipients } from "#functions/votes/session/notice-recipients.rules.ts";
 import { listWork } from "#functions/work/kinds.rules.ts";
+import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import type { Season } from "#schemas/registry/registry.ts";
 import { countDueReminders, deadlineFacts } from "#schemas/rules/deadline.rules.ts";
@@ -151,45 +152,60 @@ const draftPageSize = 200;
 const maxMissedDrafts = 30;
 
 /** Drafts are read only around the end of their season. Those that were finished but missed it are stored. */
-async function followUpDrafts(deps: ReminderDeps, { findings, attemptEach, isOutOfTime }: SourceRun) {
+async function followUpDrafts(deps: ReminderDeps, run: SourceRun): Promise<number> {
   const now = deps.clock.now();
   if (!isWorkingHour(now)) return 0;
+
   let sent = 0;
-  const seasons = await Promise.all([
-    deps.registry.listSeasons(),
-    deps.registry.listProvincialSeasonsClosing(
-      toLocalDate(addSeconds(now, -endingWindowSeconds)),
-      toLocalDate(addSeconds(now, endingWindowSeconds)),
-    ),
-  ]);
-  for (const season of seasons.flat().filter((one) => isEnding(one, now))) {
-    const due = endOfDay(season.closes);
-    const missedIds: string[] = [];
-    let cursor: string | undefined;
-    do {
-      const paging = { limit: draftPageSize, cursor };
-      const page = await deps.nominations.listByStage(season.id, "draft", paging);
-      const drafts = await withListSubmitAttempts(
-        deps,
-        await deps.nominations.findMany(page.items.map(({ id }) => id)),
-      );
-      const counts = await attemptEach("Remind of draft", drafts, async (nomination) => {
-        if (nomination.state !== "draft") return 0;
-        const owner = await deps.registry.findOrganisation(nomination.ownerId);
-        if (await isAwardHeld(deps, { nomination, season, owner })) return 0;
-        const hasMissed = due < now && findLateSubmitEnd(nomination, season, now) === undefined;
-        const wasFinished = hasMissed && (await loadDraftProgress(deps, nomination)) !== "incomplete";
-        if (wasFinished) missedIds.push(nomination.id);
-        return followUpDossier(deps, findings, { nomination, season, owner, wasFinished });
-      });
-      sent += sum(counts);
-      cursor = page.next;
-    } while (cursor !== undefined && !isOutOfTime());
-    const nominationIds = missedIds.toSorted().slice(0, maxMissedDrafts);
-    if (missedIds.length > 0 && season.allianceId === undefined)
-      await deps.stalls.saveMissedDrafts({ seasonId: season.id, due, nominationIds });
-  }
+  for (const season of await loadEndingSeasons(deps, now)) sent += await followUpSeasonDrafts(deps, run, season, now);
   return sent;
+}
+
+async function loadEndingSeasons({ registry }: ReminderDeps, now: Instant): Promise<Season[]> {
+  const firstDay = toLocalDate(addSeconds(now, -endingWindowSeconds));
+  const lastDay = toLocalDate(addSeconds(now, endingWindowSeconds));
+  const seasons = await Promise.all([registry.listSeasons(), registry.listProvincialSeasonsClosing(firstDay, lastDay)]);
+  return seasons.flat().filter((season) => isEnding(season, now));
+}
+
+async function followUpSeasonDrafts(
+  deps: ReminderDeps,
+  { findings, attemptEach, isOutOfTime }: SourceRun,
+  season: Season,
+  now: Instant,
+): Promise<number> {
+  const due = endOfDay(season.closes);
+  const missedIds: string[] = [];
+  const followUpDraft = async (nomination: Nomination) => {
+    if (nomination.state !== "draft") return 0;
+    const owner = await deps.registry.findOrganisation(nomination.ownerId);
+    if (await isAwardHeld(deps, { nomination, season, owner })) return 0;
+
+    const hasMissed = due < now && findLateSubmitEnd(nomination, season, now) === undefined;
+    const wasFinished = hasMissed && (await loadDraftProgress(deps, nomination)) !== "incomplete";
+    if (wasFinished) missedIds.push(nomination.id);
+    return followUpDossier(deps, findings, { nomination, season, owner, wasFinished });
+  };
+
+  let sent = 0;
+  let cursor: string | undefined;
+  do {
+    const { drafts, next } = await loadDraftPage(deps, season, cursor);
+    sent += sum(await attemptEach("Remind of draft", drafts, followUpDraft));
+    cursor = next;
+  } while (cursor !== undefined && !isOutOfTime());
+
+  const nominationIds = missedIds.toSorted().slice(0, maxMissedDrafts);
+  const isNational = season.allianceId === undefined;
+  if (isNational && missedIds.length > 0)
+    await deps.stalls.saveMissedDrafts({ seasonId: season.id, due, nominationIds });
+  return sent;
+}
+
+async function loadDraftPage(deps: ReminderDeps, season: Season, cursor: string | undefined) {
+  const { items, next } = await deps.nominations.listByStage(season.id, "draft", { limit: draftPageSize, cursor });
+  const found = await deps.nominations.findMany(items.map(({ id }) => id));
+  return { drafts: await withListSubmitAttempts(deps, found), next };
 }
 
 function isEnding(season: Season, now: Instant): boolean {
