@@ -20,36 +20,48 @@ export function editMerit(
   request: AuthorisedRequest<{ id: string }>,
 ): Promise<Reply> {
   return retryOnConflict(async () => {
-    const { pageContext, seat, params, method, form, query } = request;
+    const { pageContext, params, method, query } = request;
     const decision = await loadDecision(deps, params.id);
     const awardee = findAwardee(decision, query.get("nomination"));
-    const stored = awardee.merit ?? "";
-    const definition = meritForm(pageContext.language, awardee.nominee.kind);
-    const isOpen = decision.state === "waiting";
-    const showForm = (state: StateOf<typeof meritForm>, status: number) =>
-      htmlReply(pageContext, EditMeritPage, { decision, awardee, form: state }, status);
-    if (method === "GET") return showForm(definition.blank({ merit: stored }), isOpen ? 200 : 409);
+    if (method !== "GET") return saveMerit(deps, request, decision, awardee);
 
-    const input = form.get("merit");
-    if (input === null) throw new InvalidInput('Form field "merit" is missing');
-    const merit = normaliseMerit(input);
-    const saved = seeOther(`${routes.decision(decision.id)}?said=merit`);
-    if (merit === stored) return saved;
-    const parsed = definition.parse(form);
-    if (!isOpen) return showForm({ ...parsed, errors: [] }, 409);
-    // Earlier releases post the served line as `seen`, so it stands in for the version field.
-    if ((form.get("seen") ?? stored) !== stored) {
-      const changes = [{ field: "merit", saved: [stored], yours: [merit] }];
-      return showForm({ ...parsed, changes }, 409);
-    }
-    if (!parsed.values) return showForm(parsed, 422);
-    const meritEdit = { at: deps.clock.now(), by: actorFromSeat(seat) };
-    const awardees = decision.awardees.map((listed) =>
-      listed === awardee ? { ...withMerit(listed, merit), meritEdit } : listed,
-    );
-    await deps.decisions.save({ ...decision, awardees });
-    return saved;
+    const form = meritForm(pageContext.language, awardee.nominee.kind).blank({ merit: awardee.merit ?? "" });
+    const status = decision.state === "waiting" ? 200 : 409;
+    return htmlReply(pageContext, EditMeritPage, { decision, awardee, form }, status);
   });
+}
+
+async function saveMerit(
+  deps: Pick<Deps, "clock" | "decisions">,
+  { pageContext, seat, form }: AuthorisedRequest<{ id: string }>,
+  decision: Decision,
+  awardee: Awardee,
+): Promise<Reply> {
+  const input = form.get("merit");
+  if (input === null) throw new InvalidInput('Form field "merit" is missing');
+
+  const merit = normaliseMerit(input);
+  const stored = awardee.merit ?? "";
+  const savedUrl = `${routes.decision(decision.id)}?said=merit`;
+  if (merit === stored) return seeOther(savedUrl);
+
+  const parsed = meritForm(pageContext.language, awardee.nominee.kind).parse(form);
+  const showAgain = (state: StateOf<typeof meritForm>, status: number) =>
+    htmlReply(pageContext, EditMeritPage, { decision, awardee, form: state }, status);
+  if (decision.state !== "waiting") return showAgain({ ...parsed, errors: [] }, 409);
+
+  // Earlier releases post the served line as `seen`, so it stands in for the version field.
+  const hasChangedSince = (form.get("seen") ?? stored) !== stored;
+  if (hasChangedSince)
+    return showAgain({ ...parsed, changes: [{ field: "merit", saved: [stored], yours: [merit] }] }, 409);
+  if (!parsed.values) return showAgain(parsed, 422);
+
+  const meritEdit = { at: deps.clock.now(), by: actorFromSeat(seat) };
+  const awardees = decision.awardees.map((listed) =>
+    listed === awardee ? { ...withMerit(listed, merit), meritEdit } : listed,
+  );
+  await deps.decisions.save({ ...decision, awardees });
+  return seeOther(savedUrl);
 }
 
 export function findAwardee({ id, amends, awardees }: Decision, nomination: string | null): Awardee {

@@ -7,7 +7,7 @@ import type { AmendingAct } from "#schemas/nominations/nomination.ts";
 import type { Id } from "#schemas/primitives.ts";
 import { dueAfterWorkingDays, workingDaysToTimeoutSeconds } from "#schemas/values/working-days.ts";
 import { unrevokedAwardees, type AmendmentObstacle, findAmendmentObstacle } from "../archive/legal-status.rules.ts";
-import { currentAwardeeLines } from "../document/awardee-lines.rules.ts";
+import { type CurrentAwardeeLine, currentAwardeeLines } from "../document/awardee-lines.rules.ts";
 import { decisionSubject } from "../document/decision-names.rules.ts";
 
 /** A request to correct, change or revoke an issued decision. */
@@ -44,33 +44,37 @@ export async function startAmendment(
   return outcome;
 }
 
-const saveAmendment = (
+function saveAmendment(
   deps: Pick<Deps, "clock" | "decisions" | "registry">,
   input: AmendmentInput,
-): Promise<StartAmendmentResult> =>
-  retryOnConflict(async () => {
+): Promise<StartAmendmentResult> {
+  return retryOnConflict(async () => {
     const saved = await deps.decisions.find(input.id);
     if (saved) return isRepeatOf(saved, input) ? "drafted" : "pending";
+
     const built = await buildAmendment(deps, input);
     if (built.outcome !== "drafted") return built.outcome;
+
     const original: Decision = { ...built.original, pending: input.id };
     await deps.decisions.saveMany([original, built.decision]);
     return "drafted";
   });
+}
 
-/** The form's id alone does not tell, because its sender can go back and change the text. */
-export const isRepeatOf = ({ amends, awardees }: Decision, input: AmendmentInput): boolean =>
-  amends !== undefined &&
-  (["act", "askedBy", "basis", "reason"] as const).every((name) => amends[name] === input[name]) &&
-  (input.act !== "revoke" ||
-    awardees
-      .map(({ nominationId }) => nominationId)
-      .toSorted()
-      .join() === input.nominationIds.toSorted().join()) &&
-  amends.changes.length === input.changes.length &&
-  amends.changes.every(({ nominationId, part, to }) =>
-    input.changes.some((one) => one.nominationId === nominationId && one.part === part && one.to === to),
-  );
+/** The same id does not prove a repeat: the sender can go back in the browser and change the form. */
+export function isRepeatOf({ amends, awardees }: Decision, input: AmendmentInput): boolean {
+  if (!amends) return false;
+
+  const hasSameTerms = (["act", "askedBy", "basis", "reason"] as const).every((name) => amends[name] === input[name]);
+  const awardeeIds = awardees.map(({ nominationId }) => nominationId);
+  const revokesOthers =
+    input.act === "revoke" && awardeeIds.toSorted().join() !== input.nominationIds.toSorted().join();
+  if (!hasSameTerms || revokesOthers) return false;
+
+  const isRequested = ({ nominationId, part, to }: AwardeeLineChange) =>
+    input.changes.some((one) => one.nominationId === nominationId && one.part === part && one.to === to);
+  return amends.changes.length === input.changes.length && amends.changes.every(isRequested);
+}
 
 /** Builds the amending decision without saving it. Returns it with the original, or the reason for refusal. */
 export async function buildAmendment(
@@ -83,23 +87,14 @@ export async function buildAmendment(
   const original = await decisions.find(input.original);
   const season = original && (await registry.findSeason(original.seasonId));
   if (!original || !season) throw new NotFound(`Decision ${input.original} or its season was not found`);
+
   const refusal = findAmendmentObstacle(original);
   if (refusal !== undefined) return { outcome: refusal };
   const { number, date, seasonId, award, year } = original;
   if (number === undefined || date === undefined) return { outcome: "not-published" };
 
-  const ids = original.awardees.map(({ nominee }) => nominee.organisationId);
-  const lines = currentAwardeeLines(original, await registry.findOrganisations(ids));
-  const changes = input.changes.flatMap((change): AwardeeLineChange[] => {
-    const from = lines.find((entry) => entry.nominationId === change.nominationId)?.line[change.part];
-    return change.to === from ? [] : [{ ...change, from: from ?? "" }];
-  });
-  const affectedIds = input.act === "revoke" ? input.nominationIds : changes.map((entry) => entry.nominationId);
-  const activeAwardees = unrevokedAwardees(original);
-  const awardees = activeAwardees.filter(({ nominationId }) => affectedIds.includes(nominationId));
-  const affectedLines = awardees.flatMap(
-    ({ nominationId }) => lines.find((entry) => entry.nominationId === nominationId)?.line ?? [],
-  );
+  const units = await registry.findOrganisations(original.awardees.map(({ nominee }) => nominee.organisationId));
+  const { awardees, changes, lines, whole } = selectAffected(original, currentAwardeeLines(original, units), input);
   if (awardees.length === 0) return { outcome: "nothing-left" };
 
   const now = clock.now();
@@ -124,14 +119,35 @@ export async function buildAmendment(
         basis,
         askedBy,
         subject: decisionSubject(original, season.kind),
-        changes: changes.filter((entry) => awardees.some(({ nominationId }) => nominationId === entry.nominationId)),
-        lines: affectedLines,
+        changes,
+        lines,
         citesBriefly: true,
-        whole: awardees.length === activeAwardees.length,
+        whole,
       },
       openedAt: now,
       due: dueAfterWorkingDays(now, workingDays),
       version: 0,
     },
+  };
+}
+
+/** Selects the awardees whom an amendment affects, with their lines and changes. A revoked award is left out. */
+function selectAffected(original: Decision, currentLines: readonly CurrentAwardeeLine[], input: AmendmentInput) {
+  const findLine = (id: Id) => currentLines.find(({ nominationId }) => nominationId === id)?.line;
+  const changes = input.changes.flatMap((change): AwardeeLineChange[] => {
+    const from = findLine(change.nominationId)?.[change.part];
+    return change.to === from ? [] : [{ ...change, from: from ?? "" }];
+  });
+
+  const requestedIds = input.act === "revoke" ? input.nominationIds : changes.map(({ nominationId }) => nominationId);
+  const unrevoked = unrevokedAwardees(original);
+  const awardees = unrevoked.filter(({ nominationId }) => requestedIds.includes(nominationId));
+  const affectedIds = awardees.map(({ nominationId }) => nominationId);
+
+  return {
+    awardees,
+    changes: changes.filter(({ nominationId }) => affectedIds.includes(nominationId)),
+    lines: affectedIds.flatMap((id) => findLine(id) ?? []),
+    whole: awardees.length === unrevoked.length,
   };
 }

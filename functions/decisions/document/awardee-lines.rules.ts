@@ -87,11 +87,10 @@ function formatAwardeeLine(
   const isPerson = nominee.kind === "individual";
   const { name = nominee.name, position = nominee.position, workplace = organisationName } = renamed ?? {};
   const unitName = isPerson ? workplace : name;
-  const location =
-    locality === undefined
-      ? !containsProvince(unitName, province) && (address ?? formatLegacyLocality(province))
-      : !namesLocality(unitName, locality) && completeAddress(address, locality);
-  const parts = [isPerson && !omitsWorkplace && workplace, location].filter((part) => part !== false);
+  const location = formatLocation({ unitName, address, province }, locality);
+
+  const printsWorkplace = isPerson && !omitsWorkplace;
+  const parts = [...(printsWorkplace ? [workplace] : []), ...(location === undefined ? [] : [location])];
   return {
     name,
     ...(isPerson && position && { kind: position }),
@@ -101,7 +100,19 @@ function formatAwardeeLine(
   };
 }
 
-/** The test of decisions without `localities`, which verification composes again. */
+type UnitLocation = { readonly unitName: string; readonly address: string | undefined; readonly province: string };
+
+/** Undefined if the unit's name already says where it is. */
+function formatLocation(
+  { unitName, address, province }: UnitLocation,
+  locality: string | undefined,
+): string | undefined {
+  if (locality !== undefined) return namesLocality(unitName, locality) ? undefined : completeAddress(address, locality);
+
+  // Earlier decisions have no `localities`, and verification must compose them as they were signed.
+  return containsProvince(unitName, province) ? undefined : (address ?? formatLegacyLocality(province));
+}
+
 const containsProvince = (text: string, province: string): boolean =>
   text.toLocaleLowerCase("vi").includes(stripCityPrefix(province).toLocaleLowerCase("vi"));
 

@@ -41,12 +41,7 @@ export async function showAwardeeDossier(deps: DepsFrom<typeof dependencies>, re
   const resolved = await resolveLink(deps, token, "sign");
   if (resolved.outcome === "dead") return showDeadLink(deps, pageContext, resolved.why);
 
-  const decision = await deps.decisions.find(resolved.link.subjectId);
-  const awardee = decision?.awardees.find(({ nominationId }) => nominationId === params.id);
-  const nomination = awardee && (await deps.nominations.find(awardee.nominationId));
-  if (!awardee || !nomination)
-    throw new NotFound(`The requested awardee is not in decision ${resolved.link.subjectId}`);
-
+  const { awardee, nomination } = await loadAwardee(deps, resolved.link.subjectId, params.id);
   const { id, dossierVersion, nominee, provinceSubmission } = nomination;
   const open = fileOpenerFor(deps, request);
   const submissionFile = parseSubmissionFileName(params.file);
@@ -59,6 +54,7 @@ export async function showAwardeeDossier(deps: DepsFrom<typeof dependencies>, re
   ]);
   const addendum = findAddendumFile(events, params.file);
   if (addendum) return open(addendum, await deps.files.createViewUrl(addendum));
+
   const files = dossier ? filesOfVersion(dossier, allFiles) : [];
   if (params.file !== undefined) return redirectToSubmittedFile(deps, dossier, files, params.file, open);
 
@@ -73,6 +69,16 @@ export async function showAwardeeDossier(deps: DepsFrom<typeof dependencies>, re
     results: listStageResults(events),
     requests: extractRequests(events),
   });
+}
+
+/** A signing link opens only the dossiers that its decision lists. */
+async function loadAwardee(deps: DepsFrom<typeof dependencies>, decisionId: string, nominationId: string) {
+  const decision = await deps.decisions.find(decisionId);
+  const awardee = decision?.awardees.find((one) => one.nominationId === nominationId);
+  const nomination = awardee && (await deps.nominations.find(awardee.nominationId));
+  if (!awardee || !nomination) throw new NotFound(`The requested awardee is not in decision ${decisionId}`);
+
+  return { awardee, nomination };
 }
 
 export const handler = page({

@@ -1,4 +1,5 @@
 import type { Deps } from "#functions/ports/deps.ts";
+import type { Decision } from "#schemas/decision.ts";
 import type { DecisionNumber } from "#schemas/primitives.ts";
 import { formatDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { resolveAwardeeUnits } from "../archive/awardee-units.ts";
@@ -22,11 +23,7 @@ export async function loadDecisionVerification(
 ): Promise<DecisionVerification | undefined> {
   const decision = await deps.decisions.findByNumber(number, year);
   const verified = await loadVerifiedDecision(deps, number, year, decision);
-  if (!verified) {
-    const proof = decision?.state === "numbered" ? "awaited" : "altered";
-    const empty = { file: undefined, facts: undefined, honoured: [], units: [] };
-    return decision && { number: formatDecisionNumber(number), proof, ...empty };
-  }
+  if (!verified) return decision && describeUnverified(number, decision);
 
   const { file, paper, amendedBy, contradictions } = verified;
   const lines = paper ? listSignedLines(paper, amendedBy, decision) : [];
@@ -51,6 +48,12 @@ export async function loadDecisionVerification(
     units,
     changes: paper ? listLineChanges(paper, amendedBy) : [],
   };
+}
+
+/** A decision without a verified file has either just been numbered, or its file was altered or lost. */
+function describeUnverified(number: DecisionNumber, { state }: Decision): DecisionVerification {
+  const proof = state === "numbered" ? "awaited" : "altered";
+  return { number: formatDecisionNumber(number), proof, file: undefined, facts: undefined, honoured: [], units: [] };
 }
 
 /** Builds the JSON representation of a verification result, with the same facts as the page. */

@@ -46,54 +46,76 @@ const dependencies = [
 
 type BulkActionDeps = DepsFrom<typeof dependencies>;
 
+type Selection = {
+  /** As in the request: each nomination's id and, on a posted form, the version that the page showed. */
+  readonly values: readonly string[];
+  /** The nominations among them that are still open. */
+  readonly chosen: readonly SelectedNomination[];
+};
+
+type BulkActionInput = {
+  readonly act: BulkAction;
+  readonly reassignment: Reassignment | undefined;
+  readonly by: PersonRole;
+};
+
+const concurrentWrites = 6;
+
 /**
  * Handles bulk actions on nominations that are selected by id (`n`) or by their `holder`. GET previews them; POST
  * applies one action to all. A duplicate submission has no further effect.
  */
-export async function handleBulkAction(
-  deps: BulkActionDeps,
-  { pageContext, viewer, seat, method, query, form }: AuthorisedRequest,
-): Promise<Reply> {
-  const fields = method === "GET" ? query : form;
-  const holder = fields.get("holder");
-  const scope = getBoardScope(pageContext);
-  if (holder !== null && method === "POST" && form.get("act") === "remind")
-    return seeOther(buildOutcomeUrl(await remindOfOverdue(deps, { holder, scope }, seat), form.get("to")));
-  const values =
-    holder === null
-      ? fields.getAll("n").slice(0, maxBulkSelection)
-      : await listReassignableIds(deps, { holder, scope }, fields.get("overdue") === "yes");
+export async function handleBulkAction(deps: BulkActionDeps, request: AuthorisedRequest): Promise<Reply> {
+  const { pageContext, viewer, seat, method, form } = request;
+  const holder = form.get("holder");
+  if (method === "POST" && holder !== null && form.get("act") === "remind") {
+    const outcome = await remindOfOverdue(deps, { holder, scope: getBoardScope(pageContext) }, seat);
+    return seeOther(buildOutcomeUrl(outcome, form.get("to")));
+  }
+
+  const values = await listSelectionValues(deps, request);
   if (values.length === 0) return seeOther(`${routes.desk()}?said=none`);
+
   const chosen = await loadSelection(deps, values, await loadJudge(deps, viewer));
   if (chosen.length === 0) return seeOther(`${routes.desk()}?said=changed`);
+
+  return serveBulkForm(deps, request, { values, chosen });
+}
+
+/** Lists the ticked nominations or, if the request names a holder, those of that holder which can be reassigned. */
+async function listSelectionValues(
+  deps: BulkActionDeps,
+  { pageContext, method, query, form }: AuthorisedRequest,
+): Promise<readonly string[]> {
+  const fields = method === "GET" ? query : form;
+  const holder = fields.get("holder");
+  if (holder === null) return fields.getAll("n").slice(0, maxBulkSelection);
+
+  const isOverdueOnly = fields.get("overdue") === "yes";
+  return listReassignableIds(deps, { holder, scope: getBoardScope(pageContext) }, isOverdueOnly);
+}
+
+/** Shows the form until it has an action and all that this action needs, and then applies it. */
+async function serveBulkForm(
+  deps: BulkActionDeps,
+  { pageContext, seat, method, form }: AuthorisedRequest,
+  selection: Selection,
+): Promise<Reply> {
+  const { values, chosen } = selection;
   const act = parseBulkAction(form.get("act"));
-  const reassignable = act === "reassign" ? chosen.filter((item) => canApplyBulkAction(act, item)) : [];
-  const choices = reassignable.length > 0 ? await loadCommonSeats(deps, reassignable) : undefined;
+  const choices = act === "reassign" ? await loadCommonSeats(deps, chosen) : undefined;
   const parsed = reassignForm(pageContext.language, choices ?? []).parse(form);
+  const reassignment = parsed.values;
+
   const props = { chosen, choices, formInput: { act }, form: { ...parsed, errors: [] } };
   if (method === "GET") return htmlReply(pageContext, BulkActionPage, props);
   if (!act) return htmlReply(pageContext, BulkActionPage, { ...props, isActMissing: true }, 422);
   // Eligible seats are loaded only once reassignment is chosen, so show the form again with them.
   if (choices && !form.has("to")) return htmlReply(pageContext, BulkActionPage, props);
-  const reassignment = parsed.values;
   if (choices && !reassignment) return htmlReply(pageContext, BulkActionPage, { ...props, form: parsed }, 422);
 
-  // Skip nominations that changed after the page was shown, which makes a duplicate submission harmless.
-  const unchanged = chosen.filter((item) => values.includes(selectionValue(item)));
-  const eligible = unchanged.filter((item) => canApplyBulkAction(act, item));
-  const count =
-    act === "remind"
-      ? (
-          await sendReminders(
-            deps,
-            eligible.map(({ nomination }) => nomination),
-            seat,
-          )
-        ).count
-      : (
-          await mapInBatches(eligible, (item) => applyBulkAction(deps, item, { act, reassignment, by: seat }), 6)
-        ).filter(Boolean).length;
-  return seeOther(`${routes.desk()}?said=several&done=${count}&left=${values.length - count}`);
+  const doneCount = await applyToSelection(deps, selection, { act, reassignment, by: seat });
+  return seeOther(`${routes.desk()}?said=several&done=${doneCount}&left=${values.length - doneCount}`);
 }
 
 async function loadSelection(
@@ -108,6 +130,7 @@ async function loadSelection(
     deps.nominations.findCurrentStages(found),
     deps.stalls.findMany(ids),
   ]);
+
   return rows.map((row) => ({
     ...row,
     mayRemind:
@@ -119,50 +142,70 @@ async function loadSelection(
   }));
 }
 
-const loadCommonSeats = async (
+/** Loads the seats that can take every reassignable review. Undefined if none of the nominations is reassignable. */
+async function loadCommonSeats(
   deps: BulkActionDeps,
   chosen: readonly SelectedNomination[],
-): Promise<readonly SeatChoice[]> =>
-  commonSeatChoices(
-    await mapInBatches(chosen, async ({ nomination, stage }) =>
-      stage ? loadReassignmentChoices(deps, nomination, stage.stage) : [],
-    ),
+): Promise<readonly SeatChoice[] | undefined> {
+  const reassignable = chosen.filter((item) => canApplyBulkAction("reassign", item));
+  if (reassignable.length === 0) return undefined;
+
+  const perNomination = await mapInBatches(reassignable, async ({ nomination, stage }) =>
+    stage ? loadReassignmentChoices(deps, nomination, stage.stage) : [],
   );
+  return commonSeatChoices(perNomination);
+}
 
-type BulkActionInput = {
-  readonly act: Exclude<BulkAction, "remind">;
-  readonly reassignment: Reassignment | undefined;
-  readonly by: PersonRole;
-};
+/** Returns the number of nominations to which the action was applied. */
+async function applyToSelection(
+  deps: BulkActionDeps,
+  { values, chosen }: Selection,
+  input: BulkActionInput,
+): Promise<number> {
+  // Skip nominations that changed after the page was shown, which makes a duplicate submission harmless.
+  const unchanged = chosen.filter((item) => values.includes(selectionValue(item)));
+  const eligible = unchanged.filter((item) => canApplyBulkAction(input.act, item));
 
-/**
- * Applies the action to one nomination and returns whether it succeeded. A nomination that changed concurrently is
- * skipped.
- */
-async function applyBulkAction(
+  if (input.act === "remind") {
+    const nominations = eligible.map(({ nomination }) => nomination);
+    const { count } = await sendReminders(deps, nominations, input.by);
+    return count;
+  }
+
+  const apply = (item: SelectedNomination) =>
+    input.act === "run" ? tryRestartWorkflow(deps, item) : tryReassign(deps, item, input);
+  const results = await mapInBatches(eligible, apply, concurrentWrites);
+  return results.filter(Boolean).length;
+}
+
+/** Returns false if the nomination changed concurrently, or if its workflow still cannot be recovered. */
+async function tryRestartWorkflow(deps: BulkActionDeps, { nomination, stage }: SelectedNomination): Promise<boolean> {
+  try {
+    await reconcileNomination(deps, { nomination, stage, hasFailed: true });
+    await deps.stalls.saveMany([{ nominationId: nomination.id, stall: undefined }]);
+    return true;
+  } catch (error) {
+    if (error instanceof StaleWrite) return false;
+
+    reportFailure(error, { metric: "ResumeFailures", operation: "Restart workflow", recordId: nomination.id });
+    return false;
+  }
+}
+
+/** Returns false if the nomination changed concurrently. */
+async function tryReassign(
   deps: BulkActionDeps,
   { nomination, stage }: SelectedNomination,
-  { act, reassignment, by }: BulkActionInput,
+  { reassignment, by }: BulkActionInput,
 ): Promise<boolean> {
+  if (!stage || !reassignment) return false;
+
   try {
-    if (act === "run") {
-      await reconcileNomination(deps, { nomination, stage, hasFailed: true });
-      await deps.stalls.saveMany([{ nominationId: nomination.id, stall: undefined }]);
-      return true;
-    }
-    if (!stage || !reassignment) return false;
     await reassignReview(deps, nomination, stage, reassignment, by);
     return true;
   } catch (error) {
     if (error instanceof StaleWrite) return false;
-    if (act !== "run") throw error;
-    // A workflow that still cannot be recovered stays on the board.
-    reportFailure(error, {
-      metric: "ResumeFailures",
-      operation: "Restart workflow",
-      recordId: nomination.id,
-    });
-    return false;
+    throw error;
   }
 }
 

@@ -9,6 +9,7 @@ import { keepListFilter } from "#functions/platform/pure/list-filter.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { page, type AuthorisedRequest } from "#functions/serving/page.ts";
 import { serveForm } from "#functions/serving/serve-form.ts";
+import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { seatKey } from "#schemas/work/obligation.ts";
 import { deskReturnUrl } from "../board/desk.rules.ts";
@@ -27,21 +28,14 @@ export async function reassignStage(
   const { pageContext, seat, method, params, form } = request;
   const nomination = await deps.nominations.find(params.id);
   if (!nomination) throw new NotFound("The nomination named in the URL was not found");
+
   // Otherwise a nominee could choose her appraiser.
   const refusal = await refuseOwnCase(deps, request, nomination);
   if (refusal) return refusal;
+
   const stage = await deps.nominations.findStage(nomination.id, nomination.visit);
-  const isCurrent = method === "GET" || form.get("form") === nominationFormId(nomination);
-  const { language } = pageContext;
-  if (!isCurrent) {
-    const href = deskReturnUrl(routes.desk(), "changed");
-    const isRepeated = nomination.holder && seatKey(nomination.holder) === form.get("to");
-    if (isRepeated || !form.get("reason")) return seeOther(href);
-    const unsaved = reassignForm(language, []).parse(form);
-    const { back: label, changed: lead } = reassignMessages[language];
-    const back = { href: keepListFilter(routes.desk(), pageContext), label };
-    return htmlReply(pageContext, UnsavedInputPage, { form: unsaved, lead, back }, 409);
-  }
+  const isFormCurrent = method === "GET" || form.get("form") === nominationFormId(nomination);
+  if (!isFormCurrent) return answerOutdatedForm(request, nomination);
   if (!stage || stage.answer || !canReassignStage(nomination))
     throw new IllegalMove(`Nomination ${nomination.id} has no open review to reassign`);
 
@@ -49,13 +43,28 @@ export async function reassignStage(
   const holderOrganisation = await deps.registry.findOrganisation(stage.holder.organisationId);
   const props = { nomination, holder: holderOrganisation?.name ?? "", hasChoices: choices.length > 0 };
   return serveForm(request, {
-    form: reassignForm(language, choices),
+    form: reassignForm(pageContext.language, choices),
     render: (state) => ReassignPage({ ...props, form: state }),
     save: async (reassignment) => {
       await reassignReview(deps, nomination, stage, reassignment, seat);
       return deskReturnUrl(routes.desk(), "reassigned");
     },
   });
+}
+
+/** The nomination changed after the form was shown. Unless this post is a repeat, its reason is shown, not lost. */
+async function answerOutdatedForm(
+  { pageContext, form }: Pick<AuthorisedRequest, "form" | "pageContext">,
+  { holder }: Nomination,
+): Promise<Reply> {
+  const isRepeated = holder !== undefined && seatKey(holder) === form.get("to");
+  if (isRepeated || !form.get("reason")) return seeOther(deskReturnUrl(routes.desk(), "changed"));
+
+  const { language } = pageContext;
+  const unsaved = reassignForm(language, []).parse(form);
+  const { back: label, changed: lead } = reassignMessages[language];
+  const back = { href: keepListFilter(routes.desk(), pageContext), label };
+  return htmlReply(pageContext, UnsavedInputPage, { form: unsaved, lead, back }, 409);
 }
 
 export const handler = page({

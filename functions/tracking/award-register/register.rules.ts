@@ -50,29 +50,43 @@ export function toRegisterLines(
 ): RegisterLine[] {
   const unitsById = new Map(units.map((unit) => [unit.id, unit]));
   const mayOpen = (province: string) => openProvinces?.includes(province) ?? true;
+
   return rows.map((row) => {
     const unit = unitsById.get(row.organisationId);
     const unitProvince = getRegisterProvince(unit);
     const standing = awardRowStanding(row);
     const { namesake, year, listedUnder: province = unitProvince, organisationId } = row;
-    // A data file gives no kind, and lists a collective's award under its own name.
-    const isOwn = row.nominee === unit?.name;
-    const kind = "issuer" in row ? row.nomineeKind : (row.dossier?.kind ?? (isOwn ? "collective" : "individual"));
+    const kind = getNomineeKind(row, unit);
     const line = { ...standing, kind, namesake, year, province, unitName: unit?.name ?? organisationId };
+
     if ("issuer" in row) {
       const href = mayOpen(unitProvince) ? routes.earlierAward(row.id) : undefined;
       return { ...line, revokedBy: undefined, href, paperHref: undefined };
     }
+
     const { revokedBy, dossier, decidedHere } = row;
     // A dossier stays with the province that appraised it, also if its unit moves.
     if (dossier && mayOpen(unitProvince === nationalProvince ? unitProvince : dossier.province)) {
       const paperHref = awardsPath({ decision: dossier.decisionId });
       return { ...line, revokedBy, href: routes.nomination(dossier.id), paperHref };
     }
-    const { number = "", date } = standing.paper ?? {};
-    const paperHref = decidedHere && date !== undefined ? verifyPathForCitation(number, date) : undefined;
-    return { ...line, revokedBy, href: undefined, paperHref };
+
+    return { ...line, revokedBy, href: undefined, paperHref: decidedHere ? findVerifyPath(standing) : undefined };
   });
+}
+
+function getNomineeKind(row: RegisterRow, unit: Organisation | undefined): NomineeKind {
+  if ("issuer" in row) return row.nomineeKind;
+
+  // A data file gives no kind, and lists a collective's award under its own name.
+  const hasUnitName = row.nominee === unit?.name;
+  return row.dossier?.kind ?? (hasUnitName ? "collective" : "individual");
+}
+
+/** The public page of a decision, for a viewer who may not open the dossier. */
+function findVerifyPath({ paper }: Pick<RegisterLine, "paper">): string | undefined {
+  const { number = "", date } = paper ?? {};
+  return date === undefined ? undefined : verifyPathForCitation(number, date);
 }
 
 export const labelProvince = (province: string, language: Language): string =>

@@ -42,51 +42,99 @@ export async function handleUnitAnswer(
   speaker: QuestionParticipant,
 ): Promise<Reply> {
   const { pageContext, method, form, query } = request;
-  const { nominations } = deps;
-  const { id } = nomination;
-  const loadQuestions = async () => extractQuestions(await nominations.listEvents(id));
-  const show = async (props: Pick<AnswerPageProps, "refused" | "tooLate">, status = 200) => {
-    const questions = await loadQuestions();
-    const attachments = await Promise.all(
-      toCouncilRequests(questions).map((asked) => loadAttachments(deps, request, nomination, asked)),
-    );
-    const open = toCouncilRequests(questions).filter(({ answer }) => !answer);
-    const sessions = await Promise.all(open.map(({ sessionId }) => deps.sessions.find(sessionId)));
-    const closingTimes = new Map(
-      sessions.flatMap((one) => (one && isVoting(one, deps.clock.now()) ? [[one.id, one.closesAt] as const] : [])),
-    );
-    const done = query.has("said");
-    const pageProps = { ...props, nomination, questions, attachments, closingTimes, done };
-    return htmlReply(pageContext, AnswerQuestionsPage, pageProps, status);
-  };
-  if (method === "GET") return show({});
+  if (method === "GET") return showQuestions(deps, request, nomination);
 
+  const { id } = nomination;
   const to = Number(form.get("to") ?? query.get("to"));
   await discardUpload(deps, id, form);
-  const files = await nominations.listAnswerFiles(id, to);
-  if (form.has("remove")) {
-    const file = files.find((one) => one.id === form.get("remove"));
-    if (file) await nominations.changeAnswerFiles(id, to, () => [{ ...file, removed: true }]);
-    return seeOther(pagePathname(pageContext));
-  }
+  const files = await deps.nominations.listAnswerFiles(id, to);
+  if (!form.has("remove")) return saveAnswer(deps, request, nomination, speaker, { to, files });
+
+  const file = files.find((one) => one.id === form.get("remove"));
+  if (file) await deps.nominations.changeAnswerFiles(id, to, () => [{ ...file, removed: true }]);
+  return seeOther(pagePathname(pageContext));
+}
+
+/** The number of the question that is being answered, and the files that were uploaded for it. */
+type AnswerDraft = {
+  readonly to: number;
+  readonly files: Awaited<ReturnType<AnswerDeps["nominations"]["listAnswerFiles"]>>;
+};
+
+async function saveAnswer(
+  deps: AnswerDeps,
+  request: AnswerRequest,
+  nomination: Nomination,
+  speaker: QuestionParticipant,
+  { to, files }: AnswerDraft,
+): Promise<Reply> {
+  const { pageContext, form } = request;
+  const { id } = nomination;
   const attached = currentFiles(files);
   const posted = unitAnswerForm(pageContext.language, to, attached).parse(form);
-  const asked = (await loadQuestions())[to - 1];
-  const uploadOwner = { ownerId: id, question: to, files, isOpen: !asked?.answer };
-  if ((await loadUnrecordedUploads(deps, uploadOwner)).pending.length > 0)
-    return show({ refused: { to, form: { ...posted, errors: [] } } }, 409);
+  if (await hasPendingUpload(deps, id, { to, files }))
+    return showQuestions(deps, request, nomination, { refused: { to, form: { ...posted, errors: [] } } }, 409);
+
   const answer = posted.values?.[answerFieldName(to)];
-  if (answer === undefined) return show({ refused: { to, form: posted } }, 422);
+  if (answer === undefined) return showQuestions(deps, request, nomination, { refused: { to, form: posted } }, 422);
+
   const entry = { answer, to, facts: buildAddendumFacts(attached) };
   await recordQuestionOrAnswer(deps, id, speaker, entry, buildAnswerMails(deps, answer));
-  const answered = (await loadQuestions()).filter(
-    (question) => question.number === to && question.answer?.text === answer,
-  );
-  if (answered.length === 0) return show({ tooLate: true }, 409);
+
+  const questions = await loadQuestions(deps, id);
+  const answered = questions.filter((question) => question.number === to && question.answer?.text === answer);
+  if (answered.length === 0) return showQuestions(deps, request, nomination, { tooLate: true }, 409);
+
   // Also when the answer arrives again, because the first attempt may have ended before its emails.
   const [councilRequest] = toCouncilRequests(answered);
   if (councilRequest) await notifyCouncilOfAnswer(deps, id, councilRequest);
   return seeOther(`${pagePathname(pageContext)}?said=answered`);
+}
+
+async function hasPendingUpload(deps: AnswerDeps, id: Nomination["id"], { to, files }: AnswerDraft): Promise<boolean> {
+  const question = (await loadQuestions(deps, id))[to - 1];
+  const { pending } = await loadUnrecordedUploads(deps, {
+    ownerId: id,
+    question: to,
+    files,
+    isOpen: !question?.answer,
+  });
+  return pending.length > 0;
+}
+
+async function showQuestions(
+  deps: AnswerDeps,
+  request: AnswerRequest,
+  nomination: Nomination,
+  refusal: Pick<AnswerPageProps, "refused" | "tooLate"> = {},
+  status = 200,
+): Promise<Reply> {
+  const questions = await loadQuestions(deps, nomination.id);
+  const councilRequests = toCouncilRequests(questions);
+  const attachments = await Promise.all(
+    councilRequests.map((asked) => loadAttachments(deps, request, nomination, asked)),
+  );
+  const closingTimes = await loadClosingTimes(deps, councilRequests);
+
+  const done = request.query.has("said");
+  const props = { ...refusal, nomination, questions, attachments, closingTimes, done };
+  return htmlReply(request.pageContext, AnswerQuestionsPage, props, status);
+}
+
+async function loadQuestions({ nominations }: AnswerDeps, id: Nomination["id"]) {
+  return extractQuestions(await nominations.listEvents(id));
+}
+
+/** Loads when each open vote that still waits for an answer closes, by the id of its session. */
+async function loadClosingTimes(
+  { clock, sessions }: AnswerDeps,
+  requests: readonly CouncilRequest[],
+): Promise<AnswerPageProps["closingTimes"]> {
+  const unanswered = requests.filter(({ answer }) => !answer);
+  const found = await Promise.all(unanswered.map(({ sessionId }) => sessions.find(sessionId)));
+
+  const voting = found.filter((session) => session !== undefined).filter((session) => isVoting(session, clock.now()));
+  return new Map(voting.map(({ id, closesAt }) => [id, closesAt]));
 }
 
 async function loadAttachments(

@@ -34,18 +34,16 @@ const queuesOfRole: Partial<Record<RoleName, readonly ("reviews" | "votes")[]>> 
 
 /** Finds the units, people, nominees and awards of a name, with the dossiers of the first few units and people. */
 export async function searchNames(deps: SearchDeps, viewer: Viewer, text: string): Promise<SearchResults> {
-  const isDesk = findDeskSeat(viewer) !== undefined;
-  const { search, allianceIds, provinces, openProvinces } = await loadSearchScope(deps, viewer, text);
-  const awardProvinces = provinces?.filter((one) => openProvinces?.includes(one) ?? true) ?? openProvinces;
+  const scope = await loadSearchScope(deps, viewer, text);
+  const { search, allianceIds, provinces, openProvinces } = scope;
   const [matches, nominees, awards] = await Promise.all([
     findMatches(deps, viewer, search),
     deps.nominations.searchByNominee(search.name, allianceIds),
-    deps.awardRegister.searchByName(search.name, awardProvinces),
+    deps.awardRegister.searchByName(search.name, listAwardProvinces(scope)),
   ]);
-  const { units, holders } = matches;
-  const { owned, held, queues, areQueuesCut } = await loadDossierLists(deps, matches);
+  const lists = await loadDossierLists(deps, matches);
 
-  const listed = [...owned.flatMap(({ items }) => items), ...held.flat()];
+  const listed = [...lists.owned.flatMap(({ items }) => items), ...lists.held.flat()];
   const others = nominees.items
     .filter(({ id }) => !listed.some((one) => one.id === id))
     .filter(({ province }) => provinces?.includes(province) ?? true);
@@ -55,32 +53,65 @@ export async function searchNames(deps: SearchDeps, viewer: Viewer, text: string
   // Together, so that their reads of seats and of people share two batches.
   const [located, officers, awardUnits] = await Promise.all([
     locateDossiers(deps, viewer, [...listed, ...others]),
-    Promise.all(units.map((unit) => loadOfficers(deps, unit))),
+    Promise.all(matches.units.map((unit) => loadOfficers(deps, unit))),
     deps.registry.findOrganisations([...new Set(awardRows.map(({ organisationId }) => organisationId))]),
   ]);
 
-  const pick = (list: readonly ListedNomination[]) =>
-    list.flatMap(({ id }) => located.find(({ nomination }) => nomination.id === id) ?? []);
   return {
-    units: units.map((unit, index) => {
-      const list = owned[index];
-      return {
-        unit,
-        officers: officers[index] ?? [],
-        dossiers: list && pick(list.items),
-        hasMore: list?.next !== undefined,
-      };
-    }),
-    people: holders.map(({ person, role, organisation }) => ({
-      contact: { name: person.name, phone: isDesk ? person.phone : undefined },
+    units: buildUnitResults(matches, lists, officers, located),
+    people: buildPersonResults(viewer, matches, lists, located),
+    nominees: selectLocated(others, located),
+    awards: toRegisterLines(awardRows, awardUnits, openProvinces),
+    hasMore: matches.hasMore || nominees.hasMore || awards.next !== undefined || lists.areQueuesCut,
+  };
+}
+
+/** The named provinces that the viewer may open. Undefined stands for all. */
+function listAwardProvinces({ provinces, openProvinces }: SearchScope): readonly string[] | undefined {
+  if (!provinces) return openProvinces;
+  return openProvinces ? provinces.filter((province) => openProvinces.includes(province)) : provinces;
+}
+
+type DossierLists = Awaited<ReturnType<typeof loadDossierLists>>;
+type Located = Awaited<ReturnType<typeof locateDossiers>>;
+
+function buildUnitResults(
+  { units }: Matches,
+  { owned }: DossierLists,
+  officersPerUnit: readonly Awaited<ReturnType<typeof loadOfficers>>[],
+  located: Located,
+): SearchResults["units"] {
+  return units.map((unit, index) => {
+    const list = owned[index];
+    return {
+      unit,
+      officers: officersPerUnit[index] ?? [],
+      dossiers: list && selectLocated(list.items, located),
+      hasMore: list?.next !== undefined,
+    };
+  });
+}
+
+function buildPersonResults(
+  viewer: Viewer,
+  { holders }: Matches,
+  { held, queues }: DossierLists,
+  located: Located,
+): SearchResults["people"] {
+  const showsPhones = findDeskSeat(viewer) !== undefined;
+  return holders.map(({ person, role, organisation }) => {
+    const heldInSeat = held.filter((_, index) => queues[index]?.seat === role).flat();
+    return {
+      contact: { name: person.name, phone: showsPhones ? person.phone : undefined },
       role: role.role,
       organisation,
-      dossiers: pick(held.filter((_, index) => queues[index]?.seat === role).flat()),
-    })),
-    nominees: pick(others),
-    awards: toRegisterLines(awardRows, awardUnits, openProvinces),
-    hasMore: matches.hasMore || nominees.hasMore || awards.next !== undefined || areQueuesCut,
-  };
+      dossiers: selectLocated(heldInSeat, located),
+    };
+  });
+}
+
+function selectLocated(nominations: readonly ListedNomination[], located: Located): Located {
+  return nominations.flatMap(({ id }) => located.find(({ nomination }) => nomination.id === id) ?? []);
 }
 
 /** Loads the latest dossiers of the matched units, and the queues of the matched people, up to `maxLists` lists. */

@@ -15,7 +15,7 @@ import {
 } from "../desk-filter.rules.ts";
 import type { DeskRow, StalledRow } from "../desk.rules.ts";
 import { maxNamedDossiers, type NamedDossier, nameDossiers } from "../named/named-dossiers.rules.ts";
-import type { CauseContext } from "./causes.rules.ts";
+import type { CauseContext, Holder } from "./causes.rules.ts";
 import { loadQueuePage } from "./holder-queue.ts";
 import { buildHolderRows, findHolderKey, type HolderRow } from "./holder-rows.rules.ts";
 import { type BoardRecords, loadHolders, toUncountedHolder } from "./load-holders.ts";
@@ -51,11 +51,8 @@ export async function loadAllHolders(
   stalls: readonly Stall[],
   escalatedIds: readonly string[],
 ): Promise<Board> {
-  const { counts, filter, scope, surroundings, context } = facts;
-  const lateDecisions = new Set(counts.flatMap(({ isLate, decision }) => (isLate && decision ? [decision] : [])));
-  const awardeeIds = [...lateDecisions]
-    .slice(0, maxLateDecisions)
-    .flatMap(({ awardees }) => awardees[0]?.nominationId ?? []);
+  const { counts, filter, surroundings, context } = facts;
+  const awardeeIds = listLateAwardeeIds(counts);
   const [counted, recorded, allianceIds, earliest, escalated] = await Promise.all([
     loadHolders(deps, counts, surroundings, context.language),
     loadRecordedRows(deps, stalls, awardeeIds, surroundings),
@@ -65,31 +62,45 @@ export async function loadAllHolders(
     deps.nominations.findMany([...new Set(escalatedIds)]),
   ]);
 
-  const stalled = selectStalled(recorded).filter(
-    ({ nomination, stall }) =>
-      matchesDeskFilter(nomination, { ...filter, name: "" }, context.now) &&
-      // A province's own season never passes to the national desk.
-      (context.isAdministrator || stall.kind !== "overdue" || isInScope(nomination, scope)),
-  );
-  const stalledByHolder = Map.groupBy(stalled, ({ nomination }) => findHolderKey(nomination, toHolderFacts(facts)));
+  const stalledByHolder = groupShownStalls(recorded, facts);
   const uncounted = [...stalledByHolder].flatMap(([key, [first]]) =>
     first && !counted.some((one) => one.key === key) ? [toUncountedHolder(key, first, context.language)] : [],
   );
-  const holders = [...counted, ...uncounted];
+  const holders = selectByName([...counted, ...uncounted], filter);
 
-  const people = holders.flatMap(({ seat: role, people }) => (role ? people.map((person) => ({ person, role })) : []));
-  const named = filter.name.trim() === "" ? undefined : seatKeysByHolderName(filter, people);
   const isShown = (count: HeldCount) => matchesCount(count, filter, allianceIds);
-  const rows = buildHolderRows(
-    holders.filter(({ key }) => named?.has(key) ?? true),
-    { isShown, stalledByHolder },
-    context,
-  );
+  const rows = buildHolderRows(holders, { isShown, stalledByHolder }, context);
 
   const known = new Map([...earliest, ...escalated].map((nomination) => [nomination.id, nomination]));
   const listed = selectShown([...known.values()], facts, isShown);
   const namingFacts = { ...toHolderFacts(facts), undelivered: surroundings.undelivered };
   return { rows, dossiers: nameDossiers(rows, listed, namingFacts, context) };
+}
+
+/** Lists one awardee of each late decision, whose dossier shows why that decision is not signed. */
+function listLateAwardeeIds(counts: readonly HeldCount[]): string[] {
+  const lateDecisions = new Set(counts.flatMap(({ isLate, decision }) => (isLate && decision ? [decision] : [])));
+  return [...lateDecisions].slice(0, maxLateDecisions).flatMap(({ awardees }) => awardees[0]?.nominationId ?? []);
+}
+
+/** Groups the stalled rows that the viewer sees under the filter, by the key of their holder. */
+function groupShownStalls(rows: readonly DeskRow[], facts: BoardFacts): Map<string, StalledRow[]> {
+  const { filter, scope, context } = facts;
+  const shown = selectStalled(rows).filter(({ nomination, stall }) => {
+    // A province's own season never passes to the national desk.
+    const concernsViewer = context.isAdministrator || stall.kind !== "overdue" || isInScope(nomination, scope);
+    return concernsViewer && matchesDeskFilter(nomination, { ...filter, name: "" }, context.now);
+  });
+  return Map.groupBy(shown, ({ nomination }) => findHolderKey(nomination, toHolderFacts(facts)));
+}
+
+/** Keeps the holders among whom somebody has the name that the filter asks for. */
+function selectByName(holders: readonly Holder[], filter: DeskFilter): readonly Holder[] {
+  if (filter.name.trim() === "") return holders;
+
+  const people = holders.flatMap(({ seat: role, people }) => (role ? people.map((person) => ({ person, role })) : []));
+  const namedKeys = seatKeysByHolderName(filter, people);
+  return holders.filter(({ key }) => namedKeys.has(key));
 }
 
 /** Reads only the partitions in which the counters have something. */
