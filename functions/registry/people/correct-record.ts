@@ -9,7 +9,7 @@ import { inviteAtNewAddress } from "#functions/votes/seats/invite-at-new-address
 import type { DailyDigestDeps } from "#functions/work/digest/send-daily-digest.ts";
 import { affiliationsOfCorrection, withAffiliations } from "#schemas/rules/registry/affiliations.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
-import { forwardPendingWork } from "./forward-pending-work.ts";
+import { resendPendingWork } from "./forward-pending-work.ts";
 import { type PersonCorrection, recordCorrectedMails } from "./people.mails.ts";
 import { type ReissueDeps, resendMovedLinks } from "./resend-moved-links.ts";
 
@@ -62,7 +62,7 @@ export async function followUpOnCorrection(
   if (was.email === now.email) return;
   const seats = await deps.registry.listSeatsByPerson(now.id, toLocalDate(deps.clock.now()));
   await refreshVoterChangesAtSeats(deps, seats);
-  for (const seat of seats) await forwardPendingWork(deps, seat, now, `c${occasion}`);
+  for (const seat of seats) await resendPendingWork(deps, seat, now, `c${occasion}`);
   await inviteAtNewAddress(deps, now.id, occasion);
   await resendMovedLinks(deps, now, was.email);
   await deps.mailRecords.resolveBounces(now.id);

@@ -4,6 +4,7 @@ import { listAllPages } from "#functions/platform/pure/list-all-pages.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { sendDailyDigestNow, type DailyDigestDeps } from "#functions/work/digest/send-daily-digest.ts";
+import type { Link } from "#schemas/auth/link.ts";
 import type { Decision } from "#schemas/decision.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
@@ -20,20 +21,40 @@ const maxMailsPerRequest = 100;
 
 /**
  * Notifies a seat's new holder, and only them, of all its pending work. The previous holder's links are already void,
- * because they name a person who no longer holds the seat. Pass `occasion` to resend the list and the signing requests,
- * when the recipient cannot open the earlier emails.
+ * because they name a person who no longer holds the seat.
  */
 export async function forwardPendingWork(
   deps: DailyDigestDeps & Pick<Deps, "decisions" | "hasher" | "mode">,
   seat: Seat,
   newHolder: Person,
-  occasion?: string,
 ): Promise<ForwardedWork> {
   const waiting = await loadHeldNominations(deps, seat);
-  await sendDailyDigestNow(deps, newHolder, occasion);
+  await sendDailyDigestNow(deps, newHolder);
   const unsigned = await loadUnsignedDecisions(deps, seat);
-  const left = await requestSignatures(deps, unsigned, newHolder, occasion);
+  const left = await requestSignatures(deps, unsigned, newHolder);
   return { asked: waiting.length + unsigned.length - left, left };
+}
+
+/**
+ * Sends a holder's list and signing requests again, to her new address. It leaves out a request whose link the sweep
+ * has already sent there.
+ */
+export async function resendPendingWork(
+  deps: DailyDigestDeps & Pick<Deps, "decisions" | "hasher" | "links" | "mode">,
+  seat: Seat,
+  holder: Person,
+  occasion: string,
+): Promise<void> {
+  await sendDailyDigestNow(deps, holder, occasion);
+
+  const unasked = await mapInBatches(await loadUnsignedDecisions(deps, seat), async (decision) =>
+    hasLinkAtAddress(holder, await deps.links.listUnrevoked(decision.id, "sign")) ? [] : [decision],
+  );
+  await requestSignatures(deps, unasked.flat(), holder, occasion);
+}
+
+export function hasLinkAtAddress(person: Person, links: readonly Link[]): boolean {
+  return links.some(({ personId, email }) => personId === person.id && email === person.email);
 }
 
 /** Sends one holder the requests to sign, and returns how many exceeded the limit. */

@@ -7,7 +7,7 @@ import { type DailyDigestDeps, sendDailyDigestNow } from "#functions/work/digest
 import type { Decision } from "#schemas/decision.ts";
 import type { Person, RoleName, SeatHolder } from "#schemas/registry/registry.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
-import { loadUnsignedDecisions, requestSignatures } from "../people/forward-pending-work.ts";
+import { hasLinkAtAddress, loadUnsignedDecisions, requestSignatures } from "../people/forward-pending-work.ts";
 import { forwardOpenRequests } from "../people/resend-moved-links.ts";
 
 /** Dependencies for sending a newly appointed holder their pending work. */
@@ -44,8 +44,7 @@ export async function askHolder(deps: NotifyNewHolderDeps, holder: SeatHolder): 
 /** A decision that has reached another signer stays with that one, unless this holder stands in. */
 async function needsSigningRequest(deps: NotifyNewHolderDeps, decision: Decision, holder: SeatHolder) {
   const links = await deps.links.listUnrevoked(decision.id, "sign");
-  const hasLink = ({ person }: SeatHolder) =>
-    links.some(({ personId, email }) => personId === person.id && email === person.email);
+  const hasLink = ({ person }: SeatHolder) => hasLinkAtAddress(person, links);
   if (hasLink(holder) || (await hasBlockedAwardee(deps, decision))) return false;
   if (holder.role.isStandIn) return true;
   const [{ eligible }, mails] = await Promise.all([
