@@ -82,7 +82,7 @@ export function watchConfirmations(world: World) {
     );
     for (const change of changes) {
       const { kind, before, after } = change;
-      if (kind === "role" && after.isStandIn && !before) {
+      if (kind === "role" && after.isStandIn && !before && !isMovedByMerger(change, changes)) {
         const namerId = agreed[0]?.by.personId ?? actorId;
         const holdsSeat = currentRoles(world).some(
           ({ personId, role, organisationId }) =>
@@ -102,6 +102,18 @@ export function watchConfirmations(world: World) {
         world.fail("a second person confirms", kind, `${by} confirmed ${what}, entered by ${author}`);
     }
   };
+}
+
+/** A merger ends a stand-in's term and continues it at the successor, during whichever person's step comes next. */
+function isMovedByMerger({ after: begun }: Change & { kind: "role" }, changes: readonly Change[]): boolean {
+  return changes.some(
+    ({ kind, before, after }) =>
+      kind === "role" &&
+      before?.isStandIn &&
+      after.personId === begun.personId &&
+      after.organisationId !== begun.organisationId &&
+      after.until !== before.until,
+  );
 }
 
 /** A person who can change a voter's address alone can cast that voter's ballot. */
