@@ -7,7 +7,7 @@ import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { Forbidden, InvalidInput, NotFound } from "#functions/platform/pure/errors.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
-import { findAllianceManagerSeat, findViewerSeat } from "#functions/platform/pure/permissions.ts";
+import { findAllianceManagerSeat, mayWriteForUnit } from "#functions/platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
@@ -15,7 +15,6 @@ import { getAward, isAwardCode, type AwardCode } from "#schemas/catalogue/awards
 import { Id } from "#schemas/primitives.ts";
 import { type Organisation, type PersonRole, type Season } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { isListedOrganisation } from "#schemas/rules/registry/join-status.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { parseIdKind } from "#schemas/values/id-kind.ts";
 import { lacksAppraiser } from "../achievement-report/assisted-writing/load-office.ts";
@@ -193,8 +192,7 @@ async function requireWriterSeat(
   const alliance = owner && (await registry.findAllianceByProvince(owner.province, toLocalDate(clock.now())));
   const seat = findAllianceManagerSeat(viewer, alliance?.id);
 
-  const canBeWrittenFor = owner && isListedOrganisation(owner) && owner.kind !== "provincial-alliance";
-  if (!seat || !canBeWrittenFor || findViewerSeat(viewer, ["officer"], unit))
+  if (!seat || !owner || !mayWriteForUnit(viewer, owner))
     throw new NotFound("The organisation was not found, or the viewer may not write on its behalf");
   return seat;
 }

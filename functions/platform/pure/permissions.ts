@@ -1,8 +1,9 @@
 import { isPaperDossier } from "#schemas/nominations/assisted-writing.ts";
 import type { Actor } from "#schemas/nominations/event.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
-import type { PersonRole, RoleName } from "#schemas/registry/registry.ts";
+import type { Organisation, PersonRole, RoleName } from "#schemas/registry/registry.ts";
 import { isOfficeDossier } from "#schemas/rules/provincial.rules.ts";
+import { isListedOrganisation } from "#schemas/rules/registry/join-status.rules.ts";
 import type { Viewer } from "./page-context.ts";
 
 /** Returns the viewer's seat with one of the given roles, optionally at one organisation. */
@@ -27,6 +28,12 @@ export const findWriterSeat = (
   viewer: Viewer | undefined,
   { writing, allianceId }: Pick<Nomination, "allianceId" | "writing">,
 ) => (writing && viewer?.person.id === writing.personId ? findAllianceManagerSeat(viewer, allianceId) : undefined);
+
+/** Whether a manager of the unit's province may start a dossier on its behalf. Its own officer writes as the unit. */
+export function mayWriteForUnit(viewer: Viewer | undefined, unit: Organisation): boolean {
+  const isOwnOfficer = findViewerSeat(viewer, ["officer"], unit.id) !== undefined;
+  return isListedOrganisation(unit) && unit.kind !== "provincial-alliance" && !isOwnOfficer;
+}
 
 /** The writer of a paper dossier also speaks for its unit after submission, because the unit may have no officer. */
 export const findPaperWriterSeat = (

@@ -11,7 +11,7 @@ import { FormField, FormFields, FormProblems } from "#functions/platform/forms/f
 import type { FormState } from "#functions/platform/forms/form.rules.ts";
 import { linkMessages } from "#functions/platform/messages/links.messages.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
-import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
+import { findViewerSeat, mayWriteForUnit } from "#functions/platform/pure/permissions.ts";
 import { type LocatedDossier, LocatedTable } from "#functions/work/located/located.page.tsx";
 import type { Instant } from "#schemas/primitives.ts";
 import { type CampaignYear } from "#schemas/registry/pledge.ts";
@@ -87,9 +87,10 @@ function listActions(unit: Organisation, pledgeYears: readonly CampaignYear[]): 
   const { language, viewer } = usePageContext();
   const messages = organisationMessages[language];
   const roles = assignableRoles(unit, findViewerSeat(viewer, ["administrator"]) !== undefined);
+  const mayWrite = isEditableOrganisation(unit) && mayWriteForUnit(viewer, unit);
   return [
     roles.length > 0 && { href: routes.registryOrganisationPeople(unit.id), text: messages.appoint },
-    isEditableOrganisation(unit) && { href: `${routes.newNomination()}?unit=${unit.id}`, text: messages.write },
+    mayWrite && { href: `${routes.newNomination()}?unit=${unit.id}`, text: messages.write },
     { href: awardsPath({ unit: unit.id }), text: linkMessages[language].unitRegister },
     ...pledgeYears.map(({ id, year }) => ({
       href: routes.campaignUnit(id, unit.id),

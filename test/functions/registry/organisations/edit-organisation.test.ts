@@ -39,6 +39,19 @@ describe("a provincial reviewer managing the province's cooperatives", () => {
     expect(log.at(-1)).toMatchObject({ kind: "added", actor: { personId: "lan" } });
   });
 
+  it("is offered to write a dossier on a unit's behalf, unless she is its own officer", async () => {
+    const [reviewer, officer] = [signedInAs("lan"), signedInAs("hoa")];
+    const organisation = officer.seats[0]!.organisationId;
+    const readPage = async (seats: typeof reviewer.seats) =>
+      String(
+        (await editOrganisation(deps, aSignedInRequest({ ...reviewer, seats }, { params: { organisation } }))).body,
+      );
+    const link = `/nominations/new?unit=${organisation}`;
+
+    expect(await readPage(reviewer.seats)).toContain(link);
+    expect(await readPage([...reviewer.seats, { ...officer.seats[0]!, personId: "lan" }])).not.toContain(link);
+  });
+
   it("shows field errors and preserves the form input", async () => {
     const reply = await requestOrganisation({ ...namYang, name: "HTX pô kô", place: "xã Đắk Hà" });
     expect(reply.status).toBe(422);
