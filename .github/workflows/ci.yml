@@ -4,18 +4,22 @@ on:
   push:
     branches: [main]
   pull_request:
+  # These two run `.ci/long`. The night's run begins at 01:17 in Vietnam.
+  schedule:
+    - cron: "17 18 * * *"
+  workflow_dispatch:
 
 permissions:
   contents: read
 
 concurrency:
-  group: ci-${{ github.ref }}
+  group: ci-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
   check:
     runs-on: ubuntu-24.04
-    # `.ci/run` installs Debian's Chromium, as root. Ubuntu offers it only as a snap.
+    # The scripts install Debian's Chromium, as root. Ubuntu offers it only as a snap.
     container:
       image: node:20-bookworm
       options: --init
@@ -29,4 +33,7 @@ jobs:
       - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
-      - run: .ci/run
+      - if: github.event_name == 'push' || github.event_name == 'pull_request'
+        run: .ci/run
+      - if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+        run: .ci/long

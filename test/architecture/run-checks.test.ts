@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
@@ -24,24 +24,6 @@ it("runs every check after one failed, and prints only that check's output", () 
   expect(stdout).not.toContain("chatter");
   expect(stderr).toContain("FAILED: lint\n");
   expect(status).toBe(1);
-});
-
-/** Whether `npm test` with these arguments would run a file of the quick suite, and one of the full suite. */
-function findSuites(...args: string[]) {
-  const list = ["list", "--config=test/config/quick.config.ts", "--filesOnly", ...args];
-  const { stdout } = spawnSync(process.execPath, [findTool(codeRoot, "vitest")!, ...list], {
-    cwd: codeRoot,
-    encoding: "utf8",
-  });
-  return { quick: stdout.includes("/project-structure.test.ts"), full: stdout.includes("/replay.test.ts") };
-}
-
-it.each([
-  [[], { quick: true, full: false }],
-  [["--mode=all"], { quick: true, full: true }],
-  [["replay.test.ts"], { quick: false, full: true }],
-])("npm test with the arguments %j runs %j", (args, suites) => {
-  expect(findSuites(...args)).toEqual(suites);
 });
 
 it("reports the progress of a run until it ends", () => {

@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { expect, inject, it } from "vitest";
 import type { LinkDraft } from "#functions/platform/pure/page-context.ts";

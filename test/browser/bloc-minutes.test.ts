@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag long
 
 import { unzipSync } from "fflate";
 import { expect, it, onTestFinished } from "vitest";

@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag long
 
 import { expect, inject, it } from "vitest";
 import { manifest } from "#functions/manifest.ts";

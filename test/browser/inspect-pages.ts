@@ -10,7 +10,7 @@ import { watchPage } from "./watch-page.ts";
 
 const offices: readonly (string | undefined)[] = [demoUsers.desk, "quantri@lmhtxvn.example"];
 
-/** The pages that a nomination passes on its way to a decision. `npm test` checks these. */
+/** The pages that a nomination passes on its way to a decision. `.ci/run` checks these, and `.ci/long` the others. */
 export const mainPages = new Set([
   "sign-in",
   "home-officer",

@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { beforeAll, describe, expect, inject, it } from "vitest";
 import * as z from "zod";

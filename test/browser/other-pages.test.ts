@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag long
 
 import { inspectPages } from "./inspect-pages.ts";
 

@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import * as mupdf from "mupdf";
 import { parse } from "node-html-parser";

@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag long
 
 import type { Browser, CDPSession, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, it } from "vitest";

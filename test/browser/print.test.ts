@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag long
 
 import { PDFDocument } from "pdf-lib";
 import type { Browser } from "playwright-core";

@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { expect, inject, it, onTestFinished } from "vitest";
 import { reviewTable } from "#functions/nominations/review/list/review-list.ts";

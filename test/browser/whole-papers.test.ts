@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag long
 
 import { readFileSync } from "node:fs";
 import type { Browser, Page } from "playwright-core";

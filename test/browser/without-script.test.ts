@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, it } from "vitest";
 import { demoReviewerFor } from "#infra/scenarios/demo/demo-users.ts";

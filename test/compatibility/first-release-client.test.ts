@@ -1,4 +1,5 @@
-// @module-tag full
+// @module-tag premerge
+
 // Sends the requests of a release 24cf0d7 client to the current host. Field names are hard-coded
 // and only hidden values come from the pages, so a new required field fails these tests.
 

@@ -1,49 +1,20 @@
-import { globSync, readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
-import { join, sep } from "node:path";
 import { defineConfig, mergeConfig } from "vitest/config";
-import type { Plugin, ViteUserConfig } from "vitest/config";
+import type { ViteUserConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 import { codeRoot as root, fontsFolder } from "#infra/installation.ts";
 import { findChromium } from "#test/browser/find-chromium.ts";
 import { compileCacheFolder } from "#test/support/child-env.ts";
 import { ProgressReporter } from "./progress-reporter.ts";
-import { requestCachePlugin } from "./request-cache-plugin.ts";
+import { listFilesLeftOut } from "./runs.ts";
 import { dropUserSettings } from "./user-settings.ts";
 
 dropUserSettings(process.env);
-
-/** Vite and glob patterns need forward slashes on Windows too. */
-const toSlashes = (path: string) => path.replaceAll(sep, "/");
-
-/** Gives the adapters the embedded host's in-process client, which is faster than the SDK over HTTP. */
-const embeddedDatabasePlugin: Plugin = {
-  name: "in-process-database",
-  enforce: "pre",
-  resolveId: (id, importer = "") =>
-    /^@aws-sdk\/(client|lib)-dynamodb$/u.test(id) && importer.includes("/functions/adapters/")
-      ? toSlashes(join(root, "infra/local/emulators/dynamodb/in-process-client.ts"))
-      : undefined,
-};
-
-/**
- * Returns the test files that a run leaves out. `--mode=quick` runs the files without the comment
- * `// @module-tag full`, `--mode=full` runs those with it, and any other mode runs every file.
- * Vitest's own `--tags-filter` would still import every file and report its tests as skipped.
- */
-function filesLeftOut(mode: string): string[] {
-  if (mode !== "quick" && mode !== "full") return [];
-  const isFull = (file: string) => /^\/\/ @module-tag full$/mu.test(readFileSync(join(root, file), "utf8"));
-  return globSync("test/**/*.test.{ts,tsx}", { cwd: root })
-    .filter((file) => isFull(file) !== (mode === "full"))
-    .map(toSlashes);
-}
 
 type Project = {
   readonly name: string;
   readonly include?: readonly string[];
   readonly exclude?: readonly string[];
-  readonly usesAwsSdk?: boolean;
   readonly options?: ViteUserConfig["test"];
 };
 
@@ -63,7 +34,6 @@ const projects: readonly Project[] = [
     name: "aws-sdk",
     include: ["test/**/*.{store,sdk}.test.ts"],
     exclude: [],
-    usesAwsSdk: true,
     options: { env: { TEST_DYNAMODB_CLIENT: "aws-sdk" } },
   },
   { name: "workflows" },
@@ -106,11 +76,18 @@ const bytesPerWorker = 2 * 1024 ** 3;
  */
 const hangTimeoutMs = 30 * 60_000;
 
+/** Workers run whole hosts. Fewer collections save about 5% of their CPU time. */
+const heapOptions = ["--min-semi-space-size=64", "--max-semi-space-size=64", "--heap-growing-percent=200"];
+
 const common = {
   root,
-  oxc: { jsx: { runtime: "automatic", importSource: "hono/jsx" } },
   test: {
-    tags: [{ name: "full", description: "Runs in `npm run test:full` instead of `npm test`" }],
+    tags: [
+      { name: "premerge", description: "Runs in `.ci/run` instead of `npm test`" },
+      { name: "long", description: "Runs in `.ci/long` instead of `npm test`" },
+    ],
+    // No test uses `vi.mock`, which needs one of these two.
+    experimental: { viteModuleRunner: false, nodeLoader: false },
     // Tests hold no long-lived module state, so files share loaded modules.
     isolate: false,
     env: {
@@ -121,37 +98,24 @@ const common = {
     hookTimeout: hangTimeoutMs,
     testTimeout: hangTimeoutMs,
     maxWorkers: Math.max(1, Math.min(availableParallelism(), Math.floor(process.availableMemory() / bytesPerWorker))),
-    // Workers run whole hosts. Fewer collections save about 5% of their CPU time.
-    execArgv: ["--min-semi-space-size=64", "--max-semi-space-size=64", "--heap-growing-percent=200"],
+    execArgv: [...heapOptions, `--import=${new URL("module-hooks.ts", import.meta.url).href}`],
     expect: { poll: { timeout: 60_000 } },
   },
 } satisfies ViteUserConfig;
 
-/**
- * A project that extends the root and adds no Vite option shares the root's server, so that a
- * module is transformed once for all of them.
- */
 function configureProject(project: Project, leftOut: readonly string[]) {
   const {
     name,
     include = [`test/${name}/**/*.test.{ts,tsx}`],
     exclude = ["**/*.{minio,sdk}.test.ts"],
-    usesAwsSdk = false,
     options,
   } = project;
-  const test = {
-    name,
-    include: [...include],
-    exclude: [...exclude, ...leftOut],
-    ...options,
-  };
-  return usesAwsSdk ? mergeConfig(common, { extends: false, test }) : { extends: true, test };
+  return { extends: true, test: { name, include: [...include], exclude: [...exclude, ...leftOut], ...options } };
 }
 
 export default defineConfig(({ mode }) => {
-  const leftOut = filesLeftOut(mode);
+  const leftOut = listFilesLeftOut(mode);
   return mergeConfig(common, {
-    plugins: [embeddedDatabasePlugin, requestCachePlugin],
     test: {
       projects: (mode === "minio" ? [minioProject] : projects).map((project) => configureProject(project, leftOut)),
       reporters: ["minimal", new ProgressReporter()],

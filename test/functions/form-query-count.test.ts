@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { afterAll, beforeAll, it } from "vitest";
 import { freezeNomination } from "#functions/desk/actions/freeze/freeze-nomination.ts";

@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { describe, expect, it, onTestFinished } from "vitest";
 import { transferAlliances } from "#functions/jobs/mergers/transfer-merged.ts";

@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { afterAll, beforeAll, it } from "vitest";
 import { buildMailItem } from "#functions/adapters/dynamodb/messaging/mail-outbox.ts";

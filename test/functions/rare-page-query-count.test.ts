@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { afterAll, beforeAll, it } from "vitest";
 import { listNominations } from "#functions/api/list-nominations.ts";

@@ -1,4 +1,5 @@
-// @module-tag full
+// @module-tag premerge
+
 import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

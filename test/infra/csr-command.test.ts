@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { execFile, spawnSync } from "node:child_process";
 import { createPublicKey } from "node:crypto";

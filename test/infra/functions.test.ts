@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { manifest, type FunctionSpec } from "#functions/manifest.ts";

@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { describe, expect, it } from "vitest";
 import { formatTemplateValue, synthesiseStacks, type TemplateResource } from "./synthesise-stacks.ts";
 

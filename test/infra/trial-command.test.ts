@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

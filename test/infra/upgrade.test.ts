@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { describe, expect, it } from "vitest";
 import { findPreviousFormat, planUpgrade, stackPolicy } from "#infra/aws/deployment/plan-upgrade.ts";

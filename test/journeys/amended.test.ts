@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag long
 
 import * as mupdf from "mupdf";
 import { afterAll, beforeAll, expect, it } from "vitest";

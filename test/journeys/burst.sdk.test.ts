@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag long
 
 import { text } from "node:stream/consumers";
 import { expect, it, vi } from "vitest";

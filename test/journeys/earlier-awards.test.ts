@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag long
 
 import { expect, it } from "vitest";
 import { type BrowserPage, createBrowser, type Form, signedInBrowser } from "#infra/scenarios/demo/browser.ts";

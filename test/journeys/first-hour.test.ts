@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag long
 
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

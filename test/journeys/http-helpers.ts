@@ -11,7 +11,10 @@ export type RawResponse = {
 
 /** Sends a request as is, without a cookie jar and without following redirects. */
 export const rawRequest = async (url: string, init: RequestInit = {}): Promise<RawResponse> => {
-  const response = await fetch(url, { redirect: "manual", ...init });
+  const headers = new Headers(init.headers);
+  // Compressing and expanding every page costs time, and proves nothing new.
+  if (!headers.has("accept-encoding")) headers.set("accept-encoding", "identity");
+  const response = await fetch(url, { redirect: "manual", ...init, headers });
   return { status: response.status, text: await response.text(), headers: response.headers };
 };
 

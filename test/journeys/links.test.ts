@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { createBrowser } from "#infra/scenarios/demo/browser.ts";
@@ -40,6 +40,12 @@ describe("opening a review link", () => {
       expect((await rawRequest(`${link}?answer=${answer}&nonce=${extractCsrfToken(page)}`)).status).toBe(200);
     }
     expect(await recordOf(nomination)).toEqual(before);
+  });
+
+  it("compresses the page for a browser that accepts gzip", async () => {
+    const { headers, text } = await rawRequest(link, { headers: { "accept-encoding": "gzip" } });
+    expect(headers.get("content-encoding")).toBe("gzip");
+    expect(text).toContain("Siu Thị Xem");
   });
 
   it("gives the same 404 for a wrong purpose, a changed character or a wrong length", async () => {

@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";

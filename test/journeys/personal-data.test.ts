@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag long
 
 import { GetObjectCommand, paginateListObjectsV2, S3Client } from "@aws-sdk/client-s3";
 import { afterAll, beforeAll, expect, it } from "vitest";

@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag long
 
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { signedInBrowser, type SimulatedBrowser } from "#infra/scenarios/demo/browser.ts";

@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag long
 
 import { unzipSync } from "fflate";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";

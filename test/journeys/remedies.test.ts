@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag long
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { postsTo, signedInBrowser } from "#infra/scenarios/demo/browser.ts";

@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";

@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag long
 
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { type BrowserPage, type Form, hasPendingUploads, signedInBrowser } from "#infra/scenarios/demo/browser.ts";

@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { expect, it } from "vitest";
 import { createTour } from "#infra/scenarios/tour/tour.ts";

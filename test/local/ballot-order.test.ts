@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { randomBytes } from "node:crypto";
 import { mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";

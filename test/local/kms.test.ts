@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { createHash, createPrivateKey, createPublicKey, verify } from "node:crypto";
 import { mkdtemp, readFile, rm, stat, writeFile } from "node:fs/promises";

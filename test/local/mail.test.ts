@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { mkdtemp, readdir, readFile, rename, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";

@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { subscribe, unsubscribe } from "node:diagnostics_channel";
 import { once } from "node:events";

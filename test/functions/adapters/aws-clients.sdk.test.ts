@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { once } from "node:events";
 import { globSync, readFileSync } from "node:fs";

@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { expect, it } from "vitest";
 import * as z from "zod";
 import { describeApi } from "#functions/api/describe-api.ts";

@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { DecisionsResponse, listDecisions } from "#functions/api/list-decisions.ts";
 import { listNominations } from "#functions/api/list-nominations.ts";

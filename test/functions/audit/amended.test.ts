@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { PutObjectCommand, S3Client } from "@aws-sdk/client-s3";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";

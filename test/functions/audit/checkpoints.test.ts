@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { generateKeyPairSync, sign } from "node:crypto";
 import {

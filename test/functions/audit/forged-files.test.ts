@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { createHash } from "node:crypto";
 import { PutObjectCommand, S3Client } from "@aws-sdk/client-s3";

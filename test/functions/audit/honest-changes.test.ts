@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { keys } from "#functions/adapters/dynamodb/keys.ts";

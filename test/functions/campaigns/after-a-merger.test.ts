@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
 import { mergeAlliances } from "#functions/registry/merge/merge-alliances.ts";

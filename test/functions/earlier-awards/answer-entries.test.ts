@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { buildPendingMailRecord } from "#functions/adapters/dynamodb/messaging/mail-outbox.ts";

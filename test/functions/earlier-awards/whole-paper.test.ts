@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { dynamoAwardRegister } from "#functions/adapters/dynamodb/awards/dynamo-award-register.ts";

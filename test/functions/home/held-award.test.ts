@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { afterEach, expect, it } from "vitest";
 import { showHome } from "#functions/home/show-home.ts";
 import { listNominations } from "#functions/nominations/list/list-nominations.ts";

@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { gzipSync } from "node:zlib";
 import { afterEach, beforeEach, expect, it } from "vitest";

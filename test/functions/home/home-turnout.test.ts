@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { expect, it, onTestFinished } from "vitest";
 import { watchOperation } from "#functions/jobs/watch-operation.ts";
 import { agreeTo } from "#test/functions/votes/vote-fixture.ts";

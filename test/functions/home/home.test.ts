@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { requestSignInCode } from "#functions/auth/sign-in/request-sign-in-code.ts";

@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { refreshQueuedMail } from "#functions/jobs/email/refresh-queued-mail.ts";
 import { reviewDossier } from "#functions/nominations/review/serve-review.ts";

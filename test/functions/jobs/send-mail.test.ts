@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { buffer } from "node:stream/consumers";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { keys } from "#functions/adapters/dynamodb/keys.ts";

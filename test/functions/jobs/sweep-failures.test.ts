@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
 import { reviewDossier } from "#functions/nominations/review/serve-review.ts";

@@ -1,6 +1,7 @@
+// @module-tag premerge
+
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { dynamoOperation } from "#functions/adapters/dynamodb/dynamo-operation.ts";
-// @module-tag full
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
 import { deliverWebhooks } from "#functions/api/webhooks/call-hooks.ts";
 import { showDesk } from "#functions/desk/board/show-desk.ts";

@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { signedFields } from "#functions/adapters/dynamodb/messaging/dynamo-links.ts";

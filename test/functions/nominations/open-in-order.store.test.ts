@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { parseDeskFilter } from "#functions/desk/board/desk-filter.rules.ts";

@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { expect, it, onTestFinished } from "vitest";
 import { encodeCursor } from "#functions/adapters/dynamodb/list-cursor.ts";

@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { afterEach, beforeEach, expect, it } from "vitest";
 import * as z from "zod";
 import { keys } from "#functions/adapters/dynamodb/keys.ts";

@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import fc from "fast-check";
 import { afterAll, beforeAll, expect, it } from "vitest";

@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { afterEach, expect, it } from "vitest";
 import { affiliateAccounts } from "#functions/adapters/dynamodb/migrations/affiliate-accounts.ts";

@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { buildQrCode } from "#functions/adapters/pdf/drawing/qr-code.ts";

@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { it, onTestFinished } from "vitest";
 import { searchDossiers } from "#functions/tracking/search/search-dossiers.ts";

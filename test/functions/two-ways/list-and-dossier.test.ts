@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { afterAll, beforeAll, it } from "vitest";
 import { startNomination } from "#functions/nominations/start/start-nomination.ts";

@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
 import { startNomination } from "#functions/nominations/start/start-nomination.ts";
 import { editOrganisation } from "#functions/registry/organisations/edit-organisation.ts";

@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { randomUUID } from "node:crypto";
 import { DynamoDBClient, ScanCommand } from "@aws-sdk/client-dynamodb";

@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { afterEach, describe, expect, it } from "vitest";
 import { aBallotRequest } from "#test/support/a-request.ts";

@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { resolveDuplicate } from "#functions/desk/actions/duplicate/resolve-duplicate.ts";
 import { freezeNomination } from "#functions/desk/actions/freeze/freeze-nomination.ts";

@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { reassignStage } from "#functions/desk/actions/reassign-stage.ts";
 import { remindHolder } from "#functions/desk/actions/remind-holder.ts";

@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag long
 
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

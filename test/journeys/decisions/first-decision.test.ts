@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag long
 
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";

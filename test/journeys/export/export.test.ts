@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag long
 
 import { spawn, spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";

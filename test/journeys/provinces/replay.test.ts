@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag long
 
 import { expect, it } from "vitest";
 import { compareFigures, formatComparisons, published } from "#infra/scenarios/season/provinces/figures.ts";

@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag long
 
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { signedInBrowser } from "#infra/scenarios/demo/browser.ts";

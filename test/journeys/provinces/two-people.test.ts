@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag long
 
 import { expect, it } from "vitest";
 import { startHost } from "#infra/local/host/host.ts";

@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { Document } from "mupdf";
 import { describe, expect, it } from "vitest";

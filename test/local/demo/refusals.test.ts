@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { draftNomination, submitNomination, uploadAndWaitForChecks } from "#infra/scenarios/demo/steps/nominate.ts";

@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { expect, it } from "vitest";
 import { signedInBrowser } from "#infra/scenarios/demo/browser.ts";

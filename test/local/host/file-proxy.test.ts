@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { GetObjectCommand, PutObjectCommand } from "@aws-sdk/client-s3";
 import { getSignedUrl } from "@aws-sdk/s3-request-presigner";

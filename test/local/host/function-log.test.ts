@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, it } from "vitest";

@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { readFile } from "node:fs/promises";
 import { homedir } from "node:os";

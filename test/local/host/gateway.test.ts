@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { readFile } from "node:fs/promises";
 import { request } from "node:http";
 import { connect } from "node:net";

@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag long
 
 import { once } from "node:events";
 import { statSync } from "node:fs";

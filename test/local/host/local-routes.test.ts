@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";

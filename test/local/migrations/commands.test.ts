@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { chmodSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

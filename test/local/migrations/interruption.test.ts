@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag long
 
 import { copyFileSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { type Host, startHost } from "#infra/local/host/host.ts";

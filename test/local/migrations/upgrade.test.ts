@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { readSendingState, writeSendingState } from "#infra/local/host/backup/sending-state.ts";

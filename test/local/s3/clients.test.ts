@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";

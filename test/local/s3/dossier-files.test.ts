@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { ListObjectVersionsCommand, PutObjectCommand } from "@aws-sdk/client-s3";
 import { describe, expect, it } from "vitest";

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { ListObjectVersionsCommand } from "@aws-sdk/client-s3";
 import { expect, it } from "vitest";
 import { startHost } from "#infra/local/host/host.ts";

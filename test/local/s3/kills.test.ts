@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag long
 
 import { createHash } from "node:crypto";
 import { readdir, readFile, writeFile } from "node:fs/promises";

@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { GetObjectCommand, ListObjectVersionsCommand } from "@aws-sdk/client-s3";
 import { describe, expect, it } from "vitest";

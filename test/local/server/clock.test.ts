@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag long
 
 import { execFile } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";

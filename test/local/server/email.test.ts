@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag long
 
 import { SESv2Client, SendEmailCommand } from "@aws-sdk/client-sesv2";
 import { expect, it, onTestFinished, vi } from "vitest";

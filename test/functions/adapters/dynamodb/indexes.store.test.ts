@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import * as z from "zod";
 import { buildLeaveWrite } from "#functions/adapters/dynamodb/indexes/tracked-lists.ts";

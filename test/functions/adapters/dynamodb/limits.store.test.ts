@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { DynamoDBClient } from "@aws-sdk/client-dynamodb";
 import {
   BatchGetCommand,

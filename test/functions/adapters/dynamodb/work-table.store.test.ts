@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import * as z from "zod";
 import { encodeCursor } from "#functions/adapters/dynamodb/list-cursor.ts";

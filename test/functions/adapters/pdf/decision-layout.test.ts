@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import * as mupdf from "mupdf";
 import { beforeAll, describe, expect, it } from "vitest";

@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { beforeAll, describe, expect, it } from "vitest";
 import { drawMinutes } from "#functions/adapters/pdf/draw-minutes.ts";
 import type { MinutesDocument } from "#schemas/documents/minutes-document.ts";

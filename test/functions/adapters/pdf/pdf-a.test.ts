@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { unzlibSync, zlibSync } from "fflate";
 import type * as mupdf from "mupdf";

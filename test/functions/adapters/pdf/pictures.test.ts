@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";

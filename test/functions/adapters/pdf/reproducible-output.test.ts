@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { execFile } from "node:child_process";
 import { createHash } from "node:crypto";

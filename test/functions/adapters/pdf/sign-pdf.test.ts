@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";

@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { utils, write, type WorkBook } from "@e965/xlsx";
 import { strToU8, zipSync } from "fflate";

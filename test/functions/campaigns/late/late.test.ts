@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { admitLate } from "#functions/campaigns/late/admit-late.ts";
 import { lateAdmissionMessages } from "#functions/campaigns/late/late.messages.ts";

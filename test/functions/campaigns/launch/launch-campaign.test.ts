@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { launchCampaign } from "#functions/campaigns/launch/launch-campaign.ts";
 import { showRegistered } from "#functions/campaigns/register/show-registered.ts";

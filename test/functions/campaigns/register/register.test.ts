@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { parse } from "node-html-parser";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";

@@ -1,5 +1,6 @@
+// @module-tag premerge
+
 import { parse } from "node-html-parser";
-// @module-tag full
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { amendDecision } from "#functions/decisions/amend/amend-decision.ts";
 import { startAmendment, type AmendmentInput } from "#functions/decisions/amend/start-amendment.ts";

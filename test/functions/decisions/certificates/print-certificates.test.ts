@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import * as mupdf from "mupdf";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { keys } from "#functions/adapters/dynamodb/keys.ts";

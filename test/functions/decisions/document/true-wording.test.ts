@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { buildAwardeeSheet, describePrizeTotal } from "#functions/decisions/awardees/awardees.rules.ts";
 import { composeDecision } from "#functions/decisions/document/compose-decision.ts";

@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { showDecision } from "#functions/api/show-decision.ts";

@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { PDFDocument } from "pdf-lib";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";

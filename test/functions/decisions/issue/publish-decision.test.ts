@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { issueDecision } from "#functions/decisions/issue/issue-decision.ts";

@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { createHash } from "node:crypto";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";

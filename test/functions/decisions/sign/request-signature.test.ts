@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { resolveLink } from "#functions/auth/resolve-link.ts";
 import { escalateSignature } from "#functions/decisions/sign/escalate-signature.ts";

@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { verifyLateAwardRefusals } from "#functions/audit/verify/verify-seats.ts";
 import { startDecision } from "#functions/decisions/draft/start-decision.ts";

@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { afterEach, describe, expect, it } from "vitest";
 import { verifyLateAwardRefusals } from "#functions/audit/verify/verify-seats.ts";

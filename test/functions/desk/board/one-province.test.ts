@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { parse } from "node-html-parser";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { writeWorkbook } from "#functions/adapters/spreadsheets/write-workbook.ts";

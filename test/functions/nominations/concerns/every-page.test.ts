@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { concernMessages } from "#functions/nominations/concerns/concerns.messages.ts";

@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { describe, expect, it } from "vitest";
 import { sha256Hex } from "#functions/adapters/dynamodb/keys.ts";

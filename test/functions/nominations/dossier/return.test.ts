@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { parse } from "node-html-parser";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { submitWaiting } from "#functions/jobs/submit-waiting.ts";

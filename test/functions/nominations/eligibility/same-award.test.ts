@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { findRecordedDuplicate } from "#functions/earlier-awards/load-entries.ts";
 import { refreshUnitConcerns } from "#functions/nominations/concerns/refresh-concerns.ts";

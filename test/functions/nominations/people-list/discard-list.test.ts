@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { closeNomination } from "#functions/nomination-steps/close-nomination.ts";

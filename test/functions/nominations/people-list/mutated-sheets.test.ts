@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import fc from "fast-check";
 import { strToU8, unzipSync, zipSync } from "fflate";

@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { checkListRows, createUnitFinder } from "#functions/nominations/commendation/check-list.rules.ts";

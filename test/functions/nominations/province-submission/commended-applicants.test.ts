@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { readDrawnContent } from "#functions/adapters/signature/read-decision-data.ts";

@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { submitSignedIn } from "#functions/nominations/province-submission/submit-signed-in.ts";

@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { jsx } from "hono/jsx";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";

@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { unzipSync } from "fflate";
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";

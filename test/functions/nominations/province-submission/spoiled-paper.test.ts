@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { expect, it } from "vitest";
 import { concernMessages } from "#functions/nominations/concerns/concerns.messages.ts";

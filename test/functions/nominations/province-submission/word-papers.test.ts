@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { listParagraphs } from "#test/functions/reports/results/results-fixture.ts";

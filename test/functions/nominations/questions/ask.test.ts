@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { sendReminders as remindAll } from "#functions/desk/actions/remind.ts";
 import { askByReview } from "#functions/nominations/questions/ask-by-review.ts";

@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { showPendingReviews } from "#functions/home/show-waiting.ts";
 import { openStage } from "#functions/nomination-steps/open-stage.ts";

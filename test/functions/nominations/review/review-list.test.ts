@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { closeNomination } from "#functions/nomination-steps/close-nomination.ts";

@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { closeNomination } from "#functions/nomination-steps/close-nomination.ts";
 import { openStage } from "#functions/nomination-steps/open-stage.ts";

@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { loadKnownPeople } from "#functions/nominations/commendation/load-known-people.ts";
 import { processPeopleList } from "#functions/nominations/people-list/process-people-list.ts";

@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { parseDeclaredAward } from "#functions/earlier-awards/entry-form.rules.ts";
 import { loadPastAwards } from "#functions/nominations/eligibility/past-awards.ts";

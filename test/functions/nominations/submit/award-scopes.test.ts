@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { claimAwards } from "#functions/adapters/dynamodb/migrations/claim-awards.ts";

@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { submitNomination } from "#functions/nominations/submit/submit-nomination.ts";

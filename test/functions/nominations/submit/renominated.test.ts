@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { expect, it, onTestFinished } from "vitest";
 import { formatConcernDetails } from "#functions/nominations/concerns/concerns.messages.ts";
 import { submitDossier } from "#functions/nominations/submit/submit-dossier.ts";

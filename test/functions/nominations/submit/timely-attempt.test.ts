@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { submitWaiting } from "#functions/jobs/submit-waiting.ts";

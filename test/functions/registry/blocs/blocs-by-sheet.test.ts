@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { afterEach, expect, it } from "vitest";
 import { anId } from "#test/support/a-session.ts";

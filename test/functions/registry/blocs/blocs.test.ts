@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { afterEach, expect, it } from "vitest";
 import { moveBlocs } from "#functions/jobs/mergers/move-blocs.ts";

@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { expect, it, onTestFinished } from "vitest";
 import { storedFixture } from "#test/support/stored-fixture.ts";
 import { registrySheetDriver, type RegistrySheetRow } from "./registry-sheet-fixture.ts";

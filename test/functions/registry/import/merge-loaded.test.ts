@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { editCluster } from "#functions/registry/clusters/edit-cluster.ts";
 import { editOrganisation } from "#functions/registry/organisations/edit-organisation.ts";

@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { utils, write } from "@e965/xlsx";
 import { afterEach, beforeEach, expect, it } from "vitest";

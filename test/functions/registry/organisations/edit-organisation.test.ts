@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { loadPastAwards } from "#functions/nominations/eligibility/past-awards.ts";
 import { editOrganisation } from "#functions/registry/organisations/edit-organisation.ts";

@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { submitDossier } from "#functions/nominations/submit/submit-dossier.ts";
 import { withRequestCache } from "#functions/platform/request-cache.ts";

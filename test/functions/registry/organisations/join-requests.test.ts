@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { keys } from "#functions/adapters/dynamodb/keys.ts";

@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { afterEach, expect, it } from "vitest";
 import { buildPersonWrites, buildSeatWrites } from "#functions/adapters/dynamodb/registry/registry-writes.ts";

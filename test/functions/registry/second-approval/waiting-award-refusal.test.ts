@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { signingSeat } from "#functions/decisions/sign/signature-work.rules.ts";

@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { showSeatLog } from "#functions/registry/seats/log/show-seat-log.ts";

@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { readdirSync } from "node:fs";
 import { strFromU8, unzipSync } from "fflate";

@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { strFromU8, unzipSync } from "fflate";
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";

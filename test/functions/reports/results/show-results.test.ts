@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { read, utils } from "@e965/xlsx";
 import * as mupdf from "mupdf";

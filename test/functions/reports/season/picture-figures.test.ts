@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";

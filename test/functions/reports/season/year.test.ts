@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { parse } from "node-html-parser";
 import { afterEach, beforeEach, expect, it } from "vitest";

@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { importRegistryFile, webSessions } from "#functions/adapters/providers.ts";
 import { loadViewer } from "#functions/serving/http/authentication.ts";

@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { refreshConcerns } from "#functions/nominations/concerns/refresh-concerns.ts";

@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { afterEach, expect, it, vi } from "vitest";
 import { refreshConcerns } from "#functions/nominations/concerns/refresh-concerns.ts";

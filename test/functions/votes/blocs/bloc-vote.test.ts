@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { afterEach, expect, it, vi } from "vitest";
 import { showSession as apiSession } from "#functions/api/show-session.ts";

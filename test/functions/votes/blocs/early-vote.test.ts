@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { showHome } from "#functions/home/show-home.ts";

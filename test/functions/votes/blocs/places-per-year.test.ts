@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { listClusterYears } from "#functions/adapters/dynamodb/migrations/list-cluster-years.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";

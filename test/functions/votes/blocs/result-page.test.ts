@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { showSession } from "#functions/votes/session/view/show-session.ts";

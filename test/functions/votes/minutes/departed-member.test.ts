@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { expect, it } from "vitest";
 import { drawSessionMinutes } from "#functions/votes/minutes/draw-session-minutes.ts";

@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { afterEach, expect, it } from "vitest";
 import { nameStandIn } from "#functions/registry/seats/stand-in/name-stand-in.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";

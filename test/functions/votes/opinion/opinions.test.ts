@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { recordReading } from "#functions/votes/opinion/record-reading.ts";

@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { describe, expect, it } from "vitest";
 import { toFormInput } from "#functions/platform/forms/form.rules.ts";
 import { blocMeetingForm, toMeetingResult } from "#functions/votes/bloc-meeting/bloc-meeting.rules.ts";

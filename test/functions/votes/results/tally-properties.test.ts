@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";

@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { describe, expect, it } from "vitest";
 import { describeResult, finalResults } from "#functions/votes/results/results.rules.ts";

@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { showDesk } from "#functions/desk/board/show-desk.ts";

@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";

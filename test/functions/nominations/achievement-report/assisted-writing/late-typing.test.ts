@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { askToConfirm } from "#functions/nominations/achievement-report/assisted-writing/ask-to-confirm.ts";

@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag premerge
 
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { showProvinceSeason } from "#functions/seasons/progress/show-province-season.ts";

@@ -1,6 +1,7 @@
+// @module-tag premerge
+
 import { parse } from "node-html-parser";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-// @module-tag full
 import { inspectFile } from "#functions/adapters/inspection/inspect-file.ts";
 import { recordBounce } from "#functions/jobs/email/record-bounce.ts";
 import { describeNomination } from "#functions/nominations/achievement-report/describe-nomination.ts";

@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { verifySeats } from "#functions/audit/verify/verify-seats.ts";
 import { reviewDossier } from "#functions/nominations/review/serve-review.ts";

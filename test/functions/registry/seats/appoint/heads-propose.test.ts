@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { showHome } from "#functions/home/show-home.ts";
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";

@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { recountSession } from "#functions/audit/verify/verify-nominations.ts";
 import { nameDeputyRoute } from "#functions/votes/ballot/deputy/name-deputy.ts";

@@ -1,0 +1,38 @@
+/*
+ * Every test worker starts with this file. Tests are loaded by Node's own `import`, because Vite's module runner
+ * transforms each file twice and sends it between processes.
+ */
+
+import { readFileSync } from "node:fs";
+import { type LoadHookSync, registerHooks, type ResolveHookSync } from "node:module";
+import { fileURLToPath } from "node:url";
+import { transformSync, TsconfigCache } from "rolldown/utils";
+import { wrapUseCases } from "./wrap-use-cases.ts";
+
+const rootUrl = new URL("../../", import.meta.url).href;
+const tsconfigCache = new TsconfigCache();
+
+/** Gives the adapters the embedded host's in-process client, which is faster than the SDK over HTTP. */
+const resolve: ResolveHookSync = (specifier, context, nextResolve) => {
+  const isDatabaseClient = /^@aws-sdk\/(client|lib)-dynamodb$/u.test(specifier);
+  const isAdapter = context.parentURL?.startsWith(`${rootUrl}functions/adapters/`) === true;
+  const isReplaced = isDatabaseClient && isAdapter && process.env["TEST_DYNAMODB_CLIENT"] !== "aws-sdk";
+  return nextResolve(isReplaced ? "#infra/local/emulators/dynamodb/in-process-client.ts" : specifier, context);
+};
+
+const load: LoadHookSync = (url, context, nextLoad) => {
+  // Vitest adds a query to the address of a test file.
+  const isTypeScript = /\.tsx?(?:\?|$)/u.test(url);
+  if (!isTypeScript || !url.startsWith(rootUrl)) return nextLoad(url, context);
+
+  const path = fileURLToPath(url);
+  const { code, map, errors } = transformSync(path, readFileSync(path, "utf8"), { sourcemap: true }, tsconfigCache);
+  if (errors.length > 0) throw new AggregateError(errors, `${path} does not compile:\n${errors.join("\n")}`);
+
+  const body = url.startsWith(`${rootUrl}functions/`) ? wrapUseCases(code) : code;
+  const encodedMap = Buffer.from(JSON.stringify({ ...map, sources: [url] })).toString("base64");
+  const source = `${body}\n//# sourceMappingURL=data:application/json;base64,${encodedMap}`;
+  return { format: "module", source, shortCircuit: true };
+};
+
+registerHooks({ resolve, load });
