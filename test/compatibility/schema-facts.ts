@@ -49,16 +49,14 @@ export const schemaFacts = (source: unknown, direction: Direction, path = ""): s
   ];
 };
 
+const Content = z.record(z.string(), z.object({ schema: z.object({ $ref: z.string() }) }));
+
 const Operation = z.object({
   operationId: z.string(),
   security: z.array(z.unknown()),
   parameters: z.array(z.object({ name: z.string(), required: z.boolean(), schema: z.unknown() })),
-  responses: z.record(
-    z.string(),
-    z.object({
-      content: z.record(z.string(), z.object({ schema: z.object({ $ref: z.string() }) })),
-    }),
-  ),
+  requestBody: z.object({ content: Content }).optional(),
+  responses: z.record(z.string(), z.object({ content: Content })),
 });
 
 const OpenApi = z.object({
@@ -67,24 +65,33 @@ const OpenApi = z.object({
 });
 
 /**
- * Flattens an OpenAPI document into one line per fact about its operations, parameters and response
+ * Flattens an OpenAPI document into one line per fact about its operations, parameters, request bodies and response
  * fields.
  */
 export const openApiFacts = (document: unknown): string[] => {
   const { paths, components } = OpenApi.parse(document);
   const operations = Object.entries(paths).flatMap(([path, methods]) =>
-    Object.entries(methods).flatMap(([method, { operationId, security, parameters, responses }]) =>
+    Object.entries(methods).flatMap(([method, { operationId, security, parameters, requestBody, responses }]) =>
       [
         `is ${operationId}`,
         ...(security.length === 0 ? ["is public"] : []),
         `requires [${parameters.flatMap(({ name, required }) => (required ? [name] : [])).join()}]`,
         ...parameters.flatMap(({ name, schema }) => [`?${name} exists`, ...schemaFacts(schema, "input", `?${name}`)]),
+        ...Object.entries(requestBody?.content ?? {}).map(([type, { schema }]) => `takes ${type} ${schema.$ref}`),
         ...Object.entries(responses).flatMap(([status, { content }]) =>
           Object.entries(content).map(([type, { schema }]) => `${status} ${type} ${schema.$ref}`),
         ),
       ].map((fact) => `${method.toUpperCase()} ${path} ${fact}`),
     ),
   );
-  const fields = Object.entries(components.schemas).flatMap(([name, schema]) => schemaFacts(schema, "output", name));
+  const fields = Object.entries(components.schemas).flatMap(([name, schema]) =>
+    name.endsWith("Body") ? requestBodyFacts(schema, name) : schemaFacts(schema, "output", name),
+  );
   return [...operations, ...fields];
 };
+
+/** The list of required fields is one fact, so that a new required field breaks it. */
+function requestBodyFacts(schema: unknown, name: string): string[] {
+  const { required = [] } = Schema.parse(schema);
+  return [`${name} requires [${required.toSorted().join()}]`, ...schemaFacts(schema, "input", name)];
+}

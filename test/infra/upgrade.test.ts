@@ -55,22 +55,30 @@ describe("an upgrade to this template", () => {
     ]);
   });
 
-  it.each(["e19b15c0", "95849a09", "0a0aa7df", "67d40186", "15530fef", "4f6e4f24", "05fc4d69", "be31a22d"])(
+  it.each(["e19b15c0", "95849a09", "0a0aa7df", "67d40186", "15530fef", "4f6e4f24", "05fc4d69", "be31a22d", "5009822e"])(
     "from %s takes one deployment",
     async (name) => {
       expect(planUpgrade(await readRelease(name), current)).toEqual(oneDeployment);
     },
   );
 
-  it.each(["24cf0d7", "e19b15c0", "95849a09", "0a0aa7df", "67d40186", "15530fef", "4f6e4f24", "05fc4d69", "be31a22d"])(
-    "from %s moves no route to another logical id",
-    async (name) => {
-      const old = new Map(routeKeys(await readRelease(name)).map(({ id, key }) => [key, id]));
-      const kept = routeKeys(current).filter(({ key }) => old.has(key));
-      expect(kept.length).toBeGreaterThan(10);
-      expect(kept.filter(({ id, key }) => old.get(key) !== id)).toEqual([]);
-    },
-  );
+  it.each([
+    "24cf0d7",
+    "e19b15c0",
+    "95849a09",
+    "0a0aa7df",
+    "67d40186",
+    "15530fef",
+    "4f6e4f24",
+    "05fc4d69",
+    "be31a22d",
+    "5009822e",
+  ])("from %s moves no route to another logical id", async (name) => {
+    const old = new Map(routeKeys(await readRelease(name)).map(({ id, key }) => [key, id]));
+    const kept = routeKeys(current).filter(({ key }) => old.has(key));
+    expect(kept.length).toBeGreaterThan(10);
+    expect(kept.filter(({ id, key }) => old.get(key) !== id)).toEqual([]);
+  });
 
   it("from 24cf0d7 adds the keys in a deployment that writes no data", async () => {
     expect(planUpgrade(await readRelease("24cf0d7"), current).twoSteps?.preparation).toBe("keys");

@@ -27,6 +27,7 @@ const archivedAt = {
   "format-10-open-vote": "2022-10-10T04:52:33Z",
   "format-11-open-vote": "2022-10-10T03:02:24Z",
   "format-12-open-vote": "2022-10-10T02:39:55Z",
+  "format-13-open-vote": "2022-10-14T02:40:47Z",
 };
 
 export type FixtureName = keyof typeof archivedAt;
@@ -39,6 +40,10 @@ type RecordedResponses = {
   readonly sessions: Readonly<Record<string, ApiObject>>;
   readonly decisions: Readonly<Record<string, readonly [number, ApiObject]>>;
   readonly links: Readonly<Record<string, { to: string; status: number; title: string }>>;
+  /** From format 6: by path, texts that the page showed an administrator. */
+  readonly shown?: Readonly<Record<string, readonly string[]>>;
+  /** From format 13: an officer's API key, and a program's request with the draft that it made. */
+  readonly program?: { readonly key: string; readonly request: ApiObject; readonly draft: ApiObject };
 };
 
 /**

@@ -310,6 +310,7 @@ const samples: readonly Sample[] = [
     blocSessionIds: ["s-kd8o82z2hzim6eh0"],
     opposed: ["HTX lúa gạo Mẫu", "HTX mắc ca Mẫu"],
   },
+  { ...plain, name: "format-13-open-vote", seats: 37, openBallots: 12 },
 ];
 
 describe.each(samples)(
