@@ -9,11 +9,11 @@ import { openRegistration, pledgeByMail, signPledgeAsOfficer } from "./steps/reg
 /** When the demo year starts, in epoch milliseconds: Monday 10 January 2022, 08:30 in Vietnam. */
 export const demoYearStartMs = Date.parse("2022-01-10T01:30:00Z");
 
-/** Registration has closed by then, and nothing waits until the season opens. */
-const idle = { from: Date.parse("2022-03-01T08:00+07:00"), to: Date.parse("2022-09-30T08:00+07:00") };
+/** Every alliance has pledged by then, and nothing waits until the season opens. */
+const idle = { from: Date.parse("2022-01-18T08:00+07:00"), to: Date.parse("2022-09-30T08:00+07:00") };
 
 /** Moves the clock over the idle months if they lie before `nextMs`. Their daily sweeps would take half of a run. */
-export async function skipIdleMonths(host: Pick<Host, "clock" | "settled">, nextMs: number): Promise<void> {
+async function skipIdleMonths(host: Pick<Host, "clock" | "settled">, nextMs: number): Promise<void> {
   const { clock } = host;
   if (nextMs < idle.to || clock.now() >= idle.to) return;
   // A step in progress would seem to take the skipped time.

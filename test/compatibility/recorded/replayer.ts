@@ -1,7 +1,6 @@
 import { parse } from "node-html-parser";
 import { createCookieJar } from "#infra/local/host/gateway/cookie-jar.ts";
 import { fetchEmailsTo } from "#infra/scenarios/demo/mailbox.ts";
-import { skipIdleMonths } from "#infra/scenarios/demo/play-year.ts";
 import { fetchSessionCookie, rawRequest } from "#test/journeys/http-helpers.ts";
 import type { SeasonHost } from "#test/journeys/season-host.ts";
 import { makeStandInFile } from "./stand-in-file.ts";
@@ -85,9 +84,12 @@ export function createReplayer(host: SeasonHost) {
       values.set(step.link, await findInMail(step.to, pattern, step.about));
     },
 
+    /** No recording reads a reminder, so the scheduled functions run only at the end of a move. */
     async moveClock(to: string) {
-      await skipIdleMonths(host, Date.parse(to));
-      await host.advanceTime(Date.parse(to) - host.clock.now());
+      // A step in progress would seem to take the skipped time.
+      await host.settled();
+      await host.clock.advance(Math.max(Date.parse(to) - host.clock.now(), 0), { isIdle: true });
+      await host.settled();
       cookies.clear();
     },
 
