@@ -1,6 +1,7 @@
 // JavaScript, because the launcher imports it on Node 20, which cannot run TypeScript.
 
 import { spawn } from "node:child_process";
+import { once } from "node:events";
 import { constants } from "node:os";
 
 /** @type {readonly NodeJS.Signals[]} */
@@ -15,6 +16,15 @@ export const hasProcessGroups = process.platform !== "win32";
  * @param {NodeJS.Signals} signal
  */
 const exitCodeOf = (signal) => 128 + constants.signals[signal];
+
+/** A stop signal cut a command's work short. */
+export class Interrupted extends Error {
+  /** @param {NodeJS.Signals} signal */
+  constructor(signal) {
+    super(`interrupted by ${signal}`);
+    this.exitCode = exitCodeOf(signal);
+  }
+}
 
 /** Turns a stop signal into `process.exit`, so that the `exit` listeners end child processes. */
 export function exitOnSignal() {
@@ -31,6 +41,28 @@ export function stopWhenOrphaned() {
     clearInterval(timer);
     process.kill(process.pid, "SIGTERM");
   }, parentPollMs).unref();
+}
+
+/**
+ * Resolves once a child has exited. A stop signal kills the child, and rejects with `Interrupted` when it is gone.
+ * @param {import("node:child_process").ChildProcess} child
+ */
+export async function waitOrKill(child) {
+  /** @type {Interrupted | undefined} */
+  let interruption;
+  /** @param {NodeJS.Signals} signal */
+  const kill = (signal) => {
+    interruption ??= new Interrupted(signal);
+    child.kill("SIGKILL");
+  };
+
+  for (const signal of stopSignals) process.on(signal, kill);
+  try {
+    await once(child, "exit");
+  } finally {
+    for (const signal of stopSignals) process.off(signal, kill);
+  }
+  if (interruption) throw interruption;
 }
 
 /**

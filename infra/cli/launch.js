@@ -13,6 +13,7 @@ import { fileURLToPath } from "node:url";
 import { stopWhenOrphaned } from "../signals.js";
 import { findTool } from "./find-tool.js";
 import { runNpmWithProgress } from "./npm.js";
+import { reportFailure } from "./report-failure.js";
 import { runNode } from "./run-node.js";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
@@ -20,6 +21,7 @@ const root = fileURLToPath(new URL("../..", import.meta.url));
 /** @param {string} path */
 const modifiedAt = (path) => statSync(join(root, path), { throwIfNoEntry: false })?.mtimeMs ?? 0;
 
+/** npm writes `.package-lock.json` last, so an interrupted install is repeated. */
 async function installDependencies() {
   if (modifiedAt("node_modules/.package-lock.json") >= modifiedAt("package-lock.json")) return;
   process.stderr.write("Installing the dependencies, which takes about a minute …\n");
@@ -47,6 +49,5 @@ try {
   const [first, ...rest] = process.argv.slice(2);
   if (first !== undefined) process.exitCode = await runNode(root, [findTool(root, first) ?? first, ...rest]);
 } catch (error) {
-  process.stderr.write(`suy-ton: ${error instanceof Error ? error.message : String(error)}\n`);
-  process.exitCode = 1;
+  reportFailure(error);
 }

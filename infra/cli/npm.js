@@ -1,7 +1,7 @@
-import { spawn, spawnSync } from "node:child_process";
-import { once } from "node:events";
+import { spawn } from "node:child_process";
 import { existsSync } from "node:fs";
 import { basename } from "node:path";
+import { waitOrKill } from "../signals.js";
 
 const terminalIntervalMs = 1_000;
 const logIntervalMs = 30_000;
@@ -17,19 +17,24 @@ function buildNpmCall(args, folder) {
   /** @type {import("node:child_process").SpawnOptions} */
   const options = { cwd: folder, stdio: ["ignore", "ignore", "inherit"] };
   const { npm_execpath: npm = "", npm_node_execpath: node = process.execPath } = process.env;
-  // Outside an npm script, only a shell finds `npm.cmd` on Windows. No argument needs quoting.
-  return basename(npm) === "npm-cli.js" && existsSync(node)
-    ? [node, [npm, ...all], options]
-    : [["npm", ...all].join(" "), [], { ...options, shell: true }];
+  if (basename(npm) === "npm-cli.js" && existsSync(node)) return [node, [npm, ...all], options];
+
+  // Outside an npm script, only a shell finds `npm.cmd` on Windows. No argument needs quoting. Elsewhere, `exec` makes
+  // npm itself the child, so that killing the child ends it.
+  const command = process.platform === "win32" ? "npm" : "exec npm";
+  return [[command, ...all].join(" "), [], { ...options, shell: true }];
 }
 
 /**
- * Returns whether npm succeeded.
+ * Resolves to whether npm succeeded. A stop signal kills npm, which would otherwise first unpack every package, and
+ * then remove them again.
  * @param {readonly string[]} args
  * @param {string} folder
  */
-export function runNpmQuietly(args, folder) {
-  return spawnSync(...buildNpmCall(args, folder)).status === 0;
+export async function runNpmQuietly(args, folder) {
+  const child = spawn(...buildNpmCall(args, folder));
+  await waitOrKill(child);
+  return child.exitCode === 0;
 }
 
 /**
@@ -39,7 +44,6 @@ export function runNpmQuietly(args, folder) {
  */
 export async function runNpmWithProgress(args, folder) {
   const startedAt = Date.now();
-  const child = spawn(...buildNpmCall([...args, "--no-progress"], folder));
   const { isTTY } = process.stderr;
   const report = () => {
     const line = `  still installing after ${Math.round((Date.now() - startedAt) / 1000)} s`;
@@ -47,8 +51,7 @@ export async function runNpmWithProgress(args, folder) {
   };
   const timer = setInterval(report, isTTY ? terminalIntervalMs : logIntervalMs);
   try {
-    await once(child, "exit");
-    return child.exitCode === 0;
+    return await runNpmQuietly([...args, "--no-progress"], folder);
   } finally {
     clearInterval(timer);
     if (isTTY) process.stderr.clearLine(0);

@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync } from "node:fs";
+import { existsSync, mkdirSync, rmSync } from "node:fs";
 import { findBinary, installPrefix, platformPackages, thisPlatform } from "../platform-packages.js";
 import { runNpmQuietly } from "./npm.js";
 
@@ -18,13 +18,13 @@ const thisMachine = {
  * Returns the path of the machine's Node if it is new enough, or else of the pinned one.
  * @param {string} workFolder
  * @param {Machine} [machine]
- * @returns {string}
+ * @returns {Promise<string>}
  */
-export function provideNode(workFolder, { platform, nodeVersion, nodePath } = thisMachine) {
+export async function provideNode(workFolder, { platform, nodeVersion, nodePath } = thisMachine) {
   // Earlier releases ran on a Node in node_modules, which the launcher's `npm ci` has just deleted.
   if (isAtLeast(nodeVersion, oldestNode) && existsSync(nodePath)) return nodePath;
   const pinned = platformPackages(platform)?.node;
-  const binary = pinned && findOrInstall(pinned, workFolder);
+  const binary = pinned && (await findOrInstall(pinned, workFolder));
   if (binary !== undefined) return binary;
   throw new Error(
     `this is Node ${nodeVersion}, and no newer one could be installed for ${platform}: install Node ${oldestNode} or later from https://nodejs.org`,
@@ -37,23 +37,29 @@ export function provideNode(workFolder, { platform, nodeVersion, nodePath } = th
  * @param {string} workFolder
  * @param {Machine} [machine]
  */
-export function provideDatabase(workFolder, { platform } = thisMachine) {
+export async function provideDatabase(workFolder, { platform } = thisMachine) {
   const pinned = platformPackages(platform)?.database;
-  if (pinned && !process.env["AWS_ENDPOINT_URL_DYNAMODB"]) findOrInstall(pinned, workFolder);
+  if (pinned && !process.env["AWS_ENDPOINT_URL_DYNAMODB"]) await findOrInstall(pinned, workFolder);
 }
 
 /**
  * @param {import("../platform-packages.js").PlatformPackage} wanted
  * @param {string} workFolder
  */
-function findOrInstall(wanted, workFolder) {
+async function findOrInstall(wanted, workFolder) {
   const installed = findBinary(wanted, workFolder);
   if (installed !== undefined) return installed;
   const spec = `${wanted.name}@${wanted.version}`;
   process.stderr.write(`Installing ${spec} …\n`);
   const prefix = installPrefix(wanted, workFolder);
   mkdirSync(prefix, { recursive: true });
-  runNpmQuietly(["install", spec, "--no-save", "--ignore-scripts"], prefix);
+  let isInstalled = false;
+  try {
+    isInstalled = await runNpmQuietly(["install", spec, "--no-save", "--ignore-scripts"], prefix);
+  } finally {
+    // The next start would take a half-written binary for an installed one.
+    if (!isInstalled) rmSync(prefix, { recursive: true, force: true });
+  }
   return findBinary(wanted, workFolder);
 }
 

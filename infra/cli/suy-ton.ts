@@ -1,6 +1,7 @@
 #!/usr/bin/env node
 import { stopWhenOrphaned } from "#infra/signals.js";
 import { exitUnlessRunnable, parseArguments } from "./parse-arguments.ts";
+import { reportFailure } from "./report-failure.js";
 import { runCommand } from "./run-command.ts";
 
 /*
@@ -15,6 +16,5 @@ if (process.env["npm_lifecycle_event"] === "npx") stopWhenOrphaned();
 try {
   process.exitCode = await runCommand(command, args);
 } catch (error) {
-  process.stderr.write(`suy-ton: ${error instanceof Error ? error.message : String(error)}\n`);
-  process.exitCode = 1;
+  reportFailure(error);
 }
