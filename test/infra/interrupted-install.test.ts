@@ -11,7 +11,9 @@ import { minimalEnv } from "#test/support/child-env.ts";
 /** Copies the launcher into a folder without dependencies, beside an `npm` that never finishes. */
 function createCheckout(): string {
   const checkout = mkdtempSync(join(tmpdir(), "suy-ton-install-"));
-  onTestFinished(() => rmSync(checkout, { recursive: true }));
+  onTestFinished(() => {
+    rmSync(checkout, { recursive: true });
+  });
   for (const path of ["package.json", "infra/cli", "infra/signals.js", "infra/platform-packages.js"])
     cpSync(join(codeRoot, path), join(checkout, path), { recursive: true });
   writeFileSync(join(checkout, "package-lock.json"), "{}");

@@ -310,7 +310,7 @@ const samples: readonly Sample[] = [
     blocSessionIds: ["s-kd8o82z2hzim6eh0"],
     opposed: ["HTX lúa gạo Mẫu", "HTX mắc ca Mẫu"],
   },
-  { ...plain, name: "format-13-open-vote", seats: 37, openBallots: 12 },
+  { ...plain, name: "format-13-open-vote", seats: 36, openBallots: 12 },
 ];
 
 describe.each(samples)(
@@ -400,8 +400,9 @@ describe.each(samples)(
       for (const link of linksOf(upgraded, "sign")) await signByLink(host.url, link);
 
       const get = await createApiClient(host, demoUsers.desk);
-      for (const [id, { turnout }] of Object.entries(folder.facts().sessions)) {
-        const { of: cast } = turnout as { of: number };
+      for (const [id, { state, turnout }] of Object.entries(folder.facts().sessions)) {
+        const before = turnout as { cast: number; of: number };
+        const cast = state === "announced" ? before.cast : before.of;
         await expect.poll(() => get(`sessions/${id}`)).toMatchObject({ state: "announced", turnout: { cast } });
       }
       const signed = `decisions/${nextDecision}/2022`;
