@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag long
 
 import { it } from "vitest";
 import { listOtherReleases } from "./coverage.ts";
