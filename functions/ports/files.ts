@@ -58,7 +58,7 @@ export type DossierFileStore = {
   readonly parseOpinionKey: (
     key: string,
   ) => { readonly sessionId: Id; readonly personId: string; readonly isExtraPage: boolean } | undefined;
-  /** Downloads an upload or a stored file. */
+  /** Downloads an upload or a stored file. Returns undefined if that version does not exist. */
   readonly download: (key: string, versionId: string) => Promise<UploadedFile | "too-large" | undefined>;
   /** Stores the exact bytes that were inspected, and returns their S3 key and version. */
   readonly save: (

@@ -10,7 +10,7 @@ import { maxDossierFileBytes } from "#schemas/files/dossier.ts";
 import { parseUploadKey, buildUploadKey, type UploadTarget } from "#schemas/files/upload-key.ts";
 import { Id, Slug } from "#schemas/primitives.ts";
 import { parseIdKind } from "#schemas/values/id-kind.ts";
-import { callAws } from "../aws-errors.ts";
+import { callAws, mapAwsError } from "../aws-errors.ts";
 import { createS3Client } from "./s3-client.ts";
 import { signGetObject } from "./s3-download-links.ts";
 
@@ -43,6 +43,16 @@ export function s3DossierFiles(Bucket: string, random: Random, proxyOrigin?: str
     // Added after signing, because each field passed to the SDK becomes an exact-match condition.
     const formFields = { ...fields, success_action_redirect: returnTo };
     return { url: toBrowserUrl(url), fields: formFields, maxBytes: maxDossierFileBytes };
+  };
+
+  /** An upload expires sooner than its event in the dead-letter queue, so a version may be gone. */
+  const findVersion = async (Key: string, VersionId: string) => {
+    try {
+      return await client.send(new GetObjectCommand({ Bucket, Key, VersionId }));
+    } catch (error) {
+      if (error instanceof Error && ["NoSuchKey", "NoSuchVersion"].includes(error.name)) return undefined;
+      throw mapAwsError(error);
+    }
   };
 
   const computeHash: DossierFileStore["computeHash"] = async ({ key, versionId }) => {
@@ -88,8 +98,8 @@ export function s3DossierFiles(Bucket: string, random: Random, proxyOrigin?: str
     parseUploadKey,
 
     download: async (Key, VersionId) => {
-      const command = new GetObjectCommand({ Bucket, Key, VersionId });
-      const { Body, ContentLength = 0, ContentType = "", LastModified, Metadata } = await callAws(client.send(command));
+      const found = await findVersion(Key, VersionId);
+      const { Body, ContentLength = 0, ContentType = "", LastModified, Metadata } = found ?? {};
       if (!Body) return undefined;
       if (ContentLength > maxDossierFileBytes) {
         await Body.transformToWebStream().cancel();

@@ -79,6 +79,13 @@ it("does not read an oversized file that bypassed the form", async () => {
   expect(await files.download(key, VersionId!)).toBe("too-large");
 });
 
+it("finds no file in a version that does not exist", async () => {
+  const { files, put, form } = await setUpDossier();
+  const key = form.fields["key"]!;
+  const { VersionId } = await put(key, "as it arrived");
+  expect(await files.download(`${key}-gone`, VersionId!)).toBeUndefined();
+});
+
 describe("a file that is overwritten", () => {
   it("between upload and inspection is read in its uploaded version", async () => {
     const { files, put, form } = await setUpDossier();
