@@ -165,7 +165,8 @@ async function moveSeat(
     });
   } catch (error) {
     // The seat was handed over concurrently. The next sweep moves its new holder.
-    if (!(error instanceof IllegalMove)) throw error;
+    if (error instanceof IllegalMove) return;
+    throw error;
   }
   await mailer.sendQueued(mail);
 }

@@ -21,7 +21,7 @@ import { loadManagedOrganisation } from "../organisations/managed-provinces.ts";
 import { proposeChange } from "../second-approval/propose-change.ts";
 import { proposedPath } from "../second-approval/proposed-path.rules.ts";
 import { needsSecondApproval } from "../second-approval/second-approval.ts";
-import { followUpOnCorrection, saveCorrection } from "./correct-record.ts";
+import { followUpOnCorrection, refreshCorrectedWork, saveCorrection } from "./correct-record.ts";
 import { correctPersonMessages } from "./correct.messages.ts";
 import { CorrectPersonPage } from "./correct.page.tsx";
 import { correctionForm } from "./correct.rules.ts";
@@ -123,7 +123,7 @@ export function correctPerson(deps: CorrectPersonDeps, request: SignedInRequest<
           by: viewer.person.name,
           occasion: deps.hasher(JSON.stringify(idempotencyParts)).slice(0, 16),
         };
-        // A resubmitted form skips the write and only repeats the follow-up.
+        // A resubmitted form skips the write, and so queues no email.
         if (!isUnchanged) {
           const precondition = async () => {
             await assertUnchanged(person, () => registry.findPerson(id))();
@@ -134,8 +134,11 @@ export function correctPerson(deps: CorrectPersonDeps, request: SignedInRequest<
             precondition,
             phoneChange,
           });
-        } else if (phoneChange) await registry.savePhone(id, phone);
-        await followUpOnCorrection(deps, correction);
+          await followUpOnCorrection(deps, correction);
+        } else {
+          if (phoneChange) await registry.savePhone(id, phone);
+          await refreshCorrectedWork(deps, correction);
+        }
         return findDeskSeat(viewer)
           ? `${routes.registry()}?said=corrected`
           : `${routes.registryOrganisation(seats[0]?.organisationId ?? "")}?said=kept`;

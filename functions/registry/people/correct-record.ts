@@ -48,16 +48,22 @@ export function saveCorrection(
   );
 }
 
-/**
- * Sends a correction's queued emails. If the address changed, also resends all pending requests to the new one, because
- * links sent to the old one are void. Idempotent.
- */
-export async function followUpOnCorrection(
-  deps: DailyDigestDeps & Pick<Deps, "decisions" | "hasher" | "links" | "mode" | "seatChanges">,
-  correction: PersonCorrection,
-): Promise<void> {
-  const { was, now, occasion } = correction;
+type FollowUpDeps = DailyDigestDeps & Pick<Deps, "decisions" | "hasher" | "links" | "mode" | "seatChanges">;
+
+/** Sends the emails that `saveCorrection` queued, and refreshes the person's work. Idempotent. */
+export async function followUpOnCorrection(deps: FollowUpDeps, correction: PersonCorrection): Promise<void> {
   await deps.mailer.sendQueued(...recordCorrectedMails(correction));
+  await refreshCorrectedWork(deps, correction);
+}
+
+/**
+ * Refreshes a corrected person's recusals. If the address changed, also resends all pending requests to the new one,
+ * because links sent to the old one are void. Idempotent.
+ */
+export async function refreshCorrectedWork(
+  deps: FollowUpDeps,
+  { was, now, occasion }: PersonCorrection,
+): Promise<void> {
   await refreshRecusalsOfPeople(deps, [now.id]);
   if (was.email === now.email) return;
   const seats = await deps.registry.listSeatsByPerson(now.id, toLocalDate(deps.clock.now()));
