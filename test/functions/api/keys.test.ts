@@ -126,6 +126,17 @@ describe("an API key", () => {
     expect([status, headers?.["www-authenticate"]]).toEqual([401, 'Bearer realm="suy-ton"']);
   });
 
+  it("does not revive when its owner regains her seat", async () => {
+    const deps = await programFixture();
+    const secret = await deps.makeKey("hoa");
+    await vacateSeats(deps, "officer");
+
+    const laterTerm = { ...seats[0], from: "2022-10-10" };
+    await deps.importRegistryFile(RegistryFile.parse({ roles: [laterTerm] }));
+    expect(await deps.registry.listSeatsByPerson("hoa", "2022-10-10")).toEqual([laterTerm]);
+    expect((await deps.call(secret, "/drafts", {})).status).toBe(401);
+  });
+
   it("is listed in its owner's personal data, without its hash", async () => {
     const deps = await programFixture();
     await deps.makeKey("hoa");

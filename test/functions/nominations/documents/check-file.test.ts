@@ -176,4 +176,17 @@ describe("an uploaded file", () => {
     expect(await check(uploadEvent(uploadKey("minutes")))).toEqual({ outcome: "ignored" });
     expect(await files()).toEqual([]);
   });
+
+  it("does not join a dossier that was submitted during its check", async () => {
+    const { put, files, kinds, officer } = await setUp();
+    const submittingInspector: FileInspector = async () => {
+      const draft = (await officer.nominations.find(id))!;
+      await officer.nominations.save({ before: draft, after: { ...draft, state: "in-stage" }, events: [] });
+      return acceptedInspection;
+    };
+    put(uploadKey("minutes"), "slow.pdf");
+
+    const result = await checkFile({ ...officer, inspector: submittingInspector }, uploadEvent(uploadKey("minutes")));
+    expect([result, await files(), await kinds()]).toEqual([{ outcome: "ignored" }, [], []]);
+  });
 });
