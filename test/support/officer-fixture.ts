@@ -2,21 +2,30 @@ import { sha256Hex } from "#functions/adapters/dynamodb/keys.ts";
 import { StaleWrite } from "#functions/platform/pure/errors.ts";
 import type { LinkStore } from "#functions/ports/auth.ts";
 import type { DossierFileStore } from "#functions/ports/files.ts";
-import type { NominationStore } from "#functions/ports/nominations/nominations.ts";
+import type { NominationChange, NominationStore } from "#functions/ports/nominations/nominations.ts";
 import type { Slot } from "#schemas/catalogue/documents/slots.ts";
-import type { DossierFile, DossierVersion } from "#schemas/files/dossier.ts";
+import { DossierFile, DossierVersion, maxDossierFileBytes } from "#schemas/files/dossier.ts";
 import { parseUploadKey, buildUploadKey } from "#schemas/files/upload-key.ts";
-import type { NominationEvent } from "#schemas/nominations/event.ts";
-import type { Nomination } from "#schemas/nominations/nomination.ts";
-import type { StageRecord } from "#schemas/nominations/stage.ts";
+import { NominationEvent } from "#schemas/nominations/event.ts";
+import { Nomination } from "#schemas/nominations/nomination.ts";
+import { StageRecord } from "#schemas/nominations/stage.ts";
 import { chainEvents } from "#schemas/values/audit-chain.ts";
 import { anAcceptedFile } from "./a-nomination.ts";
 import { anId } from "./a-session.ts";
+import { mailQueueInMemory } from "./mail-queue.ts";
 import { fakeOutbox } from "./outbox.ts";
 import { registryInMemory } from "./registry-in-memory.ts";
 import { sampleRegistry } from "./sample-registry.ts";
 import { stubDeps } from "./stub-deps.ts";
 import { uploadInboxInMemory } from "./upload-inbox.ts";
+
+/** The parts of a change that lock or write records which the in-memory store does not have. */
+const unsupportedParts = ["decision", "listedIn", "objections", "requestCount"] as const;
+
+function findQueue({ state, route, current }: Nomination): string | undefined {
+  if (state === "draft") return state;
+  return state === "in-stage" ? route[current]?.name : undefined;
+}
 
 const isOpen = ({ state, holder }: Nomination) => state !== "closed" && holder !== undefined;
 
@@ -26,7 +35,8 @@ const isOpen = ({ state, holder }: Nomination) => state !== "closed" && holder !
 export const officerFixture = () => {
   let now = "2022-10-03T02:00:00.000Z";
   let ids = 0;
-  const nominations = nominationsInMemory();
+  const mailQueue = mailQueueInMemory();
+  const nominations = nominationsInMemory(mailQueue);
   const registry = registryInMemory({
     ...sampleRegistry,
     seasons: sampleRegistry.seasons
@@ -38,7 +48,7 @@ export const officerFixture = () => {
     ],
   });
   const clock = { now: () => now };
-  const { parts, ...outboxState } = fakeOutbox(clock);
+  const { parts, ...outboxState } = fakeOutbox(clock, mailQueue);
   const voided: { subject: string; reason: string }[] = [];
   const links: LinkStore = {
     find: () => Promise.resolve(undefined),
@@ -121,6 +131,7 @@ export const filesInMemory = () => {
     parseOpinionKey: () => undefined,
     download: (key, version) => {
       const found = uploads.get(`${key} ${version}`);
+      if (typeof found === "object" && found.bytes.length > maxDossierFileBytes) return Promise.resolve("too-large");
       return Promise.resolve(typeof found === "object" ? { ...found, declaredType: "" } : found);
     },
     save: (nominationId, fileId) => {
@@ -134,10 +145,10 @@ export const filesInMemory = () => {
 };
 
 /**
- * Creates an in-memory nomination store with the real store's optimistic locking: a version
- * mismatch throws `StaleWrite`.
+ * Creates an in-memory nomination store. Like the real one, it throws `StaleWrite` for an outdated
+ * version or a taken claim, and keeps only what the schemas accept.
  */
-export const nominationsInMemory = () => {
+export const nominationsInMemory = (mailQueue = mailQueueInMemory()) => {
   const nominations = new Map<string, Nomination>();
   const events: NominationEvent[] = [];
   const files = new Map<string, DossierFile>();
@@ -147,32 +158,47 @@ export const nominationsInMemory = () => {
   const listed = (fits: (nomination: Nomination) => boolean) =>
     Promise.resolve({ items: [...nominations.values()].filter(fits) });
 
+  const isStale = ({ before, after, stage, dossier }: NominationChange): boolean =>
+    nominations.get(after.id)?.version !== before?.version ||
+    (stage !== undefined && (stages.get(`${after.id} ${stage.visit}`)?.version ?? 0) !== stage.version) ||
+    (dossier !== undefined && dossiers.has(`${dossier.nominationId} ${dossier.number}`));
+
+  const hasRival = ({ after, exclusive }: NominationChange): boolean => {
+    if (!exclusive?.isRival) return false;
+    const own = nominations.get(after.id);
+    const holder = nominations.get(claimHolders.get(`${exclusive.kind} ${exclusive.value}`) ?? "");
+    const isOwnAlready = own !== undefined && exclusive.isRival(own);
+    return !isOwnAlready && holder !== undefined && exclusive.isRival(holder);
+  };
+
+  const write = (change: NominationChange): Nomination => {
+    const { before, after, stage, files: changed = [], dossier, exclusive, mails = [] } = change;
+    const unsupported = unsupportedParts.find((part) => [change[part] ?? []].flat().length > 0);
+    if (unsupported) throw new Error(`The in-memory store cannot save ${unsupported}. Use storedFixture.`);
+    if (isStale(change) || hasRival(change)) throw new StaleWrite(after.id);
+
+    const chained = chainEvents(after, change.events, sha256Hex);
+    const saved = {
+      ...after,
+      version: (before?.version ?? 0) + 1,
+      eventCount: after.eventCount + chained.length,
+      chainHead: chained.at(-1)?.hash ?? after.chainHead,
+    };
+    nominations.set(after.id, Nomination.parse(saved));
+    events.push(...chained.map((event) => NominationEvent.parse(event)));
+    if (exclusive) claimHolders.set(`${exclusive.kind} ${exclusive.value}`, after.id);
+    for (const file of changed) files.set(`${file.nominationId} ${file.id}`, DossierFile.parse(file));
+    if (stage) stages.set(`${after.id} ${stage.visit}`, StageRecord.parse({ ...stage, version: stage.version + 1 }));
+    if (dossier) dossiers.set(`${dossier.nominationId} ${dossier.number}`, DossierVersion.parse(dossier));
+    mailQueue.add(mails);
+    return saved;
+  };
+
   const store: NominationStore = {
     find: (id) => Promise.resolve(nominations.get(id)),
     findMany: (ids) => Promise.resolve(ids.flatMap((id) => nominations.get(id) ?? [])),
     findClaimHolder: ({ kind, value }) => store.find(claimHolders.get(`${kind} ${value}`) ?? ""),
-    save: ({ before, after, events: newEvents, stage, files: changed = [], dossier, exclusive }) => {
-      const stored = nominations.get(after.id);
-      const stageKey = `${after.id} ${stage?.visit ?? 0}`;
-      const stageChanged = stage !== undefined && (stages.get(stageKey)?.version ?? 0) !== stage.version;
-      const dossierExists = dossier !== undefined && dossiers.has(`${dossier.nominationId} ${dossier.number}`);
-      const stale = stored?.version !== before?.version || stageChanged || dossierExists;
-      if (stale) return Promise.reject(new StaleWrite(after.id));
-      const chained = chainEvents(after, newEvents, sha256Hex);
-      events.push(...chained);
-      const saved = {
-        ...after,
-        version: (before?.version ?? 0) + 1,
-        eventCount: after.eventCount + chained.length,
-        chainHead: chained.at(-1)?.hash ?? after.chainHead,
-      };
-      nominations.set(after.id, saved);
-      if (exclusive) claimHolders.set(`${exclusive.kind} ${exclusive.value}`, after.id);
-      for (const file of changed) files.set(file.id, file);
-      if (stage) stages.set(stageKey, { ...stage, version: stage.version + 1 });
-      if (dossier) dossiers.set(`${dossier.nominationId} ${dossier.number}`, dossier);
-      return Promise.resolve(saved);
-    },
+    save: (change) => Promise.try(write, change),
     findStage: (id, visit) => Promise.resolve(stages.get(`${id} ${visit}`)),
     findCurrentStages: (open) => Promise.resolve(open.flatMap(({ id, visit }) => stages.get(`${id} ${visit}`) ?? [])),
     listEvents: (id) => Promise.resolve(events.filter(({ nominationId }) => nominationId === id)),
@@ -194,8 +220,9 @@ export const nominationsInMemory = () => {
     listPublished: () => Promise.resolve({ items: [] }),
     findDossier: (id, version) => Promise.resolve(dossiers.get(`${id} ${version}`)),
     listByOwner: (ownerId) => listed((nomination) => nomination.ownerId === ownerId),
-    listCreatedSince: async (ownerId) => (await listed((nomination) => nomination.ownerId === ownerId)).items,
-    listAllByOwner: async (ownerId) => (await store.listByOwner(ownerId)).items,
+    listCreatedSince: (ownerId, from) => store.listAllByOwner(ownerId, from),
+    listAllByOwner: async (ownerId, from = "") =>
+      (await store.listByOwner(ownerId)).items.filter(({ createdAt }) => createdAt >= from),
     listQueueEnds: async (seat) => ({ ...(await store.listByHolder(seat)), hasMore: false }),
     listQueuedReviews: (seat) => store.listByHolder(seat),
     listDraftsByWriter: () => Promise.resolve({ items: [] }),
@@ -204,7 +231,7 @@ export const nominationsInMemory = () => {
         ({ holder, state }) => state !== "closed" && holder?.role === role && holder.organisationId === organisationId,
       ),
     listByStage: (seasonId, stage) =>
-      listed((nomination) => nomination.seasonId === seasonId && nomination.route[nomination.current]?.name === stage),
+      listed((nomination) => nomination.seasonId === seasonId && findQueue(nomination) === stage),
     listOpen: () => listed(isOpen),
     sweep: async (visitBatch) => {
       await visitBatch([...nominations.values()].filter(isOpen), { isFirst: true, isLast: true });

@@ -48,7 +48,6 @@ import { kmsKeyProbe } from "#functions/adapters/kms/probe-keys.ts";
 import { kmsBallotSigner } from "#functions/adapters/kms/sign-ballots.ts";
 import { lockedFileReceipts } from "#functions/adapters/s3/locked-file-receipts.ts";
 import { lockedIssuedIndex, lockedNumberRegister } from "#functions/adapters/s3/locked-registers.ts";
-import type { LockedMarks } from "#functions/adapters/s3/s3-locked-marks.ts";
 import { sendWebhook } from "#functions/adapters/send-webhook.ts";
 import { withCurrentAddress } from "#functions/adapters/ses/current-address.ts";
 import {
@@ -65,9 +64,10 @@ import { localConfig } from "#infra/local/host/local-config.ts";
 import type { LinkPurpose, NewLink } from "#schemas/auth/link.ts";
 import { linkTokenPlaceholder, type Mail } from "#schemas/messaging/mail.ts";
 import type { RegistryFile } from "#schemas/registry/registry-file.ts";
-import { lockedTextsInMemory, memoryArchive } from "./bucket-in-memory.ts";
+import { lockedTextsInMemory, marksInMemory, memoryArchive, participationLogInMemory } from "./bucket-in-memory.ts";
 import { startEmbeddedStores, type DatabaseInterceptor } from "./embedded-stores.ts";
 import { keyPairSigner } from "./key-pair-signer.ts";
+import { storedMailQueue } from "./mail-queue.ts";
 import { filesInMemory } from "./officer-fixture.ts";
 import { fakeOutbox } from "./outbox.ts";
 import { sampleRegistry } from "./sample-registry.ts";
@@ -96,9 +96,12 @@ export const storedFixture = async (registry: RegistryFile = sampleRegistry, int
     parts,
     keep: snapshotOutbox,
     ...outboxState
-  } = fakeOutbox(clock, async (mail) => prepareMail(await withCurrentAddress(table, mail)));
+  } = fakeOutbox(clock, storedMailQueue(table, clock), async (mail) =>
+    prepareMail(await withCurrentAddress(table, mail)),
+  );
   const { archive, kept } = memoryArchive();
   const { texts, stored: lockedTexts } = lockedTextsInMemory();
+  const casts = new Set<string>();
   const deps = stubDeps({
     ...realStores(clock),
     ...parts,
@@ -111,7 +114,7 @@ export const storedFixture = async (registry: RegistryFile = sampleRegistry, int
     issued: lockedIssuedIndex(texts),
     readClaimedDocument,
     readDrawnContent,
-    participationLog: { add: () => Promise.resolve(), listVoterIds: () => Promise.resolve([]) },
+    participationLog: participationLogInMemory(casts),
     pause: () => Promise.resolve(),
     ...pdfAdapters,
   });
@@ -151,13 +154,15 @@ export const storedFixture = async (registry: RegistryFile = sampleRegistry, int
     /** Takes a snapshot of the whole fixture and returns a function that restores it. */
     keep: () => {
       const restorers = [stores.keep(), snapshotOutbox()];
-      const [files, locked, instant] = [[...kept], [...lockedTexts], now];
+      const [files, locked, voted, instant] = [[...kept], [...lockedTexts], [...casts], now];
       return () => {
         for (const restore of restorers) restore();
         kept.clear();
         for (const [name, file] of files) kept.set(name, file);
         lockedTexts.clear();
         for (const [key, text] of locked) lockedTexts.set(key, text);
+        casts.clear();
+        for (const cast of voted) casts.add(cast);
         now = instant;
       };
     },
@@ -236,19 +241,6 @@ export const realStores = (clock: Clock) => {
     publicUrl: "https://suyton.example",
     uploadInbox: uploadInboxInMemory(),
     files: { createUploadForm: filesInMemory().createUploadForm },
-  };
-};
-
-/** An in-memory version of the write-once markers that are stored outside the tables. */
-export const marksInMemory = (): LockedMarks => {
-  const marks = new Set<string>();
-  return {
-    add: ({ folder }, personId) => {
-      marks.add(folder + personId);
-      return Promise.resolve();
-    },
-    listPersonIds: ({ folder }) =>
-      Promise.resolve([...marks].flatMap((mark) => (mark.startsWith(folder) ? mark.slice(folder.length) : []))),
   };
 };
 

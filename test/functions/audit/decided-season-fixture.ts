@@ -5,6 +5,7 @@ import { DynamoDBClient } from "@aws-sdk/client-dynamodb";
 import { DeleteCommand, DynamoDBDocumentClient, GetCommand, PutCommand } from "@aws-sdk/lib-dynamodb";
 import { sha256Hex, type ItemKey } from "#functions/adapters/dynamodb/keys.ts";
 import type { dynamoNominations } from "#functions/adapters/dynamodb/nominations/dynamo-nominations.ts";
+import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
 import { kmsRecordVerifierLoader, kmsRecordSigner } from "#functions/adapters/kms/kms-record-signing.ts";
 import { drawDecision } from "#functions/adapters/pdf/draw-decision.ts";
 import { lockedFileReceipts } from "#functions/adapters/s3/locked-file-receipts.ts";
@@ -44,6 +45,7 @@ import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import type { BallotAnswer, VoteChoice } from "#schemas/votes/ballot-answer.ts";
 import { aCandidate, anId, aSession, aVoter } from "#test/support/a-session.ts";
+import { storedMailQueue } from "#test/support/mail-queue.ts";
 import { fakeOutbox } from "#test/support/outbox.ts";
 import { realStores } from "#test/support/stored-fixture.ts";
 import { stubDeps } from "#test/support/stub-deps.ts";
@@ -131,7 +133,7 @@ export const startDecidedSeason = async () => {
     }),
     issued: lockedIssuedIndex(lockedTexts),
     ...realStores(clock),
-    ...fakeOutbox(clock).parts,
+    ...fakeOutbox(clock, storedMailQueue(dynamoWorkTable(localConfig.tables.work), clock)).parts,
     drawDecision,
     sign: kmsDecisionSigner(localConfig.keys.decisions),
     participationLog: s3ParticipationLog(localConfig.buckets.decisions, {

@@ -110,7 +110,7 @@ const createListBySubject =
     });
 
 /** No page may show who voted, who objected, or an address that a stranger typed. */
-const isNameable = ({ kind, personId }: UndeliveredRow): boolean =>
+export const isNameable = ({ kind, personId }: UndeliveredRow): boolean =>
   !unindexedMailKinds.has(kind) && personId !== "applicant" && personId !== "objector";
 
 const keepNameable = (page: Page<UndeliveredRow>) => ({ ...page, items: page.items.filter(isNameable) });

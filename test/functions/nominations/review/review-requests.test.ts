@@ -76,7 +76,8 @@ describe("one review's table requests, in order", { shuffle: false }, () => {
   it("closing a nomination writes it and its email in one transaction", async () => {
     const outcome = { outcome: "advanced" } as const;
     const ended = await countOperations(() => closeNomination(deps, { nominationId: anId("n", 5), outcome }));
-    expect(ended.writes).toEqual(["TransactWriteItems"]);
+    // The second is the mailer's claim, which fails unless the first queued the email.
+    expect(ended.writes).toEqual(["TransactWriteItems", "TransactWriteItems"]);
     expect(deps.mails.filter(({ about }) => about.includes(anId("n", 5)))).toHaveLength(1);
   });
 

@@ -9,10 +9,11 @@ import { managePasskeys } from "#functions/registry/people/passkeys/manage-passk
 import { localConfig } from "#infra/local/host/local-config.ts";
 import { aPageRequest, aSignedInRequest } from "#test/support/a-request.ts";
 import { anAuthenticator } from "#test/support/an-authenticator.ts";
+import { marksInMemory } from "#test/support/bucket-in-memory.ts";
 import { captureLog } from "#test/support/captured-log.ts";
 import { cutOff, listQueuedRecipients } from "#test/support/cut-off.ts";
 import { signedInAs } from "#test/support/sample-registry.ts";
-import { marksInMemory, type StoredFixture, storedFixture } from "#test/support/stored-fixture.ts";
+import { type StoredFixture, storedFixture } from "#test/support/stored-fixture.ts";
 import { seatChangeDriver } from "../../seat-change-fixture.ts";
 
 type Authenticator = ReturnType<typeof anAuthenticator>;
