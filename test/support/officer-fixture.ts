@@ -198,7 +198,7 @@ export const nominationsInMemory = (mailQueue = mailQueueInMemory()) => {
     find: (id) => Promise.resolve(nominations.get(id)),
     findMany: (ids) => Promise.resolve(ids.flatMap((id) => nominations.get(id) ?? [])),
     findClaimHolder: ({ kind, value }) => store.find(claimHolders.get(`${kind} ${value}`) ?? ""),
-    save: (change) => Promise.try(write, change),
+    save: (change) => Promise.resolve(change).then(write),
     findStage: (id, visit) => Promise.resolve(stages.get(`${id} ${visit}`)),
     findCurrentStages: (open) => Promise.resolve(open.flatMap(({ id, visit }) => stages.get(`${id} ${visit}`) ?? [])),
     listEvents: (id) => Promise.resolve(events.filter(({ nominationId }) => nominationId === id)),
