@@ -11,6 +11,7 @@ import { handOverRole } from "#functions/registry/seats/hand-over/hand-over-role
 import { voteFixture } from "#test/functions/votes/vote-fixture.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
+import type { DatabaseInterceptor } from "#test/support/embedded-stores.ts";
 import { expectFewReads } from "#test/support/read-budget.ts";
 import { inProcessReadMeter } from "#test/support/read-meter.ts";
 import { signedInAs } from "#test/support/sample-registry.ts";
@@ -18,8 +19,14 @@ import { signedInAs } from "#test/support/sample-registry.ts";
 let deps: Awaited<ReturnType<typeof voteFixture>>;
 const meter = inProcessReadMeter();
 
+/** The limit is for a form's own requests. It leaves out the mailer's claim of each email. */
+const meterAllButClaims: DatabaseInterceptor = (database) => (operation, input) => {
+  const isClaim = operation === "TransactWriteItems" && JSON.stringify(input).includes('"triedAt"');
+  return (isClaim ? database : meter.through(database))(operation, input);
+};
+
 beforeAll(async () => {
-  deps = await voteFixture({}, meter.through);
+  deps = await voteFixture({}, meterAllButClaims);
   await deps.nominate(1, "kon-tum");
   await deps.open(1);
   for (const number of [2, 3, 4, 5])

@@ -1,6 +1,7 @@
 import { keys } from "#functions/adapters/dynamodb/keys.ts";
 import { buildPendingMailRecord, claimMail } from "#functions/adapters/dynamodb/messaging/mail-outbox.ts";
 import type { WorkTable } from "#functions/adapters/dynamodb/work-table.ts";
+import { withRequestCache } from "#functions/platform/request-cache.ts";
 import type { Clock } from "#functions/ports/system.ts";
 import { type Mail, MailRecord } from "#schemas/messaging/mail.ts";
 
@@ -15,7 +16,8 @@ export type MailQueue = {
 export function storedMailQueue(table: WorkTable, clock: Clock): MailQueue {
   return {
     has: async (mailId) => (await table.get(MailRecord, keys.mail(mailId))) !== undefined,
-    claim: (mail) => claimMail(table, buildPendingMailRecord(mail, clock.now()), clock.now()),
+    // In a cache of its own, so that a count of the caller's reads does not depend on the mailer.
+    claim: (mail) => withRequestCache(() => claimMail(table, buildPendingMailRecord(mail, clock.now()), clock.now())),
   };
 }
 
