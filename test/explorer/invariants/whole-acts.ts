@@ -44,8 +44,9 @@ export async function pressAndCutOff(play: Play, route: string, press: Press) {
   await sweep(world);
   await settle();
 
+  const answeredIds = listAnsweredEntries(world, written);
   const { page, changes } = await probe(world, press);
-  const mayStopThere = stoppedBetweenEntries(written, changes) || madeLapsingClaims(world, route, written);
+  const mayStopThere = stoppedBetweenEntries(answeredIds, changes) || madeLapsingClaims(world, route, written);
   if (showsHalfDoneAct(route, changes) && !mayStopThere) {
     const detail = `${route} died after writing ${written.slice(0, 8).join(", ")}. A second press (“${summarise(page)}”) changed`;
     world.fail("an act is whole", route, `${detail} ${changes.slice(0, 8).join(", ")}`);
@@ -61,11 +62,18 @@ function showsHalfDoneAct(route: string, changes: readonly string[]): boolean {
   return changes.some((key) => !key.startsWith("MAIL#daily-"));
 }
 
+const parseEntryId = (key: string): string | undefined => / AWARD-ENTRY#(\S+)$/u.exec(key)?.[1];
+
+/** Leaves out an entry that still waits: the answer to a paper's first line also marks the next line as the first. */
+function listAnsweredEntries({ records }: World, written: readonly string[]): string[] {
+  const entries = written.flatMap((key) => records.find("earlierAward", parseEntryId(key)) ?? []);
+  return entries.filter(({ state }) => state !== "waiting").map(({ id }) => id);
+}
+
 /** One press may confirm several lines of a paper. It is then a bulk form, and the second press takes only other lines. */
-function stoppedBetweenEntries(written: readonly string[], changes: readonly string[]): boolean {
-  const isEntry = (key: string) => key.includes(" AWARD-ENTRY#");
-  const [first, second] = [written.filter(isEntry), changes.filter(isEntry)];
-  return first.length > 0 && second.length > 0 && !first.some((key) => second.includes(key));
+function stoppedBetweenEntries(answeredIds: readonly string[], changes: readonly string[]): boolean {
+  const changedIds = changes.flatMap((key) => parseEntryId(key) ?? []);
+  return answeredIds.length > 0 && changedIds.length > 0 && !answeredIds.some((id) => changedIds.includes(id));
 }
 
 /** Claims for an unsaved decision lapse, and their dossiers return to the desk's list, unless the council chose them. */
