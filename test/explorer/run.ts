@@ -72,7 +72,7 @@ export async function run(setting: Setting, script: Script, options: RunOptions)
   const hasFailed = () => [...found.values()].some(options.stopsAt);
   const isOver = () => hasFailed() || Date.now() > options.deadlineMs;
 
-  const play = async (step: Exclude<Step, { move: "finish" }>): Promise<PlayedStep> => {
+  const play = async (step: Exclude<Step, { move: "finish" }>, isFinishing = false): Promise<PlayedStep> => {
     const actorId = "who" in step ? findPerson(world, step.who)?.id : undefined;
     const settle = async () => {
       await host.settled();
@@ -83,7 +83,7 @@ export async function run(setting: Setting, script: Script, options: RunOptions)
     await host.clock.advance(slotMs - ((host.clock.now() - slotOffsetMs) % slotMs));
     await settle();
     const at = new Date(host.clock.now()).toISOString();
-    await perform({ world, chooser: createChooser(step.seed), settle }, step);
+    await perform({ world, chooser: createChooser(step.seed), isFinishing, settle }, step);
     await settle();
     await invariants.afterStep(step);
     collect();
@@ -101,7 +101,7 @@ export async function run(setting: Setting, script: Script, options: RunOptions)
     for await (const move of planFinish(world, createChooser(step.seed))) {
       if (move.move === "finish") continue;
       count += 1;
-      ({ story: last } = await play({ ...move, seed: `${step.seed}:${count}` }));
+      ({ story: last } = await play({ ...move, seed: `${step.seed}:${count}` }, true));
       if (isOver()) break;
     }
     const story = ["Everybody does their tasks, and days pass", ...(hasFailed() ? last : [])];

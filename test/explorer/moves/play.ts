@@ -5,6 +5,8 @@ import type { World } from "../world/world.ts";
 export type Play = {
   readonly world: World;
   readonly chooser: Chooser;
+  /** In the finishing phase, nobody starts new work. */
+  readonly isFinishing: boolean;
   /** Waits for what an action started, and checks its records and emails. */
   readonly settle: () => Promise<void>;
 };

@@ -18,10 +18,15 @@ const weights = { primary: 12, secondary: 3, danger: 1, plain: 0.5 };
 const disturbing =
   /^\/(receipts|nominees|verify)|(freeze|duplicate|withdraw|refuse|replace|cancel|end|scale|stand-in|amend.*|questions|deputy)$|mergers/;
 
+/** The pages that enter or correct an award, begin a dossier or a campaign, register a unit or commend by list. */
+const newWork = /^\/(units\/[^/]+\/earlier-awards|(nominations|nominations\/lists|campaigns)\/new|join)\b|[?&]commend=/;
+
 const sendingBack: Intent = { isDutiful: true, fields: { action: ["return"], reason: ["Không đủ điều kiện (mẫu)."] } };
 
 const isForm = (option: Form | Link): option is Form => "controls" in option;
 const keyOf = (option: Form | Link) => (isForm(option) ? option.key : withoutTokens(option.path));
+const startsNewWork = (option: Form | Link) =>
+  newWork.test(isForm(option) ? option.url.pathname + option.url.search : option.path);
 const sectionOf = (route: string) => route.split("/")[1];
 const takesUrl = ({ controls }: Form) =>
   controls.some(({ name, type }) => type === "url" || (type !== "hidden" && /url$/i.test(name)));
@@ -45,7 +50,7 @@ export async function walk(play: Play, browser: Browser, start: Page, intent: In
     for (const { route } of forms)
       world.coverage.noteSighting(`POST ${route}`, { who: browser.person?.id, path: page.path });
     const options = [...forms, ...links.filter(({ path }) => !isDownload(path))].filter(
-      (option) => !used.has(keyOf(option)),
+      (option) => !used.has(keyOf(option)) && !(play.isFinishing && startsNewWork(option)),
     );
     const weigh =
       goal === undefined ? weighFreely(page, options, intent, hasSent) : weighForGoal(page, options, goal, intent);

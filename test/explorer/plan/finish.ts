@@ -1,10 +1,12 @@
+import type { Nomination } from "#schemas/nominations/nomination.ts";
+import type { SubmissionEntry } from "#schemas/submissions/province-submission.ts";
 import { byId, type Chooser } from "../chooser.ts";
 import { checkFinished, hasNoBlocLeft, listUnfinished, listWithoutBloc } from "../invariants/finished.ts";
 import { watchLapses } from "../invariants/lapses.ts";
 import { checkOpenQuestions } from "../invariants/requests.ts";
 import { openHome, standingKinds } from "../moves/home.ts";
 import { isStalled } from "../moves/remedies.ts";
-import type { Move } from "../moves/step.ts";
+import type { Intent, Move } from "../moves/step.ts";
 import { currentRoles, seatHolders, successorOf } from "../world/directory.ts";
 import { needsLink } from "../world/routes.ts";
 import type { World } from "../world/world.ts";
@@ -14,7 +16,8 @@ import { listWaiting } from "./waiting.ts";
 
 /** Far fewer than the 200 working days after which an unanswered stage lapses. */
 const maxDays = 120;
-const maxRounds = 40;
+/** After these rounds, days pass in spite of any progress, so that work which goes in circles reaches the last day. */
+const maxBriskRounds = 40;
 const maxTasksPerRound = 12;
 const recentEmails = 60;
 
@@ -39,14 +42,13 @@ export async function* planFinish(world: World, chooser: Chooser): AsyncGenerato
     if (kind === "draft" && world.aimed.has(id)) yield { move: "submit", nomination: id };
   yield* loseHolder(world, chooser);
   const lastDay = world.today(maxDays);
-  const describe = () =>
-    JSON.stringify(listUnfinished(world).flatMap((one) => (isFutileDraft(world, one) ? [] : one.id + one.state)));
+  const waitingIds = new Set(listWaiting(world).map(({ id }) => id));
   let readCount = Math.max(0, world.emails.length - recentEmails);
   let idleRounds = 0;
   const ballots = new Set<string>();
-  for (let round = 0; round < maxRounds && world.today() < lastDay; round += 1) {
+  for (let round = 0; world.today() < lastDay; round += 1) {
     if (listUnfinished(world).length === 0) break;
-    const before = describe();
+    const before = describeProgress(world, waitingIds);
     yield* doTasks(world, { chooser, round, idleRounds }, ballots);
     if (idleRounds > 0 && idleRounds % 2 === 0) yield* remedyStalls(world);
     // Some people have no account, and so no home page.
@@ -56,12 +58,24 @@ export async function* planFinish(world: World, chooser: Chooser): AsyncGenerato
       if (link !== undefined && !accounts.has(to)) yield { move: "email", to, subject, link, isDutiful: true };
     }
     readCount = world.emails.length;
-    idleRounds = describe() === before ? idleRounds + 1 : 0;
+    const hasProgressed = describeProgress(world, waitingIds) !== before;
+    idleRounds = hasProgressed && round < maxBriskRounds ? 0 : idleRounds + 1;
     const checkLapses = await watchLapses(world);
     yield { move: "wait", hours: idleRounds === 0 ? 2 : 48 * Math.min(idleRounds, 4) };
     checkLapses();
   }
   checkFinished(world);
+}
+
+/** Describes the work that was waiting, and the records that it needs in order to end. */
+function describeProgress(world: World, waitingIds: ReadonlySet<string>): string {
+  const counted = listUnfinished(world).filter((one) => {
+    const wasWaiting = [one.id, ...one.nominationIds].some((id) => waitingIds.has(id));
+    const isLineOfAnswer = world.records.find("earlierAward", one.id)?.source !== undefined;
+    // A proposal is the remedy of a stall, and would lapse during a long wait.
+    return (wasWaiting || isLineOfAnswer || one.kind === "proposal") && !isFutileDraft(world, one);
+  });
+  return JSON.stringify(counted.map(({ id, state }) => id + state));
 }
 
 async function* doTasks(
@@ -101,7 +115,15 @@ async function* doTasks(
         continue;
       }
       if (kind === "bloc") yield* endWithoutBloc(world, person.id);
-      if (kind === "dispatch" && idleRounds > 2) yield* endSecondProposals(world, person.id);
+      if (kind === "dispatch") {
+        if (idleRounds > 2) yield* endSecondProposals(world, person.id);
+        yield* dispatchDossiers(world, task);
+        continue;
+      }
+      if (kind === "answer") {
+        yield { ...task, toward: listUnansweredPaperPaths(world) };
+        continue;
+      }
       if (kind === "earlierAward" && idleRounds > 0) yield { ...task, ...refusingEntry };
       // A bloc or cluster without enough voters can only meet.
       const mayMeet = kind === "blocSession" || (kind === "clusterSession" && idleRounds > 2);
@@ -153,23 +175,62 @@ function* endWithoutBloc(world: World, who: string): Generator<Move> {
     });
 }
 
-/** A paper refuses a flag's runner-up who has a dossier for the certificate too, and its error names this remedy. */
-function* endSecondProposals({ records }: World, who: string): Generator<Move> {
-  const all = records.all("nomination");
-  for (const { id, award, ownerId, seasonId, state, route, current, refusal } of all) {
-    if (award !== "FLAG_PROVINCE" || state !== "in-stage" || route[current]?.name !== "dispatch" || refusal) continue;
-    const isSecond = all.some(
-      (other) =>
-        other.award === "MERIT_PROVINCE" &&
-        other.ownerId === ownerId &&
-        other.seasonId === seasonId &&
-        other.state !== "draft",
-    );
-    if (!isSecond) continue;
-    const toward = [`/desk/nominations/${id}/refuse`];
-    yield visit(who, `/nominations/${id}`, { toward, goal: "/desk/nominations/{id}/refuse", sending: "once" });
+/**
+ * A paper refuses to propose a unit twice for the certificate: as a flag's runner-up, and by a dossier of its own. Its
+ * error names this remedy.
+ */
+function* endSecondProposals(world: World, who: string): Generator<Move> {
+  for (const dossier of world.records.all("nomination")) {
+    if (!awaitsDispatch(dossier) || dossier.refusal || !isSecondProposal(world, dossier)) continue;
+    const { id, award } = dossier;
+    // A bloc's choice takes two people to refuse. The reviewer rejects any other dossier in its review.
+    const remedy: Intent =
+      award === "FLAG_PROVINCE"
+        ? { toward: [`/desk/nominations/${id}/refuse`], goal: "/desk/nominations/{id}/refuse", sending: "once" }
+        : { goal: "/open", fields: { subject: [id], answer: ["reject"] } };
+    yield visit(who, `/nominations/${id}`, remedy);
   }
 }
+
+/** The flag's dossier gives way, unless a paper has already proposed it for the certificate. */
+function isSecondProposal({ records }: World, { award, ownerId, seasonId }: Nomination): boolean {
+  const ofUnit = records.all("nomination").filter((one) => one.ownerId === ownerId && one.seasonId === seasonId);
+  if (award === "FLAG_PROVINCE") return ofUnit.some((one) => one.award === "MERIT_PROVINCE" && one.state !== "draft");
+  if (award !== "MERIT_PROVINCE") return false;
+
+  const flagIds = new Set(ofUnit.filter((one) => one.award === "FLAG_PROVINCE").map(({ id }) => id));
+  const sentEntries = records.all("submission").flatMap(({ issue, entries }) => (issue ? entries : []));
+  return sentEntries.some((entry) => entry.award === award && flagIds.has(entry.nominationId ?? ""));
+}
+
+const awaitsDispatch = (dossier: Nomination | undefined): boolean =>
+  dossier?.state === "in-stage" && dossier.route[dossier.current]?.name === "dispatch";
+
+/** Sends each paper that is already drawn. If that leaves the task, draws a paper anew and sends it. */
+function* dispatchDossiers(world: World, task: Extract<Move, { move: "task" }>): Generator<Move> {
+  for (const path of listDrawnPaperPaths(world, task.who))
+    yield { ...task, toward: [path], goal: "/submissions/{id}", fields: { how: ["scan"] } };
+  // Only the page of an outdated paper links the form that replaces it.
+  yield { ...task, toward: ["/submissions", ...listDrawnPaperPaths(world, task.who)], goal: "/submissions" };
+}
+
+/** Lists the unsent papers of a person's alliances that were drawn for a dossier which still awaits its dispatch. */
+function listDrawnPaperPaths(world: World, who: string): string[] {
+  const { records } = world;
+  const seats = currentRoles(world).filter(({ personId }) => personId === who);
+  const isWaiting = ({ nominationId }: SubmissionEntry) => awaitsDispatch(records.find("nomination", nominationId));
+  return records
+    .all("submission")
+    .filter(({ state, entries }) => state === "drawn" && entries.some(isWaiting))
+    .filter(({ allianceId }) => seats.some(({ organisationId }) => organisationId === successorOf(world, allianceId)))
+    .map(({ id }) => `/submissions/${id}`);
+}
+
+/** Several papers share one task, which leads to a page that also offers to draw another. */
+const listUnansweredPaperPaths = (world: World): string[] =>
+  listWaiting(world)
+    .filter(({ kind, state }) => kind === "submission" && state === "proposal issued")
+    .map(({ id }) => `/submissions/${id}`);
 
 /** An entry that repeats a recorded award cannot be confirmed. */
 const refusingEntry = { goal: "/earlier-awards/{id}", fields: { reason: ["Đã ghi nhận trước đó (mẫu)."] } };
