@@ -10,7 +10,7 @@ import { watchPage } from "./watch-page.ts";
 
 const offices: readonly (string | undefined)[] = [demoUsers.desk, "quantri@lmhtxvn.example"];
 
-/** The pages that a nomination passes on its way to a decision. `.ci/run` checks these, and `.ci/long` the others. */
+/** The pages that a nomination passes on its way to a decision. */
 export const mainPages = new Set([
   "sign-in",
   "home-officer",
@@ -52,10 +52,11 @@ export const largeTextPages = new Set([
   "show-to-desk",
 ]);
 
+/** `.ci/run` checks the main group, and `.ci/long` the other two. */
 type PageGroup = "main" | "office" | "other";
 
 function groupOf({ name, as }: ProductPage): PageGroup {
-  if (mainPages.has(name)) return "main";
+  if (mainPages.has(name) || largeTextPages.has(name)) return "main";
   return offices.includes(as) ? "office" : "other";
 }
 
