@@ -13,6 +13,7 @@ import { checkFile } from "#functions/nominations/documents/check-file.ts";
 import { currentFiles } from "#functions/nominations/documents/file-order.rules.ts";
 import { openFile } from "#functions/nominations/documents/open-file.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
+import { withRequestCache } from "#functions/platform/request-cache.ts";
 import { answerQuestionsByLink } from "#functions/tracking/questions/answer-by-link.ts";
 import { showDossier } from "#functions/tracking/show-dossier.ts";
 import { askByBallot } from "#functions/votes/ballot/requests/ask-by-ballot.ts";
@@ -227,6 +228,20 @@ describe("a council member's request", () => {
       [2, "trang-2.pdf"],
       [3, "trang-3.pdf"],
     ]);
+  });
+
+  it("changes an answer's files as they are now, although the request has listed them before", async () => {
+    await ask("council-2", text);
+    const seenNames: string[] = [];
+    await withRequestCache(async () => {
+      await deps.nominations.listAnswerFiles(id, 1);
+      await withRequestCache(() => upload("ocop.pdf"));
+      await deps.nominations.changeAnswerFiles(id, 1, (files) => {
+        seenNames.push(...files.map(({ name }) => name));
+        return [];
+      });
+    });
+    expect(seenNames).toEqual(["ocop.pdf"]);
   });
 
   it("is answered with files that every member can open, and that stay out of the dossier", async () => {
