@@ -1,5 +1,6 @@
 import { vi } from "vitest";
 import { fetchEmailsTo } from "#infra/scenarios/demo/mailbox.ts";
+import { canonicalJson } from "#schemas/values/audit-chain.ts";
 import { routeOf } from "#test/rehearsal/coverage.ts";
 import type { SeasonHost, TableItem } from "../season-host.ts";
 
@@ -45,12 +46,15 @@ const maxGapMs = 1_000;
 /** Sign-in sessions, codes and links are new for each request. */
 const isCredential = ({ PK, SK }: TableItem) => /^(?:COOKIE|LINK|MAIL)/u.test(PK) || SK.startsWith("LINK");
 
+/** Each upload of a sheet has its own preview, which changes nothing and expires unless it is committed. */
+const isPreview = ({ SK, state }: TableItem) => SK === "SHEET" && state === "checked";
+
 type Trace = { readonly label: string; readonly content: string; readonly atMs: number };
 
 /** Lists the records and emails that were made twice, with the same content at the same moment. */
 export async function findDuplicates(host: Pick<SeasonHost, "items" | "settled" | "url">): Promise<string[]> {
   await host.settled();
-  const rows = (await host.items("work")).filter((item) => !isCredential(item)).map(traceRow);
+  const rows = (await host.items("work")).filter((item) => !isCredential(item) && !isPreview(item)).map(traceRow);
   const mails = (await fetchEmailsTo(host.url, "", { limit: 100_000 }))
     // Each request for a code sends one, and both codes work.
     .filter(({ text }) => !/\b\d{4}-\d{4}\b/u.test(text))
@@ -68,10 +72,9 @@ export async function findDuplicates(host: Pick<SeasonHost, "items" | "settled" 
 }
 
 function traceRow(item: TableItem): Trace {
-  const facts = JSON.stringify(
-    Object.entries(item)
-      .filter(([name]) => !identityAttribute.test(name))
-      .toSorted(),
+  // The database returns the fields of a map in any order.
+  const facts = canonicalJson(
+    Object.fromEntries(Object.entries(item).filter(([name]) => !identityAttribute.test(name))),
   );
   // Rows inside a record, such as its events, are copies only within that record.
   const scope = "id" in item && item.PK.endsWith(String(item["id"])) ? "" : item.PK;
