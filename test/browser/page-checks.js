@@ -148,6 +148,8 @@ const findBrokenWords = () => {
   const range = document.createRange();
   for (let text = texts.nextNode(); text; text = texts.nextNode()) {
     if (!text.parentElement.checkVisibility() || text.parentElement.closest(".hidden, thead, svg, textarea")) continue;
+    // A random code may by chance have only letters.
+    if (text.parentElement.closest("code")) continue;
     for (const { 0: word, index } of text.data.matchAll(/(?<!\S)\p{L}{2,12}(?=[.,:;]?(?:\s|$))/gu)) {
       range.setStart(text, index);
       range.setEnd(text, index + word.length);
