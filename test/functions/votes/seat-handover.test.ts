@@ -54,7 +54,7 @@ const handOverDirectly = async (province: string, email: string, from = `an-${pr
   const next = (await deps.registry.findPersonByEmail(email))!;
   const holders = await deps.registry.listSeatHolders(seat, toLocalDate(deps.clock.now()));
   const holding = holders.find(({ person }) => person.id === from)!;
-  const by = { occasion: `${province} ${email}`, next };
+  const by = { occasion: deps.hasher(`${province} ${email}`).slice(0, 16), next };
   const actor = { kind: "system" } as const;
   await handOverSeat(deps, { ...by, holding, signsAs: undefined, actor, givenBy: [] });
   await followUpOnHandOver(deps, { ...by, seat, from: holding.person, by: province });
