@@ -7,18 +7,14 @@ import { readFileSync } from "node:fs";
 import { type LoadHookSync, registerHooks, type ResolveHookSync } from "node:module";
 import { fileURLToPath } from "node:url";
 import { transformSync, TsconfigCache } from "rolldown/utils";
+import { findReplacementClient } from "./replace-database-client.ts";
 import { wrapUseCases } from "./wrap-use-cases.ts";
 
 const rootUrl = new URL("../../", import.meta.url).href;
 const tsconfigCache = new TsconfigCache();
 
-/** Gives the adapters the embedded host's in-process client, which is faster than the SDK over HTTP. */
-const resolve: ResolveHookSync = (specifier, context, nextResolve) => {
-  const isDatabaseClient = /^@aws-sdk\/(client|lib)-dynamodb$/u.test(specifier);
-  const isAdapter = context.parentURL?.startsWith(`${rootUrl}functions/adapters/`) === true;
-  const isReplaced = isDatabaseClient && isAdapter && process.env["TEST_DYNAMODB_CLIENT"] !== "aws-sdk";
-  return nextResolve(isReplaced ? "#infra/local/emulators/dynamodb/in-process-client.ts" : specifier, context);
-};
+const resolve: ResolveHookSync = (specifier, context, nextResolve) =>
+  nextResolve(findReplacementClient(specifier, context.parentURL) ?? specifier, context);
 
 const load: LoadHookSync = (url, context, nextLoad) => {
   // Vitest adds a query to the address of a test file.

@@ -5,6 +5,7 @@ import { BaseSequencer, type TestSpecification } from "vitest/node";
 import { codeRoot as root, fontsFolder } from "#infra/installation.ts";
 import { findChromium } from "#test/browser/find-chromium.ts";
 import { compileCacheFolder } from "#test/support/child-env.ts";
+import { coveragePlugins } from "./coverage-plugins.ts";
 import { ProgressReporter } from "./progress-reporter.ts";
 import { listFilesLeftOut } from "./runs.ts";
 import { dropUserSettings } from "./user-settings.ts";
@@ -76,9 +77,6 @@ const bytesPerWorker = 2 * 1024 ** 3;
  */
 const hangTimeoutMs = 30 * 60_000;
 
-/** Workers run whole hosts. Fewer collections save about 5% of their CPU time. */
-const heapOptions = ["--min-semi-space-size=64", "--max-semi-space-size=64", "--heap-growing-percent=200"];
-
 const common = {
   root,
   test: {
@@ -86,8 +84,6 @@ const common = {
       { name: "premerge", description: "Runs in `.ci/run` instead of `npm test`" },
       { name: "long", description: "Runs in `.ci/long` instead of `npm test`" },
     ],
-    // No test uses `vi.mock`, which needs one of these two.
-    experimental: { viteModuleRunner: false, nodeLoader: false },
     // Tests hold no long-lived module state, so files share loaded modules.
     isolate: false,
     env: {
@@ -98,9 +94,23 @@ const common = {
     hookTimeout: hangTimeoutMs,
     testTimeout: hangTimeoutMs,
     maxWorkers: Math.max(1, Math.min(availableParallelism(), Math.floor(process.availableMemory() / bytesPerWorker))),
-    execArgv: [...heapOptions, `--import=${new URL("module-hooks.ts", import.meta.url).href}`],
+    // Workers run whole hosts. Fewer collections save about 5% of their CPU time.
+    execArgv: ["--min-semi-space-size=64", "--max-semi-space-size=64", "--heap-growing-percent=200"],
     expect: { poll: { timeout: 60_000 } },
   },
+} satisfies ViteUserConfig;
+
+const loadedByNode = {
+  test: {
+    // No test uses `vi.mock`, which needs one of these two.
+    experimental: { viteModuleRunner: false, nodeLoader: false },
+    execArgv: [`--import=${new URL("module-hooks.ts", import.meta.url).href}`],
+  },
+} satisfies ViteUserConfig;
+
+const loadedByVite = {
+  oxc: { jsx: { runtime: "automatic", importSource: "hono/jsx" } },
+  plugins: coveragePlugins,
 } satisfies ViteUserConfig;
 
 function configureProject(project: Project, leftOut: readonly string[]) {
@@ -115,7 +125,8 @@ function configureProject(project: Project, leftOut: readonly string[]) {
 
 export default defineConfig(({ mode }) => {
   const leftOut = listFilesLeftOut(mode);
-  return mergeConfig(common, {
+  const loading = mode === "coverage" ? loadedByVite : loadedByNode;
+  return mergeConfig(mergeConfig(common, loading), {
     test: {
       projects: (mode === "minio" ? [minioProject] : projects).map((project) => configureProject(project, leftOut)),
       reporters: ["minimal", new ProgressReporter()],
