@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { describe, expect, it, onTestFinished } from "vitest";
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
 import { writeAuditCheckpoint } from "#functions/platform/audit-checkpoint.ts";

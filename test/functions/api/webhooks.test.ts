@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { createHmac } from "node:crypto";
 import { once } from "node:events";
 import { createServer } from "node:http";

@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { enterAward } from "#functions/earlier-awards/enter-award.ts";
 import { describeNomination } from "#functions/nominations/achievement-report/describe-nomination.ts";

@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { buildSubmittedMails } from "#functions/nominations/dossier/recipients.ts";
 import { editOrganisation } from "#functions/registry/organisations/edit-organisation.ts";

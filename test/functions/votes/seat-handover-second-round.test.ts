@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { recountSession } from "#functions/audit/verify/verify-nominations.ts";
 import { buildMinutes } from "#functions/votes/minutes/minutes.rules.ts";

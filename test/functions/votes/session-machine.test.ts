@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { afterEach, describe, expect, it } from "vitest";
 import { anId } from "#test/support/a-session.ts";
 import { startSessionWorkflow } from "./session-machine.ts";

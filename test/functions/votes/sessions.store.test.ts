@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { dynamoSessions } from "#functions/adapters/dynamodb/dynamo-sessions.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";

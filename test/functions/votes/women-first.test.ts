@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { afterEach, expect, it } from "vitest";
 import type { AchievementReportInput } from "#schemas/nominations/achievement-report.ts";
 import { anId } from "#test/support/a-session.ts";

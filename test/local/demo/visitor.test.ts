@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { expect, it, onTestFinished } from "vitest";
 import { startLoopbackServer } from "#infra/local/emulators/emulator.ts";
 import { createBrowser } from "#infra/scenarios/demo/browser.ts";

@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { expect, it, onTestFinished, vi } from "vitest";
 import { reportFailure, reportHandledError } from "#functions/platform/report-failure.ts";
 import { createAwsCaller } from "#infra/local/aws-call.ts";

@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import {
   CopyObjectCommand,
   DeleteObjectCommand,

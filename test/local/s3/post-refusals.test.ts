@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { ListObjectVersionsCommand } from "@aws-sdk/client-s3";

@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { startAmendment } from "#functions/decisions/amend/start-amendment.ts";
 import { cancelDecision } from "#functions/decisions/cancel/cancel-decision.ts";

@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { resolveSignLink } from "#functions/decisions/sign/approve-decision.ts";
 import { requestSignature } from "#functions/decisions/sign/request-signature.ts";

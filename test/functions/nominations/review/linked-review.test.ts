@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { showPendingReviews } from "#functions/home/show-waiting.ts";
 import { answerLinkedReview } from "#functions/nominations/review/answer-linked-review.ts";

@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { awaitRevision } from "#functions/nomination-steps/await-revision.ts";

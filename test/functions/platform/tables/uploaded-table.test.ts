@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { describe, expect, it } from "vitest";
 import { peopleTable } from "#functions/nominations/people-list/people-sheet.rules.ts";
 import { parseSheetDate } from "#functions/registry/import/read-sheet.rules.ts";

@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
 import { Unavailable } from "#functions/platform/pure/errors.ts";

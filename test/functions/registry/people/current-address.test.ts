@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { afterEach, expect, it } from "vitest";
 import { resolveLink } from "#functions/auth/resolve-link.ts";
 import { followUpOnCorrection, saveCorrection } from "#functions/registry/people/correct-record.ts";

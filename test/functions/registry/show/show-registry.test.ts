@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { parse } from "node-html-parser";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { showRegistry } from "#functions/registry/show/show-registry.ts";

@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { loadUploadDestination } from "#functions/nominations/documents/upload-destination.ts";
 import { loadUnsignedBallots } from "#functions/nominations/province-submission/draw/load-bloc-rankings.ts";

@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { writeDocument } from "#functions/adapters/office/write-document.ts";
 import { InvalidInput, NotFound } from "#functions/platform/pure/errors.ts";

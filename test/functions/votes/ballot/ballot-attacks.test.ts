@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { DynamoDBClient, ScanCommand } from "@aws-sdk/client-dynamodb";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { NotFound } from "#functions/platform/pure/errors.ts";

@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { sendReminders } from "#functions/desk/actions/remind.ts";
 import { showDesk } from "#functions/desk/board/show-desk.ts";

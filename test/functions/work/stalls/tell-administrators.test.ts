@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { recordBounce } from "#functions/jobs/email/record-bounce.ts";
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";

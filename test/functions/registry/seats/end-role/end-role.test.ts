@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { vacancyAfterLeaving } from "#functions/registry/seats/end-role/end-role.rules.ts";
 import { endRole } from "#functions/registry/seats/end-role/end-role.ts";

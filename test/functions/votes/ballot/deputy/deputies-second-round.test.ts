@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { withdrawDeputy, nameDeputy } from "#functions/votes/ballot/deputy/give-mandate.ts";
 import { aBallotRequest } from "#test/support/a-request.ts";

@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { nameDeputy } from "#functions/votes/ballot/deputy/give-mandate.ts";
 import { remindVoters } from "#functions/votes/session/manage/remind-voters.ts";

@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { checkReceipt } from "#functions/votes/ballot/receipts/check-receipt.ts";
 import type { Session } from "#schemas/votes/session.ts";

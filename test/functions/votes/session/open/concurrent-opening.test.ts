@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { anId } from "#test/support/a-session.ts";

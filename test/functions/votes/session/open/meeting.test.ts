@@ -1,3 +1,5 @@
+// @module-tag premerge
+
 import { createHash } from "node:crypto";
 import { afterEach, beforeEach, expect, it, onTestFinished } from "vitest";
 import { buildBallotInvitationMail } from "#functions/votes/ballot/ballot-invitation.mails.ts";
