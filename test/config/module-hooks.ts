@@ -1,6 +1,6 @@
 /*
- * Every test worker starts with this file. Tests are loaded by Node's own `import`, because Vite's module runner
- * transforms each file twice and sends it between processes.
+ * Test workers preload this file, except for coverage. It lets Node's own `import` load the tests, which takes less CPU
+ * time than Vite's module runner.
  */
 
 import { readFileSync } from "node:fs";
@@ -17,7 +17,7 @@ const resolve: ResolveHookSync = (specifier, context, nextResolve) =>
   nextResolve(findReplacementClient(specifier, context.parentURL) ?? specifier, context);
 
 const load: LoadHookSync = (url, context, nextLoad) => {
-  // Vitest adds a query to the address of a test file.
+  // Vitest adds a query to the URL of a test file.
   const isTypeScript = /\.tsx?(?:\?|$)/u.test(url);
   if (!isTypeScript || !url.startsWith(rootUrl)) return nextLoad(url, context);
 

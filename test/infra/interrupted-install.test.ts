@@ -8,6 +8,7 @@ import { delimiter, join } from "node:path";
 import { createInterface } from "node:readline";
 import { expect, it, onTestFinished } from "vitest";
 import { codeRoot } from "#infra/installation.ts";
+import { errorCodeOf } from "#infra/local/errors.ts";
 import { minimalEnv } from "#test/support/child-env.ts";
 
 /** Copies the launcher into a folder without dependencies, beside an `npm` that never finishes. */
@@ -49,8 +50,9 @@ async function startInstall(checkout: string) {
 function isRunning(pid: number): boolean {
   try {
     return process.kill(pid, 0);
-  } catch {
-    return false;
+  } catch (error) {
+    if (errorCodeOf(error) === "ESRCH") return false;
+    throw error;
   }
 }
 

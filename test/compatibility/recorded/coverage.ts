@@ -27,7 +27,7 @@ function describeRequest({ method, path, accept = "text/html", status, fields = 
   return details.map((detail) => `${route} ${detail}`);
 }
 
-/** Each recording numbers its placeholders anew, and a record's id says nothing about the request's form. */
+/** Placeholder numbers and record ids differ between recordings of the same request. */
 function removeIds(text: string): string {
   return text.replaceAll(/\{([a-z]+)\d+\}/gu, "{$1}").replaceAll(/\b([a-z])-[0-9a-z]{16}\b/gu, "$1-*");
 }

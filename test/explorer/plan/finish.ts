@@ -206,7 +206,7 @@ function isSecondProposal({ records }: World, { award, ownerId, seasonId }: Nomi
 const awaitsDispatch = (dossier: Nomination | undefined): boolean =>
   dossier?.state === "in-stage" && dossier.route[dossier.current]?.name === "dispatch";
 
-/** Sends each paper that is already drawn. If that leaves the task, draws a paper anew and sends it. */
+/** Sends each paper that is already drawn. If the task remains, draws a new paper and sends it. */
 function* dispatchDossiers(world: World, task: Extract<Move, { move: "task" }>): Generator<Move> {
   for (const path of listDrawnPaperPaths(world, task.who))
     yield { ...task, toward: [path], goal: "/submissions/{id}", fields: { how: ["scan"] } };
