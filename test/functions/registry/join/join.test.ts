@@ -436,3 +436,17 @@ it("asks again if a unit of the same name was registered after the page was show
   const reply = await withoutWrites(deps, () => answerJoinRequestAsManager(deps, request));
   expect([reply.status, fillServedForm(reply).has("answer")]).toEqual([409, false]);
 });
+
+describe("the link to an answered request", () => {
+  it("shows the answer until its reader's address changes", async () => {
+    await join();
+    const [token = ""] = unitTokens("lan");
+    await submitByLink(token, { answer: "confirmed" });
+    const open = () => answerJoinRequestByLink(deps, unitLinkRequest(token));
+    expect((await open()).status).toBe(200);
+
+    const moved = { ...signedInAs("lan").person, email: "lan@elsewhere.example" };
+    await deps.importRegistryFile(RegistryFile.parse({ people: [moved] }));
+    expect((await open()).status).toBe(410);
+  });
+});

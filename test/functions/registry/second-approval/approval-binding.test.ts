@@ -217,3 +217,16 @@ describe("verify seats reports what earlier releases allowed:", () => {
     expect(await forms.seatLogDifferences()).toEqual(report);
   });
 });
+
+describe("the link to an answered proposal", () => {
+  it("shows the answer until its reader's address changes", async () => {
+    await proposeHoa();
+    await approveFirst("chu-tich");
+    const open = () => answerProposal(deps, aSeatRequest(deps.mailedTokens("seat", "chu-tich")[0]!));
+    expect((await open()).status).toBe(200);
+
+    const moved = { ...signedInAs("chu-tich").person, email: "chu-tich@elsewhere.example" };
+    await deps.importRegistryFile(RegistryFile.parse({ people: [moved] }));
+    expect((await open()).status).toBe(410);
+  });
+});
