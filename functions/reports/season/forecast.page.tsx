@@ -1,5 +1,6 @@
 import { DataTable } from "#functions/platform/components/data-table.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
+import { StateTag } from "#functions/platform/components/state-tag.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { findDeskSeat } from "#functions/platform/pure/permissions.ts";
 import type { WaitingCount } from "#schemas/nominations/stage.ts";
@@ -97,9 +98,14 @@ function ForecastTable({ days, today, nameOf }: ForecastProps) {
         { key: "places", title: messages.places, labelled: true, onPhone: "own-line" },
       ]}
       rows={days.map((day) => ({
-        due: <span class="date">{formatShortDate(day.due)}</span>,
+        due: (
+          <>
+            <span class="date">{formatShortDate(day.due)}</span>{" "}
+            {day.due < today && <StateTag shape="alert" text={messages.isOverdue} />}
+          </>
+        ),
         count: day.count,
-        expected: day.due < today ? messages.isOverdue : Math.round(day.expected),
+        expected: day.due < today ? "" : Math.round(day.expected),
         range: day.low === day.high || day.due < today ? "" : `${day.low}–${day.high}`,
         places: <LateHolders day={day} nameOf={nameOf} />,
       }))}
@@ -110,9 +116,12 @@ function ForecastTable({ days, today, nameOf }: ForecastProps) {
 function LateHolders({ day, nameOf }: Pick<Props, "nameOf"> & { readonly day: DueDayForecast }) {
   const { language, viewer } = usePageContext();
   const messages = seasonMessages[language].late;
+  const holders = topLateHolders(day);
+  if (holders.length === 0) return null;
+
   return (
     <ul>
-      {topLateHolders(day).map((place) => {
+      {holders.map((place) => {
         const { name, people } = nameOf(place);
         const [firstPerson] = people;
         const label = messages.place(name, people.join(", "), place.late);

@@ -30,7 +30,7 @@ export const seasonMessages = defineMessages({
     note: "Chỉ tính khen thưởng của Liên minh HTX Việt Nam. “Không được khen” gồm hồ sơ không được chọn, không được chấp thuận, đã rút, hết hạn, hoặc khen thưởng đã bị thu hồi. Tỉnh đã sáp nhập được tính vào tỉnh mới.",
     calendar: {
       intake: "Nhận hồ sơ",
-      due: "Hạn bước đang xét",
+      due: "Hạn xử lý gần nhất",
     },
     provinces: {
       title: (count: number) => `${count} tỉnh, thành phố có hồ sơ`,
@@ -84,11 +84,11 @@ export const seasonMessages = defineMessages({
     overview: (count) => `${withCount(count, "nomination")} at a glance`,
     withoutState: "Without State awards",
     details: "Table of figures",
-    states: { nominated: "Nominated", awarded: "Awarded", notAwarded: "Not awarded", open: "Open", late: "Overdue" },
+    states: { nominated: "All", awarded: "Awarded", notAwarded: "Not awarded", open: "Open", late: "Late" },
     note: "Only the national Alliance’s own awards count. “Not awarded” includes nominations that were not chosen, refused, withdrawn or lapsed, and revoked awards. A merged province counts under its successor.",
     calendar: {
       intake: "Intake",
-      due: "Current deadline",
+      due: "Next deadline",
     },
     provinces: {
       title: (count) => `${withCount(count, "province")} with nominations`,

@@ -1,4 +1,4 @@
-import { isSeasonFinished } from "#functions/seasons/progress/progress.rules.ts";
+import { findNextDue, isSeasonFinished } from "#functions/seasons/progress/progress.rules.ts";
 import type { HeldCount } from "#functions/work/stalls/held-counts.rules.ts";
 import { isNationalAward } from "#schemas/catalogue/awards.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
@@ -18,7 +18,7 @@ export type SeasonTally = Tally &
   Season & {
     /** All its open dossiers, also those for State awards. */
     readonly counts: readonly HeldCount[];
-    /** The latest deadline among its open dossiers. */
+    /** The next deadline among its open dossiers. */
     readonly due: LocalDate | undefined;
   };
 
@@ -88,10 +88,7 @@ export function buildSeasonPicture({ seasons, alliances, sums, counts, today }: 
     counts: ownCounts,
     seasons: seasons.map((season) => {
       const open = counts.filter(({ seasonId }) => seasonId === season.id);
-      const due = open
-        .flatMap((count) => count.due ?? [])
-        .toSorted()
-        .at(-1);
+      const due = findNextDue(open);
       return { ...season, ...tallyWhere(({ seasonId }) => seasonId === season.id), counts: open, due };
     }),
     places: places.toSorted((a, b) => b.late - a.late),

@@ -1,7 +1,9 @@
 import type { PageContext } from "#functions/platform/pure/page-context.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import type { OpenCount, WaitingCount } from "#schemas/nominations/stage.ts";
+import { canBeLate } from "#functions/seasons/progress/progress.rules.ts";
+import type { HeldCount } from "#functions/work/stalls/held-counts.rules.ts";
+import type { WaitingCount } from "#schemas/nominations/stage.ts";
 import type { RoleName, Season } from "#schemas/registry/registry.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { ForecastPage, type HolderNameResolver } from "./forecast.page.tsx";
@@ -25,10 +27,9 @@ export async function showForecast(
   { clock, registry, reportSums }: Pick<Deps, "clock" | "registry" | "reportSums">,
   pageContext: PageContext,
   scope: { readonly season: Season | undefined; readonly year: number | undefined },
-  counts: readonly OpenCount[],
+  counts: readonly HeldCount[],
 ): Promise<Reply> {
-  // Nobody expects a dossier without a place back, so it cannot be late.
-  const waiting = counts.filter(({ mark }) => mark !== "no-place");
+  const waiting = counts.filter(canBeLate);
 
   const today = toLocalDate(clock.now());
   const year = Number(today.slice(0, 4));

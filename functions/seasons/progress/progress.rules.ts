@@ -21,6 +21,17 @@ export type StepState = "behind" | "clear" | "done" | "late" | "later" | "runnin
 /** `isRecused`: they wait at the viewer's seat, but she may appraise none of them. */
 export type SeasonCount = HeldCount & { readonly isRecused?: boolean };
 
+export const isVoting = ({ seat, awaited }: HeldCount): boolean => !seat && awaited !== "revision";
+
+/** A vote that has opened has met its counter's deadline, and nobody expects a dossier without a place back. */
+export const canBeLate = (count: HeldCount): boolean => !isVoting(count) && count.mark !== "no-place";
+
+/** Finds the earliest deadline that somebody has yet to meet. */
+export function findNextDue(counts: readonly HeldCount[]): LocalDate | undefined {
+  const inTime = counts.filter((count) => canBeLate(count) && !count.isLate);
+  return inTime.flatMap(({ due }) => due ?? []).toSorted()[0];
+}
+
 export type SeasonProgress = {
   readonly season: Season;
   readonly today: LocalDate;

@@ -12,7 +12,15 @@ import { formatShortDate } from "#schemas/values/dates.ts";
 import { listYearEndLinks } from "../year-end.rules.ts";
 import { buildAnswerStep, chooseNextAction, countAwarded } from "./next-action.rules.ts";
 import { progressMessages } from "./progress.messages.ts";
-import { awaitsViewer, judgeStage, listSeasonStages, type SeasonCount, type Stop } from "./progress.rules.ts";
+import {
+  awaitsViewer,
+  findNextDue,
+  isVoting,
+  judgeStage,
+  listSeasonStages,
+  type SeasonCount,
+  type Stop,
+} from "./progress.rules.ts";
 import {
   boardHref,
   decisionsPath,
@@ -144,13 +152,11 @@ function findOwnAction(stage: Stop, title: string, here: readonly SeasonCount[],
   };
 }
 
-const isVoting = ({ seat, awaited }: SeasonCount): boolean => !seat && awaited !== "revision";
-
 function describeWaiting(counts: readonly SeasonCount[], language: Language): string {
   const { waiting } = progressMessages[language];
   const count = (test: (one: SeasonCount) => boolean, format: (count: number) => string) =>
     counts.some(test) ? [format(sumCounts(counts.filter(test)))] : [];
-  const [due] = counts.flatMap((one) => (one.isLate || isVoting(one) ? [] : (one.due ?? []))).toSorted();
+  const due = findNextDue(counts);
   return [
     "",
     ...count(({ isLate }) => isLate, waiting.late),

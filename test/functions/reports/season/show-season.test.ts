@@ -5,11 +5,13 @@ import { afterEach, beforeEach, expect, it } from "vitest";
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
 import { htmlReply } from "#functions/platform/reply.ts";
 import { ForecastPage } from "#functions/reports/season/forecast.page.tsx";
+import { showForecast } from "#functions/reports/season/show-forecast.ts";
 import { showSeason } from "#functions/reports/season/show-season.ts";
+import { toHeldCount } from "#functions/work/stalls/held-counts.rules.ts";
 import type { RoleName } from "#schemas/registry/registry.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
 import { aViewer, aSignedInRequest } from "#test/support/a-request.ts";
-import { anId } from "#test/support/a-session.ts";
+import { anId, aSession } from "#test/support/a-session.ts";
 import { deskFixture } from "#test/support/desk-fixture.ts";
 
 let deps: Awaited<ReturnType<typeof deskFixture>>;
@@ -71,4 +73,33 @@ it("calls a dossier overdue, and not probably late, once its day has passed", as
   const page = String((await htmlReply(pageContext, ForecastPage, { late, today: "2022-10-10" })).body);
   expect(page).toContain("1 hồ sơ đã quá hạn.");
   expect(page).not.toContain("có thể sẽ trễ");
+  // A phone prints the column's title before each cell that is not empty.
+  expect(
+    parse(page)
+      .querySelectorAll("td")
+      .map((cell) => cell.innerHTML),
+  ).toEqual(["1", "", "", ""]);
+});
+
+it("stops calling dossiers overdue in the forecast once their vote has opened", async () => {
+  const now = "2022-10-19T03:00:00.000Z";
+  deps.setNow(now);
+  const session = aSession();
+  const [stored] = await deps.nominations.countOpen();
+  const count = {
+    ...stored!,
+    awaited: "cluster-vote",
+    seasonId: session.seasonId,
+    clusterId: session.clusterId,
+  } as const;
+  const history = [{ stage: "cluster-vote", advanced: 20, late: 0, returned: 0, rejected: 0, "not-chosen": 0 }];
+  const reportSums = { ...deps.reportSums, listStageSums: () => Promise.resolve(history) };
+  const { pageContext } = aSignedInRequest(aViewer("desk"));
+  const forecastWith = async (sessions: (typeof session)[]) => {
+    const held = toHeldCount(count, { sessions, decisions: [], now });
+    return (await showForecast({ ...deps, reportSums }, pageContext, { season: undefined, year: 2022 }, [held])).body;
+  };
+
+  expect(await forecastWith([])).toContain("3 hồ sơ đã quá hạn");
+  expect(await forecastWith([session])).not.toContain("đã quá hạn");
 });

@@ -122,3 +122,11 @@ it("folds the provinces without nominations, instead of counting 0/0 for each", 
   expect(page.querySelector(".provinces + .fold summary")?.text).toMatch(/^\d+ tỉnh, thành phố chưa có hồ sơ/u);
   expect(page.text).not.toContain("0/0");
 });
+
+it("gives a season's next deadline, and neither a missed nor a later one", async () => {
+  for (const [index, day] of ["2022-12-26", "2023-01-04", "2023-01-09"].entries()) {
+    deps.setNow(`${day}T03:00:00.000Z`);
+    await deps.nominate(index + 1);
+  }
+  expect((await open()).querySelector(".seasons li")?.text).toContain("Hạn xử lý gần nhất 11/01/2023");
+});
