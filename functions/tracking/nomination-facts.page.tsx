@@ -1,8 +1,9 @@
 import { PledgeSummary } from "#functions/campaigns/pledge-summary.page.tsx";
 import { pledgeMessages } from "#functions/campaigns/pledge.messages.ts";
 import { dossierMessages } from "#functions/nominations/dossier/dossier.messages.ts";
-import { nominationMessages, withReference } from "#functions/nominations/dossier/nomination.messages.ts";
+import { nominationMessages } from "#functions/nominations/dossier/nomination.messages.ts";
 import { DossierFileList, ProvinceSubmissionFiles } from "#functions/nominations/dossier/view/dossier-parts.page.tsx";
+import { withReference } from "#functions/nominations/dossier/view/reference.page.tsx";
 import { ScoreTable } from "#functions/nominations/dossier/view/scores.page.tsx";
 import { getScaleMessages } from "#functions/nominations/scores/scores.messages.ts";
 import { sumScoreColumn } from "#functions/nominations/scores/scores.rules.ts";

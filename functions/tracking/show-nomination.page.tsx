@@ -4,9 +4,10 @@ import { ConcernNotice } from "#functions/nominations/concerns/concerns.page.tsx
 import { ResolveDuplicateLink } from "#functions/nominations/concerns/duplicate-link.page.tsx";
 import type { UploadStatus } from "#functions/nominations/documents/files.rules.ts";
 import { PendingUploads } from "#functions/nominations/documents/pending/pending-uploads.page.tsx";
-import { nominationMessages, withReference } from "#functions/nominations/dossier/nomination.messages.ts";
+import { nominationMessages } from "#functions/nominations/dossier/nomination.messages.ts";
 import { FreezeFacts } from "#functions/nominations/dossier/view/freeze-facts.page.tsx";
 import { AnswerObjectionLink } from "#functions/nominations/dossier/view/questions.page.tsx";
+import { withReference } from "#functions/nominations/dossier/view/reference.page.tsx";
 import { SummaryCard } from "#functions/nominations/dossier/view/summary-card.page.tsx";
 import { UnlistedNotice } from "#functions/nominations/dossier/view/unlisted.page.tsx";
 import { freezeMessages } from "#functions/nominations/eligibility/freeze.messages.ts";

@@ -362,16 +362,6 @@ export function formatAmendedBy(
   return `${by[amended.act]} ${related(amended.number, formatShortDate(amended.date))}`;
 }
 
-/** Adds a nomination's reference to the caption of its page. */
-export function withReference(
-  caption: string,
-  { reference }: Pick<ListedNomination, "reference">,
-  language: Language,
-): string {
-  const label = nominationMessages[language].reference;
-  return reference === undefined ? caption : `${caption} · ${label} ${reference}`;
-}
-
 /** A dossier keeps the reasons for its return until its next stage opens, so they show who was silent. */
 export function describeLapse(
   { returnReasons, lapsedWithoutPlace }: ListedNomination,

@@ -13,7 +13,6 @@ import { getStageRule } from "#schemas/catalogue/stages.ts";
 import { onHoldSince, isBlocked } from "#schemas/rules/blocks.rules.ts";
 import { formatDateTime, toLocalDate, formatLongDate } from "#schemas/values/dates.ts";
 import { workingDaysBetween } from "#schemas/values/working-days.ts";
-import { withReference } from "../dossier/nomination.messages.ts";
 import { AnswerRecordedNotice } from "../dossier/view/dossier-parts.page.tsx";
 import { DossierPapers, DossierSummary } from "../dossier/view/dossier-reading.page.tsx";
 import {
@@ -22,6 +21,7 @@ import {
   QuestionList,
   AnswerObjectionLink,
 } from "../dossier/view/questions.page.tsx";
+import { withReference } from "../dossier/view/reference.page.tsx";
 import { ResubmissionCard } from "../dossier/view/resubmission.page.tsx";
 import { freezeMessages } from "../eligibility/freeze.messages.ts";
 import { type FullGroup, NoFlagNotice } from "../eligibility/warnings.page.tsx";

@@ -3,7 +3,7 @@ import type { Child } from "hono/jsx";
 type Props = {
   readonly title: string;
   /** What the folded content comes to, so that most readers need not open it. */
-  readonly result?: string | undefined;
+  readonly result?: Child;
   readonly open?: boolean;
   /** viewer.js unfolds it on a wide screen. */
   readonly opensWhenWide?: boolean;

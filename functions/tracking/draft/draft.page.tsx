@@ -6,8 +6,9 @@ import { ChecklistCard, ChecklistRow, RowGroup } from "#functions/nominations/do
 import { filesMessages } from "#functions/nominations/documents/files.messages.ts";
 import { PendingUploads } from "#functions/nominations/documents/pending/pending-uploads.page.tsx";
 import { countMissingDocuments } from "#functions/nominations/dossier/checklist.rules.ts";
-import { nominationMessages, withReference } from "#functions/nominations/dossier/nomination.messages.ts";
+import { nominationMessages } from "#functions/nominations/dossier/nomination.messages.ts";
 import { ReturnReasonsNotice } from "#functions/nominations/dossier/view/dossier-parts.page.tsx";
+import { withReference } from "#functions/nominations/dossier/view/reference.page.tsx";
 import { UnlistedNotice } from "#functions/nominations/dossier/view/unlisted.page.tsx";
 import { UnpledgedNotice } from "#functions/nominations/dossier/view/unpledged.page.tsx";
 import type { FirstDossier, HeldAward } from "#functions/nominations/eligibility/duplicates.rules.ts";

@@ -8,7 +8,7 @@ import {
   sortGravestFirst,
   splitShared,
 } from "#functions/nominations/concerns/roster.rules.ts";
-import { withReference } from "#functions/nominations/dossier/nomination.messages.ts";
+import { withReference } from "#functions/nominations/dossier/view/reference.page.tsx";
 import { NameFolds } from "#functions/platform/components/folded-list.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { FormField } from "#functions/platform/forms/form.page.tsx";

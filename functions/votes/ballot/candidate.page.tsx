@@ -1,7 +1,7 @@
-import { withReference } from "#functions/nominations/dossier/nomination.messages.ts";
 import type { AnsweredObjection } from "#functions/nominations/dossier/objections.rules.ts";
 import { DossierReading } from "#functions/nominations/dossier/view/dossier-reading.page.tsx";
 import { ConsultationsSection, PublicObjections } from "#functions/nominations/dossier/view/questions.page.tsx";
+import { withReference } from "#functions/nominations/dossier/view/reference.page.tsx";
 import { ResubmissionCard } from "#functions/nominations/dossier/view/resubmission.page.tsx";
 import type { Resubmission } from "#functions/nominations/dossier/view/resubmission.rules.ts";
 import type { StageResult } from "#functions/nominations/dossier/view/stage-results.rules.ts";

@@ -55,7 +55,7 @@ const errors = (html: string) => Object.keys(pairs(html, /href="#((?:group|choic
 it("preselects nothing, and asks once for the group and once for each nominee set apart", async () => {
   const { html } = await send();
   expect(checked(html)).toEqual({});
-  expect(html).toContain("Mã hồ sơ 22-0016");
+  expect(html).toContain('Mã hồ sơ <span class="date">22-0016</span>');
   const untouched = await send({ ...hidden(html), step: "cast" });
   expect([untouched.status, errors(untouched.html)]).toEqual([422, [choice(1), choice(2), group]]);
 });
