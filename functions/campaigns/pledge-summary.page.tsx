@@ -23,7 +23,8 @@ export function PledgeSummary({ pledge, lines = [] }: Props) {
   return (
     <>
       <DataTable
-        kind="figures"
+        // A result is free text, for which a phone has no room in a column.
+        kind={hasResults ? "list" : "figures"}
         caption={messages.target}
         captionHidden
         columns={[

@@ -52,7 +52,7 @@ function EntryTable(props: { readonly rows: readonly Row[]; readonly caption: st
       captionHidden
       columns={[
         { key: "award", title: messages.fields.award },
-        { key: "awardee", title: messages.awardee },
+        { key: "awardee", title: messages.awardee, labelled: true },
         { key: "state", title: messages.state, onPhone: "own-line" },
       ]}
       rows={props.rows.map(({ entry, unit }) => ({

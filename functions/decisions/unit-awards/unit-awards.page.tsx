@@ -76,8 +76,8 @@ function AwardTable({ caption, rows, ...props }: TableProps) {
       captionHidden
       columns={[
         { key: "award", title: messages.award },
-        { key: "year", title: messages.year },
-        { key: "decision", title: messages.decision },
+        { key: "year", title: messages.year, labelled: true },
+        { key: "decision", title: messages.decision, labelled: true },
       ]}
       rows={rows.map((award) => ({
         award: <AwardCell {...props} award={award} />,

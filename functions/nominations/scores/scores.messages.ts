@@ -30,6 +30,7 @@ export const scoreMessages = defineMessages({
     tableTitle: (group: string) => `Điểm theo thang của ${group}`,
     criterion: "Tiêu chí (điểm tối đa)",
     criterionShort: "Tiêu chí",
+    withMaximum: (criterion: string, points: number) => `${criterion} (tối đa ${points})`,
     total: "Cộng",
     unchecked: (due: string) => `Chưa có kết quả kiểm tra chéo của đơn vị được mời; hạn ${due}. Hồ sơ không phải chờ.`,
     nobodyChecks: "Không có đơn vị nào được mời kiểm tra chéo.",
@@ -81,6 +82,7 @@ export const scoreMessages = defineMessages({
     tableTitle: (group) => `Points on the scale of the ${group}`,
     criterion: "Criterion (maximum points)",
     criterionShort: "Criterion",
+    withMaximum: (criterion, points) => `${criterion} (at most ${points})`,
     total: "Total",
     unchecked: (due) =>
       `The member that was asked has not checked the points (deadline: ${due}). The nomination does not wait for it.`,

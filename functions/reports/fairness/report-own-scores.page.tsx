@@ -23,7 +23,7 @@ export function SelfScoresSection({ report }: Props) {
         captionHidden
         columns={[
           { key: "province", title: fairnessMessages[language].province },
-          { key: "scored", title: messages.scored, numeric: true },
+          { key: "scored", title: messages.scoredShort, numeric: true },
           { key: "own", title: messages.own, numeric: true },
           { key: "appraised", title: messages.appraised, numeric: true },
           { key: "over", title: messages.over, numeric: true },

@@ -41,7 +41,7 @@ it("a nomination shows its unit's pledged targets next to the reported results",
   const cells = parse(String(reply.body))
     .querySelectorAll(".fold")
     .find((fold) => fold.textContent.startsWith(pledgeMessages.vi.title))!
-    .querySelectorAll("tbody td");
+    .querySelectorAll(".list tbody td[data-label]");
   expect(cells.map((cell) => cell.textContent)).toEqual(["8", "10 HTX, 2 liên hiệp", "125 %"]);
 });
 

@@ -36,7 +36,7 @@ export function ScoreTable({ award, sheet: { lines, check }, draft = false }: Ta
         caption={getScaleMessages(language, award).tableTitle}
         captionHidden
         columns={[
-          { key: "criterion", title: messages.criterion },
+          { key: "criterion", title: messages.criterionShort },
           ...columns.map((key) => ({
             key,
             title: messages.columns[key],
@@ -45,7 +45,7 @@ export function ScoreTable({ award, sheet: { lines, check }, draft = false }: Ta
           })),
         ]}
         rows={lines.map(({ criterion, self, checked, appraised }) => ({
-          criterion: `${criterion.name} (${criterion.most})`,
+          criterion: messages.withMaximum(criterion.name, criterion.most),
           self: (
             <PointsCell
               points={self.points}

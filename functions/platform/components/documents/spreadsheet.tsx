@@ -56,7 +56,7 @@ export function CellErrorTable(props: { readonly invalidCells: readonly CellErro
         rows={shown.map(({ cell, found, right, href }) => ({
           cell,
           right: href === undefined ? right : <a href={href}>{right}</a>,
-          found: found === "" ? messages.nothing : found.slice(0, 200),
+          found: found === "" ? messages.nothing : <span class="pasted">{found.slice(0, 200)}</span>,
         }))}
       />
     </>

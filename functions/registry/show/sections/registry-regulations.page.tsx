@@ -24,7 +24,7 @@ export function RegulationsTable({ day, entered }: Props) {
       captionHidden
       columns={[
         { key: "name", title: messages.name },
-        { key: "issuer", title: messages.issuer },
+        { key: "issuer", title: messages.issuer, labelled: true },
         { key: "validity", title: registryText.validity },
       ]}
       rows={entered.map((regulation) => enteredRow(regulation, language, day))}

@@ -95,6 +95,11 @@ describe("the public awards page of a unit", () => {
     expect(page.textContent).toContain("Gồm cả khen thưởng khi còn là HTX Cũ.");
   });
 
+  it("labels the year and the decision, which on a phone may follow a revocation's number", async () => {
+    const cells = (await showPage("htx-moi")).querySelectorAll("tbody td").slice(0, 2);
+    expect(cells.map((cell) => cell.attributes["data-label"])).toEqual(["Năm", "Quyết định"]);
+  });
+
   it("links to decisions that can be verified here and counts only signed awards", async () => {
     const page = await showPage("htx-moi");
     expect(page.querySelectorAll("tbody a").map((link) => link.getAttribute("href"))).toEqual(["/verify/1/2022"]);

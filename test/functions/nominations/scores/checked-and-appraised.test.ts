@@ -90,6 +90,7 @@ it("another alliance cross-checks by link, the appraiser starts from its points,
 
   await advanceToAppraisal(1);
   expect((await appraise(1)).page).toMatch(/name="points-thanh-lap-moi"[^>]*value="45"/);
+  expect((await appraise(1)).page).toContain("Thành lập mới (tối đa 60)");
   // An appraiser who sides with the unit against the cross-check must give a reason; following the
   // cross-check needs none.
   const shownReasons = (page: string) => page.match(/<tr class="why">/g) ?? [];
