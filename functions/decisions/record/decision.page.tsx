@@ -20,7 +20,7 @@ import { AwardeeConcernsCard, RedraftNotice } from "../concerns/awardee-concerns
 import type { AwardeeConcerns } from "../concerns/awardee-concerns.rules.ts";
 import type { CurrentAwardeeLine } from "../document/awardee-lines.rules.ts";
 import { CorrectedNamesNotice } from "../document/corrected-names.page.tsx";
-import { decisionCaption } from "../document/decision-names.rules.ts";
+import { decisionCaption, formatCancellationReason } from "../document/decision-names.rules.ts";
 import { DecisionText } from "../document/decision-text.page.tsx";
 import { DraftText } from "../document/draft-text.page.tsx";
 import { UnconfirmedTextsNotice } from "../document/unconfirmed-texts.page.tsx";
@@ -156,6 +156,7 @@ function StateCard(view: DecisionView) {
           ? decisionDetailMessages[language].awaitsDesk
           : decisionListMessages[language].states[decision.state]}
       </h2>
+      {decision.cancelled && <p>{formatCancellationReason(decision.cancelled, language)}</p>}
       <SignerAndDeadline {...view} />
       <DraftActions {...view} />
       <DecisionFacts decision={decision} />

@@ -91,3 +91,9 @@ it("does not present the desk's cancellation as the signer's return", async () =
   });
   expect(await openLink()).toMatchObject({ status: 410, text: expect.not.stringMatching(/trả lại|Thiếu tên/u) });
 });
+
+it("tells the desk beside the draft's state that the signer sent it back, and why", async () => {
+  const id = await sendToSigner([await deps.nominate()]);
+  await openLink({ action: "return", reason: "Sai tên ở Điều 1." });
+  expect(read(await showToDesk(id), ".winners")).toContain("Người ký trả lại: Sai tên ở Điều 1.");
+});
