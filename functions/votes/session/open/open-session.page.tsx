@@ -42,6 +42,8 @@ type Props = {
     readonly why: IneligibilityReason;
   }[];
   readonly electorate: readonly Voter[];
+  /** This and the quorum hold for the whole list. A shorter one may leave a member nobody to vote on. */
+  readonly invitedCount: number;
   readonly quorum: number;
   readonly form: StateOf<typeof openSessionForm>;
 };
@@ -96,13 +98,13 @@ export function OpenSessionPage(props: Props) {
   );
 }
 
-function ElectorateTable({ eligible, electorate, quorum }: Props) {
+function ElectorateTable({ eligible, electorate, invitedCount, quorum }: Props) {
   const { language } = usePageContext();
   const messages = openingMessages[language].form;
   const recusedNames = ({ recusedFrom }: Voter) =>
     eligible.filter(({ nominationId }) => recusedFrom.includes(nominationId)).map(({ name }) => name);
   return (
-    <Fold title={messages.electorate} result={messages.quorum(quorum, electorate.length)}>
+    <Fold title={messages.electorate} result={messages.quorum(quorum, invitedCount, electorate.length)}>
       <DataTable
         caption={messages.electorate}
         captionHidden

@@ -15,6 +15,7 @@ import { buildLegalRegister } from "#schemas/law/legal-register.rules.ts";
 import { Id, type Language } from "#schemas/primitives.ts";
 import type { Season } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { roundVoters } from "#schemas/rules/votes/rounds.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { parseIdKind } from "#schemas/values/id-kind.ts";
 import { roundQuorum } from "../../results/thresholds.rules.ts";
@@ -198,6 +199,7 @@ async function showForm(
 
   const mayRecordMeeting = body.kind === "cluster" && findOrganiserSeat(request.viewer, body.cluster) !== undefined;
   const blank = openSessionForm(request.pageContext.language, eligible, electorate).blank();
+  const wholeList = { candidates: [...eligible], electorate: [...electorate], results: [], rules };
   const props = {
     formId,
     bodyName: bodyDisplayName(context),
@@ -207,7 +209,8 @@ async function showForm(
     eligible,
     ineligible,
     electorate,
-    quorum: roundQuorum({ candidates: [...eligible], electorate: [...electorate], results: [], rules }, 1, day),
+    invitedCount: roundVoters(wholeList, 1).length,
+    quorum: roundQuorum(wholeList, 1, day),
     form: { ...blank, input, errors },
   };
   return htmlReply(request.pageContext, OpenSessionPage, props, status);

@@ -34,8 +34,8 @@ export const openingMessages = defineMessages({
       allLeftOut: "Các hồ sơ đang chờ đều chưa đưa ra bỏ phiếu được.",
       electorate: "Thành phần bỏ phiếu",
       electorateColumns: { name: "Họ và tên", recused: "Không bỏ phiếu cho" },
-      quorum: (quorum: number, members: number) =>
-        `${members} thành viên; cần ít nhất ${quorum} người bỏ phiếu thì phiên mới có kết quả.`,
+      quorum: (quorum: number, invited: number, members: number) =>
+        `${members} thành viên. Nếu chọn mọi đề nghị, cần ít nhất ${quorum} trên ${invited} người được mời bỏ phiếu.`,
       folds: {
         kept: "Lý do để đề nghị lại phiên sau",
         later: "Hẹn giờ bắt đầu bỏ phiếu",
@@ -156,8 +156,8 @@ export const openingMessages = defineMessages({
       allLeftOut: "None of the waiting nominations can be put to a ballot yet.",
       electorate: "Electorate",
       electorateColumns: { name: "Name", recused: "Does not vote on" },
-      quorum: (quorum: number, members: number) =>
-        `${withCount(members, "member")}; at least ${quorum} must vote for the session to be valid.`,
+      quorum: (quorum: number, invited: number, members: number) =>
+        `${withCount(members, "member")}. If you choose every nomination, at least ${quorum} of the ${invited} invited must vote.`,
       folds: {
         kept: "Why nominations are left for later",
         later: "Start the vote later",

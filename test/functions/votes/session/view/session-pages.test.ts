@@ -84,7 +84,7 @@ describe("one session, in order", { shuffle: false }, () => {
       const page = String((await newSession("an-lam-dong", "cluster")).body);
       for (const number of [1, 2]) expect(page).toContain(`value="${id(number)}" checked`);
       expect(page).toMatch(/An kon-tum<\/th><td[^>]*>HTX kon-tum/);
-      expect(page).toContain("5 thành viên; cần ít nhất 4 người bỏ phiếu");
+      expect(page).toContain("ít nhất 4 trên 5 người được mời bỏ phiếu");
       // Five days later is a Saturday.
       expect(page).toContain('value="17/10/2022"');
     });
@@ -154,6 +154,15 @@ describe("one session, in order", { shuffle: false }, () => {
       expect(next).toContain("Đang ở trong danh sách của phiên khác: Bình xét Cờ.");
       expect(next).not.toContain('type="checkbox"');
       await fixture.close();
+    });
+
+    it("gives the whole list's quorum among those who would be invited", async () => {
+      const fixture = await voteFixture();
+      await fixture.nominate(1, "kon-tum");
+      const request = await requestAs("an-lam-dong", "/sessions/new?season=nam-2022&body=cluster");
+      const { body } = await openSessionRoute(fixture, request);
+      await fixture.close();
+      expect(body).toMatch(/5 thành viên\. Nếu chọn mọi đề nghị, [^.]*ít nhất 3 trên 4 người được mời/u);
     });
 
     it("labels a member's recusals, because a phone shows no column heads", async () => {
