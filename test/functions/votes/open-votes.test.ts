@@ -1,5 +1,6 @@
 // @module-tag premerge
 
+import { parse } from "node-html-parser";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { showHome } from "#functions/home/show-home.ts";
 import { listNominations } from "#functions/nominations/list/list-nominations.ts";
@@ -72,12 +73,21 @@ it("lists last year's awaited vote before the new year's empty seasons", async (
   expect(links.map(({ href }) => href)).toContain("/sessions/new?season=nam-2022&body=council");
 });
 
-it.each(["Bình xét Cờ thi đua", "Hội nghị Cụm các tỉnh Tây Bắc"])("names the cluster of “%s” once", async (title) => {
-  const bodyName = "Cụm thi đua Liên minh HTX các tỉnh Tây Bắc";
-  await deps.sessions.save({ ...aSession({ nominees: 1 }), title, bodyName });
-  const { text } = parsePage(await listSessions(deps, aSignedInRequest(signedInAs("desk"))));
-  expect(text.match(/Tây Bắc/gu)).toHaveLength(1);
-  expect(text).not.toContain(bodyName);
+it.each([
+  ["Cụm thi đua Liên minh HTX các tỉnh Tây Bắc", "Bình xét Cờ thi đua", "Cụm các tỉnh Tây Bắc"],
+  ["Cụm thi đua Liên minh HTX các tỉnh Tây Bắc", "Hội nghị Cụm các tỉnh Tây Bắc", undefined],
+  ["Cụm Thi đua Liên minh Hợp tác xã miền Trung", "Bình xét Cờ thi đua", "Cụm miền Trung"],
+  ["Cụm thi đua 5 tỉnh Tây Nguyên", "Hội nghị cụm 5 tỉnh Tây Nguyên", undefined],
+  ["Cụm thi đua Liên minh HTX Việt Nam số 2", "Bình xét Cờ thi đua", "Cụm số 2"],
+  ["Cụm thi đua Liên minh HTX số 1", "Phiên số 1", "Cụm số 1"],
+  ["Cụm 2", "Bình xét của Cụm 2022", "Cụm 2"],
+  ["Cụm 2", "Cụm thi đua 2: bình xét", undefined],
+  ["Khối thi đua Nông nghiệp", "Bình xét Cờ thi đua", "Khối thi đua Nông nghiệp"],
+])("names “%s” once in the row of “%s”", async (bodyName, title, shown) => {
+  const { id } = await deps.sessions.save({ ...aSession({ nominees: 1 }), title, bodyName });
+  const { html } = parsePage(await listSessions(deps, aSignedInRequest(signedInAs("desk"))));
+  const facts = parse(html).querySelector(`a[href="/sessions/${id}"] + .facts`)!.text.split(" · ");
+  expect(facts.find((fact) => /^(Cụm|Khối)/u.test(fact))).toBe(shown);
 });
 
 describe("a ballot's receipt", () => {

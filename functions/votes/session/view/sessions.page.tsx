@@ -16,6 +16,7 @@ import {
   type SessionDisplayState,
 } from "#schemas/rules/votes/rounds.rules.ts";
 import { formatDateTime, formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
+import { toSearchWords } from "#schemas/values/normalise-text.ts";
 import type { SessionSummary } from "#schemas/votes/session.ts";
 import { blocMeetingMessages } from "../../bloc-meeting/bloc-meeting.messages.ts";
 import { type ListedSilentVote, SilentVoteNotices } from "../../turnout/silence.page.tsx";
@@ -109,12 +110,12 @@ function SessionTable({ seasons, now, boxes, earlierUrl }: Props) {
   const toRow = (session: SessionSummary, season: Season) => {
     const state = sessionDisplayState(session, now);
     const box = boxes.find(({ sessionId }) => sessionId === session.id);
-    const facts = [session.body === "council" ? messages.council : shortenClusterName(session), season.name];
+    const facts = [session.body === "council" ? messages.council : shortenClusterName(session.bodyName), season.name];
     return {
       title: (
         <>
           <a href={routes.session(session.id)}>{session.title}</a>{" "}
-          <span class="facts">{facts.filter((fact) => fact && !session.title.includes(fact)).join(" · ")}</span>
+          <span class="facts">{facts.filter((fact) => !isNamedInTitle(fact, session)).join(" · ")}</span>
         </>
       ),
       state: <StateTag shape={sessionStateShapes[state]} text={labelSessionState(session, state, language)} />,
@@ -145,11 +146,15 @@ function SessionTable({ seasons, now, boxes, earlierUrl }: Props) {
   );
 }
 
-/** Only its region tells a cluster from the others, so a title that names the region needs no addition. */
-function shortenClusterName({ bodyName, title }: SessionSummary): string | undefined {
-  const region = /^Cụm thi đua Liên minh HTX (.+)$/u.exec(bodyName)?.[1];
-  if (region === undefined) return bodyName;
-  return title.includes(region) ? undefined : `Cụm ${region}`;
+/** The words after "Cụm" that any cluster's name may have, and that tell none from another. */
+const commonClusterWords = /(?<=cụm)(?: thi đua)?(?: Liên minh (?:HTX|Hợp tác xã)(?: Việt Nam)?)?(?= [\p{L}\d])/giu;
+
+const shortenClusterName = (text: string): string => text.replaceAll(commonClusterWords, "");
+
+/** Compares whole words, so that "Cụm 12" does not name "Cụm 1". */
+function isNamedInTitle(name: string, { title }: SessionSummary): boolean {
+  const toPhrase = (text: string) => ` ${toSearchWords(shortenClusterName(text)).join(" ")} `;
+  return toPhrase(title).includes(toPhrase(name));
 }
 
 /** While a body `isVoting`, its nominations may all be in that vote, so another one is no task. */
