@@ -21,6 +21,7 @@ import type { Candidate, Session, Voter } from "#schemas/votes/session.ts";
 import { computePassRequirement, roundQuorum } from "../../results/thresholds.rules.ts";
 import { sessionRule } from "../applicable-rule.rules.ts";
 import { blocVoteMessages } from "../bloc-votes.messages.ts";
+import { findCancelRestriction } from "../cancellation.rules.ts";
 import { DayOffNotice } from "../day-off-notice.page.tsx";
 import { describeRuleDoubt, describeFailing, describeVoteRule } from "../describe-rule.rules.ts";
 import { earlyVoteMessages } from "../early/early-vote.messages.ts";
@@ -206,6 +207,7 @@ function Nominees({ session, keptBack, ineligible }: Props) {
 function ConfirmOpening({ session, form, consent }: Props) {
   const { language, path } = usePageContext();
   const messages = openingMessages[language].preview;
+  const isRestricted = findCancelRestriction(session, session.openedBy) !== undefined;
   return (
     <ConfirmStep
       action={path}
@@ -216,7 +218,7 @@ function ConfirmOpening({ session, form, consent }: Props) {
         id: session.id,
       }}
     >
-      <p>{messages.then}</p>
+      <p>{`${messages.then} ${messages.cancel(isRestricted)}`}</p>
       <ConsentField label={earlyVoteMessages[language].consent} consent={consent} />
     </ConfirmStep>
   );

@@ -165,6 +165,18 @@ describe("one session, in order", { shuffle: false }, () => {
       expect(body).toMatch(/5 thành viên\. Nếu chọn mọi đề nghị, [^.]*ít nhất 3 trên 4 người được mời/u);
     });
 
+    it.each([
+      ["votes", "kon-tum", "chỉ hủy được phiên khi chưa ai bỏ phiếu"],
+      ["does not vote", "lam-dong", "chỉ hủy được phiên khi chưa kiểm phiếu"],
+    ] as const)("tells an organiser who %s until when she can cancel", async (_, province, sentence) => {
+      const fixture = await voteFixture();
+      await fixture.nominate(1, province);
+      const request = await requestAs("an-lam-dong", "/sessions/new?season=nam-2022&body=cluster", form({}, [1]));
+      const { body } = await openSessionRoute(fixture, request);
+      await fixture.close();
+      expect(body).toContain(sentence);
+    });
+
     it("labels a member's recusals, because a phone shows no column heads", async () => {
       const { body } = await newSession("an-lam-dong", "cluster");
       expect(body).toContain('<td data-label="Không bỏ phiếu cho">HTX kon-tum');
