@@ -35,7 +35,7 @@ export function DraftActions(props: Props) {
 
 function CancelledActions({ decision }: Props) {
   const messages = decisionDetailMessages[usePageContext().language];
-  if (decision.amends) return null;
+  if (decision.amends || decision.cancelled?.why === "nobody-left") return null;
 
   return (
     <p class="action">

@@ -97,3 +97,12 @@ it("tells the desk beside the draft's state that the signer sent it back, and wh
   await openLink({ action: "return", reason: "Sai tên ở Điều 1." });
   expect(read(await showToDesk(id), ".winners")).toContain("Người ký trả lại: Sai tên ở Điều 1.");
 });
+
+it.each([
+  ["by-desk", true],
+  ["nobody-left", false],
+] as const)("offers another draft after a cancellation (%s) only if somebody is left", async (why, isOffered) => {
+  const id = await sendToSigner([await deps.nominate()]);
+  await cancelUnsignedDecision(deps, id, { at: deps.clock.now(), why, by: { kind: "system" } });
+  expect((await showToDesk(id)).text.includes("Lập quyết định khác")).toBe(isOffered);
+});
