@@ -63,13 +63,15 @@ export const isMoreTime = ({ reason }: Pick<DeadlineExtension, "reason">): boole
 export const awaitsSignedCopy = (wait: Pick<WaitHistory, "extensions"> | undefined): boolean =>
   wait?.extensions?.findLast((extension) => !isMoreTime(extension))?.reason === "external-signing";
 
+const endsPause = ({ reason }: DeadlineExtension): boolean => reason === "hold-lifted" || reason === "vote-ended";
+
 /**
- * Whether a hold was lifted since the last vote that left the nomination undecided. The hold kept it out of any later
- * vote, so the earlier one no longer explains why it waits.
+ * Whether a hold or another vote has ended since the last vote that left the nomination undecided. That earlier vote
+ * then no longer explains why it waits.
  */
 export function hasResumedSinceVote(wait: Pick<WaitHistory, "extensions"> | undefined): boolean {
-  const last = wait?.extensions?.findLast(({ reason }) => reason === "vote-undecided" || reason === "hold-lifted");
-  return last?.reason === "hold-lifted";
+  const last = wait?.extensions?.findLast((one) => one.reason === "vote-undecided" || endsPause(one));
+  return last !== undefined && endsPause(last);
 }
 
 /** When a vote left the nomination undecided, if that is still why it waits. */

@@ -8,6 +8,7 @@ import type { Instant } from "#schemas/primitives.ts";
 import { isBlocked } from "#schemas/rules/blocks.rules.ts";
 import { extendDeadline } from "#schemas/rules/deadline.rules.ts";
 import { sessionEndTime } from "#schemas/rules/votes/rounds.rules.ts";
+import { findUndecidedSince } from "#schemas/values/wait.ts";
 import { extendedDueDate } from "#schemas/values/working-days.ts";
 import type { Session } from "#schemas/votes/session.ts";
 import { voteStageForBody } from "../session/session-body.rules.ts";
@@ -31,8 +32,16 @@ export async function extendWaitingNominations(deps: ExtendDeps, session: Sessio
   const countedIds = new Set(cancelled ? [] : candidates.map(({ nominationId }) => nominationId));
   const lacksTime = ({ due, since: openedAt }: ListedNomination) =>
     due !== undefined && due < extendedDueDate({ stage, due, openedAt }, endedAt);
-  const waiting = queued.filter((one) => !countedIds.has(one.id) && lacksTime(one));
+  const waiting = queued
+    .filter(({ id }) => !countedIds.has(id))
+    .filter((one) => lacksTime(one) || wasUndecidedBefore(one, endedAt));
   await mapInBatches(waiting, (one) => retryOnConflict(() => extendNomination(deps, one, endedAt)));
+}
+
+/** The extension also ends the stall of an earlier vote, so such a dossier gets one even if its date stays the same. */
+function wasUndecidedBefore({ wait }: ListedNomination, endedAt: Instant): boolean {
+  const undecidedSince = findUndecidedSince(wait);
+  return undecidedSince !== undefined && undecidedSince < endedAt;
 }
 
 async function extendNomination(deps: ExtendDeps, { id, visit }: ListedNomination, endedAt: Instant): Promise<void> {
@@ -42,7 +51,7 @@ async function extendNomination(deps: ExtendDeps, { id, visit }: ListedNominatio
   if (isBlocked(before) || before.blocMeeting) return;
 
   const due = extendedDueDate(stage, endedAt);
-  if (due === before.due) return;
+  if (due === before.due && !wasUndecidedBefore(before, endedAt)) return;
 
   const at = deps.clock.now();
   const after = { ...extendDeadline(before, { at, to: due, reason: "vote-ended" }), updatedAt: at };
