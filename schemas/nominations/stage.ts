@@ -113,8 +113,8 @@ export const OpenCount = WaitingCount.extend({
   role: RoleName,
   /** Set only at a cluster's vote. */
   clusterId: Slug.optional(),
-  /** On hold, a duplicate, left undecided by a session, or returned with no place left. */
-  mark: z.enum(["held", "duplicate", "undecided", "no-place"]).optional(),
+  /** On hold, a duplicate, in a meeting's record, left undecided by a session, or returned with no place left. */
+  mark: z.enum(["held", "duplicate", "meeting", "undecided", "no-place"]).optional(),
   /** Set on the counter of a single nomination whose block the desk must end, since no index lists those. */
   blockedId: Id.optional(),
   /** The decision that lists them, or did until it was cancelled. */

@@ -53,6 +53,7 @@ function toMark(block: ReturnType<typeof findBlock>, nomination: ListedNominatio
   if (block === "hold") return "held";
   if (block) return block;
   if (lacksPlace(nomination)) return "no-place";
+  if (nomination.blocMeeting) return "meeting";
   const isUndecided = findUndecidedSince(nomination.wait) !== undefined;
   return isUndecided ? "undecided" : undefined;
 }

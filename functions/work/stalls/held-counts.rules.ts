@@ -10,6 +10,7 @@ import type { RoleName, Seat } from "#schemas/registry/registry.ts";
 import { countDueReminders, deadlineFacts } from "#schemas/rules/deadline.rules.ts";
 import { isCountOverdue, isDecisionBlocked } from "#schemas/rules/open-counts.rules.ts";
 import { endOfDay, toLocalDate } from "#schemas/values/dates.ts";
+import type { SessionSummary } from "#schemas/votes/session.ts";
 import { deskSeat, seatKey } from "#schemas/work/obligation.ts";
 
 /** All units that have a returned dossier count as one holder. */
@@ -32,8 +33,10 @@ export function toHeldCount(count: OpenCount, { sessions, decisions, counts = [c
   const { awaited, role, placeId, decisionId } = count;
   const held = { ...count, isLate: isCountOverdue(count, now) };
   if (awaited === "revision") return { ...held, holder: returnedHolder };
-  const session = sessions.find((one) => isCoveredBySession([one], count, awaited));
+
+  const session = sessions.find((one) => waitsForSession(count, one));
   if (session) return { ...count, holder: session.id, isLate: false };
+
   const heldBy = (seat: Seat) => ({ ...held, seat, holder: seatKey(seat) });
   if (awaited !== "decision") return heldBy({ role, organisationId: placeId });
   const decision = decisions.find(({ id }) => id === decisionId);
@@ -46,6 +49,10 @@ export function toHeldCount(count: OpenCount, { sessions, decisions, counts = [c
   const due = work.deadline ? toLocalDate(work.deadline.due) : undefined;
   return { ...heldBy(findResponsibleSeat(work) ?? deskSeat), decision, due, isLate: isLate(work, now) };
 }
+
+/** A meeting's record can be confirmed while a ballot runs on other nominees. */
+export const waitsForSession = (count: OpenCount, session: SessionSummary): boolean =>
+  count.awaited !== "revision" && count.mark !== "meeting" && isCoveredBySession([session], count, count.awaited);
 
 /** A vote has left its nominations undecided, and no other has been opened. */
 export const isUndecided = ({ mark, seat }: HeldCount): boolean => mark === "undecided" && seat !== undefined;

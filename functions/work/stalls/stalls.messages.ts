@@ -61,7 +61,7 @@ export const stallMessages = defineMessages({
       "no-quorum": "Còn thiếu phiếu của thành viên, nên phiên chưa quyết định gì về hồ sơ này",
       "nobody-may-vote": "Phiên bỏ phiếu chưa quyết định gì: không thành viên nào được bỏ phiếu",
       "ballots-damaged": "Phiên bỏ phiếu chưa quyết định gì: hòm phiếu đã bị can thiệp",
-      "chair-silent": "Xếp ngang nhau, chủ tọa chưa quyết định",
+      "chair-silent": "Xếp ngang nhau mà không có quyết định của chủ tọa, nên cần mở phiên mới",
     } satisfies Record<UndecidedReason, string>,
     actions: {
       run: "Tiếp tục xử lý",
@@ -160,7 +160,7 @@ export const stallMessages = defineMessages({
       "no-quorum": "Too few members voted to decide on it",
       "nobody-may-vote": "Its vote decided nothing: no member may vote on it",
       "ballots-damaged": "Its vote decided nothing: somebody tampered with the ballots",
-      "chair-silent": "Its vote was a tie, and the chair has not decided",
+      "chair-silent": "Its vote ended in a tie that no chair broke, so a new vote is needed",
     },
     actions: {
       run: "Run it again",
@@ -228,7 +228,9 @@ export function formatStallReason(
 export type Delay = keyof typeof stallMessages.vi.delays;
 
 /** Names who has not done what in a stage that is overdue, before a decision is drafted. */
-export function findDelay(count: Pick<OpenCount, "allianceId" | "awaited" | "award" | "role">): Delay {
+export function findDelay(count: Pick<OpenCount, "allianceId" | "awaited" | "award" | "mark" | "role">): Delay {
+  if (count.mark === "meeting") return "meeting";
+
   const review = count.role === "desk" ? "appraisal" : "province";
   const delays = {
     revision: "revision",

@@ -126,7 +126,7 @@ function judge(
   const evident = findEvidentCause(nomination, facts.now);
   if (evident) return { cause: describeEvidentCause(evident, dossier, context), progress: "stalled" };
 
-  // No counter shows that a meeting's record is late while a ballot runs, or a duplicate that is also frozen.
+  // No counter shows that a duplicate is late if it is also frozen.
   if (isTurnOverdue(dossier.turn) && !count?.isLate) {
     const text = describeDelay(dossier, context.language);
     return { cause: { kind: "overdue", text, examples: [], actions: [] }, progress: "stalled" };
