@@ -88,6 +88,8 @@ function listPossibleRemedies(facts: HelpFacts): readonly Remedy[] {
   const { nomination, seat, turn, work } = wait;
   if (turn?.interruption && stall?.kind === "overdue")
     return listInterruptionRemedies(turn.interruption.kind, nomination.id);
+  if (turn?.waitsFor === "other-awardee" && wait.decision && !stall)
+    return [{ name: "decision", href: routes.decision(wait.decision.id) }];
 
   const isOpen = work !== undefined && work.blockedBy !== "hold";
   const nextSteps = isOpen ? withoutOwnReminder(facts, listNextSteps(facts, work)) : [];
