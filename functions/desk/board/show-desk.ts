@@ -27,6 +27,7 @@ import { listShownBounceIds } from "./alerts/shown-bounces.rules.ts";
 import { isFiltered, parseDeskFilter } from "./desk-filter.rules.ts";
 import { DeskPage, type DeskNotice, deskNotices } from "./desk.page.tsx";
 import { getBoardScope } from "./desk.rules.ts";
+import { withoutShownInterruptions } from "./holders/holder-rows.rules.ts";
 import { type Board, type BoardFacts, loadAllHolders, loadOneHolder } from "./holders/load-board.ts";
 import { namesWholeBoard } from "./named/named-dossiers.rules.ts";
 
@@ -86,7 +87,7 @@ export async function showDesk(deps: DeskDeps, request: SignedInRequest): Promis
     seasons: surroundings.seasons,
     sessions: lists.sessions,
     nextStalls: lists.stalls.next,
-    lateWork: listLateWork(otherWork, now),
+    lateWork: listLateWork(withoutShownInterruptions(otherWork, board.rows), now),
     decisions,
     nextDecisions: lists.decisions.next,
     objections: { ...lists.objections, items: objections.filter((one) => !isNamedOnBoard(one, board)) },

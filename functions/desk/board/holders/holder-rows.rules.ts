@@ -1,3 +1,4 @@
+import type { ListedWork } from "#functions/who-may-act/asked/task.rules.ts";
 import { type HeldCount, type HolderFacts, toHeldCount } from "#functions/work/stalls/held-counts.rules.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
@@ -74,6 +75,13 @@ function countStalled(
     return !count || !isCountStalled(toHeldCount(count, facts), holder);
   });
   return sumCounts(counted) + uncounted.length;
+}
+
+/** Leaves out the work on each interruption that a row already gives as a cause. */
+export function withoutShownInterruptions(work: readonly ListedWork[], rows: readonly HolderRow[]): ListedWork[] {
+  const stalled = rows.flatMap(({ causes }) => causes).flatMap(({ examples }) => examples);
+  const kindById = new Map(stalled.map(({ nomination, wait }) => [nomination.id, wait.turn?.interruption?.kind]));
+  return work.filter(({ kind, subject }) => kindById.get(subject.id) !== kind);
 }
 
 export const findMostUrgent = (counts: readonly HeldCount[]): HeldCount | undefined =>
