@@ -20,6 +20,7 @@ import type { DossierRecord } from "#schemas/work/work-records.ts";
 import { listWork } from "../kinds.rules.ts";
 import type { HeldCount } from "../stalls/held-counts.rules.ts";
 import { loadHeldCounts } from "../stalls/load-held-counts.ts";
+import { loadLateTies } from "../stalls/load-late-ties.ts";
 import { findProvinceSilence, silentProvinceWork } from "../stalls/silent-province.rules.ts";
 import { overdueWork, stallWork, nameLateDossier, selectLateWithOthers } from "../stalls/stall-work.rules.ts";
 import { findCurrentStall } from "../stalls/stall.rules.ts";
@@ -97,12 +98,13 @@ export async function loadOverdueWork(
 
   const blocksDecision = (count: OpenCount) => count.decisionId !== undefined && isCountBlocked(count);
   const selected = counts.filter((count) => isCountOverdue(count, deps.clock.now()) || blocksDecision(count));
-  const late = selectLateWithOthers(await loadHeldCounts(deps, selected, known), viewer);
-  const work = overdueWork(late, viewer);
+  const [held, ties] = await Promise.all([loadHeldCounts(deps, selected, known), loadLateTies(deps, counts, viewer)]);
+  const late = selectLateWithOthers(held, viewer);
+  const work = overdueWork([...late, ...ties], viewer);
 
   // The name costs a request, and long queues of the viewer's own leave the page none to spare.
   const hasLongQueue = dossiers.some(({ hasMore }) => hasMore);
-  const [only] = sumCounts(late) === 1 && !hasLongQueue ? late : [];
+  const [only] = sumCounts([...late, ...ties]) === 1 && !hasLongQueue ? late : [];
   const nomination = only && (await findCountedNomination(deps, only));
   if (!nomination) return work;
   return work.map((one) => nameLateDossier(one, { nomination, decision: only.decision }, deps.clock.now()));

@@ -87,11 +87,13 @@ export function selectLateWithOthers(counts: readonly HeldCount[], viewer: Viewe
   return counts.filter(({ isLate, holder }) => isLate && !ownKeys.includes(holder));
 }
 
+export type LateCount = Pick<HeldCount, "count" | "due">;
+
 /**
  * One row has the total of what is late with other people than the viewer. Each missed day is a task of it, so that the
  * desk's digest reports that day once.
  */
-export function overdueWork(late: readonly HeldCount[], viewer: Viewer): ListedWork[] {
+export function overdueWork(late: readonly LateCount[], viewer: Viewer): ListedWork[] {
   const total = sumCounts(late);
   return [...new Set(late.flatMap(({ due }) => due ?? []))].map(endOfDay).map((due) => ({
     kind: "overdue",
