@@ -28,7 +28,7 @@ import type { Decision } from "#schemas/decision.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { isProvincial } from "#schemas/rules/provincial.rules.ts";
-import { formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
+import { endOfDay, formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
 import { deskSeat, signingSeat } from "#schemas/work/obligation.ts";
 import { homeFixture } from "#test/functions/home/home-fixture.ts";
 import { aProvincialSeason } from "#test/support/a-provincial-season.ts";
@@ -42,6 +42,7 @@ import { findDay, readApiTurn, readBoardRow, readDownloadTurn, readTraceTurn } f
 const id = anId("n", 1);
 const decisionId = anId("d", 1);
 const stageDue = "20/10/2022";
+const farDue = { due: "2022-12-20T16:59:59.999Z" };
 
 const konTum = "Liên minh HTX tỉnh Kon Tum";
 const reviewer = { personId: "lan", role: "reviewer", organisation: konTum, people: ["Y Lan"] };
@@ -340,6 +341,13 @@ describe("a drafted decision's dossier", () => {
     expect(await findTask(desk, "blockedDecision")).toEqual({ due: undefined });
   });
 
+  it("leads the desk to the decision that another awardee blocks", async () => {
+    await freezeAsDesk(deps, anId("n", 2));
+    const link = `.trace a[href^="/decisions/${decisionId}"]`;
+    expect((await openDossier("desk")).querySelectorAll(link)).toHaveLength(1);
+    expect((await openDossier("hoa")).querySelectorAll(link)).toHaveLength(0);
+  });
+
   it("is the desk's while the office signs, and then a second person's", async () => {
     await changeDecision({ state: "signing", external: { files: [] } });
     await expectEverywhere({ holder: desk, waitsFor: "signed-copy", due: "24/10/2022" });
@@ -387,7 +395,38 @@ it("keeps the task to confirm a meeting while a ballot runs on a latecomer", asy
   expect(await findTask(desk, "blocMeeting")).toEqual({ due: stageDue });
 });
 
-const farDue = { due: "2022-12-20T16:59:59.999Z" };
+it.each([false, true])("a large board names the desk for a late meeting's record (ballot: %s)", async (hasBallot) => {
+  await deps.waitAt(2, "cluster-vote", farDue);
+  if (hasBallot) await deps.open(1);
+  const blocMeeting = { id: anId("m", 1), authorIds: [leader.personId] };
+  await deps.waitAt(1, "cluster-vote", { holder: deskSeat, blocMeeting });
+  await enlargeBoard();
+  deps.setNow("2022-10-21T03:00:00.000Z");
+
+  const row = (await openBoard()).querySelector(".holders a[href*='holder=desk']")?.closest("li");
+  expect(row?.text ?? "").toContain(stallMessages.vi.delays.meeting);
+  expect(await findTask(administrator, "overdue")).toEqual({ due: stageDue });
+});
+
+it.each(["2022-10-20", "2022-12-20"])("a later vote ends the stall of a nominee it left out (due %s)", async (day) => {
+  const due = endOfDay(day);
+  const since = "2022-09-01T03:00:00.000Z";
+  const extensions = [{ at: since, from: due, to: due, reason: "vote-undecided" as const }];
+  await deps.waitAt(1, "cluster-vote", { since, due, wait: { extensions } });
+  await deps.waitAt(2, "cluster-vote");
+  expect((await findListed("admin", {}))?.stall).toBeDefined();
+
+  const sessionId = anId("s", 1);
+  await deps.open(1, { nominations: [anId("n", 2)], keptReason: "Chờ xác minh số liệu." });
+  await deps.steps.invite({ sessionId, round: 1, taskToken: "waits" });
+  deps.setNow("2022-10-17T03:00:00.000Z");
+  await deps.steps.tally({ sessionId, round: 1 });
+  await deps.steps.announce({ sessionId });
+  await deps.steps.announce({ sessionId });
+
+  expect((await findListed("admin", {}))?.stall).toBeUndefined();
+  expect((await deps.nominations.find(id))?.wait?.extensions).toHaveLength(2);
+});
 
 describe("a blocked dossier", () => {
   const asDesk = { person: signedInAs("desk").person, seat: signedInAs("desk").seats[0]! };
@@ -412,6 +451,16 @@ describe("a blocked dossier", () => {
     await enlargeBoard();
     expect((await openBoard()).text).toContain("HTX Số 1");
     expect(readBoardRow(await openBoard("overdue=yes"), id)).toMatchObject({ isLate: true });
+  });
+
+  it("is not listed again as other late work if it is a late duplicate", async () => {
+    await duplicate();
+    deps.setNow("2022-11-10T03:00:00.000Z");
+    await deps.stalls.saveEscalations([{ type: "dossier", id, isListed: true, seenAt: deps.clock.now() }]);
+
+    const { text } = await openBoard();
+    expect(text).toContain(stallMessages.vi.causes.duplicate);
+    expect(text).not.toContain(stallMessages.vi.lateWork);
   });
 
   it("follows the next objection once the oldest is answered", async () => {
@@ -516,6 +565,26 @@ describe("a tie that waits for the council's chair", () => {
     expect(row).toContain(people[0]);
     expect(row).toContain(due);
     expect(row.includes(stallMessages.vi.causes.tie)).toBe(isLate);
+  });
+
+  it("adds its list to the desk's total of late dossiers once he is late", async () => {
+    const findTotal = async () =>
+      (await loadTasks(deps, signedInAs("desk"))).rows.find(({ kind }) => kind === "overdue")?.total;
+    await deps.waitAt(3, "cluster-vote", farDue);
+    expect(await findTotal()).toBeUndefined();
+
+    deps.setNow("2022-10-18T03:00:00.000Z");
+    expect(await findTotal()).toBe(2);
+  });
+
+  it("no longer says that his answer is awaited once his time has lapsed", async () => {
+    const tied = await deps.loadSession(1);
+    await deps.sessions.save({ ...tied, chairWait: { ...tied.chairWait!, lapsed: deps.clock.now() } });
+    await deps.steps.announce({ sessionId });
+
+    const page = await openDossier("admin");
+    expect(readTraceTurn(page).people).toEqual(leader.people);
+    expect(page.querySelector("#trace")?.text).toContain("cần mở phiên mới");
   });
 
   it.each(["hoa", "lan"])("is hidden from %s, who may not see the session", async (who) => {
