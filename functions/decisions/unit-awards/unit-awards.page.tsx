@@ -7,7 +7,7 @@ import { usePageContext } from "#functions/platform/components/use-page-context.
 import type { QrCodeShape } from "#schemas/documents/document.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
 import type { Organisation, PastAward } from "#schemas/registry/registry.ts";
-import { formatOfficialDate } from "#schemas/values/dates.ts";
+import { formatOfficialDate, formatShortDate } from "#schemas/values/dates.ts";
 import { awardRecordMessages } from "./unit-awards.messages.ts";
 import { describeAwardDecision } from "./unit-awards.rules.ts";
 
@@ -29,13 +29,14 @@ export function AwardRecordPage(props: Props) {
   const { language, mock } = usePageContext();
   const { unit, predecessors, awards, day, url, code } = props;
   const messages = awardRecordMessages[language];
+  const formatDay = language === "vi" ? formatOfficialDate : formatShortDate;
   // On a trial system, the banner says that everything is a sample.
   const validCount = awards.signed.filter(
     ({ revokedBy, isSample }) => revokedBy === undefined && (mock || !isSample),
   ).length;
   return (
     <Layout title={unit.name}>
-      <PageHead title={unit.name} caption={messages.over} lead={messages.lead(validCount, formatOfficialDate(day))} />
+      <PageHead title={unit.name} caption={messages.over} lead={messages.lead(validCount, formatDay(day))} />
       <SummaryList
         rows={[
           { label: messages.place, value: unit.place ?? unit.province },
@@ -44,7 +45,7 @@ export function AwardRecordPage(props: Props) {
             : [{ label: messages.registrationNumber, value: unit.registrationNumber }]),
         ]}
       />
-      {unit.until !== undefined && unit.until < day && <p>{messages.until(formatOfficialDate(unit.until))}</p>}
+      {unit.until !== undefined && unit.until < day && <p>{messages.until(formatDay(unit.until))}</p>}
       {predecessors.length > 0 && <p>{messages.before(predecessors.map(({ name }) => name).join(", "))}</p>}
       <AwardTable {...props} caption={messages.over} rows={awards.signed} />
       {awards.unsigned.length > 0 && (

@@ -6,6 +6,7 @@ import { issueDecision } from "#functions/decisions/issue/issue-decision.ts";
 import { showAwards } from "#functions/decisions/unit-awards/show-awards.ts";
 import { loadDecisionVerification } from "#functions/decisions/verify/verification.ts";
 import type { IssuedDocument } from "#schemas/decision.ts";
+import type { Language } from "#schemas/primitives.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { aPageRequest } from "#test/support/a-request.ts";
 import { registryInMemory } from "#test/support/registry-in-memory.ts";
@@ -67,21 +68,26 @@ beforeAll(async () => {
 });
 afterAll(() => stored.close());
 
-const showPage = async (unit: string) => {
+const showPage = async (unit: string, language: Language = "vi") => {
   const deps = {
     ...stored,
     registry,
     clock: { now: () => "2023-02-01T02:00:00.000Z" },
     drawCode: buildQrCode,
   };
+  const request = aPageRequest({ path: `/units/${unit}/awards`, params: { unit } });
   const reply = await showAwards(
     { ...deps, publicUrl: "https://khen.example" },
-    aPageRequest({ path: `/units/${unit}/awards`, params: { unit } }),
+    { ...request, pageContext: { ...request.pageContext, language } },
   );
   return parse(String(reply.body));
 };
 
 describe("the public awards page of a unit", () => {
+  it("puts no Vietnamese date into an English sentence", async () => {
+    expect((await showPage("htx-cu", "en")).textContent).toMatch(/as of 01\/02\/2023\..*until 31\/12\/2020\./su);
+  });
+
   it("lists awards under all of the unit's names, newest first, without those of individuals", async () => {
     const page = await showPage("htx-moi");
     const rows = page.querySelectorAll("tbody tr").map((row) => row.textContent);
