@@ -1,11 +1,11 @@
-import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { Awardee, Decision } from "#schemas/decision.ts";
-import type { Actor } from "#schemas/nominations/event.ts";
+import type { Actor, Participant } from "#schemas/nominations/event.ts";
 import type { Person } from "#schemas/registry/registry.ts";
 import { areOnePerson } from "#schemas/rules/registry/independence.rules.ts";
 import { isOwnCase, type Judge, mayBeOwnCase } from "#schemas/rules/registry/own-case.rules.ts";
+import { loadParticipants } from "./load-participants.ts";
 import { loadJudge } from "./own-case.ts";
 
 /**
@@ -63,11 +63,10 @@ async function loadAppraisedIds(
 ): Promise<Set<string>> {
   if (accountIds.size === 0) return new Set();
 
-  const events = await mapInBatches(awardees, ({ nominationId }) => nominations.listEvents(nominationId));
-  const approvals = events
-    .flat()
-    .filter(({ kind, actor }) => kind === "stage-approved" && isActorIn(actor, accountIds));
-  return new Set(approvals.map(({ nominationId }) => nominationId));
+  const ids = awardees.map(({ nominationId }) => nominationId);
+  const participantsById = await loadParticipants({ nominations }, ids);
+  const isOwnApproval = ({ approved, personId }: Participant) => approved !== undefined && accountIds.has(personId);
+  return new Set(ids.filter((id) => participantsById.get(id)?.some(isOwnApproval)));
 }
 
 /** Lists the decisions that a signer cannot sign, because of a conflict of interest. */

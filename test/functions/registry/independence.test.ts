@@ -13,7 +13,7 @@ import { Forbidden } from "#functions/platform/pure/errors.ts";
 import { nameStandIn } from "#functions/registry/seats/stand-in/name-stand-in.ts";
 import { findConflictingAwardees } from "#functions/who-may-act/signer-conflicts.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
-import { anAcceptedFile } from "#test/support/a-nomination.ts";
+import { aDraft, anAcceptedFile } from "#test/support/a-nomination.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
 import { sampleRegistry } from "#test/support/sample-registry.ts";
@@ -200,16 +200,17 @@ it("lets the chairman sign what a fellow stand-in appraised, but not what he app
   await standInKnown("chu-tich");
   await standInKnown("desk");
   deps.setNow("2022-11-01T03:00:00.000Z");
-  const nominee = { kind: "collective", name: "HTX Pô Kô", organisationId: "htx-po-ko" };
-  const awardees = ["desk", "lan", "chu-tich"].map((nominationId) => ({ nominationId, nominee }));
-  // Each nomination is named after its appraiser.
-  const listEvents = (id: string) =>
-    Promise.resolve([{ nominationId: id, kind: "stage-approved", actor: { kind: "person", personId: id } }]);
-  const conflicts = await findConflictingAwardees(
-    { ...deps, nominations: { ...deps.nominations, listEvents } },
-    { awardees },
-    await personOf("chu-tich"),
-  );
+  const awardees = [];
+  for (const [index, personId] of ["desk", "lan", "chu-tich"].entries()) {
+    const actor = { kind: "person", personId, role: "reviewer", organisationId: "lm-kon-tum" } as const;
+    const { id, nominee } = await deps.nominations.save({
+      after: aDraft({ id: anId("n", index + 1) }),
+      events: [{ kind: "stage-approved", at: deps.clock.now(), actor, facts: {} }],
+    });
+    awardees.push({ nominationId: id, nominee });
+  }
+
+  const conflicts = await findConflictingAwardees(deps, { awardees }, await personOf("chu-tich"));
   expect(conflicts).toEqual([awardees[2]]);
 });
 

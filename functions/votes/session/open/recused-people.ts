@@ -1,8 +1,7 @@
-import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { loadParticipants } from "#functions/who-may-act/load-participants.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
-import { listParticipants } from "#schemas/rules/history-summary.rules.ts";
 import type { Candidate } from "#schemas/votes/session.ts";
 
 /**
@@ -15,14 +14,8 @@ export async function loadRecusedPeople(
   listed: readonly ListedNomination[],
 ): Promise<ReadonlyMap<string, Candidate["recusedPeople"]>> {
   const isOwn = ({ allianceId }: ListedNomination) => allianceId === nationalAllianceId;
-  // A listed nomination lacks its participants.
-  const own = await nominations.findMany(listed.filter(isOwn).map(({ id }) => id));
-  const participantsById = new Map(
-    await mapInBatches(
-      own,
-      async ({ id, participants }) => [id, participants ?? listParticipants(await nominations.listEvents(id))] as const,
-    ),
-  );
+  const ownIds = listed.filter(isOwn).map(({ id }) => id);
+  const participantsById = await loadParticipants({ nominations }, ownIds);
   const authorIds = ({ id, writing }: ListedNomination) => [
     ...(writing ? [writing.personId] : []),
     ...(participantsById.get(id) ?? []).flatMap(({ personId, approved }) => (approved === undefined ? [personId] : [])),
