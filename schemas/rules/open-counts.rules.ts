@@ -15,7 +15,10 @@ import { awaitsVote } from "./registry/cluster.rules.ts";
 export const awaitedSeat = ({ wait }: Pick<ListedNomination, "wait">, holder: Seat): Seat =>
   holder.role === "cluster-voter" && wait?.passedOn ? deskSeat : holder;
 
-/** Returns the counter to which a nomination adds one. A draft and a closed one have none. */
+/**
+ * Returns the counter to which a nomination adds one. A draft and a closed one have none. A save subtracts from the
+ * counter that this gives the stored nomination, so a change of this rule needs a migration that recounts.
+ */
 export function toOpenCount(nomination: ListedNomination): OpenCount | undefined {
   const { seasonId, allianceId, award, holder, route, current, state, wait } = nomination;
   const stage = route[current]?.name;

@@ -37,7 +37,7 @@ export function isLaterMinorVersion(version: string, other: string): boolean {
  * Every migration, oldest first. Stored markers refer to these names, so a renamed migration runs again. `to` is
  * the format that a migration helps to reach. Each one must be idempotent, because an interrupted one runs again too.
  *
- * Formats 3, 9, 12, 13 and 15 add only what old data may lack, so they need no entry.
+ * Formats 3, 9, 12 and 13 add only what old data may lack, so they need no entry.
  */
 export const migrations = [
   // KMS keys are infrastructure: CloudFormation creates them on AWS, the host in a data folder.
@@ -71,6 +71,7 @@ export const migrations = [
   { name: "list-returned-papers", to: 11, scope: "table" },
   { name: "list-withdrawn-grants", to: 11, scope: "table" },
   { name: "list-key-expiries", to: 14, scope: "table" },
+  { name: "recount-open-nominations", to: 15, scope: "table" },
 ] as const;
 
 type Migration = (typeof migrations)[number];

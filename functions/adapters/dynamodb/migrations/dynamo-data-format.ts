@@ -63,6 +63,7 @@ const implementations: Readonly<Record<TableMigrationName, (context: MigrationCo
   "list-returned-papers": listReturnedPapers,
   "list-withdrawn-grants": listWithdrawnGrants,
   "list-key-expiries": listKeyExpiries,
+  "recount-open-nominations": countOpenNominations,
 };
 
 /** Creates the store that reads the table's data format version and runs its migrations. */

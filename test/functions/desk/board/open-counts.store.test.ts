@@ -3,6 +3,8 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { keys } from "#functions/adapters/dynamodb/keys.ts";
 import { countOpenNominations } from "#functions/adapters/dynamodb/migrations/count-open-nominations.ts";
+import { dynamoDataFormat } from "#functions/adapters/dynamodb/migrations/dynamo-data-format.ts";
+import { tableScanner } from "#functions/adapters/dynamodb/migrations/scan-table.ts";
 import { indexNominations } from "#functions/adapters/dynamodb/migrations/to-format-2.ts";
 import {
   buildCountRowWrite,
@@ -12,6 +14,7 @@ import {
 } from "#functions/adapters/dynamodb/nominations/open-counts.ts";
 import { buildReportWrites } from "#functions/adapters/dynamodb/report-rows.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
+import { migrateData } from "#functions/migrations/migrate-data.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
@@ -21,6 +24,7 @@ import { lacksSubmission } from "#schemas/submissions/unsubmitted.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
 import { deskSeat } from "#schemas/work/obligation.ts";
 import { homeFixture } from "#test/functions/home/home-fixture.ts";
+import { anId } from "#test/support/a-session.ts";
 import type { DatabaseInterceptor } from "#test/support/embedded-stores.ts";
 import { scanFromStart } from "#test/support/scan-from-start.ts";
 
@@ -101,6 +105,18 @@ it("recounts what format 7 counted apart for lacking a submission", async () => 
   expect(await total()).toBe(1);
   await countOpenNominations({ table: table(), scanner: scanFromStart() });
   await change(one, { state: "closed", ending: "withdrawn" });
+  expect(await total()).toBe(0);
+});
+
+it("recounts a meeting's nominee, whom format 14 counted as awaiting a vote", async () => {
+  const one = await deps.waitAt(1, "cluster-vote");
+  const recorded = { ...one, blocMeeting: { id: anId("m", 1), authorIds: ["lan"] } };
+  await table().write([{ at: keys.nomination(one.id), set: { blocMeeting: recorded.blocMeeting } }]);
+  const dataFormat = dynamoDataFormat({ table: table(), scanner: tableScanner(localConfig.tables.work) });
+  await dataFormat.writeMarker({ format: 14, writtenBy: "0.13.0", completed: [] });
+
+  await migrateData({ dataFormat }, { version: "0.14.0", firstUpgrade: false });
+  await change(recorded, { state: "closed", ending: "withdrawn" });
   expect(await total()).toBe(0);
 });
 
