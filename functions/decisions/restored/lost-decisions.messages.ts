@@ -17,6 +17,8 @@ export const lostDecisionMessages = defineMessages({
     regainedTitle: "Quyết định này đã được ký trước khi hệ thống được khôi phục",
     regained: (decision: string) =>
       `Đây là ${decision}. Xin đồng ý một lần nữa để hệ thống ghi nhận lại. Quyết định giữ nguyên số, ngày và tệp đã ký.`,
+    regainedConsequence:
+      "Hệ thống ghi nhận lại quyết định đã ký; kết quả được ghi vào từng hồ sơ và mọi người có liên quan được báo qua thư.",
     lostTitle: "Xin kiểm tra để không ký hai lần",
     lost: (numbers: string) =>
       `Hệ thống đã được khôi phục từ bản sao lưu và không còn nội dung của quyết định mang số: ${numbers}. Xin nhờ văn thư đối chiếu dự thảo này với sổ văn bản đi.`,
@@ -41,6 +43,8 @@ export const lostDecisionMessages = defineMessages({
     regainedTitle: "This decision was signed before the system was restored",
     regained: (decision) =>
       `This is ${decision}. Please approve it once more, so that the system records it again. It keeps its number, date and signed file.`,
+    regainedConsequence:
+      "The system records the signed decision again. Each dossier gets its result, and everybody concerned is emailed.",
     lostTitle: "Check that you do not sign twice",
     lost: (numbers) =>
       `The system was restored from a backup, and no longer knows what was issued under: ${numbers}. Please ask the clerk to compare this draft with her register.`,

@@ -35,6 +35,7 @@ import { spellingMessages } from "../document/spelling.messages.ts";
 import { UnconfirmedTextsNotice } from "../document/unconfirmed-texts.page.tsx";
 import { signWording } from "../external/approval.messages.ts";
 import { ExpiredCertificateNotice } from "../keys/certificate-notice.page.tsx";
+import { lostDecisionMessages } from "../restored/lost-decisions.messages.ts";
 import { type RestoreFindings, RestoreNotice } from "../restored/lost-decisions.page.tsx";
 import { dossierUrlFor } from "./awardee-votes.page.tsx";
 import type { DraftPart } from "./draft-fingerprint.rules.ts";
@@ -159,10 +160,12 @@ function withoutLateRequests({ listed, lateRequests = [] }: Props): AwardeeConce
   });
 }
 
-function AnswerForm({ form, shown, concernsShown, proof, session, isExternal }: Props) {
+function AnswerForm({ form, shown, concernsShown, proof, session, isExternal, restoreFindings }: Props) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = signWording(language, isExternal);
+  // The wording for a signature on paper promises no number.
+  const regainsNumber = restoreFindings?.regained !== undefined && !isExternal;
   return (
     <form
       class="card"
@@ -180,7 +183,7 @@ function AnswerForm({ form, shown, concernsShown, proof, session, isExternal }: 
         more={{
           sign: (
             <>
-              <p>{messages.consequence}</p>
+              <p>{regainsNumber ? lostDecisionMessages[language].regainedConsequence : messages.consequence}</p>
               {proof && <PasskeyFields proof={proof} />}
             </>
           ),

@@ -94,6 +94,17 @@ describe("a draft for the awardee of a lost decision", () => {
     expect(await issueDecision(deps, { decisionId: draft.id })).toEqual({ number: "02/QĐ-LMHTXVN" });
   });
 
+  it("promises no new number if it regains its own", async () => {
+    const draft = await draftForNominee();
+    const { open } = await askSigner(draft);
+    expect((await open()).text).toContain("cấp số và ngày");
+
+    await issueAndLose(() => deps.getDecision(draft.id));
+    const { text } = await open();
+    expect(text).toContain("giữ nguyên số");
+    expect(text).not.toContain("cấp số và ngày");
+  });
+
   it("regains its number once a lost withdrawal is repeated", async () => {
     const [kept, withdrawn] = [await deps.nominate(), await deps.nominate()];
     const draft = await deps.draft([kept, withdrawn]);
