@@ -253,3 +253,7 @@ export const Session = SessionSummary.extend({
   heldBack: WithheldNominees.optional(),
 });
 export type Session = z.infer<typeof Session>;
+
+/** Enough of a session to tell whether its ballot must be repeated. */
+export const SummaryWithCancellation = SessionSummary.extend({ cancelled: Session.shape.cancelled });
+export type SummaryWithCancellation = z.infer<typeof SummaryWithCancellation>;

@@ -1,10 +1,9 @@
 import { StaleWrite } from "#functions/platform/pure/errors.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { SessionStore } from "#functions/ports/votes/sessions.ts";
-import type { Id } from "#schemas/primitives.ts";
 import { isSessionUnfinished } from "#schemas/rules/votes/rounds.rules.ts";
 import { BlocMeeting } from "#schemas/votes/bloc-meeting.ts";
-import { SessionSummary } from "#schemas/votes/session.ts";
+import { SessionSummary, SummaryWithCancellation } from "#schemas/votes/session.ts";
 import { buildClusterYearWrite, findClusterYear } from "./ballots/cluster-years.ts";
 import { createMeetingMethods, meetingKey } from "./ballots/dynamo-bloc-meetings.ts";
 import { indexPartitions } from "./index-partitions.ts";
@@ -45,7 +44,6 @@ export function dynamoSessions(table: WorkTable): SessionStore {
 
   const bodySessionsKey = ({ seasonId, body, clusterId }: Parameters<SessionStore["listByBody"]>[0]) =>
     keys.bodySessions(seasonId, body, clusterId);
-  const loadSummaries = (ids: readonly Id[]) => table.getMany(SessionSummary, ids.map(keys.session));
 
   return {
     find,
@@ -102,22 +100,30 @@ export function dynamoSessions(table: WorkTable): SessionStore {
     listByBody: async (scope, predicate) => {
       const bodySessions = await table.get(BodySessionsRow, bodySessionsKey(scope));
       const ids = bodySessions?.sessionIds ?? [];
-      const idsToLoad =
-        ids.length > maxUnfilteredSessions ? (await loadSummaries(ids)).filter(predicate).map(({ id }) => id) : ids;
+      const summaries =
+        ids.length > maxUnfilteredSessions
+          ? await table.getMany(SummaryWithCancellation, ids.map(keys.session))
+          : undefined;
+      const idsToLoad = summaries?.filter(predicate).map(({ id }) => id) ?? ids;
       const [loaded, meetings] = await Promise.all([
         mapInBatches(idsToLoad, find),
         table.getMany(BlocMeeting, (bodySessions?.meetingIds ?? []).map(meetingKey)),
       ]);
+      const found = loaded.filter((session) => session !== undefined);
       return {
         meetings: meetings.filter(({ state }) => state !== "draft"),
-        sessions: loaded.filter((session) => session !== undefined).filter(predicate),
+        sessions: found.filter(predicate),
+        summaries: summaries ?? found,
         openings: bodySessions?.version ?? 0,
       };
     },
 
     listInProgress: async (scope) => {
       const bodySessions = await table.getMany(BodySessionsRow, scope.map(bodySessionsKey));
-      const heads = await loadSummaries(bodySessions.flatMap(({ sessionIds }) => sessionIds));
+      const heads = await table.getMany(
+        SessionSummary,
+        bodySessions.flatMap(({ sessionIds }) => sessionIds).map(keys.session),
+      );
       return heads.filter(isSessionUnfinished);
     },
 

@@ -3,7 +3,7 @@ import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Id, Instant } from "#schemas/primitives.ts";
 import type { BlocMeeting } from "#schemas/votes/bloc-meeting.ts";
-import type { Session, SessionSummary } from "#schemas/votes/session.ts";
+import type { Session, SessionSummary, SummaryWithCancellation } from "#schemas/votes/session.ts";
 import type { SignedMinutes } from "#schemas/votes/signed-minutes.ts";
 import type { FollowUpKind } from "#schemas/work/follow-up.ts";
 import type { Lagging, Page } from "../paging.ts";
@@ -51,7 +51,10 @@ export type SessionStore = {
     scope: Pick<SessionSummary, "seasonId" | "body" | "clusterId">,
     predicate: (head: SessionSummary) => boolean,
   ) => Promise<{
-    readonly sessions: Session[] /** A bloc's meeting records, except drafts. */;
+    readonly sessions: Session[];
+    /** All of the body's sessions in the season, whatever the predicate. */
+    readonly summaries: readonly SummaryWithCancellation[];
+    /** A bloc's meeting records, except drafts. */
     readonly meetings: BlocMeeting[];
     readonly openings: number;
   }>;

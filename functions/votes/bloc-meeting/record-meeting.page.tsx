@@ -34,7 +34,7 @@ export function RecordMeetingPage({ season, bloc, ineligible, early, nominees = 
         {...(form && { lead: messages.lead })}
       />
       {obstacle && <p class="empty">{messages.obstacles[obstacle]}</p>}
-      {obstacle && obstacle !== "empty" && (
+      {obstacle && obstacle !== "empty" && obstacle !== "regulation" && (
         <p class="action">
           <a href={newBlocSessionPath(season, bloc)}>{messages.ballotInstead}</a>
         </p>

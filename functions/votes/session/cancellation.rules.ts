@@ -3,7 +3,7 @@ import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { Cluster, Organisation } from "#schemas/registry/registry.ts";
 import { isOwnNominee, withCurrentHolders } from "#schemas/rules/votes/current-voters.rules.ts";
 import { roundVoters } from "#schemas/rules/votes/rounds.rules.ts";
-import type { Session } from "#schemas/votes/session.ts";
+import type { Session, SummaryWithCancellation } from "#schemas/votes/session.ts";
 
 /** `voted`: the person is one of the voters. `again`: an earlier session on the same nominees was cancelled. */
 export type CancelRestriction = "voted" | "again";
@@ -51,12 +51,13 @@ type VotingGroup = Pick<Cluster, "allianceId"> & {
 export function mustRepeatBallot(group: VotingGroup, { id, nominee, province }: ListedNomination): boolean {
   const origin = { organisationId: nominee.organisationId, province };
   const mayVote = group.members.filter((unit) => !isOwnNominee(unit, origin, group));
-  return mayVote.length >= sessionRules.minVotersForSecrecy && wasLastBallotCancelled(group.sessions, id);
+  const own = group.sessions.filter(({ candidates }) => candidates.some(({ nominationId }) => nominationId === id));
+  return mayVote.length >= sessionRules.minVotersForSecrecy && wasLastBallotCancelled(own);
 }
 
-function wasLastBallotCancelled(sessions: readonly Session[], nominationId: string): boolean {
+/** Takes the sessions that listed one nominee. */
+export function wasLastBallotCancelled(sessions: readonly SummaryWithCancellation[]): boolean {
   const last = sessions
-    .filter(({ candidates }) => candidates.some((one) => one.nominationId === nominationId))
     .filter(({ state, cancelled }) => state !== "cancelled" || cancelled?.cast !== undefined)
     .toSorted((a, b) => a.opensAt.localeCompare(b.opensAt))
     .at(-1);

@@ -11,7 +11,7 @@ import { competesIn } from "#schemas/rules/registry/cluster.rules.ts";
 import { roundCandidates, isSessionUnfinished } from "#schemas/rules/votes/rounds.rules.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
 import type { BlocMeeting } from "#schemas/votes/bloc-meeting.ts";
-import type { Candidate, Session } from "#schemas/votes/session.ts";
+import type { Candidate, Session, SummaryWithCancellation } from "#schemas/votes/session.ts";
 import { blocVoteMessages } from "./bloc-votes.messages.ts";
 import type { PlaceHolders } from "./places.rules.ts";
 import { voteStageForBody, type SessionBody } from "./session-body.rules.ts";
@@ -23,6 +23,8 @@ export type WaitingList = {
     readonly nomination: ListedNomination;
     readonly title: string;
   }[];
+  /** All of the body's sessions in the season. */
+  readonly summaries: readonly SummaryWithCancellation[];
 };
 
 /** The nominations waiting for a body's vote, plus the session history needed to open a new session. */
@@ -145,13 +147,15 @@ async function buildWaitingList(
   const pendingTitles = bodySessions.then(mapTitlesByNomination);
   // Some nominations have no cluster id yet, so query those too.
   const clusterIds = body.kind === "cluster" ? [body.cluster.id, undefined] : [undefined];
-  const [titleByNomination, ...queues] = await Promise.all([
+  const [{ summaries }, titleByNomination, ...queues] = await Promise.all([
+    bodySessions,
     pendingTitles,
     ...clusterIds.map((clusterId) => loadQueue(deps, { season, body, clusterId }, pendingTitles)),
   ]);
 
   const found = queues.flat().toSorted((a, b) => (a.since < b.since ? -1 : 1));
   return {
+    summaries,
     nominations: found.filter(({ id }) => !titleByNomination.has(id)).slice(0, maxNomineesPerSession[body.kind]),
     elsewhere: found.flatMap((nomination) => {
       const title = titleByNomination.get(nomination.id);

@@ -17,6 +17,7 @@ import { openSessionRoute } from "#functions/votes/session/open/open-session.ts"
 import { listSessions } from "#functions/votes/session/view/list-sessions.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
+import { routes } from "#schemas/routes/routes.ts";
 import { VoteRegulation } from "#schemas/votes/vote-regulation.ts";
 import { anAcceptedFile } from "#test/support/a-nomination.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
@@ -368,6 +369,21 @@ describe("after a cancelled ballot, a regulation whose share the recusals put ou
     expect(await readDeskLinks()).toContain("/registry/regulations/new");
     expect(await readDeskLinks()).not.toContain("/registry/clusters/2022/tay-nguyen");
     expect((await record(["1:4", "none:2", "none:2"])).status).toBe(409);
+  });
+
+  it.each([
+    ["meeting", 0, routes.newSession()],
+    ["ballot", 1, routes.newMeeting()],
+  ])("does not offer the other way on the page of the %s", async (_name, index, path) => {
+    const { links } = (await readLeadersPages())[index]!;
+    expect(links.filter(({ href }) => href.startsWith(path))).toEqual([]);
+  });
+
+  it("offers the ballot, and still no meeting, once the new one is entered", async () => {
+    await enterRegulation("without-recused", "2022-10-06");
+    const [meeting, ballot] = await readLeadersPages();
+    expect(meeting!.links.some(({ href }) => href.startsWith(routes.newSession()))).toBe(true);
+    expect(ballot!.links.some(({ href }) => href.startsWith(routes.newMeeting()))).toBe(false);
   });
 
   it("blocks the ballot only until the new one is entered", async () => {

@@ -20,6 +20,7 @@ import { toLocalDate } from "#schemas/values/dates.ts";
 import { parseIdKind } from "#schemas/values/id-kind.ts";
 import { roundQuorum } from "../../results/thresholds.rules.ts";
 import { newMeetingPath } from "../bloc-paths.rules.ts";
+import { wasLastBallotCancelled } from "../cancellation.rules.ts";
 import { meetingMessages } from "../meeting.messages.ts";
 import { findOrganiserSeat, type SessionBody } from "../session-body.rules.ts";
 import {
@@ -30,7 +31,7 @@ import {
 } from "../session-nominations.ts";
 import { voteMessages } from "../votes.messages.ts";
 import type { OpenSessionInput } from "./build-session.ts";
-import { checkSessionEligibility } from "./check-session-eligibility.ts";
+import { checkSessionEligibility, type SessionEligibility } from "./check-session-eligibility.ts";
 import { openSessionForm, toSessionForm } from "./open-form.rules.ts";
 import { OpenSessionPage } from "./open-session.page.tsx";
 import { openingMessages } from "./opening.messages.ts";
@@ -197,7 +198,10 @@ async function showForm(
   const eligibility = await checkSessionEligibility(deps, season, body, waiting, { day, selectedIds });
   const { eligible, ineligible, electorate, unrepresented, rules } = eligibility;
 
-  const mayRecordMeeting = body.kind === "cluster" && findOrganiserSeat(request.viewer, body.cluster) !== undefined;
+  const mayRecordMeeting =
+    body.kind === "cluster" &&
+    findOrganiserSeat(request.viewer, body.cluster) !== undefined &&
+    !hasBallotToRepeat(waiting, eligibility);
   const blank = openSessionForm(request.pageContext.language, eligible, electorate).blank();
   const wholeList = { candidates: [...eligible], electorate: [...electorate], results: [], rules };
   const props = {
@@ -214,6 +218,16 @@ async function showForm(
     form: { ...blank, input, errors },
   };
   return htmlReply(request.pageContext, OpenSessionPage, props, status);
+}
+
+/** A meeting is then refused. A nominee who has too few voters for a secret ballot may still need one. */
+function hasBallotToRepeat({ summaries }: WaitingList, { eligible, ineligible }: SessionEligibility): boolean {
+  const outOfReach = ineligible.filter(({ why }) => why.kind === "out-of-reach");
+  const ids = [
+    ...eligible.map(({ nominationId }) => nominationId),
+    ...outOfReach.map(({ nomination }) => nomination.id),
+  ];
+  return ids.some((id) => wasLastBallotCancelled(summaries.filter(({ listedIds }) => listedIds?.includes(id))));
 }
 
 export const handler = page({
