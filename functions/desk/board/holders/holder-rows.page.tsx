@@ -14,7 +14,7 @@ import { workingDaysBetween } from "#schemas/values/working-days.ts";
 import type { SessionSummary } from "#schemas/votes/session.ts";
 import { type DeskFilter, deskUrl, isFiltered } from "../desk-filter.rules.ts";
 import { deskMessages } from "../desk.messages.ts";
-import type { NamedDossier } from "../named/named-dossiers.rules.ts";
+import { countStalledByBlock, hasUnreadBlocks, type NamedDossier } from "../named/named-dossiers.rules.ts";
 import { CauseLine, Contact, maxExamples, NomineeLinks } from "./cause.page.tsx";
 import type { Cause } from "./causes.rules.ts";
 import { type HolderRow, needsAttention } from "./holder-rows.rules.ts";
@@ -40,14 +40,15 @@ export function HolderRows(props: HolderListProps & { readonly hasOtherStalls: b
   const stalled = props.rows.filter(needsAttention);
   const folded = stalled.slice(maxUnfoldedRows);
   const formatTitle = (title: string, rows: readonly HolderRow[]) =>
-    [title, ...describeTotals(rows, props.hasAllStalls, language)].join(", ");
-  const nothingStalled = props.hasOtherStalls ? messages.noneLate : messages.allClear;
+    [title, ...describeTotals(rows, props, language)].join(", ");
+  const hasOtherStalls = props.hasOtherStalls || countStalledByBlock(props.dossiers) > 0;
+  const nothingStalled = hasOtherStalls ? messages.noneLate : messages.allClear;
   const isShortAndClear = stalled.length === 0 && props.rows.length <= maxUnfoldedRows;
 
   return (
     <section aria-labelledby="stalled">
       <h2 id="stalled">
-        {stalled.length > 0 ? formatTitle(messages.stalled(stalled.length), stalled) : nothingStalled}
+        {formatTitle(stalled.length > 0 ? messages.stalled(stalled.length) : nothingStalled, props.rows)}
       </h2>
       <HolderList {...props} rows={stalled.slice(0, maxUnfoldedRows)} isFirst />
       {folded.length > 0 && (
@@ -60,11 +61,13 @@ export function HolderRows(props: HolderListProps & { readonly hasOtherStalls: b
   );
 }
 
-function describeTotals(rows: readonly HolderRow[], hasAllStalls: boolean, language: Language): string[] {
+function describeTotals(rows: readonly HolderRow[], board: HolderListProps, language: Language): string[] {
   const messages = deskMessages[language].holders;
   const late = sum(rows.map((row) => row.late));
-  const stalled = sum(rows.map((row) => row.stalled));
-  const figure = hasAllStalls ? String(stalled) : messages.atLeast(stalled);
+  const dossiers = board.dossiers.filter(({ row }) => rows.includes(row));
+  const stalled = sum(rows.map((row) => row.stalled)) + countStalledByBlock(dossiers);
+  const isTotal = board.hasAllStalls && !hasUnreadBlocks(dossiers, rows);
+  const figure = isTotal ? String(stalled) : messages.atLeast(stalled);
   return [
     ...(late > 0 ? [messages.lateTotal(late)] : []),
     ...(stalled > 0 ? [messages.stalledTotal(figure, late > 0)] : []),

@@ -21,7 +21,7 @@ import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { StageRecord } from "#schemas/nominations/stage.ts";
 import type { Organisation, Person } from "#schemas/registry/registry.ts";
 import { isBlocked } from "#schemas/rules/blocks.rules.ts";
-import { sumCounts, toOpenCount } from "#schemas/rules/open-counts.rules.ts";
+import { isCountBlocked, sumCounts, toOpenCount } from "#schemas/rules/open-counts.rules.ts";
 import { isOwnDeskCase } from "#schemas/rules/registry/own-case.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { seatKey } from "#schemas/work/obligation.ts";
@@ -189,6 +189,19 @@ export function namesWholeBoard(dossiers: readonly NamedDossier[], rows: readonl
     progress === "onTime" && count !== undefined && (count.isLate || isUndecided(count));
   return isComplete && !dossiers.some(hasMovedOn) && !dossiers.some(lacksCause);
 }
+
+/** Counts the dossiers whose block stalls them, such as an objection, and that no row's figures include. */
+export function countStalledByBlock(dossiers: readonly NamedDossier[]): number {
+  const stalled = selectBlocked(dossiers).filter(({ progress }) => progress === "stalled");
+  return stalled.filter(({ count, cause }) => !count?.isLate && cause?.examples.length === 0).length;
+}
+
+/** No counter says whether a block stalls its dossier, so an unread one may be stalled too. */
+export const hasUnreadBlocks = (dossiers: readonly NamedDossier[], rows: readonly HolderRow[]): boolean =>
+  selectBlocked(dossiers).length < sumCounts(rows.flatMap(({ shown }) => shown).filter(isCountBlocked));
+
+const selectBlocked = (dossiers: readonly NamedDossier[]): NamedDossier[] =>
+  dossiers.filter(({ count }) => count && isCountBlocked(count));
 
 const toCounterKey = ({ holder, seasonId, allianceId, award, awaited, due, mark }: HeldCount): string =>
   [holder, seasonId, allianceId, award, awaited, due, mark].join(" ");

@@ -158,6 +158,27 @@ describe("the board", () => {
     expect(heading?.text).toBe("2 nơi có vướng mắc, 1 hồ sơ quá hạn, 4 hồ sơ khác đang vướng");
   });
 
+  it("adds each dossier with an objection or a late refusal to its heading once, when it is large", async () => {
+    await storeMany(22);
+    await deps.waitAt(23, "appraisal", { refusal });
+    await deps.waitAt(24, "appraisal", { refusal, objected: longAgo });
+    await deps.waitAt(25, "province-review", vacant);
+    const objected = await deps.waitAt(26, "province-review", { ...vacant, objected: longAgo });
+    const readHeading = async () => (await openBoard()).querySelector("#stalled")?.text;
+    expect(await readHeading()).toBe("1 nơi có vướng mắc, 4 hồ sơ đang vướng");
+
+    await deps.stalls.saveMany([{ nominationId: objected.id, stall: buildStall(objected, "overdue", longAgo) }]);
+    expect(await readHeading()).toBe("1 nơi có vướng mắc, 4 hồ sơ đang vướng");
+  });
+
+  it("gives a lower bound in its heading if it has not read a dossier on hold", async () => {
+    await deps.waitAt(1, "province-review", vacant);
+    await deps.waitAt(2, "appraisal", { objected: longAgo });
+    const listOpen = () => Promise.resolve({ items: [] });
+    const board = await openBoard("", { ...deps, nominations: { ...deps.nominations, listOpen } });
+    expect(board.querySelector("#stalled")?.text).toBe("1 nơi có vướng mắc, ít nhất 1 hồ sơ đang vướng");
+  });
+
   it("has its filter above the list", async () => {
     await storeMany(1);
     const parts = (await openBoard()).querySelectorAll(".board-find, table");
