@@ -87,8 +87,11 @@ export const deskMessages = defineMessages({
       closes: (at: string) => `đang bỏ phiếu, đóng ${at}`,
       decisions: (count: number, isCut: boolean) => `${isCut ? "Ít nhất " : ""}${count} quyết định chưa ban hành`,
       decision: (award: string, people: number, state: string) => `${award}, ${people} đối tượng: ${state}`,
+      draft: (award: string, first: string, others: number) =>
+        `Dự thảo: ${award}, cho ${first}${others > 0 ? ` và ${others} đối tượng khác` : ""}`,
       states: {
         waiting: "chờ ký",
+        blocked: "chờ Ban Tổ chức cán bộ gỡ vướng",
         signing: "đã đồng ý, chờ bản đã ký",
         approved: "đã đồng ý, đang ban hành",
         numbered: "đã có số, đang ban hành",
@@ -203,8 +206,10 @@ export const deskMessages = defineMessages({
       closes: (at) => `voting closes ${at}`,
       decisions: (count, isCut) => `${isCut ? "At least " : ""}${withCount(count, "unpublished decision")}`,
       decision: (award: string, people: number, state: string) => `${award}, ${withCount(people, "nominee")}: ${state}`,
+      draft: (award, first, others) => `Draft: ${award}, for ${first}${others > 0 ? ` and ${others} more` : ""}`,
       states: {
         waiting: "awaiting signature",
+        blocked: "blocked, waiting for the desk",
         signing: "approved, awaiting its signed copy",
         approved: "approved, being issued",
         numbered: "numbered, being issued",

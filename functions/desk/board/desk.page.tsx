@@ -17,7 +17,7 @@ import type { MailRecord } from "#schemas/messaging/mail.ts";
 import type { Objection } from "#schemas/nominations/objection.ts";
 import type { Season } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { sumCounts } from "#schemas/rules/open-counts.rules.ts";
+import { isDecisionBlocked, sumCounts } from "#schemas/rules/open-counts.rules.ts";
 import { bulkUrl } from "../actions/bulk-action.rules.ts";
 import { remindLateMessages } from "../actions/remind-late/remind-late.messages.ts";
 import { LateWork } from "./alerts/late-work.page.tsx";
@@ -200,7 +200,7 @@ function ActionNotice({ notice, bulkResult }: Props & { readonly notice: DeskNot
   );
 }
 
-function DecisionsFold({ decisions, nextDecisions, unreached }: Props) {
+function DecisionsFold({ decisions, nextDecisions, unreached, counts }: Props) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = deskMessages[language].waiting;
@@ -218,7 +218,7 @@ function DecisionsFold({ decisions, nextDecisions, unreached }: Props) {
                   {messages.decision(
                     decisionLabel(decision, language),
                     decision.awardees.length,
-                    messages.states[decision.state],
+                    messages.states[isDecisionBlocked(decision, counts) ? "blocked" : decision.state],
                   )}
                 </a>
                 {hasUnreached(decision) && (

@@ -71,6 +71,7 @@ export const progressMessages = defineMessages({
     intake: { title: "Nhận hồ sơ", between: (opens: string, closes: string) => `Từ ${opens} đến hết ${closes}.` },
     revision: "Bổ sung hồ sơ",
     blocVote: { title: "Khối thi đua bình xét, suy tôn", how: "khối trưởng mở phiên hoặc gửi biên bản họp." },
+    blockedDecision: "quyết định chờ Ban Tổ chức cán bộ gỡ vướng.",
     how: {
       revision: "người lập hồ sơ sửa theo lý do trả lại rồi nộp lại.",
       "province-review": "tỉnh thẩm định theo hạn của từng hồ sơ.",
@@ -187,6 +188,7 @@ export const progressMessages = defineMessages({
     intake: { title: "Intake", between: (opens, closes) => `From ${opens} to ${closes}.` },
     revision: "Returned",
     blocVote: { title: "Bloc vote", how: "the bloc’s leader opens a vote or sends a meeting’s minutes." },
+    blockedDecision: "the decision is blocked, and waits for the desk.",
     how: {
       revision: "the writer corrects the dossier and submits it again.",
       "province-review": "the province appraises each dossier by its own deadline.",

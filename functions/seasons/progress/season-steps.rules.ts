@@ -7,7 +7,7 @@ import type { Decision } from "#schemas/decision.ts";
 import type { Language } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { endOfIntake } from "#schemas/rules/intake.rules.ts";
-import { isCountBlocked, sumCounts } from "#schemas/rules/open-counts.rules.ts";
+import { isCountBlocked, isDecisionBlocked, sumCounts } from "#schemas/rules/open-counts.rules.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
 import { listYearEndLinks } from "../year-end.rules.ts";
 import { buildAnswerStep, chooseNextAction, countAwarded } from "./next-action.rules.ts";
@@ -117,12 +117,14 @@ function buildOccupiedStep(stage: Stop, here: readonly SeasonCount[], facts: Sea
   const messages = progressMessages[language];
   const { title, how, state } = describeStage(stage, facts);
   const late = sumCounts(here.filter(({ isLate }) => isLate));
+  const areAllBlocked = here.every(({ decision }) => decision && isDecisionBlocked(decision, here));
+  const advice = areAllBlocked ? messages.blockedDecision : how;
   const step: Step = {
     title,
     state,
     href: findStageHref(stage, facts),
     figure: messages.dossiers(sumCounts(here)),
-    hint: describeWaiting(here, language) + (here.every(isVoting) ? "." : `: ${how}`),
+    hint: describeWaiting(here, language) + (here.every(isVoting) ? "." : `: ${advice}`),
     runs: [
       ["late", late],
       ["open", sumCounts(here) - late],

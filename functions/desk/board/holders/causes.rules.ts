@@ -1,3 +1,4 @@
+import { decisionCaption } from "#functions/decisions/document/decision-names.rules.ts";
 import { areAllBouncing, type UnreachedRecipient } from "#functions/platform/mails/unreached.rules.ts";
 import { type HeldCount, isUndecided, selectOverdueToRemind } from "#functions/work/stalls/held-counts.rules.ts";
 import { type HelpFacts, listHelpActions, offerReminder } from "#functions/work/stalls/help.rules.ts";
@@ -10,6 +11,7 @@ import {
 } from "#functions/work/stalls/remedies.rules.ts";
 import type { StallCause } from "#functions/work/stalls/stall-cause.rules.ts";
 import { findDelay, formatStallReason, stallMessages } from "#functions/work/stalls/stalls.messages.ts";
+import type { Decision } from "#schemas/decision.ts";
 import { rankStall } from "#schemas/nominations/stage.ts";
 import type { Language, LocalDate } from "#schemas/primitives.ts";
 import type { Person, Seat } from "#schemas/registry/registry.ts";
@@ -22,6 +24,7 @@ import {
   toOpenCount,
 } from "#schemas/rules/open-counts.rules.ts";
 import { isProvincial } from "#schemas/rules/provincial.rules.ts";
+import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import { isOwnDeskCase } from "#schemas/rules/registry/own-case.rules.ts";
 import { bulkUrl, parseBulkAction } from "../../actions/bulk-action.rules.ts";
 import { operationMessages } from "../alerts/operation.messages.ts";
@@ -171,16 +174,22 @@ function explainUnreached(unreached: readonly UnreachedRecipient[], language: La
 
 /** A block is no stall of its own nomination, but it keeps the whole decision from being signed. */
 function listHeldDecisions(shown: readonly HeldCount[], { language }: CauseContext): Cause[] {
-  const held = shown.flatMap((one) =>
-    one.decision && isDecisionBlocked(one.decision, [one]) ? [{ id: one.decision.id, count: one.count }] : [],
-  );
-  return [...Map.groupBy(held, ({ id }) => id)].map(([id, counts]) => ({
+  const held = shown.filter((one) => one.decision && isDecisionBlocked(one.decision, [one]));
+  const decisions = new Map(held.flatMap(({ decision }) => (decision ? [[decision.id, decision] as const] : [])));
+  return [...decisions].map(([id, decision]) => ({
     kind: "held-awardee",
     decisionId: id,
-    text: stallMessages[language].heldAwardees(sumCounts(counts)),
+    text: stallMessages[language].heldAwardees(sumCounts(held.filter(({ decisionId }) => decisionId === id))),
+    notes: [describeDraft(decision, language)],
     examples: [],
     actions: [{ name: "decision", href: routes.decision(id) }],
   }));
+}
+
+/** A draft has no number, and one award can have several, so its first awardee tells it apart. */
+function describeDraft(decision: Decision, language: Language): string {
+  const [first = "", ...others] = decision.awardees.map(({ nominee }) => labelNominee(nominee));
+  return deskMessages[language].waiting.draft(decisionCaption(decision, language), first, others.length);
 }
 
 /** One button must help a whole group, so its members also share their vote or decision. */

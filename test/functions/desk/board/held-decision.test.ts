@@ -7,6 +7,7 @@ import { remindSigner } from "#functions/decisions/record/remind-signer.ts";
 import { showDecision } from "#functions/decisions/record/show-decision.ts";
 import { requestSignature } from "#functions/decisions/sign/request-signature.ts";
 import { showDesk } from "#functions/desk/board/show-desk.ts";
+import { showSeason } from "#functions/reports/season/show-season.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
 import { deskFixture } from "#test/support/desk-fixture.ts";
@@ -16,7 +17,11 @@ import { signedInAs } from "#test/support/sample-registry.ts";
 let deps: Awaited<ReturnType<typeof deskFixture>>;
 const id = anId("d", 1);
 const allClear = "Không có nơi nào quá hạn hay vướng mắc";
-const nominate = (number: number) => deps.nominate(number, { route: [{ name: "decision", secondsToAnswer: 1 }] });
+const nominate = (number: number) =>
+  deps.nominate(number, {
+    nominee: { kind: "collective", name: `HTX Số ${number}`, organisationId: "htx-po-ko" },
+    route: [{ name: "decision", secondsToAnswer: 1 }],
+  });
 
 beforeEach(async () => {
   deps = await deskFixture();
@@ -33,6 +38,8 @@ async function readBoard() {
   return {
     heading: board.querySelector("#stalled")?.text,
     onHold: board.querySelector("#onHold")?.text,
+    causes: board.querySelectorAll(".holders .cause").map(({ text }) => text),
+    listed: board.querySelector(`details li > a[href="/decisions/${id}"]`)?.text,
     cause: board.querySelector(".cause"),
   };
 }
@@ -43,6 +50,34 @@ it("shows that a name on hold blocks a decision, and leads to that decision", as
   expect([heading, onHold]).toEqual([undefined, "Tạm dừng 2"]);
   expect(cause?.text).toContain("có 1 hồ sơ đang tạm dừng xét");
   expect(cause?.querySelector("a")?.getAttribute("href")).toBe(`/decisions/${id}`);
+});
+
+it("lists a decision as awaiting its signature only while nothing blocks it", async () => {
+  expect((await readBoard()).listed).toContain("chờ ký");
+  await freezeAsDesk(deps, anId("n", 2));
+  expect((await readBoard()).listed).toMatch(/2 đối tượng: chờ Ban Tổ chức cán bộ gỡ vướng$/u);
+});
+
+it("names the chairman on the season's page only while nothing blocks the draft", async () => {
+  const request = aSignedInRequest(signedInAs("desk"), { query: new URLSearchParams("season=dot-xuat") });
+  const readSeason = async () => parse(String((await showSeason(deps, request)).body)).text;
+  expect(await readSeason()).toContain("Chủ tịch ký dự thảo");
+  await freezeAsDesk(deps, anId("n", 2));
+  expect(await readSeason()).toContain("1 tạm dừng: quyết định chờ Ban Tổ chức cán bộ gỡ vướng");
+});
+
+it("tells two blocked decisions of one award apart on a large board", async () => {
+  for (const number of [3, 4]) await nominate(number);
+  const group = { seasonId: "dot-xuat", award: "MERIT_CHAIR", actor: { kind: "system" } } as const;
+  await draftDecisionForGroup(deps, { ...group, id: anId("d", 2) });
+  for (const number of [2, 4]) await freezeAsDesk(deps, anId("n", number));
+  for (let number = 5; number <= 26; number += 1) await nominate(number);
+
+  const { causes } = await readBoard();
+  expect(causes.toSorted()).toEqual([
+    expect.stringContaining("cho HTX Số 1 và 1 đối tượng khác"),
+    expect.stringContaining("cho HTX Số 3 và 1 đối tượng khác"),
+  ]);
 });
 
 it("shows no obstacle once the hold is lifted", async () => {
