@@ -119,6 +119,8 @@ export function SignDecisionPage(props: Props) {
 function DraftNotices(props: Props) {
   const { certificateExpiresAt, unproven, changed, changes, lateRequests, lacksPrize, unconfirmedTexts } = props;
   const messages = signWording(usePageContext().language, props.isExternal);
+  // A decision that regains its number keeps its signed file, whatever the desk confirms.
+  const canTextChange = props.restoreFindings?.regained === undefined;
   return (
     <>
       <RestoreNotice {...props.restoreFindings} isExternal={props.isExternal === true} />
@@ -137,8 +139,8 @@ function DraftNotices(props: Props) {
         </Notice>
       )}
       <LateRequestsNotice late={lateRequests ?? []} />
-      {lacksPrize && <UnconfirmedPrizeNotice />}
-      <UnconfirmedTextsNotice texts={unconfirmedTexts} />
+      {canTextChange && lacksPrize && <UnconfirmedPrizeNotice />}
+      {canTextChange && <UnconfirmedTextsNotice texts={unconfirmedTexts} />}
     </>
   );
 }

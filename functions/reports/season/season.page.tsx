@@ -24,6 +24,8 @@ type Props = {
   readonly view: SeasonView;
   readonly picture: SeasonPicture;
   readonly decisions: readonly ListedDecision[];
+  /** The drafts that an awardee keeps from being signed. */
+  readonly blockedIds: readonly string[];
   readonly nextDecisions: string | undefined;
   readonly notice: (typeof seasonNotices)[number] | undefined;
 };
@@ -82,14 +84,17 @@ function Provinces({ view: { season }, picture }: Props) {
   );
 }
 
-function Decisions({ decisions, nextDecisions }: Props) {
+function Decisions({ decisions, nextDecisions, blockedIds }: Props) {
   const { language, viewer } = usePageContext();
   const { title, draftTitle } = decisionDetailMessages[language];
+  const { blocked, states } = decisionListMessages[language];
+
   const items = decisions.map((decision) => {
     const { id, state, number, date } = decision;
     const isPublished = state === "published" && date !== undefined;
     const publicHref = isPublished ? routes.verifyDecision(String(number), date.slice(0, 4)) : undefined;
-    const standing = isPublished ? formatShortDate(date) : decisionListMessages[language].states[state];
+    const stateText = blockedIds.includes(id) ? blocked : states[state];
+    const standing = isPublished ? formatShortDate(date) : stateText;
     return {
       href: findDeskSeat(viewer) ? routes.decision(id) : publicHref,
       title: number === undefined ? draftTitle : title(formatDecisionNumber(number)),

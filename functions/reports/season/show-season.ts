@@ -19,7 +19,7 @@ import type { ListedDecision } from "#schemas/decision.ts";
 import type { Season } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { compareLatestFirst, yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
-import { sumCounts } from "#schemas/rules/open-counts.rules.ts";
+import { isDecisionBlocked, sumCounts } from "#schemas/rules/open-counts.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { SeasonPage, seasonNotices } from "./season.page.tsx";
 import { buildSeasonPicture, selectYearSeasons } from "./season.rules.ts";
@@ -139,6 +139,7 @@ async function showOneSeason(
     view,
     picture,
     decisions: decisions.items,
+    blockedIds: unfinished.items.filter((decision) => isDecisionBlocked(decision, counts)).map(({ id }) => id),
     nextDecisions: decisions.next,
     notice: seasonNotices.find((value) => value === query.get("said")),
   });

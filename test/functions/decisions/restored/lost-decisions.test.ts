@@ -94,6 +94,15 @@ describe("a draft for the awardee of a lost decision", () => {
     expect(await issueDecision(deps, { decisionId: draft.id })).toEqual({ number: "02/QĐ-LMHTXVN" });
   });
 
+  it("does not suggest confirming the prize if it keeps its signed text", async () => {
+    const draft = await draftForNominee();
+    const { open } = await askSigner(draft);
+    expect((await open()).text).toContain("Chưa xác nhận mức thưởng");
+
+    await issueAndLose(() => deps.getDecision(draft.id));
+    expect((await open()).text).not.toContain("Chưa xác nhận mức thưởng");
+  });
+
   it("promises no new number if it regains its own", async () => {
     const draft = await draftForNominee();
     const { open } = await askSigner(draft);

@@ -61,9 +61,10 @@ it("lists a decision as awaiting its signature only while nothing blocks it", as
 it("names the chairman on the season's page only while nothing blocks the draft", async () => {
   const request = aSignedInRequest(signedInAs("desk"), { query: new URLSearchParams("season=dot-xuat") });
   const readSeason = async () => parse(String((await showSeason(deps, request)).body)).text;
-  expect(await readSeason()).toContain("Chủ tịch ký dự thảo");
+  expect(await readSeason()).toMatch(/Chủ tịch ký dự thảo.*Chờ Chủ tịch ký/su);
   await freezeAsDesk(deps, anId("n", 2));
   expect(await readSeason()).toContain("1 tạm dừng: quyết định chờ Ban Tổ chức cán bộ gỡ vướng");
+  expect(await readSeason()).not.toContain("Chờ Chủ tịch ký");
 });
 
 it("tells two blocked decisions of one award apart on a large board", async () => {
