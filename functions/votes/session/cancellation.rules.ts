@@ -55,7 +55,7 @@ export function mustRepeatBallot(group: VotingGroup, { id, nominee, province }: 
   return mayVote.length >= sessionRules.minVotersForSecrecy && wasLastBallotCancelled(own);
 }
 
-/** Takes the sessions that listed one nominee. */
+/** `sessions` are those that listed one nominee. A session that was cancelled before any ballot does not count. */
 export function wasLastBallotCancelled(sessions: readonly SummaryWithCancellation[]): boolean {
   const last = sessions
     .filter(({ state, cancelled }) => state !== "cancelled" || cancelled?.cast !== undefined)

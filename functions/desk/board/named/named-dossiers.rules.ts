@@ -193,6 +193,7 @@ export function namesWholeBoard(dossiers: readonly NamedDossier[], rows: readonl
 /** Counts the dossiers whose block stalls them, such as an objection, and that no row's figures include. */
 export function countStalledByBlock(dossiers: readonly NamedDossier[]): number {
   const stalled = selectBlocked(dossiers).filter(({ progress }) => progress === "stalled");
+  // A row already counts its late dossiers, and those that its causes list as examples.
   return stalled.filter(({ count, cause }) => !count?.isLate && cause?.examples.length === 0).length;
 }
 

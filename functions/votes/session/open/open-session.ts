@@ -220,7 +220,7 @@ async function showForm(
   return htmlReply(request.pageContext, OpenSessionPage, props, status);
 }
 
-/** A meeting is then refused. A nominee who has too few voters for a secret ballot may still need one. */
+/** No meeting may replace a cancelled ballot, except for a nominee who has too few voters for a secret one. */
 function hasBallotToRepeat({ summaries }: WaitingList, { eligible, ineligible }: SessionEligibility): boolean {
   const outOfReach = ineligible.filter(({ why }) => why.kind === "out-of-reach");
   const ids = [
