@@ -1,6 +1,5 @@
 // @module-tag long
 
-import { readFileSync } from "node:fs";
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { decideTie } from "#functions/votes/tie/decide-tie.ts";
@@ -10,9 +9,9 @@ import { aBallotRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
 import { launchBrowser } from "./browser.ts";
 import { findPageProblems } from "./find-page-problems.ts";
+import { stylesheet } from "./stylesheet.ts";
 
 const provinces = ["kon-tum", "gia-lai", "dak-lak", "dak-nong", "lam-dong"];
-const stylesheet = readFileSync(new URL("../../functions/platform/assets/style.css", import.meta.url));
 const states: Record<string, string> = {};
 let browser: Browser;
 

@@ -1,6 +1,5 @@
 // @module-tag long
 
-import { readFileSync } from "node:fs";
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { DataTable } from "#functions/platform/components/data-table.tsx";
@@ -9,8 +8,7 @@ import { LocatedTable } from "#functions/work/located/located.page.tsx";
 import { aDraft } from "#test/support/a-nomination.ts";
 import { renderPage } from "#test/support/render-component.tsx";
 import { launchBrowser } from "./browser.ts";
-
-const stylesheet = readFileSync(new URL("../../functions/platform/assets/style.css", import.meta.url), "utf8");
+import { stylesheet } from "./stylesheet.ts";
 
 let browser: Browser;
 beforeAll(async () => {
