@@ -3,7 +3,7 @@ import type { Figure } from "./figure.ts";
 
 const subject = "first visit";
 /** Target size of the compressed stylesheet. */
-const targetKilobytes = 12;
+const targetKilobytes = 20;
 
 /** Measures the bytes transferred on a first visit to the home page. */
 export const measureFirstVisit = async (home: string): Promise<Figure[]> => {

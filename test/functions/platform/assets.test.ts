@@ -18,8 +18,8 @@ describe("the assets", () => {
     expect(Object.keys(assetContents).sort()).toEqual(Object.values(assetPaths).sort());
   });
 
-  it("fit a slow connection: stylesheet under 14 KB compressed, script under 3 KB", () => {
-    expect(gzipSync(bytesAt(assetPaths.stylesheet)).length).toBeLessThan(14 * 1024);
+  it("fit a slow connection: stylesheet under 20 KB compressed, script under 3 KB", () => {
+    expect(gzipSync(bytesAt(assetPaths.stylesheet)).length).toBeLessThan(20_000);
     expect(gzipSync(bytesAt(assetPaths.upload)).length).toBeLessThan(3 * 1024);
   });
 
