@@ -18,6 +18,8 @@ export const seasonMessages = defineMessages({
     year: "Năm công tác được xét",
     stateAwardsHint:
       "Khen thưởng của Chính phủ, Thủ tướng và Chủ tịch nước trong đợt này chỉ dành cho các đơn vị trung ương. Đơn vị ở tỉnh đề nghị qua đợt xét của tỉnh.",
+    councilMeetsHint:
+      "Hồ sơ chờ Hội đồng không bị tính quá hạn cho đến hết 5 ngày làm việc sau ngày này. Để trống thì mỗi hồ sơ có hạn riêng, tính từ khi thẩm định xong.",
     publishedHint:
       "Trong thời gian đó ai cũng gửi ý kiến được. Với khen thưởng cấp nhà nước là ít nhất 10 ngày. Để trống thì không công khai.",
     pledge: {
@@ -41,6 +43,7 @@ export const seasonMessages = defineMessages({
       reason: "Lý do",
       reasonHint: "Ví dụ: gia hạn theo đề nghị của các đơn vị. Lý do được ghi vào nhật ký.",
       emailed: "Nếu đổi ngày cuối cùng, người thẩm định của tỉnh và đơn vị đang soạn hồ sơ được báo qua thư.",
+      councilDayTold: "Nếu đổi ngày Hội đồng họp làm một hồ sơ hết bị tính là chậm, quản trị viên được báo qua thư.",
       draftsKept:
         "Nếu bỏ một hình thức khen thưởng, hồ sơ đang soạn cho hình thức đó vẫn được lưu, nhưng chỉ nộp được khi chọn lại hình thức đó.",
       act: "Lưu thay đổi",
@@ -58,6 +61,7 @@ export const seasonMessages = defineMessages({
       closes: "Ghi ngày cuối cùng nhận hồ sơ",
       early: "Không nhận hồ sơ trước khi năm công tác được xét bắt đầu; xin xem lại ngày và năm",
       order: "Ngày cuối cùng phải sau ngày bắt đầu nhận hồ sơ",
+      councilMeets: (from: string, until: string) => `Ghi ngày Hội đồng họp từ ${from} đến ${until}, hoặc để trống`,
       expired:
         "Phong trào phải có hiệu lực đến hết ngày cuối cùng nhận hồ sơ; hãy kéo dài phong trào mới, hoặc chọn phong trào khác",
       awards: "Chọn ít nhất một hình thức khen thưởng",
@@ -88,6 +92,8 @@ export const seasonMessages = defineMessages({
     year: "Year being assessed",
     stateAwardsHint:
       "In this season only national units can ask for State awards. A province’s units ask in the province’s own season.",
+    councilMeetsHint:
+      "A dossier that waits for the council is not overdue until 5 working days after this day. If left empty, each dossier’s deadline counts from its appraisal.",
     publishedHint:
       "Anyone may object during this time. State awards require at least 10 days. If left empty, nominees are not published.",
     pledge: {
@@ -111,6 +117,7 @@ export const seasonMessages = defineMessages({
       reason: "Reason",
       reasonHint: "For example: more time, as the units requested. This is recorded in the log.",
       emailed: "A new last day is emailed to the provinces’ reviewers and to units with drafts.",
+      councilDayTold: "If a new day for the council clears a late dossier, the administrators are emailed.",
       draftsKept: "Drafts for a removed award are kept, and can be submitted once it is ticked again.",
       act: "Save the changes",
     },
@@ -127,6 +134,7 @@ export const seasonMessages = defineMessages({
       closes: "Enter the last day for nominations",
       early: "Nominations cannot open before the year that they cover; check the date and the year",
       order: "The last day cannot be before the first",
+      councilMeets: (from, until) => `Enter a day for the council from ${from} to ${until}, or leave it empty`,
       expired:
         "The campaign must run until the last day for nominations; give a new campaign a later end date, or choose another",
       awards: "Choose at least one award",

@@ -38,7 +38,7 @@ export function SeasonPage({ isFirst, template, warning, form }: Props) {
         submitLabel={messages.act}
         back={{ href: routes.deskSeason(), label: messages.back }}
       >
-        <FormFields form={form} names={["kind", "name", "year", "opens", "closes"]} />
+        <FormFields form={form} names={["kind", "name", "year", "opens", "closes", "councilMeets"]} />
         <DayAskedField form={form} />
         <ChooseCampaign form={form} />
         <FormFields form={form} names={["awards", "flags", "published", "pledge"]} />

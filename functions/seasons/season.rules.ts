@@ -11,6 +11,7 @@ import type { SeatEventFacts } from "#schemas/registry/seat-event-facts.ts";
 import { listSeasonAwards } from "#schemas/rules/provincial.rules.ts";
 import { isInForce } from "#schemas/values/dates.ts";
 import { slugify } from "#schemas/values/normalise-text.ts";
+import { checkCouncilDay, councilDayField } from "./council-day-field.rules.ts";
 import { provinceSeasonMessages } from "./province-season.messages.ts";
 import { firstSeasonName, seasonMessages } from "./season.messages.ts";
 
@@ -55,6 +56,7 @@ export function nextSeasonForm(previous: Season, campaigns: readonly Campaign[])
     year: String(year),
     opens: yearLater(previous.opens),
     closes,
+    ...(previous.councilMeets !== undefined && { councilMeets: yearLater(previous.councilMeets) }),
     campaign: endedCampaign ? "new" : previous.campaignId,
     ...(endedCampaign && {
       // A name without a year would duplicate that of the ended campaign.
@@ -184,6 +186,7 @@ export function seasonForm(language: Language, campaigns: readonly Campaign[], y
     language,
     {
       ...seasonFields(language),
+      councilMeets: councilDayField(language),
       ...campaignFields(language, campaigns),
       awards: awardsField(language),
       flags: flagsField(language, undefined),
@@ -198,6 +201,7 @@ export function seasonForm(language: Language, campaigns: readonly Campaign[], y
       return {
         ...checkNewCampaign(language, values, campaigns),
         ...checkSeason(language, values),
+        councilMeets: checkCouncilDay(language, values),
         campaign:
           campaign && [opens, closes].some((day) => day !== undefined && !isInForce(campaign, day)) && errors.expired,
       };
@@ -207,7 +211,7 @@ export function seasonForm(language: Language, campaigns: readonly Campaign[], y
 
 /** Builds the season that a valid form describes. Its awards are in the order of `posted`. */
 export const toSeason = (
-  { name, kind, year, opens, closes, awards, flags, published, pledge }: ValuesOf<typeof seasonForm>,
+  { name, kind, year, opens, closes, councilMeets, awards, flags, published, pledge }: ValuesOf<typeof seasonForm>,
   campaign: Campaign,
   posted: readonly string[],
   id: string,
@@ -219,6 +223,7 @@ export const toSeason = (
   campaignId: campaign.id,
   opens,
   closes,
+  ...(councilMeets !== undefined && { councilMeets }),
   awards: awards.toSorted((a, b) => posted.indexOf(a) - posted.indexOf(b)),
   flagsPerCluster: flags,
   ...(published !== undefined && { daysPublished: published }),

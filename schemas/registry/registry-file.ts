@@ -8,10 +8,11 @@ const KnownAward = z.string().refine((code): boolean => isAwardCode(code), {
 });
 
 /** A season in a data file. Unknown award codes are rejected, because the season could never offer them. */
-const NewSeason = Season.extend({
-  awards: z.array(KnownAward).min(1),
-  openToCooperatives: z.array(KnownAward).optional(),
-})
+const NewSeason = Season.omit({ councilDayChange: true })
+  .extend({
+    awards: z.array(KnownAward).min(1),
+    openToCooperatives: z.array(KnownAward).optional(),
+  })
   .refine(({ allianceId, campaignId }) => allianceId !== undefined || campaignId !== undefined, {
     path: ["campaignId"],
     error: "a national season needs a campaign",

@@ -191,6 +191,10 @@ export const Season = z.object({
   requiresPledge: z.boolean().optional(),
   /** When its last day was last changed. Reminders start again from then. */
   rescheduledAt: Instant.optional(),
+  /** The day on which the council plans to meet. Its vote is not due before then. Only a national season has one. */
+  councilMeets: LocalDate.optional(),
+  /** The last change of `councilMeets`. It has no `personId` if a registry file made it. */
+  councilDayChange: z.object({ at: Instant, personId: Slug.optional() }).optional(),
   /** A season that was opened by mistake. No list has it, but its withdrawn drafts still name it. */
   removed: z.literal(true).optional(),
 });

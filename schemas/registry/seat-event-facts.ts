@@ -34,6 +34,7 @@ export type SeasonField =
   | "name"
   | "opens"
   | "closes"
+  | "councilMeets"
   | "campaign"
   | "awards"
   | "flags"

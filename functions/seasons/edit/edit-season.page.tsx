@@ -37,13 +37,14 @@ export function EditSeasonPage({ season: { allianceId, name, year }, form, remov
       <FormProblems form={isRemoving ? removal : form} />
       <PageHead title={edit.title} caption={name} lead={isDatesOnly ? edit.datesOnly : edit.lead} />
       <ConfirmStep form={form} action={action} submitLabel={edit.act} back={back}>
-        <FormFields form={form} names={["name", "opens", "closes"]} />
+        <FormFields form={form} names={["name", "opens", "closes", "councilMeets"]} />
         <DayAskedField form={form} />
         <ChooseCampaign form={form} />
         <FormFields form={form} names={["awards", "flags", "merits", "published", "pledge"]} />
         <PledgeWarningNotice warning={warning} />
         <FormFields form={form} names={["reason"]} />
         <p>{edit.emailed}</p>
+        {allianceId === undefined && <p>{edit.councilDayTold}</p>}
         {!isDatesOnly && <p>{edit.draftsKept}</p>}
       </ConfirmStep>
       {!isDatesOnly && (

@@ -7,6 +7,7 @@ import type { Instant, Language, LocalDate } from "#schemas/primitives.ts";
 import type { Campaign, Season } from "#schemas/registry/registry.ts";
 import { listProvinceAwards } from "#schemas/rules/provincial.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
+import { checkCouncilDay, councilDayField } from "../council-day-field.rules.ts";
 import { toSeasonInput } from "../province-season.rules.ts";
 import { seasonMessages } from "../season.messages.ts";
 import {
@@ -40,6 +41,7 @@ export function editSeasonForm(
       name: field.when(!isDatesOnly, name),
       opens: field.when(season.opens > today, opens),
       closes,
+      councilMeets: field.when(isNational, councilDayField(language)),
       campaign: field.when(isNational, campaign),
       ...newCampaign,
       awards: field.when(
@@ -59,6 +61,7 @@ export function editSeasonForm(
         ...checkNewCampaign(language, values, campaigns),
         ...checkSeason(language, { ...values, name: values.name ?? season.name, year }),
         closes: isPast ? errors.past : last < (values.opens ?? season.opens) && errors.order,
+        councilMeets: checkCouncilDay(language, { ...values, opens: values.opens ?? season.opens }),
       };
     },
   );
@@ -66,6 +69,7 @@ export function editSeasonForm(
 
 export const toEditInput = (season: Season): FieldInput => ({
   ...toSeasonInput(season),
+  councilMeets: season.councilMeets,
   campaign: season.campaignId,
   published: season.daysPublished?.toString(),
   pledge: pledgeSetting(season),
@@ -73,8 +77,10 @@ export const toEditInput = (season: Season): FieldInput => ({
 
 /** An absent field keeps its value, so that older clients work. Today's page omits only unticked boxes. */
 export function withStoredFields(posted: URLSearchParams, stored: FieldInput): URLSearchParams {
-  if (posted.has(versionFieldName) && posted.has("name")) return posted;
-  return new URLSearchParams([...posted, ...[...toFormInput(stored)].filter(([name]) => !posted.has(name))]);
+  const isWholeForm = posted.has(versionFieldName) && posted.has("name");
+  // The whole form of an earlier release lacks the council's day.
+  const kept = isWholeForm ? { councilMeets: stored["councilMeets"] } : stored;
+  return new URLSearchParams([...posted, ...[...toFormInput(kept)].filter(([name]) => !posted.has(name))]);
 }
 
 export function toEditedSeason(

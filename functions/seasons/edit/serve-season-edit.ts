@@ -14,6 +14,7 @@ import { serveForm } from "#functions/serving/serve-form.ts";
 import type { Campaign, PersonRole, Season } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { seasonPath } from "#schemas/routes/season-path.ts";
+import { withCouncilDay } from "#schemas/rules/council-day.rules.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import type { FollowUpKind } from "#schemas/work/follow-up.ts";
@@ -150,7 +151,9 @@ async function saveCorrection(
 ) {
   const { language } = pageContext;
   const campaign = resolveCampaign(values, campaigns);
-  const after = toEditedSeason(before, values, campaign, deps.clock.now());
+  const at = deps.clock.now();
+  const edited = toEditedSeason(before, values, campaign, at);
+  const after = withCouncilDay(edited, values.councilMeets, { at, personId: seat.personId });
   const context = {
     seat,
     reason: values.reason,

@@ -8,7 +8,7 @@ import { seasonFieldMessages } from "./season-fields.messages.ts";
 /** Returns a line for each change that a log entry records. */
 export function describeSeasonChanges(facts: SeatEvent["facts"], language: Language): string[] {
   const { labels, provincial, pledge, campaign, empty } = seasonFieldMessages[language];
-  const { name, opens, closes, awards, flags, published } = labels;
+  const { name, opens, closes, councilMeets, awards, flags, published } = labels;
   const formatAwards = (codes: string) =>
     codes
       .split(" ")
@@ -18,6 +18,7 @@ export function describeSeasonChanges(facts: SeatEvent["facts"], language: Langu
     ["name", name, String],
     ["opens", opens, formatShortDate],
     ["closes", closes, formatShortDate],
+    ["councilMeets", councilMeets, formatShortDate],
     ["campaign", campaign, String],
     ["awards", awards, formatAwards],
     ["flags", facts["ownedBy"] === undefined ? flags : provincial.flags, String],
