@@ -1,4 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import { notChosen } from "#functions/platform/messages/not-chosen.messages.ts";
 import { withCount } from "#schemas/values/plural.ts";
 
 export const taskMessages = defineMessages({
@@ -53,7 +54,7 @@ export const taskMessages = defineMessages({
     endings: {
       decided: "Đã có quyết định khen thưởng.",
       rejected: "Không được chấp nhận.",
-      "not-chosen": "Không được bình chọn.",
+      "not-chosen": `${notChosen.vi.label}.`,
       withdrawn: "Đã rút.",
       lapsed: "Đã đóng vì quá hạn.",
       proposed: "Đã trình cấp có thẩm quyền.",
@@ -121,7 +122,7 @@ export const taskMessages = defineMessages({
     endings: {
       decided: "Awarded.",
       rejected: "Refused.",
-      "not-chosen": "Not chosen.",
+      "not-chosen": `${notChosen.en.label}.`,
       withdrawn: "Withdrawn.",
       lapsed: "Lapsed.",
       proposed: "Submitted to the grantor.",

@@ -1,4 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import { notChosen } from "#functions/platform/messages/not-chosen.messages.ts";
 import { withCount } from "#schemas/values/plural.ts";
 
 export const signMessages = defineMessages({
@@ -21,7 +22,7 @@ export const signMessages = defineMessages({
       "left-out": "Để lại cho quyết định khác",
       undecided: "Chưa có kết quả, chờ phiên sau",
       returned: "Trả lại để bổ sung",
-      "not-chosen": "Không được chọn",
+      "not-chosen": notChosen.vi.label,
       refused: "Không khen thưởng",
       ended: "Hồ sơ đã rút hoặc đã đóng",
       decided: "Đã có quyết định khác",
@@ -116,7 +117,7 @@ export const signMessages = defineMessages({
       "left-out": "Left for another decision",
       undecided: "No result, awaits the next session",
       returned: "Returned",
-      "not-chosen": "Not chosen",
+      "not-chosen": notChosen.en.label,
       refused: "Refused",
       ended: "Withdrawn or closed",
       decided: "In another decision",

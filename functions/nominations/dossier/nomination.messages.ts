@@ -1,4 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import { notChosen } from "#functions/platform/messages/not-chosen.messages.ts";
 import { maxReminders } from "#schemas/catalogue/reminder-policy.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { Instant, Language } from "#schemas/primitives.ts";
@@ -42,7 +43,7 @@ export const nominationMessages = defineMessages({
     ended: {
       decided: "Đã có quyết định khen thưởng",
       rejected: "Đề nghị không được chấp thuận",
-      "not-chosen": "Đề nghị chưa được chọn trong đợt này",
+      "not-chosen": `Đề nghị ${notChosen.vi.inSentence} trong đợt này`,
       withdrawn: "Đề nghị đã được rút",
       lapsed: "Đề nghị đã hết hạn",
       proposed: "Đã trình cấp có thẩm quyền",
@@ -191,7 +192,7 @@ export const nominationMessages = defineMessages({
     ended: {
       decided: "A decision has been issued",
       rejected: "The nomination was not approved",
-      "not-chosen": "The nomination was not chosen this time",
+      "not-chosen": `The nomination was ${notChosen.en.inSentence} this time`,
       withdrawn: "The nomination was withdrawn",
       lapsed: "The nomination has lapsed",
       proposed: "Submitted to the grantor",

@@ -1,4 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import { notChosen } from "#functions/platform/messages/not-chosen.messages.ts";
 import { withCount } from "#schemas/values/plural.ts";
 
 /** Messages for the review page, its three answers and the recorded result. */
@@ -62,7 +63,7 @@ export const reviewMessages = defineMessages({
         advanced: "Đã ghi ý kiến: đồng ý",
         returned: "Đã ghi ý kiến: trả lại để bổ sung",
         rejected: "Đã ghi ý kiến: không đồng ý",
-        "not-chosen": "Đã có kết quả: không được chọn",
+        "not-chosen": `Đã có kết quả: ${notChosen.vi.inSentence}`,
       },
       byReader: (at: string) => `Ông/bà đã trả lời lúc ${at}.`,
       byOther: (name: string, at: string) => `${name} đã trả lời lúc ${at}.`,
@@ -152,7 +153,7 @@ export const reviewMessages = defineMessages({
         advanced: "Recorded: approved",
         returned: "Recorded: returned",
         rejected: "Recorded: refused",
-        "not-chosen": "Recorded: not chosen",
+        "not-chosen": `Recorded: ${notChosen.en.inSentence}`,
       },
       byReader: (at: string) => `You answered at ${at}.`,
       byOther: (name: string, at: string) => `${name} answered at ${at}.`,

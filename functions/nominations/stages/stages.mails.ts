@@ -1,5 +1,6 @@
 import { type MailBlock, paragraph } from "#functions/platform/mails/mail-body.ts";
 import { abridgeText } from "#functions/platform/mails/mail-length.rules.ts";
+import { notChosen } from "#functions/platform/messages/not-chosen.messages.ts";
 import type { Mail, NoticeOutcome } from "#schemas/messaging/mail.ts";
 import type { Nomination, NominationEnding } from "#schemas/nominations/nomination.ts";
 import type { Instant } from "#schemas/primitives.ts";
@@ -118,7 +119,7 @@ const endingTexts: Readonly<Record<NominationEnding, EndingText>> = {
   "not-chosen": {
     subject: (nomination) => formatSubject("Kết quả bình xét", nomination),
     body: () =>
-      "Đề nghị chưa được chọn trong đợt này. Đợt sau, đơn vị có thể đề nghị lại bằng hồ sơ mới. Ông/bà không cần làm gì thêm.",
+      `Đề nghị ${notChosen.vi.inSentence} trong đợt này. Đợt sau, đơn vị có thể đề nghị lại bằng hồ sơ mới. Ông/bà không cần làm gì thêm.`,
     button: "Xem kết quả",
     outcome: "not-chosen",
   },

@@ -1,4 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import { notChosen } from "#functions/platform/messages/not-chosen.messages.ts";
 
 /** The export is written in Vietnamese. Its index also explains it in English. */
 export const exportMessages = defineMessages({
@@ -57,7 +58,7 @@ export const exportMessages = defineMessages({
     },
     noMinutes: "chưa có biên bản đã ký",
     meeting: (body: string) => `Hội nghị ${body}`,
-    outcomes: { chosen: "Được chọn", "not-chosen": "Không được chọn", returned: "Trả lại", waiting: "Chờ phiên sau" },
+    outcomes: { chosen: "Được chọn", "not-chosen": notChosen.vi.label, returned: "Trả lại", waiting: "Chờ phiên sau" },
     grantStates: { confirmed: "Còn hiệu lực", waiting: "Chờ xác nhận", void: "Đã hủy" },
     revokedBy: (number: string) => `Đã hủy theo Quyết định số ${number}`,
     tables: {
@@ -175,7 +176,12 @@ export const exportMessages = defineMessages({
     },
     noMinutes: "no signed minutes",
     meeting: (body: string) => `Meeting of ${body}`,
-    outcomes: { chosen: "Chosen", "not-chosen": "Not chosen", returned: "Returned", waiting: "Waits for another vote" },
+    outcomes: {
+      chosen: "Chosen",
+      "not-chosen": notChosen.en.label,
+      returned: "Returned",
+      waiting: "Waits for another vote",
+    },
     grantStates: { confirmed: "In force", waiting: "Not yet confirmed", void: "Void" },
     revokedBy: (number: string) => `Revoked by decision ${number}`,
     tables: {

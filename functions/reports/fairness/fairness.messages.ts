@@ -1,4 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import { notChosen } from "#functions/platform/messages/not-chosen.messages.ts";
 import { agreeWith, withCount } from "#schemas/values/plural.ts";
 
 type Part = { readonly count: number; readonly of: number };
@@ -82,7 +83,7 @@ export const fairnessMessages = defineMessages({
         `Hạng ${score} theo điểm, hạng ${votes} theo phiếu, trong ${of}`,
       key: "Vòng tròn rỗng là hạng theo điểm, chấm đặc là hạng theo phiếu; hạng nhất ở bên trái.",
       chosen: "được chọn",
-      notChosen: "không được chọn",
+      notChosen: notChosen.vi.inSentence,
       outcome: "Kết quả",
       more: (left: number) => `Còn ${left} đối tượng lệch ít hơn, có đủ trong bảng tính.`,
       unread: "Các phiên cũ hơn không nằm trong bảng này. Xin chọn giai đoạn sớm hơn để xem.",
@@ -226,7 +227,7 @@ export const fairnessMessages = defineMessages({
       chartName: (score, votes, of) => `Place ${score} by score, place ${votes} by votes, of ${of}`,
       key: "The ring is the place by score, the dot the place by votes; the first place is on the left.",
       chosen: "chosen",
-      notChosen: "not chosen",
+      notChosen: notChosen.en.inSentence,
       outcome: "Outcome",
       more: (left) =>
         `${withCount(left, "more nominee has", "more nominees have")} smaller differences; the spreadsheet lists all of them.`,

@@ -1,4 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import { notChosen } from "#functions/platform/messages/not-chosen.messages.ts";
 
 export const timelineMessages = defineMessages({
   vi: {
@@ -33,7 +34,7 @@ export const timelineMessages = defineMessages({
       "passed-on": "Chưa có trả lời, đã chuyển người khác xử lý thay",
       returned: "Trả lại để bổ sung",
       rejected: "Không chấp thuận",
-      "not-chosen": "Chưa được chọn",
+      "not-chosen": notChosen.vi.label,
       voted: "Đã bỏ phiếu",
       undecided: "Phiên bỏ phiếu chưa quyết định gì về hồ sơ, chờ phiên sau",
       resubmitted: "Nộp lại hồ sơ",
@@ -127,7 +128,7 @@ export const timelineMessages = defineMessages({
       "passed-on": "No answer: passed to someone who can act instead",
       returned: "Returned",
       rejected: "Not approved",
-      "not-chosen": "Not chosen",
+      "not-chosen": notChosen.en.label,
       voted: "Voted on",
       undecided: "The vote was inconclusive; another follows",
       resubmitted: "Submitted again",

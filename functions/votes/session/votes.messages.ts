@@ -1,4 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import { notChosen } from "#functions/platform/messages/not-chosen.messages.ts";
 import { sessionRules } from "#schemas/catalogue/votes/session-rules.ts";
 import { withCount } from "#schemas/values/plural.ts";
 import type { SessionResult, WorkerCounts } from "#schemas/votes/session.ts";
@@ -96,7 +97,7 @@ export const voteMessages = defineMessages({
     },
     outcomes: {
       chosen: "Được chọn",
-      "not-chosen": "Không được chọn",
+      "not-chosen": notChosen.vi.label,
       returned: "Trả lại để bổ sung",
       "second-round": "Bỏ phiếu vòng hai",
       waiting: "Chờ phiên sau",
@@ -193,7 +194,7 @@ export const voteMessages = defineMessages({
     },
     outcomes: {
       chosen: "Chosen",
-      "not-chosen": "Not chosen",
+      "not-chosen": notChosen.en.label,
       returned: "Returned",
       "second-round": "Second round",
       waiting: "Waiting for a later session",

@@ -1,6 +1,7 @@
 import { greet } from "#functions/platform/mails/envelope.mails.ts";
 import { type MailBlock, renderMailBody } from "#functions/platform/mails/mail-body.ts";
 import { abridgeList } from "#functions/platform/messages/long-list.messages.ts";
+import { notChosen } from "#functions/platform/messages/not-chosen.messages.ts";
 import { type Mail, type MailKind, NoticeOutcome } from "#schemas/messaging/mail.ts";
 import { NominationEnding } from "#schemas/nominations/nomination.ts";
 import { routes } from "#schemas/routes/routes.ts";
@@ -23,7 +24,7 @@ export const dailyDigestDetails: readonly DailyDigestDetail[] = [
 
 const outcomeLabels: Readonly<Record<NoticeOutcome, string>> = {
   awarded: "được khen thưởng",
-  "not-chosen": "không được chọn",
+  "not-chosen": notChosen.vi.inSentence,
   rejected: "không được chấp thuận",
 };
 
