@@ -36,6 +36,7 @@ const oneStepReleases = [
   "be31a22d",
   "5009822e",
   "fc4c9f14",
+  "5f708902",
 ];
 const oneDeployment = { obstacles: [] };
 

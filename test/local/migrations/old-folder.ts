@@ -29,6 +29,7 @@ const archivedAt = {
   "format-12-open-vote": "2022-10-10T02:39:55Z",
   "format-13-open-vote": "2022-10-14T02:40:47Z",
   "format-14-open-vote": "2022-10-10T03:41:58Z",
+  "format-15-open-vote": "2022-10-18T02:41:29Z",
 };
 
 export type FixtureName = keyof typeof archivedAt;

@@ -1,0 +1,23 @@
+// @module-tag premerge
+
+import { afterAll, expect, it } from "vitest";
+import { startHost } from "#infra/local/host/host.ts";
+import { closeBrowsers, signedInBrowser } from "#infra/scenarios/demo/browser.ts";
+import { demoUsers } from "#infra/scenarios/demo/demo-users.ts";
+import { unpackOldFolder } from "./old-folder.ts";
+
+afterAll(closeBrowsers);
+
+it("shows the entered deadlines, and the dates that follow from them, as its release did", async () => {
+  await using folder = await unpackOldFolder("format-15-open-vote");
+  const host = await startHost({ dataDir: folder.data, port: 0, env: {} });
+  await using _running = { [Symbol.asyncDispose]: () => host.close() };
+  const administrator = await signedInBrowser(host.url, demoUsers.administrator);
+  const pages = Object.entries(folder.facts().shown!);
+
+  expect(pages).toHaveLength(4);
+  for (const [path, texts] of pages) {
+    const { text } = await administrator.open(path);
+    for (const expected of texts) expect(text, path).toContain(expected);
+  }
+});
