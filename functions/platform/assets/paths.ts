@@ -2,7 +2,7 @@
 
 /** The URL paths of the stylesheet, scripts, icon and fonts. */
 export const assetPaths = {
-  stylesheet: "/assets/stylesheet.4d6ad90e4b2d.css",
+  stylesheet: "/assets/stylesheet.0fc3a0d8680c.css",
   wordText: "/assets/word-text.61201f471158.css",
   upload: "/assets/upload.b34551e745e7.js",
   compare: "/assets/compare.87722795690f.js",
