@@ -2,8 +2,8 @@
 
 /** The URL paths of the stylesheet, scripts, icon and fonts. */
 export const assetPaths = {
-  stylesheet: "/assets/stylesheet.0fc3a0d8680c.css",
-  wordText: "/assets/word-text.61201f471158.css",
+  stylesheet: "/assets/stylesheet.3311b28183b3.css",
+  wordText: "/assets/word-text.751484657810.css",
   upload: "/assets/upload.b34551e745e7.js",
   compare: "/assets/compare.87722795690f.js",
   back: "/assets/back.e9ad3fce9875.js",

@@ -7,23 +7,23 @@ export const tourStyle = `
 .tour > .notice { margin-block: var(--pad) 0; }
 .tour > iframe { display: block; inline-size: 100%; block-size: 7rem; margin-block-end: 0.5rem; border: 0; }
 html:has(.preparation), .preparation { display: block; min-block-size: 0; background: none; }
-.preparation { font-size: var(--small); }
+.preparation { font-size: var(--text-sm); }
 .preparation progress { display: block; }
 .turn, .ending { margin: var(--pad) calc(var(--pad) * -1) 0; border-block-start: 1px solid var(--line); }
 .card > .turn { display: grid; grid-template-columns: minmax(0, 1fr); margin-block-end: calc(var(--pad) * -1); }
 .turn > div { padding: var(--pad); }
 .ending { padding: var(--pad) var(--pad) 0; }
-.turn h2, .ending h2 { margin-block: 0 0.3rem; font-size: 1.5rem; }
+.turn h2, .ending h2 { margin-block: 0 0.3rem; font-size: var(--text-xl); }
 .turn .acts { margin: 0; row-gap: 0; }
 .inbox { background: var(--wash); }
 .inbox > .card { margin: 0; }
-.inbox .fold { margin-block-start: var(--step); font-size: var(--small); }
+.inbox .fold { margin-block-start: var(--step); font-size: var(--text-sm); }
 .tiles { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(15rem, 100%), 1fr)); gap: var(--gap); }
 .tiles .card { display: block; inline-size: 100%; block-size: 100%; margin: 0; padding-block: 1.1rem;
   text-align: start; text-decoration: none; cursor: pointer; }
 .tiles .card:hover { border-color: var(--edge); }
 .tiles .facts { display: block; }
-.tour-bar, .tour-hint { --focus: var(--gold-light); background: #2a211d; color: var(--on-deep); font-size: var(--small); }
+.tour-bar, .tour-hint { --focus: var(--gold-light); background: #2a211d; color: var(--on-deep); font-size: var(--text-sm); }
 .tour-bar .bar, #tools { display: flex; column-gap: 1rem; align-items: center; line-height: 1.2; overflow-wrap: normal; }
 .tour-bar :is(a, .plain) { display: flex; align-items: center; min-block-size: var(--target); text-decoration: none; }
 .tour-bar .bar > :first-child { flex: 1 1 5rem; max-inline-size: max-content; margin-inline-end: auto; font-weight: 600;
