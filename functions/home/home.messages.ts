@@ -12,7 +12,7 @@ export const taskMessages = defineMessages({
     passedOn: "Chuyển đến ông/bà vì nơi giữ trước không trả lời.",
     unheld: "Chuyển đến ông/bà vì nơi phụ trách không có ai khác được làm việc này.",
     standIn: (until: string) => `Ông/bà đang làm thay một người vắng mặt, đến hết ${until}.`,
-    duringIntake: "Chưa cần làm ngay.",
+    canWait: "Chưa cần làm ngay.",
     allowMorePlaces: "Tăng số suất của đợt xét",
     refuseWithoutBloc: (name: string) => `Nếu không xếp được vào khối nào: không khen thưởng ${name}`,
     secondPerson:
@@ -80,7 +80,7 @@ export const taskMessages = defineMessages({
     passedOn: "Passed to you because its holder did not answer.",
     unheld: "Passed to you because the office in charge has nobody else who may do it.",
     standIn: (until) => `You are standing in for someone until ${until}.`,
-    duringIntake: "This can wait.",
+    canWait: "This can wait.",
     allowMorePlaces: "Allow more places in the season",
     refuseWithoutBloc: (name) => `If no bloc can take it: refuse ${name}`,
     secondPerson:

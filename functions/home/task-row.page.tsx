@@ -5,12 +5,14 @@ import { PhoneLink } from "#functions/platform/components/phone-link.tsx";
 import { StateTag } from "#functions/platform/components/state-tag.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { uiMessages } from "#functions/platform/messages/ui.messages.ts";
+import { councilDayMessages } from "#functions/votes/session/early/council-day.messages.ts";
 import { describeIntake } from "#functions/votes/session/early/early-vote.messages.ts";
 import { workLabels } from "#functions/who-may-act/asked/kinds.messages.ts";
 import type { TaskRow } from "#functions/who-may-act/asked/task.rules.ts";
 import { rowGroup, rowSubjects, rowTitle } from "#functions/work/row-text.rules.ts";
 import type { Instant, Language } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { councilDayPath } from "#schemas/routes/season-path.ts";
 import { formatDateTime, formatLongDate, formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
 import { workingDaysBetween } from "#schemas/values/working-days.ts";
 import { taskMessages } from "./home.messages.ts";
@@ -41,6 +43,11 @@ export function TaskListItem(props: Props) {
             <a href={routes.provinceSeason(task.nomination.seasonId)}>{taskMessages[language].allowMorePlaces}</a>
           </p>
         )}
+        {task.kind === "councilSession" && task.councilMeets === undefined && task.nomination && (
+          <p class="action">
+            <a href={councilDayPath(task.nomination.seasonId)}>{councilDayMessages[language].enter}</a>
+          </p>
+        )}
         {task.contacts?.map(({ name, phone, email }) => (
           <p>
             {name}: {phone === undefined ? <a href={`mailto:${email}`}>{email}</a> : <PhoneLink phone={phone} />}
@@ -65,7 +72,9 @@ function listNotes(task: TaskRow, language: Language): string[] {
   if (task.kind === "ballot") notes.push(messages.voted);
   if (task.kind === "secondPerson") notes.push(messages.secondPerson);
   if (task.intakeEnds !== undefined)
-    notes.push(`${messages.duringIntake} ${describeIntake(task.intakeEnds, task.seasonCloses, language)}`);
+    notes.push(`${messages.canWait} ${describeIntake(task.intakeEnds, task.seasonCloses, language)}`);
+  if (task.kind === "councilSession" && task.isOptional) notes.push(messages.canWait);
+  if (task.councilMeets !== undefined) notes.push(councilDayMessages[language].meets(task.councilMeets));
   if (task.isPassedOn) notes.push(messages.passedOn);
   if (task.tasks.some(({ isUnheld }) => isUnheld)) notes.push(messages.unheld);
 

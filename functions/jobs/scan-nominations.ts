@@ -21,6 +21,7 @@ import type { SessionSummary } from "#schemas/votes/session.ts";
 import { seatKey } from "#schemas/work/obligation.ts";
 import type { DossierRecord } from "#schemas/work/work-records.ts";
 import { applyLateTimeout } from "./apply-late-timeout.ts";
+import { followCouncilDay } from "./follow-council-day.ts";
 import { followIntake, notifyLateArrival } from "./follow-intake.ts";
 import { createVoteObstacleMarker } from "./mark-vote-obstacles.ts";
 import type { ApplyMergers } from "./mergers/apply-mergers.ts";
@@ -171,7 +172,10 @@ async function refreshNominations(
     return (await attempt("Refresh concerns", () => refreshConcerns(deps, [one]), one.id))?.[0] ?? one;
   });
 
-  const moveDeadline = async (one: Nomination) => followIntake(deps, await moveFromDayOff(deps, one));
+  const moveDeadline = async (one: Nomination) => {
+    const onWorkingDay = await moveFromDayOff(deps, one);
+    return followCouncilDay(deps, await followIntake(deps, onWorkingDay), unfinished);
+  };
   const moved = await mapInBatches(
     noted,
     async (one) => (await attempt("Move deadline", () => moveDeadline(one), one.id)) ?? one,

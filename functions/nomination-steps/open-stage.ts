@@ -14,6 +14,8 @@ import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import { getStageRule, type StageName } from "#schemas/catalogue/stages.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { StageRecord } from "#schemas/nominations/stage.ts";
+import type { Instant } from "#schemas/primitives.ts";
+import { planCouncilWait } from "#schemas/rules/council-day.rules.ts";
 import { OpenStageInput, TaskTokenStepOutput } from "#schemas/runtime/steps.ts";
 import { dueAfterWorkingDays, extendedDueDate } from "#schemas/values/working-days.ts";
 import { parkTaskToken } from "./wait.ts";
@@ -65,18 +67,25 @@ function findSeatToNotify({ route }: Nomination, { kind, holder }: StageRecord):
 async function planStage(deps: StepDeps, nomination: Nomination, stage: StageName) {
   const { kind } = getStageRule(stage);
   const assignment = await determineNextHolder(deps, nomination, stage);
-  const [recused, publication, [withNotes]] = await Promise.all([
+  const [recused, publication, councilWait, [withNotes]] = await Promise.all([
     kind === "review" ? loadRecusedHolders(deps, nomination, stage, assignment.holder) : [],
     planPublication(deps, nomination, stage),
+    stage === "council-vote" ? planCouncilVote(deps, nomination, assignment.due) : undefined,
     withCurrentNotes(deps, [nomination]),
   ]);
 
-  // The council cannot vote before the objection period is over.
-  const due =
-    stage === "council-vote" && nomination.published
-      ? extendedDueDate({ stage, due: assignment.due, openedAt: deps.clock.now() }, nomination.published.until)
-      : assignment.due;
-  return { kind, ...assignment, due, recused, noted: withNotes?.noted, ...publication };
+  return { kind, ...assignment, ...councilWait, recused, noted: withNotes?.noted, ...publication };
+}
+
+/** The council cannot vote before the objection period is over, and need not before its day. */
+async function planCouncilVote(
+  { clock, registry }: Pick<Deps, "clock" | "registry">,
+  { published, seasonId }: Nomination,
+  due: Instant,
+) {
+  const stage = { kind: "vote", stage: "council-vote", due, openedAt: clock.now() } as const;
+  const ownDue = published ? extendedDueDate(stage, published.until) : due;
+  return planCouncilWait((await registry.findSeason(seasonId)) ?? {}, ownDue);
 }
 
 /**

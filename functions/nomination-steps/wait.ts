@@ -16,7 +16,7 @@ import { decideTimeout } from "./timeout.rules.ts";
 
 /** A stage that is about to open, with the fields of the nomination that change in the same write. */
 type StagePlan = Pick<StageRecord, "kind" | "holder" | "due" | "recused"> &
-  Pick<Nomination, "clusterId" | "noted" | "published">;
+  Pick<Nomination, "clusterId" | "noted" | "published" | "wait">;
 
 /** If `parked` is false, the stage was already answered, and the workflow continues instead of waiting. */
 type ParkResult =
@@ -69,10 +69,11 @@ async function saveNewStage(
   { current, visit, taskToken }: OpenStageInput,
   plan: StagePlan & { readonly name: StageName },
 ): Promise<ParkResult> {
-  const { name, kind, holder, due, recused = [], clusterId, noted, published } = plan;
+  const { name, kind, holder, due, recused = [], clusterId, noted, published, wait } = plan;
   const move: Opening = {
     name: kind === "revision" ? "open-revision" : "open-stage",
     current,
+    wait,
     stage: { stage: name, visit, kind, holder, due, taskToken, ...(recused.length > 0 && { recused }) },
   };
   const edited = {

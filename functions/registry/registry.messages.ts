@@ -202,7 +202,7 @@ export const registryMessages = defineMessages<RegistryMessages>({
       },
       days: {
         title: "Đã lưu đợt xét",
-        next: "Ngày nhận hồ sơ có hiệu lực ngay. Số ngày công khai chỉ áp dụng cho hồ sơ đến Ban Tổ chức cán bộ từ bây giờ.",
+        next: "Ngày nhận hồ sơ có hiệu lực ngay. Hạn của hồ sơ đang chờ bỏ phiếu được tính lại trong vòng một giờ. Số ngày công khai chỉ áp dụng cho hồ sơ đến Ban Tổ chức cán bộ từ bây giờ.",
       },
       pledgeOptional: {
         title: "Đã lưu đợt xét: không bắt buộc ký giao ước thi đua",
@@ -372,7 +372,7 @@ export const registryMessages = defineMessages<RegistryMessages>({
       },
       days: {
         title: "The season was saved",
-        next: "Its dates take effect now. The publication period applies only to dossiers that reach the desk from now on.",
+        next: "Its dates take effect now, and the deadlines of waiting votes follow within an hour. The publication period applies only to dossiers that reach the desk from now on.",
       },
       pledgeOptional: {
         title: "The season was saved: the pledge is optional",

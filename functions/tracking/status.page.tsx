@@ -12,6 +12,7 @@ import { Fold } from "#functions/platform/components/fold.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { withRemedyOrigin } from "#functions/platform/pure/list-filter.ts";
+import { councilDayMessages } from "#functions/votes/session/early/council-day.messages.ts";
 import { MissedVoteNotice } from "#functions/votes/session/early/early-vote.page.tsx";
 import type { AmendmentSummary } from "#schemas/decision.ts";
 import { routes } from "#schemas/routes/routes.ts";
@@ -114,6 +115,7 @@ function InStage(view: NominationView) {
         <p>{messages.movingTo(trace.organisationName)}</p>
       )}
       {isOwnerIdle && <ComingStages {...view} />}
+      <CouncilDay {...view} />
       {isTraceFolded(view) ? (
         <Fold title={traceMessages[language].folds.holder}>
           <TraceSection {...view} />
@@ -161,6 +163,18 @@ function ComingStages({ nomination }: NominationView) {
       {messages.next(titles)} {messages.ownerRestsNext}
     </p>
   );
+}
+
+/** Names the day while it lies ahead of the dossier, or while the dossier still waits for the vote of that day. */
+function CouncilDay({ nomination: { route, current, since }, season: { councilMeets }, trace, now }: NominationView) {
+  const { language } = usePageContext();
+  const councilIndex = route.findIndex(({ name }) => name === "council-vote");
+  const isAtCouncil = councilIndex === current;
+  const isVoteAhead = isAtCouncil ? !trace?.session : councilIndex > current;
+  if (councilMeets === undefined || !isVoteAhead) return null;
+
+  const hasMissedDay = councilMeets < toLocalDate(isAtCouncil ? since : now);
+  return hasMissedDay ? null : <p>{councilDayMessages[language].meets(councilMeets)}</p>;
 }
 
 /** Says that nobody may review the dossier, that its holder has yet to be told, or that it missed a vote. */

@@ -1,5 +1,6 @@
 import * as z from "zod";
 import { isAwardCode } from "../catalogue/awards.ts";
+import { isAllowedCouncilDay } from "../rules/council-day.rules.ts";
 import { listSeasonAwards } from "../rules/provincial.rules.ts";
 import { Campaign, Cluster, Organisation, PastAward, Person, PersonRole, Season } from "./registry.ts";
 
@@ -16,6 +17,16 @@ const NewSeason = Season.omit({ councilDayChange: true })
   .refine(({ allianceId, campaignId }) => allianceId !== undefined || campaignId !== undefined, {
     path: ["campaignId"],
     error: "a national season needs a campaign",
+  })
+  .refine(({ allianceId, councilMeets }) => allianceId === undefined || councilMeets === undefined, {
+    path: ["councilMeets"],
+    error: "only a national season has a day for the council",
+  })
+  .refine((season) => season.councilMeets === undefined || isAllowedCouncilDay(season.councilMeets, season), {
+    path: ["councilMeets"],
+    error: "the council must meet between the season's first day and six months after its last",
+    // Nothing can be calculated from a malformed date.
+    when: ({ issues }) => issues.length === 0,
   })
   .refine(
     ({ allianceId, awards }) => awards.filter(isAwardCode).every((code) => listSeasonAwards(allianceId).includes(code)),

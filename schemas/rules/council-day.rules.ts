@@ -1,10 +1,14 @@
 import type { Instant, LocalDate } from "../primitives.ts";
 import type { Season } from "../registry/registry.ts";
 import { endOfDay } from "../values/dates.ts";
-import { dueAfterWorkingDays } from "../values/working-days.ts";
+import type { WaitHistory } from "../values/wait.ts";
+import { dueAfterWorkingDays, workingDayStart } from "../values/working-days.ts";
 
-/** The time that the desk has to open a vote or record the meeting. */
-const workingDaysAfterCouncil = 5;
+/** The time that the desk has to open the vote after the council's day, and after a change that shortens its wait. */
+const workingDaysToOpen = 5;
+
+/** How long before the council's day the desk is asked to open the vote. */
+const workingDaysOfNotice = 3;
 
 /** A later day is more likely a typing mistake, and would hide a forgotten vote. */
 const maxMonthsAfterLastDay = 6;
@@ -13,8 +17,39 @@ const maxMonthsAfterLastDay = 6;
 export function councilVoteDue({ councilMeets }: Pick<Season, "councilMeets">, ownDue: Instant): Instant {
   if (councilMeets === undefined) return ownDue;
 
-  const afterCouncil = dueAfterWorkingDays(endOfDay(councilMeets), workingDaysAfterCouncil);
+  const afterCouncil = dueAfterWorkingDays(endOfDay(councilMeets), workingDaysToOpen);
   return afterCouncil > ownDue ? afterCouncil : ownDue;
+}
+
+export const askForCouncilVoteAt = (day: LocalDate): Instant => workingDayStart(endOfDay(day), -workingDaysOfNotice);
+
+type VoteWait = { readonly due: Instant; readonly wait?: WaitHistory | undefined };
+
+/** Returns the deadline of a council's vote, with the record that lets it follow a change of the day. */
+export function planCouncilWait({ councilMeets }: Pick<Season, "councilMeets">, ownDue: Instant): VoteWait {
+  if (councilMeets === undefined) return { due: ownDue };
+  return { due: councilVoteDue({ councilMeets }, ownDue), wait: { council: { day: councilMeets, ownDue } } };
+}
+
+/** Follows a change of the day. It makes nobody late at once, and a day that is long past gives a late vote no time. */
+export function moveToCouncilDay<Waiting extends VoteWait>(
+  waiting: Waiting,
+  season: Pick<Season, "councilMeets">,
+  at: Instant,
+): Waiting {
+  const { council, ...history } = waiting.wait ?? {};
+  const from = waiting.due;
+  const planned = planCouncilWait(season, council?.ownDue ?? from);
+
+  const afterNotice = dueAfterWorkingDays(at, workingDaysToOpen);
+  const earliest = from < afterNotice ? from : afterNotice;
+  const to = planned.due > earliest ? planned.due : earliest;
+  if (to < at) return { ...waiting, wait: { ...history, ...planned.wait } };
+
+  // The task returns to the desk, and its reminders start again. Whatever obstructs the vote remains.
+  const { passedOn: _passedOn, remindedAt: _remindedAt, extensions = [], ...kept } = history;
+  const extension = { at, from, to, reason: "council-day" } as const;
+  return { ...waiting, due: to, wait: { ...kept, ...planned.wait, extensions: [...extensions, extension] } };
 }
 
 export const isAllowedCouncilDay = (day: LocalDate, { opens, closes }: Pick<Season, "closes" | "opens">): boolean =>

@@ -171,7 +171,7 @@ export function extendDeadline<Moved extends Pick<Nomination, "due" | "wait">>(
   const { due: from = to, wait = {} } = nomination;
   const hasSameHolder = isMoreTime({ reason }) || reason === "vote-undecided";
   const extensions = [...(wait.extensions ?? []), { ...extension, from }];
-  const { objectionSince } = wait;
+  const { objectionSince, council } = wait;
   const kept = hasSameHolder ? wait : objectionSince !== undefined && { objectionSince };
-  return { ...nomination, due: to, wait: { ...kept, extensions } };
+  return { ...nomination, due: to, wait: { ...kept, ...(council && { council }), extensions } };
 }

@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { Instant, PositiveInt } from "../primitives.ts";
+import { Instant, LocalDate, PositiveInt } from "../primitives.ts";
 
 /** A move of a deadline. Time alone never moves one. */
 export const DeadlineExtension = z.object({
@@ -16,6 +16,7 @@ export const DeadlineExtension = z.object({
     "vote-ended",
     "day-off",
     "intake",
+    "council-day",
     "no-place",
     "place-added",
   ]),
@@ -52,6 +53,8 @@ export const WaitHistory = z.object({
   isShareOutOfReach: z.literal(true).optional(),
   /** When the sweep found no place left for a returned dossier. Unlike `voteObstacle`, it lets nobody refuse it. */
   noPlaceSince: Instant.optional(),
+  /** The council's day that the deadline follows, and the deadline that the vote would have without it. */
+  council: z.object({ day: LocalDate, ownDue: Instant }).optional(),
 });
 export type WaitHistory = z.infer<typeof WaitHistory>;
 

@@ -74,6 +74,8 @@ export type Obligation<Kind extends string = string> = Request<Kind> & {
   readonly intakeEnds?: LocalDate | undefined;
   /** The last day for the units, with `intakeEnds`. */
   readonly seasonCloses?: LocalDate | undefined;
+  /** Set for the council's vote, if its season names the day. */
+  readonly councilMeets?: LocalDate | undefined;
   /** An open vote or a whole decision waits for it, so it is listed first. */
   readonly isUrgent?: boolean | undefined;
   /** When a dossier stalled because of this work, if that was before the deadline. */

@@ -26,8 +26,15 @@ export function resumeAfterHold(
   at: Instant,
 ): { readonly after: Nomination; readonly stage?: StageRecord } {
   if (!stage || stage.answer) return { after: { ...nomination, updatedAt: at } };
-  const extension = buildHoldExtension(blocked, stage, at);
-  return { after: { ...extendDeadline(nomination, extension), updatedAt: at }, stage: { ...stage, due: extension.to } };
+
+  // A hold costs the desk none of the time after the council's day, so its days are added to the vote's own deadline.
+  const council = nomination.wait?.council;
+  const extension = buildHoldExtension(blocked, { ...stage, due: council?.ownDue ?? stage.due }, at);
+  const due = extension.to > stage.due ? extension.to : stage.due;
+
+  const extended = extendDeadline(nomination, { ...extension, to: due });
+  const wait = { ...extended.wait, ...(council && { council: { ...council, ownDue: extension.to } }) };
+  return { after: { ...extended, wait, updatedAt: at }, stage: { ...stage, due } };
 }
 
 export const freezeEventKinds: readonly EventKind[] = ["frozen", "unfrozen", "violation-found"];

@@ -148,11 +148,11 @@ function refuse(nomination: Nomination, reason: string, at: Instant): Effect<Eve
 
 function openStage(
   nomination: Nomination,
-  { name, current, stage: planned }: Opening,
+  { name, current, stage: planned, wait }: Opening,
   at: Instant,
 ): Effect<EventContent> {
   const { visit, holder, due } = planned;
-  const after = { ...nomination, current, visit, holder, due, since: at };
+  const after = { ...nomination, current, visit, holder, due, since: at, ...(wait && { wait }) };
   const stage = { ...planned, nominationId: nomination.id, openedAt: at, escalations: 0, version: 0 };
 
   if (name === "open-revision") {

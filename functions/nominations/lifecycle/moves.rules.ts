@@ -45,6 +45,8 @@ export type Opening = {
   readonly name: "open-stage" | "open-revision";
   readonly current: number;
   readonly stage: Pick<StageRecord, "due" | "holder" | "kind" | "recused" | "stage" | "taskToken" | "visit">;
+  /** What the new wait starts with. */
+  readonly wait?: Nomination["wait"];
 };
 
 export type Submitting = {

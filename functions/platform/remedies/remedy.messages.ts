@@ -19,7 +19,10 @@ export const remedyMessages = defineMessages({
       ],
       resumed: ["Đã cho xử lý tiếp", "Xin mở lại trang sau ít phút để xem hồ sơ đã chuyển bước chưa."],
       cluster: ["Đã lưu cụm thi đua", "Hệ thống kiểm tra lại các hồ sơ đang chờ trong vòng một giờ."],
-      season: ["Đã lưu đợt xét", "Thay đổi có hiệu lực ngay."],
+      season: [
+        "Đã lưu đợt xét",
+        "Thay đổi có hiệu lực ngay. Hạn của hồ sơ chờ bỏ phiếu được tính lại trong vòng một giờ.",
+      ],
       opened: ["Đã mở phiên bỏ phiếu", "Các thành viên nhận thư mời bỏ phiếu."],
       extended: ["Đã gia hạn phiên bỏ phiếu", "Việc gia hạn không hủy phiếu nào."],
       meetingConfirmed: ["Đã xác nhận kết quả cuộc họp", "Các hồ sơ được xử lý theo kết quả đó."],
@@ -53,7 +56,10 @@ export const remedyMessages = defineMessages({
       ],
       resumed: ["It is being run again", "Reload the page in a few minutes to see whether it has moved."],
       cluster: ["The cluster was saved", "The waiting dossiers are checked again within an hour."],
-      season: ["The season was saved", "The change takes effect now."],
+      season: [
+        "The season was saved",
+        "The change takes effect now. The deadlines of waiting votes follow within an hour.",
+      ],
       opened: ["The vote was opened", "The members are invited by email."],
       extended: ["The vote was extended", "An extension cancels no ballot."],
       meetingConfirmed: ["The meeting’s result was confirmed", "It now applies to the dossiers."],

@@ -1,6 +1,7 @@
 import { raw } from "hono/html";
 import type { Child } from "hono/jsx";
 import { renderToString } from "hono/jsx/dom/server";
+import { councilDayMessages } from "#functions/votes/session/early/council-day.messages.ts";
 import type { ExportEntry } from "#schemas/documents/export.ts";
 import { type Instant, Language } from "#schemas/primitives.ts";
 import type { Season } from "#schemas/registry/registry.ts";
@@ -83,10 +84,16 @@ export function buildIndexPages({ at, seasons, allianceName, year }: IndexProps)
       <p>{messages.namesLead}</p>
     </>
   );
+  const seasonTop = ({ councilMeets }: Season) => (
+    <>
+      {back("../")}
+      {councilMeets !== undefined && <p>{councilDayMessages.vi.meets(councilMeets)}</p>}
+    </>
+  );
   return [
     ...buildGrowingPage(indexPath, messages.title, top, rest),
     ...buildGrowingPage(namesPath, messages.names, namesTop),
-    ...seasons.flatMap((season) => buildGrowingPage(seasonPagePath(season), season.name, back("../"))),
+    ...seasons.flatMap((season) => buildGrowingPage(seasonPagePath(season), season.name, seasonTop(season))),
   ];
 }
 

@@ -58,10 +58,11 @@ function lateRate(history: readonly StageHistory[], awaited: WaitingCount["await
 
 /**
  * Returns the probability that a waiting nomination will be late. It starts near the late rate and rises as the due day
- * approaches. The due day itself counts as half a day.
+ * approaches. The due day itself counts as half a day. A wait for the council's day or the end of intake does not lower
+ * it, because nobody works on the vote in that time.
  */
 const lateProbability = (share: number, daysLeft: number, allowedDays: number): number =>
-  daysLeft < 0 ? 1 : Math.min(1, share ** ((daysLeft + 0.5) / allowedDays));
+  daysLeft < 0 ? 1 : Math.min(1, share ** ((Math.min(daysLeft, allowedDays) + 0.5) / allowedDays));
 
 /** Forecasts how many waiting nominations will be late, for each due day. */
 export function forecastLateNominations(

@@ -3,6 +3,7 @@ import { paragraph } from "#functions/platform/mails/mail-body.ts";
 import { earlyVoteMessages } from "#functions/votes/session/early/early-vote.messages.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Person, Season } from "#schemas/registry/registry.ts";
+import { routes } from "#schemas/routes/routes.ts";
 import { endOfIntake } from "#schemas/rules/intake.rules.ts";
 import { formatLongDate, formatShortDate } from "#schemas/values/dates.ts";
 
@@ -45,3 +46,27 @@ export const seasonOpenedMail = (id: string, { season: { name, opens, closes }, 
     ),
     { kind: "button", label: "Xem việc của ông/bà", url },
   ]);
+
+type ClearedDelay = {
+  readonly season: Season;
+  /** Undefined if a registry file changed the day. */
+  readonly author: Person | undefined;
+  readonly to: Person;
+  readonly publicUrl: string;
+};
+
+export function clearedDelayMail(id: string, { season, author, to, publicUrl }: ClearedDelay): Mail {
+  const { name, councilMeets } = season;
+  const who = author?.name ?? "Tệp danh bạ do người vận hành nạp";
+  const what =
+    councilMeets === undefined ? "bỏ ngày Hội đồng họp" : `ghi ngày Hội đồng họp là ${formatShortDate(councilMeets)}`;
+  const url = `${publicUrl}${routes.desk()}?season=${season.id}&stage=council-vote`;
+  return buildRoleMail("season-changed", id, to, `Hồ sơ quá hạn được dời hạn theo ngày Hội đồng họp: ${name}`, [
+    paragraph(`${who} đã ${what} trong đợt xét “${name}”.`),
+    paragraph(
+      "Vì vậy, có hồ sơ đã quá hạn mở phiên Hội đồng nay được dời hạn, và không còn hiện là quá hạn. Trang của từng hồ sơ ghi cả hạn cũ và hạn mới.",
+    ),
+    paragraph("Nếu ngày họp đúng, ông/bà không cần làm gì. Nếu không, xin sửa lại ở trang “Sửa đợt xét”."),
+    { kind: "button", label: "Xem hồ sơ chờ Hội đồng", url },
+  ]);
+}

@@ -1,14 +1,16 @@
 import { getSubmissionKind } from "#functions/nominations/province-submission/province-submission.rules.ts";
 import { findDeskSeat, findViewerSeat } from "#functions/platform/pure/permissions.ts";
+import { councilDayMessages } from "#functions/votes/session/early/council-day.messages.ts";
 import { describeIntake } from "#functions/votes/session/early/early-vote.messages.ts";
 import { isAwardCode } from "#schemas/catalogue/awards.ts";
 import { getStageRule } from "#schemas/catalogue/stages.ts";
 import type { Decision } from "#schemas/decision.ts";
 import type { Language } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { askForCouncilVoteAt } from "#schemas/rules/council-day.rules.ts";
 import { endOfIntake } from "#schemas/rules/intake.rules.ts";
 import { isCountBlocked, isDecisionBlocked, sumCounts } from "#schemas/rules/open-counts.rules.ts";
-import { formatShortDate } from "#schemas/values/dates.ts";
+import { formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
 import { listYearEndLinks } from "../year-end.rules.ts";
 import { buildAnswerStep, chooseNextAction, countAwarded } from "./next-action.rules.ts";
 import { progressMessages } from "./progress.messages.ts";
@@ -138,7 +140,24 @@ function buildOccupiedStep(stage: Stop, here: readonly SeasonCount[], facts: Sea
     return { ...step, state: "running", hint, next: undefined };
   }
 
-  if (stage !== "council-vote" || facts.publishedUntil === undefined) return step;
+  return stage === "council-vote" ? awaitCouncil(step, here, facts) : step;
+}
+
+/** Nobody is asked to open the vote long before the council's day, or while the public may still object. */
+function awaitCouncil(step: Step, here: readonly SeasonCount[], facts: SeasonFacts): Step {
+  const { season, today, language } = facts;
+  const { councilMeets } = season;
+  const messages = progressMessages[language];
+
+  const isEarly = councilMeets !== undefined && today < toLocalDate(askForCouncilVoteAt(councilMeets));
+  const isStalled = here.some(({ isLate, mark }) => isLate || mark === "undecided");
+  if (isEarly && !isStalled && !here.some(isVoting)) {
+    const day = councilDayMessages[language].meets(councilMeets);
+    const hint = `${describeWaiting(here, language)}, ${messages.voteCanWait}. ${day}`;
+    return { ...step, state: "running", hint, next: undefined };
+  }
+
+  if (facts.publishedUntil === undefined) return step;
   const wait = messages.published(formatShortDate(facts.publishedUntil));
   return { ...step, state: "running", hint: `, ${wait}.`, next: undefined };
 }

@@ -9,6 +9,7 @@ import { MarkDefinitions } from "#functions/platform/components/marks.tsx";
 import { PageLinks } from "#functions/platform/components/page-links.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { registryMessages } from "#functions/registry/registry.messages.ts";
+import { seasonFieldMessages } from "#functions/registry/seats/log/season-fields.messages.ts";
 import { labelSessionState } from "#functions/votes/session/view/sessions.page.tsx";
 import { isAwardCode, shortAwardName } from "#schemas/catalogue/awards.ts";
 import type { OpenCount } from "#schemas/nominations/stage.ts";
@@ -151,10 +152,12 @@ export function RecordsCard({ title, items, next, parameter }: RecordsProps) {
 function About({ season, campaignName }: SeasonView) {
   const { language } = usePageContext();
   const { about } = progressMessages[language];
+  const { labels } = seasonFieldMessages[language];
   const awards = season.awards.filter(isAwardCode).map((award) => shortAwardName(award)[language]);
   const facts = [
     [about.awards, awards.join("; ")],
     ...(campaignName === undefined ? [] : [[about.campaign, campaignName]]),
+    ...(season.councilMeets === undefined ? [] : [[labels.councilMeets, formatShortDate(season.councilMeets)]]),
   ];
   return (
     <section class="card">

@@ -6,6 +6,7 @@ import type { Stall, StallKind } from "#schemas/nominations/stage.ts";
 import type { Instant, LocalDate } from "#schemas/primitives.ts";
 import type { Person, Seat } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { councilDayPath } from "#schemas/routes/season-path.ts";
 import { isProvincial } from "#schemas/rules/provincial.rules.ts";
 import { isInForce, toLocalDate } from "#schemas/values/dates.ts";
 import type { AwaitedApproval } from "#schemas/work/awaited-approval.ts";
@@ -82,7 +83,7 @@ const remediesByKind: Record<StallKind, (facts: RemedyFacts) => Remedy[]> = {
   short: (facts) => [...correctAddress(facts), ...extendSession(facts)],
   undecided: chase,
   // A silent province's own season never passes to the national desk.
-  overdue: (facts) => (isInProvince(facts) ? chaseSilentReviewer(facts) : chase(facts)),
+  overdue: (facts) => (isInProvince(facts) ? chaseSilentReviewer(facts) : [...chase(facts), ...offerCouncilDay(facts)]),
   begun: chase,
   asked: chase,
 };
@@ -158,6 +159,13 @@ function chaseSilentReviewer({ wait, now }: RemedyFacts): Remedy[] {
   if (!wait) return [];
   const missedDay = toLocalDate(wait.nomination.due ?? now);
   return [{ name: "phone" }, ...offerSecondReviewer({ ...wait, people: wait.eligible }, [missedDay])];
+}
+
+/** The vote may be late only because the council has yet to meet. */
+function offerCouncilDay({ wait }: RemedyFacts): Remedy[] {
+  if (wait?.work?.kind !== "councilSession") return [];
+  const name = wait.work.councilMeets === undefined ? "enterCouncilDay" : "moveCouncilDay";
+  return [{ name, href: councilDayPath(wait.nomination.seasonId) }];
 }
 
 type LateHolder = Pick<DossierWait, "appointedOn" | "seat"> & {

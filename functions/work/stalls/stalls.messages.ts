@@ -1,5 +1,6 @@
 import type { Turn } from "#functions/nominations/turn/turn.rules.ts";
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import { councilDayMessages } from "#functions/votes/session/early/council-day.messages.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { OpenCount, Stall, StallKind, UndecidedReason } from "#schemas/nominations/stage.ts";
 import type { Language } from "#schemas/primitives.ts";
@@ -76,6 +77,8 @@ export const stallMessages = defineMessages({
       address: "Sửa địa chỉ thư",
       addressBy: "Người quản trị danh bạ sửa được địa chỉ thư.",
       session: "Gia hạn phiên bỏ phiếu",
+      enterCouncilDay: councilDayMessages.vi.enter,
+      moveCouncilDay: councilDayMessages.vi.move,
       afterIntake: "Phiên mới có thể chờ đến khi đợt xét hết hạn nhận hồ sơ.",
       vote: "Mở phiên mới",
       decision: "Mở quyết định",
@@ -175,6 +178,8 @@ export const stallMessages = defineMessages({
       address: "Correct the address",
       addressBy: "An administrator can correct the address.",
       session: "Extend the session",
+      enterCouncilDay: councilDayMessages.en.enter,
+      moveCouncilDay: councilDayMessages.en.move,
       afterIntake: "The next session can wait until the season stops taking dossiers.",
       vote: "Open another session",
       decision: "Open the decision",

@@ -31,6 +31,7 @@ import { buildImportEvent, loadSeatEvents, loadSeatLogHead, writeWithSeatLog } f
 import type { TableWrite } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";
 import { emptyRegistryFile, keepFormerFacts, keepPhonesAndAffiliations, registryBatchSize } from "./edited-rows.ts";
+import { keepCouncilDays, saveLoadedCouncilDays } from "./loaded-council-days.ts";
 import { buildUnitNameWrites, buildReindexWrite } from "./organisation-writes.ts";
 import { rebuildAwardSums, rebuildGrantSums, rebuildNominationSums } from "./rebuild-sums.ts";
 import {
@@ -58,6 +59,7 @@ async function importFile(table: WorkTable, clock: Clock, access: RecordSigning,
   const before = await readGuard(() => loadSeatLogHead(table));
   const file = {
     ...(await applyLaterChanges(table, loaded, toLocalDate(clock.now()))),
+    seasons: await keepCouncilDays(table, loaded.seasons),
     pastAwards: await signLoadedAwards(table, access, loaded.pastAwards),
   };
   await assertAddressesFree(table, file.people);
@@ -81,6 +83,7 @@ async function importFile(table: WorkTable, clock: Clock, access: RecordSigning,
   for (const batch of [migrationWrites, writes].map(forceClaims).flatMap(toBatches)) {
     await table.write([{ check: keys.seatLogHead(), when }, ...batch]);
   }
+  await saveLoadedCouncilDays(table, loaded.seasons, clock.now());
 
   // An edit in the web UI may have kept the file's row out.
   const unitKeys = file.organisations.map(({ id }) => keys.organisation(id));

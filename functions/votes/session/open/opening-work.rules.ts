@@ -9,6 +9,7 @@ import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import type { Cluster, Season, Seat } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { askForCouncilVoteAt } from "#schemas/rules/council-day.rules.ts";
 import { endOfIntake, isIntakeOpen } from "#schemas/rules/intake.rules.ts";
 import { isProvincial } from "#schemas/rules/provincial.rules.ts";
 import { lacksCluster } from "#schemas/rules/registry/cluster.rules.ts";
@@ -112,12 +113,21 @@ function blocVoteTask(waiting: WaitingDossier, now: Instant): OpeningTask {
 
 function councilVoteTask(waiting: WaitingDossier, now: Instant): OpeningTask {
   const { nomination, season } = waiting;
-  return {
+  const { councilMeets } = season;
+  const task: OpeningTask = {
     ...aboutOpening(waiting, now),
     kind: "councilSession",
+    councilMeets,
     ...linkTo(newSessionPath(season, "council"), season.name),
     takesOver: [administratorTakesOver(nomination)],
   };
+
+  // A late task stays late until the sweep has moved its deadline and told the administrators.
+  const isStalled = task.deadline?.isOverdue === true || task.stalledSince !== undefined;
+  if (councilMeets === undefined || isStalled) return task;
+
+  const askedAt = askForCouncilVoteAt(councilMeets);
+  return now < askedAt ? { ...task, isOptional: true, digest: "never" } : askNoEarlierThan(task, askedAt);
 }
 
 function clusterVoteTask(waiting: WaitingDossier, now: Instant): OpeningTask {
@@ -167,10 +177,13 @@ function awaitIntake(work: OpeningTask, season: Season, now: Instant): OpeningTa
     return { ...work, ...days, isOptional: true, digest: "never", takesOver, stalledSince: undefined };
   }
 
+  return askNoEarlierThan(work, endOfDay(intakeEnds));
+}
+
+function askNoEarlierThan(work: OpeningTask, askedAt: Instant): OpeningTask {
   const { deadline } = work;
-  const askedAt = endOfDay(intakeEnds);
-  const wasAskedDuringIntake = deadline && (deadline.askedAt ?? work.since) < askedAt;
-  return wasAskedDuringIntake ? { ...work, deadline: { ...deadline, askedAt } } : work;
+  const wasAskedEarlier = deadline && (deadline.askedAt ?? work.since) < askedAt;
+  return wasAskedEarlier ? { ...work, deadline: { ...deadline, askedAt } } : work;
 }
 
 function findVoteWaitReason(nomination: ListedNomination, vote: VoteConditions, now: Instant): WaitReason | undefined {
