@@ -170,6 +170,34 @@ describe("the nomination machine", () => {
     await nomination.close();
   });
 
+  it("waits for a revision if the timeout finds a return", async () => {
+    const nomination = await run({ EscalateStage: alwaysReturns(returned) });
+    await nomination.clock.advance(5 * day);
+    expect(nomination.calls.at(-1)).toMatchObject({ task: "AwaitRevision", payload: { current: 0, visit: 2 } });
+    await nomination.close();
+  });
+
+  it("closes the nomination if the timeout finds the last stage's advance", async () => {
+    const nomination = await run({ EscalateStage: alwaysReturns(advanced) }, flagRoute.slice(-1));
+    await nomination.clock.advance(5 * day);
+    expect(nomination.ending).toEqual({ status: "SUCCEEDED", output: { ending: "advanced" } });
+    await nomination.close();
+  });
+
+  it.each([advanced, returned])(
+    "goes back to the plan after a timeout, once the stage has $outcome",
+    async (answer) => {
+      const nomination = await run({ EscalateStage: alwaysReturns({ outcome: "waiting", seconds: 60 }) });
+      await nomination.clock.advance(5 * day);
+      await nomination.answer(answer);
+      const { transitions } = nomination;
+
+      await nomination.clock.advance(4 * day);
+      expect(nomination.transitions).toBe(transitions);
+      await nomination.close();
+    },
+  );
+
   it("issues a new task token after a timeout", async () => {
     const nomination = await run({
       EscalateStage: alwaysReturns({ outcome: "waiting", seconds: 60 }),
