@@ -1,6 +1,7 @@
 import type { RedraftDeps } from "#functions/decisions/cancel/redraft-decision.ts";
 import { finishAbandonedDraft } from "#functions/decisions/draft/finish-abandoned-draft.ts";
 import { cancelIfNoAwardeesLeft } from "#functions/decisions/record/end-decision.ts";
+import { signatureTimeoutSeconds } from "#functions/decisions/sign/signature-timeout.rules.ts";
 import { idleThresholdSeconds } from "#functions/nominations/stages/reconcile-nomination.ts";
 import { StaleWrite } from "#functions/platform/pure/errors.ts";
 import type { Deps } from "#functions/ports/deps.ts";
@@ -17,8 +18,8 @@ import type { Decision } from "#schemas/decision.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Id, Instant } from "#schemas/primitives.ts";
 import type { SeatEvent } from "#schemas/registry/seat-change.ts";
+import { signatureDue } from "#schemas/rules/deadline.rules.ts";
 import { addSeconds, secondsBetween } from "#schemas/values/dates.ts";
-import { firstTimeoutSeconds } from "#schemas/values/working-days.ts";
 import type { Session } from "#schemas/votes/session.ts";
 import { createSweepSteps, type SweepSteps } from "./sweep-steps.ts";
 
@@ -113,14 +114,16 @@ export async function reconcileDecisions(
 }
 
 async function reconcileDecisionWorkflow(
-  { decisions, executions }: Pick<Deps, "decisions" | "executions">,
+  { clock, decisions, executions }: Pick<Deps, "clock" | "decisions" | "executions">,
   decision: Decision,
 ): Promise<boolean> {
   const status = await executions.getStatus("decision", decision);
   if (status === "running") return deliverApproval({ executions }, decision);
-  if (status !== "absent") return restartDecisionWorkflow({ decisions, executions }, decision);
 
-  await executions.startDecision(decision, firstTimeoutSeconds);
+  const timeoutSeconds = signatureTimeoutSeconds(signatureDue(decision), clock.now());
+  if (status !== "absent") return restartDecisionWorkflow({ decisions, executions }, decision, timeoutSeconds);
+
+  await executions.startDecision(decision, timeoutSeconds);
   return true;
 }
 
@@ -140,11 +143,12 @@ async function deliverApproval(
 async function restartDecisionWorkflow(
   { decisions, executions }: Pick<Deps, "decisions" | "executions">,
   decision: Decision,
+  timeoutSeconds: number,
 ): Promise<boolean> {
   try {
     // Save the run count first: if the start fails, the next sweep finds the execution absent and starts it.
     const next = await decisions.save({ ...decision, runs: (decision.runs ?? 1) + 1 });
-    await executions.startDecision(next, firstTimeoutSeconds);
+    await executions.startDecision(next, timeoutSeconds);
     return true;
   } catch (error) {
     if (error instanceof StaleWrite) return false;

@@ -188,7 +188,7 @@ async function refreshNominations(
 
   const timedOut = await mapInBatches(
     marked,
-    async (one) => (await attempt("Apply late timeout", () => applyLateTimeout(deps, one), one.id)) ?? one,
+    async (one) => (await attempt("Apply late timeout", () => applyLateTimeout(deps, one, unfinished), one.id)) ?? one,
   );
 
   // A term that begins or ends overnight, a merger and an import all change who is recused.

@@ -2,7 +2,8 @@ import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { step } from "#functions/serving/step.ts";
 import { EscalateStageInput, EscalateStageOutput } from "#schemas/runtime/steps.ts";
-import { handleRevisionTimeout } from "./revision-timeout.ts";
+import { applyRevisionDeadline } from "./revision-timeout.ts";
+import { recordTimeout } from "./stage-timeout.ts";
 
 const dependencies = [
   providers.clock,
@@ -13,11 +14,11 @@ const dependencies = [
 ];
 
 /** Workflow step that records an overdue revision, or lets it lapse in the end. */
-export function escalateRevision(
+export async function escalateRevision(
   deps: DepsFrom<typeof dependencies>,
   input: EscalateStageInput,
 ): Promise<EscalateStageOutput> {
-  return handleRevisionTimeout(deps, input);
+  return applyRevisionDeadline(deps, await recordTimeout(deps, input));
 }
 
 export const handler = step({

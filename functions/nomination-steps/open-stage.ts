@@ -18,6 +18,7 @@ import type { Instant } from "#schemas/primitives.ts";
 import { planCouncilWait } from "#schemas/rules/council-day.rules.ts";
 import { OpenStageInput, TaskTokenStepOutput } from "#schemas/runtime/steps.ts";
 import { dueAfterWorkingDays, extendedDueDate } from "#schemas/values/working-days.ts";
+import { isEarlyTimeout } from "./timeout.rules.ts";
 import { parkTaskToken } from "./wait.ts";
 
 const desk = { role: "desk", organisationId: nationalAllianceId } as const;
@@ -39,6 +40,7 @@ export async function openStage(deps: StepDeps, input: OpenStageInput): Promise<
   const wait = await parkTaskToken(deps, input, (nomination, stage) => planStage(deps, nomination, stage));
   if (!wait.parked) return { parked: false };
   const { nomination, stage } = wait;
+  if (isEarlyTimeout(nomination, stage, deps.clock.now())) return { parked: true };
 
   await notifyOfOpenStage(deps, nomination, stage);
   await recordStallOfStage(deps, nomination, stage);

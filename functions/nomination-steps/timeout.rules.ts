@@ -1,3 +1,4 @@
+import { findCoveringSession } from "#functions/nominations/stages/waiting.rules.ts";
 import type { Decision } from "#schemas/decision.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { StageRecord } from "#schemas/nominations/stage.ts";
@@ -7,12 +8,15 @@ import { isBlocked } from "#schemas/rules/blocks.rules.ts";
 import { nominationDeadline } from "#schemas/rules/deadline.rules.ts";
 import { lacksPlace } from "#schemas/rules/no-place.rules.ts";
 import { dueAfterWorkingDays } from "#schemas/values/working-days.ts";
+import type { SessionSummary } from "#schemas/votes/session.ts";
 
 type OverdueStage = {
   readonly nomination: Nomination;
-  readonly stage: Pick<StageRecord, "due" | "escalations">;
+  readonly stage: Pick<StageRecord, "due" | "escalatedAt" | "escalations">;
   /** The nomination's decision is blocked, perhaps by another awardee. */
   readonly cannotBeSigned: boolean;
+  /** Its body is voting, so nobody is asked to open a vote. */
+  readonly isVoteRunning: boolean;
   /** The decision that names the nomination as an awardee. */
   readonly listedIn: Pick<Decision, "approval"> | undefined;
 };
@@ -27,17 +31,22 @@ const holdCheckWorkingDays = 5;
 
 /**
  * A missed deadline is recorded once and stays as it is, while the sweep sends reminders and passes the task on. The
- * stage lapses when the reminder policy says so, unless it or its decision is blocked, or that decision is approved.
+ * stage lapses when the reminder policy says so, unless its clock is stopped or its decision is approved.
  */
-export function decideTimeout({ nomination, stage, cannotBeSigned, listedIn }: OverdueStage, now: Instant): Timeout {
+export function decideTimeout(
+  { nomination, stage, cannotBeSigned, isVoteRunning, listedIn }: OverdueStage,
+  now: Instant,
+): Timeout {
   const { due = stage.due, lapsesAt } = nominationDeadline(nomination, now) ?? {};
   const nextCheck = dueAfterWorkingDays(now, holdCheckWorkingDays);
-  const isOnHold = isBlocked(nomination) || cannotBeSigned;
-  if (isOnHold || lapsesAt === undefined) return { act: "wait", until: nextCheck };
+  const isPaused = isBlocked(nomination) || cannotBeSigned || isVoteRunning;
+  if (isPaused || lapsesAt === undefined) return { act: "wait", until: nextCheck };
 
   // If an outage lasted beyond the lapse date, the holder still gets one working day.
-  const hasTimeLeft = now < lapsesAt;
-  const until = hasTimeLeft ? lapsesAt : dueAfterWorkingDays(now, 1);
+  const graceEndsAt = stage.escalatedAt === undefined ? lapsesAt : dueAfterWorkingDays(stage.escalatedAt, 1);
+  const endsAt = graceEndsAt > lapsesAt ? graceEndsAt : lapsesAt;
+  const hasTimeLeft = now < endsAt;
+  const until = hasTimeLeft ? endsAt : dueAfterWorkingDays(now, 1);
   const hasMissedDeadline = !lacksPlace(nomination);
   if (hasMissedDeadline && stage.escalations === 0) return { act: "escalate", until, due };
 
@@ -47,3 +56,13 @@ export function decideTimeout({ nomination, stage, cannotBeSigned, listedIn }: O
   // An approved decision is signed on paper with the nominee in it, however late the office uploads that paper.
   return listedIn?.approval ? { act: "wait", until: nextCheck } : { act: "lapse" };
 }
+
+/** Whether a waiting step runs again after a timeout at which nobody is late. It must then only store its token. */
+export function isEarlyTimeout(nomination: Nomination, stage: StageRecord, now: Instant): boolean {
+  const isLate = stage.escalations > 0 && stage.due <= now && !isBlocked(nomination) && !lacksPlace(nomination);
+  return stage.hasTimedOut === true && !isLate;
+}
+
+/** A meeting's record can be confirmed during a vote, so its deadline runs on. */
+export const awaitsRunningVote = (nomination: Nomination, unfinished: readonly SessionSummary[]): boolean =>
+  !nomination.blocMeeting && findCoveringSession(nomination, unfinished) !== undefined;

@@ -1,18 +1,12 @@
 import { resumeWorkflow } from "#functions/nominations/lifecycle/answer-stage.ts";
-import { isListedIn } from "#functions/nominations/lifecycle/listing.rules.ts";
 import type { Opening } from "#functions/nominations/lifecycle/moves.rules.ts";
 import { saveEdit, saveMove } from "#functions/nominations/lifecycle/save-nomination.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { StageName } from "#schemas/catalogue/stages.ts";
-import type { Decision } from "#schemas/decision.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { StageRecord } from "#schemas/nominations/stage.ts";
-import type { Instant } from "#schemas/primitives.ts";
-import { isDecisionBlocked } from "#schemas/rules/open-counts.rules.ts";
-import type { EscalateStageInput, EscalateStageOutput, OpenStageInput } from "#schemas/runtime/steps.ts";
-import { secondsBetween } from "#schemas/values/dates.ts";
-import { decideTimeout } from "./timeout.rules.ts";
+import type { OpenStageInput } from "#schemas/runtime/steps.ts";
 
 /** A stage that is about to open, with the fields of the nomination that change in the same write. */
 type StagePlan = Pick<StageRecord, "kind" | "holder" | "due" | "recused"> &
@@ -85,62 +79,4 @@ async function saveNewStage(
 
   const { nomination, stage } = await saveMove(deps, { move, before, edited, actor, at: deps.clock.now() });
   return stage ? { parked: true, nomination, stage } : { parked: false };
-}
-
-/** Handles a stage's timeout. An answer that arrived at the last moment wins. Never approves. */
-export async function handleStageTimeout(
-  deps: Pick<Deps, "clock" | "decisions" | "nominations">,
-  { nominationId, visit }: EscalateStageInput,
-): Promise<EscalateStageOutput> {
-  const [nomination, stage] = await Promise.all([
-    deps.nominations.find(nominationId),
-    deps.nominations.findStage(nominationId, visit),
-  ]);
-  if (!nomination || !stage) throw new NotFound(`Stage ${visit} of nomination ${nominationId} was not found`);
-  if (stage.answer) return stage.answer;
-
-  const now = deps.clock.now();
-  if (now < stage.due) return waitUntil(stage.due, now);
-
-  const { cannotBeSigned, listedIn } = await loadDecisionStanding(deps, nomination);
-  const timeout = decideTimeout({ nomination, stage, cannotBeSigned, listedIn }, now);
-
-  if (timeout.act === "lapse") {
-    await saveMove(deps, { move: { name: "lapse" }, before: nomination, stage, actor, at: now, listedIn });
-    return { outcome: "lapsed" };
-  }
-  if (timeout.act === "escalate") await saveMissedDeadline(deps, nomination, stage, { due: timeout.due, now });
-  return waitUntil(timeout.until, now);
-}
-
-async function loadDecisionStanding(
-  { decisions, nominations }: Pick<Deps, "decisions" | "nominations">,
-  { id, decisionId }: Nomination,
-): Promise<{ readonly cannotBeSigned: boolean; readonly listedIn: Decision | undefined }> {
-  const decision = decisionId === undefined ? undefined : await decisions.find(decisionId);
-  if (!decision) return { cannotBeSigned: false, listedIn: undefined };
-
-  return {
-    cannotBeSigned: isDecisionBlocked(decision, await nominations.countOpen()),
-    listedIn: isListedIn(decision, id) ? decision : undefined,
-  };
-}
-
-async function saveMissedDeadline(
-  deps: Pick<Deps, "nominations">,
-  before: Nomination,
-  stage: StageRecord,
-  { due, now }: { readonly due: Instant; readonly now: Instant },
-): Promise<void> {
-  const facts = { stage: stage.stage, organisation: stage.holder.organisationId, due };
-  await saveEdit(deps, {
-    before,
-    after: { ...before, updatedAt: now },
-    events: [{ kind: "stage-escalated", at: now, actor, facts }],
-    stage: { ...stage, escalations: 1 },
-  });
-}
-
-export function waitUntil(moment: Instant, now: Instant): EscalateStageOutput {
-  return { outcome: "waiting", seconds: secondsBetween(now, moment) };
 }

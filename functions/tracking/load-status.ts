@@ -95,7 +95,7 @@ export async function loadStatusOf(
   const organisations = eventNames.organisations.map((one) => ({ ...one, name: nameOffice(one, { ownAlliance }) }));
   const names = { ...eventNames, organisations, award: nomination.award };
   const facts = listConfirmableFacts(nomination, files, deps.hasher);
-  const stages = getStageRoute(nomination, season, owner).map(({ name }) => name);
+  const stages = getStageRoute(nomination, season, owner);
   return {
     nomination,
     season,

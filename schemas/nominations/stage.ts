@@ -25,8 +25,12 @@ export const StageRecord = z.object({
   noticeDue: Instant.optional(),
   /** Above 0 once a deadline was missed. Older records count each automatic extension. */
   escalations: NonNegativeInt,
+  /** When the missed deadline was recorded. Absent before data format 16. */
+  escalatedAt: Instant.optional(),
   /** The task token of the waiting workflow. Never sent to clients. */
   taskToken: z.string().optional(),
+  /** Set at the first timeout of the workflow, so that the waiting step can tell its next run from a retry. */
+  hasTimedOut: z.literal(true).optional(),
   answer: StageOutcome.optional(),
   answeredAt: Instant.optional(),
   answeredBy: Actor.optional(),

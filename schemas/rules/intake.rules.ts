@@ -29,6 +29,12 @@ export function clusterVoteDue(
   return dueAfterWorkingDays(start, getAllowedDays("cluster-vote", since));
 }
 
+/** One submission lists a season's nominees, so the time to send it begins after the season's last day. */
+export function dispatchDue({ closes }: Pick<Season, "closes">, since: Instant): Instant {
+  const start = endOfDay(closes) > since ? endOfDay(closes) : since;
+  return dueAfterWorkingDays(start, getAllowedDays("dispatch", since));
+}
+
 /** Whether a submitted dossier asks for a limited place, and its cluster or bloc has yet to decide on it. */
 export const competesForPlace = ({
   award,

@@ -148,15 +148,18 @@ export function workingDaysBetween(from: Instant, to: Instant): number {
   return count * sign;
 }
 
-const weekendAndHolidayDays = 4;
+/** Covers the rest of the day on which a wait begins, and the weekend in a part of a week. */
+const spareDays = 3;
 
-/**
- * A workflow's timeouts are planned before its deadlines are known, so the first one suits the shortest that the office
- * may enter. If it fires before the due date, the escalation step waits again.
- */
-export const firstTimeoutSeconds = (workingDayLimits.min + weekendAndHolidayDays) * (msPerDay / 1000);
+/** Returns a workflow timeout that outlasts these working days from any moment, unless holidays fall among them. */
+export const workingDaysToTimeoutSeconds = (workingDays: number): number =>
+  (Math.ceil((workingDays * 7) / 5) + spareDays) * (msPerDay / 1000);
 
-const minWorkingDays = 5;
+/** The first timeout of a restarted execution, whose stage has already used some of its time. */
+export const restartTimeoutSeconds = workingDaysToTimeoutSeconds(workingDayLimits.min);
+
+/** The least time that a holder gets who receives a stage late. */
+export const minWorkingDays = 5;
 
 /**
  * Returns the due date for a holder who receives a stage late or gets it back: the original one, extended to leave five

@@ -13,8 +13,8 @@ export const measureTransitions = async (host: Host, nominations: readonly strin
   const chosen = readDemoNominees().flatMap(({ id, standing }, at) =>
     standing === "put-forward" ? [{ id, nomination: nominations[at] ?? "" }] : [],
   );
-  const straight: Awaited<ReturnType<typeof countTransitions>>[] = [];
-  const back: typeof straight = [];
+  const straight: number[] = [];
+  const back: number[] = [];
   for (const { id, nomination } of chosen) {
     (id === returnedNomineeId ? back : straight).push(await countTransitions(client, nomination));
   }
@@ -23,12 +23,11 @@ export const measureTransitions = async (host: Host, nominations: readonly strin
   return [
     {
       ...figure,
-      figure: "transitions, upload to decision, without timeouts",
+      figure: "transitions, upload to decision",
       isHeadline: true,
-      value: Math.max(...straight.map(({ withoutTimeouts }) => withoutTimeouts)),
+      value: Math.max(...straight),
       aim: 15,
     },
-    { ...figure, figure: "transitions, upload to decision", value: Math.max(...straight.map(({ total }) => total)) },
-    { ...figure, figure: "transitions, returned once", value: Math.max(...back.map(({ total }) => total)) },
+    { ...figure, figure: "transitions, returned once", value: Math.max(...back) },
   ];
 };

@@ -27,8 +27,6 @@ import { startSeasonHost, operatorClientConfig, type SeasonHost } from "./season
 
 const run = promisify(execFile);
 const maxTransitions = 15;
-/** Only the two votes of this season wait longer than the first timeout. */
-const maxEarlyTimeouts = 2;
 
 let season: SeasonHost;
 let played: TayNguyenResult;
@@ -192,14 +190,13 @@ it("keeps every event hash chain intact and verifies the season from stored data
   expect(await season.invoke("VerifyRecord", { asked })).toMatchObject({ outcome: "fits" });
 });
 
-it(`carries a nomination from upload to decision in at most ${maxTransitions} transitions, apart from early timeouts`, async () => {
+it(`carries a nomination from upload to decision in at most ${maxTransitions} transitions`, async () => {
   const client = new SFNClient(operatorClientConfig(season, "states"));
   for (const id of played.nominations) {
-    const { withoutTimeouts, timeoutCount } = await countTransitions(client, id);
+    const transitions = await countTransitions(client, id);
     const returned = id === idOf("htx-dan-len-quy-anh") ? 10 : 0;
-    expect(withoutTimeouts).toBeGreaterThan(3);
-    expect(withoutTimeouts - returned).toBeLessThanOrEqual(maxTransitions);
-    expect(timeoutCount).toBeLessThanOrEqual(maxEarlyTimeouts);
+    expect(transitions).toBeGreaterThan(3);
+    expect(transitions - returned).toBeLessThanOrEqual(maxTransitions);
   }
   client.destroy();
 });

@@ -46,7 +46,7 @@ export const aNominationInStage = (
     since,
     createdAt: since,
     updatedAt: since,
-    route: stages.map((name) => ({ name, secondsToAnswer: 1000 })),
+    route: aRoute(stages),
     achievements: "Doanh thu tăng 20 %.",
     dossierVersion: 1,
     dossierHash: "e".repeat(64),
@@ -105,3 +105,6 @@ export const anAcceptedFile = (
   key: `dossiers/${nominationId}/${id}`,
   ...overrides,
 });
+
+export const aRoute = (stages: readonly StageRecord["stage"][]) =>
+  stages.map((name) => ({ name, secondsToAnswer: 1000 }));

@@ -7,7 +7,7 @@ import {
 } from "@aws-sdk/client-sfn";
 import type { WorkflowClient, ExecutionRef } from "#functions/ports/workflows.ts";
 import { clientOptions } from "#schemas/runtime/aws-clients.ts";
-import { firstTimeoutSeconds } from "#schemas/values/working-days.ts";
+import { restartTimeoutSeconds } from "#schemas/values/working-days.ts";
 import { callAws, mapAwsError } from "../aws-errors.ts";
 
 /**
@@ -46,11 +46,10 @@ export function sfnWorkflowClient(arns: MachineArns): WorkflowClient {
     startNomination: ({ id, runs, route, current, visit: stageSeq, state }) =>
       start(arns.nomination(), buildExecutionName({ id, runs }), {
         nominationId: id,
-        // A route that was planned before 0.14.0 has timeouts that may outlast a deadline.
-        stages: route.map((stage) => ({
-          ...stage,
-          secondsToAnswer: Math.min(stage.secondsToAnswer, firstTimeoutSeconds),
-        })),
+        stages: route.map((stage, index) => {
+          const isAlreadyOpen = index === current && stageSeq > 0;
+          return isAlreadyOpen ? { ...stage, secondsToAnswer: restartTimeoutSeconds } : stage;
+        }),
         current,
         // For a returned dossier, start at the stage that returned it. Its recorded answer leads to the wait for a
         // revision.

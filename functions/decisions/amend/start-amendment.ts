@@ -4,10 +4,11 @@ import type { Deps } from "#functions/ports/deps.ts";
 import type { Decision, AwardeeLineChange } from "#schemas/decision.ts";
 import type { AmendingAct } from "#schemas/nominations/nomination.ts";
 import type { Id } from "#schemas/primitives.ts";
-import { dueOfWait, firstTimeoutSeconds } from "#schemas/values/working-days.ts";
+import { dueOfWait } from "#schemas/values/working-days.ts";
 import { unrevokedAwardees, type AmendmentObstacle, findAmendmentObstacle } from "../archive/legal-status.rules.ts";
 import { type CurrentAwardeeLine, currentAwardeeLines } from "../document/awardee-lines.rules.ts";
 import { decisionSubject } from "../document/decision-names.rules.ts";
+import { signatureTimeoutSeconds } from "../sign/signature-timeout.rules.ts";
 
 /** A request to correct, change or revoke an issued decision. */
 export type AmendmentInput = {
@@ -36,7 +37,8 @@ export async function startAmendment(
 ): Promise<StartAmendmentResult> {
   const outcome = await saveAmendment(deps, input);
   if (outcome === "drafted") {
-    await deps.executions.startDecision(input, firstTimeoutSeconds);
+    const now = deps.clock.now();
+    await deps.executions.startDecision(input, signatureTimeoutSeconds(dueOfWait("decision", now), now));
   }
   return outcome;
 }

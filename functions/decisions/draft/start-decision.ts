@@ -3,7 +3,8 @@ import { tryWrite } from "#functions/platform/try-write.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { Awardee, Decision } from "#schemas/decision.ts";
 import { compareKinds, compareNames, compareNominees } from "#schemas/values/name-order.ts";
-import { dueOfWait, firstTimeoutSeconds } from "#schemas/values/working-days.ts";
+import { dueOfWait } from "#schemas/values/working-days.ts";
+import { signatureTimeoutSeconds } from "../sign/signature-timeout.rules.ts";
 
 export type NewDecision = Pick<
   Decision,
@@ -21,6 +22,7 @@ export async function startDecision(
   const season = await registry.findSeason(draft.seasonId);
   if (!season) throw new NotFound(draft.seasonId);
   const now = clock.now();
+  const due = dueOfWait("decision", now);
   // An earlier attempt may have saved it.
   await tryWrite(
     decisions.save({
@@ -30,11 +32,11 @@ export async function startDecision(
       state: "waiting",
       resumed: false,
       openedAt: now,
-      due: dueOfWait("decision", now),
+      due,
       version: 0,
     }),
   );
-  await executions.startDecision(draft, firstTimeoutSeconds);
+  await executions.startDecision(draft, signatureTimeoutSeconds(due, now));
 }
 
 /** The order of the printed list and of the roll of honour: by kind, province and name. */

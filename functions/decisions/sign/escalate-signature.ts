@@ -4,13 +4,9 @@ import { NotFound } from "#functions/platform/pure/errors.ts";
 import { step } from "#functions/serving/step.ts";
 import { signatureDue } from "#schemas/rules/deadline.rules.ts";
 import { EscalateSignatureInput, EscalateSignatureOutput } from "#schemas/runtime/steps.ts";
-import { secondsBetween } from "#schemas/values/dates.ts";
-import { dueAfterWorkingDays } from "#schemas/values/working-days.ts";
 import { isUnsigned } from "../external/signing.rules.ts";
 import { cancelIfNoAwardeesLeft } from "../record/end-decision.ts";
-
-/** How often an overdue decision is looked at again. */
-const checkWorkingDays = 20;
+import { signatureTimeoutSeconds } from "./signature-timeout.rules.ts";
 
 const dependencies = [
   providers.clock,
@@ -34,11 +30,11 @@ export async function escalateSignature(
   if (!decision) throw new NotFound(decisionId);
   if (decision.state === "cancelled") return { outcome: "cancelled", seconds: 1 };
   if (!isUnsigned(decision)) return { outcome: "approved", seconds: 1 };
-  const now = deps.clock.now();
+
   const due = signatureDue(decision);
-  if (decision.due !== undefined && decision.due > due) await deps.decisions.save({ ...decision, due });
-  const until = now < due ? due : dueAfterWorkingDays(now, checkWorkingDays);
-  return { outcome: "waiting", seconds: secondsBetween(now, until) };
+  const hasRenewedDue = decision.due !== undefined && decision.due > due;
+  if (hasRenewedDue || !decision.hasTimedOut) await deps.decisions.save({ ...decision, due, hasTimedOut: true });
+  return { outcome: "waiting", seconds: signatureTimeoutSeconds(due, deps.clock.now()) };
 }
 
 export const handler = step({

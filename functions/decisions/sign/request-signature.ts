@@ -6,6 +6,7 @@ import { step } from "#functions/serving/step.ts";
 import type { Decision } from "#schemas/decision.ts";
 import { TaskTokenStepOutput, RequestSignatureInput } from "#schemas/runtime/steps.ts";
 import { isUnsigned } from "../external/signing.rules.ts";
+import { hasBlockedAwardee } from "../record/listed-nominations.ts";
 import { buildSignatureRequestMails } from "./ask-signer.ts";
 
 const dependencies = [
@@ -36,7 +37,8 @@ export async function requestSignature(
     return { parked: false };
   }
   const saved = await deps.decisions.save({ ...decision, taskToken });
-  if (saved.state !== "waiting") return { parked: true };
+  if (!(await needsRequest(deps, decision))) return { parked: true };
+
   const [mails, isReplacement] = await Promise.all([
     buildSignatureRequestMails(deps, saved, false),
     replacesEarlierDraft(deps, saved),
@@ -45,6 +47,14 @@ export async function requestSignature(
     ...mails.map((mail) => ({ ...mail, ...(isReplacement && mail.link && withReplacedLinkNotice(mail)) })),
   );
   return { parked: true };
+}
+
+/** After a timeout the signer has his link, which another request could end. The sweep asks anybody who has none. */
+async function needsRequest(deps: DepsFrom<typeof dependencies>, decision: Decision): Promise<boolean> {
+  if (decision.state !== "waiting" || decision.hasTimedOut) return false;
+
+  const isFirstAttempt = decision.taskToken === undefined;
+  return isFirstAttempt || !(await hasBlockedAwardee(deps, decision));
 }
 
 /** A draft that is drawn up again has a new id, so the mailer cannot tell that its link replaces one. */

@@ -4,12 +4,11 @@ import type { StageName } from "#schemas/catalogue/stages.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import type { Seat } from "#schemas/registry/registry.ts";
-import { clusterVoteDue } from "#schemas/rules/intake.rules.ts";
+import { clusterVoteDue, dispatchDue } from "#schemas/rules/intake.rules.ts";
 import { dispatchSeat } from "#schemas/rules/provincial.rules.ts";
 import { clusterSeat } from "#schemas/rules/registry/cluster.rules.ts";
-import { getAllowedDays } from "#schemas/values/allowed-days.ts";
-import { toLocalDate, endOfDay } from "#schemas/values/dates.ts";
-import { dueAfterWorkingDays } from "#schemas/values/working-days.ts";
+import { toLocalDate } from "#schemas/values/dates.ts";
+import { dueOfWait } from "#schemas/values/working-days.ts";
 
 /** The seat that holds a nomination and its due date, plus the cluster for a cluster vote. */
 type HolderAssignment = {
@@ -42,9 +41,8 @@ async function findDue(
 ): Promise<Instant> {
   const now = clock.now();
   const season = stage === "dispatch" || clusterId !== undefined ? await registry.findSeason(seasonId) : undefined;
-  if (season && stage === "cluster-vote") return clusterVoteDue(season, now);
-  const start = season && endOfDay(season.closes) > now ? endOfDay(season.closes) : now;
-  return dueAfterWorkingDays(start, getAllowedDays(stage, now));
+  if (!season) return dueOfWait(stage, now);
+  return stage === "dispatch" ? dispatchDue(season, now) : clusterVoteDue(season, now);
 }
 
 /**

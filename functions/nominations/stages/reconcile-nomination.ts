@@ -23,14 +23,18 @@ export const idleThresholdSeconds = 600;
 const startThresholdSeconds = 120;
 
 /**
- * Returns whether the workflow is late in opening the stage, processing an answer or recording a missed deadline. Other
- * workflows are assumed to be running, which saves a status call.
+ * Returns whether the workflow is late in opening the stage or processing an answer, or has slept through a deadline.
+ * Other workflows are assumed to be running, which saves a status call.
  */
 function isIdle({ nomination, stage }: Pick<NominationWorkflowState, "nomination" | "stage">, now: Instant): boolean {
   if (!stage) return nomination.since <= addSeconds(now, -startThresholdSeconds);
-  if (!stage.answer && stage.escalations > 0) return false;
-  const expectedAt = stage.answer ? stage.answeredAt : stage.due;
-  return (expectedAt ?? "") <= addSeconds(now, -idleThresholdSeconds);
+
+  const threshold = addSeconds(now, -idleThresholdSeconds);
+  if (stage.answer) return (stage.answeredAt ?? "") <= threshold;
+
+  // The sweep that records a missed deadline is the last one to ask.
+  if (stage.escalations > 0) return (stage.escalatedAt ?? "") > threshold;
+  return stage.due <= threshold;
 }
 
 /**

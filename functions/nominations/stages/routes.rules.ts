@@ -2,7 +2,6 @@ import { getAward, type AwardCode, isNationalAward } from "#schemas/catalogue/aw
 import type { StageName } from "#schemas/catalogue/stages.ts";
 import type { Nomination, PlannedStage } from "#schemas/nominations/nomination.ts";
 import type { Organisation, OrganisationKind, Season, SeasonKind } from "#schemas/registry/registry.ts";
-import { firstTimeoutSeconds } from "#schemas/values/working-days.ts";
 
 export type StageRouteInput = {
   readonly award: AwardCode;
@@ -16,14 +15,12 @@ export const getStageRoute = (
   { award, route }: Pick<Nomination, "award" | "route">,
   season: Pick<Season, "kind">,
   owner: Pick<Organisation, "kind">,
-): readonly PlannedStage[] =>
-  route.length > 0 ? route : planStageRoute({ award, season: season.kind, owner: owner.kind });
+): readonly StageName[] =>
+  route.length > 0 ? route.map(({ name }) => name) : planStageRoute({ award, season: season.kind, owner: owner.kind });
 
-/** Plans the stages for an award, season and organisation kind, in order, each with its first timeout. */
-export const planStageRoute = (input: StageRouteInput): PlannedStage[] =>
-  getAward(input.award)
-    .routes[input.season].filter((stage) => !skippedStages(input).includes(stage))
-    .map((name) => ({ name, secondsToAnswer: firstTimeoutSeconds }));
+/** Plans the stages for an award, season and organisation kind, in order. */
+export const planStageRoute = (input: StageRouteInput): StageName[] =>
+  getAward(input.award).routes[input.season].filter((stage) => !skippedStages(input).includes(stage));
 
 /**
  * A national unit has no province, and a provincial alliance does not review its own dossier. What a province proposes

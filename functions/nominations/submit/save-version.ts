@@ -20,6 +20,7 @@ import { awaitsAnswer, extractQuestions } from "../questions/questions.rules.ts"
 import { assignScoreChecker } from "../scores/scoring-scale.ts";
 import { determineNextHolder } from "../stages/next-holder.ts";
 import { getStageRoute } from "../stages/routes.rules.ts";
+import { planTimeouts } from "../stages/timeouts.rules.ts";
 import { buildDossierVersion } from "./dossier-version.rules.ts";
 import { loadAuthorship } from "./load-authorship.ts";
 
@@ -51,11 +52,12 @@ export async function saveVersion(deps: SaveDeps, submission: Submission): Promi
   if (isResubmission && !isRevisionOpen) return { outcome: "changed-meanwhile" };
 
   const { submitted, exclusive } = await prepareNomination(deps, submission);
-  const route = getStageRoute(nomination, season, owner);
+  const at = deps.clock.now();
+  const route =
+    nomination.route.length > 0 ? nomination.route : planTimeouts(getStageRoute(nomination, season, owner), season, at);
   const stage = route[nomination.current]?.name;
   if (!stage) throw new NotFound(`The route of nomination ${nomination.id} has no step ${nomination.current}`);
 
-  const at = deps.clock.now();
   // The holder is set now, so that there always is one. The workflow confirms it when it opens the stage.
   const next = await determineNextHolder(deps, submitted, stage);
   const edited = { ...submitted, ...(await assignScoreChecker(deps, submitted, stage)), ...next };
@@ -64,7 +66,7 @@ export async function saveVersion(deps: SaveDeps, submission: Submission): Promi
 
   try {
     const saved = await saveMove(deps, {
-      move: { name: isResubmission ? "resubmit" : "submit", dossier, route: [...route], reply },
+      move: { name: isResubmission ? "resubmit" : "submit", dossier, route, reply },
       before: nomination,
       edited,
       stage: revision,

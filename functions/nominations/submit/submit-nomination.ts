@@ -145,7 +145,7 @@ async function loadDossier(deps: SummaryDeps, nomination: Nomination, failure: F
 function findNextHolder(deps: SummaryDeps, nomination: Nomination, season: Season, owner: Organisation) {
   const stage = getStageRoute(nomination, season, owner)[nomination.current];
   if (!stage) throw new NotFound(`The route of nomination ${nomination.id} has no step ${nomination.current}`);
-  return determineNextHolder(deps, nomination, stage.name);
+  return determineNextHolder(deps, nomination, stage);
 }
 
 /** Keeps the reply that was just posted, or else the reply of the waiting attempt. */

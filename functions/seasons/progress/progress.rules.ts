@@ -52,7 +52,7 @@ export function listSeasonStages({ awards, kind, allianceId }: Season, counts: r
   const planned = awards.filter(isAwardCode).flatMap((award) => {
     // In a national season, only the Alliance's own units ask for a State award.
     const owner = allianceId === undefined && !isNationalAward(award) ? "unit" : "cooperative";
-    return planStageRoute({ award, season: kind, owner }).map(({ name }): Stop => name);
+    return planStageRoute({ award, season: kind, owner });
   });
   return order.filter((stage) => planned.includes(stage) || counts.some(({ awaited }) => awaited === stage));
 }

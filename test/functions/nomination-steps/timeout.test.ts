@@ -8,7 +8,13 @@ const due = "2022-03-08T16:59:59.000Z";
 const holder = { role: "reviewer", organisationId: "alliance" } as const;
 const nomination = aNominationInStage("2022-03-01T02:00:00.000Z", ["province-review"], { due, holder });
 const lapsesAt = nominationDeadline(nomination, due)!.lapsesAt!;
-const escalated = { nomination, stage: { due, escalations: 1 }, cannotBeSigned: false, listedIn: undefined };
+const escalated = {
+  nomination,
+  stage: { due, escalations: 1 },
+  cannotBeSigned: false,
+  isVoteRunning: false,
+  listedIn: undefined,
+};
 const missed = { ...escalated, stage: { due, escalations: 0 } };
 
 it("records a missed deadline, and waits for the last day", () => {
@@ -29,6 +35,7 @@ it("lets the stage lapse at the end of its last day", () => {
 
 it.each([
   ["its decision cannot be signed", { cannotBeSigned: true }, 5],
+  ["its body is voting", { isVoteRunning: true }, 5],
   ["its decision is approved", { listedIn: { approval: { at: due } } }, 5],
   ["its submission waits for a file check", { nomination: { ...nomination, press: { at: due } } }, 1],
 ])("lets no stage lapse while %s", (_, facts, workingDays) => {

@@ -4,7 +4,7 @@ import { listReturnedPapers } from "#functions/adapters/dynamodb/migrations/to-f
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
 import { planStageRoute } from "#functions/nominations/stages/routes.rules.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
-import { aDraft } from "#test/support/a-nomination.ts";
+import { aDraft, aRoute } from "#test/support/a-nomination.ts";
 import { scanFromStart } from "#test/support/scan-from-start.ts";
 import { storedFixture } from "#test/support/stored-fixture.ts";
 
@@ -15,7 +15,7 @@ it("lists a paper dossier that was returned before format 11 for its office", as
   const after = aDraft({
     award: "COMMENDATION",
     state: "returned",
-    route: planStageRoute({ award: "COMMENDATION", season: "annual", owner: "cooperative" }),
+    route: aRoute(planStageRoute({ award: "COMMENDATION", season: "annual", owner: "cooperative" })),
     writing: { personId: "lan", checked: {} },
   });
   const saved = await deps.nominations.save({ after, events: [] });

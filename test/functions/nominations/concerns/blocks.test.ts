@@ -6,7 +6,7 @@ import { listDecisions } from "#functions/decisions/draft/list-decisions.ts";
 import { alignSignatureDeadline } from "#functions/decisions/sign/align-signature-deadline.ts";
 import { resolveDuplicate } from "#functions/desk/actions/duplicate/resolve-duplicate.ts";
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
-import { handleStageTimeout } from "#functions/nomination-steps/wait.ts";
+import { escalateStage } from "#functions/nomination-steps/escalate-stage.ts";
 import { refreshUnitConcerns } from "#functions/nominations/concerns/refresh-concerns.ts";
 import { reviewDossier } from "#functions/nominations/review/serve-review.ts";
 import { showDossier } from "#functions/tracking/show-dossier.ts";
@@ -76,7 +76,7 @@ describe("a medal that is confirmed on record after the submission", () => {
     deps.setNow("2024-01-10T03:00:00.000Z");
     await sweepDeadlines(deps);
     expect(await listLateHolders()).toEqual([]);
-    await handleStageTimeout(deps, { nominationId: id, visit: 1 });
+    await escalateStage(deps, { nominationId: id, visit: 1 });
     expect(await deps.kinds(1)).toEqual(["stage-opened"]);
   });
 
@@ -157,9 +157,10 @@ describe("a decision with a duplicate", () => {
     ["differs from an unblocked one, whose dossiers lapse", () => nominateTwo().then(draft), "lapsed"],
   ])("%s", async (_, prepare, outcome) => {
     await prepare();
-    const timeOut = () => handleStageTimeout(deps, { nominationId: anId("n", 2), visit: 1 });
+    const timeOut = () => escalateStage(deps, { nominationId: anId("n", 2), visit: 1 });
     deps.setNow("2024-01-10T03:00:00.000Z");
     await timeOut();
+    deps.setNow("2024-01-12T03:00:00.000Z");
     expect(await timeOut()).toMatchObject({ outcome });
   });
 

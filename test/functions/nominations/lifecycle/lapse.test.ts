@@ -25,6 +25,7 @@ async function listOverdue() {
   deps.setNow("2024-01-10T03:00:00.000Z");
   const timeOut = () => escalateStage(deps, { nominationId: listed[0]!.id, visit: 1 });
   await timeOut();
+  deps.setNow("2024-01-12T03:00:00.000Z");
   const change = async (fields: Partial<Decision>) =>
     deps.decisions.save({ ...(await deps.getDecision(decisionId)), ...fields });
   const approve = (state: Decision["state"] = "signing") => change({ state, approval: anApproval(deps.clock.now()) });

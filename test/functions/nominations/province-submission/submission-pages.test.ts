@@ -5,7 +5,7 @@ import { prepareForm } from "#functions/nominations/province-submission/submissi
 import { planStageRoute } from "#functions/nominations/stages/routes.rules.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { listConcerns } from "#schemas/rules/concerns.rules.ts";
-import { aDraft } from "#test/support/a-nomination.ts";
+import { aDraft, aRoute } from "#test/support/a-nomination.ts";
 import { aPageRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
 import { parsePage } from "#test/support/page-reader.ts";
@@ -14,7 +14,7 @@ import { storedFixture } from "#test/support/stored-fixture.ts";
 import { submissionFixture } from "./submission-fixture.ts";
 
 const routeOf = (owner: "cooperative" | "provincial-alliance") =>
-  planStageRoute({ award: "FLAG_VCA", season: "annual", owner });
+  aRoute(planStageRoute({ award: "FLAG_VCA", season: "annual", owner }));
 const appraised = aDraft({ state: "in-stage", route: routeOf("cooperative"), current: 1 });
 
 it.each<[string, Partial<Nomination>, boolean]>([

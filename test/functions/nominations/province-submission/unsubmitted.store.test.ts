@@ -12,7 +12,7 @@ import { localConfig } from "#infra/local/host/local-config.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { ReportedNomination } from "#schemas/nominations/reported-nomination.ts";
 import { maxSubmissionEntries } from "#schemas/submissions/province-submission.ts";
-import { aDraft } from "#test/support/a-nomination.ts";
+import { aDraft, aRoute } from "#test/support/a-nomination.ts";
 import { aPageRequest } from "#test/support/a-request.ts";
 import { cloneRecords } from "#test/support/many-records.ts";
 import { scanFromStart } from "#test/support/scan-from-start.ts";
@@ -29,7 +29,7 @@ const change = async (fields: Partial<Nomination>) => {
 
 beforeAll(async () => {
   deps = await storedFixture();
-  const route = planStageRoute({ award: "FLAG_VCA", season: "annual", owner: "cooperative" });
+  const route = aRoute(planStageRoute({ award: "FLAG_VCA", season: "annual", owner: "cooperative" }));
   const after = aDraft({ state: "in-stage", route, current: 0, dossierVersion: 1 });
   nomination = await deps.nominations.save({ after, events: [] });
 });

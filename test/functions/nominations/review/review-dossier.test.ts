@@ -1,6 +1,6 @@
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { handleStageTimeout } from "#functions/nomination-steps/wait.ts";
+import { escalateStage } from "#functions/nomination-steps/escalate-stage.ts";
 import { reviewDossier } from "#functions/nominations/review/serve-review.ts";
 import { StaleWrite } from "#functions/platform/pure/errors.ts";
 import type { Nominee } from "#schemas/nominations/nomination.ts";
@@ -16,7 +16,7 @@ let token = "";
 const openReview = (fields?: Parameters<typeof aReviewRequest>[1], linkToken = token) =>
   reviewDossier(deps, aReviewRequest(linkToken, fields));
 const timeOutAt = (at: string) =>
-  handleStageTimeout(
+  escalateStage(
     { ...deps, clock: { now: () => at } },
     {
       nominationId: anId("n", number),

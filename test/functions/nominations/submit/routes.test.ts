@@ -29,7 +29,6 @@ describe("routeFor", () => {
       ["appraisal", "council-vote", "decision"],
     ],
   ])("%s", (_, facts, names) => {
-    expect(planStageRoute(facts).map(({ name }) => name)).toEqual(names);
-    expect(planStageRoute(facts).every(({ secondsToAnswer }) => secondsToAnswer > 0)).toBe(true);
+    expect(planStageRoute(facts)).toEqual(names);
   });
 });

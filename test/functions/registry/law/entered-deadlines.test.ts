@@ -5,18 +5,18 @@ import { showHelp } from "#functions/help/show-help.ts";
 import { followIntake } from "#functions/jobs/follow-intake.ts";
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
 import { awaitRevision } from "#functions/nomination-steps/await-revision.ts";
-import { escalateRevision } from "#functions/nomination-steps/escalate-revision.ts";
 import type { TimedWait } from "#schemas/catalogue/stages.ts";
 import { deadlineFacts, signatureDue } from "#schemas/rules/deadline.rules.ts";
 import { getAllowedDays, setEnteredDeadlines } from "#schemas/values/allowed-days.ts";
-import { addSeconds, endOfDay, secondsBetween, startOfDay } from "#schemas/values/dates.ts";
-import { dueOfWait, firstTimeoutSeconds } from "#schemas/values/working-days.ts";
+import { addSeconds, endOfDay, startOfDay } from "#schemas/values/dates.ts";
+import { dueOfWait } from "#schemas/values/working-days.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { answerStage } from "#test/support/answer-stage.ts";
 import { deskFixture } from "#test/support/desk-fixture.ts";
 import { parsePage } from "#test/support/page-reader.ts";
 import { signedInAs } from "#test/support/sample-registry.ts";
 
+const plannedSeconds = 31 * 86_400;
 const monday = "2022-10-10T03:00:00.000Z";
 const tuesday = "2022-10-11T03:00:00.000Z";
 
@@ -56,7 +56,7 @@ it.each([
 
 it.each([2, 60])("keeps a waiting cluster's date when later votes get %i days", async (days) => {
   const deps = await openDesk();
-  const route = [{ name: "cluster-vote", secondsToAnswer: firstTimeoutSeconds } as const];
+  const route = [{ name: "cluster-vote", secondsToAnswer: plannedSeconds } as const];
   const waiting = await deps.nominate(1, { seasonId: "nam-2022", award: "FLAG_VCA", route });
   expect(waiting.clusterId).toBeDefined();
 
@@ -85,9 +85,9 @@ it.each([
 });
 
 describe("a correction's timeout", () => {
-  async function returnDossier(secondsToAnswer = firstTimeoutSeconds) {
+  async function returnDossier() {
     const deps = await openDesk();
-    const { id } = await deps.nominate(1, { route: [{ name: "appraisal", secondsToAnswer }] });
+    const { id } = await deps.nominate(1, { route: [{ name: "appraisal", secondsToAnswer: plannedSeconds }] });
     await answerStage(deps, id, { outcome: "returned", reasons: [{ reason: "Thiếu chữ ký" }] });
     const input = { nominationId: id, current: 0, visit: 2, taskToken: "first" };
     await awaitRevision(deps, input);
@@ -111,7 +111,7 @@ describe("a correction's timeout", () => {
       expires: endOfDay("2022-12-31"),
     });
 
-    deps.setNow(addSeconds(monday, firstTimeoutSeconds));
+    deps.setNow(addSeconds(monday, plannedSeconds));
     await awaitRevision(deps, { ...input, taskToken: "second" });
     expect(await deps.links.find(token)).not.toHaveProperty("void");
   });
@@ -120,25 +120,15 @@ describe("a correction's timeout", () => {
     ["on the day after the grace", ["2022-10-13", "2022-11-03"], "lapsed"],
     ["not on the last day of grace", ["2022-10-13", "2022-11-02"], undefined],
     ["not straight after a long outage", ["2022-11-03", "2022-11-03"], undefined],
-  ])("is applied by the sweep under an old plan, %s", async (_when, days, outcome) => {
+    ["a working day after a long outage", ["2022-11-03", "2022-11-05"], "lapsed"],
+  ])("is applied by the sweep, %s", async (_when, days, outcome) => {
     enter("revision", 2, "2022-10-01");
-    const { deps } = await returnDossier(31 * 86_400);
+    const { deps } = await returnDossier();
 
     for (const day of days) {
       deps.setNow(startOfDay(day));
       expect(await sweepDeadlines(deps)).toMatchObject({ failed: 0 });
     }
     expect((await deps.stage(1, 2)).answer?.outcome).toBe(outcome);
-  });
-
-  it("waits no longer than the days of grace, in case the correction restarts", async () => {
-    enter("revision", 60, "2022-10-01");
-    const { deps, input } = await returnDossier();
-    deps.setNow(tuesday);
-
-    expect(await escalateRevision(deps, input)).toEqual({
-      outcome: "waiting",
-      seconds: secondsBetween(tuesday, endOfDay("2022-11-01")),
-    });
   });
 });

@@ -3,7 +3,7 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { showHome } from "#functions/home/show-home.ts";
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
-import { handleStageTimeout } from "#functions/nomination-steps/wait.ts";
+import { escalateStage } from "#functions/nomination-steps/escalate-stage.ts";
 import { loadUploadDestination } from "#functions/nominations/documents/upload-destination.ts";
 import { showDossier } from "#functions/tracking/show-dossier.ts";
 import { answerMeeting } from "#functions/votes/bloc-meeting/answer-meeting.ts";
@@ -81,7 +81,7 @@ it("offers the vote during intake without an email, and lets nothing lapse", asy
   expect(await listTasks(leader)).toMatchObject([{ kind: "blocSession", isOptional: true, intakeEnds: "2023-01-16" }]);
   expect(mailsTo(leader, "Tổ chức bình xét")).toEqual([]);
   const { id, visit } = await deps.findNomination(2);
-  expect(await handleStageTimeout(deps, { nominationId: id, visit })).toMatchObject({ outcome: "waiting" });
+  expect(await escalateStage(deps, { nominationId: id, visit })).toMatchObject({ outcome: "waiting" });
   expect(await deps.nominations.listEvents(id)).toEqual([]);
 });
 

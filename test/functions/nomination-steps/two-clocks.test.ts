@@ -1,0 +1,141 @@
+// @module-tag premerge
+
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { draftDecisionForGroup } from "#functions/decisions/draft/draft-group.ts";
+import { alignSignatureDeadline } from "#functions/decisions/sign/align-signature-deadline.ts";
+import { escalateSignature } from "#functions/decisions/sign/escalate-signature.ts";
+import { requestSignature } from "#functions/decisions/sign/request-signature.ts";
+import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
+import { awaitRevision } from "#functions/nomination-steps/await-revision.ts";
+import { escalateRevision } from "#functions/nomination-steps/escalate-revision.ts";
+import { escalateStage } from "#functions/nomination-steps/escalate-stage.ts";
+import { openStage } from "#functions/nomination-steps/open-stage.ts";
+import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
+import { RegistryFile } from "#schemas/registry/registry-file.ts";
+import { aRoute } from "#test/support/a-nomination.ts";
+import { anId, aSession } from "#test/support/a-session.ts";
+import { answerStage } from "#test/support/answer-stage.ts";
+import { deskFixture } from "#test/support/desk-fixture.ts";
+import { freezeAsDesk, unfreezeAsDesk } from "#test/support/freezing.ts";
+
+let deps: Awaited<ReturnType<typeof deskFixture>>;
+beforeEach(async () => {
+  deps = await deskFixture();
+});
+afterEach(() => deps.close());
+
+const nominationId = anId("n", 1);
+const stage = { nominationId, current: 0, visit: 1, taskToken: "next" };
+const revision = { ...stage, visit: 2 };
+
+const goTo = (day: string) => deps.setNow(`${day}T03:00:00.000Z`);
+const countEvents = async (kind: string) => (await deps.kinds(1)).filter((one) => one === kind).length;
+const sweep = async () => expect(await sweepDeadlines(deps)).toMatchObject({ failed: 0 });
+const timeOut = () => retryOnConflict(() => escalateStage(deps, stage));
+
+async function returnDossier() {
+  await deps.nominate(1);
+  await answerStage(deps, nominationId, { outcome: "returned", reasons: [{ reason: "Thiếu chữ ký" }] });
+  await awaitRevision(deps, { ...revision, taskToken: "first" });
+}
+
+describe("a passed deadline", () => {
+  it.each([
+    ["the sweep alone", sweep],
+    ["the sweep and then the workflow", () => sweep().then(timeOut)],
+    ["the workflow and then the sweep", () => timeOut().then(sweep)],
+    ["both at once", () => Promise.all([sweep(), timeOut()])],
+  ])("is recorded once by %s, as is the lapse, after an early timeout", async (_, act) => {
+    await deps.nominate(1, { route: aRoute(["appraisal"]) });
+    await timeOut();
+
+    goTo("2022-11-08");
+    await act();
+    expect(await countEvents("stage-escalated")).toBe(1);
+
+    goTo("2023-10-02");
+    await act();
+    expect([await countEvents("stage-escalated"), await countEvents("lapsed")]).toEqual([1, 1]);
+  });
+
+  it("leaves the day that the workflow granted after an outage", async () => {
+    await returnDossier();
+    goTo("2022-12-05");
+    await escalateRevision(deps, revision);
+
+    goTo("2022-12-06");
+    await sweep();
+    expect(await countEvents("lapsed")).toBe(0);
+
+    goTo("2022-12-07");
+    await sweep();
+    expect(await countEvents("lapsed")).toBe(1);
+  });
+
+  it("is not recorded while the dossier waits behind another vote", async () => {
+    const { seasonId } = await deps.nominate(1, { route: aRoute(["council-vote"]) });
+    await deps.sessions.save(aSession({}, { seasonId, body: "council", closesAt: "2022-11-15T10:00:00.000Z" }));
+
+    goTo("2022-11-08");
+    await timeOut();
+    await sweepDeadlines(deps);
+    expect(await countEvents("stage-escalated")).toBe(0);
+  });
+});
+
+describe("an early timeout", () => {
+  it("only stores a stage's next token", async () => {
+    await deps.nominate(1);
+    const sentCount = deps.mails.length;
+
+    goTo("2022-10-14");
+    await timeOut();
+    await openStage(deps, stage);
+    expect(deps.mails.slice(sentCount)).toEqual([]);
+    expect(await deps.stage(1)).toMatchObject({ taskToken: "next", escalations: 0 });
+  });
+
+  it("asks no new officer to correct a dossier that is on hold", async () => {
+    await returnDossier();
+    await freezeAsDesk(deps, nominationId);
+    const role = { role: "officer", organisationId: "htx-po-ko", personId: "chu-tich", from: "2020-01-01" };
+    await deps.importRegistryFile(RegistryFile.parse({ roles: [role] }));
+    const sentCount = deps.mails.length;
+
+    goTo("2022-10-26");
+    await escalateRevision(deps, revision);
+    await awaitRevision(deps, revision);
+    expect(deps.mails.slice(sentCount)).toEqual([]);
+  });
+});
+
+describe("a signer whose deadline has moved", () => {
+  const decisionId = anId("d", 1);
+  const timeOutSignature = () => escalateSignature(deps, { decisionId });
+  const freeze = () => freezeAsDesk(deps, nominationId);
+
+  it.each([
+    ["a timeout", timeOutSignature],
+    ["a timeout of a blocked draft", () => freeze().then(timeOutSignature)],
+    ["a restart of a blocked draft", freeze],
+  ])("keeps his only link after %s", async (_, interrupt) => {
+    await deps.nominate(1, { route: aRoute(["decision"]) });
+    await draftDecisionForGroup(deps, {
+      id: decisionId,
+      seasonId: "dot-xuat",
+      award: "MERIT_CHAIR",
+      actor: { kind: "system" },
+    });
+    await requestSignature(deps, { decisionId, taskToken: "first" });
+    await freeze();
+    goTo("2022-10-14");
+    await unfreezeAsDesk(deps, nominationId);
+    await alignSignatureDeadline(deps, decisionId);
+
+    goTo("2022-10-25");
+    await interrupt();
+    await requestSignature(deps, { decisionId, taskToken: "next" });
+    expect(deps.mailedTokens("sign")).toHaveLength(1);
+    expect(await deps.decisions.find(decisionId)).toMatchObject({ taskToken: "next" });
+  });
+});
