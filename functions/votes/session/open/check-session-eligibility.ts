@@ -36,7 +36,7 @@ export type SessionEligibility = {
 };
 
 /**
- * The session's day and the selected nomination ids. Unit names and concerns are loaded only for selected nominations.
+ * The session's day and the selected nomination ids. Concerns are loaded only for selected nominations.
  * Until some are selected, recusals consider only the members' offices, not their seats as officers of units.
  */
 type EligibilityOptions = { readonly day: LocalDate; readonly selectedIds: readonly string[] };
@@ -128,7 +128,7 @@ async function buildCandidates(
   selectedIds: readonly string[],
 ): Promise<Candidate[]> {
   const selected = nominations.filter(({ id }) => selectedIds.includes(id));
-  const unitIds = selected.map(({ nominee }) => nominee.organisationId);
+  const unitIds = nominations.map(({ nominee }) => nominee.organisationId);
   const [organisations, concerns, recusedPeople] = await Promise.all([
     deps.registry.findOrganisations([...new Set(unitIds)]),
     loadConcerns(deps, selected),
@@ -155,7 +155,7 @@ async function buildCandidates(
   });
 }
 
-/** Says who is nominated for what, under the unit's present name if the unit was loaded. */
+/** Says who is nominated for what, under the unit's present name. */
 function identityFields(nomination: ListedNomination, unit: Organisation | undefined) {
   const { id, reference, award, province, visit } = nomination;
   const { kind, name, position, namesake, organisationId } = nameNominee(nomination.nominee, unit);
