@@ -84,7 +84,7 @@ export const MinutesDocument = Letterhead.omit({ mode: true, place: true }).exte
   rounds: z.array(MinutesRound).min(1),
   /** How the chair broke a tie that remained after the last round. */
   chairDecision: z.array(longLine).min(1).optional(),
-  /** Heads `chairDecision` if someone other than the chair breaks this body's ties. */
+  /** Heads `chairDecision` with the office that broke the tie, if that is known. */
   tieHeading: shortLine.optional(),
   /** The statement required when a unanimous result reveals the votes. */
   unanimous: longLine.optional(),

@@ -83,10 +83,16 @@ export type ChairWait = z.infer<typeof ChairWait>;
 export const WithheldNominees = z.object({ at: Instant, nominationIds: z.array(Id).min(1) });
 export type WithheldNominees = z.infer<typeof WithheldNominees>;
 
+/** The offices that may break a national vote's tie. */
+export const TieOffice = z.enum(["cluster-leader", "cluster-deputy", "council-chair", "chairman"]);
+export type TieOffice = z.infer<typeof TieOffice>;
+
 /** The chair's ruling on a tie that remained after the last round. */
 export const ChairDecision = z.object({
   ...actorAndTime,
   name: NonEmptyString,
+  /** Absent in a bloc, whose reviewer always decides, and before data format 16. */
+  office: TieOffice.optional(),
   reason: NonEmptyString,
   /** Exactly as many of the tied nominees as there were places left. */
   chosen: z.array(Id),

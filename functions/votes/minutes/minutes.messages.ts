@@ -136,6 +136,7 @@ export const minutesMessages = {
   decidedInstead: (name: string, at: string, chosen: string) =>
     `${name}, được mời quyết định thay chủ tọa, quyết định lúc ${at}, chọn: ${chosen}.`,
   because: (reason: string) => `Lý do: ${reason.replace(/[\s.;,]+$/u, "")}.`,
+  decisionOf: (office: string) => `Quyết định của ${office}`,
   undecided: "Chủ tọa chưa quyết định trong thời hạn, nên các hồ sơ này được giữ lại cho phiên sau.",
   unanimous: (rows: string) =>
     `Mọi phiếu đều giống nhau đối với đối tượng số ${rows}. Vì vậy kết quả cho biết lựa chọn của mọi thành viên đã bỏ phiếu cho đối tượng đó.`,

@@ -15,6 +15,7 @@ import { finalResults, findFinalTie } from "../results/results.rules.ts";
 import { blocVoteMessages } from "../session/bloc-votes.messages.ts";
 import { describeEarlyVote } from "../session/early/early-vote.messages.ts";
 import { withCorrectedMeeting } from "../session/meeting.rules.ts";
+import { tieOfficeNames } from "../tie/tie-office.messages.ts";
 import { describeBlocTie } from "./minutes-bloc.rules.ts";
 import { buildMinutesSubject, describeAttendance, describeVenue, officialTitle } from "./minutes-meeting.rules.ts";
 import {
@@ -52,6 +53,7 @@ function composeMinutes(stored: MinutesFacts): MinutesDocument {
   const endedAt = sessionEndTime(session);
   const members = buildMinutesMembers(facts);
   const chairDecision = describeChairDecision(facts);
+  const tieOffice = session.chairDecision?.office;
   const signers = buildMinutesSigners(facts, members);
 
   return {
@@ -70,6 +72,7 @@ function composeMinutes(stored: MinutesFacts): MinutesDocument {
     threshold: describeThresholds(session).map(withRank),
     rounds: results.map((result) => buildMinutesRound(session, result, allianceName)),
     ...(chairDecision.length > 0 && { chairDecision }),
+    ...(tieOffice && { tieHeading: messages.decisionOf(tieOfficeNames.vi[tieOffice]) }),
     ...(allianceName !== undefined && {
       tieHeading: withRank(blocVoteMessages.vi.tie.decision),
     }),

@@ -73,7 +73,7 @@ const applyHoldBack = ({ heldBack: held }: Pick<Session, "heldBack">, result: Ca
 function applyChairDecision(
   { chairDecision, chairWait }: Pick<Session, "chairDecision" | "chairWait">,
   result: CandidateResult,
-): CandidateResult {
+): PublishedResult {
   if (result.outcome !== "not-chosen" || result.why !== "tie-at-last-place") return result;
   if (chairDecision) {
     const chosen = chairDecision.chosen.includes(result.nominationId);
@@ -82,6 +82,7 @@ function applyChairDecision(
       ...result,
       outcome: chosen ? "chosen" : "not-chosen",
       why: "chair-decided",
+      ...(chairDecision.office && { tieOffice: chairDecision.office }),
       ...(isRunnerUp && { runnerUp: true }),
     };
   }
@@ -132,6 +133,7 @@ export const describeResult = (
     | "isFailedBySilence"
     | "isFrozenAtCount"
     | "runnerUp"
+    | "tieOffice"
   >,
   round: number,
   language: Language,

@@ -1,4 +1,5 @@
 import { hasSecretCounts, hasTooFewBallots, secretFrozenIds } from "#schemas/rules/votes/secret-counts.rules.ts";
+import type { TieOffice } from "#schemas/votes/session-actions.ts";
 import type { CandidateResult, Session, SessionResult } from "#schemas/votes/session.ts";
 import type { VoteRule } from "#schemas/votes/vote-rule.ts";
 
@@ -9,10 +10,11 @@ export type PublishedResult = CandidateResult & {
   readonly isFailedBySilence?: true;
   /** Its counts are withheld because it was frozen at the count of this round or a later one. */
   readonly isFrozenAtCount?: true;
-  /** These three select the wording of a final result. */
+  /** These four select the wording of a final result. */
   readonly inBloc?: true;
   readonly ranking?: VoteRule["ranking"];
   readonly secondChance?: true;
+  readonly tieOffice?: TieOffice;
 };
 
 /**

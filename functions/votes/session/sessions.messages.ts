@@ -29,7 +29,7 @@ export const sessionMessages = defineMessages({
     states: {
       called: "Chưa đến giờ mở",
       open: "Đang nhận phiếu",
-      tied: "Chờ chủ tọa quyết định",
+      tied: "Xếp ngang nhau, chờ quyết định",
       counted: "Đã kiểm phiếu",
       announced: "Đã công bố",
       cancelled: "Đã hủy",
@@ -45,7 +45,7 @@ export const sessionMessages = defineMessages({
       unreached: {
         title: (names: string) => `Thư chưa tới: ${names}`,
         open: `Những người này có thể chưa bỏ phiếu được. Xin hỏi lại địa chỉ thư của họ, báo người quản trị sửa địa chỉ hoặc chuyển vai trò nếu cần, rồi gửi lại thư mời. Nếu đến giờ đóng mà thư mời vẫn chưa tới, phiên tự gia hạn ${sessionRules.autoExtensionWorkingDays} ngày làm việc, nhiều nhất ${sessionRules.maxAutoExtensions} lần một vòng.`,
-        tied: "Phiên đang chờ chủ tọa quyết định. Xin hỏi lại địa chỉ thư, rồi báo người quản trị sửa địa chỉ hoặc chuyển vai trò; thư mời kế tiếp tự gửi tới địa chỉ mới.",
+        tied: "Phiên đang chờ quyết định vì có hồ sơ xếp ngang nhau. Xin hỏi lại địa chỉ thư, rồi báo người quản trị sửa địa chỉ hoặc chuyển vai trò; thư mời kế tiếp tự gửi tới địa chỉ mới.",
         over: "Những người này chưa nhận được thư báo về phiên. Xin báo cho họ bằng cách khác, và báo người quản trị sửa địa chỉ.",
         again: "Gửi lại thư mời",
         registry: "Mở trang Thiết lập",
@@ -59,7 +59,7 @@ export const sessionMessages = defineMessages({
         `Đang bỏ phiếu vòng hai cho ${count} đối tượng xếp ngang nhau ở vị trí cuối cùng.`,
       counting: "Đã kiểm phiếu; đang chuyển kết quả tới từng hồ sơ. Kết quả và biên bản có ở đây sau vài phút.",
       tied: (names: string) =>
-        `Sau vòng cuối, các đối tượng sau vẫn bằng nhau ở vị trí cuối cùng: ${names}. Chủ tọa phiên được mời quyết định qua thư; biên bản có ở đây sau quyết định đó.`,
+        `Sau vòng cuối, các đối tượng sau vẫn bằng nhau ở vị trí cuối cùng: ${names}. Chủ tọa, hoặc người thay chủ tọa, được mời quyết định qua thư; biên bản có ở đây sau quyết định đó.`,
       cancelled: "Phiên đã hủy; các đề nghị trở lại chờ phiên khác.",
       opensLater: (at: string) => `Mọi thành viên được mời qua thư; phiên nhận phiếu từ ${at}.`,
       missing: (missing: number, quorum: number) => `Còn thiếu ${missing} phiếu: cần ít nhất ${quorum} để có kết quả.`,
@@ -131,7 +131,7 @@ export const sessionMessages = defineMessages({
     states: {
       called: "Not open yet",
       open: "Open for voting",
-      tied: "Waiting for the chair",
+      tied: "Tied, waiting for a decision",
       counted: "Counted",
       announced: "Announced",
       cancelled: "Cancelled",
@@ -147,7 +147,7 @@ export const sessionMessages = defineMessages({
       unreached: {
         title: (names: string) => `Emails could not be delivered to: ${names}`,
         open: `These people may have been unable to vote. Ask for the correct address, have an administrator correct it or hand over the role if needed, then send the invitation again. If it has still not arrived by the closing time, the session is extended automatically by ${sessionRules.autoExtensionWorkingDays} working days, at most ${sessionRules.maxAutoExtensions} times per round.`,
-        tied: "The session is waiting for its chair. Ask for the correct address, then have an administrator correct it or hand over the role. The next email is sent to the new address automatically.",
+        tied: "The session is waiting for a tie to be broken. Ask for the correct address, then have an administrator correct it or hand over the role. The next email is sent to the new address automatically.",
         over: "These people have not been notified about the session. Please contact them another way, and have an administrator correct the address.",
         again: "Send the invitation again",
         registry: "View the roles",
@@ -162,7 +162,7 @@ export const sessionMessages = defineMessages({
       counting:
         "The votes have been counted and the results are being applied to the nominations. The result and minutes will appear here in a few minutes.",
       tied: (names: string) =>
-        `After the last round, these nominees are still tied for the last place: ${names}. The chair is asked by email to decide. The minutes will appear here afterwards.`,
+        `After the last round, these nominees are still tied for the last place: ${names}. The chair, or whoever replaces the chair, is asked by email to decide. The minutes will appear here afterwards.`,
       cancelled: "Cancelled. The nominations will wait for another session.",
       opensLater: (at: string) => `Every member is invited by email. Voting opens at ${at}.`,
       missing: (missing, quorum) =>

@@ -2,8 +2,10 @@ import { defineMessages } from "#functions/platform/messages/catalogue.ts";
 import { notChosen } from "#functions/platform/messages/not-chosen.messages.ts";
 import { sessionRules } from "#schemas/catalogue/votes/session-rules.ts";
 import { withCount } from "#schemas/values/plural.ts";
+import type { TieOffice } from "#schemas/votes/session-actions.ts";
 import type { SessionResult, WorkerCounts } from "#schemas/votes/session.ts";
 import type { PlacesByKind, Share, VoteRule } from "#schemas/votes/vote-rule.ts";
+import { tieOfficeNames } from "../tie/tie-office.messages.ts";
 
 export type ResultFigures = {
   readonly runnerUp?: true | undefined;
@@ -11,6 +13,8 @@ export type ResultFigures = {
   readonly secondChance?: true | undefined;
   readonly isFailedBySilence?: true | undefined;
   readonly isFrozenAtCount?: true | undefined;
+  /** Who broke its tie. An older decision has no office, and keeps its words for `verify`. */
+  readonly tieOffice?: TieOffice | undefined;
   readonly agree: number;
   readonly returned: number;
   readonly basis: number;
@@ -141,7 +145,7 @@ export const voteMessages = defineMessages({
           : "Hồ sơ đang tạm dừng xét khi kiểm phiếu hoặc công bố, nên chưa quyết định gì và được giữ lại cho phiên sau.",
       withdrawn: () => "Hồ sơ đã được rút trước khi có kết quả.",
       "chair-decided": (result: ResultFigures) =>
-        `${stillTied(result)} ở vị trí cuối cùng sau vòng cuối; chủ tọa phiên quyết định chọn${result.chosen ? "" : " đối tượng khác"}.`,
+        `${stillTied(result)} ở vị trí cuối cùng sau vòng cuối; ${result.tieOffice ? tieOfficeNames.vi[result.tieOffice] : "chủ tọa phiên"} quyết định chọn${result.chosen ? "" : " đối tượng khác"}.`,
       "chair-silent": (result: ResultFigures) =>
         `${stillTied(result)} ở vị trí cuối cùng sau vòng cuối, và chưa có quyết định của chủ tọa trong thời hạn, nên hồ sơ được giữ lại cho phiên sau.`,
     },
@@ -234,10 +238,8 @@ export const voteMessages = defineMessages({
           ? "The nomination was on hold when the votes were counted, so it is kept for a later session. Its counts are not published, so that the next vote reveals nobody's ballot."
           : "The nomination was on hold when the votes were counted or the results announced, so nothing was decided. It is kept for a later session.",
       withdrawn: () => "The nomination was withdrawn before the result.",
-      "chair-decided": ({ agree, basis, chosen }: ResultFigures) =>
-        chosen
-          ? `Still tied for the last place (${agree} of ${basis} agree) after the last round; the chair chose this nominee.`
-          : `Still tied for the last place (${agree} of ${basis} agree) after the last round; the chair chose another nominee.`,
+      "chair-decided": ({ agree, basis, chosen, tieOffice }: ResultFigures) =>
+        `Still tied for the last place (${agree} of ${basis} agree) after the last round; ${tieOffice ? tieOfficeNames.en[tieOffice] : "the chair"} chose ${chosen ? "this" : "another"} nominee.`,
       "chair-silent": ({ agree, basis }: ResultFigures) =>
         `Still tied for the last place (${agree} of ${basis} agree) after the last round. The chair did not decide in time, so the nomination is kept for a later session.`,
     },

@@ -41,7 +41,7 @@ export function buildTieBreakRequestMail(
 ): Mail {
   const tie = findFinalTie(session);
   const isBloc = session.allianceId !== undefined;
-  const decider = isBloc ? "Liên minh tỉnh" : "chủ tọa";
+  const decider = isBloc ? "Liên minh tỉnh" : "ông/bà";
   const until = formatShortDate(toLocalDate(due));
   return buildSessionMail(
     session,
@@ -75,7 +75,7 @@ export const buildTiePassedOnMail = (context: NominationMailContext, occasion: s
     `Hồ sơ chậm, đã chuyển người khác xử lý: ${context.nomination.nominee.name}`,
     [
       paragraph(
-        "Phiên bỏ phiếu cần chủ tọa quyết định mà chủ tọa chưa trả lời, nên người khác đã được mời quyết định thay. Ông/bà không cần làm gì thêm.",
+        "Phiên bỏ phiếu cần thêm một quyết định mà người được mời chưa trả lời, nên người khác đã được mời quyết định thay. Ông/bà không cần làm gì thêm.",
       ),
       nominationFactsBlock(context),
       nominationPageButton(context, "Xem hồ sơ"),

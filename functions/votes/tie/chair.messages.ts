@@ -6,7 +6,7 @@ export const chairMessages = defineMessages({
   vi: {
     title: "Quyết định khi xếp ngang nhau",
     lead: (body: string, places: number) =>
-      `${body} đã bỏ phiếu ${places === 1 ? "mà vẫn còn một suất" : `mà vẫn còn ${places} suất`} cho các đối tượng bằng nhau dưới đây. Ông/bà quyết định với tư cách chủ tọa, hoặc thay chủ tọa khi chủ tọa có liên quan đến một đối tượng.`,
+      `${body} đã bỏ phiếu ${places === 1 ? "mà vẫn còn một suất" : `mà vẫn còn ${places} suất`} cho các đối tượng bằng nhau dưới đây. Ông/bà quyết định với tư cách chủ tọa, hoặc thay chủ tọa khi chủ tọa không trả lời hoặc có liên quan đến một đối tượng.`,
     rounds: "Kết quả các vòng",
     columns: {
       name: "Đối tượng",
@@ -21,12 +21,19 @@ export const chairMessages = defineMessages({
     choose: (places: number) => (places === 1 ? "Chọn một đối tượng" : `Chọn đúng ${places} đối tượng`),
     chooseAmong: (places: number, names: string) => `Chọn ${places} trong số: ${names}.`,
     chooseHint: "Lý do được thông báo cho đối tượng không được chọn.",
+    hold: {
+      title: (names: string) => `Đang tạm dừng xét: ${names}`,
+      consequence:
+        "Ông/bà vẫn chọn được hồ sơ đang tạm dừng. Kết quả được công bố ngay sau quyết định này; nếu khi đó hồ sơ được chọn còn tạm dừng, suất của hồ sơ ấy được để lại cho một phiên bỏ phiếu khác.",
+      heldBack: (names: string) =>
+        `Còn tạm dừng khi công bố kết quả, nên suất được để lại cho một phiên bỏ phiếu khác: ${names}.`,
+    },
     reason: "Lý do",
     reasonHint: "Ghi vào biên bản và hồ sơ của từng đối tượng. Ví dụ: Phong trào bền hơn, nhiều thành viên hơn",
     consequence: "Quyết định có hiệu lực ngay, được ghi tên ông/bà và không sửa được.",
     act: "Ghi quyết định",
     deadline: (at: string) => `Xin quyết định trước ${at}.`,
-    doneTitle: "Đã ghi quyết định của chủ tọa",
+    doneTitle: "Đã ghi quyết định",
     done: (name: string, at: string) => `${name} đã quyết định lúc ${at}.`,
     chosen: "Được chọn",
     next: "Kết quả đang được chuyển tới từng hồ sơ. Ông/bà không cần làm gì thêm.",
@@ -42,7 +49,7 @@ export const chairMessages = defineMessages({
   en: {
     title: "Break the tie",
     lead: (body: string, places: number) =>
-      `${body} has voted, and ${withCount(places, "place is", "places are")} left for the tied nominees below. You decide as the chair, or in the chair's place if the chair is connected with a nominee.`,
+      `${body} has voted, and ${withCount(places, "place is", "places are")} left for the tied nominees below. You decide as the chair, or in the chair's place if the chair has not answered or is connected with a nominee.`,
     rounds: "Results of the rounds",
     columns: {
       name: "Nominee",
@@ -57,12 +64,18 @@ export const chairMessages = defineMessages({
     choose: (places: number) => `Choose exactly ${withCount(places, "nominee")}`,
     chooseAmong: (places: number, names: string) => `Choose ${places} of: ${names}.`,
     chooseHint: "Nominees who are not chosen are told your reason.",
+    hold: {
+      title: (names) => `On hold: ${names}`,
+      consequence:
+        "You may still choose a nominee who is on hold. The result is announced right after your decision. If a chosen nominee is still on hold then, that place goes to another vote.",
+      heldBack: (names) => `Still on hold when the result was announced, so the place goes to another vote: ${names}.`,
+    },
     reason: "Reason",
     reasonHint: "Included in the minutes and in each nominee's record. Example: A longer record, more members",
     consequence: "The decision takes effect immediately, is recorded under your name and cannot be changed.",
     act: "Record the decision",
     deadline: (at: string) => `Please decide before ${at}.`,
-    doneTitle: "The chair's decision has been recorded",
+    doneTitle: "The decision has been recorded",
     done: (name: string, at: string) => `${name} decided at ${at}.`,
     chosen: "Chosen",
     next: "The results are being applied to the nominations. You do not need to do anything else.",

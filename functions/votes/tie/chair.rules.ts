@@ -12,9 +12,11 @@ import type { ChairWait } from "#schemas/votes/session-actions.ts";
 import type { Candidate, Session } from "#schemas/votes/session.ts";
 import { chairMessages } from "./chair.messages.ts";
 
-/** The chair's options in a tie: the tied nominees who are still eligible, and the number of places left. */
+/** The chair's options in a tie: the tied nominees who are still in the vote, and the number of places left. */
 export type TieBreakOptions = {
   readonly offered: readonly Id[];
+  /** Those of `offered` who were put on hold after the count. */
+  readonly onHold: readonly Id[];
   readonly places: number;
   /** If places are split by kind: the offered nominees of each kind, and how many of them to choose. */
   readonly pools?: readonly Pick<PlacePool, "nominationIds" | "places">[];

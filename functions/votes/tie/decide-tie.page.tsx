@@ -42,11 +42,24 @@ export function DecideTiePage({ session, options, form }: Props) {
       />
       {due !== undefined && <p>{messages.deadline(formatDateTime(due, language))}</p>}
       <RoundCountsTable session={session} options={options} />
+      <HoldNotice session={session} options={options} />
       <ConfirmStep action={pagePathname(pageContext)} submitLabel={messages.act}>
         <FormFields form={form} />
         <p>{messages.consequence}</p>
       </ConfirmStep>
     </Layout>
+  );
+}
+
+function HoldNotice({ session, options }: Pick<Props, "session" | "options">) {
+  const { hold } = chairMessages[usePageContext().language];
+  const onHold = session.candidates.filter(({ nominationId }) => options.onHold.includes(nominationId));
+  if (onHold.length === 0) return null;
+
+  return (
+    <Notice kind="warning" title={hold.title(onHold.map(({ name }) => name).join("; "))}>
+      <p>{hold.consequence}</p>
+    </Notice>
   );
 }
 
@@ -122,6 +135,9 @@ export function TieDecidedPage({ session, isRepeatSubmission }: TieDecidedPagePr
     .map(({ name, nominationId }) =>
       decision.runnersUp?.includes(nominationId) ? `${name} (${blocVoteMessages[language].tie.merit})` : name,
     );
+  const heldBack = session.candidates.filter(
+    ({ nominationId: id }) => decision.chosen.includes(id) && session.heldBack?.nominationIds.includes(id),
+  );
   const title = session.allianceId === undefined ? messages.doneTitle : blocVoteMessages[language].tie.recorded;
   const isPostedReasonSaved = Prose.parse(pageContext.postedForm?.get("reason") ?? "") === decision.reason;
 
@@ -138,6 +154,7 @@ export function TieDecidedPage({ session, isRepeatSubmission }: TieDecidedPagePr
           { label: messages.reason, value: decision.reason },
         ]}
       />
+      {heldBack.length > 0 && <p>{messages.hold.heldBack(heldBack.map(({ name }) => name).join("; "))}</p>}
       <p>{messages.next}</p>
       {!isPostedReasonSaved && <TypedTexts form={pageContext.postedForm} />}
     </Layout>

@@ -11,6 +11,7 @@ import type { Deps } from "#functions/ports/deps.ts";
 import { page, type PageRequest } from "#functions/serving/page.ts";
 import { serveForm } from "#functions/serving/serve-form.ts";
 import type { Id } from "#schemas/primitives.ts";
+import type { PersonRole } from "#schemas/registry/registry.ts";
 import { roundPlacePools } from "#schemas/rules/votes/rounds.rules.ts";
 import type { ChairDecision } from "#schemas/votes/session-actions.ts";
 import type { Session } from "#schemas/votes/session.ts";
@@ -20,6 +21,7 @@ import { loadExcludedNominees } from "../session/session-nominations.ts";
 import { blocTieForm, listTiedGroups, toBlocTieDecision } from "./bloc-tie.rules.ts";
 import { awaitsTieBreak, tieBreakForm, type TieBreakOptions } from "./chair.rules.ts";
 import { DecideTiePage, TieDecidedPage } from "./decide-tie.page.tsx";
+import { loadTieOffice } from "./tie-breaker.ts";
 
 type LinkRequest = Pick<PageRequest, "method" | "form" | "pageContext"> & {
   readonly token: string;
@@ -42,10 +44,10 @@ export async function decideTie(deps: DepsFrom<typeof dependencies>, request: Li
   const resolved = await resolveLink(deps, token, "chair");
   if (resolved.outcome === "dead") return showDeadLink(deps, pageContext, resolved.why);
 
-  const { subjectId, personId } = resolved.link;
+  const { subjectId } = resolved.link;
   const session = await deps.sessions.find(subjectId);
   if (!session) throw new NotFound(`Session ${subjectId} was not found`);
-  if (awaitsTieBreak(session)) return serveTieBreakForm(deps, request, session, personId);
+  if (awaitsTieBreak(session)) return serveTieBreakForm(deps, request, session, resolved.link);
 
   const isPost = request.method === "POST";
   return htmlReply(pageContext, TieDecidedPage, { session, isRepeatSubmission: isPost }, isPost ? 409 : 200);
@@ -55,14 +57,16 @@ async function serveTieBreakForm(
   deps: DepsFrom<typeof dependencies>,
   request: LinkRequest,
   session: Session,
-  chairId: string,
+  chair: Pick<PersonRole, "organisationId" | "personId" | "role">,
 ): Promise<Reply> {
   const { pageContext } = request;
   const options = await loadTieBreakOptions(deps, session);
   const render = (form: FormState) => DecideTiePage({ session, options, form });
   const save = async (choice: Pick<ChairDecision, "chosen" | "reason" | "runnersUp">) => {
-    const name = (await deps.registry.findPerson(chairId))?.name ?? chairId;
-    const result = await settleTie(deps, session.id, { by: chairId, name, ...choice });
+    const by = chair.personId;
+    const [person, office] = await Promise.all([deps.registry.findPerson(by), loadTieOffice(deps, session, chair)]);
+    const decider = { by, name: person?.name ?? by, ...(office && { office }) };
+    const result = await settleTie(deps, session.id, { ...decider, ...choice });
     return result.outcome === "settled"
       ? pagePathname(pageContext)
       : htmlReply(pageContext, TieDecidedPage, { session: result.session, isRepeatSubmission: true }, 409);
@@ -85,13 +89,14 @@ async function serveTieBreakForm(
   });
 }
 
-/** Loads the chair's options. Nominees who left the vote since the count, or are frozen, are not offered. */
+/**
+ * Loads the chair's options, without the nominees who have left the vote. One who was put on hold after the count stays,
+ * or anybody could decide the tie by objecting to a rival. Her hold acts only at the announcement.
+ */
 async function loadTieBreakOptions(deps: Pick<Deps, "nominations">, session: Session): Promise<TieBreakOptions> {
   const tie = findFinalTie(session);
   const { gone, frozen } = await loadExcludedNominees(deps, session, session.round);
-  const offered = (tie?.tied ?? [])
-    .map(({ nominationId }) => nominationId)
-    .filter((id) => !gone.has(id) && !frozen.has(id));
+  const offered = (tie?.tied ?? []).map(({ nominationId }) => nominationId).filter((id) => !gone.has(id));
 
   const pools = roundPlacePools(session, session.round + 1).map((pool) => {
     const nominationIds = offered.filter((id) => pool.nominationIds.includes(id));
@@ -102,6 +107,7 @@ async function loadTieBreakOptions(deps: Pick<Deps, "nominations">, session: Ses
   });
   return {
     offered,
+    onHold: offered.filter((id) => frozen.has(id)),
     places: pools.reduce((sum, { places }) => sum + places, 0),
     pools,
   };

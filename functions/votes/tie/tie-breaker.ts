@@ -8,6 +8,7 @@ import type { Seat, SeatHolder } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { findRecusals } from "#schemas/rules/votes/current-voters.rules.ts";
 import { addSeconds, toLocalDate } from "#schemas/values/dates.ts";
+import type { TieOffice } from "#schemas/votes/session-actions.ts";
 import type { Session } from "#schemas/votes/session.ts";
 import { findFinalTie } from "../results/results.rules.ts";
 import { isResultPending } from "../results/withdrawal.rules.ts";
@@ -67,6 +68,19 @@ async function loadTieBreakerSeats({ registry }: Pick<Deps, "registry">, session
     organisationId === undefined ? [] : [{ role: "cluster-voter", organisationId } as const],
   );
   return [...clusterSeats, ...nationalSeats];
+}
+
+/** Says in which office a seat breaks a session's tie. Undefined for a bloc's reviewer. */
+export async function loadTieOffice(
+  deps: Pick<Deps, "registry">,
+  session: Session,
+  { role, organisationId }: Seat,
+): Promise<TieOffice | undefined> {
+  if (role === "council-chair" || role === "chairman") return role;
+  if (role !== "cluster-voter") return undefined;
+
+  const cluster = await loadSessionCluster(deps, session);
+  return organisationId === cluster?.leader ? "cluster-leader" : "cluster-deputy";
 }
 
 async function mayBreakTie(

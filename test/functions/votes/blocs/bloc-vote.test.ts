@@ -10,6 +10,7 @@ import { handOverSeatInSessions } from "#functions/votes/seats/hand-over-seats.t
 import { resolveVoteRule } from "#functions/votes/session/applicable-rule.rules.ts";
 import { cancelSessionRoute } from "#functions/votes/session/manage/cancel-session.ts";
 import { openSessionRoute } from "#functions/votes/session/open/open-session.ts";
+import { remainingBlocPlaces } from "#functions/votes/session/places.rules.ts";
 import { showSession } from "#functions/votes/session/view/show-session.ts";
 import { listVisibleSessions } from "#functions/votes/session/view/visible-sessions.ts";
 import { askChair } from "#functions/votes/tie/ask-chair.ts";
@@ -18,6 +19,7 @@ import type { VoteRegulation } from "#schemas/votes/vote-regulation.ts";
 import { linkRequestBuilder } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
 import { aBloc, blocFixture, type BlocFixture, range } from "#test/support/bloc-fixture.ts";
+import { freezeAsDesk } from "#test/support/freezing.ts";
 import { parsePage } from "#test/support/page-reader.ts";
 
 let deps: BlocFixture;
@@ -141,6 +143,28 @@ it("lets the reviewer choose between equal ranks, at the last flag and the last 
   expect.soft(whileTied).toContain("Chờ Liên minh tỉnh quyết định");
   const decided = parsePage(await decideTie(deps, linkRequestBuilder("chair")(token))).text;
   expect([whileTied, decided, await readSession()].join(" ")).not.toMatch(/chủ tọa/iu);
+});
+
+it("lets the reviewer give a tied flag to a unit on hold, which leaves it for another vote", async () => {
+  deps = await blocFixture({ season: { flagsPerCluster: 1 } });
+  for (const unit of [1, 2]) await deps.nominate(unit, 95);
+  await deps.openVote("can-bo-1", [1, 2]);
+  for (const unit of range(1, 12)) await deps.cast(unit, [1, 2], () => true);
+  await deps.count();
+  await askChair(deps, { sessionId: deps.sessionId, taskToken: "tie" });
+  await freezeAsDesk(deps, anId("n", 1));
+
+  const [token = ""] = deps.mailedTokens("chair", "lan");
+  const request = linkRequestBuilder("chair");
+  expect(parsePage(await decideTie(deps, request(token))).text).toContain("Đang tạm dừng xét: HTX mẫu 01");
+  const choice = { [`place-${anId("n", 1)}`]: "flag", [`place-${anId("n", 2)}`]: "merit", reason: "Bền hơn" };
+  expect((await decideTie(deps, request(token, choice))).status).toBe(303);
+  await deps.announce();
+
+  expect(await blocResults([1, 2])).toEqual([undefined, { rank: 2, award: "MERIT_PROVINCE" }]);
+  const session = await loadSession();
+  const season = (await deps.registry.findSeason(session.seasonId))!;
+  expect(remainingBlocPlaces(season, { earlier: [session], meetings: [] }).flags).toBe(1);
 });
 
 it("gives each unit's one ballot to its longest-serving officer, and nobody two", async () => {

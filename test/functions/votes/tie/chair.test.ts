@@ -2,7 +2,9 @@
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { finalResults } from "#functions/votes/results/results.rules.ts";
+import { remainingFlagPlaces } from "#functions/votes/session/places.rules.ts";
 import { decideTie } from "#functions/votes/tie/decide-tie.ts";
+import { loadTieOffice } from "#functions/votes/tie/tie-breaker.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { aBallotRequest } from "#test/support/a-request.ts";
@@ -89,19 +91,41 @@ describe("a tie after two rounds", () => {
     expect((await chairPage(token)).status).toBe(200);
   });
 
-  it("is settled without frozen nominees, who wait for a later session", async () => {
+  it("names the office that decided in place of a recused chair", async () => {
+    await chairPage(deps.chairToken(), choiceFields([1, 2, 3, 4], "Phong trào bền"));
+    await run.resume();
+
+    const [lost] = await deps.nominations.listEvents(id(5));
+    const mail = deps.mails.find(({ kind }) => kind === "result-told");
+    for (const text of [lost!.facts["reason"], mail!.text.replaceAll(/\s+/gu, " ")]) {
+      expect(text).toContain("Chủ tịch Hội đồng Thi đua - Khen thưởng quyết định chọn đối tượng khác.");
+      expect(text).not.toMatch(/chủ tọa/iu);
+    }
+  });
+
+  it("tells a cluster's leader from its deputy", async () => {
+    const session = await deps.loadSession(1);
+    const officeOf = (organisationId: string) =>
+      loadTieOffice(deps, session, { role: "cluster-voter", organisationId });
+    expect([await officeOf("lm-lam-dong"), await officeOf("lm-gia-lai")]).toEqual(["cluster-leader", "cluster-deputy"]);
+  });
+
+  it.each([
+    { chosen: [1, 2, 3, 5], freeFlags: 1 },
+    { chosen: [1, 2, 3, 4], freeFlags: 0 },
+  ])("offers a nominee on hold, and leaves $freeFlags flags after choosing $chosen", async ({ chosen, freeFlags }) => {
     await freezeAsDesk(deps, id(5));
     const token = deps.chairToken();
-    expect(String((await chairPage(token)).body)).not.toContain(`value="${id(5)}"`);
-    expect((await chairPage(token, choiceFields([1, 2, 3, 5], "Phong trào bền"))).status).toBe(422);
-    expect((await chairPage(token, choiceFields([1, 2, 3, 4], "Phong trào bền"))).status).toBe(303);
+    expect((await chairPage(token)).body).toMatch(/Đang tạm dừng xét: HTX lam-dong.*một phiên bỏ phiếu khác/su);
+    expect((await chairPage(token, choiceFields(chosen, "Phong trào bền"))).status).toBe(303);
     await run.resume();
-    const outcomes = finalResults(await deps.loadSession(1)).map(({ outcome, why }) => `${outcome}: ${why}`);
-    expect(outcomes).toEqual([...Array<string>(4).fill("chosen: chair-decided"), "waiting: frozen"]);
-    expect(await deps.nominations.find(id(5))).toMatchObject({
-      state: "in-stage",
-      visit: 1,
-    });
+
+    const session = await deps.loadSession(1);
+    expect(finalResults(session).at(-1)).toMatchObject({ nominationId: id(5), outcome: "waiting", why: "frozen" });
+    expect(await deps.nominations.find(id(5))).toMatchObject({ state: "in-stage", visit: 1 });
+    const quota = { seasonPlaces: 4, byKind: undefined, allianceIds: [], earlier: [session] };
+    expect(remainingFlagPlaces(quota).flagPlaces).toBe(freeFlags);
+    expect(String((await chairPage(token)).body).includes("Còn tạm dừng khi công bố")).toBe(freeFlags > 0);
   });
 
   it("passes from a silent council chair to the chairman, and the nominators are told", async () => {
@@ -119,7 +143,7 @@ describe("a tie after two rounds", () => {
     const told = [...held, ...deps.mails].filter(({ subject }) => subject.startsWith("Hồ sơ chậm"));
     expect(told).toHaveLength(1);
     await chairPage(deps.chairToken(), choiceFields([1, 2, 3, 4], "Thay chủ tọa"));
-    expect((await deps.loadSession(1)).chairDecision?.by).toBe("chu-tich");
+    expect((await deps.loadSession(1)).chairDecision).toMatchObject({ by: "chu-tich", office: "chairman" });
   });
 
   it("is put to each chair three times, after which the nominees keep waiting", async () => {
@@ -130,7 +154,7 @@ describe("a tie after two rounds", () => {
     // The second chair's deadline moves from a Sunday to Monday at 17:00.
     for (const day of [23, 26]) await run.advanceTo(`2022-10-${day}T10:00:00.000Z`);
     expect(chairRequests()).toHaveLength(6);
-    expect(chairRequests().at(-1)?.subject).toMatch(/^Nhắc: cần chủ tọa quyết định/);
+    expect(chairRequests().at(-1)?.subject).toMatch(/^Nhắc: cần ông\/bà quyết định/);
     const last = deps.chairToken();
     // The chair's last chance does not end on a Saturday.
     await run.advanceTo("2022-10-29T10:00:00.000Z");
