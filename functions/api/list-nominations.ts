@@ -141,7 +141,7 @@ async function loadOtherList(
 
 /** The seat then depends on who may act and on what the caller may see, which takes further reads. */
 function mayBeInterrupted(turn: Turn | undefined): boolean {
-  return turn?.waitsFor === "hold" || turn?.session?.state === "tied";
+  return turn?.interruption !== undefined || turn?.waitsFor === "hold" || turn?.session?.state === "tied";
 }
 
 function toDeskFilter({ season = "", stage, name = "", province = "", overdue, frozen }: Params): DeskFilter {

@@ -12,7 +12,7 @@ import { administratorSeat, type Deadline, deskSeat } from "#schemas/work/obliga
 
 /** Other work that a stage must wait for. Its task and the dossier's turn both read it. */
 export type Interruption = {
-  readonly kind: "duplicate" | "freeze" | "objection" | "other-awardee" | "refusal" | "tie";
+  readonly kind: "duplicate" | "freeze" | "objection" | "other-awardee" | "refusal" | "tie" | "vote-obstacle";
   /** It belongs to the first in which somebody may act. Empty if an earlier release did not store who was asked. */
   readonly seats: readonly Seat[];
   /** Set if only those holders may act who were sent a link. */
@@ -92,6 +92,22 @@ export function findFreeze(nomination: ListedNomination): Interruption | undefin
 /** Nobody can sign until the desk ends an awardee's block, or drafts again without the name. */
 export function describeBlockedDecision({ openedAt }: Decision): Interruption {
   return { kind: "other-awardee", seats: [deskSeat], since: openedAt, deadline: undefined };
+}
+
+/**
+ * A cluster's leader has no task while no flag is left for a dossier, or too many members are recused from it. The desk
+ * must remove the obstacle or end the dossier, by the stage's deadline. The sweep moves a bloc's dossier to its reviewer.
+ */
+export function findVoteObstacle(
+  { holder, since, wait }: ListedNomination,
+  stageDeadline: Deadline | undefined,
+): Interruption | undefined {
+  const isObstructed = wait?.voteObstacle === "places" || wait?.voteObstacle === "recusals";
+  if (!isObstructed || holder?.role !== "cluster-voter") return undefined;
+
+  // The administrators have this task from the start, so it never passes on.
+  const deadline = stageDeadline && { ...stageDeadline, passesOn: undefined };
+  return { ...decidedByDesk, kind: "vote-obstacle", since, deadline };
 }
 
 /** Finds the tie that a chair has been asked to break. It interrupts every dossier on the vote's list. */

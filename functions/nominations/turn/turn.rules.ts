@@ -17,7 +17,13 @@ import { isListedIn } from "../lifecycle/listing.rules.ts";
 import { lacksBloc } from "../stages/desk-actions.rules.ts";
 import { findCoveringSession, isOnList } from "../stages/waiting.rules.ts";
 import { findDecisionStep, leaderSeats, withPassingOn } from "./decision-step.rules.ts";
-import { describeBlockedDecision, findOwnInterruption, findTie, type Interruption } from "./interruption.rules.ts";
+import {
+  describeBlockedDecision,
+  findOwnInterruption,
+  findTie,
+  findVoteObstacle,
+  type Interruption,
+} from "./interruption.rules.ts";
 
 /** What an open nomination can wait for. The API publishes these codes. */
 export const waitSubjects = [
@@ -104,9 +110,14 @@ export function findTurn(facts: TurnFacts, now: Instant): Turn | undefined {
   return { ...turn, seat, waitsFor, since, deadline: deadline && withPassingOn(deadline, now), interruption };
 }
 
-function findInterruption(facts: TurnFacts, { waitsFor, session }: Turn, now: Instant): Interruption | undefined {
+function findInterruption(
+  facts: TurnFacts,
+  { waitsFor, session, deadline }: Turn,
+  now: Instant,
+): Interruption | undefined {
   if (waitsFor === "hold") return findOwnInterruption(facts, now);
   if (waitsFor === "other-awardee") return facts.decision && describeBlockedDecision(facts.decision);
+  if (waitsFor === "vote") return findVoteObstacle(facts.nomination, deadline);
   return facts.hidesTie ? undefined : findTie(session, now);
 }
 
@@ -189,9 +200,8 @@ function findStoredSeat(nomination: ListedNomination): Seat | undefined {
 
 /** Lists the seats whose turn it can be unless there is a tie, so that a caller can read them early, in one batch. */
 export function listPossibleSeats(nomination: ListedNomination): Seat[] {
-  const unblockers = isBlocked(nomination)
-    ? [deskSeat, administratorSeat, ...(nomination.refusal?.approvers ?? [])]
-    : [];
+  const awaitsDesk = isBlocked(nomination) || nomination.wait?.voteObstacle !== undefined;
+  const unblockers = awaitsDesk ? [deskSeat, administratorSeat, ...(nomination.refusal?.approvers ?? [])] : [];
   return [...listStageSeats(nomination), ...unblockers];
 }
 

@@ -153,7 +153,8 @@ export function detectStall(wait: DossierWait, now: Instant): Stall | undefined 
   const { work, stall: recorded } = wait;
   if (recorded?.kind === "adrift") return recorded;
 
-  const interruption = wait.turn?.interruption;
+  // An obstacle to a vote is a stall from its first day, and keeps its own cause when the deadline passes.
+  const interruption = wait.turn?.interruption?.kind === "vote-obstacle" ? undefined : wait.turn?.interruption;
   if (interruption?.deadline?.isOverdue) return buildStall(wait.nomination, "overdue", interruption.deadline.due);
   if (interruption || !work || work.blockedBy === "hold" || lacksPlace(wait.nomination)) return undefined;
 

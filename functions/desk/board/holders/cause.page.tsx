@@ -58,7 +58,9 @@ export function CauseLine({ cause, row, nominations = [], isPrimary }: CauseProp
 
 /** Lists who must act on a cause, if its row names nobody or the holder at whom a blocked dossier stands. */
 function listOtherContacts(row: HolderRow, example: StalledRow | undefined): HolderRow["people"] {
-  if (example?.wait.turn?.waitsFor === "hold") return example.wait.people;
+  const turn = example?.wait.turn;
+  const isBlocked = turn?.waitsFor === "hold" || turn?.interruption?.kind === "vote-obstacle";
+  if (example && isBlocked) return example.wait.people;
   return !row.seat && example?.nomination.state === "returned" ? example.wait.holders : [];
 }
 

@@ -375,6 +375,15 @@ it("names the desk once a silent leader's vote has passed to it", async () => {
   expect(await findTaskDue(desk)).toBe(stageDue);
 });
 
+it.each(["places", "recusals"] as const)("names the desk while %s keep a cluster from voting", async (voteObstacle) => {
+  await deps.waitAt(1, "cluster-vote", { wait: { voteObstacle } });
+  await expectEverywhere({ holder: desk, waitsFor: "vote", due: stageDue });
+
+  deps.setNow("2022-10-21T03:00:00.000Z");
+  await expectEverywhere({ holder: desk, waitsFor: "vote", due: stageDue, isLate: true });
+  expect((await openDossier("desk")).querySelector("#trace")?.text).toContain("Chưa mở được phiên");
+});
+
 it("calls nobody late on a returned dossier for which no place is left", async () => {
   const wait = { noPlaceSince: deps.clock.now() };
   await deps.waitAt(1, "province-review", { state: "returned", holder: seatOf(officer), wait });

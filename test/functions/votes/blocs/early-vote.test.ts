@@ -5,6 +5,7 @@ import { showHome } from "#functions/home/show-home.ts";
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
 import { escalateStage } from "#functions/nomination-steps/escalate-stage.ts";
 import { loadUploadDestination } from "#functions/nominations/documents/upload-destination.ts";
+import { loadTurns } from "#functions/nominations/turn/load-turns.ts";
 import { showDossier } from "#functions/tracking/show-dossier.ts";
 import { answerMeeting } from "#functions/votes/bloc-meeting/answer-meeting.ts";
 import { recordMeeting } from "#functions/votes/bloc-meeting/record-meeting.ts";
@@ -214,6 +215,8 @@ it("gives a dossier without a place to the reviewer, until she allows another", 
   await deps.nominate(3, 98);
   const listOwn = async (who: string) => (await listTasks(who)).filter(({ subject }) => subject.id === anId("n", 3));
   await sweep();
+  const turns = await loadTurns(deps, [await deps.findNomination(3)]);
+  expect(turns.get(anId("n", 3))?.seat?.role).toBe("reviewer");
   await sweep();
   expect(await listOwn("lan")).toMatchObject([{ kind: "noPlace", href: `/desk/nominations/${anId("n", 3)}/refuse` }]);
   expect((await deps.findNomination(3)).wait?.extensions).toHaveLength(1);
