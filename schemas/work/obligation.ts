@@ -31,7 +31,7 @@ type Request<Kind extends string> = {
   readonly listHref?: string | undefined;
   /** When the daily digest reports it. By default: when it is new, and on each reminder day. */
   readonly digest?: "always" | "reminders-only" | "never" | undefined;
-  /** Obligations that one act discharges together. The oldest sets the reminders of all. */
+  /** Obligations that one act discharges together. The one that is due first sets the reminders of all. */
   readonly group?: { readonly key: string; readonly name: string } | undefined;
 };
 

@@ -164,7 +164,8 @@ export function groupTasks(tasks: readonly Task[], now: Instant): TaskRow[] {
     row.slice(0, 1).map((first) => ({
       ...first,
       tasks: row,
-      deadline: first.stalledSince === undefined ? first.deadline : findEarliestDeadline(row),
+      // Stalled tasks are in the order of their stalls, so the first need not be due first.
+      deadline: first.stalledSince === undefined ? first.deadline : sortByDeadline(row)[0]?.deadline,
       href: row.length > 1 || first.hasMore ? (first.listHref ?? first.href) : first.href,
       isPassedOn: row.some(({ isPassedOn }) => isPassedOn),
       hasMore: row.some(({ hasMore }) => hasMore),
@@ -172,9 +173,10 @@ export function groupTasks(tasks: readonly Task[], now: Instant): TaskRow[] {
   );
 }
 
-/** Stalled tasks are in the order of their stalls, so the first need not be due first. */
-function findEarliestDeadline(tasks: readonly Task[]): Task["deadline"] {
-  return tasks.flatMap(({ deadline }) => deadline ?? []).toSorted((a, b) => a.due.localeCompare(b.due))[0];
+/** Sorts by deadline, and then by age. The oldest work need not be due first, because a hold moves a deadline. */
+export function sortByDeadline<One extends Work>(work: readonly One[]): One[] {
+  const sortKey = ({ deadline, since }: Work) => (deadline ? `0 ${deadline.due} ${since}` : `1 ${since}`);
+  return work.toSorted((a, b) => sortKey(a).localeCompare(sortKey(b)));
 }
 
 /** A stand-in covers an absence. If the signer's seat is empty, its vacancy takes that task's place and urgency. */

@@ -6,6 +6,7 @@ import {
   dueOf,
   findNewsTime,
   type ListedWork,
+  sortByDeadline,
   type Task,
   type TaskRow,
   type Work,
@@ -58,8 +59,8 @@ export function selectDailyDigest(
     .filter(({ kind }) => kind !== "review" && kind !== "revision")
     .flatMap((row) => {
       if (!row.group) return row.tasks.some(hasNews) ? [row] : [];
-      const oldest = row.tasks.reduce((a, b) => (b.since < a.since ? b : a));
-      return hasNews(oldest) ? [{ ...row, deadline: oldest.deadline }] : [];
+      const [dueFirst = row] = sortByDeadline(row.tasks);
+      return hasNews(dueFirst) ? [{ ...row, deadline: dueFirst.deadline }] : [];
     });
   if (dossiers.length + rows.length === 0) return undefined;
   return { rowCount: allRows.length, reviews, returned, dossiers, rows };
@@ -105,7 +106,7 @@ export const urgencies = ["late", "due", "open"] as const;
 
 /** Names one dossier with its deadline, or counts several with the earliest deadline. */
 export function summarise(waiting: readonly ListedWork[], now: Instant): string {
-  const [first] = waiting;
+  const [first] = sortByDeadline(waiting);
   if (!first) return "";
   const due = dueOf(first);
   if (waiting.length === 1) return `${deadlinePhrase(due, now)}: ${nominationLabel(first)}`;
