@@ -1,5 +1,6 @@
 import { buildRoleMail } from "#functions/auth/role-email.mails.ts";
 import { paragraph } from "#functions/platform/mails/mail-body.ts";
+import { formatNoticeReason, holdForDigest } from "#functions/platform/mails/notice.mails.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Organisation, Person } from "#schemas/registry/registry.ts";
@@ -56,17 +57,19 @@ export function earlierAwardMail(
   const reason = (withdrawn ?? answered)?.reason;
   const before = corrects?.before;
   const kind = state === "waiting" ? "earlier-award-asked" : "earlier-award-answered";
-  return {
-    ...buildRoleMail(kind, `${id}-${state}`, to, `${subject}: ${nominee}`, [
-      paragraph(state === "refused" && entry.source ? messages.lineRefused : intro),
-      paragraph(`${summariseEntry(entry, unit)}.`),
-      ...(before
-        ? [paragraph(`Trước khi đính chính: ${formatLine(before.name, before.award, "vi", before.paper)}.`)]
-        : []),
-      ...(corrects?.wholePaper && state === "waiting" ? [paragraph(aboutCorrection.wholePaper)] : []),
-      ...(reason === undefined ? [] : [paragraph(messages.reason(reason))]),
-      { kind: "button", label: messages.open, url: `${publicUrl}${routes.earlierAward(id)}` },
-    ]),
-    mayWait: true,
-  };
+  const mail = buildRoleMail(kind, `${id}-${state}`, to, `${subject}: ${nominee}`, [
+    paragraph(state === "refused" && entry.source ? messages.lineRefused : intro),
+    paragraph(`${summariseEntry(entry, unit)}.`),
+    ...(before
+      ? [paragraph(`Trước khi đính chính: ${formatLine(before.name, before.award, "vi", before.paper)}.`)]
+      : []),
+    ...(corrects?.wholePaper && state === "waiting" ? [paragraph(aboutCorrection.wholePaper)] : []),
+    ...(reason === undefined ? [] : [paragraph(messages.reason(reason))]),
+    { kind: "button", label: messages.open, url: `${publicUrl}${routes.earlierAward(id)}` },
+  ]);
+  return holdForDigest(mail, {
+    rowName: nominee,
+    summary: `${subject}, theo Quyết định số ${entry.number}.${formatNoticeReason(reason)}`,
+    ...(state === "waiting" && { taskSubjectId: id }),
+  });
 }

@@ -126,8 +126,14 @@ export const Mail = z.object({
   keepsLinks: z.literal(true).optional(),
   /** The email is only informational and has no link, so it is held for the daily digest. */
   mayWait: z.literal(true).optional(),
-  /** What a digest adds to the subject when it has no room for the body. A full digest keeps only its first line. */
+  /** The heading of a held email's row in the digest. Emails that were held before data format 16 lack it. */
+  rowName: z.string().optional(),
+  /** The lines below that heading. */
   summary: z.string().optional(),
+  /** The first nominees of a held email about many. The digest's plain text names them. */
+  names: z.array(z.string()).optional(),
+  /** Set if a held email asks for work on this record or people list, so that the digest lists that work once. */
+  taskSubjectId: z.string().optional(),
   /** Set if the email tells how these nominations ended. */
   result: z.object({ outcome: NoticeOutcome, nominationIds: z.array(Id) }).optional(),
   /** Set if the email tells of one award, so that a digest can name each award once, with its people. */

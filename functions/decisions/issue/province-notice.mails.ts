@@ -1,13 +1,19 @@
 import { formatAwardeeCount } from "#functions/nominations/letters/grant.rules.ts";
 import { paragraph } from "#functions/platform/mails/mail-body.ts";
-import { buildNoticeMail, formatNoticeReason } from "#functions/platform/mails/notice.mails.ts";
-import { abridgeList, abridgeNames } from "#functions/platform/messages/long-list.messages.ts";
+import {
+  buildNoticeMail,
+  formatNoticeReason,
+  holdForDigest,
+  type NoticeRow,
+} from "#functions/platform/mails/notice.mails.ts";
+import { abridgeList, abridgeNames, maxNamed } from "#functions/platform/messages/long-list.messages.ts";
 import type { Awardee, Amendment } from "#schemas/decision.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import { awardsPath } from "#schemas/routes/awards-path.ts";
 import { formatDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { printedName } from "#schemas/rules/decisions/issued-award.rules.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
+import { decisionCaption } from "../document/decision-names.rules.ts";
 import { buildDecisionMail, decisionMailLabel, type DecisionMailFacts } from "../record/decision.mails.ts";
 
 type NoticeFacts = DecisionMailFacts & {
@@ -23,6 +29,11 @@ function labelAwardee(awardee: Awardee): string {
   return nominee.kind === "individual" ? `${labelNominee(nominee)}, ${awardee.organisationName}` : nominee.name;
 }
 
+function nameAwardees(awardees: readonly Awardee[]): Pick<NoticeRow, "names" | "rowName"> {
+  const names = awardees.map(printedName);
+  return { rowName: abridgeList(names, "vi", 1).join(" "), names: names.slice(0, maxNamed) };
+}
+
 const amendmentTopics = {
   correct: "Đã đính chính khen thưởng",
   change: "Đã sửa đổi khen thưởng",
@@ -35,7 +46,9 @@ function buildAmendmentNotice(facts: NoticeFacts, amends: Amendment, publicUrl: 
     id: `amended-${decision.id}-${allianceId}`,
     kind: amends.act === "revoke" ? "award-lost" : "notice",
     subject: `${amendmentTopics[amends.act]}: ${formatAwardeeCount(awardees)} trong Quyết định số ${formatDecisionNumber(amends.number)}`,
-    summary: `${amendmentTopics[amends.act]} của ${abridgeNames(awardees.map(labelAwardee), "vi")}, theo Quyết định số ${number}.${formatNoticeReason(amends.reason)} Nếu đã tải danh sách khen thưởng của địa phương, xin tải lại trước khi dùng.`,
+    ...nameAwardees(awardees),
+    summary: `${amendmentTopics[amends.act]}, theo Quyết định số ${number}.${formatNoticeReason(amends.reason)}`,
+    body: `${amendmentTopics[amends.act]} của ${abridgeNames(awardees.map(labelAwardee), "vi")}, theo Quyết định số ${number}.${formatNoticeReason(amends.reason)} Nếu đã tải danh sách khen thưởng của địa phương, xin tải lại trước khi dùng.`,
     button: { label: "Xem kết quả và tải danh sách", url: publicUrl + awardsPath({ decision: amends.decisionId }) },
   });
 }
@@ -47,7 +60,7 @@ export function buildProvinceNotice(facts: NoticeFacts, publicUrl: string): Mail
   const grant = `${formatAwardeeCount(awardees)} được tặng ${decisionMailLabel(decision)}`;
   const id = `province-awarded-${decision.id}-${to.id}-${allianceId}`.slice(0, 120);
   const path = awardsPath({ decision: decision.id });
-  return {
+  const mail: Mail = {
     ...buildDecisionMail("province-awarded", id, facts, `Quyết định số ${number}: ${grant}`, [
       paragraph(`Theo Quyết định số ${number} (${season.name}), địa phương của ông/bà có ${grant}. Xin chúc mừng!`),
       { kind: "button", label: "Xem kết quả và tải danh sách", url: publicUrl + path },
@@ -55,8 +68,10 @@ export function buildProvinceNotice(facts: NoticeFacts, publicUrl: string): Mail
     ]),
     // The decision's page would otherwise read one for each province.
     about: [],
-    mayWait: true,
-    summary: `${season.name}.\n${abridgeNames(awardees.map(printedName), "vi")}.`,
     result: { outcome: "awarded", nominationIds: awardees.map(({ nominationId }) => nominationId) },
   };
+  return holdForDigest(mail, {
+    ...nameAwardees(awardees),
+    summary: `${decisionCaption(decision, "vi")} · Được khen thưởng, theo Quyết định số ${number}.`,
+  });
 }

@@ -1,6 +1,7 @@
-import type { NominationMailContext } from "#functions/nominations/dossier/nomination.mails.ts";
+import { buildDossierRow, type NominationMailContext } from "#functions/nominations/dossier/nomination.mails.ts";
 import { buildMail } from "#functions/platform/mails/envelope.mails.ts";
 import { type MailBlock, paragraph } from "#functions/platform/mails/mail-body.ts";
+import { formatNoticeReason, holdForDigest } from "#functions/platform/mails/notice.mails.ts";
 import { getAward } from "#schemas/catalogue/awards.ts";
 import type { Amendment, Decision } from "#schemas/decision.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
@@ -27,6 +28,11 @@ export const amendmentMessages = {
       `Quyết định số ${number} sửa đổi, bổ sung nội dung về đối tượng dưới đây. Khen thưởng vẫn còn hiệu lực; bản quyết định cũ được giữ nguyên và ghi rõ đã được sửa đổi.`,
     revoke: (number: string) =>
       `Quyết định số ${number} hủy bỏ khen thưởng của đối tượng dưới đây; bản quyết định cũ được giữ nguyên và ghi rõ điều này. Ban Tổ chức cán bộ sẽ liên hệ với đơn vị về việc thu hồi hiện vật và tiền thưởng. Nếu không đồng ý, đơn vị có quyền khiếu nại theo quy định của pháp luật.`,
+  },
+  summaries: {
+    correct: (number: string) => `Đã đính chính, theo Quyết định số ${number}. Xin tải bản in mới.`,
+    change: (number: string) => `Đã sửa đổi, theo Quyết định số ${number}. Xin tải bản in mới.`,
+    revoke: (number: string) => `Đã thu hồi, theo Quyết định số ${number}. Đơn vị có quyền khiếu nại.`,
   },
   old: "Quyết định khen thưởng",
   number: "Quyết định mới",
@@ -58,35 +64,34 @@ export function awardAmendedMail(
           paragraph(amendmentMessages.reprint),
           { kind: "button", label: amendmentMessages.certificate, url: publicUrl + routes.nomination(nomination.id) },
         ];
-  return {
-    ...buildMail(to, {
-      id: `amended-${id}-${nomination.id}-${to.id}`,
-      kind: "amended",
-      subject,
-      about: [nomination.id],
-      blocks: [
-        {
-          kind: "paragraph",
-          text: amendmentMessages.body[act](formatShortCitation({ number, date })),
-        },
-        {
-          kind: "facts",
-          rows: [
-            { label: amendmentMessages.nominee, value: printedNominee(nomination).name },
-            { label: amendmentMessages.award, value: getAward(nomination.award).name.vi },
-            { label: amendmentMessages.old, value: formatShortCitation(amends) },
-            { label: amendmentMessages.number, value: formatDecisionNumber(number) },
-            ...amends.changes
-              .filter(({ nominationId }) => nominationId === nomination.id)
-              .map(({ from, to }) => ({ label: amendmentMessages.act, value: `Sửa “${from}” thành “${to}”` })),
-            { label: amendmentMessages.reason, value: reason },
-          ],
-        },
-        ...closing,
-      ],
-    }),
-    mayWait: true,
-  };
+  const mail = buildMail(to, {
+    id: `amended-${id}-${nomination.id}-${to.id}`,
+    kind: "amended",
+    subject,
+    about: [nomination.id],
+    blocks: [
+      {
+        kind: "paragraph",
+        text: amendmentMessages.body[act](formatShortCitation({ number, date })),
+      },
+      {
+        kind: "facts",
+        rows: [
+          { label: amendmentMessages.nominee, value: printedNominee(nomination).name },
+          { label: amendmentMessages.award, value: getAward(nomination.award).name.vi },
+          { label: amendmentMessages.old, value: formatShortCitation(amends) },
+          { label: amendmentMessages.number, value: formatDecisionNumber(number) },
+          ...amends.changes
+            .filter(({ nominationId }) => nominationId === nomination.id)
+            .map(({ from, to }) => ({ label: amendmentMessages.act, value: `Sửa “${from}” thành “${to}”` })),
+          { label: amendmentMessages.reason, value: reason },
+        ],
+      },
+      ...closing,
+    ],
+  });
+  const news = amendmentMessages.summaries[act](formatDecisionNumber(number));
+  return holdForDigest(mail, buildDossierRow(nomination, news + formatNoticeReason(reason)));
 }
 
 export const nameCorrectedMail = (

@@ -2,6 +2,7 @@ import { formatAwardeeCount } from "#functions/nominations/letters/grant.rules.t
 import { deadlinePhrase } from "#functions/platform/mails/deadline-phrase.rules.ts";
 import { buildMail } from "#functions/platform/mails/envelope.mails.ts";
 import { type MailBlock, paragraph } from "#functions/platform/mails/mail-body.ts";
+import { holdForDigest } from "#functions/platform/mails/notice.mails.ts";
 import type { Decision } from "#schemas/decision.ts";
 import type { DocumentMode } from "#schemas/documents/document.ts";
 import type { Mail, MailKind } from "#schemas/messaging/mail.ts";
@@ -11,7 +12,7 @@ import { routes } from "#schemas/routes/routes.ts";
 import { signatureDue } from "#schemas/rules/deadline.rules.ts";
 import { formatDecisionNumber, yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { toLocalDate, formatLongDate } from "#schemas/values/dates.ts";
-import { decisionLabel } from "../document/decision-names.rules.ts";
+import { decisionLabel, decisionCaption } from "../document/decision-names.rules.ts";
 import { amendmentMessages } from "./amendment.mails.ts";
 
 /** Emails are in Vietnamese, because most recipients have not chosen a language. */
@@ -149,8 +150,13 @@ export function decisionPublishedMail(facts: DecisionMailFacts, publicUrl: strin
       ...(isSigner ? [paragraph(messages.decided[signedCopy ? "wrongApproval" : "wrong"])] : []),
     ],
   );
-  // A long digest would keep only the subject.
-  return isSigner || mustRecover ? mail : { ...mail, mayWait: true };
+  // The digest's row would omit the warning and the request.
+  if (isSigner || mustRecover) return mail;
+
+  return holdForDigest(mail, {
+    rowName: `Đã ban hành ${formatDecisionNumber(number)}`,
+    summary: `${decisionCaption(decision, "vi")} · ${formatAwardeeCount(decision.awardees)}`,
+  });
 }
 
 /**

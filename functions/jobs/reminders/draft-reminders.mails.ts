@@ -3,15 +3,17 @@ import {
   nominationFactsBlock,
   type NominationMailContext,
   nameDraftOrList,
+  buildDossierRow,
 } from "#functions/nominations/dossier/nomination.mails.ts";
 import { paragraph } from "#functions/platform/mails/mail-body.ts";
+import type { NoticeRow } from "#functions/platform/mails/notice.mails.ts";
 import { describeIntake } from "#functions/votes/session/early/early-vote.messages.ts";
 import { linkTokenPlaceholder, type Mail } from "#schemas/messaging/mail.ts";
 import type { Instant, LocalDate } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { isProvincial } from "#schemas/rules/provincial.rules.ts";
 import { formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
-import { withSharedId } from "./pass-on.mails.ts";
+import { holdWithSharedId } from "./pass-on.mails.ts";
 
 /** How far a draft is. `head`: the unit's head has yet to confirm its report. */
 export type DraftProgress = "complete" | "head" | "incomplete";
@@ -22,6 +24,18 @@ const progressTexts: Readonly<Record<DraftProgress | "no-writer", string>> = {
   "no-writer": "Hồ sơ dưới đây chưa được nộp, và người lập không còn giữ vai trò. Xin mở hồ sơ, nhận làm tiếp rồi nộp.",
   incomplete: "Hồ sơ dưới đây còn việc phải làm và chưa được nộp.",
 };
+
+const progressSummaries: typeof progressTexts = {
+  complete: "Hồ sơ đã đủ.",
+  head: "Người đứng đầu chưa xác nhận báo cáo.",
+  "no-writer": "Không còn người lập; xin nhận làm tiếp.",
+  incomplete: "Hồ sơ chưa xong.",
+};
+
+function buildDraftRow({ nomination }: NominationMailContext, news: string): NoticeRow {
+  const row = buildDossierRow(nomination, news);
+  return nomination.listId === undefined ? row : { ...row, rowName: `Danh sách có ${nomination.nominee.name}` };
+}
 
 const formatDay = (due: Instant): string => formatShortDate(toLocalDate(due));
 
@@ -34,25 +48,27 @@ export function draftReminderMail(
   context: NominationMailContext,
   { id, due, closes, progress }: DraftNotice & { readonly closes: LocalDate; readonly progress: Progress },
 ): Mail {
-  const { name, facts, url } = nameDraftOrList(context, context.nomination.listId);
+  const { id: taskSubjectId, name, facts, url } = nameDraftOrList(context, context.nomination.listId);
   const isList = typeof progress === "object";
   const text = isList ? `Danh sách dưới đây còn ${progress.drafts} hồ sơ chưa được nộp.` : progressTexts[progress];
+  const summary = isList ? `Còn ${progress.drafts} hồ sơ chưa nộp.` : progressSummaries[progress];
   const draftLabel = progress === "complete" ? "Mở hồ sơ để nộp" : "Mở hồ sơ";
   const label = isList ? "Mở danh sách" : draftLabel;
-  return withSharedId(
+  return holdWithSharedId(
     buildNominationMail(context, "draft-reminder", id, `Nhắc: cần nộp hồ sơ, hạn ${formatDay(due)}: ${name}`, [
       paragraph(`${text} ${describeIntake(toLocalDate(due), closes, "vi")}`),
       facts,
       { kind: "button", label, url },
     ]),
     id,
+    { ...buildDraftRow(context, `Cần nộp hồ sơ, hạn ${formatDay(due)}. ${summary}`), taskSubjectId },
   );
 }
 
 /** Builds the email that tells an officer that a nearly finished draft, or some of a list's, missed the season. */
 export function draftMissedMail(context: NominationMailContext, { id, due }: DraftNotice): Mail {
   const { name, facts, url } = nameDraftOrList(context, context.nomination.listId);
-  return withSharedId(
+  return holdWithSharedId(
     buildNominationMail(context, "escalated", id, `Hồ sơ đã lỡ hạn nộp ${formatDay(due)}: ${name}`, [
       paragraph(
         `Đợt xét đã hết hạn nhận hồ sơ. Hồ sơ chưa nộp vẫn được lưu. ${isProvincial(context.nomination) ? "Liên minh HTX tỉnh" : "Ban Tổ chức cán bộ"} đã được báo; nếu đợt xét được gia hạn, ông/bà nộp được ngay.`,
@@ -61,13 +77,17 @@ export function draftMissedMail(context: NominationMailContext, { id, due }: Dra
       { kind: "button", label: "Xem hồ sơ", url },
     ]),
     id,
+    buildDraftRow(
+      context,
+      `Đã lỡ hạn nộp ${formatDay(due)}. Hồ sơ vẫn được lưu, và nộp được nếu đợt xét được gia hạn.`,
+    ),
   );
 }
 
 /** Builds the email that tells a reviewer that a paper draft without a writer has missed its last day. */
 export function abandonedDraftMail(context: NominationMailContext, { id, due }: DraftNotice): Mail {
   const { name, facts, url } = nameDraftOrList(context, context.nomination.listId);
-  return withSharedId(
+  return holdWithSharedId(
     buildNominationMail(context, "escalated", id, `Hồ sơ không còn người lập đã lỡ hạn ${formatDay(due)}: ${name}`, [
       paragraph(
         "Hồ sơ dưới đây chưa được nộp khi hết hạn, và người lập không còn giữ vai trò. Hồ sơ vẫn được lưu. Nếu muốn xét hồ sơ này, xin gia hạn đợt xét, rồi mở hồ sơ và nhận làm tiếp.",
@@ -76,12 +96,16 @@ export function abandonedDraftMail(context: NominationMailContext, { id, due }: 
       { kind: "button", label: "Xem hồ sơ", url },
     ]),
     id,
+    buildDraftRow(
+      context,
+      `Không còn người lập, đã lỡ hạn ${formatDay(due)}. Muốn xét, xin gia hạn đợt xét rồi nhận làm tiếp.`,
+    ),
   );
 }
 
 /** Builds the email that tells a season's organiser that nearly finished drafts have missed it. */
 export const seasonMissedMail = (context: NominationMailContext, { id, due }: DraftNotice): Mail => ({
-  ...withSharedId(
+  ...holdWithSharedId(
     buildNominationMail(context, "escalated", id, `Có hồ sơ lỡ hạn nộp ${formatDay(due)}: ${context.season.name}`, [
       paragraph(
         "Có hồ sơ đã đủ, hoặc đang chờ người đứng đầu xác nhận, mà chưa được nộp khi đợt xét hết hạn. Nếu muốn nhận các hồ sơ ấy, xin gia hạn đợt xét.",
@@ -93,6 +117,7 @@ export const seasonMissedMail = (context: NominationMailContext, { id, due }: Dr
       },
     ]),
     id,
+    { rowName: context.season.name, summary: `Có hồ sơ lỡ hạn nộp ${formatDay(due)}. Muốn nhận, xin gia hạn đợt xét.` },
   ),
   about: [],
 });

@@ -1,6 +1,7 @@
 import { deadlinePhrase } from "#functions/platform/mails/deadline-phrase.rules.ts";
 import { buildMail } from "#functions/platform/mails/envelope.mails.ts";
 import { paragraph } from "#functions/platform/mails/mail-body.ts";
+import { holdForDigest } from "#functions/platform/mails/notice.mails.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Instant } from "#schemas/primitives.ts";
@@ -36,20 +37,23 @@ export function earlierAwardReminderMail(
 ): Mail {
   const { entry, due, now, publicUrl } = facts;
   const { subject, body } = messages[kind];
-  return {
-    ...buildMail(to, {
-      id: `${entry.id}-${kind}-${number}-${to.id}`,
-      kind: kind === "reminder" ? "earlier-award-asked" : "escalated",
-      subject: `${subject}, ${deadlinePhrase(due, now)}: ${entry.nominee}`,
-      blocks: [
-        paragraph(body),
-        {
-          kind: "button",
-          label: "Đăng nhập và xem khai báo",
-          url: `${publicUrl}${routes.earlierAward(entry.id)}`,
-        },
-      ],
-    }),
-    mayWait: true,
-  };
+  const topic = `${subject}, ${deadlinePhrase(due, now)}`;
+  const mail = buildMail(to, {
+    id: `${entry.id}-${kind}-${number}-${to.id}`,
+    kind: kind === "reminder" ? "earlier-award-asked" : "escalated",
+    subject: `${topic}: ${entry.nominee}`,
+    blocks: [
+      paragraph(body),
+      {
+        kind: "button",
+        label: "Đăng nhập và xem khai báo",
+        url: `${publicUrl}${routes.earlierAward(entry.id)}`,
+      },
+    ],
+  });
+  return holdForDigest(mail, {
+    rowName: entry.nominee,
+    summary: `${topic}.`,
+    ...(kind !== "passed-on" && { taskSubjectId: entry.id }),
+  });
 }

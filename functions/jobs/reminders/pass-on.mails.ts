@@ -4,9 +4,11 @@ import {
   type NominationMailContext,
   nominationPageButton,
   withoutDueDate,
+  buildDossierRow,
 } from "#functions/nominations/dossier/nomination.mails.ts";
-import { buildMail } from "#functions/platform/mails/envelope.mails.ts";
+import { buildMail, toMailId } from "#functions/platform/mails/envelope.mails.ts";
 import { paragraph } from "#functions/platform/mails/mail-body.ts";
+import { holdForDigest, type NoticeRow } from "#functions/platform/mails/notice.mails.ts";
 import type { WaitParty } from "#schemas/catalogue/reminder-policy.ts";
 import type { Decision } from "#schemas/decision.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
@@ -32,6 +34,14 @@ const nominatorTexts: Readonly<Record<SilentParty, (due: string) => string>> = {
   chairman: (due) => `Quyết định chưa được ký sau hạn ${due}, nên quản trị viên đã được đề nghị cử người ký thay.`,
 };
 
+const nominatorSummaries: Readonly<Record<SilentParty, string>> = {
+  reviewer: "Hồ sơ chậm, đã chuyển cho Ban Tổ chức cán bộ thẩm định.",
+  "cluster-leader": "Hồ sơ chậm, đã giao Ban Tổ chức cán bộ mở phiên bỏ phiếu.",
+  "bloc-leader": "Hồ sơ chậm, đã giao Liên minh HTX tỉnh tổ chức bình xét.",
+  desk: "Hồ sơ chậm, đã chuyển cho quản trị viên.",
+  chairman: "Hồ sơ chậm, quyết định chưa được ký. Đã đề nghị cử người ký thay.",
+};
+
 /** A people list shares one id, so that its nominator gets one email. */
 export type PassOnNotice = {
   readonly id: string;
@@ -43,15 +53,12 @@ export type PassOnNotice = {
 const factsBlock = (context: NominationMailContext) =>
   nominationFactsBlock(isBlocked(context.nomination) ? withoutDueDate(context) : context);
 
-export const withSharedId = (mail: Mail, id: string): Mail => ({
-  ...mail,
-  id: `${id}-${mail.to.personId}`.slice(0, 120),
-  mayWait: true,
-});
+export const holdWithSharedId = (mail: Mail, id: string, row: NoticeRow): Mail =>
+  holdForDigest({ ...mail, id: toMailId(`${id}-${mail.to.personId}`) }, row);
 
 /** Builds the email that tells the nominator who stayed silent and who acts instead. */
 export const passedOnMail = (context: NominationMailContext, { id, party, due }: PassOnNotice): Mail =>
-  withSharedId(
+  holdWithSharedId(
     buildNominationMail(
       context,
       "escalated",
@@ -64,11 +71,12 @@ export const passedOnMail = (context: NominationMailContext, { id, party, due }:
       ],
     ),
     `passed-on-${id}`,
+    buildDossierRow(context.nomination, nominatorSummaries[party]),
   );
 
 /** Builds the email that asks an administrator to act on a nomination in place of its holder. */
 export const takeOverMail = (context: NominationMailContext, { id, due }: PassOnNotice): Mail =>
-  withSharedId(
+  holdWithSharedId(
     buildNominationMail(
       context,
       "escalated",
@@ -87,11 +95,15 @@ export const takeOverMail = (context: NominationMailContext, { id, due }: PassOn
       ],
     ),
     `take-over-${id}`,
+    {
+      ...buildDossierRow(context.nomination, `Cần xử lý thay, quá hạn ${formatDay(due)}.`),
+      taskSubjectId: context.nomination.id,
+    },
   );
 
 /** Builds the email that asks an administrator to appoint a signer in the chairman's place. */
-export const appointSignerMail = ({ id, due, openedAt }: Decision, to: Person, publicUrl: string): Mail => ({
-  ...buildMail(to, {
+export function appointSignerMail({ id, due, openedAt }: Decision, to: Person, publicUrl: string): Mail {
+  const mail = buildMail(to, {
     id: `take-over-${id}-${to.id}`,
     kind: "escalated",
     subject: `Cần cử người ký thay: quyết định quá hạn ký ${formatDay(due ?? openedAt)}`,
@@ -102,9 +114,13 @@ export const appointSignerMail = ({ id, due, openedAt }: Decision, to: Person, p
       { kind: "button", label: "Cử người ký thay", url: `${publicUrl}${standInPath(signingSeat)}` },
       paragraph(`Quyết định: ${publicUrl}${routes.decision(id)}`),
     ],
-  }),
-  mayWait: true,
-});
+  });
+  return holdForDigest(mail, {
+    rowName: "Cần cử người ký thay",
+    summary: `Một quyết định đã quá hạn ký ${formatDay(due ?? openedAt)}.`,
+    taskSubjectId: id,
+  });
+}
 
 /** Builds the email that tells a newcomer that the desk has been asked to confirm the unit too. */
 export const joinPassedOnMail = (id: string, unit: string, to: Person): Mail =>

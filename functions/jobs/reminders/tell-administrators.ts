@@ -57,7 +57,11 @@ async function buildNotices(deps: TellDeps, key: string, group: readonly FoundSt
   const notice = {
     id: `stalled-${deps.hasher(`${key} ${stall.nominationId} ${stall.since}`).slice(0, 24)}`,
     subject: `Hồ sơ vướng, cần người quản trị: ${place ?? labelNominee(nomination.nominee)}`,
-    summary: `${formatStallReason(stall, wait, "vi")}. Hồ sơ đang chờ, sớm nhất từ ${since}: ${names.join("; ")}${rest}.`,
+    rowName: group.length > 1 ? `${group.length} hồ sơ đang vướng` : labelNominee(nomination.nominee),
+    summary: `Cần gỡ vướng${organisation ? ` ở ${organisation.name}` : ""}. ${formatStallReason(stall, wait, "vi")}.`,
+    names,
+    taskSubjectId: nomination.id,
+    body: `${formatStallReason(stall, wait, "vi")}. Hồ sơ đang chờ, sớm nhất từ ${since}: ${names.join("; ")}${rest}.`,
     button: { label: "Mở hồ sơ để gỡ vướng", url: deps.publicUrl + routes.nomination(nomination.id) },
   };
   return [notice];

@@ -1,6 +1,7 @@
 import { paragraph, renderMailBody, type MailBlock } from "#functions/platform/mails/mail-body.ts";
 import { abridgeReasons } from "#functions/platform/mails/mail-length.rules.ts";
-import { type AwardCode, formatConferral, getAward } from "#schemas/catalogue/awards.ts";
+import type { NoticeRow } from "#functions/platform/mails/notice.mails.ts";
+import { type AwardCode, formatConferral, getAward, shortAwardName } from "#schemas/catalogue/awards.ts";
 import { slots } from "#schemas/catalogue/documents/slots.ts";
 import { isVoteStage, type StageName } from "#schemas/catalogue/stages.ts";
 import type { Mail, MailKind } from "#schemas/messaging/mail.ts";
@@ -96,6 +97,12 @@ export function nameDraftOrList(context: NominationMailContext, listId: string |
 }
 
 export const awardName = (nomination: Nomination): string => getAward(proposedAward(nomination)).name.vi;
+
+/** Builds the digest's row for news of a dossier. It names the award, because a nominee may have several dossiers. */
+export const buildDossierRow = (nomination: Nomination, news: string): NoticeRow => ({
+  rowName: labelNominee(printedNominee(nomination)),
+  summary: `${shortAwardName(proposedAward(nomination)).vi} · ${news}`,
+});
 
 /** A subject without a topic is also the email's headline, so that the headline says who won what. */
 export const formatAwardSubject = (nomination: Nomination, award: AwardCode = proposedAward(nomination)): string =>

@@ -1,12 +1,13 @@
 import { buildNoticeMail, formatNoticeReason } from "#functions/platform/mails/notice.mails.ts";
-import { getAward } from "#schemas/catalogue/awards.ts";
+import { getAward, shortAwardName } from "#schemas/catalogue/awards.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { awardStanding } from "#schemas/rules/award-standing.rules.ts";
 import { formatDateTime, toLocalDate } from "#schemas/values/dates.ts";
+import { upperFirst } from "#schemas/values/letter-case.ts";
 import { submittedListId } from "../people-list/people-list.rules.ts";
-import { awardName, type NominationMailContext } from "./nomination.mails.ts";
+import { awardName, type NominationMailContext, buildDossierRow } from "./nomination.mails.ts";
 
 /** `name` is the actor's, or for a move the new holder's. */
 type Act = { readonly name: string; readonly at: Instant; readonly reason?: string | undefined };
@@ -32,6 +33,7 @@ export const takenOverMail = (context: Context, act: Act): Mail =>
     ...linkDossier(context),
     id: `taken-over-${context.nomination.id}-${context.nomination.version}`,
     subject: `${act.name} đã nhận làm tiếp hồ sơ: ${context.nomination.nominee.name}`,
+    rowName: context.nomination.nominee.name,
     summary: `${formatTime(act)}, ${act.name} nhận làm tiếp hồ sơ đề nghị ${awardName(context.nomination)} mà ông/bà đang lập. Những gì ông/bà đã lưu vẫn còn. Muốn sửa hoặc nộp, ông/bà cần nhận lại hồ sơ ở trang của hồ sơ.`,
     isUrgent: true,
   });
@@ -41,7 +43,8 @@ export const draftDiscardedMail = (context: Context, act: Act): Mail =>
     ...linkDossier(context),
     id: `discarded-${context.nomination.id}`,
     subject: `Hồ sơ chưa nộp đã bị bỏ: ${context.nomination.nominee.name}`,
-    summary: `${formatTime(act)}, ${act.name} đã bỏ hồ sơ đề nghị ${awardName(context.nomination)}. Nếu vẫn muốn đề nghị, ông/bà lập hồ sơ mới khi đợt xét còn nhận.`,
+    ...buildDossierRow(context.nomination, `${act.name} đã bỏ hồ sơ chưa nộp này.`),
+    body: `${formatTime(act)}, ${act.name} đã bỏ hồ sơ đề nghị ${awardName(context.nomination)}. Nếu vẫn muốn đề nghị, ông/bà lập hồ sơ mới khi đợt xét còn nhận.`,
   });
 
 export function grantVoidedMail(context: Context, entryId: string, act: Act): Mail {
@@ -51,7 +54,9 @@ export function grantVoidedMail(context: Context, entryId: string, act: Act): Ma
     id: `voided-${entryId}`,
     kind: "award-lost",
     subject: `Khen thưởng không được xác nhận: ${name}`,
-    summary: `${formatTime(act)}, ${act.name} đã từ chối hoặc rút lại việc ghi nhận ${getAward(award).name.vi}, nên khen thưởng này không được tính.${formatNoticeReason(act.reason)} Nếu có nhầm lẫn, xin liên hệ nơi đã trình khen thưởng để đính chính.`,
+    rowName: name,
+    summary: `${shortAwardName(award).vi} · Không được tính, vì ${act.name} đã từ chối hoặc rút lại việc ghi nhận.${formatNoticeReason(act.reason)}`,
+    body: `${formatTime(act)}, ${act.name} đã từ chối hoặc rút lại việc ghi nhận ${getAward(award).name.vi}, nên khen thưởng này không được tính.${formatNoticeReason(act.reason)} Nếu có nhầm lẫn, xin liên hệ nơi đã trình khen thưởng để đính chính.`,
   });
 }
 
@@ -66,7 +71,9 @@ export function reviewMovedMail({ nomination, to, publicUrl }: Context, act: Act
   return buildNoticeMail(to, {
     id: `${movedNoticePrefix(listId ?? id)}${toLocalDate(act.at)}-${visit}-${wait?.extensions?.length ?? 0}`,
     subject: `Đã chuyển nơi khác thẩm định: ${name}, nay ở ${act.name}`,
-    summary: `${formatTime(act)}, hồ sơ đề nghị ${awardName(nomination)} được chuyển đi, nên không còn chờ ý kiến của ông/bà.${formatNoticeReason(act.reason)}`,
+    ...buildDossierRow(nomination, `Đã chuyển cho ${act.name} thẩm định.${formatNoticeReason(act.reason)}`),
+    rowName: upperFirst(name),
+    body: `${formatTime(act)}, hồ sơ đề nghị ${awardName(nomination)} được chuyển đi, nên không còn chờ ý kiến của ông/bà.${formatNoticeReason(act.reason)}`,
     button: linkHome(publicUrl),
   });
 }
@@ -78,7 +85,9 @@ export function dossierWithdrawnMail({ nomination, to, publicUrl }: Context, lis
   return buildNoticeMail(to, {
     id: `withdrawn-notice-${listId ?? id}`,
     subject: `Hồ sơ đã nộp nay được rút: ${name}`,
-    summary: `Lúc ${formatDateTime(since, "vi")}, hồ sơ đề nghị ${awardName(nomination)} được rút và đã kết thúc. Ông/bà không cần làm gì với hồ sơ đã rút.`,
+    ...buildDossierRow(nomination, "Hồ sơ đã nộp nay được rút."),
+    rowName: upperFirst(name),
+    body: `Lúc ${formatDateTime(since, "vi")}, hồ sơ đề nghị ${awardName(nomination)} được rút và đã kết thúc. Ông/bà không cần làm gì với hồ sơ đã rút.`,
     button: linkHome(publicUrl),
   });
 }

@@ -1,5 +1,6 @@
 import { type MailBlock, paragraph } from "#functions/platform/mails/mail-body.ts";
 import { abridgeText } from "#functions/platform/mails/mail-length.rules.ts";
+import { formatNoticeReason, holdForDigest } from "#functions/platform/mails/notice.mails.ts";
 import { notChosen } from "#functions/platform/messages/not-chosen.messages.ts";
 import type { Mail, NoticeOutcome } from "#schemas/messaging/mail.ts";
 import type { Nomination, NominationEnding } from "#schemas/nominations/nomination.ts";
@@ -15,6 +16,7 @@ import {
   buildNominationMail,
   type NominationMailContext,
   nominationPageButton,
+  buildDossierRow,
 } from "../dossier/nomination.mails.ts";
 import { describeLapse, formatCurrentEnding } from "../dossier/nomination.messages.ts";
 import { formatProposalOutcome } from "../dossier/submission-facts.messages.ts";
@@ -47,7 +49,7 @@ export function scoresAskedMail(
 /** Builds the email that reports how a nomination ended. */
 export function nominationEndedMail(facts: NominationMailContext, ending: NominationEnding, reason: string): Mail {
   const { nomination } = facts;
-  const { subject, body, button, outcome } = endingTexts[ending];
+  const { subject, body, summary = body, button, outcome } = endingTexts[ending];
 
   const reasonBlock: MailBlock = { kind: "facts", rows: [{ label: "Lý do", value: abridgeText(reason, 300) }] };
   const mail = buildNominationMail(facts, ending, "end", subject(nomination), [
@@ -62,8 +64,7 @@ export function nominationEndedMail(facts: NominationMailContext, ending: Nomina
 
   const title = `${awardName(nomination)}, theo Quyết định số ${nomination.decisionNumber ?? ""}`;
   return {
-    ...mail,
-    mayWait: true,
+    ...holdForDigest(mail, buildDossierRow(nomination, summary(facts) + formatNoticeReason(reason))),
     ...(outcome && { result: { outcome, nominationIds: [nomination.id] } }),
     ...(ending === "decided" && { grant: { title, awardee: labelNominee(printedNominee(nomination)) } }),
   };
@@ -91,6 +92,8 @@ function formatSubject(topic: string, nomination: Nomination): string {
 type EndingText = {
   readonly subject: (nomination: Nomination) => string;
   readonly body: (facts: NominationMailContext) => string;
+  /** For the digest's row, where the body is too long. */
+  readonly summary?: (facts: NominationMailContext) => string;
   readonly button: string;
   readonly outcome?: NoticeOutcome;
 };
@@ -100,6 +103,7 @@ const endingTexts: Readonly<Record<NominationEnding, EndingText>> = {
     subject: formatAwardSubject,
     body: ({ nomination }) =>
       `Quyết định số ${nomination.decisionNumber ?? ""} đã được ký và ban hành. Xin chúc mừng! Quyết định có thể xem và tải về từ trang của hồ sơ.`,
+    summary: ({ nomination }) => `Được khen thưởng, theo Quyết định số ${nomination.decisionNumber ?? ""}.`,
     button: "Xem hồ sơ và quyết định",
     outcome: "awarded",
   },
@@ -107,12 +111,14 @@ const endingTexts: Readonly<Record<NominationEnding, EndingText>> = {
     subject: (nomination) => formatSubject("Đã trình khen thưởng", nomination),
     body: () =>
       "Đề nghị đã được trình cấp có thẩm quyền khen thưởng. Ông/bà không cần làm gì thêm; khi có trả lời, kết quả sẽ hiện ở trang của hồ sơ.",
+    summary: () => "Đã trình cấp có thẩm quyền khen thưởng.",
     button: "Xem hồ sơ",
   },
   rejected: {
     subject: (nomination) => formatSubject("Đề nghị không được chấp thuận", nomination),
     body: () =>
       "Đề nghị khen thưởng không được chấp thuận; lý do ghi ở dưới. Hồ sơ vẫn xem được. Ông/bà không cần làm gì thêm.",
+    summary: () => "Không được chấp thuận.",
     button: "Xem hồ sơ",
     outcome: "rejected",
   },
@@ -120,6 +126,7 @@ const endingTexts: Readonly<Record<NominationEnding, EndingText>> = {
     subject: (nomination) => formatSubject("Kết quả bình xét", nomination),
     body: () =>
       `Đề nghị ${notChosen.vi.inSentence} trong đợt này. Đợt sau, đơn vị có thể đề nghị lại bằng hồ sơ mới. Ông/bà không cần làm gì thêm.`,
+    summary: () => `${notChosen.vi.label}.`,
     button: "Xem kết quả",
     outcome: "not-chosen",
   },
@@ -131,6 +138,7 @@ const endingTexts: Readonly<Record<NominationEnding, EndingText>> = {
   lapsed: {
     subject: (nomination) => formatSubject(formatCurrentEnding(nomination, "vi"), nomination),
     body: ({ nomination, season }) => describeLapse(nomination, season, nomination.since, "vi"),
+    summary: ({ nomination }) => describeLapse(nomination, {}, nomination.since, "vi"),
     button: "Xem hồ sơ",
   },
 };

@@ -18,7 +18,7 @@ export const longListMessages = defineMessages({
   },
 });
 
-const maxNamed = 10;
+export const maxNamed = 10;
 
 /** For an email or a notice: the first ten items, then a line that counts the rest. */
 export function abridgeList(items: readonly string[], language: Language, max = maxNamed): string[] {

@@ -4,13 +4,15 @@ import {
   type NominationMailContext,
   nominationPageButton,
   withoutDueDate,
+  buildDossierRow,
 } from "#functions/nominations/dossier/nomination.mails.ts";
 import { paragraph } from "#functions/platform/mails/mail-body.ts";
+import { holdForDigest } from "#functions/platform/mails/notice.mails.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 
 /** Builds the email that tells a nominator that a session ended without a result. */
-export const undecidedMail = (context: NominationMailContext, sessionId: string): Mail => ({
-  ...buildNominationMail(
+export function undecidedMail(context: NominationMailContext, sessionId: string): Mail {
+  const mail = buildNominationMail(
     context,
     "escalated",
     sessionId,
@@ -22,6 +24,9 @@ export const undecidedMail = (context: NominationMailContext, sessionId: string)
       nominationFactsBlock(withoutDueDate(context)),
       nominationPageButton(context, "Xem hồ sơ"),
     ],
-  ),
-  mayWait: true,
-});
+  );
+  return holdForDigest(
+    mail,
+    buildDossierRow(context.nomination, "Phiên bỏ phiếu chưa có kết quả. Hồ sơ chờ phiên mới."),
+  );
+}

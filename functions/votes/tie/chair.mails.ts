@@ -3,9 +3,11 @@ import {
   nominationFactsBlock,
   type NominationMailContext,
   nominationPageButton,
+  buildDossierRow,
 } from "#functions/nominations/dossier/nomination.mails.ts";
 import { toMailId } from "#functions/platform/mails/envelope.mails.ts";
 import { paragraph } from "#functions/platform/mails/mail-body.ts";
+import { holdForDigest } from "#functions/platform/mails/notice.mails.ts";
 import { abridgeList } from "#functions/platform/messages/long-list.messages.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Instant } from "#schemas/primitives.ts";
@@ -67,8 +69,8 @@ export function buildTieBreakRequestMail(
 }
 
 /** Builds the email that tells a nominator that a silent chair's tie has passed to someone else. */
-export const buildTiePassedOnMail = (context: NominationMailContext, occasion: string): Mail => ({
-  ...buildNominationMail(
+export function buildTiePassedOnMail(context: NominationMailContext, occasion: string): Mail {
+  const mail = buildNominationMail(
     context,
     "escalated",
     occasion,
@@ -80,6 +82,9 @@ export const buildTiePassedOnMail = (context: NominationMailContext, occasion: s
       nominationFactsBlock(context),
       nominationPageButton(context, "Xem hồ sơ"),
     ],
-  ),
-  mayWait: true,
-});
+  );
+  return holdForDigest(
+    mail,
+    buildDossierRow(context.nomination, "Hồ sơ chậm, đã mời người khác quyết định giữa các đối tượng xếp ngang nhau."),
+  );
+}

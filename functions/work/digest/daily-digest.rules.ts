@@ -59,6 +59,8 @@ export function selectDailyDigest(
     .filter(({ kind }) => kind !== "review" && kind !== "revision")
     .flatMap((row) => {
       if (!row.group) return row.tasks.some(hasNews) ? [row] : [];
+      // Once part of a group has passed on, somebody else is reminded of the whole.
+      if (row.tasks.some(({ digest }) => digest === "never")) return [];
       const [dueFirst = row] = sortByDeadline(row.tasks);
       return hasNews(dueFirst) ? [{ ...row, deadline: dueFirst.deadline }] : [];
     });

@@ -1,4 +1,5 @@
 import { paragraph } from "#functions/platform/mails/mail-body.ts";
+import { formatNoticeReason, holdForDigest } from "#functions/platform/mails/notice.mails.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import { awardStanding } from "#schemas/rules/award-standing.rules.ts";
 import type { SubmissionAnswer } from "#schemas/submissions/submission-answer.ts";
@@ -10,6 +11,7 @@ import {
   type NominationMailContext,
   nominationPageButton,
   withoutDueDate,
+  buildDossierRow,
 } from "../../dossier/nomination.mails.ts";
 import {
   formatAnswerCitation,
@@ -28,14 +30,16 @@ export function grantorAnswerMail(
   const subject = grantorAnswer.award
     ? formatAwardSubject(context.nomination, grantorAnswer.award)
     : `${outcome}: ${context.nomination.nominee.name}`;
+  const mail = buildNominationMail(context, "grantor-answered", answerId, subject, [
+    paragraph(`${outcome}. Căn cứ: ${formatAnswerCitation(grantorAnswer, "vi")}.`),
+    paragraph(grantorAnswer.award ? grantedNext : notGrantedNext),
+    nominationFactsBlock(withoutDueDate(context)),
+    nominationPageButton(context, "Xem hồ sơ"),
+  ]);
+  const row = buildDossierRow(context.nomination, `${outcome}.`);
   return {
-    ...buildNominationMail(context, "grantor-answered", answerId, subject, [
-      paragraph(`${outcome}. Căn cứ: ${formatAnswerCitation(grantorAnswer, "vi")}.`),
-      paragraph(grantorAnswer.award ? grantedNext : notGrantedNext),
-      nominationFactsBlock(withoutDueDate(context)),
-      nominationPageButton(context, "Xem hồ sơ"),
-    ]),
-    mayWait: true,
+    // A grant's outcome names its award, which may differ from the proposed one.
+    ...holdForDigest(mail, grantorAnswer.award ? { ...row, summary: `${outcome}.` } : row),
     result: { outcome: grantorAnswer.award ? "awarded" : "not-chosen", nominationIds: [context.nomination.id] },
   };
 }
@@ -43,12 +47,13 @@ export function grantorAnswerMail(
 export function correctedAnswerMail(context: NominationMailContext, answer: SubmissionAnswer, reason: string): Mail {
   const { name } = awardStanding(context.nomination);
   const outcome = formatProposalOutcome(context.nomination, "vi") ?? "";
-  return {
-    ...buildNominationMail(context, "grantor-answered", answer.id, `Đính chính kết quả khen thưởng: ${name}`, [
-      paragraph(`Kết quả đã ghi nhận được đính chính như sau. ${name}: ${outcome}.`),
-      paragraph(`Căn cứ: ${formatAnswerCitation(answer, "vi")}. Lý do đính chính: ${reason}`),
-      nominationPageButton(context, "Xem hồ sơ"),
-    ]),
-    mayWait: true,
-  };
+  const mail = buildNominationMail(context, "grantor-answered", answer.id, `Đính chính kết quả khen thưởng: ${name}`, [
+    paragraph(`Kết quả đã ghi nhận được đính chính như sau. ${name}: ${outcome}.`),
+    paragraph(`Căn cứ: ${formatAnswerCitation(answer, "vi")}. Lý do đính chính: ${reason}`),
+    nominationPageButton(context, "Xem hồ sơ"),
+  ]);
+  return holdForDigest(mail, {
+    rowName: name,
+    summary: `Đính chính kết quả: ${outcome}.${formatNoticeReason(reason)}`,
+  });
 }

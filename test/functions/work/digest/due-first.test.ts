@@ -35,3 +35,7 @@ it("gives the earliest deadline in the subject of the desk's reminder", () => {
   const facts = { id: "reminder-hoa", to, publicUrl: "https://suyton.example", now: morning(21) };
   expect(manualReminderMail(facts, [oldest, dueFirst]).subject).toContain("có hồ sơ quá hạn 20/10/2022");
 });
+
+it("stops reminding a leader of a vote that has passed on with a later deadline", () => {
+  expect(selectOn(19, [{ ...oldest, digest: "never" }, dueFirst])).toBeUndefined();
+});
