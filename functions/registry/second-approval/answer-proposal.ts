@@ -11,7 +11,7 @@ import { findSecondApprovers } from "#functions/who-may-act/second-approvers.ts"
 import type { Link } from "#schemas/auth/link.ts";
 import type { Person, SeatHolder } from "#schemas/registry/registry.ts";
 import type { Proposal } from "#schemas/registry/seat-change.ts";
-import { isEndedByAddressChange } from "#schemas/rules/registry/address.rules.ts";
+import { isEndedByAddressChange, isSameAddress } from "#schemas/rules/registry/address.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { simulateRegulation } from "../vote-regulations/simulate-regulation.ts";
 import { type ProposalAnswerDeps, applyProposal, followUpOnProposal, buildAnswerEvent } from "./apply-proposal.ts";
@@ -43,13 +43,28 @@ export async function answerProposal(deps: ProposalAnswerDeps, request: LinkRequ
   if (state === "waiting") return serveWaitingProposal(deps, request, linked);
 
   const recipient = await deps.registry.findPerson(link.personId);
-  if (recipient && isEndedByAddressChange(link, recipient)) return showDeadLink(deps, pageContext, "address-changed");
+  const isEnded = recipient !== undefined && isEndedByAddressChange(link, recipient);
+  if (isEnded && !isEndedByOwnAnswer(link, proposal, recipient))
+    return showDeadLink(deps, pageContext, "address-changed");
+
   if (method === "GET") return htmlReply(pageContext, ProposalPage, { proposal, ...facts, state });
+  // An ended link only shows the answer. The sweep finishes an interrupted change of address.
+  if (isEnded) return seeOther(pageContext.path);
 
   // A repeated POST completes any follow-up that failed after the answer was stored.
   await notifyCouncilOfResult(deps, proposal);
   await followUpOnProposal(deps, proposal, from);
   return seeOther(pageContext.path);
+}
+
+/** Whether the link's recipient agreed to her present address with it. Its page then holds nothing that she had not seen. */
+function isEndedByOwnAnswer(link: Link, { answer, corrects, to }: Proposal, recipient: Person): boolean {
+  const hasAgreed = answer?.given === "agreed" && answer.by.personId === recipient.id;
+  const isOwnRecord = corrects !== undefined && to.personId === recipient.id;
+  if (!hasAgreed || !isOwnRecord) return false;
+
+  const isNewAddress = !isSameAddress(corrects.email, to.email);
+  return isNewAddress && isSameAddress(link.email, corrects.email) && isSameAddress(recipient.email, to.email);
 }
 
 async function loadLinkedProposal(deps: ProposalAnswerDeps, token: string) {
