@@ -83,6 +83,7 @@ async function deploy(): Promise<void> {
 
   const outputs = outputsOf(await findStack(productStackName));
   await reportOnAlarms(outputs, settings, changes);
+  if (!state.product) reportOnAdministrator(settings);
   await reportOnSite(outputs);
 }
 
@@ -150,6 +151,17 @@ async function reportOnAlarms(
 
   const formerEmail = changes.find(({ name }) => name === "alarmEmail")?.from;
   printLines(...(await renewAlarmSubscription(AlarmTopic, alarmEmail, formerEmail)));
+}
+
+/** The run that stopped for the DNS records may have had `adminEmail`, but no stack remembers it. */
+function reportOnAdministrator({ adminEmail }: Settings): void {
+  if (adminEmail !== undefined) return;
+
+  printLines(
+    "This first deployment appointed no administrator. Unless the registry file names one, nobody can set up the office.",
+    "To appoint one, run this with her address:",
+    `  ${repeatCommandWith("deploy", "adminEmail=ADDRESS")}`,
+  );
 }
 
 async function reportOnSite({ ApiEndpoint, DnsRecord, PublicUrl }: StackOutputs): Promise<void> {

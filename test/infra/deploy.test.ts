@@ -215,6 +215,27 @@ describe("a deployment", () => {
     expect(said).toMatch(/only if .+ has a DMARC record:\s+_dmarc\.suyton\.example TXT "v=DMARC1; p=none"/u);
   });
 
+  it("says how to retry, and not to wait, once SES has given up", async () => {
+    aws.stacks["suy-ton-mail"] = "CREATE_COMPLETE";
+    aws.identities["suyton.example"] = { verified: false, hasFailed: true };
+    const { status, said, made } = await deploy(requiredSettings);
+    expect([status, made]).toEqual([1, ["suy-ton-mail"]]);
+    expect(said).toMatch(/SES has given up.+two\._domainkey\.suyton\.example.+Retry/su);
+    expect(said).not.toContain("once SES has found them");
+  });
+
+  it.each([
+    { isFirst: true, settings: [], isSaid: true },
+    { isFirst: true, settings: ["adminEmail=quan-tri@suyton.example"], isSaid: false },
+    { isFirst: false, settings: [], isSaid: false },
+  ])("says that a new system has no administrator: %j", async ({ isFirst, settings, isSaid }) => {
+    aws.stacks["suy-ton-mail"] = "CREATE_COMPLETE";
+    aws.identities["suyton.example"] = { verified: true };
+    if (!isFirst) haveDeployed();
+    const { status, said } = await deploy(withSettings(...settings));
+    expect([status, /appointed no administrator.+adminEmail=/su.test(said)]).toEqual([0, isSaid]);
+  });
+
   it("enables protection only after a successful first deployment, and restarts a failed one", async () => {
     aws.stacks = { ...aws.stacks, "suy-ton-mail": "CREATE_COMPLETE" };
     aws.identities["suyton.example"] = { verified: true };

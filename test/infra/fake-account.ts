@@ -56,7 +56,7 @@ export const aReadyAccount = () => ({
   lambdaConcurrency: 1000,
   production: true,
   /** SES's identities, by domain. */
-  identities: {} as Record<string, { verified: boolean; readonly isInherited?: boolean }>,
+  identities: {} as Record<string, { verified: boolean; readonly isInherited?: boolean; readonly hasFailed?: boolean }>,
   /** The alarm topic's subscriptions, by address: an ARN, `PendingConfirmation` or `Deleted`. */
   subscriptions: {} as Record<string, string>,
 });
@@ -116,7 +116,8 @@ const describeIdentity = (aws: AccountState, domain: string): Response => {
   const identity = aws.identities[domain];
   if (!identity) return [404, JSON.stringify({ message: "no such identity" })];
 
-  const Status = identity.verified && !identity.isInherited ? "SUCCESS" : "PENDING";
+  const statusWithoutRecords = identity.hasFailed ? "FAILED" : "PENDING";
+  const Status = identity.verified && !identity.isInherited ? "SUCCESS" : statusWithoutRecords;
   const DkimAttributes = { Status, Tokens: ["one", "two", "three"], SigningHostedZone: "dkim.zone.example" };
   return [200, JSON.stringify({ VerifiedForSendingStatus: identity.verified, DkimAttributes })];
 };

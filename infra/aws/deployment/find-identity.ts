@@ -6,6 +6,8 @@ import { exitWithError } from "./command-line.ts";
 type SesIdentity = {
   readonly isVerified: boolean;
   readonly hasOwnRecords: boolean;
+  /** SES looks for the records for 72 hours, and then no more until somebody retries. */
+  readonly hasGivenUp: boolean;
   readonly records: readonly string[];
 };
 
@@ -20,6 +22,7 @@ export async function findSesIdentity(domain: string): Promise<SesIdentity | und
     return {
       isVerified: VerifiedForSendingStatus === true,
       hasOwnRecords: DkimAttributes?.Status === "SUCCESS",
+      hasGivenUp: DkimAttributes?.Status === "FAILED",
       records: zone === undefined ? [] : Tokens.map((token) => `${token}._domainkey.${domain} CNAME ${token}.${zone}`),
     };
   } catch (error) {
@@ -30,14 +33,25 @@ export async function findSesIdentity(domain: string): Promise<SesIdentity | und
 
 /** A subdomain may send on its parent's verification, which ends when `formerDomain` is removed. */
 export async function exitUnlessVerified(domain: string, formerDomain?: string): Promise<void> {
-  const { isVerified = false, hasOwnRecords = false, records = [] } = (await findSesIdentity(domain)) ?? {};
+  const identity = await findSesIdentity(domain);
+  const { isVerified = false, hasOwnRecords = false, hasGivenUp = false, records = [] } = identity ?? {};
   if (isVerified && (hasOwnRecords || formerDomain === undefined)) return;
 
-  exitWithError(
-    `Enter these records in the DNS of ${domain}; once SES has found them, run this again:`,
+  const dnsLines = [
     ...(records.length > 0 ? records : ["The DKIM records that the SES console shows for it."]),
     // A second record would void the domain's policy, and a subdomain's would override its parent's.
     "Add this one only if neither the domain nor a parent domain has a DMARC record:",
     `_dmarc.${domain} TXT "v=DMARC1; p=none"`,
-  );
+  ];
+  if (hasGivenUp) {
+    exitWithError(
+      `SES has given up on ${domain} (status FAILED): it looks for the DNS records for only 72 hours, so waiting will not help.`,
+      `Enter or correct these records in the DNS of ${domain}:`,
+      ...dnsLines,
+      `Then open ${domain} under Identities in the SES console of this region, and choose Retry beside the failed status.`,
+      "Do not delete the identity, which belongs to the stack. When the console shows it as verified, run this again.",
+    );
+  }
+
+  exitWithError(`Enter these records in the DNS of ${domain}; once SES has found them, run this again:`, ...dnsLines);
 }
