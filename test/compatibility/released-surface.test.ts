@@ -39,7 +39,8 @@ describe("released commands", () => {
 
   it("npm start reads every released variable", () => {
     const code = codeOfScript("start");
-    const isRead = (name: string) => new RegExp(`["'.]${name}\\b`).test(code);
+    // A variable is either looked up, or destructured with a default.
+    const isRead = (name: string) => new RegExp(`["'.]${name}\\b|\\b${name} = `).test(code);
     expect(released.hostVariables.filter((name) => !isRead(name))).toEqual([]);
   });
 });
