@@ -1,14 +1,16 @@
 import { createHash } from "node:crypto";
-import { closeSync, createReadStream, fsyncSync, openSync, readdirSync, statSync } from "node:fs";
+import { createReadStream, readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { pipeline } from "node:stream/promises";
 import * as z from "zod";
 import { currentDataFormat } from "#schemas/runtime/data-format.ts";
 import { StartFailure } from "../../errors.ts";
 import { tryParseJson } from "../../try-parse-json.ts";
+import { flushFile } from "../data-folder/flush.ts";
 import { portablePath } from "../data-folder/folder-paths.ts";
 import { readTextFile, writeFileAtomically } from "../data-folder/state-files.ts";
 import { readFolderMarker } from "../migrations/folder-marker.ts";
+import { Lineage } from "./lineage.ts";
 
 /**
  * The `format` of a backup is the data format in it, so that an older release refuses what it cannot read. Backups of
@@ -26,11 +28,12 @@ const ListedPath = z.string().transform((path) => path.replaceAll("\\", "/"));
 const BackupManifest = z.object({
   format: z.int().positive(),
   madeAt: z.iso.datetime(),
+  lineage: Lineage.optional(),
   files: z.array(z.object({ path: ListedPath, size: z.int(), sha256: z.string() })).min(1),
 });
-type BackupManifest = z.infer<typeof BackupManifest>;
+export type BackupManifest = z.infer<typeof BackupManifest>;
 
-const manifestName = "contents.json";
+export const manifestName = "contents.json";
 const manifestPath = (folder: string) => join(folder, manifestName);
 
 /** Tells the nightly copy where to go. The manifest lists it, because earlier releases replace no backup with other files. */
@@ -53,29 +56,19 @@ export async function hashFile(path: string): Promise<string> {
   return hash.digest("hex");
 }
 
-/** The earlier backup is deleted next, so this one must survive a power cut. */
-function flushFile(path: string): void {
-  // Windows flushes only a file that is open for writing.
-  const file = openSync(path, process.platform === "win32" ? "r+" : "r");
-  try {
-    fsyncSync(file);
-  } finally {
-    closeSync(file);
-  }
-}
-
 /**
  * Writes a backup's `contents.json` and returns the number of data files. It is written last, so an interrupted backup has
  * none.
  */
-export async function writeBackupManifest(folder: string, madeAt: string): Promise<number> {
+export async function writeBackupManifest(folder: string, madeAt: string, lineage?: Lineage): Promise<number> {
   const files: BackupManifest["files"] = [];
   for (const path of listFilesRecursively(folder).filter((name) => !name.startsWith(backupLockName))) {
     const file = join(folder, path);
+    // The earlier backup is deleted next, so this one must survive a power cut.
     flushFile(file);
     files.push({ path, size: statSync(file).size, sha256: await hashFile(file) });
   }
-  writeFileAtomically(manifestPath(folder), JSON.stringify({ format: backupFormat(folder), madeAt, files }));
+  writeFileAtomically(manifestPath(folder), JSON.stringify({ format: backupFormat(folder), madeAt, lineage, files }));
   return files.filter(({ path }) => path !== copyListName).length;
 }
 
@@ -108,9 +101,13 @@ export async function verifyBackup(folder: string): Promise<BackupManifest> {
   return manifest.data;
 }
 
+/** Returns undefined if the manifest is missing or damaged. Checks no file. */
+export const readBackupManifest = (folder: string): BackupManifest | undefined =>
+  BackupManifest.safeParse(tryParseJson(readTextFile(manifestPath(folder)) ?? "")).data;
+
 /** Lists the files of a folder that its `contents.json` does not name. Without one, that is every file. */
 export function listForeignFiles(folder: string): string[] {
-  const { data } = BackupManifest.safeParse(tryParseJson(readTextFile(manifestPath(folder)) ?? ""));
-  const listed = new Set(data && [manifestName, ...data.files.map(({ path }) => path)]);
+  const manifest = readBackupManifest(folder);
+  const listed = new Set(manifest && [manifestName, ...manifest.files.map(({ path }) => path)]);
   return listFilesRecursively(folder).filter((path) => !listed.has(path));
 }

@@ -5,6 +5,7 @@ import { purgeDeletedRows } from "../../emulators/dynamodb/purge-deleted-rows.ts
 import { errorCodeOf, StartFailure } from "../../errors.ts";
 import { listDataEntries } from "../data-folder/data-entries.ts";
 import { hashFile, listFilesRecursively } from "./contents.ts";
+import { lineageName } from "./lineage.ts";
 
 /** The live SQLite databases. Executions, records and the object index must be copied from the same instant. */
 const databases = ["states/states.sqlite", "dynamodb/tables.sqlite", "s3/index.sqlite"];
@@ -85,7 +86,7 @@ const listDataFiles = (dataDir: string): string[] =>
         ? listFilesRecursively(join(dataDir, name)).map((file) => `${name}/${file}`)
         : name,
     )
-    .filter((path) => !excludedPaths.test(path));
+    .filter((path) => path !== lineageName && !excludedPaths.test(path));
 
 async function copyDatabases(dataDir: string, destination: string): Promise<void> {
   using connections = new DisposableStack();

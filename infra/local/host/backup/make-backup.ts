@@ -13,6 +13,7 @@ import { endpointVariables } from "../settings.ts";
 import { isBackupWatched, readBackupOutcome, recordBackupOutcome } from "./backup-outcome.ts";
 import { backupLockName, listForeignFiles, writeBackupManifest } from "./contents.ts";
 import { copyData } from "./copy-data.ts";
+import { extendLineage } from "./lineage.ts";
 import { describeLostDocuments, keepLostDocuments, type LostDocument } from "./lost-documents.ts";
 import { writeCopyList } from "./remote-copies.ts";
 
@@ -144,7 +145,8 @@ async function writeBackup(dataDir: string, folder: string, previous?: string): 
     await copyData(dataDir, folder, previous);
     const lost = keepLostDocuments(dataDir, folder, previous);
     writeCopyList(dataDir, folder, madeAt);
-    return { fileCount: await writeBackupManifest(folder, madeAt), lost };
+    const lineage = extendLineage(dataDir, madeAt);
+    return { fileCount: await writeBackupManifest(folder, madeAt, lineage), lost };
   } catch (error) {
     removeUnfinishedFiles(folder);
     throw error;

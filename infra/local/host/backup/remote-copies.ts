@@ -1,6 +1,7 @@
 import { join } from "node:path";
 import { toLocalDate } from "#schemas/values/dates.ts";
-import { writeFileAtomically } from "../data-folder/state-files.ts";
+import { StartFailure } from "../../errors.ts";
+import { readTextFile, writeFileAtomically } from "../data-folder/state-files.ts";
 import { readSystemId } from "../data-folder/system-id.ts";
 import { copyListName } from "./contents.ts";
 import { listOpenVotes } from "./open-votes.ts";
@@ -14,6 +15,14 @@ const firstMonday = "1970-01-05";
 export function writeCopyList(dataDir: string, backupFolder: string, madeAt: string): void {
   const lines = listCopyFolders(dataDir, backupFolder, madeAt).map((folder) => `${folder}\n`);
   writeFileAtomically(join(backupFolder, copyListName), lines.join(""));
+}
+
+/** Root acts on this list and the server's user writes it, so it may name only the system's own folders. */
+export function readCopyList(backupFolder: string, systemId: string): string[] {
+  const folders = readTextFile(join(backupFolder, copyListName))?.split("\n").filter(Boolean);
+  const ownFolder = new RegExp(`^${systemId}/(?:latest|week-[1-${weeklyCopies}])$`, "u");
+  if (folders?.every((folder) => ownFolder.test(folder))) return folders;
+  throw new StartFailure(`${backupFolder} has no ${copyListName} for system ${systemId}: make a new backup`);
 }
 
 /** `latest` comes first, because the weekly copy is hard-linked to it. */

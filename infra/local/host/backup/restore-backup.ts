@@ -3,11 +3,13 @@ import { dirname, join, resolve } from "node:path";
 import { errorCodeOf, StartFailure } from "../../errors.ts";
 import { listDataEntries, restoreStagingName } from "../data-folder/data-entries.ts";
 import { lockDataFolder } from "../data-folder/data-folder.ts";
+import { flushFolder, flushTree } from "../data-folder/flush.ts";
 import { renameWithRetries } from "../data-folder/rename-with-retries.ts";
 import { assertOwnBackup } from "../data-folder/system-id.ts";
 import { assertDataFolderWritable } from "../data-folder/writable-folder.ts";
 import { copyListName, verifyBackup } from "./contents.ts";
 import type { Loss } from "./describe-loss.ts";
+import { lineageOf, writeLineage } from "./lineage.ts";
 import { readLossNote, writeLossNote } from "./loss-note.ts";
 import { listOpenVotes } from "./open-votes.ts";
 import { restoreLaterDecisions } from "./restore-decisions.ts";
@@ -34,7 +36,7 @@ export async function restoreBackup(
   env: Readonly<Record<string, string | undefined>> = {},
 ): Promise<RestoreResult> {
   const settings = readRestoreSettings(env);
-  const { files, madeAt } = await verifyBackup(backupFolder);
+  const { files, madeAt, lineage } = await verifyBackup(backupFolder);
   assertOwnBackup(backupFolder, env);
   const path = resolve(dataDir);
   assertDataFolderWritable(path);
@@ -58,6 +60,8 @@ export async function restoreBackup(
     if (!settings.isNothingLost) writeLossNote(stagingPath, madeAt);
     const loss = { lostSince: readLossNote(stagingPath), openVotes: listOpenVotes(stagingPath), laterDecisions };
     writeSendingState(stagingPath, "held");
+    writeLineage(stagingPath, lineageOf({ madeAt, lineage }));
+    flushTree(stagingPath);
 
     if (statSync(path).uid === process.getuid?.()) chmodSync(path, 0o700);
     const previousName = `before-${formatTimestamp(new Date())}`;
@@ -75,6 +79,7 @@ export async function restoreBackup(
     // The empty folder keeps a host from starting on mixed data.
     if (isHalfReplaced) mkdirSync(stagingPath);
     folder.release();
+    flushFolder(path);
   }
 }
 

@@ -5,7 +5,7 @@ export const restoreStagingName = ".restoring";
 
 /** The lock, the state of backups, a mount point's own folder, a restore in progress, and replaced data. */
 const foreignEntry =
-  /^(?:host\.(?:lock|lock-journal|txt)|backup-(?:outcome|age)\.json|lost\+found|\.restoring|before-[\d-]+)$/u;
+  /^(?:host\.(?:lock|lock-journal|txt)|backup-(?:outcome|age)\.json|copy-outcome\.json|lost\+found|\.restoring|before-[\d-]+)$/u;
 
 /** Lists the files and folders at the top of a data folder that make up its data. */
 export const listDataEntries = (folder: string): string[] =>

@@ -5,7 +5,8 @@ export const healthProblems = {
   "mail-failing": "The mail server does not take emails. They stay queued.",
   "certificate-expired": "The seal's certificate has expired. No decision is issued until it is renewed.",
   "disk-low": "The disk is nearly full.",
-  "backup-stale": "The last backup failed or found a document missing, or none has ended in 36 running hours.",
+  "backup-stale":
+    "The last backup or its copy failed, a document is missing, or no backup or copy has ended in 36 running hours.",
 } as const;
 
 export type HealthProblem = keyof typeof healthProblems;
