@@ -85,6 +85,25 @@ Variables:
   SEAL_DIR  as the product is started with`,
   },
   {
+    name: "setup",
+    script: "infra/cli/setup",
+    nodeOptions: [],
+    synopsis: "[--new]",
+    flags: ["--new"],
+    summary: "Set up this Debian or Ubuntu machine as a server",
+    details: `Needs root, Caddy, cron, rsync, and the package in /opt/suy-ton. Asks for what
+/etc/suy-ton.env lacks; without a terminal, it names what is missing. Creates the user, the
+service, /usr/local/bin/suy-ton, Caddy's configuration and the nightly job. Starts or restarts
+the server, and tests one email and one copy. It can be repeated, and replaces no file that
+somebody has changed. Exits with 1 if something is left to do.
+
+Options:
+  --new  begin a new, empty system; never use it in place of a restore
+
+Variables in /etc/suy-ton.env, besides those of "start":
+  COPY_TO  where the nightly copy goes: USER@HOST:FOLDER, or a folder's full path`,
+  },
+  {
     name: "backup",
     script: "infra/cli/backup",
     nodeOptions: [],
@@ -98,6 +117,20 @@ Its copies.txt names the folders on another machine that this backup may overwri
 Variables:
   DATA_DIR   data folder to copy (default .local)
   SYSTEM_ID  refuse the data of any other system`,
+  },
+  {
+    name: "copy",
+    script: "infra/cli/copy",
+    nodeOptions: [],
+    synopsis: "<backup folder> <destination> [replace]",
+    summary: "Copy a backup to a second machine or disk",
+    details: `<destination> is USER@HOST:FOLDER, or a folder's full path. Needs rsync 3.2.3 at both ends.
+After a failure, a server raises the alarm BackupStale until a copy succeeds.
+Overwrites nothing if the latest copy there may hold work that this backup lacks, as after
+a restore of an older copy. "replace" discards that work.
+
+Variables:
+  DATA_DIR  the server's data folder (default .local)`,
   },
   {
     name: "restore",

@@ -1,7 +1,8 @@
-import { isEnvironmentError, describeError, StartFailure } from "#infra/local/errors.ts";
+import { isEnvironmentError, describeError } from "#infra/local/errors.ts";
 import { adviseSystemId, assertOwnData } from "#infra/local/host/data-folder/system-id.ts";
 import { routeUncaughtErrors } from "#infra/local/host/functions/guard-process.ts";
 import { startHost, type Host } from "#infra/local/host/host.ts";
+import { readPort } from "#infra/local/host/settings.ts";
 import type { UnfinishedDemo } from "#infra/scenarios/demo/scenarios.ts";
 import {
   appointAdministrator,
@@ -51,7 +52,7 @@ export async function runHost(): Promise<void> {
 
   try {
     const dataDir = process.env["DATA_DIR"] ?? ".local";
-    const port = readPort();
+    const port = readPort(process.env);
     assertOwnData(dataDir, process.env);
     const serverMode = await loadServerMode(dataDir, port);
     const clockStart = serverMode || process.env["DEMO"] === "0" ? {} : { clockStart: demoStartMs };
@@ -109,11 +110,4 @@ async function loadServerMode(dataDir: string, port: number) {
   if (!isServer()) return undefined;
   const { prepareServerMode } = await import("#infra/local/host/server/server-mode.ts");
   return prepareServerMode(process.env, { dataDir, port });
-}
-
-function readPort() {
-  const text = process.env["PORT"] ?? "3000";
-  const port = Number(text);
-  if (/^\d{1,5}$/.test(text) && port <= 65535) return port;
-  throw new StartFailure(`PORT is "${text}": it must be a whole number from 0 to 65535`);
 }

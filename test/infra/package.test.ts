@@ -220,3 +220,8 @@ exec node_modules/aws-cdk/bin/cdk synth --quiet --no-notices --no-lookups "$@"
     expect(packageFiles()).toEqual(filesAsInstalled);
   });
 });
+
+it("ships the files that setup fills in", () => {
+  const templates = join(installed.packageFolder, "dist/infra/local/host/server/setup/templates");
+  expect(readdirSync(templates)).toEqual(["Caddyfile", "suy-ton.cron", "suy-ton.service", "suy-ton.sh"]);
+});

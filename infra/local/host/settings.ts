@@ -92,6 +92,13 @@ const allVariables = ({
   DEMO_PEOPLE: demoPeople,
 });
 
+export function readPort(env: Readonly<Record<string, string | undefined>>): number {
+  const text = env["PORT"] ?? "3000";
+  const port = Number(text);
+  if (/^\d{1,5}$/.test(text) && port <= 65535) return port;
+  throw new StartFailure(`PORT is "${text}": it must be a whole number from 0 to 65535`);
+}
+
 /** Reads and validates `HELP_LINE`, defaulting to a sample number. */
 export function readHelpLine(env: Readonly<Record<string, string | undefined>>): Env["HELP_LINE"] {
   const text = env["HELP_LINE"] ?? "";

@@ -15,7 +15,12 @@ import { startSmtpInbox } from "./smtp-inbox.ts";
 
 const root = join(import.meta.dirname, "../../..");
 const manual = readFileSync(join(root, "infra/local/host/server/README.md"), "utf8");
-const [nightlyLine = "", earlierLine = ""] = manual.match(/(?<=^30 2 \* \* \* root ).*/gmu) ?? [];
+// Servers still run the lines of earlier manuals, so these two never change.
+const lineOf014 =
+  "suy-ton backup /var/lib/suy-ton/backup replace >/dev/null && xargs -a /var/lib/suy-ton/backup/copies.txt -I{} rsync -a --checksum --mkpath --delay-updates --delete-after --link-dest=../latest /var/lib/suy-ton/backup/ keeper@other.coop.example:suy-ton-copies/{}/";
+const lineBefore014 =
+  "suy-ton backup /var/lib/suy-ton/backup replace >/dev/null && rsync -a --delay-updates --delete-after /var/lib/suy-ton/backup/ keeper@other.coop.example:suy-ton-backup/";
+const [manualLine = ""] = /(?<=^30 2 \* \* \* root ).*/mu.exec(manual) ?? [];
 const [ageCheckLine = ""] = /(?<=^0 9 \* \* \* ).*/mu.exec(manual) ?? [];
 
 /** Two folders stand for the server's disk and for the home folder on the second machine. */
@@ -66,52 +71,58 @@ async function createMachines() {
   };
 }
 
-it("keeps the good copy over three nights with a lost disk between them", async () => {
-  const { other, data, run, start, startAndStop, loseDisk, countEmptyStarts } = await createMachines();
-  const SYSTEM_ID = (await startAndStop())!;
-  const copies = join(other, "suy-ton-copies", SYSTEM_ID);
-  const latest = join(copies, "latest");
-  const checkAge = async () => (await run(ageCheckLine.replace("3fa9c01e", SYSTEM_ID))).stdout;
-  expect(await checkAge()).toContain("did not arrive");
+it.each([
+  ["the manual", manualLine],
+  ["release 0.14", lineOf014],
+])(
+  "the line of %s keeps the good copy over three nights with a lost disk between them",
+  async (_source, nightlyLine) => {
+    const { other, data, run, start, startAndStop, loseDisk, countEmptyStarts } = await createMachines();
+    const SYSTEM_ID = (await startAndStop())!;
+    const copies = join(other, "suy-ton-copies", SYSTEM_ID);
+    const latest = join(copies, "latest");
+    const checkAge = async () => (await run(ageCheckLine.replace("3fa9c01e", SYSTEM_ID))).stdout;
+    expect(await checkAge()).toContain("did not arrive");
 
-  // The first night. Cron would email anything that the line prints.
-  expect(await run(nightlyLine, { SYSTEM_ID })).toEqual({ stdout: "", stderr: "" });
-  const good = await verifyBackup(latest);
-  const weekly = join(
-    copies,
-    readdirSync(copies).find((name) => name.startsWith("week-"))!,
-  );
-  expect(await verifyBackup(weekly)).toEqual(good);
-  expect(statSync(join(weekly, "kms/decisions.key.json")).nlink).toBe(2);
-  expect(await checkAge()).toBe("");
+    // The first night. Cron would email anything that the line prints.
+    expect(await run(nightlyLine, { SYSTEM_ID })).toEqual({ stdout: "", stderr: "" });
+    const good = await verifyBackup(latest);
+    const weekly = join(
+      copies,
+      readdirSync(copies).find((name) => name.startsWith("week-"))!,
+    );
+    expect(await verifyBackup(weekly)).toEqual(good);
+    expect(statSync(join(weekly, "kms/decisions.key.json")).nlink).toBe(2);
+    expect(await checkAge()).toBe("");
 
-  // The second night, with the manual's set-up.
-  loseDisk();
-  await using refused = start({ SYSTEM_ID });
-  expect([await refused.exited, refused.stderr()]).toEqual([1, expect.stringContaining("restore its backup")]);
-  expect(existsSync(data)).toBe(false);
-  await expect(run(nightlyLine, { SYSTEM_ID })).rejects.toThrow("holds no data");
+    // The second night, with the manual's set-up.
+    loseDisk();
+    await using refused = start({ SYSTEM_ID });
+    expect([await refused.exited, refused.stderr()]).toEqual([1, expect.stringContaining("restore its backup")]);
+    expect(existsSync(data)).toBe(false);
+    await expect(run(nightlyLine, { SYSTEM_ID })).rejects.toThrow("holds no data");
 
-  // The same night without SYSTEM_ID, and with either line.
-  const newId = await startAndStop();
-  await run(nightlyLine);
-  await run(earlierLine);
-  expect(countEmptyStarts()).toBe(2);
-  expect(readSystemId(join(other, "suy-ton-backup"))).toBe(newId);
-  expect([await verifyBackup(latest), await verifyBackup(weekly)]).toEqual([good, good]);
+    // The same night without SYSTEM_ID, and with either line.
+    const newId = await startAndStop();
+    await run(nightlyLine);
+    await run(lineBefore014);
+    expect(countEmptyStarts()).toBe(2);
+    expect(readSystemId(join(other, "suy-ton-backup"))).toBe(newId);
+    expect([await verifyBackup(latest), await verifyBackup(weekly)]).toEqual([good, good]);
 
-  // Restored data overwrites nothing until it is live.
-  loseDisk();
-  await run(`suy-ton restore ${latest} replace`, { SYSTEM_ID });
-  expect(readLossNote(data)).toBe(good.madeAt);
-  await run(nightlyLine, { SYSTEM_ID });
-  expect(await verifyBackup(latest)).toEqual(good);
+    // Restored data overwrites nothing until it is live.
+    loseDisk();
+    await run(`suy-ton restore ${latest} replace`, { SYSTEM_ID });
+    expect(readLossNote(data)).toBe(good.madeAt);
+    await run(nightlyLine, { SYSTEM_ID });
+    expect(await verifyBackup(latest)).toEqual(good);
 
-  // The third night. A week's copy that is hard-linked to the latest must not change with it.
-  await run(`cp -al ${weekly} last-week && suy-ton go-live`);
-  expect(await startAndStop({ SYSTEM_ID })).toBeUndefined();
-  expect([countEmptyStarts(), readLossNote(data)]).toEqual([2, undefined]);
-  expect(await run(nightlyLine, { SYSTEM_ID })).toEqual({ stdout: "", stderr: "" });
-  expect((await verifyBackup(latest)).madeAt > good.madeAt).toBe(true);
-  expect(await verifyBackup(join(other, "last-week"))).toEqual(good);
-});
+    // The third night. A week's copy that is hard-linked to the latest must not change with it.
+    await run(`cp -al ${weekly} last-week && suy-ton go-live`);
+    expect(await startAndStop({ SYSTEM_ID })).toBeUndefined();
+    expect([countEmptyStarts(), readLossNote(data)]).toEqual([2, undefined]);
+    expect(await run(nightlyLine, { SYSTEM_ID })).toEqual({ stdout: "", stderr: "" });
+    expect((await verifyBackup(latest)).madeAt > good.madeAt).toBe(true);
+    expect(await verifyBackup(join(other, "last-week"))).toEqual(good);
+  },
+);

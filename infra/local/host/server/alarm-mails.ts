@@ -10,9 +10,7 @@ export function createAlarmReporter(
   smtp: Pick<SmtpClient, "send">,
   { alarmEmail, mailFrom, publicUrl }: Omit<ServerSettings, "smtp">,
 ): (figures: readonly Figure[], isSendingHeld: boolean) => Promise<void> {
-  // In one string, nodemailer refuses a name with an "@" or an unclosed bracket.
-  const [senderName = "", address = ""] = mailFrom.split(/ <|>/u);
-  const from = { name: senderName, address };
+  const from = splitSender(mailFrom);
   let firing = new Set<string>();
   const unsent = new Map<string, string>();
 
@@ -38,4 +36,10 @@ export function createAlarmReporter(
     if (failure) console.error(`suy-ton: the alarm email was not sent: the mail server ${failure.reason}`);
     if (!failure || failure.kind === "rejected") for (const name of batch.keys()) unsent.delete(name);
   };
+}
+
+/** In one string, nodemailer refuses a name with an "@" or an unclosed bracket. */
+export function splitSender(mailFrom: string): { name: string; address: string } {
+  const [name = "", address = ""] = mailFrom.split(/ <|>/u);
+  return { name, address };
 }

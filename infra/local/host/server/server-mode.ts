@@ -56,7 +56,7 @@ const alarmCheckMs = 60_000;
 const startedEmpty: Figure = {
   name: "StartedEmpty",
   description:
-    'The server has started without data, as a new system. If this is its first start, set SYSTEM_ID as its log says. If not, its data is lost or its disk is not connected: stop the server, remove /etc/cron.d/suy-ton before the nightly copy can overwrite the good one, and follow "Recover" in the manual. Empty starts',
+    'The server has started without data, as a new system. At a first start this is expected: "suy-ton setup" saves SYSTEM_ID, or you set it as the log says. At any other time, its data is lost or its disk is not connected: stop the server, remove /etc/cron.d/suy-ton before the nightly copy can overwrite the good one, and follow "Recover" in the manual. Empty starts',
   label: "Máy chủ khởi động khi chưa có dữ liệu. Số lần",
   periodMinutes: 1,
   value: 1,

@@ -53,22 +53,25 @@ export function readServerSettings(env: Variables): ServerSettings {
   readOwnAlliance(env);
   readSealSettings(env);
   readAddress(env, "ADMIN_EMAIL");
-  const hasPublicName = url.hostname.includes(".") && isIP(url.hostname) === 0;
-  const clientName = hasPublicName ? url.hostname : mailFrom.slice(mailFrom.lastIndexOf("@") + 1, -1);
   return {
     publicUrl: url.origin,
     mailFrom,
     helpLine: readHelpLine(env),
     alarmEmail: readAddress(env, "ALARM_EMAIL"),
-    smtp: { ...smtp, clientName },
+    smtp: { ...smtp, clientName: readClientName(url, mailFrom) },
   };
+}
+
+export function readClientName(url: URL, mailFrom: string): string {
+  const hasPublicName = url.hostname.includes(".") && isIP(url.hostname) === 0;
+  return hasPublicName ? url.hostname : mailFrom.slice(mailFrom.lastIndexOf("@") + 1, -1);
 }
 
 const isLoopback = ({ hostname }: URL): boolean => /^(?:localhost|127(?:\.\d{1,3}){3}|\[::1\])$/iu.test(hostname);
 
 const hasOnlyAuthority = ({ pathname, search, hash }: URL): boolean => ["", "/"].includes(pathname + search + hash);
 
-function readPublicUrl(text: string): URL {
+export function readPublicUrl(text: string): URL {
   const url = URL.parse(text);
   if (!url || !hasOnlyAuthority(url) || url.username + url.password !== "") {
     throw new StartFailure(
@@ -79,7 +82,7 @@ function readPublicUrl(text: string): URL {
   throw new StartFailure("PUBLIC_URL must begin with https://, unless it is a loopback address");
 }
 
-function readSmtpUrl(text: string): Omit<SmtpSettings, "clientName"> {
+export function readSmtpUrl(text: string): Omit<SmtpSettings, "clientName"> {
   const malformed = new StartFailure(
     "SMTP_URL is malformed: it must read smtp://USER:PASSWORD@HOST:PORT or smtps://…, with special characters percent-encoded",
   );
@@ -103,7 +106,7 @@ function readSmtpUrl(text: string): Omit<SmtpSettings, "clientName"> {
   };
 }
 
-function readSender(text: string): string {
+export function readSender(text: string): string {
   const [, name = "Suy Tôn", address = text] = /^([^<>\p{Cc}]+?) *<(.+)>$/u.exec(text) ?? [];
   if (z.email().safeParse(address).success) return `${name} <${address}>`;
   throw new StartFailure(
@@ -111,7 +114,7 @@ function readSender(text: string): string {
   );
 }
 
-function readAddress(env: Variables, name: string): string | undefined {
+export function readAddress(env: Variables, name: string): string | undefined {
   const text = env[name] ?? "";
   if (text === "") return undefined;
   if (z.email().safeParse(text).success) return text;
