@@ -7,8 +7,8 @@ import { sendTestEmail } from "./mail-server.ts";
 import { tryNightlyJob } from "./nightly-job.ts";
 import { collectSettings } from "./questions.ts";
 import { renderNightlyJob, renderServerFiles } from "./render-files.ts";
-import { createUser, reloadCaddy, startService } from "./service.ts";
 import { appendSettings, formatSettings, readSettingsFile, type Settings } from "./settings-file.ts";
+import { createUser, reloadCaddy, startService } from "./start-service.ts";
 import { describeEarlierSystem, findSystemState, type Operator, type SystemState } from "./system-state.ts";
 import { askYesOrNo } from "./terminal.ts";
 
