@@ -67,7 +67,7 @@ export const blocMeetingMessages = defineMessages({
     result: "Kết quả",
     edit: "Sửa kết quả",
     send: "Gửi để xác nhận",
-    checked: "Tôi đã đối chiếu kết quả với biên bản",
+    checked: "Tôi đã đối chiếu ngày họp và kết quả với biên bản",
     confirmLead: "Khi xác nhận, kết quả được ghi vào từng hồ sơ, các thành viên được báo, và không sửa được nữa.",
     confirm: "Xác nhận kết quả",
     finish: "Ghi tiếp vào các hồ sơ",
@@ -154,7 +154,7 @@ export const blocMeetingMessages = defineMessages({
     result: "Result",
     edit: "Correct the result",
     send: "Send for confirmation",
-    checked: "I have compared the result with the minutes",
+    checked: "I have compared the date and the result with the minutes",
     confirmLead:
       "Confirming records the result on each nomination and tells the members. It cannot be changed afterwards.",
     confirm: "Confirm the result",

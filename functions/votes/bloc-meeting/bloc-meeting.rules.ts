@@ -65,7 +65,7 @@ export function blocMeetingForm(language: Language, choices: MeetingChoices) {
   const { season, nominees, today, conference, early } = choices;
   const messages = blocMeetingMessages[language];
   const fields: Fields = {
-    date: field.date({ label: messages.date, min: season.opens, max: today }),
+    date: field.date({ label: messages.date, min: earliestMeetingDay(season), max: today }),
     ...attendanceFields(language, choices),
     ...Object.fromEntries(nominees.flatMap((nominee) => Object.entries(nomineeFields(language, choices, nominee)))),
     departure: field.when(
@@ -82,6 +82,15 @@ export function blocMeetingForm(language: Language, choices: MeetingChoices) {
     const isComplete = Object.keys(fields).every((name) => name === "consent" || name in values);
     return isComplete ? { ...rankErrors, ...checkResult(language, choices, values) } : rankErrors;
   });
+}
+
+/**
+ * Clusters and blocs meet in the autumn, which may be before their season is opened here. The months before September
+ * stay refused, so that 10/01 is not taken for 01/10.
+ */
+function earliestMeetingDay({ year, opens }: Season): LocalDate {
+  const startOfAutumn = `${year}-09-01`;
+  return opens < startOfAutumn ? opens : startOfAutumn;
 }
 
 /** A cluster's conference names who attended, and a bloc only counts them. */
