@@ -1,5 +1,6 @@
 import { UnconfirmedPrizeNotice } from "#functions/nominations/prize/unconfirmed-prize.page.tsx";
 import type { Interruption } from "#functions/nominations/turn/interruption.rules.ts";
+import { UnconfirmedTextsNotice } from "#functions/platform/components/documents/unconfirmed-texts.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
 import { SummaryList } from "#functions/platform/components/summary-list.tsx";
@@ -23,7 +24,6 @@ import { CorrectedNamesNotice } from "../document/corrected-names.page.tsx";
 import { decisionCaption, formatCancellationReason } from "../document/decision-names.rules.ts";
 import { DecisionText } from "../document/decision-text.page.tsx";
 import { DraftText } from "../document/draft-text.page.tsx";
-import { UnconfirmedTextsNotice } from "../document/unconfirmed-texts.page.tsx";
 import { SigningHoldNotice } from "../external/hold-notice.page.tsx";
 import { ExpiredCertificateNotice } from "../keys/certificate-notice.page.tsx";
 import type { SignerReminderRefusal } from "../sign/signature-work.rules.ts";

@@ -1,5 +1,6 @@
 import { ConcernRoster } from "#functions/nominations/concerns/roster.page.tsx";
 import { UnconfirmedPrizeNotice } from "#functions/nominations/prize/unconfirmed-prize.page.tsx";
+import { UnconfirmedTextsNotice } from "#functions/platform/components/documents/unconfirmed-texts.tsx";
 import { ChoiceButton } from "#functions/platform/components/forms/button.tsx";
 import { CsrfField } from "#functions/platform/components/forms/field.tsx";
 import {
@@ -32,7 +33,6 @@ import { type AwardeeConcerns, selectBlocked } from "../concerns/awardee-concern
 import { decisionCaption, decisionLabel } from "../document/decision-names.rules.ts";
 import { DraftText } from "../document/draft-text.page.tsx";
 import { spellingMessages } from "../document/spelling.messages.ts";
-import { UnconfirmedTextsNotice } from "../document/unconfirmed-texts.page.tsx";
 import { signWording } from "../external/approval.messages.ts";
 import { ExpiredCertificateNotice } from "../keys/certificate-notice.page.tsx";
 import { lostDecisionMessages } from "../restored/lost-decisions.messages.ts";
@@ -197,6 +197,12 @@ function AnswerForm({ form, shown, concernsShown, proof, session, isExternal, re
           ),
         }}
       />
+      {/* A decision that regains its number keeps the seal that it was signed with. */}
+      {pageContext.mock && !regainsNumber && (
+        <p>
+          <strong>{messages.sampleSeal}</strong>
+        </p>
+      )}
       <ChoiceButton label={messages.send} labels={{ sign: messages.act, return: messages.sendBack.act }} />
       <ul class="action other-actions">
         {session && (

@@ -58,6 +58,7 @@ export const signMessages = defineMessages({
     readText: "Đọc toàn văn dự thảo",
     consequence:
       "Hệ thống cấp số và ngày, đóng dấu, ký số và lưu trữ quyết định; kết quả được ghi vào từng hồ sơ và mọi người có liên quan được báo qua thư. Quyết định đã ban hành không sửa được; muốn thay đổi phải có quyết định mới.",
+    sampleSeal: "Đang dùng con dấu mẫu: quyết định này sẽ không có giá trị pháp lý.",
     choice: "Tôi đã đọc và đồng ý ký quyết định này",
     act: "Ký quyết định",
     actTitle: "Ý kiến của ông/bà",
@@ -153,6 +154,7 @@ export const signMessages = defineMessages({
     readText: "Read the full draft",
     consequence:
       "The system assigns the number and date, then seals, digitally signs and archives the decision. Each nomination receives its result, and everyone concerned is notified by email. An issued decision is never edited; a change requires a new decision.",
+    sampleSeal: "A sample seal is in use: this decision will have no legal force.",
     choice: "I have read this decision and agree to sign it",
     act: "Sign the decision",
     actTitle: "Your answer",

@@ -1,6 +1,6 @@
 import type { citationRoles, Regulation } from "#schemas/catalogue/votes/regulations.ts";
-import { catalogueRegister, selectLegalRows } from "#schemas/law/legal-register.rules.ts";
-import type { LegalRegister } from "#schemas/law/legal-register.ts";
+import { catalogueRegister, selectLegalRows, listUnconfirmedTexts } from "#schemas/law/legal-register.rules.ts";
+import type { LegalRegister, LegalRowOf } from "#schemas/law/legal-register.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
 import type { SubmissionCitation } from "#schemas/submissions/submission-reference.ts";
 import { formatOfficialDate, isInForce } from "#schemas/values/dates.ts";
@@ -76,7 +76,13 @@ const issuesStatute = ({ subject = "", clusters }: VoteRegulation): boolean =>
 
 /** Builds the lines that cite only the State's texts. A province's own awards rest on no others. */
 export const stateLegalBases = (day: LocalDate, register: LegalRegister = catalogueRegister): string[] =>
-  citeTextsInForce(register, day, ["law", "amending-law", "decree", "guidance"]);
+  citeTextsInForce(register, day, stateCitationRoles);
+
+const stateCitationRoles = ["law", "amending-law", "decree", "guidance"] as const;
+
+/** Lists the texts that `stateLegalBases` leaves out until they are confirmed. */
+export const listUnconfirmedStateTexts = (day: LocalDate, register: LegalRegister): LegalRowOf<"basis">[] =>
+  listUnconfirmedTexts(register, day).filter(({ citedAs }) => stateCitationRoles.some((role) => role === citedAs));
 
 /** Builds the legal basis lines for manually entered regulations that `cited` does not name. */
 export const manualLegalBases = (

@@ -1,4 +1,5 @@
 import { BulletList } from "#functions/platform/components/bullet-list.tsx";
+import { UnconfirmedTextsNotice } from "#functions/platform/components/documents/unconfirmed-texts.tsx";
 import { Fold } from "#functions/platform/components/fold.tsx";
 import { Button, ButtonLink } from "#functions/platform/components/forms/button.tsx";
 import { ConsentField, consentErrors } from "#functions/platform/components/forms/consent.tsx";
@@ -13,6 +14,7 @@ import { abridgeList } from "#functions/platform/messages/long-list.messages.ts"
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import { isStateAward } from "#schemas/catalogue/awards.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
+import type { LegalRowOf } from "#schemas/law/legal-register.ts";
 import type { CertificateClaims } from "#schemas/submissions/submission-reference.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
 import { normaliseForSearch } from "#schemas/values/normalise-text.ts";
@@ -47,6 +49,7 @@ type DrawnProps = SummaryProps &
     readonly discardConsent?: "missing";
     readonly through: "mailed-link" | "session";
     readonly concerns: readonly ListedNominee[];
+    readonly unconfirmedTexts: readonly LegalRowOf<"basis">[];
     readonly uploadStatus: UploadStatus | undefined;
     readonly uploadForms: Readonly<Record<SubmissionPart, PresignedUploadForm>>;
   };
@@ -95,6 +98,10 @@ export function DrawnSubmissionPage(props: DrawnProps) {
       <Summary {...props} />
       {!isSpoiledWithoutConcerns && <ListedConcerns nominees={props.concerns} />}
       <LegalWarnings {...props} />
+      <UnconfirmedTextsNotice
+        texts={props.unconfirmedTexts}
+        redraw={{ href: redrawUrl(props), text: messages.redraw }}
+      />
       <UnsignedMinutes {...props} />
       <RepeatedNames {...props} />
       <TakenDossiers {...props} />

@@ -8,6 +8,7 @@ import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { serveForm } from "#functions/serving/serve-form.ts";
 import type { DossierFile } from "#schemas/files/dossier.ts";
+import { buildLegalRegister } from "#schemas/law/legal-register.rules.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import type { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import type { CertificateClaims } from "#schemas/submissions/submission-reference.ts";
@@ -15,6 +16,7 @@ import { compareNominees } from "#schemas/values/name-order.ts";
 import { loadConcerns } from "../concerns/load-concerns.ts";
 import { uploadReturnQuery, type UploadStatus } from "../documents/files.rules.ts";
 import { discardUpload, loadUploadStatus } from "../documents/pending/pending-uploads.ts";
+import { listUnconfirmedStateTexts } from "../letters/bases.rules.ts";
 import { followSubmission } from "./answers/follow-submission.ts";
 import { loadUnsignedBallots } from "./draw/load-bloc-rankings.ts";
 import { downloadWordPaper, type RedrawDeps, reprintCertificate } from "./draw/redraw-paper.ts";
@@ -219,19 +221,22 @@ async function showDrawn(
   // The pages of a scan add up. A refused or digitally signed file gives way to the next upload.
   const isComplete = certificates !== undefined || (problem !== undefined && problem !== "not-one-pdf");
 
-  const [signed, minutes, unsignedBallots, concerns, units] = await Promise.all([
+  const [signed, minutes, unsignedBallots, concerns, units, legalChanges] = await Promise.all([
     signForm("signed", isComplete ? "all" : undefined),
     signForm("minutes"),
     loadUnsignedBallots(deps, submission),
     loadListedConcerns(deps, submission),
     deps.registry.findOrganisations(listEmployerIds(submission)),
+    deps.registry.listLegalChanges(),
   ]);
 
+  const registerWhenDrawn = buildLegalRegister(legalChanges, submission.createdAt);
+  const unconfirmedTexts = listUnconfirmedStateTexts(submission.date, registerWhenDrawn);
   const uploadForms = { signed, minutes };
   return htmlReply(
     pageContext,
     DrawnSubmissionPage,
-    { ...view, through, uploadForms, unsignedBallots, concerns, units },
+    { ...view, through, uploadForms, unsignedBallots, concerns, units, unconfirmedTexts },
     status,
   );
 }

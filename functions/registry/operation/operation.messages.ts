@@ -9,6 +9,8 @@ export const operationMessages = defineMessages({
     sampleSeal: "Đang dùng con dấu mẫu",
     sampleSealNext:
       "Quyết định in chữ MẪU và chưa có giá trị pháp lý. Cần có: ảnh con dấu (seal.png), chứng thư số (certificate.pem) và khóa của chứng thư (key.pem), để chung trong một thư mục.",
+    numbering:
+      "Hệ thống tự đánh số quyết định, mỗi năm bắt đầu từ 01, không theo sổ văn bản của cơ quan. Muốn lấy số theo sổ đó thì văn phòng phải tự ký, bằng USB token hoặc ký giấy.",
     orOffice: "Nếu văn phòng ký bằng USB token hoặc ký giấy thì không cần các tệp trên.",
     officeSeal: "Văn phòng tự ký và đóng dấu quyết định",
     officeSealNext: "Chủ tịch đồng ý ban hành, Ban Tổ chức cán bộ tải lên bản đã ký, rồi người thứ hai xác nhận.",
@@ -35,6 +37,8 @@ export const operationMessages = defineMessages({
     sampleSeal: "A sample seal is in use",
     sampleSealNext:
       "Decisions are marked MẪU and have no legal force. Put three files in one folder: an image of the seal (seal.png), the certificate (certificate.pem) and its key (key.pem).",
+    numbering:
+      "The system numbers decisions itself, from 01 each year, without regard to the office’s register. To take numbers from that register, the office must sign them itself, with a USB token or on paper.",
     orOffice: "If the office signs with a USB token or on paper, it needs none of these files.",
     officeSeal: "The office signs and seals decisions itself",
     officeSealNext: "The chairman approves, the desk uploads the signed copy, and a second person confirms it.",

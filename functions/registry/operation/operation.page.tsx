@@ -26,6 +26,7 @@ export function OperationPage({ isExternal, certificateExpiresAt }: Props) {
           <p>{messages[`${seal}Next`]}</p>
         </Notice>
         <CertificateRenewalNotice expiresAt={certificateExpiresAt} />
+        {!isExternal && <p>{messages.numbering}</p>}
         {mock && (
           <>
             <SetupCommands

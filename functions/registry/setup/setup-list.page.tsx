@@ -1,4 +1,4 @@
-import { UnconfirmedTextsNotice } from "#functions/decisions/document/unconfirmed-texts.page.tsx";
+import { UnconfirmedTextsNotice } from "#functions/platform/components/documents/unconfirmed-texts.tsx";
 import { type TaskListItem, TaskList } from "#functions/platform/components/task-list.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
@@ -9,7 +9,7 @@ import { routes } from "#schemas/routes/routes.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
 import { appointPath } from "#schemas/work/obligation.ts";
 import { setupMessages } from "./setup.messages.ts";
-import type { SetupTask } from "./setup.rules.ts";
+import { hasLoneOverseer, type SetupTask } from "./setup.rules.ts";
 
 type Props = {
   readonly tasks: readonly SetupTask[];
@@ -46,6 +46,7 @@ export function SetupChecklist({ tasks, seats, unconfirmedTexts }: Props) {
           <a href={appointPath(nationalAllianceId, "administrator")}>{messages.secondAdministrator}</a>
         </p>
       )}
+      {!ownAlliance && hasLoneOverseer(seats) && <p>{messages.secondOfficer}</p>}
       <UnconfirmedTextsNotice texts={unconfirmedTexts} />
     </section>
   );

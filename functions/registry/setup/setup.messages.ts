@@ -12,6 +12,8 @@ export const setupMessages = defineMessages({
       `Đã xong ${done} trên ${all} việc. Làm lần lượt từ trên xuống; mỗi dòng tự đổi khi danh bạ đã có. Xong hết thì bảng này không hiện nữa.`,
     secondAdministrator:
       "Nên có hai quản trị: ghi thêm một người, để việc không dừng khi ông/bà vắng mặt hoặc nghỉ việc",
+    secondOfficer:
+      "Ghi kết quả hội nghị cụm cần cán bộ thứ hai: người bình xét của tỉnh cụm trưởng ghi, rồi một người khác ở Ban Tổ chức cán bộ hoặc quản trị viên xác nhận. Hiện chỉ có ông/bà xác nhận được, nên hãy giao việc ghi cho người khác.",
     staffSheet: "Ghi cán bộ các tỉnh, Hội đồng và các cụm một lần bằng bảng tính",
     deadlines: "Xem thời hạn xử lý của từng bước, rồi xác nhận hoặc ghi theo quy chế của cơ quan",
     oneProvince: "Chỉ dùng cho một tỉnh? Chọn tỉnh để có các bước của tỉnh",
@@ -39,7 +41,7 @@ export const setupMessages = defineMessages({
       },
       "second-person": {
         title: "Người thứ hai để xác nhận",
-        hint: "Giấy khen và biên bản họp khối cần một người khác người ghi xác nhận. Hãy ghi thêm một người thẩm định, có hộp thư riêng.",
+        hint: "Giấy khen và kết quả hội nghị của khối cần cán bộ thứ hai: người ghi không tự xác nhận được. Hãy ghi thêm một người thẩm định, có hộp thư riêng.",
       },
       list: {
         title: "Danh sách hợp tác xã",
@@ -94,6 +96,8 @@ export const setupMessages = defineMessages({
     lead: (done: number, all: number) =>
       `${done} of ${withCount(all, "task")} ${agreeWith(done, "is", "are")} done. Work from top to bottom; each line updates automatically once it is recorded. This list disappears when everything is done.`,
     secondAdministrator: "Two administrators are recommended: add one, so that work goes on if you are away or leave",
+    secondOfficer:
+      "Recording a cluster’s conference takes a second officer: the leading province’s voter records it, and somebody else at the desk, or an administrator, confirms it. At present only you can confirm, so let another person record it.",
     staffSheet: "Enter the provinces’ staff, the council and the clusters from one spreadsheet",
     deadlines: "Check each stage’s deadline, and confirm it or enter your office’s own",
     oneProvince: "Serving only one province? Choose it to get its steps",
@@ -121,7 +125,7 @@ export const setupMessages = defineMessages({
       },
       "second-person": {
         title: "A second person to confirm",
-        hint: "Someone other than their author must confirm a commendation and a bloc’s minutes. Appoint another reviewer, with their own mailbox.",
+        hint: "Someone other than their author must confirm a commendation and the result of a bloc’s conference. Appoint another reviewer, with their own mailbox.",
       },
       list: {
         title: "The list of cooperatives",

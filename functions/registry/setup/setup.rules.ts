@@ -2,7 +2,7 @@ import { findUnstaffedAlliances, isSeatHeld, type Staffing } from "#functions/wo
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import { sessionRules } from "#schemas/catalogue/votes/session-rules.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
-import type { Organisation, Person, Season } from "#schemas/registry/registry.ts";
+import type { Organisation, Person, PersonRole, Season } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { isListedOrganisation } from "#schemas/rules/registry/join-status.rules.ts";
 import type { OperatorSettings } from "#schemas/runtime/env.ts";
@@ -171,6 +171,12 @@ export function buildSeasonTask({ day, seasons }: Pick<SetupState, "day" | "seas
   if (!next) return { name: "season", done: false, href: routes.newSeason() };
   if (next.opens <= day) return { name: "season", done: true };
   return { name: "season", done: false, href: routes.registrySeason(next.id), opens: next.opens };
+}
+
+/** Only the desk or an administrator confirms a cluster's conference, and nobody confirms her own record. */
+export function hasLoneOverseer(seats: readonly PersonRole[]): boolean {
+  const overseers = seats.filter(({ role }) => role === "desk" || role === "administrator");
+  return new Set(overseers.map(({ personId }) => personId)).size < 2;
 }
 
 export const isOperatorNamed = (operator: OperatorSettings | undefined): boolean =>
