@@ -25,7 +25,8 @@ const vi = (daysOf: DaysOf, page = namePages("vi"), button = nameButtons("vi")) 
     "Mở đăng ký thi đua": lines`
       Khi năm đó đã có cụm, mở ${page.newCampaign}.
       Ghi năm, hạn và lời giao ước, rồi bấm ${button.launch}. Chỉ đơn vị đã ký mới được đề nghị cờ và danh hiệu.
-      Có đơn vị lỡ hạn thì mở ${page.campaigns}, chọn ${button.admitLate}.`,
+      Có đơn vị lỡ hạn thì mở ${page.campaigns}, chọn ${button.admitLate}.
+      Xét cho năm đã qua thì bỏ qua bước này: năm chưa mở đăng ký không cần giao ước.`,
     "Mở đợt xét": lines`
       Ở trang ${page.newSeason}, xem lại năm, ngày, hình thức khen thưởng và phong trào.
       Bấm ${button.season.act}. Từ đây, trang của đợt xét chỉ việc tiếp theo.
@@ -124,7 +125,8 @@ const en = (daysOf: DaysOf, page = namePages("en"), button = nameButtons("en")) 
     "Open the registration": lines`
       Once the year has its clusters, open ${page.newCampaign}.
       Enter the year, the deadline and the pledge, and press ${button.launch}. Only units that sign can be nominated for flags and titles.
-      If a unit misses the deadline, open ${page.campaigns} and choose ${button.admitLate}.`,
+      If a unit misses the deadline, open ${page.campaigns} and choose ${button.admitLate}.
+      Skip this step for a past year: a year without a registration needs no pledges.`,
     "Open a season": lines`
       On ${page.newSeason}, check the year, the dates, the awards and the campaign.
       Press ${button.season.act}. From now on, the season’s page names the next action.

@@ -61,7 +61,8 @@ const vi = (daysOf: DaysOf, page = nameProvincePages("vi"), button = nameProvinc
     "Đăng ký thi đua": lines`
       Người quản trị mở ${page.newCampaign}, bấm ${button.launch}. Cán bộ của mỗi đơn vị nhận một thư.
       Đơn vị nộp bản giấy: chọn đơn vị chưa giao ước ở trang ${page.campaigns}, nhập rồi bấm ${button.savePledge}.
-      Hết hạn, người quản trị chọn ${button.admitLate} ở đó.`,
+      Hết hạn, người quản trị chọn ${button.admitLate} ở đó.
+      Xét cho năm đã qua thì bỏ qua bước này: không cần giao ước.`,
     "Mở đợt xét": lines`
       Ở trang ${page.province}, chọn ngày, các hình thức khen thưởng và số cờ của mỗi khối.
       Bấm ${button.season.act}. Đơn vị tự nộp hồ sơ, hoặc gửi hồ sơ giấy để ông/bà nhập.
@@ -134,7 +135,8 @@ const en = (daysOf: DaysOf, page = nameProvincePages("en"), button = nameProvinc
     Pledges: lines`
       The administrator opens ${page.newCampaign} and presses ${button.launch}. Each unit’s officer gets one email.
       For a pledge on paper, choose the unit among those yet to pledge at ${page.campaigns}, and press ${button.savePledge}.
-      After the deadline, the administrator chooses ${button.admitLate} there.`,
+      After the deadline, the administrator chooses ${button.admitLate} there.
+      Skip this step for a past year, which needs no pledges.`,
     "Open the season": lines`
       At ${page.province}, choose the dates, the awards and each bloc’s number of flags.
       Press ${button.season.act}. Units submit their dossiers, or send papers for you to enter.

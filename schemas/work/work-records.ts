@@ -113,13 +113,15 @@ export type WorkRecords = {
     readonly unit: Organisation;
     readonly hasNominated: boolean;
   };
-  /** The national alliance and the members of this year's clusters, with the seats that are held. */
   /** Only a system that serves one province has it. */
   readonly provinceSetup: {
     readonly allianceId: string;
     readonly seasons: readonly Season[];
+    /** The year of `blocs`. */
+    readonly year: number;
     readonly blocs: readonly Cluster[];
   };
+  /** The national alliance and the members of the award year's clusters, with the seats that are held. */
   readonly registry: {
     readonly organisations: readonly Organisation[];
     readonly seats: readonly Seat[];

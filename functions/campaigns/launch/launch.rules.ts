@@ -39,7 +39,7 @@ export function defaultLaunchForm(
   const ofSeason = inForce.find(({ id }) =>
     seasons.some((one) => one.year === year && one.kind === "annual" && one.campaignId === id),
   );
-  const campaign = ofSeason ?? inForce[0];
+  const campaign = ofSeason ?? inForce.find((one) => !belongsToEarlierYear(one, year, seasons));
 
   return {
     year: String(year),
@@ -52,6 +52,12 @@ export function defaultLaunchForm(
       campaignUntil: `${year}-12-31`,
     }),
   };
+}
+
+/** Last year's campaign runs into this year only to cover the season that judges it. */
+function belongsToEarlierYear(campaign: Campaign, year: number, seasons: readonly Season[]): boolean {
+  const hasEarlierSeason = seasons.some((season) => season.campaignId === campaign.id && season.year < year);
+  return hasEarlierSeason && !isInForce(campaign, `${year}-12-31`);
 }
 
 /** Returns the launch form prefilled from an open campaign year, for extending its deadline. */

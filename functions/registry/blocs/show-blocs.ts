@@ -1,4 +1,5 @@
 import * as providers from "#functions/adapters/providers.ts";
+import { suggestAwardYear, type ProvinceOffice } from "#functions/campaigns/award-year.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
@@ -8,6 +9,7 @@ import { type SignedInRequest, page } from "#functions/serving/page.ts";
 import { loadBlocsWithPledges } from "#functions/votes/session/bloc-pledges.ts";
 import { belongsToCluster, findOrganiserSeat } from "#functions/votes/session/session-body.rules.ts";
 import type { Organisation, Season } from "#schemas/registry/registry.ts";
+import { yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { addSeconds, toLocalDate } from "#schemas/values/dates.ts";
 import { findReviewedAlliance, parseBlocYear } from "./bloc-alliance.ts";
 import { type SeasonProgress, describeProgress, listUnplacedNominees } from "./bloc-progress.rules.ts";
@@ -25,7 +27,12 @@ export async function showBlocs(deps: ShowDeps, { pageContext, viewer, query }: 
   const { registry } = deps;
   const reviewed = await findReviewedAlliance(deps, viewer, query);
   const alliance = reviewed?.alliance ?? (await loadOfficerAlliance(deps, viewer, query));
-  const { year, years, seasons, season } = await loadShownSeason(deps, alliance, query);
+  const isServedAlone = pageContext.ownAlliance?.province === alliance.province;
+  const { year, years, seasons, season } = await loadShownSeason(
+    deps,
+    { allianceId: alliance.id, isServedAlone },
+    query,
+  );
 
   const [listed, progress] = await Promise.all([
     loadBlocsWithPledges(deps, alliance, { year }),
@@ -59,18 +66,17 @@ export async function showBlocs(deps: ShowDeps, { pageContext, viewer, query }: 
 }
 
 /** Unless the query names a year, that of a season that is open or closed recently is shown. */
-async function loadShownSeason(
-  { clock, registry }: ShowDeps,
-  alliance: Pick<Organisation, "id">,
-  query: URLSearchParams,
-) {
-  const all = (await registry.listSeasons(alliance.id)).filter(hasBlocVote);
+async function loadShownSeason({ clock, registry }: ShowDeps, province: ProvinceOffice, query: URLSearchParams) {
+  const all = (await registry.listSeasons(province.allianceId)).filter(hasBlocVote);
   const recent = all.find(
     ({ closes }) => closes >= toLocalDate(addSeconds(clock.now(), -daysShownAfterClosing * 86_400)),
   );
 
-  const thisYear = Number(toLocalDate(clock.now()).slice(0, 4));
-  const year = query.has("year") ? parseBlocYear(query.get("year") ?? "") : (recent?.year ?? thisYear);
+  const today = toLocalDate(clock.now());
+  const thisYear = yearOf(today);
+  const year = query.has("year")
+    ? parseBlocYear(query.get("year") ?? "")
+    : (recent?.year ?? (await suggestAwardYear({ registry }, today, province)));
   const seasons = all.filter((one) => one.year === year);
   const season = seasons.find(({ id }) => id === query.get("season")) ?? seasons[0];
   return { year, years: [thisYear - 1, thisYear, thisYear + 1], seasons, season };

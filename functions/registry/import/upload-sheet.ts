@@ -1,14 +1,16 @@
 import * as providers from "#functions/adapters/providers.ts";
+import { suggestAwardYear } from "#functions/campaigns/award-year.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { InvalidInput } from "#functions/platform/pure/errors.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
-import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
+import { findViewerSeat, findDeskSeat } from "#functions/platform/pure/permissions.ts";
 import { seeOther, htmlReply, xlsxReply, type Reply } from "#functions/platform/reply.ts";
 import { openUploadedTable, readRecords } from "#functions/serving/http/uploaded-table.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { toLocalDate, formatShortDate } from "#schemas/values/dates.ts";
 import { loadManagedProvinces } from "../organisations/managed-provinces.ts";
 import { cooperativesTable } from "./cooperatives-table.rules.ts";
@@ -66,7 +68,10 @@ export async function uploadSheet(deps: UploadSheetDeps, request: SignedInReques
   const homeProvince = chooseHomeProvince(request, provinces, alliances);
   const isAdministrator = findViewerSeat(viewer, ["administrator"]) !== undefined;
   const scope = { isAdministrator, provinces, homeProvince, years, year };
-  if (method === "GET") return htmlReply(pageContext, UploadSheetPage, scope);
+  if (method === "GET") {
+    const shownYear = query.has("year") ? year : await suggestSheetYear(deps, request, scope);
+    return htmlReply(pageContext, UploadSheetPage, { ...scope, year: shownYear });
+  }
 
   const opened = await openUploadedTable(deps, readUpload, [cooperativesTable, staffTable]);
   const result =
@@ -77,6 +82,7 @@ export async function uploadSheet(deps: UploadSheetDeps, request: SignedInReques
   return htmlReply(pageContext, UploadSheetPage, { ...scope, ...result }, 422);
 }
 
+/** A file that is sent or fetched without a year is for the calendar year, on which programs rely. */
 function chooseYear({ clock }: UploadSheetDeps, { form, query }: SignedInRequest): Pick<UploadScope, "year" | "years"> {
   const thisYear = Number(toLocalDate(clock.now()).slice(0, 4));
   const years = [thisYear - 1, thisYear, thisYear + 1];
@@ -85,6 +91,21 @@ function chooseYear({ clock }: UploadSheetDeps, { form, query }: SignedInRequest
   const year = typedYear === null ? thisYear : years.find((one) => String(one) === typedYear);
   if (year === undefined) throw new InvalidInput(`The year of the blocs must be one of ${years.join(", ")}`);
   return { years, year };
+}
+
+/** The national desk's sheets follow the national seasons, and a province's sheets follow its own. */
+async function suggestSheetYear(
+  deps: UploadSheetDeps,
+  { pageContext, viewer }: SignedInRequest,
+  { homeProvince, years }: UploadScope,
+): Promise<number> {
+  const today = toLocalDate(deps.clock.now());
+  const isServedAlone = pageContext.ownAlliance !== undefined;
+  const isForProvince = homeProvince !== undefined && (isServedAlone || !findDeskSeat(viewer));
+  const alliance = isForProvince ? await deps.registry.findAllianceByProvince(homeProvince, today) : undefined;
+
+  const year = await suggestAwardYear(deps, today, alliance && { allianceId: alliance.id, isServedAlone });
+  return years.includes(year) ? year : yearOf(today);
 }
 
 /** Returns the province of the rows that name none. */

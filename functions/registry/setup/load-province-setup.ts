@@ -1,5 +1,5 @@
+import { suggestAwardYear } from "#functions/campaigns/award-year.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import { findSetupYear } from "#functions/work/registry/province-setup-work.rules.ts";
 import { findOwnAlliance } from "#functions/work/registry/vacancies.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import type { ProvinceSetup } from "./province-setup.rules.ts";
@@ -17,6 +17,6 @@ export async function loadProvinceSetup(
     registry.listNonOfficerHolders(day),
     registry.listSeasons(alliance.id),
   ]);
-  const year = findSetupYear(seasons, now);
+  const year = await suggestAwardYear({ registry }, day, { allianceId: alliance.id, isServedAlone: true });
   return { now, alliance, holders, seasons, blocs: await registry.listClusters(year, alliance.id) };
 }

@@ -42,11 +42,6 @@ export type ClustersView = {
 export const readYear = (query: URLSearchParams): number | undefined =>
   /^20\d\d$/.test(query.get("year") ?? "") ? Number(query.get("year")) : undefined;
 
-/** Returns the year whose clusters new dossiers go to: the open annual season's, or else today's. */
-export const currentClusterYear = (seasons: readonly Season[], day: LocalDate): number =>
-  seasons.find(({ kind, opens, closes }) => kind === "annual" && opens <= day && day <= closes)?.year ??
-  Number(day.slice(0, 4));
-
 type ClusterRecords = Pick<ClustersView, "year" | "clusters" | "alliances"> & {
   readonly day: LocalDate;
   readonly previousClusters: readonly Cluster[];

@@ -1,4 +1,5 @@
 import * as providers from "#functions/adapters/providers.ts";
+import { suggestAwardYear } from "#functions/campaigns/award-year.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
@@ -18,13 +19,7 @@ import type { SetupState } from "../setup/setup.rules.ts";
 import { loadCalendar } from "./load-calendar.ts";
 import { loadPendingProposals } from "./load-proposals.ts";
 import { RegistrySearchPage } from "./registry-search.page.tsx";
-import {
-  buildClustersView,
-  currentClusterYear,
-  type HandOverSummary,
-  readYear,
-  registryNotices,
-} from "./registry-view.rules.ts";
+import { buildClustersView, type HandOverSummary, readYear, registryNotices } from "./registry-view.rules.ts";
 import { RegistryPage } from "./registry.page.tsx";
 
 const dependencies = [providers.clock, providers.registry, providers.seatChanges];
@@ -104,7 +99,7 @@ async function showStartPage(
 }
 
 async function loadClustersOfYear({ registry }: RegistryDeps, requestedYear: number | undefined, day: LocalDate) {
-  const currentYear = currentClusterYear(await registry.listSeasons(), day);
+  const currentYear = await suggestAwardYear({ registry }, day);
   const year = requestedYear ?? currentYear;
   const [clusters, previousClusters] = await Promise.all([
     registry.listClusters(year),

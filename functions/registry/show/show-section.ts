@@ -1,4 +1,5 @@
 import * as providers from "#functions/adapters/providers.ts";
+import { suggestAwardYear } from "#functions/campaigns/award-year.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
@@ -12,7 +13,7 @@ import { selectListPage } from "../seats/list/paging.rules.ts";
 import { readRoleFilter } from "../seats/list/role-filter.rules.ts";
 import { loadCalendar } from "./load-calendar.ts";
 import { loadPendingProposals } from "./load-proposals.ts";
-import { buildClustersView, currentClusterYear, readYear } from "./registry-view.rules.ts";
+import { buildClustersView, readYear } from "./registry-view.rules.ts";
 import {
   AuthorityPage,
   CampaignsPage,
@@ -37,7 +38,7 @@ const sections: Readonly<Record<string, ShowSection>> = {
     const [{ roles, hasMoreRoles, alliances }, seats, clusters] = await Promise.all([
       loadRoles(registry, filter, day),
       registry.listNonOfficerSeats(day),
-      registry.listSeasons().then((seasons) => registry.listClusters(currentClusterYear(seasons, day))),
+      suggestAwardYear({ registry }, day).then((year) => registry.listClusters(year)),
     ]);
     const ownProvince = pageContext.ownAlliance?.province;
     const vacancies = findVacancies({ day, seats, clusters, alliances, ownProvince });
@@ -58,7 +59,7 @@ const sections: Readonly<Record<string, ShowSection>> = {
   },
   clusters: async ({ registry }, { pageContext, query }, day) => {
     const seasons = await registry.listSeasons();
-    const year = readYear(query) ?? currentClusterYear(seasons, day);
+    const year = readYear(query) ?? (await suggestAwardYear({ registry }, day));
     const [clusters, previousClusters, alliances] = await Promise.all([
       registry.listClusters(year),
       registry.listClusters(year - 1),

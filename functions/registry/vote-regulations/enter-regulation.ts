@@ -1,4 +1,5 @@
 import * as providers from "#functions/adapters/providers.ts";
+import { suggestAwardYear } from "#functions/campaigns/award-year.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
@@ -36,7 +37,7 @@ export async function enterRegulation(deps: RegulationDeps, request: AuthorisedR
   const today = toLocalDate(deps.clock.now());
   const [existingRegulations, clusters, otherProposers] = await Promise.all([
     deps.registry.listRegulations(),
-    deps.registry.listClusters(Number(today.slice(0, 4))),
+    suggestAwardYear(deps, today).then((year) => deps.registry.listClusters(year)),
     findOtherProposers(deps, viewer.person),
   ]);
   const context = { existingRegulations, today, clusters };

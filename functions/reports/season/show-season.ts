@@ -1,4 +1,5 @@
 import * as providers from "#functions/adapters/providers.ts";
+import { suggestAwardYear } from "#functions/campaigns/award-year.ts";
 import { countHoldersToRemind } from "#functions/desk/board/holders/holder-reminder.rules.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
@@ -81,7 +82,10 @@ async function showYear(
 ): Promise<Reply> {
   const today = toLocalDate(deps.clock.now());
   const papers = seasons.some(hasPapers) ? await deps.submissions.listByAlliance(nationalAllianceId) : [];
-  const { year, listed, isPast } = selectYearSeasons(seasons, counts, today, readYear(query), papers);
+  const { year, listed, isPast } =
+    seasons.length === 0 && readYear(query) === undefined
+      ? { year: await suggestAwardYear(deps, today), listed: [], isPast: false }
+      : selectYearSeasons(seasons, counts, today, readYear(query), papers);
   const { items, next } = slicePage(listed, seasonsPerPage, query.get("after"));
 
   const reader = { language: pageContext.language, viewer };

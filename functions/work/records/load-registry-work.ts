@@ -1,3 +1,4 @@
+import { suggestAwardYear } from "#functions/campaigns/award-year.ts";
 import { unitObstacles } from "#functions/nominations/eligibility/eligibility.rules.ts";
 import { loadMergedAlliances } from "#functions/nominations/eligibility/load-lineages.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
@@ -10,7 +11,6 @@ import type { Organisation, RoleName, Season } from "#schemas/registry/registry.
 import { getRegisterProvince } from "#schemas/rules/award-standing.rules.ts";
 import { toLocalDate, addSeconds } from "#schemas/values/dates.ts";
 import { listWork } from "../kinds.rules.ts";
-import { findSetupYear } from "../registry/province-setup-work.rules.ts";
 import { findOwnAlliance } from "../registry/vacancies.rules.ts";
 import { type PersonLists, queryUnsubmitted } from "./query-lists.ts";
 import type { WorkDeps } from "./work-deps.ts";
@@ -154,8 +154,9 @@ export async function loadProvinceSetupWork(
   if (!alliance) return [];
 
   const seasons = await registry.listSeasons(alliance.id);
-  const blocs = await registry.listClusters(findSetupYear(seasons, now), alliance.id);
-  return listWork("provinceSetup", { allianceId: alliance.id, seasons, blocs }, now);
+  const year = await suggestAwardYear({ registry }, toLocalDate(now), { allianceId: alliance.id, isServedAlone: true });
+  const blocs = await registry.listClusters(year, alliance.id);
+  return listWork("provinceSetup", { allianceId: alliance.id, seasons, year, blocs }, now);
 }
 
 const organisationsOf = ({ seats }: Viewer, name: RoleName): string[] =>

@@ -1,3 +1,4 @@
+import { suggestAwardYear } from "#functions/campaigns/award-year.ts";
 import { isEditable } from "#functions/nominations/dossier/editing.rules.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { findDeskSeat, findWriterSeat } from "#functions/platform/pure/permissions.ts";
@@ -60,7 +61,7 @@ export async function queryLists(deps: WorkDeps, { person, seats }: Viewer) {
     await Promise.all([
       taskSources.listLinksSentTo(person.email, clock.now()),
       has("administrator") ? registry.listNonOfficerSeats(today) : undefined,
-      has("administrator") ? registry.listClusters(Number(today.slice(0, 4))) : [],
+      has("administrator") ? suggestAwardYear(deps, today).then((year) => registry.listClusters(year)) : [],
       Promise.all(selectSeats(seats, "officer").map((seat) => queryUnit(deps, seat))),
       Promise.all(selectSeats(seats, "reviewer", "desk").map((seat) => nominations.listQueueEnds(seat))),
       queryQueues(deps, seats),

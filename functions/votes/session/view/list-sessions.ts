@@ -1,11 +1,14 @@
 import * as providers from "#functions/adapters/providers.ts";
+import { suggestAwardYear } from "#functions/campaigns/award-year.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import type { NewLink } from "#schemas/auth/link.ts";
 import type { Instant, Language } from "#schemas/primitives.ts";
+import type { Cluster } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import type { SessionSummary } from "#schemas/votes/session.ts";
 import { selectCurrentLinks } from "../current-links.rules.ts";
@@ -37,7 +40,7 @@ export async function listSessions(
     .map(({ seasonId }) => seasonId);
   const [{ items, next }, clusters, { silentVotes }, links] = await Promise.all([
     listVisibleSessions(deps, viewer, query.get("after") ?? undefined, awaitingSeasonIds, year),
-    deps.registry.listClusters(Number(toLocalDate(now).slice(0, 4))),
+    loadCurrentClusters(deps, toLocalDate(now)),
     deps.operation.load(),
     deps.taskSources.listLinksSentTo(viewer.person.email, now),
   ]);
@@ -63,6 +66,12 @@ export async function listSessions(
     ledClusters: clusters.filter(({ leader }) => findViewerSeat(viewer, ["cluster-voter"], leader)),
     earlierUrl: next && `${routes.sessions()}?after=${next}${year === undefined ? "" : `&year=${year}`}`,
   });
+}
+
+/** In January, a leader may need last year's scale for dossiers and this year's for pledges. */
+async function loadCurrentClusters(deps: DepsFrom<typeof dependencies>, today: LocalDate): Promise<Cluster[]> {
+  const years = new Set([await suggestAwardYear(deps, today), yearOf(today)]);
+  return (await Promise.all([...years].map((year) => deps.registry.listClusters(year)))).flat();
 }
 
 /** Adds the bodies whose session the viewer may open, with what waits for each. */

@@ -1,0 +1,51 @@
+import type { Deps } from "#functions/ports/deps.ts";
+import type { LocalDate } from "#schemas/primitives.ts";
+import type { Season } from "#schemas/registry/registry.ts";
+import { yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
+
+/** A province that runs its own seasons. The pledges are its own only on a system that serves it alone. */
+export type ProvinceOffice = { readonly allianceId: string; readonly isServedAlone: boolean };
+
+/**
+ * Returns the year that forms and checklists offer for seasons, clusters and blocs: that of the current annual season,
+ * or else the calendar's. Without `province`, it answers for the national office.
+ *
+ * From January to March, an office with no season yet gets the year before, whose awards are decided then. Other
+ * offices do not, because their January pledges need the new year's clusters.
+ */
+export async function suggestAwardYear(
+  { registry }: Pick<Deps, "registry">,
+  today: LocalDate,
+  province?: ProvinceOffice,
+): Promise<number> {
+  const thisYear = yearOf(today);
+  const seasons = await registry.listSeasons(province?.allianceId);
+  if (seasons.length > 0) return findCurrentAnnualSeason(seasons, today)?.year ?? thisYear;
+  if (today > `${thisYear}-03-31`) return thisYear;
+
+  const [hasPreparedLastYear, hasPreparedThisYear] = await Promise.all([
+    hasPrepared({ registry }, thisYear - 1, province),
+    hasPrepared({ registry }, thisYear, province),
+  ]);
+  return hasPreparedThisYear && !hasPreparedLastYear ? thisYear : thisYear - 1;
+}
+
+/** Finds the latest one that takes dossiers today, or else the next to open. */
+function findCurrentAnnualSeason(newestFirst: readonly Season[], today: LocalDate): Season | undefined {
+  const unclosed = newestFirst.filter(({ kind, closes }) => kind === "annual" && today <= closes);
+  return unclosed.find(({ opens }) => opens <= today) ?? unclosed.at(-1);
+}
+
+/** Whether the office has pledges or blocs for a year. Clusters prove nothing, because every installation has some. */
+async function hasPrepared(
+  { registry }: Pick<Deps, "registry">,
+  year: number,
+  province: ProvinceOffice | undefined,
+): Promise<boolean> {
+  const ownsPledges = !province || province.isServedAlone;
+  const [registrations, blocs] = await Promise.all([
+    ownsPledges ? registry.listCampaignYears() : [],
+    province ? registry.listClusters(year, province.allianceId) : [],
+  ]);
+  return registrations.some((one) => one.year === year) || blocs.some(({ dissolved }) => !dissolved);
+}
