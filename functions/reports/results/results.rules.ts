@@ -25,7 +25,7 @@ type ResultsData = {
   readonly period: ResultsPeriod;
   readonly today: LocalDate;
   readonly alliances: readonly Organisation[];
-  /** The clusters of the period's year. */
+  /** The clusters of the period's year, and of the years that the seasons in `granted` judge. */
   readonly clusters: readonly Cluster[];
   readonly seasons: readonly Season[];
   readonly granted: readonly GrantSum[];
@@ -175,6 +175,7 @@ function groupByPlace({
   today,
   alliances,
   clusters,
+  seasons,
   granted,
 }: ResultsData): Pick<ResultsReport, "clusters" | "provinces"> {
   const lastDay = lastDayOfPeriod(period);
@@ -186,9 +187,20 @@ function groupByPlace({
       .map(([name, sums]) => ({ name, ...sumGrants(sums) }))
       .filter(hasGrants)
       .sort((a, b) => compareGroups(a.name, b.name));
+
+  const clusterIn = (year: number | undefined, total: GrantSum) =>
+    findAwardCluster(
+      total,
+      alliances,
+      clusters.filter((cluster) => cluster.year === year),
+    );
+  // Last year's awards are often signed before the new year has its clusters.
+  const clusterOf = (total: GrantSum) =>
+    clusterIn(period.year, total) ?? clusterIn(seasons.find(({ id }) => id === total.seasonId)?.year, total);
+
   return {
     provinces: groupByName((total) => lines.find(({ id }) => id === memberOf(total))?.province),
-    clusters: groupByName((total) => findAwardCluster(total, alliances, clusters)),
+    clusters: groupByName(clusterOf),
   };
 }
 

@@ -68,14 +68,18 @@ export async function loadResultsReport(
   period: ResultsPeriod,
 ): Promise<ResultsReport> {
   const { clock, decisions, registry, reportSums } = deps;
-  const [alliances, clusters, seasons, granted, dealtWith, stateAwards] = await Promise.all([
+  const [alliances, seasons, granted, dealtWith, stateAwards] = await Promise.all([
     registry.listAlliances(),
-    registry.listClusters(period.year),
     registry.listSeasons(),
     reportSums.listGrantSums(periodKeyPrefix(period)),
     reportSums.listStageSums(periodKeyPrefix(period)),
     loadStateAwards(deps, firstDayOfPeriod(period), lastDayOfPeriod(period)),
   ]);
+
+  const awarding = seasons.filter(({ id }) => granted.some(({ seasonId }) => seasonId === id));
+  const years = new Set([period.year, ...awarding.map(({ year }) => year)]);
+  const clusters = (await mapInBatches([...years], (year) => registry.listClusters(year))).flat();
+
   const today = toLocalDate(clock.now());
   const hasEnded = today > lastDayOfPeriod(period);
   const seasonIds = hasEnded ? [...new Set(granted.map(({ seasonId }) => seasonId))] : [];

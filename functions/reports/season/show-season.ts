@@ -135,6 +135,7 @@ async function showOneSeason(
     counts,
     totals: picture.total,
     publishedUntil,
+    signingYears: decisions.signingYears,
     amendment: unfinished.items.find(({ seasonId, amends }) => seasonId === season.id && amends),
     reminder: mayRemind ? { text: remind(countHoldersToRemind(allCounts, now)), href: routes.deskRemind() } : undefined,
   });
@@ -156,7 +157,18 @@ async function loadDecisionPage({ decisions }: SeasonDeps, season: Season, curso
   const isCancelled = ({ state }: ListedDecision) => Number(state === "cancelled");
   const sorted = read.items.toSorted((a, b) => isCancelled(a) - isCancelled(b) || compareLatestFirst(a, b));
   const { items, next } = slicePage(sorted, recordsPerPage, offset);
-  return { items, next: next === undefined ? read.next && `0.${read.next}` : `${next}.${from}` };
+  const hasReadAll = from === "" && read.next === undefined;
+  return {
+    items,
+    next: next === undefined ? read.next && `0.${read.next}` : `${next}.${from}`,
+    signingYears: hasReadAll ? findSigningYears(read.items) : undefined,
+  };
+}
+
+/** An amendment is reported with the decision that it amends. */
+function findSigningYears(decisions: readonly ListedDecision[]): number[] | undefined {
+  const years = decisions.flatMap(({ date, amends }) => (date === undefined || amends ? [] : yearOf(date)));
+  return years.length > 0 ? years : undefined;
 }
 
 /** The counters do not store a publication's end, so this reads the oldest waiting dossier, whose end comes first. */

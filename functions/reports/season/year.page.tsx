@@ -16,8 +16,8 @@ import { findDeskSeat } from "#functions/platform/pure/permissions.ts";
 import { registryMessages } from "#functions/registry/registry.messages.ts";
 import { sectionMessages } from "#functions/registry/show/sections.messages.ts";
 import { progressMessages } from "#functions/seasons/progress/progress.messages.ts";
+import { buildReportSteps, estimateSigningYears } from "#functions/seasons/progress/report-steps.rules.ts";
 import { titleStage } from "#functions/seasons/progress/season-steps.rules.ts";
-import { findReportPath } from "#functions/seasons/progress/step-links.rules.ts";
 import { StepList } from "#functions/seasons/progress/step-list.page.tsx";
 import type { Step } from "#functions/seasons/progress/step.rules.ts";
 import type { HeldCount } from "#functions/work/stalls/held-counts.rules.ts";
@@ -25,6 +25,7 @@ import type { Language, LocalDate } from "#schemas/primitives.ts";
 import { awardsPath } from "#schemas/routes/awards-path.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { seasonPath } from "#schemas/routes/season-path.ts";
+import { yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { sumCounts } from "#schemas/rules/open-counts.rules.ts";
 import { countAwaitedEntries, type ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
@@ -84,16 +85,20 @@ function describeYear({ seasonCount, picture: { seasons, total } }: Props, langu
   return total.nominated > 0 ? messages.headline(total.awarded, total.nominated, total.open) : undefined;
 }
 
-function Preparation({ year, today, preparation }: Props) {
+function Preparation({ year, today, picture, preparation }: Props) {
   const { language } = usePageContext();
-  const { report } = progressMessages[language];
-  const reportStep = { title: report.title(year), hint: report.hint, href: findReportPath(year, today) };
+  const ofYear = picture.seasons.filter((season) => season.year === year);
+  const signingYears =
+    ofYear.length > 0
+      ? ofYear.flatMap((season) => estimateSigningYears(season, today))
+      : [Math.max(year, yearOf(today))];
+  const reportSteps = buildReportSteps(signingYears, today, language);
 
   return (
     <section class="preparation">
       <h2>{seasonMessages[language].preparation(year)}</h2>
       <div class="card">
-        <StepList id="preparation" steps={[...preparation, reportStep]} isAcross />
+        <StepList id="preparation" steps={[...preparation, ...reportSteps]} isAcross />
       </div>
     </section>
   );

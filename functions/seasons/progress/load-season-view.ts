@@ -18,7 +18,7 @@ export async function loadSeasonView(
   deps: Pick<Deps, "awardRegister" | "clock" | "nominations" | "registry" | "sessions" | "submissions">,
   { pageContext, viewer, query }: Pick<SignedInRequest, "pageContext" | "query" | "viewer">,
   season: Season,
-  known: Pick<SeasonFacts, "amendment" | "counts" | "publishedUntil" | "reminder" | "totals">,
+  known: Pick<SeasonFacts, "amendment" | "counts" | "publishedUntil" | "reminder" | "signingYears" | "totals">,
 ): Promise<SeasonView> {
   const { counts, totals } = known;
   const { language } = pageContext;

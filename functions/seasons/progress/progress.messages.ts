@@ -104,7 +104,10 @@ export const progressMessages = defineMessages({
       awaited: (count: number) => `${count} đề nghị chờ kết quả`,
     },
     print: { title: "In bằng", hint: "Mỗi quyết định đã ban hành có một tệp bằng để in." },
-    report: { title: (year: number) => `Báo cáo năm ${year}`, hint: "Có bản Word và bảng Excel." },
+    report: {
+      title: (year: number) => `Báo cáo năm ${year}`,
+      hint: "Gồm các quyết định ký trong năm đó. Có bản Word và bảng Excel.",
+    },
     papers: "Văn bản đã ký",
     sessions: "Phiên bình xét",
     decisions: "Quyết định",
@@ -219,7 +222,10 @@ export const progressMessages = defineMessages({
       awaited: (count) => `${withCount(count, "proposal awaits", "proposals await")} an answer`,
     },
     print: { title: "Print the certificates", hint: "Each issued decision has one file of them." },
-    report: { title: (year) => `The report for ${year}`, hint: "As a Word file or a spreadsheet." },
+    report: {
+      title: (year) => `The report for ${year}`,
+      hint: "The decisions signed in that year, as a Word file or a spreadsheet.",
+    },
     papers: "Signed papers",
     sessions: "Votes",
     decisions: "Decisions",

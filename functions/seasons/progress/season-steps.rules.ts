@@ -23,14 +23,8 @@ import {
   type SeasonCount,
   type Stop,
 } from "./progress.rules.ts";
-import {
-  boardHref,
-  decisionsPath,
-  findReportPath,
-  findStageButton,
-  findStageHref,
-  toSignPath,
-} from "./step-links.rules.ts";
+import { buildReportSteps, estimateSigningYears } from "./report-steps.rules.ts";
+import { boardHref, decisionsPath, findStageButton, findStageHref, toSignPath } from "./step-links.rules.ts";
 import type { NextAction, SeasonFacts, Step } from "./step.rules.ts";
 
 export type SeasonSteps = {
@@ -217,7 +211,7 @@ function buildAmendmentStep(title: string, amendment: Pick<Decision, "id" | "sta
 /** Printing and reporting end outside the system, so they are never marked done. */
 function listLastSteps(facts: SeasonFacts): Step[] {
   const { season, viewer, today, totals, language } = facts;
-  const { print, report } = progressMessages[language];
+  const { print } = progressMessages[language];
   const kinds = season.awards.filter(isAwardCode).map(getSubmissionKind);
   const answering = kinds.includes("proposal") ? [buildAnswerStep(facts)] : [];
   if (season.allianceId !== undefined)
@@ -227,6 +221,6 @@ function listLastSteps(facts: SeasonFacts): Step[] {
   return [
     ...answering,
     ...(kinds.includes(undefined) ? [printing] : []),
-    { title: report.title(season.year), hint: report.hint, href: findReportPath(season.year, today) },
+    ...buildReportSteps(facts.signingYears ?? estimateSigningYears(season, today), today, language),
   ];
 }

@@ -2,11 +2,9 @@ import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { findDeskSeat, findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import { blocsPath } from "#functions/votes/session/bloc-paths.rules.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
-import type { LocalDate } from "#schemas/primitives.ts";
 import type { Season } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { seasonPath } from "#schemas/routes/season-path.ts";
-import { yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { progressMessages } from "./progress.messages.ts";
 import { awaitsViewer, type Stop } from "./progress.rules.ts";
 import type { SeasonFacts, StepButton } from "./step.rules.ts";
@@ -60,7 +58,3 @@ export function findStageButton(stage: Stop, facts: SeasonFacts): StepButton | u
       return { text: buttons.dispatch, href: dispatchPath(facts) };
   }
 }
-
-/** A year has no report before it begins. */
-export const findReportPath = (year: number, today: LocalDate): string | undefined =>
-  year <= yearOf(today) ? `${routes.resultsReport()}?year=${year}` : undefined;

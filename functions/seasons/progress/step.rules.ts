@@ -13,6 +13,8 @@ export type SeasonFacts = SeasonProgress & {
   readonly granted: number;
   /** The rest is known only of a national season. Its totals omit State awards. */
   readonly totals?: Readonly<Record<"awarded" | "notAwarded", number>>;
+  /** The years in which its decisions granted awards. Undefined if there is none, or not all were read. */
+  readonly signingYears?: readonly number[] | undefined;
   /** An amending decision of the season that is not yet published. */
   readonly amendment?: Pick<Decision, "id" | "state"> | undefined;
   /** Set while the public may still object, so that the council's vote cannot be opened. */
