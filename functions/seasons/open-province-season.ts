@@ -1,4 +1,5 @@
 import * as providers from "#functions/adapters/providers.ts";
+import { suggestAwardYear } from "#functions/campaigns/award-year.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
@@ -10,10 +11,12 @@ import { type AuthorisedRequest, page } from "#functions/serving/page.ts";
 import { serveForm } from "#functions/serving/serve-form.ts";
 import type { Language } from "#schemas/primitives.ts";
 import type { Season } from "#schemas/registry/registry.ts";
+import { yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { announceSeason } from "./announce-season.ts";
 import { questionFarDay } from "./far-day.rules.ts";
+import { questionNamedYear } from "./named-year.rules.ts";
 import { showProvinceSeason } from "./progress/show-province-season.ts";
 import { ProvinceSeasonsPage, provinceSeasonsPath } from "./province-season.page.tsx";
 import { checkPlaces, provinceSeasonForm, suggestSeason, toProvinceSeason } from "./province-season.rules.ts";
@@ -51,12 +54,16 @@ async function serveSeasonForm(deps: ProvinceSeasonDeps, request: AuthorisedRequ
   const { allianceId, alliance, seasons, isServedAlone } = province;
   const today = toLocalDate(deps.clock.now());
   const hasCurrent = seasons.some(({ closes }) => closes >= today);
+  // A further season is not for last year, even while last year's is still open.
+  const year = seasons.length > 0 ? yearOf(today) : await suggestAwardYear(deps, today, { allianceId, isServedAlone });
 
   return serveForm(request, {
     form: provinceSeasonForm(language, allianceId, today, isServedAlone),
-    defaults: suggestSeason(alliance, seasons[0], today, isServedAlone),
+    defaults: suggestSeason(alliance, seasons[0], { year, opens: today }, isServedAlone),
     render: (form) => ProvinceSeasonsPage({ alliance, seasons, hasCurrent, said: request.query.get("said"), form }),
     save: async (values) => {
+      const otherYear = questionNamedYear(language, values, request.form);
+      if (otherYear !== undefined) return { errors: { year: otherYear } };
       const farDay = questionFarDay(language, values, request.form);
       if (farDay !== undefined) return { errors: { closes: farDay } };
 

@@ -1,4 +1,5 @@
 import * as providers from "#functions/adapters/providers.ts";
+import { suggestAwardYear } from "#functions/campaigns/award-year.ts";
 import { getChosenCampaign } from "#functions/campaigns/choose-campaign.rules.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
@@ -14,6 +15,7 @@ import { seasonPath } from "#schemas/routes/season-path.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { questionFarDay } from "./far-day.rules.ts";
+import { questionNamedYear } from "./named-year.rules.ts";
 import { findPledgeWarning, isWarningUnseen, withRegisteredCampaign } from "./pledge-warning.rules.ts";
 import { findSeasonId } from "./season-id.ts";
 import { seasonMessages } from "./season.messages.ts";
@@ -44,20 +46,26 @@ async function serveSeasonForm(deps: OpenSeasonDeps, request: AuthorisedRequest)
 
   const campaigns = await registry.findCampaignsForSeasons([...seasons, ...campaignYears]);
   const template = method === "GET" ? seasons.find(({ id }) => id === templateId) : undefined;
-  const defaults = template ? nextSeasonForm(template, campaigns) : firstSeasonForm(toLocalDate(clock.now()));
+  const today = toLocalDate(clock.now());
+  const defaults = template
+    ? nextSeasonForm(template, campaigns)
+    : firstSeasonForm(await suggestAwardYear(deps, today), today);
 
   return serveForm(request, {
     form: seasonForm(language, campaigns, campaignYears),
     defaults: withRegisteredCampaign(defaults, campaignYears),
     render: (state) => {
-      const warning = findPledgeWarning(state.input, campaignYears);
+      const warning = findPledgeWarning(state.input, campaignYears, today);
       return SeasonPage({ isFirst: seasons.length === 0, template, warning, form: state });
     },
     save: async (values) => {
+      const otherYear = questionNamedYear(language, values, form);
+      if (otherYear !== undefined) return { errors: { year: otherYear } };
       const farDay = questionFarDay(language, values, form);
       if (farDay !== undefined) return { errors: { closes: farDay } };
       const campaign = getChosenCampaign(values, campaigns);
-      if (isWarningUnseen(findPledgeWarning(form, campaignYears), form)) return { errors: { pledge: errors.warning } };
+      if (isWarningUnseen(findPledgeWarning(form, campaignYears, today), form))
+        return { errors: { pledge: errors.warning } };
 
       const id = await findSeasonId(deps, values.name, seasons);
       const season = toSeason(values, campaign, form.getAll("awards"), id);

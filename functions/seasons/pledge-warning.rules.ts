@@ -1,7 +1,9 @@
 import type { FieldInput } from "#functions/platform/forms/form.rules.ts";
 import { getAward, isAwardCode } from "#schemas/catalogue/awards.ts";
+import type { LocalDate } from "#schemas/primitives.ts";
 import type { CampaignYear } from "#schemas/registry/pledge.ts";
 import type { Season } from "#schemas/registry/registry.ts";
+import { yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
 
 /** A season requires the pledge, but nobody's would be checked. `registered` is the campaign that has them. */
 export type PledgeWarning = { readonly key: string; readonly registered: string | undefined };
@@ -13,6 +15,7 @@ export const warnedFieldName = "warned";
 export function findPledgeWarning(
   input: URLSearchParams,
   years: readonly CampaignYear[],
+  today: LocalDate,
   fixed?: Season,
 ): PledgeWarning | undefined {
   const { kind, year } = fixed ?? { kind: input.get("kind"), year: Number(input.get("year")) };
@@ -20,6 +23,8 @@ export function findPledgeWarning(
   if (kind !== "annual" || input.get("pledge") !== "required" || !hasPledgedAward) return undefined;
   const ofYear = years.filter((one) => one.year === year);
   if (ofYear.some(({ campaignId }) => campaignId === input.get("campaign"))) return undefined;
+  // The registration of a past year can no longer be opened.
+  if (ofYear.length === 0 && year < yearOf(today)) return undefined;
   return { key: ofYear[0]?.id ?? "none", registered: ofYear[0]?.name };
 }
 

@@ -13,6 +13,7 @@ import { routes } from "#schemas/routes/routes.ts";
 import { seasonPath } from "#schemas/routes/season-path.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
 import { DayAskedField } from "./far-day.page.tsx";
+import { YearAskedField } from "./named-year.page.tsx";
 import { provinceSeasonMessages } from "./province-season.messages.ts";
 import { seasonMessages } from "./season.messages.ts";
 import { listYearEndLinks } from "./year-end.rules.ts";
@@ -37,6 +38,7 @@ export function ProvinceSeasonsPage(props: ListProps) {
     <ConfirmStep draftChoices action={provinceSeasonsPath(alliance.id)} submitLabel={seasonMessages[language].act}>
       <FormFields form={form} />
       <DayAskedField form={form} />
+      <YearAskedField form={form} />
     </ConfirmStep>
   );
   return (

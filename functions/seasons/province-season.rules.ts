@@ -5,7 +5,7 @@ import type { Cluster, Organisation, Season } from "#schemas/registry/registry.t
 import { listProvinceAwards } from "#schemas/rules/provincial.rules.ts";
 import { defaultSeasonName, provinceSeasonMessages } from "./province-season.messages.ts";
 import { seasonMessages } from "./season.messages.ts";
-import { awardsField, checkSeason, flagsField, meritsField, seasonFields } from "./season.rules.ts";
+import { awardsField, checkSeason, flagsField, meritsField, seasonFields, suggestLastDay } from "./season.rules.ts";
 
 export const provinceSeasonForm = (language: Language, allianceId: string, today: LocalDate, isServedAlone: boolean) =>
   defineForm(
@@ -34,22 +34,22 @@ export const toSeasonInput = (season: Season): FieldInput => ({
   merits: season.meritsPerCluster?.toString(),
 });
 
-/** A new season runs from today to the end of the year, with the last one's awards and places. */
+/** A new season runs to the end of its year unless that has passed, with the last one's awards and places. */
 export function suggestSeason(
   { province }: Organisation,
   last: Season | undefined,
-  today: LocalDate,
+  { year, opens }: Pick<Season, "opens" | "year">,
   isServedAlone: boolean,
 ): FieldInput {
-  const year = Number(today.slice(0, 4));
+  const endOfYear = `${year}-12-31`;
   return {
     ...(last ? toSeasonInput(last) : { flags: "1", merits: "2" }),
     awards: listProvinceAwards(isServedAlone).filter((code) => last?.awards.includes(code) ?? true),
     kind: "annual",
     name: defaultSeasonName(province, year),
     year: String(year),
-    opens: today,
-    closes: `${year}-12-31`,
+    opens,
+    closes: opens <= endOfYear ? endOfYear : suggestLastDay(opens),
   };
 }
 

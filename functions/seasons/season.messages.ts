@@ -2,7 +2,7 @@ import { defineMessages } from "#functions/platform/messages/catalogue.ts";
 import { seasonFieldMessages } from "#functions/registry/seats/log/season-fields.messages.ts";
 
 /** Cooperatives read the name in Vietnamese, whatever the desk's language. */
-export const firstSeasonName = (year: string): string => `Thi đua thường xuyên năm ${year}`;
+export const firstSeasonName = (year: number): string => `Thi đua thường xuyên năm ${year}`;
 
 /** Messages for the pages that open and edit a season. */
 export const seasonMessages = defineMessages({
@@ -24,7 +24,7 @@ export const seasonMessages = defineMessages({
       "Trong thời gian đó ai cũng gửi ý kiến được. Với khen thưởng cấp nhà nước là ít nhất 10 ngày. Để trống thì không công khai.",
     pledge: {
       ...seasonFieldMessages.vi.pledge,
-      hint: "Áp dụng cho cờ và danh hiệu thi đua của đợt xét hằng năm. Điều 7 Luật Thi đua, khen thưởng năm 2022 không còn nêu đăng ký thi đua là căn cứ xét tặng.",
+      hint: "Áp dụng cho cờ và danh hiệu thi đua của đợt xét hằng năm. Năm đã qua mà chưa mở đăng ký thì không cần giao ước. Điều 7 Luật Thi đua, khen thưởng năm 2022 không còn nêu đăng ký thi đua là căn cứ xét tặng.",
     },
     consequence: "Từ ngày nhận hồ sơ, mọi cán bộ lập hồ sơ thấy đợt này trên trang của mình.",
     act: "Mở đợt xét",
@@ -63,13 +63,15 @@ export const seasonMessages = defineMessages({
       order: "Ngày cuối cùng phải sau ngày bắt đầu nhận hồ sơ",
       councilMeets: (from: string, until: string) => `Ghi ngày Hội đồng họp từ ${from} đến ${until}, hoặc để trống`,
       expired:
-        "Phong trào phải có hiệu lực đến hết ngày cuối cùng nhận hồ sơ; hãy kéo dài phong trào mới, hoặc chọn phong trào khác",
+        "Phong trào phải có hiệu lực suốt thời gian nhận hồ sơ, hoặc đến hết năm được xét nếu nhận hồ sơ vào năm liền sau; hãy kéo dài phong trào mới, hoặc chọn phong trào khác",
       awards: "Chọn ít nhất một hình thức khen thưởng",
       flags: "Ghi số cờ, từ 1 đến 50",
       published: "Ghi số ngày, từ 1 đến 30, hoặc để trống",
       taken: "Đã có đợt xét tên này; hãy đặt tên khác",
       far: (day: string, year: number) =>
         `Ngày ${day} cách năm công tác ${year} hơn một năm. Xin xem lại; nếu đúng như vậy, bấm nút lần nữa`,
+      otherYear: (named: number, year: number) =>
+        `Tên đợt xét ghi năm ${named}, nhưng năm công tác được xét là ${year}. Quyết định sẽ ghi năm ${year}, và sau này không sửa được năm. Xin xem lại; nếu đúng như vậy, bấm nút lần nữa`,
       past: "Chọn ngày từ hôm nay trở đi",
       reason: "Ghi lý do, từ 5 đến 500 ký tự",
       warning:
@@ -98,7 +100,7 @@ export const seasonMessages = defineMessages({
       "Anyone may object during this time. State awards require at least 10 days. If left empty, nominees are not published.",
     pledge: {
       ...seasonFieldMessages.en.pledge,
-      hint: "This applies to the flag and the titles of an annual season. Article 7 of the 2022 Law on Emulation and Commendation no longer lists registration as a ground.",
+      hint: "This applies to the flag and the titles of an annual season. A past year without a registration needs no pledges. Article 7 of the 2022 Law on Emulation and Commendation no longer lists registration as a ground.",
     },
     consequence: "From its first day, everyone who nominates sees the season on their own page.",
     act: "Open the season",
@@ -136,13 +138,15 @@ export const seasonMessages = defineMessages({
       order: "The last day cannot be before the first",
       councilMeets: (from, until) => `Enter a day for the council from ${from} to ${until}, or leave it empty`,
       expired:
-        "The campaign must run until the last day for nominations; give a new campaign a later end date, or choose another",
+        "The campaign must run throughout the season, or to the end of the assessed year if the season closes in the next; give a new campaign a later end date, or choose another",
       awards: "Choose at least one award",
       flags: "Enter the number of flags, from 1 to 50",
       published: "Enter the number of days, from 1 to 30, or leave it empty",
       taken: "A season with this name already exists; choose another name",
       far: (day, year) =>
         `${day} is more than a year after the end of ${year}. Check it; if it is right, press the button again`,
+      otherYear: (named, year) =>
+        `The name says ${named}, but the year being assessed is ${year}. Decisions will print ${year}, and the year cannot be changed later. Check it; if it is right, press the button again`,
       past: "Choose today or a later day",
       reason: "Enter a reason of 5 to 500 characters",
       warning:

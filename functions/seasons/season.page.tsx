@@ -8,6 +8,7 @@ import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import type { Season } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { DayAskedField } from "./far-day.page.tsx";
+import { YearAskedField } from "./named-year.page.tsx";
 import { PledgeWarningNotice } from "./pledge-warning.page.tsx";
 import type { PledgeWarning } from "./pledge-warning.rules.ts";
 import { seasonMessages } from "./season.messages.ts";
@@ -40,6 +41,7 @@ export function SeasonPage({ isFirst, template, warning, form }: Props) {
       >
         <FormFields form={form} names={["kind", "name", "year", "opens", "closes", "councilMeets"]} />
         <DayAskedField form={form} />
+        <YearAskedField form={form} />
         <ChooseCampaign form={form} />
         <FormFields form={form} names={["awards", "flags", "published", "pledge"]} />
         <PledgeWarningNotice warning={warning} />

@@ -8,8 +8,9 @@ import type { LocalDate, Language } from "#schemas/primitives.ts";
 import type { CampaignYear } from "#schemas/registry/pledge.ts";
 import { type Campaign, type Season, SeasonKind } from "#schemas/registry/registry.ts";
 import type { SeatEventFacts } from "#schemas/registry/seat-event-facts.ts";
+import { yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { listSeasonAwards } from "#schemas/rules/provincial.rules.ts";
-import { isInForce } from "#schemas/values/dates.ts";
+import { isInForce, addDays } from "#schemas/values/dates.ts";
 import { slugify } from "#schemas/values/normalise-text.ts";
 import { checkCouncilDay, councilDayField } from "./council-day-field.rules.ts";
 import { provinceSeasonMessages } from "./province-season.messages.ts";
@@ -17,22 +18,21 @@ import { firstSeasonName, seasonMessages } from "./season.messages.ts";
 
 const firstSeasonDays = 90;
 
-/**
- * Returns the default form for the very first season: it is open for 90 days, and its campaign ends on the same day.
- */
-export function firstSeasonForm(today: LocalDate): FieldInput {
-  const year = today.slice(0, 4);
-  const closes = new Date(Date.parse(today) + firstSeasonDays * 86_400_000).toISOString().slice(0, 10);
+export const suggestLastDay = (opens: LocalDate): LocalDate => addDays(opens, firstSeasonDays);
+
+/** Returns the default form for the very first season. Its campaign ends with it, or with a year that has passed. */
+export function firstSeasonForm(year: number, today: LocalDate): FieldInput {
+  const closes = suggestLastDay(today);
   return {
     kind: "annual",
     name: firstSeasonName(year),
-    year,
+    year: String(year),
     opens: today,
     closes,
     campaign: "new",
     campaignName: defaultCampaignName(year),
     campaignFrom: `${year}-01-01`,
-    campaignUntil: closes,
+    campaignUntil: year < yearOf(today) ? `${year}-12-31` : closes,
     flags: "3",
     published: "10",
     pledge: "required",
@@ -48,7 +48,7 @@ export function nextSeasonForm(previous: Season, campaigns: readonly Campaign[])
   const year = previous.year + 1;
   const closes = yearLater(previous.closes);
   const campaign = campaigns.find(({ id }) => id === previous.campaignId);
-  const endedCampaign = campaign && !isInForce(campaign, closes) ? campaign : undefined;
+  const endedCampaign = campaign && !canCoverSeason(campaign, { year, closes }) ? campaign : undefined;
   const withNextYear = (name: string) => name.replaceAll(String(previous.year), String(year));
   return {
     kind: previous.kind,
@@ -194,19 +194,29 @@ export function seasonForm(language: Language, campaigns: readonly Campaign[], y
       pledge: pledgeField(language),
     },
     (values) => {
-      const { opens, closes } = values;
       // The campaign that has the year's registration is extended instead, because no other would do.
       const isRegistered = years.some(({ campaignId, year }) => campaignId === values.campaign && year === values.year);
       const campaign = isRegistered ? undefined : resolveCampaign(values, campaigns);
       return {
-        ...checkNewCampaign(language, values, campaigns),
+        ...(!isSentAgain(campaign, values, campaigns) && checkNewCampaign(language, values, campaigns)),
         ...checkSeason(language, values),
         councilMeets: checkCouncilDay(language, values),
-        campaign:
-          campaign && [opens, closes].some((day) => day !== undefined && !isInForce(campaign, day)) && errors.expired,
+        campaign: campaign && !canCoverSeason(campaign, values) && errors.expired,
       };
     },
   );
+}
+
+/** A campaign that lasted to the end of the judged year is extended for a season that closes in the next. */
+function canCoverSeason(campaign: Campaign, { year, opens, closes }: SeasonBasics): boolean {
+  const isExtendedTo = (day: LocalDate) => yearOf(day) - 1 === year && isInForce(campaign, `${year}-12-31`);
+  return [opens, closes].every((day) => day === undefined || isInForce(campaign, day) || isExtendedTo(day));
+}
+
+/** Whether an earlier post of the same form has stored this campaign, extended to the season's last day. */
+function isSentAgain(entered: Campaign | undefined, { closes }: SeasonBasics, stored: readonly Campaign[]): boolean {
+  if (!entered || closes === undefined || isInForce(entered, closes)) return false;
+  return stored.some(({ id, from, until }) => id === entered.id && from === entered.from && until === closes);
 }
 
 /** Builds the season that a valid form describes. Its awards are in the order of `posted`. */

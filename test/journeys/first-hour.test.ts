@@ -23,7 +23,7 @@ const officer = "lap@namyang.example";
 
 /** Starts the host as `ADMIN_EMAIL=… npm start` does, with extra environment variables. */
 const startHostIn = async (dataDir: string, env: Readonly<Record<string, string>>) => {
-  const clockStart = Date.parse("2026-03-02T02:00:00Z");
+  const clockStart = Date.parse("2026-06-01T02:00:00Z");
   const host = await startHost({ dataDir, port: 0, clockStart, env: { ...indexLagEnv, ...env } });
   await loadBaseRegistry(host);
   await appointAdministrator(host, administrator);
@@ -91,7 +91,7 @@ async function followSeasonPage(host: Host, people: readonly string[]): Promise<
 
   const review = await desk.send(await openSeason(), postsTo("/open"));
   await desk.send(review, postsTo(pathOf(review)), { answer: "approve" });
-  expect((await openSeason()).text).toContain("đang công khai đến hết 16/03/2026");
+  expect((await openSeason()).text).toContain("đang công khai đến hết 15/06/2026");
 
   await host.clock.advance(15 * 86_400_000, { isIdle: true });
   ({ browser: desk } = await signInByCode(host.url, clerk));

@@ -100,7 +100,7 @@ async function loadEditableSeason({ registry, clock }: EditDeps, { pageContext }
 
   const today = toLocalDate(clock.now());
   const definition = editSeasonForm(language, season, campaigns, today, { isDatesOnly, isServedAlone });
-  return { ...access, years, campaigns, definition, stored: toEditInput(season) };
+  return { ...access, today, years, campaigns, definition, stored: toEditInput(season) };
 }
 
 function serveRemoval(deps: EditDeps, request: EditRequest, editable: EditableSeason): Promise<Reply> {
@@ -130,7 +130,7 @@ function serveCorrection(deps: EditDeps, request: EditRequest, editable: Editabl
     save: async (values, { input }) => {
       const farDay = questionFarDay(language, { year: season.year, closes: values.closes }, input);
       if (farDay !== undefined && values.closes !== season.closes) return { errors: { closes: farDay } };
-      if (isNational && isWarningUnseen(findPledgeWarning(input, years, season), input))
+      if (isNational && isWarningUnseen(findPledgeWarning(input, years, editable.today, season), input))
         return { errors: { pledge: seasonMessages[language].errors.warning } };
 
       return saveCorrection(deps, editable, values, request.pageContext);
@@ -138,8 +138,12 @@ function serveCorrection(deps: EditDeps, request: EditRequest, editable: Editabl
   });
 }
 
-function renderForms({ season, isNational, isDatesOnly, years }: EditableSeason, form: FormState, removal: FormState) {
-  const warning = isNational ? findPledgeWarning(form.input, years, season) : undefined;
+function renderForms(
+  { season, isNational, isDatesOnly, years, today }: EditableSeason,
+  form: FormState,
+  removal: FormState,
+) {
+  const warning = isNational ? findPledgeWarning(form.input, years, today, season) : undefined;
   return EditSeasonPage({ season, form, removal, warning, isDatesOnly });
 }
 

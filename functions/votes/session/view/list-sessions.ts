@@ -5,7 +5,7 @@ import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import type { NewLink } from "#schemas/auth/link.ts";
-import type { Instant, Language } from "#schemas/primitives.ts";
+import type { Instant, Language, LocalDate } from "#schemas/primitives.ts";
 import type { Cluster } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
