@@ -1,4 +1,4 @@
-import { fieldForUnit, parseNumber } from "#functions/platform/pure/number-input.ts";
+import { fieldForUnit, parseNumber, isMisleading } from "#functions/platform/pure/number-input.ts";
 import { roundPercent } from "#functions/platform/pure/percent.ts";
 import type { ScoreLine } from "#schemas/nominations/scores.ts";
 import type { PledgeTarget } from "#schemas/registry/pledge.ts";
@@ -32,13 +32,13 @@ export const matchTargetsToResults = (
 /** Maximum number of words in a figure such as `1 tỷ 200 triệu đồng`. */
 const maxFigureMessages = 6;
 
-/** Parses the figure at the start of a text, in the target's unit. Returns undefined if it is missing or ambiguous. */
+/** Parses the figure at the start of a text, in the target's unit. Returns undefined if it is missing or misleading. */
 function parseLeadingFigure(text: string, unit: string): number | undefined {
   const tokens = text.split(/\s+/u, maxFigureMessages + 1);
   for (let count = Math.min(tokens.length, maxFigureMessages); count > 0; count -= 1) {
     const start = tokens.slice(0, count).join(" ");
     const parsed = parseNumber(start.replace(/[,;.]$/u, ""), fieldForUnit(unit));
-    if (parsed.kind === "ambiguous") return undefined;
+    if (isMisleading(parsed)) return undefined;
     if (parsed.kind === "number") return /^\d/u.test(tokens[count] ?? "") ? undefined : parsed.value;
   }
   return undefined;

@@ -134,6 +134,7 @@ export function publicationDaysField(language: Language) {
       label: messages.published,
       hint: messages.publishedHint,
       error: messages.errors.published,
+      of: { kind: "days" },
       min: 1,
       max: 30,
     }),

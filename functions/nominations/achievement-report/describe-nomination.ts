@@ -2,7 +2,7 @@ import * as providers from "#functions/adapters/providers.ts";
 import type { FieldChange } from "#functions/platform/forms/concurrent-edit.rules.ts";
 import { toFormInput } from "#functions/platform/forms/form.rules.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { numberMessages } from "#functions/platform/messages/numbers.messages.ts";
+import { explainMisreading } from "#functions/platform/messages/numbers.messages.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
@@ -118,11 +118,9 @@ async function showForm(
   );
   const fieldErrors = [
     ...listTextErrors(form, spec, { merit, errors }),
-    ...figureProblems.map(({ field, text, ambiguous }) => ({
+    ...figureProblems.map(({ field, text, misleading }) => ({
       field,
-      message: ambiguous
-        ? numberMessages[language][ambiguous.doubt](text, ambiguous.spellings)
-        : describeMessages[language].notNumber,
+      message: misleading ? explainMisreading(text, misleading, language) : describeMessages[language].notNumber,
     })),
   ];
   return htmlReply(

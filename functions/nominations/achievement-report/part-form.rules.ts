@@ -18,7 +18,7 @@ import { meritMessages } from "./merit.messages.ts";
 import { hasOnlyMeritLine, isValidMerit, normaliseMerit } from "./merit.rules.ts";
 import type { ReportPart } from "./parts.rules.ts";
 import { composeAchievements, getReportAnswers, parseEarlierAwards, parseReportForm } from "./report.rules.ts";
-import { dropAmbiguousFigures, figureFieldName } from "./reported-figures.rules.ts";
+import { dropMisleadingFigures, figureFieldName } from "./reported-figures.rules.ts";
 
 /** The questions of a nomination's report, the year that it covers, and the part being edited. */
 export type PartSpec = {
@@ -154,7 +154,7 @@ export function parsePart(
     outline,
     part === "merit" && isValidMerit(merit) ? withMeritAsAnswer(stored, merit) : stored.answers,
   );
-  const report = dropAmbiguousFigures(outline, answers, stored.answers);
+  const report = dropMisleadingFigures(outline, answers, stored.answers);
 
   const composed = new URLSearchParams(form);
   composed.set("achievements", composeAchievements(outline, report));

@@ -1,8 +1,9 @@
 import {
-  type AmbiguousNumber,
+  type MisleadingNumber,
   parseNumber,
   parseStoredFigure,
   reportNumberField,
+  isMisleading,
 } from "#functions/platform/pure/number-input.ts";
 import { type AwardCode, getAward } from "#schemas/catalogue/awards.ts";
 import type { OutlineFigure, ReportOutline } from "#schemas/catalogue/documents/outline-parts.ts";
@@ -75,10 +76,10 @@ const maxWorkers = 1_000_000;
 export type FigureProblem = {
   readonly field: string;
   readonly text: string;
-  readonly ambiguous?: AmbiguousNumber;
+  readonly misleading?: MisleadingNumber;
 };
 
-/** Finds the invalid or ambiguous figures that the officer must enter again. */
+/** Finds the invalid or misleading figures that the officer must enter again. */
 export const findUnreadableFigures = (
   { figures }: ReportOutline,
   formInput: AchievementReportInput["figures"],
@@ -88,16 +89,16 @@ export const findUnreadableFigures = (
       const text = formInput[figure.key]?.[year] ?? "";
       const field = figureFieldName(figure.key, year);
       const parsed = parseNumber(text, reportNumberField(figure));
-      if (parsed.kind === "ambiguous") return [{ field, text, ambiguous: parsed }];
+      if (isMisleading(parsed)) return [{ field, text, misleading: parsed }];
       return parsed.kind === "invalid" ? [{ field, text }] : [];
     }),
   );
 
 /**
- * Returns the report to store. An ambiguous input leaves the stored figure unchanged, so that no document prints a
+ * Returns the report to store. A misleading input leaves the stored figure unchanged, so that no document prints a
  * guess.
  */
-export function dropAmbiguousFigures(
+export function dropMisleadingFigures(
   { figures }: ReportOutline,
   formInput: AchievementReportInput,
   stored: AchievementReportInput,
@@ -106,7 +107,7 @@ export function dropAmbiguousFigures(
     const input = formInput.figures[figure.key];
     if (!input) return [];
     const settle = (year: keyof ReportFigureInput) =>
-      parseNumber(input[year], reportNumberField(figure)).kind === "ambiguous"
+      isMisleading(parseNumber(input[year], reportNumberField(figure)))
         ? (stored.figures[figure.key]?.[year] ?? "")
         : input[year];
     return [[figure.key, { now: settle("now"), before: settle("before") }] as const];

@@ -112,7 +112,7 @@ function findConflict(hasher: Deps["hasher"], { form, spec }: PartInput, current
 
 function hasUnreadableFigure({ form, spec }: PartInput, { answers }: PostedPart): boolean {
   return findUnreadableFigures(spec.outline, answers.figures).some(
-    ({ field, ambiguous }) => spec.part === "figures" || (ambiguous !== undefined && form.has(field)),
+    ({ field, misleading }) => spec.part === "figures" || (misleading !== undefined && form.has(field)),
   );
 }
 

@@ -1,9 +1,15 @@
 import { type Language, Line, type LocalDate, Prose } from "#schemas/primitives.ts";
 import { formatLongDate } from "#schemas/values/dates.ts";
 import { readPersonName } from "#schemas/values/person-name.ts";
-import { numberMessages } from "../messages/numbers.messages.ts";
+import { explainMisreading } from "../messages/numbers.messages.ts";
 import { unprintableError } from "../messages/unprintable.messages.ts";
-import { formatFigure, normaliseNumberInput, type NumberField, parseNumber } from "../pure/number-input.ts";
+import {
+  formatFigure,
+  normaliseNumberInput,
+  type NumberField,
+  parseNumber,
+  isMisleading,
+} from "../pure/number-input.ts";
 import { checkbox, checkboxes, choice, consent, oneOf } from "./choice-fields.rules.ts";
 import type { FieldDefinition, FieldResult, FieldTexts } from "./field-types.rules.ts";
 import { ifAbsent, ifEmpty, onlyIf, optional, refine, when } from "./field-wrappers.rules.ts";
@@ -84,13 +90,13 @@ type NumberOptions = FieldTexts & {
 
 function number(options: NumberOptions): FieldDefinition<number> {
   const { label, error, of = { kind: "count" }, unit = "", min, max } = options;
-  const inputmode = of.kind === "count" ? "numeric" : "decimal";
+  const inputmode = of.kind === "count" || of.kind === "days" ? "numeric" : "decimal";
   return {
     control: { width: "short", ...options, kind: "text", inputmode },
     read: readText(options, normaliseNumberInput, (text, language) => {
       const messages = formMessages[language];
       const parsed = parseNumber(text, of);
-      if (parsed.kind === "ambiguous") return { error: numberMessages[language][parsed.doubt](text, parsed.spellings) };
+      if (isMisleading(parsed)) return { error: explainMisreading(text, parsed, language) };
       if (parsed.kind !== "number") return { error: error ?? messages.number(label) };
       const { value } = parsed;
       if (min !== undefined && value < min)

@@ -1,4 +1,6 @@
+import type { OutlineFigure } from "#schemas/catalogue/documents/outline-parts.ts";
 import { type Language, Line } from "#schemas/primitives.ts";
+import { findRatePeriod, meansWorkingDays, type TimeUnit } from "./time-units.ts";
 
 /** Formats a number for display: `1.500,5` in Vietnamese, `1,500.5` in English. */
 export const formatFigure = (figure: number, language: Language): string =>
@@ -15,13 +17,20 @@ export function formatFigureForInput(figure: number, field: NumberField): string
 export type NumberField =
   /** A whole number; any word may follow: `1.391 thành viên`. */
   | { readonly kind: "count" }
+  /** A whole number of working days: `15 ngày làm việc`. */
+  | { readonly kind: "days" }
   /** Money in units of 10^exponent đồng; the input may name another unit: `3,2 tỷ`. */
-  | { readonly kind: "money"; readonly exponent: number; readonly isRate?: boolean }
+  | {
+      readonly kind: "money";
+      readonly exponent: number;
+      readonly isRate?: boolean;
+      readonly period?: TimeUnit | undefined;
+    }
   /** Any other quantity. Only the field's own unit may follow. */
   | { readonly kind: "measure"; readonly unit: string };
 
 /** Number input that has two possible meanings. */
-export type AmbiguousNumber = {
+type AmbiguousNumber = {
   readonly kind: "ambiguous";
   /** `comma`: thousands or decimals. `unit`: in the field's unit or in đồng. */
   readonly doubt: "comma" | "unit";
@@ -31,16 +40,25 @@ export type AmbiguousNumber = {
   readonly conventional: number;
 };
 
+/** Input such as weeks for days, or a yearly wage for a monthly one. */
+type OtherTimeUnit = { readonly kind: "other-time-unit"; readonly expected: TimeUnit | "working-days" };
+
 export type ParsedNumber =
   | { readonly kind: "empty" | "invalid" }
   | { readonly kind: "number"; readonly value: number }
-  | AmbiguousNumber;
+  | MisleadingNumber;
+
+/** Input that looks like a number, but would be stored with a meaning that its author may not intend. */
+export type MisleadingNumber = AmbiguousNumber | OtherTimeUnit;
+
+export const isMisleading = (parsed: ParsedNumber): parsed is MisleadingNumber =>
+  parsed.kind === "ambiguous" || parsed.kind === "other-time-unit";
 
 /** Returns the kind of number field for a unit of measure, such as `triệu đồng/tháng` or `ha`. */
 export function fieldForUnit(unit: string): NumberField {
   const { exponent, rest } = splitScale(normaliseUnit(unit));
   return currencyPattern.test(rest) && rest !== ""
-    ? { kind: "money", exponent: exponent ?? 0, isRate: rest.includes("/") }
+    ? { kind: "money", exponent: exponent ?? 0, isRate: rest.includes("/"), period: findRatePeriod(rest) }
     : { kind: "measure", unit };
 }
 
@@ -65,9 +83,23 @@ export function parseNumber(formInput: string, field: NumberField): ParsedNumber
   if (input === "") return { kind: "empty" };
 
   const [, sign = "", numeral = "", suffix = ""] = /^([-−–+]?) ?(\d(?:[\d.,]| (?=\d))*)(.*)$/u.exec(input) ?? [];
+  return findOtherTimeUnit(suffix, field) ?? interpretNumber({ input, sign, numeral, suffix }, field);
+}
+
+function findOtherTimeUnit(suffix: string, field: NumberField): OtherTimeUnit | undefined {
+  if (field.kind === "days" && !meansWorkingDays(suffix)) return { kind: "other-time-unit", expected: "working-days" };
+  if (field.kind !== "money" || field.period === undefined) return undefined;
+
+  const typedPeriod = findRatePeriod(suffix) ?? field.period;
+  return typedPeriod === field.period ? undefined : { kind: "other-time-unit", expected: field.period };
+}
+
+type TypedNumber = Readonly<Record<"input" | "numeral" | "sign" | "suffix", string>>;
+
+function interpretNumber({ input, sign, numeral, suffix }: TypedNumber, field: NumberField): ParsedNumber {
   const unit = parseUnit(normaliseUnit(suffix), field);
   const isNegative = sign !== "" && sign !== "+";
-  if (!unit || (isNegative && field.kind === "count")) return { kind: "invalid" };
+  if (!unit || (isNegative && unit.whole)) return { kind: "invalid" };
 
   const [value, other] = listValues(numeral, isNegative, unit, field);
   if (value === undefined) return { kind: "invalid" };
@@ -110,15 +142,15 @@ function unitToAdd(amount: number, field: NumberField): string | undefined {
 }
 
 /** Returns the kind of number field for a figure of an achievement report. Money is in millions of đồng. */
-export const reportNumberField = ({ money }: { readonly money: boolean }): NumberField =>
-  money ? { kind: "money", exponent: 6 } : { kind: "count" };
+export const reportNumberField = ({ money, period }: Pick<OutlineFigure, "money" | "period">): NumberField =>
+  money ? { kind: "money", exponent: 6, period } : { kind: "count" };
 
 /**
  * Parses a stored figure of a report. The form stores no ambiguous input, but reports of formats 1 and 2 may contain
- * some, which retains the meaning that it was signed with.
+ * some, which retains the meaning that it was signed with. So does an amount for another period.
  */
 export function parseStoredFigure(stored: string, figure: { readonly money: boolean }): number | undefined {
-  const parsed = parseNumber(stored, reportNumberField(figure));
+  const parsed = parseNumber(stored, reportNumberField({ money: figure.money }));
   if (parsed.kind === "ambiguous") return parsed.conventional;
   return parsed.kind === "number" ? parsed.value : undefined;
 }

@@ -16,6 +16,8 @@ export type OutlineFigure = {
   readonly label: Bilingual;
   /** Money is in millions of đồng. Input in billions or in đồng is converted. */
   readonly money: boolean;
+  /** The time that an amount of money is for. */
+  readonly period?: "month" | "year";
   readonly unit: Bilingual;
   /** A larger value was probably entered in another unit. */
   readonly maxValue: number;

@@ -28,6 +28,7 @@ const money = (key: string, vi: string, en: string, maxValue: number, required =
   unit: millions,
   required,
   money: true,
+  period: "year",
   maxValue,
 });
 
@@ -92,7 +93,7 @@ const businessOutline: ReportOutline = {
     money("revenue", "Doanh thu", "Turnover", 1_000_000, true),
     money("profit", "Lợi nhuận", "Profit", 200_000),
     money("tax", "Nộp thuế, nộp ngân sách", "Taxes paid", 200_000),
-    money("income", "Thu nhập một lao động mỗi tháng", "Monthly income per worker", 100),
+    { ...money("income", "Thu nhập một lao động mỗi tháng", "Monthly income per worker", 100), period: "month" },
   ],
 };
 

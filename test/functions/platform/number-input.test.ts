@@ -141,3 +141,44 @@ describe("a number field", () => {
     );
   });
 });
+
+describe("a unit of time", () => {
+  it.each(["15", "15 ngày", "15 Ngày làm việc", "15ngay", "15 (ngày)", "15 working days", "15 ngày theo quy chế"])(
+    "leaves “%s” a number of working days",
+    (typed) => {
+      expect(parseNumber(typed, { kind: "days" })).toEqual({ kind: "number", value: 15 });
+    },
+  );
+
+  it.each([
+    "2 tuần",
+    "2 TUAN",
+    "2w",
+    "1 tháng",
+    "1 quý",
+    "1 năm",
+    "24h",
+    "8 giờ làm việc",
+    "2 buổi",
+    "2 working weeks",
+    "5 ngày/tuần",
+    "10 ngày theo lịch",
+    "10 calendar days",
+  ])("refuses “%s” as working days", (typed) => {
+    expect(parseNumber(typed, { kind: "days" })).toEqual({ kind: "other-time-unit", expected: "working-days" });
+  });
+
+  it.each(["60 triệu/năm", "60 triệu đồng/người/năm", "60 triệu một năm", "300 nghìn mỗi ngày"])(
+    "refuses “%s” as a monthly amount",
+    (typed) => {
+      expect(parseNumber(typed, fieldForUnit("Triệu đồng/tháng"))).toEqual({
+        kind: "other-time-unit",
+        expected: "month",
+      });
+    },
+  );
+
+  it("does not change a figure that was signed", () => {
+    expect(parseStoredFigure("60 triệu/năm", { money: true, period: "month" })).toBe(60);
+  });
+});

@@ -51,7 +51,12 @@ function enterRow(deps: DeadlineDeps, request: DeadlineRequest, { wait, stored, 
 function defineRowForm(language: Language, day: LocalDate) {
   const messages = deadlineRowMessages[language];
   return defineForm(language, {
-    workingDays: field.number({ label: messages.workingDays, hint: messages.workingDaysHint, ...workingDayLimits }),
+    workingDays: field.number({
+      label: messages.workingDays,
+      hint: messages.workingDaysHint,
+      of: { kind: "days" },
+      ...workingDayLimits,
+    }),
     from: field.date({ label: messages.from, hint: messages.fromHint, min: addDays(day, 1) }),
     note: field.line({ label: messages.note, hint: messages.noteHint, maxChars: 200 }),
   });
