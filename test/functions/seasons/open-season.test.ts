@@ -87,6 +87,7 @@ describe("opening a season", () => {
       [{ name: "Muộn", closes: "2022-01-01" }, "phải sau ngày bắt đầu"],
       [{ name: "Muộn", opens: "2026-02-01", closes: "2026-03-01" }, "phải có hiệu lực"],
       [{ name: "Muộn", year: "hai" }, "bốn chữ số"],
+      [{ name: "Muộn", published: "2 tuần" }, "ra số ngày làm việc"],
       [{ name: "Muộn", flags: "0" }, "từ 1 đến 50"],
       [{ name: "Muộn", published: "0" }, "từ 1 đến 30"],
       [{ name: "Muộn", opens: "2022-12-01" }, "trước khi năm công tác được xét bắt đầu"],

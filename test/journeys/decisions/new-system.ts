@@ -73,4 +73,5 @@ export async function nominate({ url }: Host, season: string, award: "FLAG_VCA" 
   await completeDossier(url, id, input);
   await submitNomination(url, id, officer);
   await reviewByMail(url, reviewer, name, { answer: "approve" });
+  return id;
 }

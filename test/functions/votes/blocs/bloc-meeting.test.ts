@@ -387,3 +387,17 @@ it("puts a unit with two stored dossiers on one ballot, once", async () => {
   expect((await record("can-bo-1", ["4", "", "3"])).status).toBe(303);
   expect((await deps.sessions.findMeeting(id))?.entries).toMatchObject([{ name: "HTX mẫu 01" }]);
 });
+
+it.each([
+  ["2023-01-02", "01/09/2022", 303],
+  ["2023-01-02", "31/08/2022", 422],
+  ["2022-06-01", "01/06/2022", 303],
+  ["2022-06-01", "31/05/2022", 422],
+])("in a season for 2022 that opened on %s, answers a meeting of %s with %i", async (opens, date, status) => {
+  await start();
+  const seasons = [{ ...blocSeason, opens, closes: "2023-01-02" }];
+  await deps.importRegistryFile({ ...RegistryFile.parse({}), seasons });
+  deps.setNow("2023-01-03T03:00:00.000Z");
+
+  expect((await record("can-bo-1", ["1", "2", "none"], { date, consent: "yes" })).status).toBe(status);
+});

@@ -1,0 +1,127 @@
+// @module-tag premerge
+
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { suggestAwardYear } from "#functions/campaigns/award-year.ts";
+import { launchCampaign } from "#functions/campaigns/launch/launch-campaign.ts";
+import { openProvinceSeason } from "#functions/seasons/open-province-season.ts";
+import { openSeason } from "#functions/seasons/open-season.ts";
+import { RegistryFile } from "#schemas/registry/registry-file.ts";
+import { aBloc, range } from "#test/support/bloc-fixture.ts";
+import { visitNational, visitProvince } from "#test/support/one-province.ts";
+import { sampleRegistry } from "#test/support/sample-registry.ts";
+import { fillServedForm } from "#test/support/served-form.ts";
+import { type StoredFixture, storedFixture } from "#test/support/stored-fixture.ts";
+
+const today = "2027-01-02";
+const province = { allianceId: "lm-kon-tum", isServedAlone: true };
+
+let deps: StoredFixture;
+beforeEach(async () => {
+  deps = await storedFixture({ ...sampleRegistry, seasons: [], campaigns: [] });
+  deps.setNow(`${today}T03:00:00.000Z`);
+});
+afterEach(() => deps.close());
+
+const national = (form?: URLSearchParams) =>
+  openSeason(deps, visitNational("desk", { query: "like=", form: form && [...form] }));
+const provincial = (form?: URLSearchParams) =>
+  openProvinceSeason(deps, visitProvince("lan", { form: form && [...form] }));
+const registration = (form?: URLSearchParams) =>
+  launchCampaign(deps, visitProvince("desk", { form: form && [...form] }));
+
+const addBloc = (year: number) =>
+  deps.importRegistryFile({ ...RegistryFile.parse({}), clusters: [{ ...aBloc(1, range(1, 6)), year }] });
+
+describe("the suggested year", () => {
+  it.each([
+    ["2026-12-31", 2026],
+    ["2027-01-01", 2026],
+    ["2027-03-31", 2026],
+    ["2027-04-01", 2027],
+  ])("of a new office on %s is %i", async (day, year) => {
+    expect(await suggestAwardYear(deps, day)).toBe(year);
+    expect(await suggestAwardYear(deps, day, province)).toBe(year);
+  });
+
+  it("follows the office's own annual season until its last day", async () => {
+    await national(fillServedForm(await national(), { opens: "04/01/2027", closes: "31/01/2027" }));
+
+    expect(await suggestAwardYear(deps, today)).toBe(2026);
+    expect(await suggestAwardYear(deps, "2027-01-31")).toBe(2026);
+    expect(await suggestAwardYear(deps, "2027-02-01")).toBe(2027);
+    expect(await suggestAwardYear(deps, "2027-02-01", province)).toBe(2026);
+  });
+
+  it("is the new year for an office that began with its pledges", async () => {
+    await registration(fillServedForm(await registration()));
+
+    expect(await suggestAwardYear(deps, today)).toBe(2027);
+    expect(await suggestAwardYear(deps, today, province)).toBe(2027);
+    expect(await suggestAwardYear(deps, today, { ...province, isServedAlone: false })).toBe(2026);
+  });
+
+  it("is the new year for a province that has only its blocs", async () => {
+    await addBloc(2027);
+    expect(await suggestAwardYear(deps, today, province)).toBe(2027);
+
+    await addBloc(2026);
+    expect(await suggestAwardYear(deps, today, province)).toBe(2026);
+  });
+});
+
+describe.each([
+  ["national", national, undefined],
+  ["provincial", provincial, province.allianceId],
+])("the first %s season in January", (_, visit, allianceId) => {
+  const listSeasons = () => deps.registry.listSeasons(allianceId);
+  const nextYearsName = { name: "Thi đua năm 2027" };
+
+  it("is for last year, and its form can be sent twice", async () => {
+    const form = fillServedForm(await visit());
+
+    expect([(await visit(form)).status, (await visit(form)).status]).toEqual([303, 303]);
+    expect(await listSeasons()).toMatchObject([{ year: 2026, opens: today, closes: "2027-04-02" }]);
+  });
+
+  it("asks once if its name has another year", async () => {
+    const asked = await visit(fillServedForm(await visit(), nextYearsName));
+    expect(asked.body).toContain("Tên đợt xét ghi năm 2027, nhưng năm công tác được xét là 2026");
+    expect(await listSeasons()).toEqual([]);
+
+    expect((await visit(fillServedForm(asked))).status).toBe(303);
+  });
+
+  it.each([{ ...nextYearsName, yearAsked: [] }, { name: "Vụ đông xuân 2026-2027" }, { name: "Hướng tới 2030" }])(
+    "does not ask about %j",
+    async (changes) => {
+      expect((await visit(fillServedForm(await visit(), changes))).status).toBe(303);
+    },
+  );
+});
+
+describe("last year's campaign", () => {
+  it("is extended to the season's last day, without a warning about pledges", async () => {
+    const page = await national();
+    expect(page.body).not.toContain("Giao ước sẽ không được kiểm tra");
+
+    await national(fillServedForm(page, { campaignFrom: "01/01/2026", campaignUntil: "31/12/2026" }));
+    expect(await deps.registry.findCampaign("phong-trao-thi-dua-nam-2026")).toMatchObject({ until: "2027-04-02" });
+  });
+
+  it.each([{ campaignUntil: "30/12/2026" }, { closes: "01/01/2028" }, { year: "2027" }])(
+    "is refused with %j",
+    async (changes) => {
+      expect((await national(fillServedForm(await national(), changes))).body).toContain("Phong trào phải có hiệu lực");
+      expect(await deps.registry.listSeasons()).toEqual([]);
+    },
+  );
+
+  it("is not suggested for the new year's pledges", async () => {
+    await national(fillServedForm(await national()));
+
+    expect(Object.fromEntries(fillServedForm(await registration()))).toMatchObject({
+      campaign: "new",
+      campaignName: "Phong trào thi đua năm 2027",
+    });
+  });
+});
