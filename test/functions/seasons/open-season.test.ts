@@ -83,7 +83,7 @@ describe("opening a season", () => {
 
   it("shows field errors and preserves the form input", async () => {
     const cases = [
-      [{ name: "Năm 2022" }, "Đã có đợt xét tên này"],
+      [{ name: "Năm 2022", year: "2022" }, "Đã có đợt xét tên này"],
       [{ name: "Muộn", closes: "2022-01-01" }, "phải sau ngày bắt đầu"],
       [{ name: "Muộn", opens: "2026-02-01", closes: "2026-03-01" }, "phải có hiệu lực"],
       [{ name: "Muộn", year: "hai" }, "bốn chữ số"],

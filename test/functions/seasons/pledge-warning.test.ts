@@ -32,6 +32,7 @@ it("proposes the campaign that has the year's registration, and extends it to co
 });
 
 it("proposes the season's campaign for a registration that is opened afterwards", async () => {
+  deps.setNow("2022-04-01T03:00:00.000Z");
   expect(parsePage(await openSeason(deps, asDesk())).text).toContain(warning);
   await open();
   await launch();

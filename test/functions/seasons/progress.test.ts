@@ -250,8 +250,9 @@ describe("a national season", () => {
     await deps.importRegistryFile(RegistryFile.parse({ seasons: [next] }));
     await waitingAt("appraisal", "2023-02-01", { seasonId: "sau" });
     deps.setNow(afterIntake);
-    // A record's own page, and pages that say that they are for all years.
-    const general = /^\/(decisions\/d-|verify\/|registry\/(law|seasons)|campaigns$|desk\/season\?year=2023)/u;
+    // A record's own page, pages that say that they are for all years, and the report of the year of signing.
+    const general =
+      /^\/(decisions\/d-|verify\/|registry\/(law|seasons)|campaigns$|(desk\/season|reports\/results)\?year=2023)/u;
     for (const who of ["desk", "chu-tich"])
       for (const path of [adHoc, "/desk/season?year=2022"]) {
         const links = listLinks(await open(path, signedInAs(who)));

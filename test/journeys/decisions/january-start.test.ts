@@ -41,6 +41,8 @@ import {
   voters,
 } from "./new-system.ts";
 
+/** 2 January is a Saturday, and reviewers are emailed on working days. */
+const firstWorkingDay = "2027-01-04";
 const conferenceDay = "16/10/2026";
 
 async function startOnSecondOfJanuary() {
@@ -102,9 +104,11 @@ it("takes an empty national system from 2 January to last year's flag and its re
   expect((await admin.open("/registry")).text).not.toContain("cần cán bộ thứ hai");
   await openFirstSeason(host);
   const season = "thi-dua-thuong-xuyen-nam-2026";
+
+  await goTo(host, firstWorkingDay);
   const id = await nominate(host, season, "FLAG_VCA");
   await host.settled();
-  await confirmMeeting(admin, await recordConference(host, season, id));
+  await confirmMeeting(await signedInBrowser(url, desk), await recordConference(host, season, id));
   await reviewByMail(url, desk, name, { answer: "approve", score: "90" });
 
   await goTo(host, "2027-01-20");
@@ -143,21 +147,23 @@ it("takes one province from 2 January to last year's flag", async () => {
     email,
   });
 
-  const reviewer = await signedInBrowser(url, email);
+  let reviewer = await signedInBrowser(url, email);
   const units = sampleUnits(province, "cooperative", 4).map((unit) => ({ ...unit, bloc: "1" }));
   await importUnits(reviewer, { province }, units);
-  expect((await reviewer.open("/blocs")).text).toContain("Khối thi đua số 1");
+  expect((await reviewer.open("/blocs")).text).toContain("Khối 1");
   const { links } = await postForm(reviewer, "/province/seasons", "name", {});
   const season = new URL(links.find(({ href }) => href.includes("?season="))!.href).searchParams.get("season")!;
 
+  await goTo(host, firstWorkingDay);
+  reviewer = await signedInBrowser(url, email);
   const ranking = [...(await nominateForFlag(url, { province, season }, units.slice(0, 1))).values()];
   const [bloc] = await readBlocs(reviewer, 2026);
   await confirmMeeting(
-    admin,
+    await signedInBrowser(url, administrator),
     await recordMeeting(reviewer, { season, bloc: bloc!.id, date: conferenceDay, present: 4, ranking }),
   );
   const proposal = await sendProposal(reviewer, { alliance, season, signer, dossiers: 1 });
-  await answerProposal(reviewer, proposal, { number: "01/QĐ-UBND", date: "2027-01-02", granted: ranking });
+  await answerProposal(reviewer, proposal, { number: "01/QĐ-UBND", date: firstWorkingDay, granted: ranking });
   await host.settled();
   await confirmAwards(url, administrator);
   expect(await readConfirmedAwards(reviewer, await readUnits(reviewer))).toHaveLength(1);

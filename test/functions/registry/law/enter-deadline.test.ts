@@ -153,3 +153,10 @@ it("verifies the stored rows against the log", async () => {
   for (const altered of [[], stored.deadlines.map((one) => ({ ...one, workingDays: 2 }))])
     expect(await findDifferences(altered)).toEqual(["revision 2022-10-12: the stored record differs from the log"]);
 });
+
+it("refuses weeks, and takes working days with their unit", async () => {
+  expect((await post({ ...row, workingDays: "2 tuần" })).status).toBe(422);
+
+  await post({ ...row, workingDays: "15 ngày làm việc" });
+  expect(await loadRows()).toMatchObject([{ workingDays: 15 }]);
+});

@@ -179,7 +179,7 @@ describe("the setup checklist", () => {
     await deps.importRegistryFile(RegistryFile.parse({ organisations: [alliance] }));
     await appoint("reviewer", "lm-hue", "lan", "2022-12-31");
     expect(await step("Cụm")).toContain("chưa thuộc cụm nào: Liên minh Huế");
-    deps.setNow("2023-01-05T03:00:00.000Z");
+    deps.setNow("2023-04-05T03:00:00.000Z");
     expect(await step("Cụm")).toContain("Năm 2023 chưa có cụm nào");
     expect(await step("Cụm")).not.toContain("Đã xong");
   });
