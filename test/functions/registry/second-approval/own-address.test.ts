@@ -26,10 +26,6 @@ describe("the link that asks a person about her own new address", () => {
   it("shows the outcome once she has agreed", async () => {
     await forms.answer(chairman.id, "agreed");
     const { status, body } = await openOldLink();
-      String(body)
-        .split("<main")[1]
-        .replace(/<[^>]+>/g, " "),
-    );
 
     expect(status).toBe(200);
     expect(String(body)).toContain(newAddress);
